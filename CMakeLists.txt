@@ -105,18 +105,22 @@ target_compile_definitions(ordeal_core_scenario_objects PRIVATE ORDEAL_VERSION="
 target_compile_definitions(ordeal_core_run_objects PRIVATE ORDEAL_BACKTRACE_HEADER="${BACKTRACE_HEADER}")
 
 # Node backends
-ordeal_module(tools/backends/drivers PACKAGES libpq-dev libmariadb-dev LINKS ordeal_database_headers)
-ordeal_module(tools/backends/supervisor NEEDS sim/process)
-ordeal_module(tools/backends/maelstrom NEEDS backends/supervisor)
-ordeal_module(tools/backends/servers NEEDS backends/supervisor)
+ordeal_module(tools/backends/drivers PACKAGES libpq-dev libmariadb-dev LINKS ordeal_database_headers
+  ENTRY tools::find_driver/1 tools::driver_table/0 tools::driver_workloads/0)
+ordeal_module(tools/backends/host)
+ordeal_module(tools/backends/supervisor NEEDS sim/process backends/host)
+ordeal_module(tools/backends/maelstrom NEEDS backends/supervisor ENTRY tools::make_maelstrom_backend/0)
+ordeal_module(tools/backends/servers NEEDS backends/supervisor ENTRY tools::make_server_backend/0)
+ordeal_module(tools/backends/service_graph NEEDS patterns/services ENTRY tools::make_service_graph_backend/1)
 ordeal_module(tools/backends/record NEEDS backends/drivers)
 ordeal_module(tools/backends/cluster NEEDS backends/record protocols/runtime)
-ordeal_module(tools/course/checks NEEDS backends/maelstrom)
+ordeal_module(tools/course/checks NEEDS backends/maelstrom ENTRY tools::find_program_properties/1)
 
 # Analysis
 ordeal_module(tools/analysis/shrink ENTRY tools::replay_regression/2)
 ordeal_module(tools/analysis/explain)
 ordeal_module(tools/analysis/export)
+ordeal_module(tools/analysis/service_spans NEEDS patterns/services ENTRY tools::write_service_spans/2)
 ordeal_module(tools/analysis/html NEEDS analysis/shrink)
 ordeal_embed(tools/analysis/html/space_time_text.hpp.in space_time_style=space_time.css sequence_style=sequence.css
   space_time_script=script/events.js,script/layout.js,script/canvas.js,script/faults.js,script/arrows.js,script/lanes.js
@@ -124,7 +128,7 @@ ordeal_embed(tools/analysis/html/space_time_text.hpp.in space_time_style=space_t
 ordeal_module(tools/analysis/failure NEEDS analysis/html ENTRY tools::analyze_run/4)
 ordeal_module(tools/analysis/fuzz ENTRY tools::drawn_scenario/2 tools::varies_faults/1 tools::describe_draw/3
   tools::fuzzer_flags/2 tools::reachable_by/1 tools::reached_in/3 tools::coverage_text/2)
-ordeal_module(tools/course/learn NEEDS analysis/failure analysis/fuzz)
+ordeal_module(tools/course/learn NEEDS analysis/failure analysis/fuzz backends/host sim/process)
 ordeal_module(tools/embed)
 
 # Commands

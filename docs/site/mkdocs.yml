@@ -94,6 +94,7 @@ nav:
       - design/determinism.md
       - design/crashes.md
       - design/composition.md
+      - design/backends.md
       - design/unmodified_programs.md
       - design/durability.md
       - design/runtime.md

@@ -110,6 +110,8 @@ struct Cluster {
   mutable std::map<sim::NodeId, std::shared_ptr<const void>> shared_by_versions = {};
   /// The nodes of each of ProtocolSpec::groups, by its name.
   std::map<std::string, std::vector<sim::NodeId>> groups = {};
+  /// For ProtocolSpec::boot: the name of the scenario's software version; empty for the default.
+  std::string version = {};
 
   /// Returns the nodes of a group. REQUIRES: ProtocolSpec::groups declares `name`.
   const std::vector<sim::NodeId>& group(const std::string& name) const;

@@ -9,9 +9,9 @@
 #include <string>
 
 #include "tests/bench/bench.hpp"
-#include "tools/backends/maelstrom/exec_protocol.hpp"
 #include "tools/core/run/run.hpp"
 #include "tools/core/scenario/load.hpp"
+#include "tools/core/scenario/print.hpp"
 
 namespace ordeal::bench {
 namespace {
@@ -55,13 +55,14 @@ double bare_trips() {
 }
 
 tools::RunResult run(const std::string& text) {
-  const std::vector<protocols::ProtocolSpec> specs = {tools::exec_protocol()};
-  const auto scenario = tools::load_scenario_text("bench.yaml", text, specs).scenario;
-  return run_scenario(scenario.value(), specs.front(), {});
+  const tools::Scenario scenario =
+      tools::load_scenario_text("bench.yaml", text, {}, {}, {.allows_programs = true})
+          .scenario.value();
+  return run_scenario(scenario, scenario.backend->spec(), {});
 }
 
 double simulated_trips() {
-  const std::string command = tools::command_setting({"python3", "-c", kEcho});
+  const std::string command = "[python3, -c, " + tools::yaml_quoted(kEcho) + ']';
   return static_cast<double>(run("sim: 1\nnodes: {count: 1, exec: " + command +
                                  "}\nclients: {count: 1}\nworkload: {kind: echo, operations: " +
                                  std::to_string(kTrips) + "}\ntime: {run: 1000s, recover: 0s}\n")

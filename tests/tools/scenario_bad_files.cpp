@@ -16,7 +16,6 @@
 #include "tests/tools/scenario_good.hpp"
 #include "tests/tools/scenario_protocols.hpp"
 #include "tests/tools/yaml_aliases.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/load.hpp"
 
@@ -28,11 +27,26 @@ using namespace ordeal::tools;  // NOLINT: for the tests alone
 
 const fs::path kFolder = "tests/tools/bad_scenarios";
 
-std::vector<ordeal::protocols::ProtocolSpec> specs_with_servers() {
-  std::vector<ordeal::protocols::ProtocolSpec> all = specs();
-  all.push_back(deployment_protocol());
-  all.push_back(ordeal::protocols::services::spec());
+const std::vector<ordeal::protocols::ProtocolSpec>& specs_with_services() {
+  static const auto all = [] {
+    std::vector<ordeal::protocols::ProtocolSpec> some = specs();
+    some.push_back(ordeal::protocols::services::spec());
+    return some;
+  }();
   return all;
+}
+
+// Only the example for --no-exec is loaded without external programs.
+LoadOptions bad_file_options(const fs::path& path) {
+  return {.allows_programs = path.filename() != "exec_is_disabled.yaml"};
+}
+
+LoadedScenario load_bad_file(const fs::path& path) {
+  return load_scenario(path.string(), specs_with_services(), {}, {}, bad_file_options(path));
+}
+
+LoadedScenario load_bad_text(const std::string& name, const std::string& text) {
+  return load_scenario_text(name, text, specs_with_services(), {}, bad_file_options(name));
 }
 
 std::string content_of(const fs::path& path) {
@@ -64,7 +78,7 @@ TEST_CASE("every invalid scenario gets a diagnostic with a position") {
   for (const fs::path& path : files) {
     CAPTURE(path.string());
     const std::string name = path.filename().string();
-    const LoadedScenario loaded = load_scenario_text(name, content_of(path), specs_with_servers());
+    const LoadedScenario loaded = load_bad_text(name, content_of(path));
     fs::path expected = path;
     expected.replace_extension(".expected");
     const std::string text = diagnostics_with_summary(loaded);
@@ -78,7 +92,7 @@ TEST_CASE("every invalid scenario gets a diagnostic with a position") {
 TEST_CASE("a file with errors does not load; a file with warnings does") {
   for (const fs::path& path : bad_files()) {
     CAPTURE(path.string());
-    const LoadedScenario loaded = load_scenario(path.string(), specs_with_servers());
+    const LoadedScenario loaded = load_bad_file(path);
     const bool has_error =
         std::any_of(loaded.diagnostics.begin(), loaded.diagnostics.end(),
                     [](const Diagnostic& one) { return one.severity == Severity::error; });
@@ -90,7 +104,7 @@ TEST_CASE("a file with errors does not load; a file with warnings does") {
 TEST_CASE("every diagnostic code has an example file and is in the table") {
   std::set<std::string> shown;
   for (const fs::path& path : bad_files()) {
-    for (const Diagnostic& one : load_scenario(path.string(), specs_with_servers()).diagnostics) {
+    for (const Diagnostic& one : load_bad_file(path).diagnostics) {
       shown.insert(one.code);
     }
   }
@@ -109,7 +123,7 @@ TEST_CASE("every diagnostic code has an example file and is in the table") {
 TEST_CASE("diagnostics are sorted by position and limited to twenty per file") {
   for (const fs::path& path : bad_files()) {
     CAPTURE(path.string());
-    const LoadedScenario loaded = load_scenario(path.string(), specs_with_servers());
+    const LoadedScenario loaded = load_bad_file(path);
     CHECK(loaded.diagnostics.size() <= kDiagnosticsMax);
     for (std::size_t i = 1; i < loaded.diagnostics.size(); ++i) {
       const SourceLocation& before = loaded.diagnostics[i - 1].location;
@@ -122,7 +136,7 @@ TEST_CASE("diagnostics are sorted by position and limited to twenty per file") {
 
 TEST_CASE("carets align with the offending text") {
   for (const fs::path& path : bad_files()) {
-    for (const Diagnostic& one : load_scenario(path.string(), specs_with_servers()).diagnostics) {
+    for (const Diagnostic& one : load_bad_file(path).diagnostics) {
       if (one.location.line == 0 || one.source_line.empty()) continue;
       CAPTURE(path.string());
       CAPTURE(one.message);
@@ -141,13 +155,11 @@ TEST_CASE("no truncation or changed byte crashes the loader") {
     const std::string text = content_of(path);
     for (std::size_t length = 0; length < text.size(); length += 1 + text.size() / 40) {
       CAPTURE(length);
-      const LoadedScenario cut =
-          load_scenario_text("cut.yaml", text.substr(0, length), specs_with_servers());
+      const LoadedScenario cut = load_bad_text("cut.yaml", text.substr(0, length));
       CHECK((cut.scenario.has_value() || !cut.diagnostics.empty()));
       std::string changed = text;
       changed[length] = "{}[]:-,#&*!|>'\"%@`\t\n\0~9z\xff"[length % 26];
-      const LoadedScenario other =
-          load_scenario_text("changed.yaml", changed, specs_with_servers());
+      const LoadedScenario other = load_bad_text("changed.yaml", changed);
       CHECK((other.scenario.has_value() || !other.diagnostics.empty()));
       for (const Diagnostic& one : other.diagnostics) CHECK_FALSE(render(one, true).empty());
     }
@@ -162,7 +174,7 @@ TEST_CASE("anchors, aliases and merge keys are rejected at every position") {
       for (const AliasUse use : {AliasUse::none, AliasUse::value, AliasUse::merge_key}) {
         const std::string mutated = with_alias(text, offsets[i], offsets[i + 1], use);
         CAPTURE(mutated);
-        const LoadedScenario read = load_scenario_text("alias.yaml", mutated, specs_with_servers());
+        const LoadedScenario read = load_bad_text("alias.yaml", mutated);
         // In a comment or in quotes, & and * are ordinary characters.
         CHECK((read.scenario.has_value() || !read.diagnostics.empty()));
         if (std::ranges::count(read.diagnostics, "YAML106", &Diagnostic::code) == 0) continue;

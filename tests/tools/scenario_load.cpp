@@ -2,6 +2,7 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
@@ -277,6 +278,78 @@ TEST_CASE("colour changes nothing but colour") {
     }
     CHECK(plain == render(one, false));
   }
+}
+
+const std::string kServerScenario = R"(sim: 1
+nodes:
+  - name: db
+    stop_signal: SIGTERM
+    count: 2
+    roles: {leader: {log: leads}, follower: {command: [is_follower]}}
+    env: {Z: last, A: first}
+    files: {}
+    command: [server, "{address}"]
+    ready: {port: 7000}
+    versions: {new: {command: [server2]}}
+    recovery: {restart: true, state: [dump], after: 60s}
+clients: {count: 1, env: {B: "1"}, connect: "redis://{db.address}"}
+)";
+
+const std::string kProgramScenario = R"(sim: 1
+nodes:
+  count: 2
+  exec: [cat]
+  settings: {time: watched}
+  versions: {new: {settings: {services: none}, exec: [cat, -u], nodes: [n2]}}
+workload: {kind: echo}
+)";
+
+LoadedScenario load_with_programs(const std::string& text) {
+  return load_scenario_text("programs.yaml", text, {}, {}, {.allows_programs = true});
+}
+
+TEST_CASE("servers are printed with the stated keys in a fixed order, and maps in file order") {
+  const Scenario scenario = load_with_programs(kServerScenario).scenario.value();
+  CHECK(scenario.settings.empty());
+  CHECK(scenario.resolved.find(R"(
+nodes:
+  - name: "db"
+    count: 2
+    command: ["server","{address}"]
+    env: {"Z":"last","A":"first"}
+    files: {}
+    ready: {"port":7000}
+    roles: {"leader":{"log":"leads"},"follower":{"command":["is_follower"]}}
+    versions: {"new":{"command":["server2"]}}
+    stop_signal: "SIGTERM"
+    recovery: {"state":["dump"],"after":"60s","restart":true}
+clients: {count: 1, timeout: 1s, connect: ["redis://{db.address}"], env: {"B":"1"}}
+)") != std::string::npos);
+}
+
+TEST_CASE("a version of a server that no node runs gets a warning") {
+  const std::vector<Diagnostic> diagnostics = load_with_programs(kServerScenario).diagnostics;
+  CHECK(std::ranges::count(diagnostics, "SEM420", &Diagnostic::code) == 1);
+}
+
+TEST_CASE("external programs are refused by default, with a single error") {
+  for (const std::string& text : {kServerScenario, kProgramScenario}) {
+    const LoadedScenario refused = load_scenario_text("programs.yaml", text, specs());
+    CHECK_FALSE(refused.scenario.has_value());
+    REQUIRE(refused.diagnostics.size() == 1);
+    CHECK(refused.diagnostics.front().code == "SEM300");
+  }
+}
+
+TEST_CASE("a printed scenario can be loaded again only with its own protocol") {
+  const Scenario servers = load_with_programs(kServerScenario).scenario.value();
+  const Scenario programs = load_with_programs(kProgramScenario).scenario.value();
+  for (const Scenario& scenario : {servers, programs}) {
+    CHECK(reload_scenario_text(scenario.resolved, scenario.backend->spec()).value().hash ==
+          scenario.hash);
+    CHECK_FALSE(reload_scenario_text(scenario.resolved, specs().front()).has_value());
+  }
+  CHECK_FALSE(reload_scenario_text(servers.resolved, programs.backend->spec()).has_value());
 }
 
 }  // namespace

@@ -23,7 +23,6 @@
 #include "sim/core/decision.hpp"
 #include "sim/core/stack_pool.hpp"
 #include "tools/analysis/explain/memory_snapshot.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/crash/sanitizer_hooks.hpp"
 
 namespace ordeal::tools {
@@ -83,7 +82,7 @@ class Continuer {
     ::setrlimit(RLIMIT_CORE, &kNone);
     const int nowhere = ::open("/dev/null", O_WRONLY | O_CLOEXEC);
     for (const int output : {STDOUT_FILENO, STDERR_FILENO}) ::dup2(nowhere, output);
-    if (task.scenario.protocol != kDeployment) MemorySnapshot::prepare();
+    if (task.scenario.traits().rewinding == Rewinding::snapshot) MemorySnapshot::prepare();
     options_.seed = task.options.seed;
     options_.overrides = task.options.overrides;
     stacks_ = std::make_unique<sim::StackPool>(task.scenario.stack_size);
@@ -91,7 +90,7 @@ class Continuer {
   }
 
   void go() {
-    if (task_.scenario.protocol == kDeployment) return replay_each();
+    if (task_.scenario.traits().rewinding == Rewinding::replay) return replay_each();
     run_ = std::make_unique<OngoingRun>(task_.scenario, task_.spec, options_);
     const auto tries = static_cast<std::size_t>(task_.continuation_options.tries);
     for (std::size_t i = 0; i < task_.instants.size(); ++i) {

@@ -5,8 +5,6 @@
 #include <cstddef>
 #include <numeric>
 
-#include "tools/backends/servers/deployment_protocol.hpp"
-
 namespace ordeal::tools {
 namespace {
 
@@ -17,9 +15,10 @@ struct Resolution {
   sim::Duration gap_max;  // an interval of this length is not refined
 };
 
-// A continuation of unmodified servers costs a whole run.
+// Without snapshots, a continuation costs a whole run.
 Resolution resolution_of(const Scenario& scenario, sim::Time violated_at) {
-  if (scenario.protocol != kDeployment) return {16, 4, std::chrono::milliseconds(1)};
+  if (scenario.traits().rewinding == Rewinding::snapshot)
+    return {16, 4, std::chrono::milliseconds(1)};
   return {4, 2, violated_at.time_since_epoch() / 15};
 }
 

@@ -12,7 +12,7 @@
 //
 // Trace and span IDs are derived from the run's digest and the event indices.
 //
-// A graph of services reports its own spans; see otlp_services.cpp.
+// A graph of services reports its own spans; see tools/analysis/service_spans.
 
 #include "tools/analysis/export/otlp.hpp"
 
@@ -24,9 +24,9 @@
 #include <vector>
 
 #include "sim/core/hash.hpp"
+#include "tools/analysis/service_spans/service_spans.hpp"
 #include "tools/core/run/run_record.hpp"
 #include "tools/core/run/workload.hpp"
-#include "tools/core/scenario/service_graph.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -210,7 +210,7 @@ class OperationTraces {
 }  // namespace
 
 void write_otlp(const ExportedRun& run, std::ostream& output) {
-  if (sends_graph_requests(run.scenario)) return otlp::write_service_spans(run, output);
+  if (run.scenario.traits().emits_spans) return write_service_spans(run, output);
   OperationTraces traces(run, output);
   run.replay_events(std::bind_front(&OperationTraces::add, &traces));
   traces.finish(sim::Time(run.result.simulated));

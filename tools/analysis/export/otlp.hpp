@@ -33,7 +33,4 @@ inline Json resource_spans(const ExportedRun& run, std::string_view service, Jso
   return {{"resource", {{"attributes", attributes}}}, {"scopeSpans", Json::array({scope})}};
 }
 
-/// Writes the spans of a run of the protocol `services`.
-void write_service_spans(const ExportedRun& run, std::ostream& output);
-
 }  // namespace ordeal::tools::otlp

@@ -4,26 +4,27 @@
 #include <deque>
 
 #include "tools/analysis/failure/wait_graph.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
-#include "tools/backends/servers/server_timeline.hpp"
 #include "tools/core/crash/watchdog.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-// Adds the logs and connections around a violation to the diagnostics of `run`.
-void add_server_timeline(const ValidatedScenario& validated, const ExecuteOptions& requested,
-                         FinishedRun& run, sim::StackPool& stacks) {
-  if (run.result.verdict != RunVerdict::violation || Watchdog::interrupted()) return;
-  ServerTimeline timeline(run.result, *run.result.leading_check());
-  const auto add = [&](std::uint64_t, const sim::TraceEvent& event, sim::NodeNames) {
-    timeline.add(event);
+// Adds the backend's account of the failure to the diagnostics of `run`. Returns false if the
+// backend gives none.
+bool add_timeline(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                  FinishedRun& run, sim::StackPool& stacks) {
+  const auto replay = [&](const std::function<void(const sim::TraceEvent&)>& on_event) {
+    const auto add = [&](std::uint64_t, const sim::TraceEvent& event, sim::NodeNames) {
+      on_event(event);
+    };
+    if (!Watchdog::interrupted()) retrace(validated, requested, run.result, add, stacks);
   };
-  retrace(validated, requested, run.result, add, stacks);
-  protocols::Diagnostic diagnostic = timeline.diagnostic();
-  if (diagnostic.lines.empty()) return;
-  run.result.findings.insert(run.result.findings.begin(), std::move(diagnostic));
-  run.record.findings = run.result.findings;
+  auto timeline = validated.scenario.backend->timeline(run.result, replay);
+  if (timeline && !timeline->lines.empty()) {
+    run.result.findings.insert(run.result.findings.begin(), *timeline);
+    run.record.findings = run.result.findings;
+  }
+  return timeline.has_value();
 }
 
 }  // namespace
@@ -32,9 +33,7 @@ void find_causes(const ValidatedScenario& validated, const ExecuteOptions& reque
                  FinishedRun& run, sim::StackPool& stacks) {
   constexpr std::size_t kCausesMax = 8;
   constexpr std::size_t kRecentMax = 10'000;  // most causes lie within this many events
-  if (validated.scenario.protocol == kDeployment) {
-    return add_server_timeline(validated, requested, run, stacks);
-  }
+  if (add_timeline(validated, requested, run, stacks)) return;
   const CheckResult* leading = run.result.leading_check();
   const bool has_crashed = run.result.has_crashed();
   if (!has_crashed && (leading == nullptr || !leading->property)) return;

@@ -4,7 +4,6 @@
 #include "tools/analysis/failure/minimal_run.hpp"
 #include "tools/analysis/html/run_report_html.hpp"
 #include "tools/analysis/shrink/counterexample_file.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/report/violation_context.hpp"
@@ -31,7 +30,7 @@ std::optional<ShrinkResult> find_need(const ValidatedScenario& validated, Finish
                                       const std::optional<Scenario>& shrunk,
                                       sim::StackPool& stacks) {
   if (!is_quickly_shrinkable(run.record) || Watchdog::interrupted()) return {};
-  if (runs_external_programs(validated.scenario.protocol)) {
+  if (validated.scenario.traits().runs_processes) {
     return shrunk ? confirmed(validated, *shrunk, run.record, stacks) : std::nullopt;
   }
   if (validated.scenario.randomness == sim::Randomness::drawn) {

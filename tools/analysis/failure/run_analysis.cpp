@@ -18,7 +18,7 @@ class FailureAnalysis final : public RunAnalysis {
 
   std::uint64_t trace(const OnEvent& on_event) override {
     traced_ = traced(validated_, requested_, run_.result, stacks_, on_event,
-                     runs_untraced_programs(validated_.scenario));
+                     validated_.scenario.determinism() == protocols::Determinism::unchecked);
     return traced_->digest;
   }
 

@@ -1,7 +1,6 @@
 #include "tools/analysis/failure/traced_run.hpp"
 
 #include "tools/analysis/html/run_report_html.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -31,7 +30,7 @@ void record_node_states(const protocols::ProtocolSpec& spec, sim::World& world,
 TracedRun traced(const ValidatedScenario& validated, const ExecuteOptions& requested,
                  const RunResult& result, sim::StackPool& stacks, const OnEvent& on_event,
                  bool uses_stored_events) {
-  TracedRun run{SpaceTime(focus_point(result), validated.scenario.protocol == kDeployment),
+  TracedRun run{SpaceTime(focus_point(result), validated.scenario.traits().has_transport_events),
                 EventCounts(bucket_width_of(validated.scenario))};
   const auto add = [&](std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names) {
     run.space_time.add(index, event);

@@ -3,8 +3,6 @@
 #include <algorithm>
 
 #include "sim/faults/crash.hpp"
-#include "tools/backends/maelstrom/exec_protocol.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/scenario/topology.hpp"
 
 namespace ordeal::tools {
@@ -77,13 +75,13 @@ std::vector<sim::Target> domain_targets(const Scenario& scenario) {
 void draw_client_count(const Chooser& choose, const Scenario& base, Scenario& scenario) {
   int& count = scenario.clients.count;
   count = static_cast<int>(choose.number("count", {count, 3, 4, 4, 6, 8}));
-  if (runs_external_programs(base.protocol) && base.clients.count >= std::ssize(base.nodes)) {
+  if (base.traits().runs_processes && base.clients.count >= std::ssize(base.nodes)) {
     count = std::max(count, static_cast<int>(scenario.nodes.size()));
   }
 }
 
 void remove_unsound_liveness_check(Scenario& scenario) {
-  const bool resends = scenario.protocol != kExec && scenario.clients.retries;
+  const bool resends = !scenario.traits().has_pinned_clients && scenario.clients.retries;
   if (resends || scenario.network.loss.is_never()) return;
   std::erase_if(scenario.checks,
                 [](const Check& check) { return check.kind == Check::Kind::available; });

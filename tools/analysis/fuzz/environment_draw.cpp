@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "sim/faults/fault_text.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/scenario/parsers.hpp"
 
 namespace ordeal::tools {
@@ -59,7 +58,7 @@ void draw_clocks(const Chooser& choose, sim::Duration most, Scenario& scenario) 
 void draw_environment(const Chooser& choose, const FuzzTemplate& base,
                       const protocols::FuzzSpec& fuzz, Scenario& scenario) {
   draw_network(choose / "network", base, fuzz, scenario);
-  if (!runs_external_programs(scenario.protocol) && !base.is_fixed("disk.sync")) {
+  if (!scenario.traits().runs_processes && !base.is_fixed("disk.sync")) {
     scenario.disk.sync_latency =
         draw_delay(choose, "disk/sync", scenario.disk.sync_latency, fuzz.latency_max);
   }

@@ -6,7 +6,6 @@
 #include "sim/faults/fault_text.hpp"
 #include "sim/faults/registry.hpp"
 #include "tools/analysis/fuzz/fuzzer.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/scenario/fields.hpp"
 #include "tools/core/session/fuzzing.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -131,7 +130,7 @@ std::string coverage_text(const Fuzzer& fuzzer, const Coverage& coverage) {
     if (!missing.empty()) gaps += hanging("  " + std::string(gap) + ": ", comma_list(missing));
   }
   const FuzzTemplate& base = fuzzer.base();
-  const bool is_external = runs_external_programs(base.spec->name);
+  const bool is_external = base.scenario.traits().runs_processes;
   const RandomizedSettings varied = fuzzer.varied_settings();
   std::vector<std::string> constant;
   for (const protocols::SettingSpec& setting : base.spec->settings) {

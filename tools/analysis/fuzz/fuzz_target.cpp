@@ -9,7 +9,6 @@
 
 #include "tools/analysis/fuzz/fuzz_trial.hpp"
 #include "tools/analysis/fuzz/fuzzer.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/fields.hpp"
 #include "tools/core/scenario/find_scenario.hpp"
@@ -31,7 +30,6 @@ class FuzzTargetReader {
   FuzzTargetReader(RunFlags& flags, const protocols::ProtocolCatalog& specs, Environment& env)
       : flags_(flags),
         specs_(specs),
-        permitted_(permitted_protocols(specs, env)),
         env_(env),
         style_(style_for(env, flags.color, env.err_is_terminal)),
         argument_(flags.files.front()) {}
@@ -40,8 +38,8 @@ class FuzzTargetReader {
     if (!read_set_options() || !find_source()) return {{}, exit_};
     std::optional<Scenario> scenario = load();
     if (!scenario || !can_inject(fault_kinds)) return {{}, exit_};
-    FuzzTemplate base{std::move(*scenario), nullptr, {}, fault_kinds};
-    base.spec = protocols::find_protocol(specs_, base.scenario.protocol);
+    const protocols::ProtocolSpec& spec = scenario->backend->spec();
+    FuzzTemplate base{std::move(*scenario), &spec, {}, fault_kinds};
     if (const auto mismatch = find_mismatch(fuzz_spec_of(base), *base.spec)) {
       env_.err << list_item_line(
           "error: ", "the FuzzSpec of " + base.spec->name + " is invalid: " + *mismatch);
@@ -67,6 +65,10 @@ class FuzzTargetReader {
 
   void warn(const std::string& text) {
     env_.err << list_item_line(style_.painted(Tint::doubt, "warning:") + ' ', text);
+  }
+
+  LoadedScenario parse(const std::string& text, const std::vector<SetOption>& sets) const {
+    return load_scenario_text(source_, text, specs_, sets, load_options(env_));
   }
 
   bool read_set_options() {
@@ -97,8 +99,7 @@ class FuzzTargetReader {
             ", run: " + spec.name + "}\ntime: {run: " + sim::duration_text(fuzz.run_time) +
             ", recover: " + sim::duration_text(fuzz.recovery_time) + "}\n" +
             (kind.empty() ? "" : "workload: {kind: " + kind + "}\n");
-        const bool is_valid =
-            load_scenario_text(source_, text, permitted_, sets_).scenario.has_value();
+        const bool is_valid = parse(text, sets_).scenario.has_value();
         if (is_valid || text_.empty()) text_ = text;
         if (is_valid) return;
       }
@@ -108,7 +109,6 @@ class FuzzTargetReader {
   bool find_source() {
     std::vector<std::string> names;
     for (const protocols::ProtocolEntry& entry : specs_) {
-      if (runs_external_programs(std::string(entry.name))) continue;
       names.emplace_back(entry.name);
       if (entry.name != argument_) continue;
       write_scenario_for(entry.get());
@@ -137,7 +137,7 @@ class FuzzTargetReader {
   }
 
   std::optional<Scenario> load() {
-    LoadedScenario loaded = load_scenario_text(source_, text_, permitted_, sets_);
+    LoadedScenario loaded = parse(text_, sets_);
     for (const Diagnostic& diagnostic : loaded.diagnostics) {
       // Prerequisites depend on the drawn settings; see are_flags_effective().
       if (diagnostic.code == codes::kUnmetPrerequisite) continue;
@@ -157,8 +157,7 @@ class FuzzTargetReader {
     std::vector<SetOption> sets = sets_;
     sets.push_back({"faults", "[{every: 1ms, random: [" + comma_list(kinds) + "]}]"});
     const std::string place = "--set faults=" + sets.back().value;
-    for (const Diagnostic& found :
-         load_scenario_text(source_, text_, permitted_, sets).diagnostics) {
+    for (const Diagnostic& found : parse(text_, sets).diagnostics) {
       if (found.severity != Severity::error || found.location.file != place) continue;
       return reject({"CLI006", "--faults: " + found.message + did_you_mean(found.suggestion) +
                                    (found.suggestion.empty() ? "; " + found.help : "")});
@@ -172,7 +171,7 @@ class FuzzTargetReader {
     stated.is_file = is_file_;
     const Document document(SourceText(source_, text_), sets_);
     stated.has_checks = document.root().find("check") != nullptr;
-    stated.has_groups = document.root().find("services") != nullptr;
+    stated.has_groups = document.root().find("nodes") == nullptr;  // Another section declares them.
     if (stated.has_groups) return stated;
     const Value& nodes = *document.root().find("nodes");
     stated.has_groups = has_protocol_groups(nodes);
@@ -240,7 +239,6 @@ class FuzzTargetReader {
 
   RunFlags& flags_;
   const protocols::ProtocolCatalog& specs_;
-  const protocols::ProtocolCatalog permitted_;
   Environment& env_;
   const Style style_;
   const std::string argument_;

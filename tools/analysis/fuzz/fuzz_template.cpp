@@ -6,8 +6,6 @@
 #include "checkers/registry/registry.hpp"
 #include "sim/faults/registry.hpp"
 #include "sim/process/host.hpp"
-#include "tools/backends/maelstrom/exec_protocol.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/settings.hpp"
 #include "tools/core/scenario/values.hpp"
@@ -86,7 +84,7 @@ FuzzSpec derived_spec(const FuzzTemplate& base) {
   fuzz.run_time = scenario.run_time;
   if (scenario.recovery_time > sim::Duration::zero()) fuzz.recovery_time = scenario.recovery_time;
   fuzz.latency_max = 4 * scenario.network.latency.middle();
-  if (runs_external_programs(scenario.protocol)) {
+  if (scenario.traits().runs_processes) {
     restrict_to_external_programs(base, fuzz);
     return fuzz;
   }
@@ -172,7 +170,7 @@ Names remove_scripted_parts(FuzzTemplate& base) {
   if (!scenario.steps.empty() && !base.is_fixed("steps")) {
     // The fuzzer cannot invent requests for external programs, so it draws from these.
     const auto is_request = [&](const Step& step) {
-      return scenario.protocol == kExec && step.kind == StepKind::operate;
+      return scenario.traits().has_free_form_commands && step.kind == StepKind::operate;
     };
     const auto is_timing = [](const Step& step) { return step.kind == StepKind::wait; };
     const auto requests = std::ranges::count_if(scenario.steps, is_request);

@@ -5,8 +5,6 @@
 
 #include "sim/core/qualified_name.hpp"
 #include "tools/analysis/fuzz/fuzzer.hpp"
-#include "tools/backends/servers/deployment.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/scenario/values.hpp"
@@ -66,7 +64,7 @@ Vocabulary observe_vocabulary(FuzzTemplate base, int stall_seconds) {
   if (spec.fuzz != nullptr && !spec.messages.empty()) return {};
   base.scenario.variant.clear();
   // External programs are slow and have no drawn features, so one short, quiet run is enough.
-  const bool is_external = runs_external_programs(spec.name);
+  const bool is_external = base.scenario.traits().runs_processes;
   Scenario quiet = base.scenario;
   quiet.faults.clear();
   quiet.random_faults.clear();
@@ -92,13 +90,9 @@ Vocabulary observe_vocabulary(FuzzTemplate base, int stall_seconds) {
   trial.tick = [](std::uint64_t) { return Watchdog::interrupted() == 0; };
   run_sweep(trial);
   std::set<std::string> failpoints(total.failpoints.begin(), total.failpoints.end());
-  if (spec.name == kDeployment) {
-    const Deployment deployment(base.scenario.settings);
-    for (const NodeGroup& group : deployment.groups) {
-      for (const auto& role : group.roles) total.coverage["roles"][role.first] = true;
-      for (const auto& failpoint : group.failpoints) failpoints.insert(failpoint.first);
-    }
-  }
+  const DeclaredNames declared = base.scenario.backend->declared_names();
+  for (const std::string& role : declared.roles) total.coverage["roles"][role] = true;
+  failpoints.insert(declared.failpoints.begin(), declared.failpoints.end());
   return {plain_names(total.coverage["messages"]),
           {failpoints.begin(), failpoints.end()},
           plain_names(total.coverage["roles"])};

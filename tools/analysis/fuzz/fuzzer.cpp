@@ -8,7 +8,6 @@
 #include "tools/analysis/fuzz/cluster_draw.hpp"
 #include "tools/analysis/fuzz/environment_draw.hpp"
 #include "tools/analysis/fuzz/workload_draw.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/print.hpp"
 #include "tools/core/scenario/settings.hpp"
@@ -37,7 +36,7 @@ class ScenarioDraw {
         fuzz_(fuzz),
         choose_(decisions, "fuzz"),
         scenario_(base.scenario),
-        is_external_(runs_external_programs(base.scenario.protocol)) {}
+        is_external_(base.scenario.traits().runs_processes) {}
 
   // Draws the cluster, its settings, the kind of workload and the commands. Returns false if the
   // protocol rejects the combination.
@@ -80,7 +79,7 @@ class ScenarioDraw {
 
   void draw_size_and_time() {
     if (!keeps_references() && !base_.is_fixed("nodes.count") && !base_.is_fixed("nodes.ids") &&
-        scenario_.versions.empty() && scenario_.protocol != kDeployment) {
+        scenario_.versions.empty() && !scenario_.traits().has_fixed_configuration) {
       draw_nodes(choose_, spec_, fuzz_, scenario_);
     }
     if (!base_.is_fixed("time.recover")) {
@@ -89,8 +88,8 @@ class ScenarioDraw {
     }
     if (keeps_faults_ || base_.is_fixed("steps") || base_.is_fixed("time.run")) return;
     const sim::Duration longest = fuzz_.run_time;
-    // Servers spend much of a short run starting.
-    scenario_.run_time = scenario_.protocol == kDeployment
+    // Slow starts would take up much of a short run.
+    scenario_.run_time = scenario_.traits().starts_slowly
                              ? longest
                              : choose_.duration("time", {longest / 2, longest, longest});
   }
@@ -279,9 +278,8 @@ class ScenarioDraw {
     Clients& clients = scenario_.clients;
     if (clients.count == 0) return;
     const Chooser choose = choose_ / "clients";
-    const bool is_server = scenario_.protocol == kDeployment;
-    if (!keeps_references() && !is_server && !base_.is_fixed("clients.count") &&
-        !base_.is_fixed("clients.per_node")) {
+    if (!keeps_references() && !scenario_.traits().has_fixed_configuration &&
+        !base_.is_fixed("clients.count") && !base_.is_fixed("clients.per_node")) {
       draw_client_count(choose, base_.scenario, scenario_);
     }
     const sim::Duration usual = clients.timeout;
@@ -337,7 +335,7 @@ class ScenarioDraw {
         vocabulary(),
         scenario_.run_time,
         base_.is_fixed("time.run") ? std::min(scenario_.run_time, fuzz_.run_time) : fuzz_.run_time,
-        scenario_.protocol == kDeployment};
+        scenario_.traits().starts_slowly};
     space.domains = domain_targets(scenario_);
     for (const protocols::FuzzFault& form : fuzz_.faults) {
       if (hold(form.when) && scenario_.nodes.size() >= form.nodes_min &&

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/scenario/parsers.hpp"
 
 namespace ordeal::tools {
@@ -11,7 +10,7 @@ namespace {
 
 void draw_rate(const Chooser& choose, Scenario& scenario) {
   std::int64_t& per_minute = scenario.workload.operations_per_minute;
-  if (runs_external_programs(scenario.protocol) && per_minute != 0) {
+  if (scenario.traits().runs_processes && per_minute != 0) {
     per_minute =
         std::max<std::int64_t>(per_minute * choose.number("pace", {50, 100, 200}) / 100, 1);
     return;

@@ -10,7 +10,7 @@
 
 #include "tools/analysis/html/explanation.hpp"
 #include "tools/analysis/html/run_report_html.hpp"
-#include "tools/backends/maelstrom/reported_state.hpp"
+#include "tools/core/run/program_events.hpp"
 
 namespace ordeal::tools {
 

@@ -11,7 +11,6 @@
 #include "tools/analysis/html/static_diagram.hpp"
 #include "tools/analysis/html/violation_summary.hpp"
 #include "tools/analysis/shrink/counterexample_text.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/report/violation_context.hpp"
 #include "tools/core/support/markup.hpp"
 #include "tools/core/support/numbers.hpp"

@@ -7,7 +7,6 @@
 
 #include "checkers/history/describe.hpp"
 #include "sim/net/segment.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/run/operation_cells.hpp"
 #include "tools/core/run/run_record.hpp"
 #include "tools/core/support/parse_integer.hpp"
@@ -126,7 +125,7 @@ class Columns {
 // is killed then, so its operation ends and its successor takes over the lane.
 Json operations_of(const Scenario& scenario, const RunResult& result, std::int64_t from,
                    std::int64_t to) {
-  const bool has_programs = scenario.protocol == kDeployment;
+  const bool kills_clients = scenario.traits().kills_clients;
   std::vector<checkers::OperationId> culprits;
   for (const CheckResult& check : result.checks) {
     if (check.report && check.report->culprit) culprits.push_back(*check.report->culprit);
@@ -135,11 +134,11 @@ Json operations_of(const Scenario& scenario, const RunResult& result, std::int64
   const auto operations = result.history.operations();
   for (std::size_t id = 0; id < operations.size(); ++id) {
     const checkers::Operation& operation = operations[id];
-    const bool is_open = (operation.is_info() && !has_programs) || operation.is_pending();
+    const bool is_open = (operation.is_info() && !kills_clients) || operation.is_pending();
     if (operation.invoked_ns > to || (!is_open && operation.completed_ns < from)) continue;
     const OperationCells cells = operation_cells(Style{}, result.history, operation);
     std::string machine = cells[0];
-    if (std::uint64_t process = 0; has_programs && parse_unsigned(machine.substr(1), process)) {
+    if (std::uint64_t process = 0; kills_clients && parse_unsigned(machine.substr(1), process)) {
       const auto clients = static_cast<std::uint64_t>(scenario.clients.count);
       machine = 'c' + std::to_string((process - 1) % clients + 1);
     }

@@ -7,8 +7,6 @@
 #include "tools/analysis/shrink/counterexample_text.hpp"
 #include "tools/analysis/shrink/run_minimizer.hpp"
 #include "tools/analysis/shrink/server_shrink.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
-#include "tools/backends/servers/program_files.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/run/check_cost.hpp"
 #include "tools/core/run/crash_codes.hpp"
@@ -50,9 +48,9 @@ std::optional<RunRecord> failure_of(const ReferencedRun& run, const std::string&
 std::optional<ShrinkResult> shrink_with_progress(
     const ReferencedRun& run, const RunRecord& failure, std::optional<Scenario> known,
     const RunFlags& flags, Environment& env, const std::function<void(const ShrinkResult&)>& save) {
-  const bool has_servers = run.scenario.scenario.protocol == kDeployment;
+  const bool counts_runs = run.scenario.scenario.traits().has_slow_runs;
   Progress progress(env, flags.progress, false, "shrinking",
-                    has_servers ? kServerShrinkRunsMax : kSearchedEventsMax, {});
+                    counts_runs ? kServerShrinkRunsMax : kSearchedEventsMax, {});
   std::string best;
   std::uint64_t runs = 0;
   std::uint64_t spent = 0;
@@ -60,7 +58,7 @@ std::optional<ShrinkResult> shrink_with_progress(
   options.starts_with_original = true;
   options.on_progress = [&](std::uint64_t runs_now, std::uint64_t events) {
     runs = runs_now;
-    spent = has_servers ? runs : events;
+    spent = counts_runs ? runs : events;
     progress.update_search(runs, spent, best);
   };
   options.on_smaller = [&](const ShrinkResult& smaller) {
@@ -89,7 +87,7 @@ std::optional<Scenario> read_counterexample_file(const std::string& file,
                                                  const protocols::ProtocolSpec& spec) {
   std::error_code ignored;
   if (!std::filesystem::exists(file, ignored)) return std::nullopt;
-  return load_scenario(file, {spec}).scenario;
+  return reload_scenario(file, spec);
 }
 
 std::string counterexample_file_text(const ShrinkResult& counterexample,
@@ -113,8 +111,9 @@ std::optional<CounterexampleFile> shrink_to_file(const ReferencedRun& run,
   const protocols::ProtocolSpec& spec = *run.scenario.spec;
   std::string problem;
   const auto save = [&](ShrinkResult stored) {
-    stored.scenario.settings =
-        settings_for_folder(stored.scenario.settings, std::filesystem::path(file).parent_path());
+    if (stored.scenario.traits().has_link_safe_paths) {
+      relocate(stored.scenario, std::filesystem::path(file).parent_path());
+    }
     problem = write_file_atomically(file, counterexample_file_text(stored, spec));
   };
   std::optional<ShrinkResult> counterexample;

@@ -2,17 +2,12 @@
 
 #include <algorithm>
 #include <map>
-#include <nlohmann/json.hpp>
 #include <optional>
 #include <set>
 #include <vector>
 
-#include "tools/backends/servers/deployment.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
-#include "tools/backends/servers/program_files.hpp"
 #include "tools/core/run/crash_codes.hpp"
 #include "tools/core/run/regression_conditions.hpp"
-#include "tools/core/support/json.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -24,9 +19,9 @@ constexpr std::size_t kFaultsMax = 4;             // with more faults, no single
 // an edit reduces the failure rate to a tenth, the chance of missing the bug is 1 in 7; at a
 // quarter, it is below 1 in 100.
 constexpr std::uint64_t kFailuresDue = 20;
-// Runs of unmodified servers take seconds, so there are fewer of them.
-constexpr std::uint64_t kServerNeighboursMax = 8;
-constexpr std::uint64_t kServerFailuresDue = 5;
+// There are fewer runs if each takes seconds.
+constexpr std::uint64_t kSlowNeighboursMax = 8;
+constexpr std::uint64_t kSlowFailuresDue = 5;
 
 // Returns the run's roles, rarest first: the presence of a leader is more informative than that of
 // a follower. Returns an empty list if no node ever changed its role.
@@ -70,7 +65,7 @@ Neighbours probe_neighbours(const Scenario& kept,
                             const RunFirstSeed& run) {
   Neighbours neighbours;
   std::uint64_t events = 0;
-  const std::uint64_t most = kept.protocol == kDeployment ? kServerNeighboursMax : kNeighboursMax;
+  const std::uint64_t most = kept.traits().has_slow_runs ? kSlowNeighboursMax : kNeighboursMax;
   for (std::uint64_t k = 1; k <= most && events < kEventsMax; ++k) {
     const Scenario near = regression_variation(kept, k);
     const RunResult result = run(near);
@@ -150,10 +145,10 @@ std::string name_of(const std::string& protocol, const std::string& what) {
 Scenario guard_against(const RunResult& failure, const Scenario& run) {
   Scenario out = run;
   out.expect = {};
-  const bool has_servers = run.protocol == kDeployment;
-  const std::string system = has_servers ? Deployment(run.settings).groups[0].name : run.protocol;
-  if (has_servers) out.settings[kBinariesSetting] = compact_json(binary_hashes(run.settings));
+  std::string system = run.backend->system_name();
+  if (system.empty()) system = run.protocol;
   RegressionGuard& guards = out.guards.emplace();
+  guards.binaries = run.backend->binary_hashes();
   ExpectedResult any;
   any.is_any = true;
   for (Step& step : out.steps) step.result = any;
@@ -168,7 +163,7 @@ Scenario guard_against(const RunResult& failure, const Scenario& run) {
   out.name = name_of(system, broken.title);
   out.about = broken.property ? broken.title : broken.name + ": " + broken.title;
   out.checks = {broken.check};
-  if (has_servers) {  // Their properties are always checked.
+  if (run.traits().checks_all_properties) {
     if (!broken.property) out.checks.emplace_back().kind = Check::Kind::properties;
   } else if (broken.property) {
     out.checks.front().kind = Check::Kind::property;
@@ -192,7 +187,7 @@ std::optional<Scenario> new_regression(const Scenario& run, const RunFirstSeed& 
   guards.reached = choose(failure_conditions, neighbours);
   const std::uint64_t failed = neighbours.failed.size() + 1;
   const std::uint64_t reached = neighbours.passed.size() + failed;
-  const std::uint64_t due = run.protocol == kDeployment ? kServerFailuresDue : kFailuresDue;
+  const std::uint64_t due = run.traits().has_slow_runs ? kSlowFailuresDue : kFailuresDue;
   guards.runs = (due * reached + failed - 1) / failed;
   return regression;
 }

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "tools/analysis/shrink/explicit_run.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/run/regression_conditions.hpp"
 
@@ -54,7 +53,7 @@ Scenario with_more_clients(Scenario scenario, int before, int after) {
 
 std::uint64_t replay_runs_max(const Scenario& regression) {
   const std::uint64_t needed = regression.guards->runs;
-  return regression.protocol == kDeployment ? 4 * needed : 1'000 + 20 * needed;
+  return regression.traits().has_slow_runs ? 4 * needed : 1'000 + 20 * needed;
 }
 
 }  // namespace
@@ -64,8 +63,7 @@ Scenario regression_variation(const Scenario& regression, std::uint64_t k) {
   if (k == 0) return near;
   near.seeds = {k, k};
   near.randomness = sim::Randomness::drawn;
-  // The faults must keep their durations relative to the timeouts of unmodified servers.
-  if (near.protocol == kDeployment) return near;
+  if (near.traits().has_fixed_configuration) return near;
   if (k % 3 == 1) near = at_pace(std::move(near), 2, 1);
   if (k % 3 == 2) near = at_pace(std::move(near), 1, 2);
   return with_more_clients(std::move(near), static_cast<int>(k / 3 % 3),

@@ -5,7 +5,6 @@
 #include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/analysis/shrink/rounding.hpp"
 #include "tools/analysis/shrink/run_minimizer.hpp"
-#include "tools/backends/servers/deployment.hpp"
 #include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/scenario/print.hpp"
@@ -42,14 +41,14 @@ std::vector<Scenario> with_other_targets(const Scenario& scenario,
   const std::string fault = fault_text(scenario.faults.front());
   const std::string text = resolved_text(scenario);
   std::vector<Scenario> variations;
-  for (const NodeGroup& group : Deployment(scenario.settings).groups) {
-    for (auto a = group.nodes.begin(); a != group.nodes.end(); ++a) {
-      for (auto b = a + 1; b != group.nodes.end(); ++b) {
+  for (const std::vector<std::string>& nodes : scenario.backend->interchangeable_nodes()) {
+    for (auto a = nodes.begin(); a != nodes.end(); ++a) {
+      for (auto b = a + 1; b != nodes.end(); ++b) {
         const std::string swapped = with_names_swapped(fault, *a, *b);
         if (swapped == fault) continue;
-        const LoadedScenario loaded = load_scenario_text(
-            "-", std::string(text).replace(text.rfind(fault), fault.size(), swapped), {spec});
-        if (loaded.scenario) variations.emplace_back(scenario).faults = loaded.scenario->faults;
+        const std::optional<Scenario> loaded = reload_scenario_text(
+            std::string(text).replace(text.rfind(fault), fault.size(), swapped), spec);
+        if (loaded) variations.emplace_back(scenario).faults = loaded->faults;
       }
     }
   }
@@ -166,7 +165,7 @@ class ServerRunMinimizer {
   }
 
   bool is_loadable(const Scenario& candidate) const {
-    return load_scenario_text("-", resolved_text(candidate), {runner_.spec()}).scenario.has_value();
+    return reload_scenario_text(resolved_text(candidate), runner_.spec()).has_value();
   }
 
   // The loader rejects the candidate if a fault or a step names another client.

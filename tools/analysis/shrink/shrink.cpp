@@ -8,7 +8,6 @@
 #include "tools/analysis/shrink/server_shrink.hpp"
 #include "tools/analysis/shrink/simplify.hpp"
 #include "tools/analysis/shrink/small_cluster_search.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/run/programs.hpp"
 #include "tools/core/scenario/load_checks.hpp"
@@ -219,7 +218,7 @@ std::optional<ShrinkResult> shrink_open_loop(CandidateRunner& runner, const Scen
 std::optional<ShrinkResult> shrink_by_kind(CandidateRunner& runner, const Scenario& run,
                                            const ShrinkOptions& options) {
   const FailureCause& cause = runner.cause();
-  if (run.protocol == kDeployment && !is_load_code(cause.identity().code)) {
+  if (run.traits().has_fixed_configuration && !is_load_code(cause.identity().code)) {
     return shrink_server_run(runner, run, options);
   }
   if (cause.kind() == FailureCause::Kind::limit) return shrink_under_load(runner, run, options);
@@ -244,8 +243,7 @@ std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::Protoco
                   [](const Check& check) { return check.kind == Check::Kind::load; });
   }
   CandidateRunner::Limits limits = options.limits;
-  if (run.protocol == kDeployment)
-    limits.runs_max = std::min(limits.runs_max, kServerShrinkRunsMax);
+  if (run.traits().has_slow_runs) limits.runs_max = std::min(limits.runs_max, kServerShrinkRunsMax);
   const FailureCause cause(expecting, spec, failure, options.compares_variant);
   CandidateRunner runner(cause, limits, options.on_progress);
   const auto completed = [&](ShrinkResult result) {

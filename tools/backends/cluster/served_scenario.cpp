@@ -6,11 +6,9 @@
 
 #include "checkers/core/codes.hpp"
 #include "sim/faults/registry.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/run/check_availability.hpp"
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/scenario/load_checks.hpp"
-#include "tools/core/scenario/service_graph.hpp"
 #include "tools/core/scenario/topology.hpp"
 #include "tools/core/support/numbers.hpp"
 
@@ -76,13 +74,8 @@ SetupError only_simulated(const Scenario& scenario, const std::string& reason) {
 }  // namespace
 
 ClusterConfig cluster_config_of(const Scenario& scenario, const std::string& name) {
-  if (runs_external_programs(scenario.protocol)) {
-    throw only_simulated(scenario,
-                         "its nodes are external programs; start them yourself, and check them "
-                         "with `sim record`");
-  }
-  if (has_service_graph(scenario))
-    throw only_simulated(scenario, "a graph of `services` is a model; simulate it with `sim run`");
+  const std::string reason(scenario.traits().simulation_only_reason);
+  if (!reason.empty()) throw only_simulated(scenario, reason);
   ClusterConfig config{{}, scenario.variant, scenario.settings};
   config.stack_size = std::max(config.stack_size, scenario.stack_size);
   for (const std::string& node : scenario.nodes) {

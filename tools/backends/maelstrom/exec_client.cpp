@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "sim/world.hpp"
-#include "tools/backends/maelstrom/exec_protocol.hpp"
-#include "tools/backends/supervisor/node_errors.hpp"
+#include "tools/backends/maelstrom/exec_program.hpp"
+#include "tools/core/run/node_errors.hpp"
 #include "tools/core/workload/workload_spec.hpp"
 
 namespace ordeal::tools {
@@ -46,8 +46,8 @@ std::string abridged_json(const Json& message) {
 ExecClient::ExecClient(const protocols::Cluster& cluster, sim::Node& machine,
                        const protocols::ClientOptions& client)
     : machine_(machine),
-      workload_(*find_exec_workload(cluster.settings.at(kWorkloadSetting))),
-      command_(command_of(cluster.settings)),
+      workload_(*find_exec_workload(ExecState::of(cluster)->workload)),
+      command_(ExecState::of(cluster)->command_line()),
       timeout_(client.timeout),
       has_text_values_(client.has_text_values),
       server_(cluster.nodes[index_of_client(machine) % cluster.nodes.size()]),

@@ -18,19 +18,35 @@
 #include <vector>
 
 #include "sim/node.hpp"
-#include "tools/backends/maelstrom/node_folder.hpp"
+#include "tools/backends/host/node_folder.hpp"
 #include "tools/backends/maelstrom/program_log.hpp"
 #include "tools/backends/maelstrom/reported_state.hpp"
 #include "tools/backends/maelstrom/wire.hpp"
 #include "tools/backends/supervisor/launcher.hpp"
-#include "tools/backends/supervisor/node_errors.hpp"
 #include "tools/backends/supervisor/supervision.hpp"
+#include "tools/core/run/node_errors.hpp"
 
 namespace ordeal::tools {
 
+/// Command lines, by the name of the version. The empty name stands for `nodes.exec`, which also
+/// serves each version that has no command of its own.
+using ExecCommands = std::map<std::string, std::vector<std::string>>;
+
 /// The state that all nodes, versions and incarnations of one run share.
 struct ExecState {
-  std::vector<std::vector<std::string>> commands;  ///< of all versions
+  /// Returns the state of the cluster's run. REQUIRES: the backend has prepared `cluster`.
+  static std::shared_ptr<ExecState> of(const protocols::Cluster& cluster) {
+    return std::static_pointer_cast<ExecState>(
+        std::const_pointer_cast<void>(cluster.shared_by_versions.at(sim::kNoNode)));
+  }
+  /// Returns the command line of a version, or of `nodes.exec`, as the scenario has it.
+  const std::vector<std::string>& command_line(const std::string& version = "") const {
+    return command_lines.at(command_lines.contains(version) ? version : "");
+  }
+
+  ExecCommands command_lines;
+  std::string workload;  ///< the kind, which determines the message format
+  std::vector<std::vector<std::string>> commands;  ///< of traced programs, with absolute paths
   std::optional<Launcher> launcher;                ///< created when the first traced program starts
   Supervision supervision;                         ///< of traced programs
   std::map<sim::NodeId, NodeFolder> folders;       ///< of untraced programs

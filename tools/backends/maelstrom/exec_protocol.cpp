@@ -12,31 +12,18 @@
 #include "tools/backends/maelstrom/topology.hpp"
 #include "tools/backends/maelstrom/traced_program.hpp"
 #include "tools/backends/maelstrom/untraced_program.hpp"
+#include "tools/core/scenario/backends.hpp"
 #include "tools/core/support/comma_list.hpp"
-#include "tools/course/checks/paxos_messages.hpp"
-#include "tools/course/checks/raft_properties.hpp"
-#include "tools/course/checks/shard_placement.hpp"
+#include "tools/course/checks/program_properties.hpp"
 
 namespace ordeal::tools {
 namespace {
-
-constexpr const char* kPropertiesSetting = "properties";
-
-// Creates the properties that the setting `properties` selects.
-using PropertiesFactory = std::unique_ptr<protocols::Properties> (*)(const protocols::Cluster&,
-                                                                     ExecState&);
-
-template <bool has_log>
-std::unique_ptr<protocols::Properties> make_raft_properties(const protocols::Cluster& cluster,
-                                                            ExecState& state) {
-  return std::make_unique<ExecRaftProperties>(cluster, state, has_log);
-}
 
 struct ExecSettings {
   ExecOptions::TimeMode time_mode = ExecOptions::TimeMode::traced;
   std::string_view topology = "grid";
   std::string_view services = "all";
-  PropertiesFactory properties = nullptr;
+  std::string_view properties = kNoProperties;
 };
 
 std::vector<protocols::Setting> exec_settings(ExecSettings& settings) {
@@ -63,19 +50,13 @@ std::vector<protocols::Setting> exec_settings(ExecSettings& settings) {
                                  "the Maelstrom services that the nodes can use"),
       protocols::Setting::choice(
           kPropertiesSetting, settings.properties,
-          {{"none", nullptr},
-           {"raft_election", &make_raft_properties<false>},
-           {"raft", &make_raft_properties<true>},
-           {"paxos", &make_paxos_message_properties},
-           {"shards", &make_shard_placement_properties}},
+          {{kNoProperties, kNoProperties},
+           {"raft_election", "raft_election"},
+           {"raft", "raft"},
+           {"paxos", "paxos"},
+           {"shards", "shards"}},
           "the properties that are checked on the nodes' messages and reported state"),
   };
-}
-
-std::shared_ptr<ExecState> state_of(const protocols::Cluster& cluster) {
-  std::shared_ptr<const void>& slot = cluster.shared_by_versions[sim::kNoNode];
-  if (!slot) slot = std::make_shared<ExecState>();
-  return std::static_pointer_cast<ExecState>(std::const_pointer_cast<void>(slot));
 }
 
 // Collects the programs' logs and warnings. Tracks whether untraced programs stay in lockstep with
@@ -84,12 +65,13 @@ class ExecProperties final : public protocols::Properties {
  public:
   explicit ExecProperties(const protocols::Cluster& cluster)
       : cluster_(cluster),
-        supervised_(cluster.world, state_of(cluster)->supervision,
+        supervised_(cluster.world, ExecState::of(cluster)->supervision,
                     [](sim::NodeId) { return "it has not answered init"; }) {
     if (is_traced(cluster.settings)) determinism_ = protocols::Determinism::same_machine;
-    const auto make = protocols::parse_settings(exec_settings, cluster.settings).properties;
-    selected_ =
-        make == nullptr ? std::make_unique<Properties>() : make(cluster, *state_of(cluster));
+    const auto name = protocols::parse_settings(exec_settings, cluster.settings).properties;
+    selected_ = name == kNoProperties
+                    ? std::make_unique<Properties>()
+                    : find_program_properties(name)(cluster, *ExecState::of(cluster));
     cluster.world.watch<BackgroundActivity>([this](const BackgroundActivity&, sim::Node&) {
       determinism_ = protocols::Determinism::nondeterministic;
     });
@@ -126,13 +108,13 @@ class ExecProperties final : public protocols::Properties {
 
   std::vector<protocols::Diagnostic> diagnostics() const override {
     protocols::Diagnostic unhandled{kUnhandledMessagesTitle, {}};
-    for (const auto& [text, nodes] : state_of(cluster_)->unsupported) {
+    for (const auto& [text, nodes] : ExecState::of(cluster_)->unsupported) {
       unhandled.lines.push_back(comma_list({nodes.begin(), nodes.end()}) + ": " + text);
     }
     std::vector<protocols::Diagnostic> diagnostics;
     if (!unhandled.lines.empty()) diagnostics.push_back(unhandled);
     supervised_.add_diagnostics(diagnostics);
-    if (const auto& launcher = state_of(cluster_)->launcher)
+    if (const auto& launcher = ExecState::of(cluster_)->launcher)
       launcher->add_executables(cluster_.world, diagnostics);
     return diagnostics;
   }
@@ -147,7 +129,7 @@ class ExecProperties final : public protocols::Properties {
           "timers, threads and random numbers are not repeatable: " +
           sim::process::tracing_obstacle());
     }
-    if (auto stale = stale_program_warning(command_of(cluster_.settings).front())) {
+    if (auto stale = stale_program_warning(ExecState::of(cluster_)->command_line().front())) {
       warnings.push_back(*std::move(stale));
     }
     std::ranges::move(supervised_.warnings(), std::back_inserter(warnings));
@@ -157,7 +139,7 @@ class ExecProperties final : public protocols::Properties {
 
   std::vector<protocols::NodeLog> logs() const override {
     std::vector<protocols::NodeLog> logs;
-    for (const auto& [id, log] : state_of(cluster_)->logs) {
+    for (const auto& [id, log] : ExecState::of(cluster_)->logs) {
       logs.push_back({cluster_.world.node(id).name(), log.text()});
     }
     return logs;
@@ -190,11 +172,12 @@ std::vector<std::string> absolute_paths(std::vector<std::string> command) {
 std::shared_ptr<const sim::ProgramFactory> boot_exec(const protocols::Cluster& cluster,
                                                      sim::NodeId /*node*/) {
   const ExecSettings settings = protocols::parse_settings(exec_settings, cluster.settings);
-  ExecOptions options{absolute_paths(command_of(cluster.settings)), cluster.nodes, "",
-                      settings.time_mode, state_of(cluster)};
-  if (cluster.settings.at(kWorkloadSetting) == "broadcast") options.topology = settings.topology;
+  const std::shared_ptr<ExecState> state = ExecState::of(cluster);
+  ExecOptions options{absolute_paths(state->command_line(cluster.version)), cluster.nodes, "",
+                      settings.time_mode, state};
+  if (state->workload == "broadcast") options.topology = settings.topology;
   if (is_traced(cluster.settings)) {
-    options.state->commands.push_back(options.command);
+    state->commands.push_back(options.command);
     return sim::runs<TracedProgram>(options);
   }
   if (requests_tracing(cluster.settings)) options.time_mode = ExecOptions::TimeMode::watched;
@@ -202,14 +185,6 @@ std::shared_ptr<const sim::ProgramFactory> boot_exec(const protocols::Cluster& c
 }
 
 }  // namespace
-
-std::string command_setting(const std::vector<std::string>& command) {
-  return compact_json(Json(command));
-}
-
-std::vector<std::string> command_of(const protocols::Settings& settings) {
-  return Json::parse(settings.at(kCommandSetting)).get<std::vector<std::string>>();
-}
 
 bool requests_tracing(const protocols::Settings& settings) {
   const auto time = settings.find(kTimeSetting);
@@ -220,16 +195,16 @@ bool is_traced(const protocols::Settings& settings) {
   return requests_tracing(settings) && sim::process::tracing_obstacle().empty();
 }
 
-bool has_reported_properties(const std::string& protocol, const protocols::Settings& settings) {
+bool has_reported_properties(const protocols::Settings& settings) {
   const auto properties = settings.find(kPropertiesSetting);
-  return protocol == kExec && properties != settings.end() && properties->second != "none";
+  return properties != settings.end() && properties->second != kNoProperties;
 }
 
 protocols::ProtocolSpec exec_protocol() {
   protocols::ProtocolSpec spec;
   spec.name = kExec;
   spec.needs_node_per_client = true;
-  spec.about = "external programs that implement the Maelstrom protocol: nodes: {exec: [COMMAND]}";
+  spec.about = find_backend(kExec)->about;
   for (const ExecWorkload& workload : exec_workloads()) {
     const bool is_known =
         // one workload can have two Maelstrom names
@@ -246,7 +221,7 @@ protocols::ProtocolSpec exec_protocol() {
   spec.prerequisites = {{{"topology"}, protocols::kNeedsWorkload, "broadcast"}};
   spec.min_healthy_nodes = [](const protocols::Settings& settings, std::size_t nodes) {
     const bool is_consensus =
-        has_reported_properties(kExec, settings) && settings.at(kPropertiesSetting) != "shards";
+        has_reported_properties(settings) && settings.at(kPropertiesSetting) != "shards";
     return is_consensus ? nodes / 2 + 1 : nodes;
   };
   spec.leader_condition = [](const protocols::Settings&) {
@@ -255,7 +230,7 @@ protocols::ProtocolSpec exec_protocol() {
   spec.commands = {operator_request_spec()};
   spec.run_command = [](const protocols::Cluster& cluster, sim::Node& admin,
                         const protocols::Command& command) {
-    return run_operator_request(admin, command, ++state_of(cluster)->operator_requests);
+    return run_operator_request(admin, command, ++ExecState::of(cluster)->operator_requests);
   };
   spec.boot = boot_exec;
   spec.add_auxiliary_nodes = [](const protocols::Cluster& cluster) {

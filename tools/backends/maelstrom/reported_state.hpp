@@ -11,21 +11,10 @@
 #include <vector>
 
 #include "protocols/api/protocol_spec.hpp"
+#include "tools/core/run/program_events.hpp"
 #include "tools/core/support/json.hpp"
 
 namespace ordeal::tools {
-
-/// The trace event that follows each report.
-struct StateReport {
-  std::string changes;  ///< E.g. "commit = 3, log[4..] = 2 2".
-};
-BOOST_DESCRIBE_STRUCT(StateReport, (), (changes))
-
-/// The trace event for a line of a traced program's standard error.
-struct Log {
-  std::string line;
-};
-BOOST_DESCRIBE_STRUCT(Log, (), (line))
 
 struct ReportedEntry {
   std::uint64_t term = 0;

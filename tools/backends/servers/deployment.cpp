@@ -2,57 +2,12 @@
 
 #include <csignal>
 #include <filesystem>
-#include <nlohmann/json.hpp>
 #include <stdexcept>
 
 #include "sim/process/host.hpp"
-#include "tools/backends/drivers/driver_program.hpp"
-#include "tools/backends/maelstrom/exec_protocol.hpp"
-#include "tools/core/support/json.hpp"
 
 namespace ordeal::tools {
 namespace {
-
-Probe probe_of(const Json& json) {
-  return {json.value("log", ""), json.value<std::uint16_t>("port", 0),
-          json.value("command", Arguments())};
-}
-
-RecoveryOptions recovery_of(const Json& json) {
-  RecoveryOptions recovery;
-  recovery.state = json.value("state", Arguments());
-  if (json.contains("after")) sim::parse_duration(json["after"], recovery.after);
-  if (json.contains("within")) sim::parse_duration(json["within"], recovery.within);
-  recovery.hold_back = json.value("hold_back", "");
-  recovery.restarts = json.value("restart", true);
-  return recovery;
-}
-
-NodeGroup node_group_of(const Json& json) {
-  NodeGroup group;
-  group.name = json.at("name");
-  if (!json.contains("count")) group.nodes = {group.name};
-  for (int i = 1; i <= json.value("count", 0); ++i)
-    group.nodes.push_back(group.name + std::to_string(i));
-  group.command = json.value("command", Arguments());
-  group.setup = json.value("setup", Arguments());
-  group.environment = json.value("env", Variables());
-  group.files = json.value("files", Variables());
-  if (json.contains("ready")) group.ready = probe_of(json["ready"]);
-  group.after = json.value("after", "");
-  const Json roles = json.value("roles", Json::object());
-  for (const auto& [role, probe] : roles.items()) group.roles[role] = probe_of(probe);
-  group.failpoints = json.value("failpoints", Variables());
-  const Json versions = json.value("versions", Json::object());
-  for (const auto& [name, version] : versions.items()) {
-    group.versions[name] = version.value("command", Arguments());
-  }
-  if (json.contains("restart")) sim::parse_duration(json["restart"], group.restart.emplace());
-  group.stop_signal = json.value("stop_signal", group.stop_signal);
-  group.packages = json.value("packages", Arguments());
-  if (json.contains("recovery")) group.recovery = recovery_of(json["recovery"]);
-  return group;
-}
 
 std::optional<std::string> field_of(const PlaceholderScope& node, const std::string& field) {
   if (field == "name") return node.name;
@@ -119,20 +74,6 @@ std::size_t placeholder_end(const std::string& text, std::size_t open) {
 }
 
 }  // namespace
-
-Deployment::Deployment(const protocols::Settings& settings) {
-  for (const Json& group : Json::parse(settings.at(kGroupsSetting))) {
-    groups.push_back(node_group_of(group));
-  }
-  if (!settings.contains(kClientSetting)) return;
-  const Json client = Json::parse(settings.at(kClientSetting));
-  client_command = client.value("command", Arguments());
-  client_environment = client.value("env", Variables());
-  client_urls = client.value("connect", Arguments());
-  if (client_urls.empty() || !settings.contains(kWorkloadSetting)) return;
-  client_command = {std::filesystem::read_symlink("/proc/self/exe"), kDriverFlag,
-                    settings.at(kWorkloadSetting), client.value("isolation", "default")};
-}
 
 const NodeGroup& Deployment::group_of(std::size_t node) const {
   auto group = groups.begin();

@@ -1,25 +1,29 @@
 #pragma once
 // Describes a cluster of unmodified servers: the node groups of a scenario and its client program.
-// The scenario parser validates them and stores them as JSON in the protocol's settings.
 
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
-#include "protocols/api/setting_spec.hpp"
 #include "sim/core/time.hpp"
 
 namespace ordeal::tools {
 
-// The settings that hold a deployment.
-inline constexpr const char* kGroupsSetting = "groups";    ///< The list under `nodes`.
-inline constexpr const char* kClientSetting = "client";    ///< The program of `clients`.
-inline constexpr const char* kVersionSetting = "version";  ///< A key of NodeGroup::versions.
-
 using Arguments = std::vector<std::string>;
 using Variables = std::map<std::string, std::string>;
+
+/// The keys of a map that the scenario states. The others have their defaults, and are not printed.
+using StatedKeySet = std::set<std::string>;
+
+/// A map of the scenario. Runs visit it in sorted order, but it is printed in the order of the
+/// file.
+template <class T>
+struct ListedMap : std::map<std::string, T> {
+  std::vector<std::string> order;
+};
 
 /// A test of a server's state. Exactly one member is set.
 struct Probe {
@@ -35,6 +39,7 @@ struct RecoveryOptions {
   sim::Duration within = std::chrono::minutes(1);  ///< The time that replicas get to converge.
   std::string hold_back;  ///< A node that is paused throughout the workload.
   bool restarts = true;
+  StatedKeySet stated;
 };
 
 /// Nodes that run the same server. All texts may contain placeholders; see expand_placeholders().
@@ -43,33 +48,36 @@ struct NodeGroup {
   std::vector<std::string> nodes;  ///< `name` followed by 1, 2, ..., or `name` for a single node.
   Arguments command;
   Arguments setup;  ///< Runs before the server if the disk is empty.
-  Variables environment;
-  Variables files;  ///< Contents by path. They are written if the disk is empty.
+  ListedMap<std::string> environment;
+  ListedMap<std::string> files;  ///< Contents by path. They are written if the disk is empty.
   std::optional<Probe> ready;
   std::string after;  ///< The first start waits until this group is ready.
-  std::map<std::string, Probe> roles;
-  Variables failpoints;  ///< Regular expressions for log lines, by the name of the failpoint.
-  std::map<std::string, Arguments> versions;
+  ListedMap<Probe> roles;
+  ListedMap<std::string> failpoints;  ///< Regular expressions for log lines, by name.
+  ListedMap<Arguments> versions;
   /// If set, the server may exit by itself, and is started again after this delay.
   std::optional<sim::Duration> restart;
   std::string stop_signal = "SIGTERM";
   std::vector<std::string> packages;  ///< The Debian packages that provide the programs.
   std::optional<RecoveryOptions> recovery;
+  StatedKeySet stated;
+};
+
+/// The program that each client runs. It has either a command or URLs, unless there are no clients.
+struct ClientProgram {
+  Arguments command;
+  Arguments urls;  ///< `connect`, for a built-in driver.
+  std::string isolation = "default";
+  ListedMap<std::string> environment;
+  StatedKeySet stated;
 };
 
 struct Deployment {
-  /// REQUIRES: the scenario parser has produced `settings`.
-  explicit Deployment(const protocols::Settings& settings);
-
   /// Returns the group of a node, by its position among all nodes.
   const NodeGroup& group_of(std::size_t node) const;
 
   std::vector<NodeGroup> groups;
-  /// For a built-in driver, the first arguments of tools/backends/drivers/driver_program.hpp, up to
-  /// ISOLATION.
-  Arguments client_command;
-  Arguments client_urls;  ///< `connect`; empty unless the clients use a built-in driver.
-  Variables client_environment;
+  ClientProgram client;
 };
 
 /// The node for which placeholders are expanded.

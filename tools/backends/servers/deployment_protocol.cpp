@@ -4,11 +4,11 @@
 
 #include "sim/net/segment.hpp"
 #include "sim/net/transport.hpp"
-#include "tools/backends/maelstrom/exec_protocol.hpp"
 #include "tools/backends/servers/deployment_state.hpp"
 #include "tools/backends/servers/line_client.hpp"
 #include "tools/backends/servers/recovery_check.hpp"
 #include "tools/backends/servers/server.hpp"
+#include "tools/core/scenario/backends.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -184,7 +184,7 @@ protocols::ProtocolSpec deployment_protocol() {
   protocols::ProtocolSpec spec;
   spec.name = kDeployment;
   spec.needs_node_per_client = true;
-  spec.about = "unmodified Linux servers: nodes: [{name: db, count: 3, command: [COMMAND]}]";
+  spec.about = find_backend(kDeployment)->about;
   spec.workloads = {"register", "set",  "counter",     "queue",       "log",     "unique-ids",
                     "lock",     "bank", "list-append", "rw-register", "commands"};
   spec.accepts_text_values = true;
@@ -194,9 +194,7 @@ protocols::ProtocolSpec deployment_protocol() {
   spec.roles.emplace();
   spec.needs_fifo = true;
   spec.boot = [](const protocols::Cluster& cluster, sim::NodeId) {
-    const auto version = cluster.settings.find(kVersionSetting);
-    return sim::runs<Server>(DeploymentState::of(cluster),
-                             version != cluster.settings.end() ? version->second : "");
+    return sim::runs<Server>(DeploymentState::of(cluster), cluster.version);
   };
   spec.add_auxiliary_nodes = [](const protocols::Cluster& cluster) {
     const Deployment& deployment = DeploymentState::of(cluster)->deployment();
@@ -210,10 +208,6 @@ protocols::ProtocolSpec deployment_protocol() {
     return std::make_unique<DeploymentProperties>(cluster);
   };
   return spec;
-}
-
-bool runs_external_programs(const std::string& protocol) {
-  return protocol == kExec || protocol == kDeployment;
 }
 
 }  // namespace ordeal::tools

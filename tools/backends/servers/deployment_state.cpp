@@ -1,11 +1,13 @@
 #include "tools/backends/servers/deployment_state.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <system_error>
 
 #include "sim/sync.hpp"
-#include "tools/backends/supervisor/node_errors.hpp"
-#include "tools/backends/supervisor/search_path.hpp"
+#include "tools/backends/drivers/driver_program.hpp"
+#include "tools/backends/host/search_path.hpp"
+#include "tools/core/run/node_errors.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -26,9 +28,16 @@ Arguments paths_in(const Variables& variables) {
   return paths;
 }
 
+Deployment with_driver_command(Deployment deployment, const std::string& workload) {
+  ClientProgram& client = deployment.client;
+  if (client.urls.empty()) return deployment;
+  client.command = {expand_placeholders("{sim}", {}, {}), kDriverFlag, workload, client.isolation};
+  return deployment;
+}
+
 std::vector<Arguments> command_lines(const Deployment& deployment) {
-  std::vector<Arguments> lines = {deployment.client_command,
-                                  paths_in(deployment.client_environment)};
+  std::vector<Arguments> lines = {deployment.client.command,
+                                  paths_in(deployment.client.environment)};
   for (const NodeGroup& group : deployment.groups) {
     lines.insert(lines.end(), {group.command, group.setup, paths_in(group.environment)});
     if (group.ready) lines.push_back(group.ready->command);
@@ -38,6 +47,13 @@ std::vector<Arguments> command_lines(const Deployment& deployment) {
   }
   const std::string own_program = expand_placeholders("{sim}", {}, {});
   for (Arguments& line : lines) std::ranges::replace(line, std::string("{sim}"), own_program);
+  // In a checkout, this program loads its drivers and commands from a folder beside its own.
+  const auto runs_own_program = [&](const Arguments& line) {
+    return std::ranges::count(line, own_program) != 0;
+  };
+  if (std::ranges::any_of(lines, runs_own_program)) {
+    lines.push_back({std::filesystem::path(own_program).parent_path().parent_path() / "modules"});
+  }
   return lines;
 }
 
@@ -64,13 +80,14 @@ std::vector<std::string> LineBuffer::add(std::string_view bytes) {
 }
 
 std::shared_ptr<DeploymentState> DeploymentState::of(const protocols::Cluster& cluster) {
-  std::shared_ptr<const void>& slot = cluster.shared_by_versions[sim::kNoNode];
-  if (!slot) slot = std::make_shared<DeploymentState>(cluster.settings);
-  return std::static_pointer_cast<DeploymentState>(std::const_pointer_cast<void>(slot));
+  return std::static_pointer_cast<DeploymentState>(
+      std::const_pointer_cast<void>(cluster.shared_by_versions.at(sim::kNoNode)));
 }
 
-DeploymentState::DeploymentState(const protocols::Settings& settings)
-    : deployment_(settings), launcher_(command_lines(deployment_)) {}
+DeploymentState::DeploymentState(Deployment deployment, std::string workload)
+    : workload_(std::move(workload)),
+      deployment_(with_driver_command(std::move(deployment), workload_)),
+      launcher_(command_lines(deployment_)) {}
 
 std::size_t DeploymentState::server_count() const {
   std::size_t count = 0;
@@ -95,7 +112,7 @@ Command DeploymentState::command(sim::Node& node, const Arguments& arguments,
   Arguments expanded;
   for (const std::string& argument : arguments) expanded.push_back(expand(node, argument));
   Variables variables =
-      id < server_count() ? deployment_.group_of(id).environment : deployment_.client_environment;
+      id < server_count() ? deployment_.group_of(id).environment : deployment_.client.environment;
   for (auto& [name, value] : variables) value = expand(node, value);
   Command command = launcher_.command(std::move(expanded), variables);
   command.on_output = [this, &node, on_line = std::move(on_line),

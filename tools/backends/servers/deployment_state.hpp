@@ -12,14 +12,9 @@
 #include "tools/backends/servers/deployment.hpp"
 #include "tools/backends/supervisor/launcher.hpp"
 #include "tools/backends/supervisor/supervisor.hpp"
+#include "tools/core/run/program_events.hpp"
 
 namespace ordeal::tools {
-
-/// Trace event: a program wrote a line to its log.
-struct Log {
-  std::string line;
-};
-BOOST_DESCRIBE_STRUCT(Log, (), (line))
 
 /// Trace event: a server's process crashed, or exited although no fault explains that.
 struct ServerFailed {
@@ -39,11 +34,15 @@ class LineBuffer {
 
 class DeploymentState {
  public:
-  /// Returns the state of the cluster's run, creating it on first use. Starts no process.
+  /// Returns the state of the cluster's run. REQUIRES: the backend has prepared `cluster`.
   static std::shared_ptr<DeploymentState> of(const protocols::Cluster& cluster);
-  explicit DeploymentState(const protocols::Settings& settings);
+  /// `workload` is the kind of the workload. Starts no process.
+  DeploymentState(Deployment deployment, std::string workload);
 
+  /// For a built-in driver, the client's command has the first arguments of
+  /// tools/backends/drivers/driver_program.hpp, up to ISOLATION.
   const Deployment& deployment() const { return deployment_; }
+  const std::string& workload() const { return workload_; }
   const Launcher& launcher() const { return launcher_; }
   sim::process::Host& host(sim::Node& node) const { return launcher_.host(node); }
   /// Returns `text` with the placeholders expanded for `node`, a server or a client.
@@ -89,6 +88,7 @@ class DeploymentState {
  private:
   std::size_t server_count() const;
 
+  std::string workload_;
   Deployment deployment_;
   Launcher launcher_;
   std::map<sim::NodeId, std::string> logs_;

@@ -1,7 +1,6 @@
 #include "tools/backends/servers/line_client.hpp"
 
 #include "sim/sync.hpp"
-#include "tools/backends/maelstrom/exec_protocol.hpp"
 #include "tools/backends/servers/deployment_state.hpp"
 #include "tools/core/support/exit_code.hpp"
 #include "tools/core/workload/commands.hpp"
@@ -22,11 +21,11 @@ class LineClient final : public protocols::Client {
         timeout_(options.timeout),
         has_text_values_(options.has_text_values),
         changed_(machine),
-        arguments_(state_->deployment().client_command) {
-    const std::string& kind = cluster.settings.at(kWorkloadSetting);
+        arguments_(state_->deployment().client.command) {
+    const std::string& kind = state_->workload();
     workload_ = Workload::default_value(kind);
     encoder_ = find_workload(kind)->make(workload_, 1);
-    const Arguments& urls = state_->deployment().client_urls;
+    const Arguments& urls = state_->deployment().client.urls;
     if (urls.empty()) return;
     // As in `sim record`, a client moves on to the next URL after an indeterminate operation.
     const std::size_t clients = cluster.world.node_count() - cluster.nodes.size();
@@ -89,7 +88,7 @@ class LineClient final : public protocols::Client {
                             has_text_values_);
     }
     if (!status_) return Outcome::in_doubt("timeout");
-    if (!state_->deployment().client_urls.empty() &&
+    if (!state_->deployment().client.urls.empty() &&
         status_->code == static_cast<int>(ExitCode::usage)) {
       state_->fail_to_start(machine_, "the built-in driver cannot run");
     }

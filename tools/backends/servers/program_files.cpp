@@ -3,45 +3,35 @@
 #include <algorithm>
 #include <fstream>
 #include <functional>
-#include <nlohmann/json.hpp>
 #include <set>
 #include <sstream>
 
 #include "sim/core/hash.hpp"
 #include "sim/trace/trace.hpp"
-#include "tools/backends/servers/deployment.hpp"
+#include "tools/backends/host/search_path.hpp"
 #include "tools/backends/supervisor/launcher.hpp"
-#include "tools/backends/supervisor/search_path.hpp"
-#include "tools/core/support/json.hpp"
 
 namespace ordeal::tools {
 namespace {
 
 // Receives a command line, and the PATH that the scenario sets for it or else an empty string.
-using CommandLineVisitor = std::function<void(Json& line, const std::string& path)>;
+using CommandLineVisitor = std::function<void(Arguments& line, const std::string& path)>;
 
-void visit_command_lines(Json& json, std::string path, const CommandLineVisitor& visit) {
-  if (!json.is_structured()) return;
-  if (json.contains("env") && json["env"].contains("PATH"))
-    path = json["env"]["PATH"].get<std::string>();
-  for (const auto& [key, value] : json.items()) {
-    const bool is_command_line =
-        (key == "command" || key == "setup" || key == "state") && value.is_array();
-    is_command_line ? visit(value, path) : visit_command_lines(value, path, visit);
+// Lets `visit` see, and possibly change, each command line, in the order of the printed scenario.
+void visit_command_lines(Deployment& deployment, const CommandLineVisitor& visit) {
+  const auto visit_in = [&](const Variables& environment, Arguments& line) {
+    if (!line.empty()) visit(line, environment.contains("PATH") ? environment.at("PATH") : "");
+  };
+  for (NodeGroup& group : deployment.groups) {
+    const auto visit_line = std::bind_front(visit_in, std::cref(group.environment));
+    visit_line(group.command);
+    visit_line(group.setup);
+    if (group.ready) visit_line(group.ready->command);
+    for (const std::string& role : group.roles.order) visit_line(group.roles.at(role).command);
+    for (const std::string& version : group.versions.order) visit_line(group.versions.at(version));
+    if (group.recovery) visit_line(group.recovery->state);
   }
-}
-
-// Returns `settings` after `visit` has seen, and possibly changed, each of their command lines.
-protocols::Settings with_command_lines(protocols::Settings settings,
-                                       const CommandLineVisitor& visit) {
-  if (!settings.contains(kGroupsSetting)) return settings;
-  for (const char* name : {kGroupsSetting, kClientSetting}) {
-    if (!settings.contains(name)) continue;
-    Json json = Json::parse(settings[name]);
-    visit_command_lines(json, "", visit);
-    settings[name] = compact_json(json);
-  }
-  return settings;
+  visit_in(deployment.client.environment, deployment.client.command);
 }
 
 // Returns the file that a node executes for `name`, or an empty string if there is none.
@@ -69,7 +59,7 @@ std::uint64_t fold_file(std::uint64_t hash, const std::string& path) {
 
 }  // namespace
 
-BinaryHashes binary_hashes(const protocols::Settings& settings) {
+BinaryHashes hash_program_files(Deployment deployment) {
   std::set<std::string> seen;
   std::map<std::string, std::uint64_t> hashes;
   const auto add = [&](const std::string& path) {
@@ -77,8 +67,7 @@ BinaryHashes binary_hashes(const protocols::Settings& settings) {
     std::uint64_t& hash = hashes[std::filesystem::path(path).filename()];
     hash = fold_file(hash, path);
   };
-  with_command_lines(settings, [&](const Json& line, const std::string& path) {
-    const Arguments arguments = line;
+  visit_command_lines(deployment, [&](const Arguments& arguments, const std::string& path) {
     add(program_path(arguments.front(), path));
     for (std::size_t i = 1; i < arguments.size(); ++i) {
       add(arguments[i]);
@@ -92,31 +81,10 @@ BinaryHashes binary_hashes(const protocols::Settings& settings) {
   return texts;
 }
 
-std::string changed_binaries_text(const BinaryHashes& recorded,
-                                  const protocols::Settings& settings) {
-  const BinaryHashes current = binary_hashes(settings);
-  std::string text;
-  for (const auto& [name, hash] : recorded) {
-    const std::string now = current.contains(name) ? current.at(name) : "missing";
-    if (now != hash) text += (text.empty() ? "" : ", ") + name + " (now " + now + ')';
-  }
-  return text;
-}
-
-std::string relative_file(const std::filesystem::path& file, const std::filesystem::path& folder) {
-  namespace fs = std::filesystem;
-  std::error_code error;
-  const fs::path here = fs::current_path(error);
-  const fs::path parent = fs::proximate((here / file).parent_path(), here / folder, error);
-  return error ? file : (parent / file.filename()).lexically_normal();
-}
-
-protocols::Settings settings_for_folder(protocols::Settings settings,
-                                        const std::filesystem::path& folder) {
-  return with_command_lines(std::move(settings), [&](Json& line, const std::string&) {
-    for (Json& argument : line) {
-      const std::string path = argument;
-      if (!path.starts_with('/') && is_host_file(path)) argument = relative_file(path, folder);
+void relocate_program_files(Deployment& deployment, const std::filesystem::path& folder) {
+  visit_command_lines(deployment, [&](Arguments& line, const std::string&) {
+    for (std::string& path : line) {
+      if (!path.starts_with('/') && is_host_file(path)) path = relative_file(path, folder);
     }
   });
 }

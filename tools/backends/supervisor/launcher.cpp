@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "tools/backends/supervisor/node_errors.hpp"
-#include "tools/backends/supervisor/search_path.hpp"
+#include "tools/backends/host/search_path.hpp"
+#include "tools/core/run/node_errors.hpp"
 #include "tools/core/support/comma_list.hpp"
 
 namespace ordeal::tools {
@@ -39,6 +39,13 @@ bool is_in_replaced_folder(const fs::path& file) {
 bool is_host_file(const std::string& path) {
   std::error_code ignored;
   return fs::is_regular_file(path, ignored) && !is_kernel_file(path);
+}
+
+std::string relative_file(const fs::path& file, const fs::path& folder) {
+  std::error_code error;
+  const fs::path here = fs::current_path(error);
+  const fs::path parent = fs::proximate((here / file).parent_path(), here / folder, error);
+  return error ? file : (parent / file.filename()).lexically_normal();
 }
 
 Launcher::Launcher(const std::vector<std::vector<std::string>>& command_lines, Files files) {

@@ -2,18 +2,24 @@
 // Turns the command lines of a scenario into commands for a traced host, such that a run depends on
 // the programs but not on the user's environment or on the location of the scenario:
 // - Programs get a fixed environment, plus the scenario's variables.
-// - Commands and their children look programs up in one PATH; see search_path.hpp.
+// - Commands and their children look programs up in one PATH; see host/search_path.hpp.
 // - An argument that names a file is replaced by its path below /run/files, where its folder is
 //   mounted.
 
+#include <filesystem>
 #include <map>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "protocols/api/property.hpp"
 #include "sim/process/host.hpp"
 
 namespace ordeal::tools {
+
+/// BackendTraits::simulation_only_reason of the backends that launch programs.
+inline constexpr std::string_view kExternalProgramsReason =
+    "its nodes are external programs; start them yourself, and check them with `sim record`";
 
 class Launcher {
  public:
@@ -51,6 +57,10 @@ class Launcher {
 /// Returns true if `path` is a regular file of the host, which can be read without blocking. Paths
 /// such as /dev/stderr and /proc/self/fd/1 are not, because they mean something else on a node.
 bool is_host_file(const std::string& path);
+
+/// Returns the path of `file` relative to `folder`. Both may be relative to the working directory.
+/// Symbolic links are resolved in folders, but not in the file's own name.
+std::string relative_file(const std::filesystem::path& file, const std::filesystem::path& folder);
 
 /// Returns a warning for each feature of Linux that a traced program used and that is not
 /// simulated.

@@ -192,9 +192,8 @@ ExitCode with_real_scenario(const std::string& name, const Args& sets,
   try {
     if (named->files.size() != 1)
       throw runtime::SetupError(sim::real::kBadFlag, name + " is a folder; name one scenario");
-    const protocols::ProtocolCatalog permitted = permitted_protocols(specs, env);
     const ValidatedScenarios read =
-        read_scenarios({named->files[0].file}, sets, permitted, env, "auto", "nothing was run");
+        read_scenarios({named->files[0].file}, sets, specs, env, "auto", "nothing was run");
     return read.exit == ExitCode::ok ? run(read.scenarios.front()) : read.exit;
   } catch (const runtime::SetupError& error) {
     env.err << list_item_line("", error.what());

@@ -4,8 +4,6 @@
 #include "tools/analysis/failure/causes.hpp"
 #include "tools/analysis/shrink/counterexample_file.hpp"
 #include "tools/analysis/shrink/counterexample_text.hpp"
-#include "tools/backends/maelstrom/exec_protocol.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/reference_flags.hpp"
 #include "tools/core/cli/run_flags.hpp"
@@ -50,7 +48,8 @@ Expectation violation_of(const RunResult& result) {
 // the original run, because the counterexample may have no randomness left to vary.
 std::string resumed_runs_text(const Style& style, const ReferencedRun& referenced, int jobs) {
   const ValidatedScenario& validated = referenced.scenario;
-  if (validated.scenario.protocol == kExec) return "";  // external programs cannot be rewound
+  const Rewinding rewinding = validated.scenario.traits().rewinding;
+  if (rewinding == Rewinding::none) return "";
   sim::StackPool stacks(validated.scenario.stack_size);
   const RunResult result =
       execute_run(validated, {referenced.seed, {}, false, false}, stacks).result;
@@ -64,7 +63,7 @@ std::string resumed_runs_text(const Style& style, const ReferencedRun& reference
                                     jobs, 10};
   if (result.has_crashed()) continuations.tries = 20;  // Each needs its own process.
   // Each costs a whole run. With fewer than six, no two confidence intervals could be disjoint.
-  if (validated.scenario.protocol == kDeployment) continuations = {10, jobs, 300};
+  if (rewinding == Rewinding::replay) continuations = {10, jobs, 300};
   // A continuation gets as much time as the run had. Given a day, all of them would fail.
   Scenario scenario = validated.scenario;
   if (!result.ended_by.empty()) scenario.run_time = result.simulated;
@@ -77,9 +76,9 @@ std::string resumed_runs_text(const Style& style, const ReferencedRun& reference
 std::string report_of(const Style& style, const CounterexampleFile& found,
                       const ReferencedRun& referenced, int jobs) {
   const protocols::ProtocolSpec& spec = *referenced.scenario.spec;
-  const LoadedScenario loaded = load_scenario(found.file, {spec});
-  sim::require(loaded.scenario.has_value(), "a scenario that sim writes can be read");
-  const ValidatedScenario validated{found.file, *loaded.scenario, &spec};
+  const std::optional<Scenario> loaded = reload_scenario(found.file, spec);
+  sim::require(loaded.has_value(), "a scenario that sim writes can be read");
+  const ValidatedScenario validated{found.file, *loaded, &spec};
   sim::StackPool stacks(validated.scenario.stack_size);
   const ExecuteOptions requested{validated.scenario.seeds.first, {}, false, false, true};
   FinishedRun run = execute_run(validated, requested, stacks);

@@ -15,6 +15,7 @@
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/usage.hpp"
 #include "tools/core/run/run_record.hpp"
+#include "tools/core/scenario/backends.hpp"
 #include "tools/core/scenario/fields.hpp"
 #include "tools/core/scenario/find_scenario.hpp"
 #include "tools/core/scenario/load.hpp"
@@ -71,7 +72,7 @@ std::string first_sentence(const std::string& about) {
 
 Entry entry_of(const std::string& name, const std::filesystem::path& file,
                const protocols::ProtocolCatalog& specs) {
-  const LoadedScenario loaded = load_scenario(file, specs);
+  const LoadedScenario loaded = load_scenario(file, specs, {}, {}, {.allows_programs = true});
   return {name, loaded.scenario ? first_sentence(loaded.scenario->about)
                                 : "(not readable: " + sim_command("lint") + ")"};
 }
@@ -142,7 +143,7 @@ void add_structure(const protocols::ProtocolSpec& spec, Entry& entry) {
 
 Entries protocols_of(const protocols::ProtocolCatalog& specs) {
   Entries entries;
-  for (const protocols::ProtocolEntry& protocol : specs) {
+  for (const protocols::ProtocolEntry& protocol : with_backends(specs)) {
     const protocols::ProtocolSpec& spec = protocol.get();
     Entry entry{spec.name, spec.about + (spec.paper.empty() ? "" : " (" + spec.paper + ')')};
     for (const protocols::VariantSpec& variant : spec.variants) {

@@ -6,7 +6,6 @@
 
 #include "sim/trace/trace.hpp"
 #include "tools/analysis/shrink/regression.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/commands/replay/debugger.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/reference_flags.hpp"
@@ -75,7 +74,7 @@ Comparison compare_with_stored(const ValidatedScenario& validated, const StoredR
   if (stored.sim != sim_version()) {
     comparison.remark = "it was made by sim " + stored.sim + ", and this is " + sim_version();
   }
-  const std::string changed = changed_binaries_text(stored.binaries, validated.scenario.settings);
+  const std::string changed = changed_binaries_text(stored.binaries, validated.scenario);
   if (!changed.empty()) comparison.remark = "changed since the run was saved: " + changed;
   return comparison;
 }
@@ -168,7 +167,7 @@ ExitCode debug(const ReferencedRun& run, const ReplayArgs& args, Args arguments,
     return ExitCode::ok;
   }
   if (args.json) return refuse("CLI007", "--gdb and --json exclude each other");
-  if (runs_external_programs(validated.scenario.protocol)) {
+  if (validated.scenario.traits().runs_processes) {
     return refuse("CLI007",
                   "--gdb debugs code in this process, but these nodes are external programs");
   }

@@ -1,8 +1,8 @@
 #include <nlohmann/json.hpp>
 
+#include "tools/commands/schema/schema.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/usage.hpp"
-#include "tools/core/scenario/schema.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -1,7 +1,6 @@
 #include <algorithm>
 
 #include "sim/trace/trace.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/commands/trace/trace_text.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/reference_flags.hpp"
@@ -193,7 +192,7 @@ ExitCode show_nodes(const ReferencedRun& run, sim::Time at, const std::vector<st
   options.seed = run.seed;
   options.stacks = &stacks;
   options.part = RunPart::trace;
-  if (!runs_external_programs(run.scenario.scenario.protocol)) {
+  if (!run.scenario.scenario.traits().runs_processes) {
     const auto failure = run_guarded(run.scenario.scenario, *run.scenario.spec, options).failure;
     if (failure && failure->crash_slice != 0 && failure->time <= at) {
       at = failure->time - sim::Duration(1);

@@ -45,7 +45,7 @@ ExitCode cmd_ui(const Args& arguments, const protocols::ProtocolCatalog& specs, 
   const ValidatedScenarios base =
       read_scenarios(args.scenario, {}, specs, env, "auto", "nothing is served");
   if (base.exit != ExitCode::ok) return base.exit;
-  const WebApp app(runs_folder(args.runs_dir, env), permitted_protocols(specs, env),
+  const WebApp app(runs_folder(args.runs_dir, env), specs, load_options(env),
                    base.scenarios.empty() ? std::nullopt : std::optional(base.scenarios.front()));
   const auto announce = [&](std::uint16_t chosen) {
     const std::string url = "http://127.0.0.1:" + std::to_string(chosen) + '/' + app.token() + '/';

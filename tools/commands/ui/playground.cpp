@@ -3,7 +3,6 @@
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/commands/ui/frame_recorder.hpp"
 #include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/scenario/load.hpp"
@@ -84,7 +83,6 @@ Json Playground::catalog() const {
   Json protocols = Json::array();
   for (const protocols::ProtocolEntry& entry : specs_) {
     const protocols::ProtocolSpec& spec = entry.get();
-    if (runs_external_programs(spec.name)) continue;
     Json variants = Json::array();
     for (const protocols::VariantSpec& variant : spec.variants)
       variants.push_back({{"name", variant.name}, {"about", variant.about}});
@@ -114,7 +112,8 @@ std::string Playground::base_text(const Json& request) const {
   const Json nodes = {{"count", request.at("count").get<std::uint64_t>()},
                       {"run", request.at("protocol").get<std::string>()},
                       {"variant", request.value("variant", "none")}};
-  const protocols::ProtocolSpec* spec = protocols::find_protocol(specs_, nodes["run"]);
+  const protocols::ProtocolSpec* spec =
+      protocols::find_protocol(specs_, nodes["run"].get<std::string>());
   return "sim: 1\nscenario: playground\nnodes: " + compact_json(nodes) +
          "\nnetwork: {latency: 4ms..8ms}\n" +
          (spec != nullptr && spec->client ? "clients: {count: 2}\n" : "");
@@ -135,13 +134,15 @@ ValidatedScenario Playground::load(const Json& request, const std::vector<SetOpt
   }
   sets.insert(sets.end(), more.begin(), more.end());
   const std::string file = base_ ? "resolved.yaml" : "playground.yaml";
-  LoadedScenario loaded = load_scenario_text(file, text, specs_, sets);
+  // Only the base scenario, which was loaded subject to --no-exec, may start programs.
+  const LoadOptions options{.allows_programs = base_ && base_->scenario.traits().runs_processes};
+  LoadedScenario loaded = load_scenario_text(file, text, specs_, sets, options);
   if (!loaded.scenario) {
     const auto error =
         std::ranges::find(loaded.diagnostics, Severity::error, &Diagnostic::severity);
     throw std::runtime_error(error->message + (error->help.empty() ? "" : "; " + error->help));
   }
-  const protocols::ProtocolSpec* spec = protocols::find_protocol(specs_, loaded.scenario->protocol);
+  const protocols::ProtocolSpec* spec = &loaded.scenario->backend->spec();
   return {file, std::move(*loaded.scenario), spec};
 }
 

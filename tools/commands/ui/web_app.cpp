@@ -101,9 +101,10 @@ std::string in_child_process(const std::function<std::string()>& work) {
 }  // namespace
 
 WebApp::WebApp(std::filesystem::path runs, const protocols::ProtocolCatalog& specs,
-               std::optional<ValidatedScenario> base)
+               LoadOptions load_options, std::optional<ValidatedScenario> base)
     : runs_(std::move(runs)),
       specs_(specs),
+      load_options_(load_options),
       playground_(specs, std::move(base)),
       token_(random_token()) {}
 
@@ -158,10 +159,9 @@ HttpResponse WebApp::report(const std::string& reference) const {
   const auto yaml = is_valid ? read_sweep_scenario(runs_, sweep, seed) : std::nullopt;
   if (!yaml) return http_error(404, "the campaign has no scenario for this run");
   const std::string html = in_child_process([&] {
-    LoadedScenario loaded = load_scenario_text("scenario.yaml", *yaml, specs_);
+    LoadedScenario loaded = load_scenario_text("scenario.yaml", *yaml, specs_, {}, load_options_);
     if (!loaded.scenario) throw std::runtime_error(render(loaded.diagnostics.front(), false));
-    const protocols::ProtocolSpec* spec =
-        protocols::find_protocol(specs_, loaded.scenario->protocol);
+    const protocols::ProtocolSpec* spec = &loaded.scenario->backend->spec();
     return html_report_of({"scenario.yaml", std::move(*loaded.scenario), spec}, seed);
   });
   return {200, kHtmlType, html, kReportPolicy};

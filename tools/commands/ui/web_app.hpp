@@ -18,7 +18,7 @@ class WebApp {
   /// `runs` is the folder of the campaign, and receives the scenarios that the playground saves.
   /// See Playground for `base`. Draws a new token; throws std::system_error if that fails.
   WebApp(std::filesystem::path runs, const protocols::ProtocolCatalog& specs,
-         std::optional<ValidatedScenario> base);
+         LoadOptions load_options, std::optional<ValidatedScenario> base);
 
   const std::string& token() const { return token_; }
   /// Returns status 403 for a wrong token, Host or Origin, 404 for an unknown path, and 400 with a
@@ -31,6 +31,7 @@ class WebApp {
 
   std::filesystem::path runs_;
   protocols::ProtocolCatalog specs_;
+  LoadOptions load_options_;  // for the campaign's scenarios
   Playground playground_;
   std::string token_;
 };

@@ -9,8 +9,6 @@
 #include "protocols/runtime/server.hpp"
 #include "tools/backends/cluster/cluster_run.hpp"
 #include "tools/backends/drivers/driver_program.hpp"
-#include "tools/backends/maelstrom/exec_protocol.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/commands/list/atlas_markdown.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/usage.hpp"
@@ -170,12 +168,8 @@ int run_cli(const std::vector<std::string>& arguments, const protocols::Protocol
                   unescaped.terminal};
   terminal() = env.terminal;
   set_log_level(LogLevel::kOff);
-  static const protocols::ProtocolSpec external[] = {exec_protocol(), deployment_protocol()};
-  std::vector<protocols::ProtocolEntry> entries(specs.begin(), specs.end());
-  for (const auto& spec : external) entries.push_back({spec.name, spec.about, &spec});
-  const protocols::ProtocolCatalog all_specs(std::move(entries));
   try {
-    const ExitCode exit = dispatch(arguments, all_specs, env);
+    const ExitCode exit = dispatch(arguments, specs, env);
     env.out << std::flush;
     if (env.out) return static_cast<int>(exit);
     if (Watchdog::interrupted() == SIGPIPE) return static_cast<int>(ExitCode::broken_pipe);

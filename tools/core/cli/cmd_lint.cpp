@@ -66,7 +66,7 @@ LintCount lint_all(const NamedScenarios& named, const std::vector<SetOption>& se
                    const protocols::ProtocolCatalog& specs, Environment& env) {
   LintCount count;
   for (const NamedFile& each : named.files) {
-    take(load_scenario(each.file, specs, sets, env.shared), count);
+    take(load_scenario(each.file, specs, sets, env.shared, load_options(env)), count);
   }
   for (const std::string& folder : named.empty_folders) {
     env.err << list_item_line("warning: ", empty_folder_text(folder));
@@ -94,7 +94,7 @@ ExitCode cmd_lint(const Args& arguments, const protocols::ProtocolCatalog& specs
   }
   const auto named = named_scenarios(args.files, runs_folder(args.runs_dir, env), env);
   if (!named) return ExitCode::not_found;
-  const LintCount count = lint_all(*named, sets, permitted_protocols(specs, env), env);
+  const LintCount count = lint_all(*named, sets, specs, env);
   if (args.json) {
     Json document = {{"format", "sim-lint"}, {"version", 1}, {"diagnostics", Json::array()}};
     for (const Diagnostic& each : count.all)

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "checkers/registry/registry.hpp"
-#include "tools/backends/maelstrom/exec_protocol.hpp"
 #include "tools/core/cli/run_flags.hpp"
 #include "tools/core/cli/usage.hpp"
 #include "tools/core/crash/watchdog.hpp"

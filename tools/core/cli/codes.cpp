@@ -4,8 +4,8 @@
 #include <string_view>
 
 #include "checkers/core/codes.hpp"
-#include "tools/backends/supervisor/node_errors.hpp"
 #include "tools/core/run/crash_codes.hpp"
+#include "tools/core/run/node_errors.hpp"
 #include "tools/core/scenario/codes.hpp"
 
 namespace ordeal::tools {

@@ -17,7 +17,6 @@
 #include <sstream>
 #include <system_error>
 
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/crash/fatal_error.hpp"
 #include "tools/core/crash/output_capture.hpp"
 #include "tools/core/crash/symbolizer.hpp"
@@ -252,12 +251,12 @@ RunResult run_unprobed(const Scenario& scenario, const protocols::ProtocolSpec& 
     Watchdog::watch(world);
   };
   std::optional<OutputCapture> discarded;
-  if (!runs_external_programs(scenario.protocol)) discarded.emplace().start();
+  if (!scenario.traits().runs_processes) discarded.emplace().start();
   return run_scenario(scenario, spec, options);
 }
 
 bool is_probed(const Scenario& scenario) {
-  return uses_probes && !runs_external_programs(scenario.protocol);
+  return uses_probes && !scenario.traits().runs_processes;
 }
 
 // Returns true if a child process completes `work` without probes.

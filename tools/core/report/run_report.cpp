@@ -4,14 +4,11 @@
 #include <array>
 #include <sstream>
 
-#include "tools/backends/servers/deployment_protocol.hpp"
-#include "tools/backends/servers/server_timeline.hpp"
 #include "tools/core/report/exhaustion_text.hpp"
 #include "tools/core/report/lattice_text.hpp"
 #include "tools/core/report/violation_context.hpp"
 #include "tools/core/report/witness_table.hpp"
 #include "tools/core/run/crash_codes.hpp"
-#include "tools/core/scenario/service_graph.hpp"
 #include "tools/core/support/comma_list.hpp"
 #include "tools/core/support/numbers.hpp"
 
@@ -20,7 +17,6 @@ namespace {
 
 constexpr std::size_t kFaultLinesMax = 8;
 constexpr std::size_t kRoleLinesMax = 6;
-constexpr std::size_t kDiagnosticLinesMax = 12;
 constexpr std::size_t kEventLinesMax = 40;
 constexpr std::size_t kStackLinesMax = 16;
 constexpr std::size_t kOutputLinesMax = 8;
@@ -361,8 +357,7 @@ std::string run_report(const RunReportInput& input) {
   out += input.record.verdict == RunVerdict::pass ? bounds_texts : part(bounds_texts);
   const std::string certificates = certificates_text(input.result);
   out += input.record.verdict == RunVerdict::pass ? certificates : part(certificates);
-  const bool is_long = input.scenario.protocol == kDeployment || has_service_graph(input.scenario);
-  const std::size_t lines_max = is_long ? kTimelineLinesMax : kDiagnosticLinesMax;
+  const std::size_t lines_max = input.scenario.traits().diagnostic_lines_max;
   out += part(protocol_diagnostics_text(input.result.findings, lines_max));
   const std::string warnings = warnings_text(input.style, input.record);
   const bool is_short = input.record.verdict == RunVerdict::pass;

@@ -7,7 +7,6 @@
 #include "checkers/core/codes.hpp"
 #include "sim/core/qualified_name.hpp"
 #include "sim/faults/registry.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/run/operation_cells.hpp"
 #include "tools/core/support/numbers.hpp"
 
@@ -134,7 +133,7 @@ std::string in_milliseconds(std::string text) {
 }
 
 std::size_t attributed_faults_max(const Scenario& scenario) {
-  return scenario.protocol == kDeployment ? 3 : 8;
+  return scenario.traits().has_slow_runs ? 3 : 8;
 }
 
 std::string role_text(const RoleChange& change, const std::string& role_number) {

@@ -34,7 +34,7 @@ std::deque<protocols::Cluster> add_nodes(const Scenario& scenario,
                                          protocols::Cluster& cluster) {
   sim::World& world = cluster.world;
   cluster.settings = draw_settings(scenario, world.decisions());
-  assign_node_ids(scenario, cluster);
+  configure_cluster(scenario, cluster);
   for (const sim::NodeId node : cluster.all_nodes()) {
     world.add_node(scenario.nodes[node.value], spec.boot(cluster, node));
   }
@@ -45,6 +45,7 @@ std::deque<protocols::Cluster> add_nodes(const Scenario& scenario,
   std::deque<protocols::Cluster> versions;
   for (const NodeVersion& version : scenario.versions) {
     protocols::Cluster& other = versions.emplace_back(cluster);
+    other.version = version.name;
     other.variant = version.variant.value_or(cluster.variant);
     for (const auto& [setting, value] : version.settings) other.settings[setting] = value;
     for (const sim::NodeId node : cluster.all_nodes()) {

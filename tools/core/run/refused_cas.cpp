@@ -3,7 +3,6 @@
 #include <utility>
 #include <vector>
 
-#include "tools/backends/maelstrom/exec_protocol.hpp"
 #include "tools/core/scenario/sample.hpp"
 
 namespace ordeal::tools {
@@ -19,14 +18,15 @@ constexpr std::uint64_t kRefusalStepsMax = 5'000'000;
 std::string_view recorded_error(const Scenario& scenario, const protocols::Operation& operation,
                                 const protocols::Outcome& outcome) {
   const bool is_refused_cas = operation.function == protocols::Function::cas && outcome.is_refusal;
-  return is_refused_cas && scenario.protocol == kExec ? kCasMismatch
-                                                      : std::string_view(outcome.error);
+  return is_refused_cas && scenario.traits().has_reliable_refusals
+             ? kCasMismatch
+             : std::string_view(outcome.error);
 }
 
 std::optional<RefusalEvidence> with_refusals_as_evidence(const Scenario& scenario,
                                                          const Check& check,
                                                          const checkers::History& history) {
-  if (scenario.protocol != kExec || check.name != "linearizable") return std::nullopt;
+  if (!scenario.traits().has_reliable_refusals || check.name != "linearizable") return std::nullopt;
   std::vector operations(history.operations().begin(), history.operations().end());
   bool has_refusal = false;
   for (checkers::Operation& operation : operations) {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "tools/backends/supervisor/node_errors.hpp"
+#include "tools/core/run/node_errors.hpp"
 #include "tools/core/support/numbers.hpp"
 
 namespace ordeal::tools {

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "tools/backends/maelstrom/exec_protocol.hpp"
 #include "tools/core/run/workload.hpp"
 
 namespace ordeal::tools {
@@ -29,10 +28,10 @@ bool returns_data(const Outcome& outcome) {
          std::ranges::any_of(outcome.parts, [](const auto& part) { return !part.empty(); });
 }
 
-// A client of an `exec` program calls only its own node, which need not be the one that serves.
+// A pinned client calls only its own node, which need not be the one that serves.
 // After a failure, it therefore tries the nodes in turn.
 Operation with_node_after(std::size_t failures, const Scenario& scenario, Operation operation) {
-  if (failures > 0 && scenario.protocol == kExec)
+  if (failures > 0 && scenario.traits().has_pinned_clients)
     operation.through = scenario.nodes[failures % scenario.nodes.size()];
   return operation;
 }

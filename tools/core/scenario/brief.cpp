@@ -31,8 +31,8 @@ std::size_t end_of(const Lines& lines, std::size_t begin) {
 std::string brief_text(const Scenario& scenario, const protocols::ProtocolSpec& spec) {
   const std::string resolved = resolved_text(scenario);
   const auto is_equivalent = [&](const Lines& lines) {
-    const LoadedScenario read = load_scenario_text("-", text_of(lines), {spec});
-    return read.scenario && read.scenario->resolved == resolved;
+    const std::optional<Scenario> read = reload_scenario_text(text_of(lines), spec);
+    return read && read->resolved == resolved;
   };
   Lines lines;
   std::istringstream input(resolved);

@@ -184,14 +184,14 @@ KeySet ScenarioKeys::expect() {
       {"violation", types::text(), "a code such as LIN001, a checker or a property", kRequiredKey}};
 }
 
-KeySet ScenarioKeys::guards(bool has_servers) {
+KeySet ScenarioKeys::guards(bool has_binaries) {
   KeySet keys = {
       {"breaks", types::text(), "the violated check: a code, a checker or a property",
        kRequiredKey},
       {"reached", types::list(types::map(guard_condition())),
        "the conditions which show that a run exercised the path to the failure"},
       {"runs", types::count(1, 1'000'000), "the number of runs that must meet them and pass"}};
-  if (has_servers) {
+  if (has_binaries) {
     keys.add({"binaries", types::dictionary(types::text()),
               "for unmodified servers: the hash of each program"});
   }

@@ -31,7 +31,7 @@ Strings property_names(const ParseContext& context, const protocols::Settings& s
   sim::World world{sim::WorldOptions{}};
   protocols::Cluster cluster{world, {}, context.scenario.variant, settings};
   for (const std::string& node : context.scenario.nodes) world.add_node(node);
-  assign_node_ids(context.scenario, cluster);
+  configure_cluster(context.scenario, cluster);
   const auto properties = context.spec->properties(cluster);
   if (!properties) return names;
   for (const protocols::Property& property : properties->all()) names.push_back(property.name);

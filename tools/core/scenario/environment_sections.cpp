@@ -28,7 +28,7 @@ void take_fraction(Document& document, const Fields& fields, std::string_view ke
 void read_clients(ParseContext& context, const Value& value) {
   Document& document = context.document;
   Clients& clients = context.scenario.clients;
-  const Fields fields(document, value, "\"clients\"", ScenarioKeys::clients(context.has_servers));
+  const Fields fields(document, value, "\"clients\"", ScenarioKeys::clients(*context.backend));
   if (!fields.is_map() || fields.reject_both("count", "per_node")) return;
   take(fields, "count", clients.count,
        [&](const Value&) { return fields.count("count", "the number of clients"); });
@@ -42,10 +42,8 @@ void read_clients(ParseContext& context, const Value& value) {
   take(fields, "timeout", clients.timeout, [&](const Value& timeout) {
     return read_duration(document, timeout, std::chrono::milliseconds(1));
   });
-  take(fields, "retries", clients.retries,
-       [&](const Value& retries) { return read_bool(document, retries, "\"retries\""); });
   read_placements(context, fields, {context.client_names()});
-  if (context.has_servers) read_client_program(context, fields);
+  context.backend->read_clients(context, fields);
   if (clients.count > 0 && context.spec != nullptr && !context.spec->client) {
     document.error(codes::kUnsupportedOperation, fields.location_of("count"),
                    context.spec->name + " has no clients",

@@ -2,13 +2,10 @@
 // conditions that show that a run exercised that failure's trigger.
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
-#include "tools/backends/servers/program_files.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/values.hpp"
-#include "tools/core/support/json.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -67,7 +64,7 @@ void read_reached(ParseContext& context, const Value& value, RegressionGuard& gu
   }
 }
 
-void read_binaries(ParseContext& context, const Value& value) {
+BinaryHashes read_binaries(ParseContext& context, const Value& value) {
   if (!value.is_map() && !value.is_reported) {
     context.document.error(codes::kWrongShape, value.location,
                            "\"binaries\" is a map from file names to hashes",
@@ -77,7 +74,7 @@ void read_binaries(ParseContext& context, const Value& value) {
   for (std::size_t i = 0; i < value.keys.size(); ++i) {
     hashes[value.keys[i].text] = read_text(context.document, value.items[i], "a hash").value_or("");
   }
-  context.scenario.settings[kBinariesSetting] = compact_json(hashes);
+  return hashes;
 }
 
 }  // namespace
@@ -93,7 +90,8 @@ std::vector<std::string> fault_ids(const Scenario& scenario) {
 
 void read_guards(ParseContext& context, const Value& value) {
   Document& document = context.document;
-  const Fields fields(document, value, "\"guards\"", ScenarioKeys::guards(context.has_servers));
+  const bool has_binaries = context.backend->traits().hashes_binaries;
+  const Fields fields(document, value, "\"guards\"", ScenarioKeys::guards(has_binaries));
   if (!fields.is_map()) return;
   const Expectation& expect = context.scenario.expect;
   if (expect.violation || expect.inconclusive) {
@@ -106,7 +104,9 @@ void read_guards(ParseContext& context, const Value& value) {
   }
   if (const Value* reached = fields.find("reached")) read_reached(context, *reached, guards);
   guards.runs = fields.count("runs").value_or(guards.runs);
-  if (const Value* binaries = fields.find("binaries")) read_binaries(context, *binaries);
+  if (const Value* binaries = fields.find("binaries")) {
+    guards.binaries = read_binaries(context, *binaries);
+  }
   context.scenario.guards = std::move(guards);
 }
 

@@ -1,5 +1,5 @@
 #pragma once
-// Defines the declaration of a YAML key. The parser (fields.hpp) and the JSON Schema (schema.hpp)
+// Defines the declaration of a YAML key. The parser (fields.hpp) and the JSON Schema (`sim schema`)
 // both work from these declarations; scenario_keys.hpp has those of the scenario format.
 
 #include <cstdint>
@@ -34,10 +34,12 @@ struct KeySpec {
 };
 inline constexpr bool kRequiredKey = true;
 
-/// The keys that a map may have, in the order in which error messages list them. Only ScenarioKeys
-/// can declare keys, so that the scenario parser cannot accept a key that the schema lacks.
+/// The keys that a map may have, in the order in which error messages list them. Keys are
+/// declared by ScenarioKeys and by NodeBackend::keys(), from both of which the schema follows.
 class KeySet {
  public:
+  KeySet() = default;
+  KeySet(std::initializer_list<KeySpec> keys) : keys_(keys) {}
   /// Returns untyped keys for a YAML file that is not a scenario and has no schema.
   static KeySet of_other_format(const std::vector<std::string>& names);
   /// Returns the union of `sets`. A key is required if all sets require it. If several sets have a
@@ -51,13 +53,10 @@ class KeySet {
   std::vector<std::string> names() const;
   const std::vector<KeySpec>& keys() const { return keys_; }
 
- private:
-  friend struct ScenarioKeys;
-  KeySet() = default;
-  KeySet(std::initializer_list<KeySpec> keys) : keys_(keys) {}
   void add(KeySpec key) { keys_.push_back(std::move(key)); }
   void add_all(const std::vector<KeySpec>& keys);
 
+ private:
   std::vector<KeySpec> keys_;
 };
 

@@ -9,14 +9,12 @@
 #include <utility>
 
 #include "sim/core/hash.hpp"
-#include "tools/backends/maelstrom/exec_protocol.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/scenario/arrivals.hpp"
+#include "tools/core/scenario/backends.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/find_scenario.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/print.hpp"
-#include "tools/core/scenario/service_graph.hpp"
 #include "tools/core/scenario/text_values.hpp"
 #include "tools/core/scenario/values.hpp"
 #include "tools/core/support/log.hpp"
@@ -59,14 +57,14 @@ void read_name_and_description(ParseContext& context, const Fields& fields) {
   }
 }
 
-// A server's crash must fail the run even if the scenario lists only checkers.
-void always_check_properties(Scenario& scenario) {
-  if (std::ranges::count(scenario.checks, Check::Kind::properties, &Check::kind) != 0) return;
-  // Those that the scenario names are covered, unless they are `sometimes` properties of exec.
-  std::erase_if(scenario.checks, [&](const Check& check) {
-    return check.kind == Check::Kind::property && scenario.protocol != kExec;
-  });
-  scenario.checks.emplace_back().kind = Check::Kind::properties;
+void read_nodes(ParseContext& context, const Fields& fields) {
+  context.backend->read_nodes(context, fields);
+  // A protocol that serves requests has an example graph, which replaces the section `services`.
+  if (context.spec != nullptr && fields.find("nodes") != nullptr &&
+      contains(context.spec->workloads, kRequestWorkload)) {
+    context.backend = make_service_graph_backend(context.spec);
+  }
+  context.scenario.backend = context.backend;
 }
 
 // Parses the sections in dependency order, regardless of their order in the file.
@@ -75,39 +73,28 @@ void read_sections(ParseContext& context, const Fields& fields) {
     if (const Value* value = fields.find(key)) part(context, *value);
     return fields.find(key) != nullptr;
   };
-  if (fields.find("services") != nullptr || fields.find("requests") != nullptr) {
-    read_service_graph(context, fields);
-  } else if (const Value* nodes = fields.require("nodes", "nodes: {count: 5, run: raft}")) {
-    read_nodes(context, *nodes);
-  }
+  read_nodes(context, fields);
+  NodeBackend& backend = *context.backend;
   default_workload(context);
   if (!read("clients", read_clients) && context.spec != nullptr &&
-      (!context.spec->client || context.has_servers)) {
+      (!context.spec->client || !backend.traits().has_default_clients)) {
     context.scenario.clients.count = 0;
   }
   context.scenario.network.fifo = context.spec != nullptr && context.spec->needs_fifo;
   read("network", read_network);
   read("disk", read_disk);
   read("clocks", read_clocks);
-  check_exec_environment(context, fields);
   read("workload", read_workload);
-  configure_request_workload(context, fields);
+  backend.finish_environment(context, fields);
   read("time", read_time);
   read("workload", read_arrivals);
   read("faults", read_faults);
   read("steps", read_steps);  // may choose the workload
   read("workload", check_key_distribution);
   check_text_values(context);
-  if (runs_external_programs(context.scenario.protocol)) {
-    context.scenario.settings[kWorkloadSetting] = context.scenario.workload.kind;
-  }
-  if (context.has_servers) check_deployment(context, fields);
+  backend.finish_script(context, fields);
   if (!read("check", read_checks)) default_checks(context);
-  check_service_levels(context, fields);
-  if (context.has_servers ||
-      has_reported_properties(context.scenario.protocol, context.scenario.settings)) {
-    always_check_properties(context.scenario);
-  }
+  backend.finish_checks(context, fields);
   read("expect", read_expect);
   read("guards", read_guards);
   if (const auto& each = context.scenario.each_fault) {
@@ -140,19 +127,33 @@ LoadedScenario finished(const Document& document, std::optional<Scenario> scenar
   return loaded;
 }
 
+// Programs are allowed only if the earlier scenario had them, so `--no-exec` extends to the files
+// beside a saved run.
+LoadOptions reload_options(const protocols::ProtocolSpec& spec) {
+  return {.allows_programs = find_backend(spec.name) != nullptr};
+}
+
+std::optional<Scenario> scenario_running(const protocols::ProtocolSpec& spec,
+                                         LoadedScenario loaded) {
+  if (loaded.scenario && loaded.scenario->protocol != spec.name) return std::nullopt;
+  return std::move(loaded.scenario);
+}
+
 }  // namespace
 
 LoadedScenario load_scenario_text(const std::string& name, const std::string& text,
                                   const protocols::ProtocolCatalog& specs,
-                                  const std::vector<SetOption>& sets) {
+                                  const std::vector<SetOption>& sets, LoadOptions options) {
   Document document(SourceText(name, text), sets);
   if (!document.has_tree()) return finished(document, std::nullopt);
   Scenario scenario;
   scenario.name = stem_of(name);
   scenario.location = {name, 1, 1};
-  ParseContext context{document, specs, scenario};
   const Fields fields(document, document.root(), "a scenario", ScenarioKeys::scenario());
   read_format(document, fields);
+  ParseContext context{document, specs, scenario,
+                       select_backend(document, fields, options.allows_programs)};
+  if (context.backend == nullptr) return finished(document, std::nullopt);
   read_name_and_description(context, fields);
   read_sections(context, fields);
   if (document.error_count() == 0) {
@@ -166,7 +167,7 @@ LoadedScenario load_scenario_text(const std::string& name, const std::string& te
 
 LoadedScenario load_scenario(const std::string& name, const protocols::ProtocolCatalog& specs,
                              const std::vector<SetOption>& sets,
-                             const std::vector<std::string>& folders) {
+                             const std::vector<std::string>& folders, LoadOptions options) {
   const std::filesystem::path found = find_scenario(name, folders);
   const std::string path = found.empty() ? name : found.string();
   LoadedScenario unreadable;
@@ -195,7 +196,17 @@ LoadedScenario load_scenario(const std::string& name, const protocols::ProtocolC
     diagnostic.message = "cannot read the file";
     return unreadable;
   }
-  return load_scenario_text(path, text.str(), specs, sets);
+  return load_scenario_text(path, text.str(), specs, sets, options);
+}
+
+std::optional<Scenario> reload_scenario(const std::string& name,
+                                        const protocols::ProtocolSpec& spec) {
+  return scenario_running(spec, load_scenario(name, spec, {}, {}, reload_options(spec)));
+}
+
+std::optional<Scenario> reload_scenario_text(const std::string& text,
+                                             const protocols::ProtocolSpec& spec) {
+  return scenario_running(spec, load_scenario_text("-", text, spec, {}, reload_options(spec)));
 }
 
 }  // namespace ordeal::tools

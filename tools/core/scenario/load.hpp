@@ -24,16 +24,31 @@ struct LoadedScenario {
 
 inline constexpr std::size_t kDiagnosticsMax = 20;
 
+struct LoadOptions {
+  /// If false, a scenario whose nodes are external programs is an error, as under `--no-exec`.
+  bool allows_programs = false;
+};
+
 /// Loads the file that find_scenario() finds for `name` and applies the `--set` options in `sets`.
 /// `specs` lists the available protocols. "-" does not mean standard input.
 LoadedScenario load_scenario(const std::string& name, const protocols::ProtocolCatalog& specs,
                              const std::vector<SetOption>& sets = {},
-                             const std::vector<std::string>& folders = {});
+                             const std::vector<std::string>& folders = {},
+                             LoadOptions options = {});
 
 /// Like load_scenario(), but parses `text`. `name` is the path shown in source locations. Has no
 /// side effects.
 LoadedScenario load_scenario_text(const std::string& name, const std::string& text,
                                   const protocols::ProtocolCatalog& specs,
-                                  const std::vector<SetOption>& sets = {});
+                                  const std::vector<SetOption>& sets = {},
+                                  LoadOptions options = {});
+
+/// Loads a printed scenario that must run `spec`, which is the spec() of a scenario that was loaded
+/// earlier. Returns nullopt if it has errors or runs anything else.
+std::optional<Scenario> reload_scenario(const std::string& name,
+                                        const protocols::ProtocolSpec& spec);
+/// Like reload_scenario(), but parses `text`.
+std::optional<Scenario> reload_scenario_text(const std::string& text,
+                                             const protocols::ProtocolSpec& spec);
 
 }  // namespace ordeal::tools

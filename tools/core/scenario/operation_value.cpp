@@ -5,7 +5,6 @@
 
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
-#include "tools/core/scenario/service_graph.hpp"
 #include "tools/core/scenario/values.hpp"
 #include "tools/core/support/parse_integer.hpp"
 #include "tools/core/support/suggest.hpp"
@@ -207,6 +206,14 @@ bool read_ending(const std::string& word, ExpectedResult& result) {
 }
 
 }  // namespace
+
+std::vector<std::string> request_classes(const Document& document) {
+  const Value* classes = document.root().find("requests");
+  if (classes == nullptr) return {"request"};
+  std::vector<std::string> names;
+  for (const Key& key : classes->keys) names.push_back(key.text);
+  return names;
+}
 
 std::optional<Operation> read_operation(Document& document, const Value& value) {
   if (value.is_list() && !value.items.empty()) return read_transaction(document, value);

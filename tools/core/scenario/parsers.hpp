@@ -17,18 +17,19 @@
 
 namespace ordeal::tools {
 
+/// The workload whose operations are the request classes of a graph of services.
+inline constexpr const char* kRequestWorkload = "requests";
+
 /// The state shared by the parsers while one scenario is loaded.
 struct ParseContext {
   Document& document;
   const protocols::ProtocolCatalog& specs;
   Scenario& scenario;
+  std::shared_ptr<NodeBackend> backend;           ///< the same object as `scenario.backend`
   const protocols::ProtocolSpec* spec = nullptr;  ///< null until the protocol is known
   bool nodes_are_known = false;                   ///< if false, node names cannot be validated
   bool has_explicit_workload = false;
-  /// For node groups: the protocol, with the roles and failpoints that the scenario declares.
-  std::optional<protocols::ProtocolSpec> declared_spec = {};
   std::map<std::string, std::vector<std::string>> groups = {};  ///< the nodes of each node group
-  bool has_servers = false;  ///< the nodes are groups of unmodified servers
 
   /// Returns the names of the client nodes.
   std::vector<std::string> client_names() const;
@@ -37,26 +38,22 @@ struct ParseContext {
 };
 
 // cluster.cpp
-void read_nodes(ParseContext& context, const Value& value);
 /// Parses the name of a protocol, and selects that protocol.
 void read_protocol(ParseContext& context, const Value& value);
 /// Parses a list of names for new nodes. `kind` is accepted even if it is reserved.
 std::optional<std::vector<std::string>> read_node_ids(ParseContext& context, const Value& value,
                                                       const std::string& kind = "");
-/// Parses `variant`, `settings` and `versions`.
-void read_program_options(ParseContext& context, const Fields& fields);
 void read_clocks(ParseContext& context, const Value& value);
 /// Parses the name of a software version declared in the scenario.
 std::optional<std::string> read_version_name(ParseContext& context, const Value& value);
 
 /// Returns true if `name` is that of a client or a fault target, so that no node may have it.
 bool is_reserved_node_name(const std::string& name);
-/// Returns the path of `token` if it names a file beside the scenario, and otherwise `token`.
-std::string resolve_argument(const ParseContext& context, const std::string& token);
 
 // protocol_groups.cpp
 /// Returns true if `nodes` is a list of groups that run a protocol.
 bool has_protocol_groups(const Value& nodes);
+/// Parses the groups, without the keys that program_of() returns.
 /// REQUIRES: has_protocol_groups(value).
 void read_protocol_groups(ParseContext& context, const Value& value);
 /// Returns a map with the `variant`, `settings` and `versions` of `nodes`, in either form.
@@ -87,18 +84,6 @@ void read_key_distribution(ParseContext& context, const Value& value);
 /// Reports an error if the `distribution` in the section `workload_value` has no effect.
 /// REQUIRES: `steps` has been parsed.
 void check_key_distribution(ParseContext& context, const Value& workload_value);
-
-// node_groups.cpp
-/// Parses `nodes` in its list form, which declares groups of unmodified servers.
-void read_node_groups(ParseContext& context, const Value& value);
-/// Parses the keys of `clients` that describe the client program of node groups.
-void read_client_program(ParseContext& context, const Fields& fields);
-
-// deployment_checks.cpp
-/// Reports a recovery check that could not run, and a built-in driver that cannot do what the
-/// scenario asks. `fields` is the whole scenario.
-/// REQUIRES: all sections up to `steps` have been parsed.
-void check_deployment(ParseContext& context, const Fields& fields);
 
 // settings.cpp
 /// Adds the settings in the map `value` to `settings`. A list of values is also stored in `drawn`;
@@ -172,6 +157,8 @@ bool read_command(ParseContext& context, const Value& item, Step& step);
 bool read_command_result(ParseContext& context, const Value* value, Step& step);
 
 // operation_value.cpp
+/// Returns the names in the `requests` section, or else that of the default class.
+std::vector<std::string> request_classes(const Document& document);
 /// Parses an operation such as "write x = 2" or "[read x, append y 3]".
 std::optional<protocols::Operation> read_operation(Document& document, const Value& value);
 /// Parses an expected result: "ok", "2", "[1, 2]" or "{fail: no majority}". A transaction's result
@@ -184,16 +171,13 @@ std::optional<ExpectedResult> read_result(Document& document, const Value& value
 std::shared_ptr<const sim::Fault> read_fault(ParseContext& context, const std::string& kind,
                                              const Fields& fields);
 
-// exec_faults.cpp
-/// Returns false if no fault of this kind can act on `targets` (empty: any node) because the nodes
-/// run exec programs. Then reports an error at `location`, unless that is null.
+// fault_support.cpp
+/// Returns false if the backend or the protocol does not support faults of this kind on `targets`
+/// (empty: any node). Then reports an error at `location`, unless that is null.
 bool accept_fault_kind(ParseContext& context, const std::string& kind,
                        const std::vector<std::string>& targets, const YamlLocation* location);
 /// Like accept_fault_kind() for one scripted fault, including its options. Always reports.
 bool accept_fault(ParseContext& context, const std::string& kind, const Fields& fields);
-/// Reports the scenario's `disk` and `clocks` if they configure nodes that run untraced exec
-/// programs, and versions that differ in tracing.
-void check_exec_environment(ParseContext& context, const Fields& fields);
 
 // prerequisites.cpp
 /// Warns about each setting and variant in `program`, the map under `nodes`, whose prerequisite is

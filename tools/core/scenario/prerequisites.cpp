@@ -108,10 +108,11 @@ bool restarts_as(const Value& value, const std::string& version) {
 }
 
 void check_versions_are_used(ParseContext& context, const Value& nodes) {
+  const Value* versions = nodes.find("versions");  // null if each group has its own
   for (const NodeVersion& version : context.scenario.versions) {
     if (!version.nodes.empty() || restarts_as(context.document.root(), version.name)) continue;
     context.document.warning(
-        codes::kUnmetPrerequisite, nodes.find("versions")->location,
+        codes::kUnmetPrerequisite, versions != nullptr ? versions->location : nodes.location,
         "the version " + version.name + " has no effect: no node runs it",
         "list its `nodes`, or add a crash with `restart_as: " + version.name + '`');
   }

@@ -1,22 +1,15 @@
 #include "tools/core/scenario/print.hpp"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 #include <string_view>
 
 #include "sim/faults/fault_text.hpp"
 #include "sim/faults/registry.hpp"
-#include "tools/backends/maelstrom/exec_protocol.hpp"
-#include "tools/backends/servers/deployment.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
-#include "tools/backends/servers/program_files.hpp"
 #include "tools/core/scenario/arrivals.hpp"
 #include "tools/core/scenario/cost.hpp"
 #include "tools/core/scenario/fields.hpp"
 #include "tools/core/scenario/load_checks.hpp"
-#include "tools/core/scenario/service_graph.hpp"
 #include "tools/core/scenario/topology.hpp"
-#include "tools/core/support/json.hpp"
 #include "tools/core/workload/commands.hpp"
 #include "tools/core/workload/key_chooser.hpp"
 
@@ -39,110 +32,6 @@ std::string final_reads_text(FinalReads final_reads) {
       return "all";
   }
   return "";
-}
-
-// Quotes the value of a setting if it is free text that YAML could misread.
-std::string setting_text(const std::string& value) {
-  const bool is_plain = value.find_first_of(" \t\r\n,:#[]{}\"'&*!|>%@`") == std::string::npos;
-  return is_plain ? value : compact_json(value);
-}
-
-std::string version_text(const NodeVersion& version, bool is_exec) {
-  std::vector<std::string> parts;
-  std::vector<std::string> settings;
-  if (version.variant) {
-    parts.push_back("variant: " + (version.variant->empty() ? "none" : *version.variant));
-  }
-  for (const auto& [name, value] : version.settings) {
-    if (is_exec && name == kCommandSetting) {
-      parts.push_back("exec: " + value);
-    } else {
-      settings.push_back(name + ": " + setting_text(value));
-    }
-  }
-  if (!settings.empty()) parts.push_back("settings: {" + comma_list(settings) + "}");
-  if (!version.nodes.empty()) parts.push_back("nodes: " + sim::names_text(version.nodes));
-  return version.name + ": {" + comma_list(parts) + "}";
-}
-
-// Formats each key of `object` as "key: value", between `separator`s. JSON values are valid YAML.
-std::string keys_text(const Json& object, const std::string& separator) {
-  std::string text;
-  for (const auto& [key, value] : object.items()) {
-    text += (text.empty() ? "" : separator) + key + ": " + compact_json(value);
-  }
-  return text;
-}
-
-std::string node_groups_section(const Scenario& scenario) {
-  std::string text = "nodes:\n";
-  const Deployment deployment(scenario.settings);
-  auto members = deployment.groups.begin();
-  for (const Json& group : Json::parse(scenario.settings.at(kGroupsSetting))) {
-    text += "  - " + keys_text(group, "\n    ") +
-            placement_keys(scenario, (members++)->nodes, "\n    ") + '\n';
-  }
-  return text;
-}
-
-// Returns the keys of `clients` that depend on the kind of nodes, each after a comma.
-std::string client_keys(const Scenario& scenario) {
-  if (sends_graph_requests(scenario)) return "";
-  const std::string timeout = ", timeout: " + duration_text(scenario.clients.timeout);
-  if (scenario.protocol != kDeployment) {
-    return timeout + ", retries: " + flag_text(scenario.clients.retries);
-  }
-  const auto program = scenario.settings.find(kClientSetting);
-  if (program == scenario.settings.end()) return timeout;
-  return timeout + ", " + keys_text(Json::parse(program->second), ", ");
-}
-
-// Returns the lines for `variant`, `settings` and `versions`, each after `indent`.
-std::string program_lines(const Scenario& scenario, const std::string& indent) {
-  const bool is_exec = scenario.protocol == kExec;
-  std::string text;
-  if (!scenario.variant.empty()) text += indent + "variant: " + scenario.variant + "\n";
-  if (!scenario.settings.empty()) text += indent + "settings:\n";
-  for (const auto& [name, value] : scenario.settings) {
-    const bool is_printed_elsewhere =
-        is_exec && (name == kCommandSetting || name == kWorkloadSetting);
-    if (is_printed_elsewhere) continue;
-    const auto drawn = scenario.randomized_settings.find(name);
-    const bool is_drawn = drawn != scenario.randomized_settings.end();
-    std::vector<std::string> values = is_drawn ? drawn->second : std::vector{value};
-    std::ranges::transform(values, values.begin(), setting_text);
-    text += indent + "  " + name + ": " + (is_drawn ? sim::names_text(values) : values[0]) + "\n";
-  }
-  if (!scenario.versions.empty()) text += indent + "versions:\n";
-  for (const NodeVersion& version : scenario.versions) {
-    text += indent + "  " + version_text(version, is_exec) + "\n";
-  }
-  return text;
-}
-
-std::string group_keys_text(const Scenario& scenario, const ProtocolGroup& group,
-                            const std::string& separator) {
-  return "name: " + group.name + separator + "ids: " + sim::names_text(group.nodes) + separator +
-         "run: " + scenario.protocol + (group.kind.empty() ? "" : '.' + group.kind) +
-         placement_keys(scenario, group.nodes, separator);
-}
-
-std::string nodes_section(const Scenario& scenario) {
-  if (scenario.protocol == kDeployment) return node_groups_section(scenario);
-  if (has_service_graph(scenario)) return service_graph_text(scenario);
-  if (scenario.groups.empty()) {
-    return "nodes:\n  ids: " + sim::names_text(scenario.nodes) + "\n  " +
-           (scenario.protocol == kExec ? "exec: " + scenario.settings.at(kCommandSetting)
-                                       : "run: " + scenario.protocol) +
-           placement_keys(scenario, scenario.nodes, "\n  ") + '\n' + program_lines(scenario, "  ");
-  }
-  std::string text = "nodes:\n  - " + group_keys_text(scenario, scenario.groups.front(), "\n    ") +
-                     '\n' + program_lines(scenario, "    ");
-  for (std::size_t i = 1; i < scenario.groups.size(); ++i) {
-    if (scenario.groups[i].nodes.empty()) continue;  // a default size of 0
-    text += "  - {" + group_keys_text(scenario, scenario.groups[i], ", ") + "}\n";
-  }
-  return text;
 }
 
 // Omits the zones that have lost their last machine, for example by shrinking.
@@ -177,7 +66,7 @@ std::string environment_sections(const Scenario& scenario) {
   const sim::NetworkOptions& network = scenario.network;
   const bool are_lost = network.in_flight == sim::InFlightAtCut::lost;
   std::string text = "clients: {count: " + std::to_string(scenario.clients.count) +
-                     client_keys(scenario) +
+                     scenario.backend->clients_text(scenario) +
                      placement_keys(scenario, client_names(scenario), ", ") + "}\n";
   text += "network:\n  latency: " + distribution_text(network.latency) +
           "\n  loss: " + percent_text(network.loss) +
@@ -339,11 +228,8 @@ std::string guards_section(const Scenario& scenario) {
   for (const FailureCondition& one : guards.reached)
     text += "    - " + failure_condition_text(one) + "\n";
   text += "  runs: " + std::to_string(guards.runs) + "\n";
-  const auto binaries = scenario.settings.find(kBinariesSetting);
-  if (scenario.protocol != kDeployment || binaries == scenario.settings.end()) return text;
-  const BinaryHashes hashes = Json::parse(binaries->second);
-  if (!hashes.empty()) text += "  binaries:\n";
-  for (const auto& [name, hash] : hashes) {
+  if (!guards.binaries.empty()) text += "  binaries:\n";
+  for (const auto& [name, hash] : guards.binaries) {
     text += "    " + yaml_quoted(name) + ": " + yaml_quoted(hash) + "\n";
   }
   return text;
@@ -372,7 +258,8 @@ std::string fault_text(const sim::PlannedFault& planned) {
 std::string resolved_text(const Scenario& scenario) {
   std::string text = "sim: 1\nscenario: " + scenario.name + "\n";
   if (!scenario.about.empty()) text += "about: " + yaml_quoted(scenario.about) + "\n";
-  text += nodes_section(scenario) + environment_sections(scenario) + workload_section(scenario);
+  text += scenario.backend->nodes_text(scenario) + environment_sections(scenario) +
+          workload_section(scenario);
   text += "time: {run: " + duration_text(scenario.run_time) +
           ", recover: " + duration_text(scenario.recovery_time);
   const sim::Duration longest = longest_recovery(scenario);

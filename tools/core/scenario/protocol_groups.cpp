@@ -199,8 +199,6 @@ void read_protocol_groups(ParseContext& context, const Value& value) {
   }
   context.nodes_are_known = scenario.groups.size() == value.items.size();
   complete_groups(context, first_run.location, locations);
-  const Value program = program_of(value);
-  read_program_options(context, Fields(document, program, "\"nodes\"", ScenarioKeys::program()));
 }
 
 }  // namespace ordeal::tools

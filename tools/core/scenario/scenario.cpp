@@ -1,4 +1,4 @@
-// Implements the queries of scenario.hpp that concern time, checks and commands.
+// Implements the queries of scenario.hpp that concern files, time, checks and commands.
 
 #include "tools/core/scenario/scenario.hpp"
 
@@ -24,6 +24,21 @@ bool may_be_client_key(const Scenario& scenario, const std::string& key) {
 }
 
 }  // namespace
+
+void relocate(Scenario& scenario, const std::filesystem::path& folder) {
+  if (auto backend = scenario.backend->relocated(folder)) scenario.backend = std::move(backend);
+}
+
+std::string changed_binaries_text(const BinaryHashes& recorded, const Scenario& scenario) {
+  if (recorded.empty()) return "";
+  const BinaryHashes current = scenario.backend->binary_hashes();
+  std::string text;
+  for (const auto& [name, hash] : recorded) {
+    const std::string now = current.contains(name) ? current.at(name) : "missing";
+    if (now != hash) text += (text.empty() ? "" : ", ") + name + " (now " + now + ')';
+  }
+  return text;
+}
 
 sim::Duration longest_recovery(const Scenario& scenario) {
   if (scenario.recovery_time == sim::Duration::zero()) return {};

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -18,6 +19,7 @@
 #include "sim/faults/plan.hpp"
 #include "sim/faults/random_plan.hpp"
 #include "sim/net/network.hpp"
+#include "tools/core/scenario/node_backend.hpp"
 #include "tools/core/scenario/step.hpp"
 #include "tools/core/workload/workload_spec.hpp"
 
@@ -105,6 +107,7 @@ struct RegressionGuard {
   std::string breaks;  ///< a check name, property name, violation code or kBrokenRun
   std::vector<FailureCondition> reached;
   std::uint64_t runs = 1;  ///< passing runs that must meet all conditions to count as fixed
+  BinaryHashes binaries;   ///< NodeBackend::binary_hashes() when the failure was kept
 };
 
 /// The value of `RegressionGuard::breaks` for a run that could not continue.
@@ -155,8 +158,9 @@ inline constexpr sim::Duration kRecoveryTimeMax = std::chrono::seconds(60);
 struct Scenario {
   std::string name;
   std::string about;
-  SourceLocation location;  ///< location of the file
-  std::string protocol;
+  SourceLocation location;                                         ///< location of the file
+  std::shared_ptr<const NodeBackend> backend = default_backend();  ///< never null
+  std::string protocol;                                            ///< the name of the ProtocolSpec
   std::string variant;
   protocols::Settings settings;  ///< all settings; a randomized one has its first value
   RandomizedSettings randomized_settings;
@@ -197,7 +201,18 @@ struct Scenario {
   std::size_t stack_size = sim::StackPool::kDefaultSize;
   std::uint64_t hash = 0;  ///< hash of `resolved`; identifies the scenario
   std::string resolved;    ///< runnable YAML with defaults and --set options applied
+
+  const BackendTraits& traits() const { return backend->traits(); }
+  /// See NodeBackend::determinism().
+  protocols::Determinism determinism() const { return backend->determinism(*this); }
 };
+
+/// Rewrites the relative paths in `scenario` for a file in `folder`; see NodeBackend::relocated().
+void relocate(Scenario& scenario, const std::filesystem::path& folder);
+
+/// Describes the files whose hash is no longer the `recorded` one, e.g. "kv.py (now 0123...)".
+/// Returns an empty string if there are none.
+std::string changed_binaries_text(const BinaryHashes& recorded, const Scenario& scenario);
 
 /// Returns the names of the nodes that are the protocol's main kind of machine.
 std::vector<std::string> main_nodes(const Scenario& scenario);
@@ -206,8 +221,9 @@ std::vector<std::string> main_nodes(const Scenario& scenario);
 /// groups, its nodes become the main group. Then orders the groups and nodes by kind.
 void add_default_groups(Scenario& scenario, const protocols::ProtocolSpec& spec);
 
-/// Sets the nodes and groups of `cluster` to those of the scenario.
-void assign_node_ids(const Scenario& scenario, protocols::Cluster& cluster);
+/// Sets the nodes and groups of `cluster` to those of the scenario, and lets the backend prepare
+/// it.
+void configure_cluster(const Scenario& scenario, protocols::Cluster& cluster);
 
 /// Returns the longest that the recovery phase may last, apart from Properties::extend_run().
 sim::Duration longest_recovery(const Scenario& scenario);

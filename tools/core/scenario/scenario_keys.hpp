@@ -1,6 +1,7 @@
 #pragma once
-// Declares every key of the scenario format: its name, type and description. The parsers check maps
-// against these declarations, and `sim schema` prints them.
+// Declares the keys of the scenario format: their names, types and descriptions. The parsers check
+// maps against these declarations, and `sim schema` prints them. A backend declares its own keys in
+// NodeBackend::keys().
 //
 // To add a key, add it to the function for its map. To add a map, add a function, and use
 // types::map() of it as the type of the key that holds the map.
@@ -18,9 +19,6 @@ struct CheckerSpec;
 namespace ordeal::protocols {
 struct CommandSpec;
 struct ProtocolSpec;
-namespace services {
-struct GraphKey;
-}
 }  // namespace ordeal::protocols
 namespace ordeal::sim {
 struct FaultSpec;
@@ -28,6 +26,7 @@ struct FaultSpec;
 
 namespace ordeal::tools {
 
+class NodeBackend;
 struct WorkloadSpec;
 
 inline constexpr std::uint64_t kNodesMax = 1'000;
@@ -37,7 +36,7 @@ inline constexpr std::uint64_t kClientsMax = 1'000;
 enum class FaultStart : std::uint8_t { planned, repeated, step };
 
 /// Each function returns the keys of one kind of map, or the type of a value with several forms.
-/// The values that depend on the protocol have a general type here, which schema.cpp narrows.
+/// The values that depend on the protocol have a general type here, which `sim schema` narrows.
 struct ScenarioKeys {
   // section_keys.cpp
   static KeySet scenario();
@@ -66,20 +65,12 @@ struct ScenarioKeys {
   static KeySet protocol_group();
   /// The keys that apply to the whole protocol, whichever group has them.
   static KeySet program();
-  static KeySet version(bool is_exec);
+  static KeySet version(const NodeBackend& backend);
   /// If `allow_lists` is true, a value may be a list from which each run draws one item.
   static KeySet settings(const protocols::ProtocolSpec& spec, bool allow_lists);
-  static KeySet server_group();
-  static KeySet server_condition();
-  static KeySet server_version();
-  static KeySet recovery();
-  static KeySet clients(bool has_servers);
-
-  // service_graph_keys.cpp
-  /// The top-level keys `services` and `requests`.
-  static std::vector<KeySpec> graph_sections();
-  /// The keys of one map in those sections. A service also has those of its node group.
-  static KeySet graph_map(const std::vector<protocols::services::GraphKey>& keys, bool is_service);
+  static KeySet clients(const NodeBackend& backend);
+  /// The keys `zones` and `racks`.
+  static std::vector<KeySpec> placement();
 
   // fault_keys.cpp
   static ValueType fault_type();
@@ -117,7 +108,7 @@ struct ScenarioKeys {
   static KeySet recovery_check();
   static std::vector<std::string> expected_verdicts();
   static KeySet expect();
-  static KeySet guards(bool has_servers);
+  static KeySet guards(bool has_binaries);
   static KeySet guard_condition();
 };
 

@@ -2,6 +2,7 @@
 #include <limits>
 
 #include "tools/core/scenario/arrivals.hpp"
+#include "tools/core/scenario/backends.hpp"
 #include "tools/core/scenario/scenario_keys.hpp"
 #include "tools/core/scenario/value_types.hpp"
 #include "tools/core/workload/commands.hpp"
@@ -21,23 +22,26 @@ ValueType any_workload_type() {
   return types::all_of(parts);
 }
 
+// Only the schema needs the type, so a scenario without a graph does not load that backend.
+KeySpec graph_section(const std::string& name, const char* about) {
+  const auto type = [name]() -> ValueType {
+    return make_service_graph_backend(nullptr)->keys(KeyScope::scenario).find(name)->type;
+  };
+  return {name, types::named(name, type), about};
+}
+
 }  // namespace
 
 KeySet ScenarioKeys::scenario() {
   using types::named;
-  const std::vector<KeySpec> graph = graph_sections();
   return {
       {"sim", types::choice({"1"}), "the version of the format", kRequiredKey},
       {"scenario", types::name(), "the name of the scenario; default: the file name"},
       {"about", types::text(), "a free-text description"},
       {"nodes", named("nodes", nodes_type), "the nodes and the protocol or program that they run"},
-      graph.front(),
-      graph.back(),
-      {"clients",
-       named("clients",
-             [] {
-               return types::map(KeySet::merged({clients(false), clients(true)}));
-             }),
+      graph_section("services", "a call graph of services, by name; it replaces `nodes`"),
+      graph_section("requests", "the classes of requests that clients send to `services`, by name"),
+      {"clients", named("clients", [] { return types::map(keys_of_all_backends(clients)); }),
        "the clients, each of which runs one operation at a time"},
       {"network", named("network", [] { return types::map(network()); }),
        "the behavior of the network in the absence of faults"},

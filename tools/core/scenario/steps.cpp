@@ -4,7 +4,6 @@
 #include "sim/faults/registry.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
-#include "tools/core/scenario/service_graph.hpp"
 #include "tools/core/scenario/values.hpp"
 #include "tools/core/support/suggest.hpp"
 
@@ -131,8 +130,8 @@ class StepReader {
                  (is_transaction ? !row->parts.empty() : issues_operation(*row, operation));
         });
     if (is_supported && !contains(context_.spec->unsupported_functions, token)) return true;
-    const Scenario& scenario = context_.scenario;
-    if (sends_graph_requests(scenario) && scenario.workload.mix.contains(token)) return true;
+    const Workload& chosen = context_.scenario.workload;
+    if (chosen.kind == kRequestWorkload && chosen.mix.contains(token)) return true;
     document_.error(
         codes::kUnsupportedOperation, value.location,
         context_.spec->name + " serves no " + token + ": none of its workloads uses that operation",

@@ -52,7 +52,8 @@ void add_default_groups(Scenario& scenario, const protocols::ProtocolSpec& spec)
   }
 }
 
-void assign_node_ids(const Scenario& scenario, protocols::Cluster& cluster) {
+void configure_cluster(const Scenario& scenario, protocols::Cluster& cluster) {
+  scenario.backend->prepare_run(scenario, cluster);
   cluster.nodes.clear();
   cluster.groups.clear();
   const std::size_t main_count = main_nodes(scenario).size();

@@ -2,11 +2,7 @@
 
 #include <algorithm>
 #include <functional>
-#include <nlohmann/json.hpp>
 
-#include "tools/backends/maelstrom/exec_protocol.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
-#include "tools/backends/servers/program_files.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/report/violation_context.hpp"
@@ -79,10 +75,8 @@ void DetailedRun::conclude(const RegressionResult& replay) {
   if (replay.is_variation) {
     result.warnings.push_back("the saved run passes after an edit, but this similar run fails");
   }
-  const protocols::Settings& settings = validated_.scenario.settings;
-  if (validated_.scenario.protocol == kDeployment && settings.contains(kBinariesSetting)) {
-    const std::string changed =
-        changed_binaries_text(Json::parse(settings.at(kBinariesSetting)), settings);
+  if (const std::optional<RegressionGuard>& guards = validated_.scenario.guards) {
+    const std::string changed = changed_binaries_text(guards->binaries, validated_.scenario);
     if (!changed.empty()) {
       result.warnings.push_back("EVD022: changed since the failure was kept: " + changed +
                                 "; if that is intended, update or remove guards.binaries");
@@ -123,14 +117,14 @@ std::uint64_t DetailedRun::trace_again(bool keeps_events) {
 }
 
 void DetailedRun::rerun(bool keeps_events) {
-  if (runs_untraced_programs(validated_.scenario)) {
+  if (validated_.scenario.determinism() == protocols::Determinism::unchecked) {
     // Its events were kept, and it was repeated already.
     if (keeps_events && !passed()) trace_again(true);
     return;
   }
-  const bool is_server_failure =
-      validated_.scenario.protocol == kDeployment && record().verdict != RunVerdict::pass;
-  const bool is_same = passed() && !is_server_failure
+  const bool is_slow_failure =
+      validated_.scenario.traits().has_slow_runs && record().verdict != RunVerdict::pass;
+  const bool is_same = passed() && !is_slow_failure
                            ? is_repeatable(validated_, requested_, run_.result, stacks_)
                            : trace_again(keeps_events) == run_.result.digest;
   if (is_same || Watchdog::interrupted()) return;
@@ -140,16 +134,17 @@ void DetailedRun::rerun(bool keeps_events) {
 
 void DetailedRun::confirm_failure() {
   const bool has_failed = record().verdict > RunVerdict::inconclusive;
-  const bool is_traced = runs_external_programs(validated_.scenario.protocol) &&
-                         !runs_untraced_programs(validated_.scenario);
-  if (!is_traced || !has_failed || record().code == kNondeterministicCode) return;
+  const bool depends_on_machine =
+      validated_.scenario.determinism() == protocols::Determinism::same_machine;
+  if (!depends_on_machine || !has_failed || record().code == kNondeterministicCode) return;
   if (trace_again(false) == run_.result.digest || Watchdog::interrupted()) return;
   mark_nondeterministic(validated_, requested_, run_, stacks_);
 }
 
 void DetailedRun::sample_determinism() {
-  if (runs_untraced_programs(validated_.scenario)) return check_determinism();
-  const bool is_external = runs_external_programs(validated_.scenario.protocol);
+  if (validated_.scenario.determinism() == protocols::Determinism::unchecked)
+    return check_determinism();
+  const bool is_external = validated_.scenario.traits().runs_processes;
   if (is_external && record().verdict > RunVerdict::inconclusive) return;  // see confirm_failure()
   if (is_repeatable(validated_, requested_, run_.result, stacks_) || Watchdog::interrupted())
     return;
@@ -190,8 +185,7 @@ std::vector<FaultAttribution> DetailedRun::attributions() {
 void DetailedRun::find_counterexample() {
   const bool has_time = !session_.is_interrupted() && !Watchdog::interrupted();
   const bool is_small = run_.result.regression_status != RegressionStatus::none;
-  if (runs_external_programs(validated_.scenario.protocol))
-    return;  // external programs are too slow
+  if (validated_.scenario.traits().runs_processes) return;  // external programs are too slow
   if (!is_shrinkable(record()) || !has_time || is_small) return;
   counterexample_ = analysis().shrink(folder_ ? &*folder_ : nullptr);
 }
@@ -214,8 +208,8 @@ std::string DetailedRun::report_text(const Style& style,
     if (is_kept && validated_.fuzzer && is_shrinkable(record())) {
       commands.push_back({"shrink", session_.saved_run_command("shrink", folder_->reference())});
       commands.push_back({"keep", session_.saved_run_command("keep", folder_->reference())});
-    } else if (is_kept && runs_external_programs(validated_.scenario.protocol) &&
-               !is_nondeterministic() && record().verdict == RunVerdict::violation) {
+    } else if (is_kept && validated_.scenario.traits().runs_processes && !is_nondeterministic() &&
+               record().verdict == RunVerdict::violation) {
       commands.push_back({"smaller", session_.saved_run_command("shrink", folder_->reference())});
     }
     if (is_kept && record().crash) {

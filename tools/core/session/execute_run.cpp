@@ -7,8 +7,6 @@
 #include <fstream>
 #include <functional>
 
-#include "tools/backends/maelstrom/exec_protocol.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/run/check_run.hpp"
@@ -94,10 +92,6 @@ std::optional<std::string> first_divergence(const ValidatedScenario& validated,
 
 }  // namespace
 
-bool runs_untraced_programs(const Scenario& scenario) {
-  return scenario.protocol == kExec && !is_traced(scenario.settings);
-}
-
 FinishedRun execute_run(const ValidatedScenario& validated, const ExecuteOptions& requested,
                         sim::StackPool& stacks, const OnEvent& on_event) {
   const auto begin = std::chrono::steady_clock::now();
@@ -105,7 +99,8 @@ FinishedRun execute_run(const ValidatedScenario& validated, const ExecuteOptions
   RunOptions options = options_of(requested, stacks);
   options.on_event = on_event;
   // Untraced programs may behave differently on a rerun, so retain their events.
-  options.keep_events = options.keep_events || runs_untraced_programs(validated.scenario);
+  options.keep_events =
+      options.keep_events || validated.scenario.determinism() == protocols::Determinism::unchecked;
   run.result = run_guarded(validated.scenario, *validated.spec, options, requested.is_reported);
   const auto wall = std::chrono::steady_clock::now() - begin;
   if (validated.fuzzer) describe_draw(validated, requested.decisions, run.result);
@@ -135,8 +130,8 @@ std::uint64_t replay_stored_events(const RunResult& result, const OnEvent& on_ev
 bool is_repeatable(const ValidatedScenario& validated, const ExecuteOptions& requested,
                    const RunResult& result, sim::StackPool& stacks) {
   constexpr std::uint64_t kRepeatedEventsMax = 10'000'000;  // a few seconds
-  const bool is_slow = runs_external_programs(validated.scenario.protocol) ||
-                       result.event_count > kRepeatedEventsMax;
+  const bool is_slow =
+      validated.scenario.traits().runs_processes || result.event_count > kRepeatedEventsMax;
   RunOptions options = options_of(requested, stacks);
   options.part = is_slow ? RunPart::beginning : RunPart::trace;
   return rerun_guarded(validated.scenario, *validated.spec, options, result.failure).digest ==
@@ -169,7 +164,7 @@ void check_exec_determinism(const ValidatedScenario& validated, const ExecuteOpt
 void mark_nondeterministic(const ValidatedScenario& validated, const ExecuteOptions& requested,
                            FinishedRun& run, sim::StackPool& stacks) {
   const char* const hint =
-      runs_external_programs(validated.scenario.protocol)
+      validated.scenario.traits().runs_processes
           ? "A program may use the processor's random number instructions, or read a file of this "
             "machine that changes."
           : "Look for rand(), a real clock, a pointer used as a key, uninitialized memory, or a "
@@ -193,7 +188,7 @@ void mark_nondeterministic(const ValidatedScenario& validated, const ExecuteOpti
   run.record = record_of(validated.scenario, run.result);
   run.record.wall_ns = wall_ns;
   // Code in this process can still be replayed, which shows the first difference.
-  if (!runs_external_programs(validated.scenario.protocol)) return;
+  if (!validated.scenario.traits().runs_processes) return;
   run.record.determinism = protocols::Determinism::nondeterministic;
 }
 

@@ -51,9 +51,6 @@ std::uint64_t replay_stored_events(const RunResult& result, const OnEvent& on_ev
 bool is_repeatable(const ValidatedScenario& validated, const ExecuteOptions& requested,
                    const RunResult& result, sim::StackPool& stacks);
 
-/// Returns true if the nodes run exec programs without the tracer.
-bool runs_untraced_programs(const Scenario& scenario);
-
 /// Repeats a run of exec programs whose determinism is `unchecked`; does nothing for other runs.
 /// The run becomes `lockstep` if every repetition has the same trace. Otherwise it becomes
 /// `nondeterministic`, with a warning that shows the first differing event. The verdict does not

@@ -2,7 +2,6 @@
 #include <chrono>
 #include <map>
 
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/scenario/fields.hpp"
@@ -164,7 +163,7 @@ class SweepRunner {
       return false;
     }
     session_.add_run(validated_, record);
-    is_unreliable_ = !runs_external_programs(validated_.scenario.protocol) &&
+    is_unreliable_ = !validated_.scenario.traits().runs_processes &&
                      (record.code == kSurvivingStateCode || record.code == kNondeterministicCode);
     if (validated_.scenario.each_fault)
       covered_ += was_injected(*validated_.scenario.each_fault, record);

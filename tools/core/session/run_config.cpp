@@ -1,11 +1,9 @@
 #include "tools/core/session/run_config.hpp"
 
-#include "tools/backends/servers/deployment_protocol.hpp"
-
 namespace ordeal::tools {
 
 int RunFlags::stall_limit(const Scenario& scenario) const {
-  return runs_external_programs(scenario.protocol) ? 10 * stall_seconds : stall_seconds;
+  return scenario.traits().runs_processes ? 10 * stall_seconds : stall_seconds;
 }
 
 bool RunFlags::replays(const Scenario& scenario) const {

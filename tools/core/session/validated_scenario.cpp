@@ -2,8 +2,6 @@
 
 #include <utility>
 
-#include "tools/backends/servers/deployment_protocol.hpp"
-#include "tools/core/scenario/load.hpp"
 #include "tools/core/session/fuzzing.hpp"
 #include "tools/core/support/usage_error.hpp"
 
@@ -26,15 +24,6 @@ std::optional<UsageError> read_sets(const std::vector<std::string>& sets,
   return std::nullopt;
 }
 
-protocols::ProtocolCatalog permitted_protocols(protocols::ProtocolCatalog specs,
-                                               const Environment& env) {
-  std::vector<protocols::ProtocolEntry> entries(specs.begin(), specs.end());
-  std::erase_if(entries, [&](const auto& entry) {
-    return env.no_exec && runs_external_programs(std::string(entry.name));
-  });
-  return protocols::ProtocolCatalog(std::move(entries));
-}
-
 ValidatedScenarios read_scenarios(const std::vector<std::string>& files,
                                   const std::vector<std::string>& sets,
                                   const protocols::ProtocolCatalog& specs, Environment& env,
@@ -48,17 +37,15 @@ ValidatedScenarios read_scenarios(const std::vector<std::string>& files,
   }
   std::vector<Diagnostic> all;
   std::size_t left_out = 0;
-  const protocols::ProtocolCatalog permitted = permitted_protocols(specs, env);
   for (const std::string& file : files) {
-    LoadedScenario loaded = load_scenario(file, permitted, options, env.shared);
+    LoadedScenario loaded = load_scenario(file, specs, options, env.shared, load_options(env));
     for (const Diagnostic& diagnostic : loaded.diagnostics) {
       env.err << for_terminal(style, render(diagnostic, style.color));
     }
     all.insert(all.end(), loaded.diagnostics.begin(), loaded.diagnostics.end());
     left_out += loaded.omitted_count;
     if (loaded.scenario) {
-      const protocols::ProtocolSpec* spec =
-          protocols::find_protocol(specs, loaded.scenario->protocol);
+      const protocols::ProtocolSpec* spec = &loaded.scenario->backend->spec();
       validated.scenarios.push_back({file, std::move(*loaded.scenario), spec});
     } else if (validated.exit == ExitCode::ok) {
       validated.exit = loaded.is_unreadable ? ExitCode::not_found : ExitCode::invalid_file;

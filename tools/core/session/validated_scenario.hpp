@@ -9,6 +9,7 @@
 
 #include "protocols/api/protocol_spec.hpp"
 #include "tools/core/scenario/document.hpp"
+#include "tools/core/scenario/load.hpp"
 #include "tools/core/scenario/scenario.hpp"
 #include "tools/core/scenario/settings.hpp"
 #include "tools/core/support/environment.hpp"
@@ -50,10 +51,10 @@ struct ValidatedScenarios {
 std::optional<UsageError> read_sets(const std::vector<std::string>& sets,
                                     std::vector<SetOption>& options);
 
-/// Returns the protocols that a scenario may use: all of `specs`, except `exec` under --no-exec.
-/// The loader rejects a scenario whose protocol is missing.
-protocols::ProtocolCatalog permitted_protocols(protocols::ProtocolCatalog specs,
-                                               const Environment& env);
+/// Returns the options for loading a scenario that the user has named. They reflect --no-exec.
+inline LoadOptions load_options(const Environment& env) {
+  return {.allows_programs = !env.no_exec};
+}
 
 /// Loads all `files` and prints their errors and warnings to `env.err`, followed by a count. If
 /// there was an error, the count line ends with `consequence`, e.g. "nothing was run".

@@ -3,8 +3,6 @@
 #include <system_error>
 #include <utility>
 
-#include "tools/backends/maelstrom/exec_protocol.hpp"
-#include "tools/backends/servers/program_files.hpp"
 #include "tools/core/scenario/brief.hpp"
 #include "tools/core/scenario/find_scenario.hpp"
 #include "tools/core/scenario/load.hpp"
@@ -33,9 +31,8 @@ fs::path same_run_in(const fs::path& folder, const Scenario& regression,
                      const protocols::ProtocolSpec& spec) {
   const std::string wanted = run_alone(regression);
   for (const fs::path& file : list_scenario_files(folder)) {
-    const LoadedScenario loaded = load_scenario(file, {spec});
-    const bool guards = loaded.scenario && loaded.scenario->guards;
-    if (guards && run_alone(*loaded.scenario) == wanted) return file;
+    const std::optional<Scenario> loaded = reload_scenario(file, spec);
+    if (loaded && loaded->guards && run_alone(*loaded) == wanted) return file;
   }
   return {};
 }
@@ -47,20 +44,6 @@ std::string free_name(const fs::path& folder, const std::string& name) {
     const std::string numbered = number == 1 ? name : name + '_' + std::to_string(number);
     if (!fs::exists(folder / (numbered + ".yaml"), ignored)) return numbered;
   }
-}
-
-// Rewrites the relative file names in an `exec` command for a scenario that is stored in `folder`,
-// so that the regression can be run from any working directory.
-void rebase_command(protocols::Settings& settings, const fs::path& folder) {
-  if (!settings.contains(kCommandSetting)) return;
-  std::vector<std::string> command = command_of(settings);
-  std::error_code ignored;
-  for (std::string& argument : command) {
-    if (!argument.starts_with('/') && fs::is_regular_file(argument, ignored)) {
-      argument = relative_file(argument, folder);
-    }
-  }
-  settings[kCommandSetting] = command_setting(command);
 }
 
 std::string comment(const std::string& text) {
@@ -82,11 +65,7 @@ SavedRegression save_regression(const fs::path& folder, Scenario regression,
   fs::create_directories(folder, error);
   regression.name = free_name(folder, folder_name(regression.name));
   kept.file = folder / (regression.name + ".yaml");
-  regression.settings = settings_for_folder(regression.settings, folder);
-  if (regression.protocol == kExec) {
-    rebase_command(regression.settings, folder);
-    for (NodeVersion& version : regression.versions) rebase_command(version.settings, folder);
-  }
+  relocate(regression, folder);
   const std::string head = comment(std::exchange(regression.about, "")) + comment(since) +
                            comment("Run it: " + sim_command("run " + shell_quote(kept.file)));
   kept.error = write_file_atomically(kept.file, head + brief_text(regression, spec));

@@ -9,7 +9,6 @@
 #include "checkers/text/write_jsonl.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/trace/trace.hpp"
-#include "tools/backends/servers/program_files.hpp"
 #include "tools/core/scenario/print.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/printable.hpp"
@@ -36,7 +35,7 @@ Json manifest_of(const Scenario& scenario, const RunToSave& run, const FolderDra
                    {"scenario_hash", sim::digest_text(scenario.hash)},
                    {"overrides", Json::object()}};
   for (const auto& [name, value] : scenario.overrides) manifest["overrides"][name] = value;
-  for (const auto& [name, hash] : binary_hashes(scenario.settings))
+  for (const auto& [name, hash] : scenario.backend->binary_hashes())
     manifest["binaries"][name] = hash;
   manifest.update(to_json(run.record));
   manifest["files"] = Json::array();
@@ -140,7 +139,7 @@ bool RunFolder::finish_events(std::uint64_t digest, bool was_cut_short) {
 
 void RunFolder::keep(const RunToSave& run, bool is_newest) {
   Scenario stored = scenario_;
-  stored.settings = settings_for_folder(stored.settings, path());
+  if (stored.traits().has_link_safe_paths) relocate(stored, path());
   draft_.write("scenario.yaml", resolved_text(stored));
   draft_.write("report.txt", Escaper().escape(run.report));
   if (run.history != nullptr) write_history(run, draft_);

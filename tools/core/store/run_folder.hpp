@@ -22,7 +22,6 @@
 #include <string>
 #include <vector>
 
-#include "tools/backends/servers/program_files.hpp"
 #include "tools/core/run/run.hpp"
 #include "tools/core/run/run_record.hpp"
 #include "tools/core/store/events_file.hpp"
@@ -123,7 +122,7 @@ struct StoredRun {
   std::string sim;  ///< the version of `sim` that produced the run
   std::string verdict;
   bool is_nondeterministic = false;  ///< true if the same arguments do not reproduce the run
-  BinaryHashes binaries;             ///< Empty unless the scenario has node groups.
+  BinaryHashes binaries;             ///< See NodeBackend::binary_hashes().
 
   std::filesystem::path scenario_yaml() const { return folder / "scenario.yaml"; }
   std::filesystem::path history_file() const { return folder / "history.jsonl"; }

@@ -6,10 +6,10 @@
 #include "checkers/core/codes.hpp"
 #include "sim/core/failure.hpp"
 #include "tools/analysis/html/violation_summary.hpp"
-#include "tools/backends/maelstrom/exec_protocol.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/report/sweep_summary.hpp"
 #include "tools/core/run/evidence.hpp"
+#include "tools/core/run/program_events.hpp"
 #include "tools/core/session/execute_run.hpp"
 #include "tools/course/learn/orphan_reaper.hpp"
 

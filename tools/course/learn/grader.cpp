@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "tools/backends/maelstrom/node_folder.hpp"
+#include "tools/backends/host/node_folder.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/course/learn/course.hpp"

@@ -48,7 +48,8 @@ class ScenarioChecker {
       : exercise_(exercise),
         course_context_(course_context),
         file_((folder / kStudentScenarioFile).string()),
-        submitted_(load_scenario(file_, course_context.specs)) {}
+        submitted_(
+            load_scenario(file_, course_context.specs, {}, {}, load_options(course_context.env))) {}
 
   ExerciseCheckResult check(const ExerciseCheck& check) {
     ExerciseCheckResult part;
@@ -89,8 +90,7 @@ class ScenarioChecker {
   // Copies the protocol settings that the student changed from their defaults. The others keep the
   // exercise's values.
   void copy_settings(const Scenario& submitted, Scenario& ours) const {
-    const auto* spec = protocols::find_protocol(course_context_.specs, ours.protocol);
-    for (const protocols::SettingSpec& row : spec->settings) {
+    for (const protocols::SettingSpec& row : ours.backend->spec().settings) {
       const std::string& value = submitted.settings.at(row.name);
       if (value != row.default_value) ours.settings[row.name] = value;
     }

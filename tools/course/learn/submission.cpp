@@ -5,8 +5,8 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/core/hash.hpp"
-#include "tools/backends/maelstrom/node_folder.hpp"
-#include "tools/backends/supervisor/launcher.hpp"
+#include "tools/backends/host/node_folder.hpp"
+#include "tools/backends/host/search_path.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/shell_quote.hpp"
 #include "tools/course/learn/shell.hpp"
@@ -60,8 +60,7 @@ fs::path CourseLanguage::library_of(const Exercise& exercise) const {
 }
 
 std::optional<fs::path> CourseLanguage::find_tool() const {
-  const std::vector<std::string> line = {tool};
-  const fs::path found = Launcher(std::vector(1, line)).command(line, {}).arguments.front();
+  const fs::path found = find_program(tool, search_path().text);
   return found.is_absolute() ? std::optional(found) : std::nullopt;
 }
 

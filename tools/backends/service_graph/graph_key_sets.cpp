@@ -1,5 +1,5 @@
-// Derives the keys of `services` and `requests` from the protocol's declarations.
-#include "protocols/patterns/services/keys.hpp"
+#include "tools/backends/service_graph/graph_key_sets.hpp"
+
 #include "tools/core/scenario/scenario_keys.hpp"
 #include "tools/core/scenario/value_types.hpp"
 
@@ -35,36 +35,21 @@ ValueType graph_value_type(const GraphKey& key) {
       return types::list(types::name());
     case section:
       return types::any_of(
-          {types::map(ScenarioKeys::graph_map(key.keys, false)), types::choice({"on", "off"})});
+          {types::map(graph_key_set(key.keys, false)), types::choice({"on", "off"})});
     case dictionary:
       break;
   }
-  return types::dictionary(
-      types::any_of({types::map(ScenarioKeys::graph_map(key.add_item(""), key.name == "services")),
-                     types::null()}));
+  return types::dictionary(types::any_of(
+      {types::map(graph_key_set(key.add_item(""), key.name == "services")), types::null()}));
 }
 
 }  // namespace
 
-std::vector<KeySpec> ScenarioKeys::graph_sections() {
-  std::vector<KeySpec> sections;
-  protocols::services::Graph unused;
-  for (const GraphKey& key : graph_keys(unused)) {
-    const auto type = [index = sections.size()] {
-      protocols::services::Graph graph;
-      return graph_value_type(graph_keys(graph)[index]);
-    };
-    const std::string name(key.name);
-    sections.push_back({name, types::named(name, type), std::string(key.about)});
-  }
-  return sections;
-}
-
-KeySet ScenarioKeys::graph_map(const std::vector<GraphKey>& keys, bool is_service) {
+KeySet graph_key_set(const std::vector<GraphKey>& keys, bool is_service) {
   KeySet set;
   if (is_service) {
     set.add({"replicas", types::count(1, kNodesMax), "the number of its nodes; default: 1"});
-    set.add_all(protocol_group().only({"ids", "zones", "racks"}).keys());
+    set.add_all(ScenarioKeys::protocol_group().only({"ids", "zones", "racks"}).keys());
   }
   for (const GraphKey& key : keys) {
     const std::string initial(key.default_value);

@@ -1,4 +1,4 @@
-#include "tools/backends/supervisor/search_path.hpp"
+#include "tools/backends/host/search_path.hpp"
 
 #include <unistd.h>
 

@@ -1,4 +1,7 @@
-#include "tools/core/scenario/service_graph.hpp"
+// Implements the backend of a call graph, which the sections `services` and `requests` declare.
+// Each service becomes a node group. All other values are validated against the keys in
+// protocols/patterns/services/keys.hpp, and stored in Scenario::settings, one for each path. That
+// is how the protocol `services`, or a user's copy of it, receives its graph.
 
 #include <algorithm>
 
@@ -6,8 +9,11 @@
 #include "protocols/patterns/services/keys.hpp"
 #include "protocols/patterns/services/retry_policy.hpp"
 #include "sim/faults/fault_text.hpp"
+#include "tools/backends/service_graph/graph_key_sets.hpp"
+#include "tools/core/scenario/backends.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
+#include "tools/core/scenario/protocol_backend.hpp"
 #include "tools/core/scenario/values.hpp"
 
 namespace ordeal::tools {
@@ -16,16 +22,24 @@ namespace {
 namespace services = protocols::services;
 using services::GraphKey;
 
-constexpr const char* kRequestWorkload = "requests";
 constexpr const char* kGraphExample = "services: {api: {calls: {db: {retries: 2}}}, db: {}}";
 
-// Returns the names in the top-level map `section`.
-std::vector<std::string> declared_names(const Document& document, const std::string& section) {
-  const Value* map = document.root().find(section);
-  if (map == nullptr) return {services::kDefaultClass};
+// Returns the names in `section`, which is "services" or "requests".
+std::vector<std::string> names_in(const Document& document, const std::string& section) {
+  if (section == "requests") return request_classes(document);
   std::vector<std::string> names;
-  for (const Key& key : map->keys) names.push_back(key.text);
+  for (const Key& key : document.root().find(section)->keys) names.push_back(key.text);
   return names;
+}
+
+// Returns true if the scenario's clients call a graph, which may be the protocol's example graph.
+bool sends_graph_requests(const Scenario& scenario) {
+  return scenario.workload.kind == kRequestWorkload;
+}
+
+// Returns true if the scenario has a `services` section.
+bool has_service_graph(const Scenario& scenario) {
+  return services::declares_graph(scenario.settings) && sends_graph_requests(scenario);
 }
 
 // Returns the location of the key at `path`, or of the last map on that path that exists.
@@ -61,8 +75,7 @@ class GraphReader {
 
   void read_map(const std::vector<GraphKey>& keys, const Value& value, const std::string& path,
                 bool is_service) {
-    const Fields fields(document_, value, '"' + path + '"',
-                        ScenarioKeys::graph_map(keys, is_service));
+    const Fields fields(document_, value, '"' + path + '"', graph_key_set(keys, is_service));
     services::set_entry(context_.scenario.settings, path);
     if (is_service) read_replicas(fields, path.substr(path.find('.') + 1));
     for (const GraphKey& key : keys) {
@@ -121,7 +134,7 @@ class GraphReader {
 
   bool is_declared_in(const Value& name, const std::string& section) {
     if (!require_scalar(document_, name, "a name")) return false;
-    const std::vector<std::string> known = declared_names(document_, section);
+    const std::vector<std::string> known = names_in(document_, section);
     if (contains(known, name.text)) return true;
     const bool is_service = section == "services";
     report_unknown(document_, is_service ? codes::kNoSuchNode : codes::kUnsupportedOperation,
@@ -237,8 +250,7 @@ std::string graph_entry_lines(const protocols::Settings& settings, const std::st
   return text;
 }
 
-}  // namespace
-
+// Parses both sections, and selects the protocol. `fields` is the whole scenario.
 void read_service_graph(ParseContext& context, const Fields& fields) {
   Document& document = context.document;
   const std::size_t errors = document.error_count();
@@ -265,6 +277,9 @@ void read_service_graph(ParseContext& context, const Fields& fields) {
   check_graph(context);
 }
 
+// If the workload is `requests`, sets its mix to the shares of the request classes, and the
+// clients' timeout to the longest time that a request can take. Rejects the keys of `clients` that
+// the classes replace.
 void configure_request_workload(ParseContext& context, const Fields& fields) {
   Scenario& scenario = context.scenario;
   if (!sends_graph_requests(scenario)) return;
@@ -298,6 +313,7 @@ void configure_request_workload(ParseContext& context, const Fields& fields) {
   for (const std::string& name : unspecified) left -= mix[name] = left / count--;
 }
 
+// Warns if a graph's load and checks cannot reveal an overload.
 void check_service_levels(ParseContext& context, const Fields& fields) {
   const Scenario& scenario = context.scenario;
   if (!has_service_graph(scenario) || !scenario.steps.empty()) return;
@@ -316,18 +332,6 @@ void check_service_levels(ParseContext& context, const Fields& fields) {
   }
 }
 
-std::vector<std::string> request_classes(const Document& document) {
-  return declared_names(document, "requests");
-}
-
-bool has_service_graph(const Scenario& scenario) {
-  return services::declares_graph(scenario.settings) && sends_graph_requests(scenario);
-}
-
-bool sends_graph_requests(const Scenario& scenario) {
-  return scenario.workload.kind == kRequestWorkload;
-}
-
 std::string service_graph_text(const Scenario& scenario) {
   std::string text = "services:\n";
   for (const ProtocolGroup& group : scenario.groups) {
@@ -341,6 +345,50 @@ std::string service_graph_text(const Scenario& scenario) {
   }
   const std::string requests = graph_entry_lines(scenario.settings, "requests", "  ");
   return requests.empty() ? text : text + "requests:\n" + requests;
+}
+
+// Without the section `services`, the nodes are those of any C++ protocol.
+class ServiceGraphBackend final : public ProtocolBackend {
+ public:
+  explicit ServiceGraphBackend(const protocols::ProtocolSpec* selected) { spec_ = selected; }
+
+  KeySet keys(KeyScope scope) const override {
+    if (scope != KeyScope::scenario) return ProtocolBackend::keys(scope);
+    services::Graph unused;
+    return graph_key_set(graph_keys(unused), false);
+  }
+
+  void read_nodes(ParseContext& context, const Fields& fields) override {
+    read_service_graph(context, fields);
+    spec_ = context.spec;
+  }
+
+  void finish_environment(ParseContext& context, const Fields& fields) override {
+    configure_request_workload(context, fields);
+  }
+
+  void finish_checks(ParseContext& context, const Fields& fields) override {
+    check_service_levels(context, fields);
+    traits_.emits_spans = sends_graph_requests(context.scenario);
+    if (!has_service_graph(context.scenario)) return;
+    traits_.diagnostic_lines_max = 96;  // The tables have a row for each service and each call.
+    traits_.simulation_only_reason = "a graph of `services` is a model; simulate it with `sim run`";
+  }
+
+  std::string nodes_text(const Scenario& scenario) const override {
+    return has_service_graph(scenario) ? service_graph_text(scenario)
+                                       : ProtocolBackend::nodes_text(scenario);
+  }
+
+  std::string clients_text(const Scenario& scenario) const override {
+    return sends_graph_requests(scenario) ? "" : ProtocolBackend::clients_text(scenario);
+  }
+};
+
+}  // namespace
+
+std::shared_ptr<NodeBackend> make_service_graph_backend(const protocols::ProtocolSpec* spec) {
+  return std::make_shared<ServiceGraphBackend>(spec);
 }
 
 }  // namespace ordeal::tools

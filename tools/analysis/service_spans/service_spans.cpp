@@ -5,6 +5,8 @@
 // are work for a client that has left; they follow in lines of their own. As in a real system, a
 // span is lost if its process crashes first.
 
+#include "tools/analysis/service_spans/service_spans.hpp"
+
 #include <map>
 
 #include "protocols/patterns/services/graph.hpp"
@@ -12,7 +14,8 @@
 #include "sim/core/hash.hpp"
 #include "tools/analysis/export/otlp.hpp"
 
-namespace ordeal::tools::otlp {
+namespace ordeal::tools {
+namespace otlp {
 namespace {
 
 namespace services = protocols::services;
@@ -97,11 +100,12 @@ class ServiceSpans {
 };
 
 }  // namespace
+}  // namespace otlp
 
 void write_service_spans(const ExportedRun& run, std::ostream& output) {
-  ServiceSpans spans(run, output);
-  run.replay_events(std::bind_front(&ServiceSpans::add, &spans));
+  otlp::ServiceSpans spans(run, output);
+  run.replay_events(std::bind_front(&otlp::ServiceSpans::add, &spans));
   spans.finish();
 }
 
-}  // namespace ordeal::tools::otlp
+}  // namespace ordeal::tools

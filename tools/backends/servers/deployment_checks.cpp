@@ -3,9 +3,8 @@
 #include <algorithm>
 
 #include "tools/backends/drivers/driver.hpp"
-#include "tools/backends/servers/deployment.hpp"
+#include "tools/backends/servers/deployment_parser.hpp"
 #include "tools/core/scenario/codes.hpp"
-#include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/text_values.hpp"
 #include "tools/core/scenario/values.hpp"
 #include "tools/core/workload/commands.hpp"
@@ -52,7 +51,7 @@ void check_driver(ParseContext& context, const Deployment& deployment, const Val
   Document& document = context.document;
   const Value& connect = *clients.find("connect");
   Arguments urls;
-  for (const std::string& url : deployment.client_urls)
+  for (const std::string& url : deployment.client.urls)
     urls.push_back(expand_placeholders(url, deployment.groups, {"c1"}));
   const DriverSpec* driver = common_driver(document, urls, connect);
   if (driver == nullptr) return;
@@ -83,14 +82,12 @@ void check_driver(ParseContext& context, const Deployment& deployment, const Val
 
 }  // namespace
 
-void check_deployment(ParseContext& context, const Fields& fields) {
-  if (context.spec == nullptr || context.document.error_count() != 0) return;
-  const Deployment deployment(context.scenario.settings);
+void check_deployment(ParseContext& context, const Fields& fields, const Deployment& deployment) {
   for (std::size_t i = 0; i < deployment.groups.size(); ++i) {
     const Value* recovery = fields.find("nodes")->items[i].find("recovery");
     if (recovery != nullptr) check_recovery(context, deployment.groups[i], *recovery);
   }
-  if (!deployment.client_urls.empty()) check_driver(context, deployment, *fields.find("clients"));
+  if (!deployment.client.urls.empty()) check_driver(context, deployment, *fields.find("clients"));
   const Workload& workload = context.scenario.workload;
   if (workload.kind == kCommandsWorkload && !workload.is_script_only() &&
       user_commands(workload).empty()) {

@@ -1,4 +1,4 @@
-#include "tools/backends/maelstrom/node_folder.hpp"
+#include "tools/backends/host/node_folder.hpp"
 
 #include <stdlib.h>  // NOLINT: mkdtemp
 #include <unistd.h>

@@ -1,9 +1,8 @@
-#include "tools/core/scenario/schema.hpp"
+#include "tools/commands/schema/schema.hpp"
 
 #include <nlohmann/json.hpp>
 
-#include "tools/backends/maelstrom/exec_protocol.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/core/scenario/backends.hpp"
 #include "tools/core/scenario/scenario_keys.hpp"
 #include "tools/core/scenario/value_types.hpp"
 #include "tools/core/workload/workload_spec.hpp"
@@ -19,7 +18,6 @@ struct SchemaChoice {
 
 // Returns the values of `run` that select `spec`. Only a node group can name a kind of machine.
 std::vector<SchemaChoice> run_choices(const protocols::ProtocolSpec& spec, bool is_group) {
-  if (spec.name == kExec || spec.name == kDeployment) return {};  // selected by other keys
   std::vector<SchemaChoice> choices = {{spec.name, spec.about}};
   for (const protocols::NodeGroupSpec& kind : spec.groups) {
     if (is_group) choices.push_back({spec.name + '.' + kind.name, kind.about});
@@ -42,8 +40,10 @@ ValueType run_type(const protocols::ProtocolCatalog& specs, bool is_group) {
 
 // Returns a type that `nodes` has if and only if it selects `spec`.
 ValueType nodes_that_select(const protocols::ProtocolSpec& spec) {
-  if (spec.name == kExec) return types::having("exec");
-  if (spec.name == kDeployment) return types::list(types::having("command"));
+  if (const BackendEntry* backend = find_backend(spec.name)) {
+    const ValueType program = types::having(std::string(backend->key));
+    return backend->has_groups ? types::list(program) : program;
+  }
   std::vector<std::string> names;
   for (const SchemaChoice& choice : run_choices(spec, true)) {
     names.insert(names.end(), {choice.name, "builtin:" + choice.name});
@@ -94,7 +94,8 @@ ValueType step_constraints(const protocols::ProtocolSpec& spec) {
 ValueType protocol_constraints(const protocols::ProtocolSpec& spec) {
   std::vector<KeySpec> keys = {{"workload", workload_constraints(spec)},
                                {"steps", types::list(step_constraints(spec))}};
-  if (spec.name != kDeployment) {
+  const BackendEntry* backend = find_backend(spec.name);
+  if (backend == nullptr || !backend->has_groups) {
     const ValueType program =
         types::named("program." + spec.name, [&spec] { return program_constraints(spec); });
     keys.push_back({"nodes", types::when(types::list({}), types::list(program), program)});
@@ -113,7 +114,7 @@ Json scenario_schema(const protocols::ProtocolCatalog& specs) {
       types::open_map({{"nodes", nodes}}),
       types::when(types::having("services"), types::having_one({"nodes", "services"}),
                   types::having("nodes"))};
-  for (const protocols::ProtocolEntry& entry : specs)
+  for (const protocols::ProtocolEntry& entry : with_backends(specs))
     constraints.push_back(protocol_constraints(entry.get()));
 
   Json schema = {{"$schema", "http://json-schema.org/draft-07/schema#"}};

@@ -1,4 +1,4 @@
-#include "tools/backends/supervisor/node_errors.hpp"
+#include "tools/core/run/node_errors.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,0 +1,226 @@
+// Implements the backend of `nodes: {exec: [COMMAND]}`.
+
+#include <algorithm>
+#include <filesystem>
+#include <nlohmann/json.hpp>
+
+#include "sim/faults/fault_spec.hpp"
+#include "sim/process/host.hpp"
+#include "tools/backends/maelstrom/exec_program.hpp"
+#include "tools/backends/maelstrom/exec_protocol.hpp"
+#include "tools/core/scenario/backends.hpp"
+#include "tools/core/scenario/codes.hpp"
+#include "tools/core/scenario/parsers.hpp"
+#include "tools/core/scenario/protocol_backend.hpp"
+#include "tools/core/scenario/values.hpp"
+#include "tools/course/checks/program_properties.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// The reasons why a fault cannot act on the programs.
+constexpr std::string_view kRealFiles =
+    "untraced, they write real files, which survive every crash as they were written";
+constexpr std::string_view kRealClock = "untraced, they read the clock of the host";
+constexpr std::string_view kNoCalls = "their requests are plain messages, not calls";
+
+// Returns the path of `token` if it names a file beside the scenario, and otherwise `token`.
+std::string resolve_argument(const Document& document, const std::string& token) {
+  const std::filesystem::path beside =
+      std::filesystem::path(document.source().name()).parent_path() / token;
+  std::error_code ignored;
+  return std::filesystem::is_regular_file(beside, ignored) ? beside.lexically_normal().string()
+                                                           : token;
+}
+
+// Returns an empty list after reporting an error.
+std::vector<std::string> read_command_line(Document& document, const Value& value) {
+  if (value.is_reported) return {};
+  if (!value.is_list() || value.items.empty()) {
+    document.error(value.is_list() ? codes::kNoValue : codes::kWrongShape, value.location,
+                   "\"exec\" is a program and its arguments, as a list",
+                   "for example [python3, echo.py]");
+    return {};
+  }
+  std::vector<std::string> command;
+  for (const Value& item : value.items) {
+    const auto token = read_text(document, item, "an argument of the command");
+    if (!token) return {};
+    command.push_back(resolve_argument(document, *token));
+  }
+  return command;
+}
+
+// Returns the reason why a fault that needs `facility` cannot act on `targets`, or nullopt if it
+// can. The clocks of clients are simulated regardless of the program that the nodes run.
+std::optional<std::string_view> unsupported_reason(const ParseContext& context,
+                                                   sim::Facility facility,
+                                                   const std::vector<std::string>& targets) {
+  if (facility == sim::Facility::calls) return kNoCalls;
+  if (facility == sim::Facility::none || is_traced(context.scenario.settings)) return std::nullopt;
+  if (facility == sim::Facility::disk) return kRealFiles;
+  const auto is_client = [&](const std::string& name) {
+    return contains(context.client_names(), name);
+  };
+  if (!targets.empty() && std::ranges::all_of(targets, is_client)) return std::nullopt;
+  return kRealClock;
+}
+
+void report_unsupported(ParseContext& context, const YamlLocation& location,
+                        const std::string& subject, std::string_view reason) {
+  std::string advice = "remove it; crashes, pauses, slow nodes and network faults do act on them";
+  if (reason != kNoCalls) {
+    advice = requests_tracing(context.scenario.settings)
+                 ? "remove it, or make tracing available: " + sim::process::tracing_obstacle()
+                 : "remove it, or remove the setting `time` so that the programs are traced";
+  }
+  context.document.error(codes::kNoChange, location,
+                         '`' + subject + "` cannot act on exec programs: " + std::string(reason),
+                         advice);
+}
+
+// Traced and untraced programs keep their files in different places, and are repeated differently.
+void reject_mixed_tracing(ParseContext& context, const YamlLocation& location) {
+  const Scenario& scenario = context.scenario;
+  const auto drawn = scenario.randomized_settings.find(kTimeSetting);
+  if (drawn != scenario.randomized_settings.end() && contains(drawn->second, "traced")) {
+    context.document.error(codes::kNoChange, location,
+                           "the seed cannot choose between `time: traced` and another mode",
+                           "give `time` one value");
+  }
+  for (const NodeVersion& version : scenario.versions) {
+    if (!version.settings.contains(kTimeSetting)) continue;
+    if (requests_tracing(version.settings) == requests_tracing(scenario.settings)) continue;
+    context.document.error(codes::kNoChange, location,
+                           "version " + version.name + " cannot turn the tracer on or off",
+                           "set `time` in nodes.settings, for all versions");
+  }
+}
+
+// Loads the module of the selected properties now. Otherwise every worker would do so during a run.
+void load_selected_properties(const Scenario& scenario) {
+  const auto drawn = scenario.randomized_settings.find(kPropertiesSetting);
+  const std::vector<std::string> names =
+      drawn != scenario.randomized_settings.end()
+          ? drawn->second
+          : std::vector{scenario.settings.at(kPropertiesSetting)};
+  for (const std::string& name : names) {
+    if (name != kNoProperties) find_program_properties(name);
+  }
+}
+
+class MaelstromBackend final : public ProtocolBackend {
+ public:
+  MaelstromBackend() {
+    static const protocols::ProtocolSpec shared_spec = exec_protocol();
+    spec_ = &shared_spec;
+    traits_ = {.runs_processes = true,
+               .rewinding = Rewinding::none,
+               .has_pinned_clients = true,
+               .has_reliable_refusals = true,
+               .has_free_form_commands = true,
+               .simulation_only_reason = kExternalProgramsReason};
+  }
+
+  KeySet keys(KeyScope scope) const override {
+    if (scope == KeyScope::version) return ScenarioKeys::nodes().only({kExec});
+    return ProtocolBackend::keys(scope);
+  }
+
+  void finish_environment(ParseContext& context, const Fields& fields) override {
+    if (context.spec == nullptr) return;
+    const Scenario& scenario = context.scenario;
+    reject_mixed_tracing(context, fields.location_of("nodes"));
+    if (is_traced(scenario.settings)) return;
+    if (scenario.disk != sim::DiskOptions{}) {
+      report_unsupported(context, fields.location_of("disk"), "disk", kRealFiles);
+    }
+    const auto is_of_node = [&](const auto& clock) { return contains(scenario.nodes, clock.node); };
+    if (std::ranges::any_of(scenario.clocks, is_of_node)) {
+      report_unsupported(context, fields.location_of("clocks"), "clocks", kRealClock);
+    }
+  }
+
+  bool accept_fault(ParseContext& context, sim::Facility facility,
+                    const std::vector<std::string>& targets, const std::string& subject,
+                    const YamlLocation* location) const override {
+    if (context.spec == nullptr) return true;
+    const auto reason = unsupported_reason(context, facility, targets);
+    if (reason && location != nullptr) report_unsupported(context, *location, subject, *reason);
+    return !reason;
+  }
+
+  // The selected properties are checked even if the scenario lists only checkers. The checks of
+  // single properties remain, because they may name `sometimes` properties.
+  void finish_checks(ParseContext& context, const Fields&) override {
+    if (context.spec == nullptr) return;
+    Scenario& scenario = context.scenario;
+    load_selected_properties(scenario);
+    if (has_reported_properties(scenario.settings) &&
+        !has_check(scenario, Check::Kind::properties)) {
+      scenario.checks.emplace_back().kind = Check::Kind::properties;
+    }
+  }
+
+  std::shared_ptr<const NodeBackend> relocated(const std::filesystem::path& folder) const override {
+    const auto copy = std::make_shared<MaelstromBackend>(*this);
+    std::error_code ignored;
+    for (auto& [version, command] : copy->commands_) {
+      for (std::string& argument : command) {
+        if (argument.starts_with('/') || !std::filesystem::is_regular_file(argument, ignored))
+          continue;
+        argument = relative_file(argument, folder);
+      }
+    }
+    return copy;
+  }
+
+  void prepare_run(const Scenario& scenario, protocols::Cluster& cluster) const override {
+    const auto state = std::make_shared<ExecState>();
+    state->command_lines = commands_;
+    state->workload = scenario.workload.kind;
+    cluster.shared_by_versions[sim::kNoNode] = state;
+  }
+
+  protocols::Determinism determinism(const Scenario& scenario) const override {
+    using enum protocols::Determinism;
+    return is_traced(scenario.settings) ? same_machine : unchecked;
+  }
+
+ private:
+  void read_program(ParseContext& context, const Fields& nodes) override {
+    if (nodes.reject_both(kExec, "run") || nodes.reject_both(kExec, "variant")) return;
+    commands_[""] = read_command_line(context.document, *nodes.find(kExec));
+    if (commands_[""].empty()) return;
+    context.spec = spec_;
+    context.scenario.protocol = kExec;
+  }
+
+  void read_version_program(ParseContext& context, const Fields& fields,
+                            NodeVersion& version) override {
+    if (const Value* command = fields.find(kExec)) {
+      commands_[version.name] = read_command_line(context.document, *command);
+    }
+  }
+
+  std::string program_text(const Scenario&) const override { return command_text(""); }
+
+  std::string version_program_text(const NodeVersion& version) const override {
+    return commands_.contains(version.name) ? command_text(version.name) : "";
+  }
+
+  // A JSON array is valid YAML.
+  std::string command_text(const std::string& version) const {
+    return "exec: " + compact_json(Json(commands_.at(version)));
+  }
+
+  ExecCommands commands_;
+};
+
+}  // namespace
+
+std::shared_ptr<NodeBackend> make_maelstrom_backend() {
+  return std::make_shared<MaelstromBackend>();
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,153 @@
+// Implements the backend of scenarios whose `nodes` are groups of unmodified servers.
+
+#include "tools/backends/servers/deployment_parser.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/backends/servers/deployment_state.hpp"
+#include "tools/backends/servers/deployment_text.hpp"
+#include "tools/backends/servers/program_files.hpp"
+#include "tools/backends/servers/server_timeline.hpp"
+#include "tools/core/scenario/backends.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+void add_new_name(std::vector<std::string>& names, const std::string& name) {
+  if (!contains(names, name)) names.push_back(name);
+}
+
+class ServerBackend final : public NodeBackend {
+ public:
+  ServerBackend() {
+    static const protocols::ProtocolSpec shared_spec = deployment_protocol();
+    spec_ = &shared_spec;
+    traits_ = {.runs_processes = true,
+               .has_slow_runs = true,
+               .starts_slowly = true,
+               .has_fixed_configuration = true,
+               .rewinding = Rewinding::replay,
+               .has_default_clients = false,
+               .kills_clients = true,
+               .checks_all_properties = true,
+               .has_transport_events = true,
+               .diagnostic_lines_max = kTimelineLinesMax,
+               .hashes_binaries = true,
+               .has_link_safe_paths = true,
+               .version_example = "command: [...]",
+               .simulation_only_reason = kExternalProgramsReason};
+  }
+
+  KeySet keys(KeyScope scope) const override {
+    if (scope == KeyScope::node_group) return server_group_keys();
+    return scope == KeyScope::clients ? client_program_keys() : KeySet();
+  }
+
+  void read_nodes(ParseContext& context, const Fields& fields) override {
+    deployment_.groups = read_node_groups(context, *fields.find("nodes"));
+    if (deployment_.groups.empty()) return;
+    context.scenario.protocol = kDeployment;
+    context.nodes_are_known = true;
+    declare_names(context);
+  }
+
+  void read_clients(ParseContext& context, const Fields& fields) override {
+    if (context.spec == nullptr) return;
+    deployment_.client =
+        read_client_program(context, fields, deployment_.groups).value_or(ClientProgram{});
+  }
+
+  void finish_script(ParseContext& context, const Fields& fields) override {
+    if (context.document.error_count() == 0) check_deployment(context, fields, deployment_);
+  }
+
+  // A server's crash must fail the run even if the scenario lists only checkers.
+  void finish_checks(ParseContext& context, const Fields&) override {
+    Scenario& scenario = context.scenario;
+    if (has_check(scenario, Check::Kind::properties)) return;
+    std::erase_if(scenario.checks,
+                  [](const Check& check) { return check.kind == Check::Kind::property; });
+    scenario.checks.emplace_back().kind = Check::Kind::properties;
+  }
+
+  std::string nodes_text(const Scenario& scenario) const override {
+    std::string text = "nodes:\n";
+    for (const NodeGroup& group : deployment_.groups) {
+      text += "  - " + node_group_text(group, "\n    ") +
+              placement_keys(scenario, group.nodes, "\n    ") + '\n';
+    }
+    return text;
+  }
+
+  std::string clients_text(const Scenario& scenario) const override {
+    const std::string program = client_program_text(deployment_.client);
+    return ", timeout: " + sim::duration_text(scenario.clients.timeout) +
+           (program.empty() ? "" : ", " + program);
+  }
+
+  std::shared_ptr<const NodeBackend> relocated(const std::filesystem::path& folder) const override {
+    const auto copy = std::make_shared<ServerBackend>(*this);
+    relocate_program_files(copy->deployment_, folder);
+    return copy;
+  }
+
+  void prepare_run(const Scenario& scenario, protocols::Cluster& cluster) const override {
+    cluster.shared_by_versions[sim::kNoNode] =
+        std::make_shared<DeploymentState>(deployment_, scenario.workload.kind);
+  }
+
+  protocols::Determinism determinism(const Scenario&) const override {
+    return protocols::Determinism::same_machine;
+  }
+
+  BinaryHashes binary_hashes() const override { return hash_program_files(deployment_); }
+
+  std::string system_name() const override { return deployment_.groups.front().name; }
+
+  DeclaredNames declared_names() const override {
+    DeclaredNames names;
+    for (const NodeGroup& group : deployment_.groups) {
+      for (const auto& role : group.roles) add_new_name(names.roles, role.first);
+      for (const auto& failpoint : group.failpoints)
+        add_new_name(names.failpoints, failpoint.first);
+    }
+    return names;
+  }
+
+  std::vector<std::vector<std::string>> interchangeable_nodes() const override {
+    std::vector<std::vector<std::string>> sets;
+    for (const NodeGroup& group : deployment_.groups) sets.push_back(group.nodes);
+    return sets;
+  }
+
+  std::optional<protocols::Diagnostic> timeline(const RunResult& result,
+                                                const ReplayEvents& replay) const override {
+    if (result.verdict != RunVerdict::violation) return protocols::Diagnostic{};
+    ServerTimeline events(result, *result.leading_check());
+    replay([&](const sim::TraceEvent& event) { events.add(event); });
+    return events.diagnostic();
+  }
+
+ private:
+  // Makes the roles, failpoints and versions of the groups known to the other parsers.
+  void declare_names(ParseContext& context) {
+    const DeclaredNames names = declared_names();
+    parsed_spec_ = *spec_;
+    parsed_spec_.roles = names.roles;
+    for (const std::string& name : names.failpoints) add_new_name(parsed_spec_.failpoints, name);
+    context.spec = &parsed_spec_;
+    std::vector<std::string> versions;
+    for (const NodeGroup& group : deployment_.groups) {
+      for (const auto& version : group.versions) add_new_name(versions, version.first);
+    }
+    for (const std::string& name : versions)
+      context.scenario.versions.push_back({name, {}, {}, {}});
+  }
+
+  Deployment deployment_;
+  protocols::ProtocolSpec parsed_spec_;  // spec() with declared_names(), for the other parsers
+};
+
+}  // namespace
+
+std::shared_ptr<NodeBackend> make_server_backend() { return std::make_shared<ServerBackend>(); }
+
+}  // namespace ordeal::tools

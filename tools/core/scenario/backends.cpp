@@ -1,0 +1,77 @@
+#include "tools/core/scenario/backends.hpp"
+
+#include <algorithm>
+
+#include "tools/core/scenario/codes.hpp"
+#include "tools/core/scenario/parsers.hpp"
+#include "tools/core/scenario/protocol_backend.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr BackendEntry kBackends[] = {
+    {"exec", "external programs that implement the Maelstrom protocol: nodes: {exec: [COMMAND]}",
+     "exec", false, &make_maelstrom_backend},
+    {"servers", "unmodified Linux servers: nodes: [{name: db, count: 3, command: [COMMAND]}]",
+     "command", true, &make_server_backend}};
+
+// Returns the part of `nodes` that selects `backend`, or null if there is none. Any list of groups
+// that run no protocol will do, so that the backend can report a missing command.
+const Value* selecting_value(const BackendEntry& backend, const Value& nodes) {
+  if (!backend.has_groups) return nodes.is_map() ? nodes.find(backend.key) : nullptr;
+  const bool is_group_list = nodes.is_list() && !nodes.items.empty() && nodes.items[0].is_map();
+  return is_group_list && !has_protocol_groups(nodes) ? &nodes : nullptr;
+}
+
+void report_disabled_backend(Document& document, const BackendEntry& backend, const Value& value) {
+  const std::string programs = backend.has_groups ? "external programs" : "an external program";
+  const std::string commands = backend.has_groups ? "commands" : "command";
+  document.error(codes::kExecDisabled, value.location,
+                 "this scenario starts " + programs + ", which is disabled",
+                 "if you trust the " + commands + ", run it with sim and without --no-exec");
+}
+
+const protocols::ProtocolSpec& load_backend_spec(const protocols::ProtocolEntry& entry) {
+  return find_backend(entry.name)->make()->spec();
+}
+
+}  // namespace
+
+std::span<const BackendEntry> backend_table() { return kBackends; }
+
+const BackendEntry* find_backend(std::string_view name) {
+  const BackendEntry* found = std::ranges::find(kBackends, name, &BackendEntry::name);
+  return found != std::end(kBackends) ? found : nullptr;
+}
+
+protocols::ProtocolCatalog with_backends(const protocols::ProtocolCatalog& specs) {
+  std::vector<protocols::ProtocolEntry> entries(specs.begin(), specs.end());
+  for (const BackendEntry& backend : kBackends) {
+    entries.push_back({backend.name, backend.about, nullptr, &load_backend_spec});
+  }
+  return protocols::ProtocolCatalog(std::move(entries));
+}
+
+std::shared_ptr<NodeBackend> select_backend(Document& document, const Fields& fields,
+                                            bool allows_programs) {
+  if (fields.find("services") != nullptr || fields.find("requests") != nullptr) {
+    return make_service_graph_backend(nullptr);
+  }
+  const Value* nodes = fields.find("nodes");
+  for (const BackendEntry& backend : kBackends) {
+    const Value* selecting = nodes != nullptr ? selecting_value(backend, *nodes) : nullptr;
+    if (selecting == nullptr) continue;
+    if (allows_programs) return backend.make();
+    report_disabled_backend(document, backend, *selecting);
+    return nullptr;
+  }
+  return std::make_shared<ProtocolBackend>();
+}
+
+KeySet keys_of_all_backends(KeySet (*keys_of)(const NodeBackend&)) {
+  std::vector<KeySet> sets = {keys_of(*default_backend())};
+  for (const BackendEntry& backend : kBackends) sets.push_back(keys_of(*backend.make()));
+  return KeySet::merged(sets);
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,167 @@
+#pragma once
+// Defines the interface between a scenario and the kind of thing that its nodes are: a C++
+// protocol, a Maelstrom program, unmodified servers or a graph of services. See
+// docs/design/backends.md.
+
+#include <cstdint>
+#include <filesystem>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "protocols/api/protocol_spec.hpp"
+
+namespace ordeal::sim {
+enum class Facility : std::uint8_t;
+}
+
+namespace ordeal::tools {
+
+class Fields;
+class KeySet;
+struct ParseContext;
+struct RunResult;
+struct Scenario;
+struct YamlLocation;
+
+/// Hashes of file contents, as 16 hexadecimal digits, by file name without the folder.
+using BinaryHashes = std::map<std::string, std::string>;
+
+/// How a run is taken back to an earlier instant, to continue from there with other seeds.
+enum class Rewinding : std::uint8_t {
+  snapshot,  ///< By restoring the memory of this process.
+  replay,    ///< By running again from the start, so each continuation costs a whole run.
+  none,
+};
+
+/// The properties of a backend that the other tools adapt to. The defaults describe a C++ protocol.
+struct BackendTraits {
+  /// The nodes are processes of the operating system. A run is then too slow to repeat many times,
+  /// and the code under test is out of reach of probes, debuggers and the capture of output.
+  bool runs_processes = false;
+  bool has_slow_runs = false;  ///< A run takes seconds, so a search can afford only dozens.
+  bool starts_slowly = false;  ///< A node needs seconds of simulated time to start or restart.
+  /// The nodes' own configuration names their peers and sets their timeouts. Variations of a
+  /// scenario must therefore keep its nodes, its clients and the durations of its faults.
+  bool has_fixed_configuration = false;
+  Rewinding rewinding = Rewinding::snapshot;
+
+  bool has_default_clients = true;      ///< A scenario without the section `clients` has clients.
+  bool has_pinned_clients = false;      ///< A client sends each request once, to its own node.
+  bool kills_clients = false;           ///< A client is killed after an indeterminate operation.
+  bool has_reliable_refusals = false;   ///< A refused cas proves that the key held another value.
+  bool has_free_form_commands = false;  ///< Operator commands are known only from the script.
+  bool checks_all_properties = false;   ///< A scenario cannot select among the properties.
+
+  bool has_transport_events = false;      ///< Most trace events belong to TCP and system calls.
+  bool emits_spans = false;               ///< The nodes emit the spans of a distributed trace.
+  std::size_t diagnostic_lines_max = 12;  ///< The most lines of a diagnostic that a report shows.
+
+  bool hashes_binaries = false;  ///< A regression has `guards.binaries`.
+  /// The paths that relocated() writes stay valid if the scenario file is opened through a symbolic
+  /// link to its folder, as a saved run often is.
+  bool has_link_safe_paths = false;
+  std::string_view version_example = "settings: ...";  ///< The keys of a version, for messages.
+  /// Why `sim cluster` and `sim serve` cannot run the nodes, with advice; empty if they can.
+  std::string_view simulation_only_reason = {};
+};
+
+/// A map of the scenario format to which a backend may add keys.
+enum class KeyScope : std::uint8_t { scenario, node_group, version, clients };
+
+/// The names that a scenario declares for its nodes, in addition to those of the ProtocolSpec.
+struct DeclaredNames {
+  std::vector<std::string> roles;
+  std::vector<std::string> failpoints;
+};
+
+/// Repeats a run, and passes each of its trace events to the callback.
+using ReplayEvents = std::function<void(const std::function<void(const sim::TraceEvent&)>&)>;
+
+/// Parses, holds and prints the configuration of a scenario's nodes. The loader calls the non-const
+/// functions. After that, the object is constant, and all copies of the scenario share it.
+class NodeBackend {
+ public:
+  virtual ~NodeBackend() = default;
+
+  const BackendTraits& traits() const { return traits_; }
+  /// Returns the specification with which the scenario runs. It outlives this object.
+  /// REQUIRES: the scenario was loaded without errors, or the backend is in backend_table().
+  const protocols::ProtocolSpec& spec() const { return *spec_; }
+
+  // Parsing, in the order of the calls. Errors go to the context's document. Unless stated
+  // otherwise, `fields` is the whole scenario.
+
+  /// Returns the keys that this backend adds to a map.
+  virtual KeySet keys(KeyScope scope) const = 0;
+  /// Parses the nodes. Sets `context.spec` and `Scenario::protocol` unless that fails.
+  virtual void read_nodes(ParseContext& context, const Fields& fields) = 0;
+  /// Parses the backend's keys of `clients`, which is the map in `fields`.
+  virtual void read_clients(ParseContext& context, const Fields& fields) = 0;
+  /// Called after the clients, the network, the disks, the clocks and the workload.
+  virtual void finish_environment(ParseContext&, const Fields&) {}
+  /// Returns false if a fault that needs `facility` cannot act on `targets` (empty: any node). Then
+  /// reports an error about `subject` at `location`, unless that is null.
+  virtual bool accept_fault(ParseContext&, sim::Facility /*facility*/,
+                            const std::vector<std::string>& /*targets*/,
+                            const std::string& /*subject*/,
+                            const YamlLocation* /*location*/) const {
+    return true;
+  }
+  /// Called after the faults and the steps. The kind of the workload is final.
+  virtual void finish_script(ParseContext&, const Fields&) {}
+  /// Called after the checks.
+  virtual void finish_checks(ParseContext&, const Fields&) {}
+
+  // Printing. The scenario may have been edited since it was loaded.
+
+  /// Returns the YAML sections that read_nodes() parses.
+  virtual std::string nodes_text(const Scenario& scenario) const = 0;
+  /// Returns the timeout and the backend's keys of `clients`, each after a comma.
+  virtual std::string clients_text(const Scenario& scenario) const = 0;
+  /// Returns a copy whose relative paths suit a scenario file in `folder`, which can then be loaded
+  /// from any working directory. Returns null if the backend has no paths.
+  virtual std::shared_ptr<const NodeBackend> relocated(
+      const std::filesystem::path& /*folder*/) const {
+    return nullptr;
+  }
+
+  // Running and analysis
+
+  /// Passes the configuration to the callbacks of spec(), in Cluster::shared_by_versions. Called
+  /// before any of them sees `cluster`. Starts nothing.
+  virtual void prepare_run(const Scenario&, protocols::Cluster& /*cluster*/) const {}
+  /// Returns what is known before a run: `full`, `same_machine` or `unchecked`.
+  /// REQUIRES: not called from a fiber.
+  virtual protocols::Determinism determinism(const Scenario&) const {
+    return protocols::Determinism::full;
+  }
+  /// Returns the current hashes of the programs and files that the nodes run.
+  virtual BinaryHashes binary_hashes() const { return {}; }
+  /// Returns a name for the system under test, or an empty string to use that of the protocol.
+  virtual std::string system_name() const { return ""; }
+  virtual DeclaredNames declared_names() const { return {}; }
+  /// Returns sets of nodes that can take each other's place in a fault, for shrinking a scenario
+  /// that has a fixed configuration.
+  virtual std::vector<std::vector<std::string>> interchangeable_nodes() const { return {}; }
+  /// Returns an account of a failed run, which may have no lines. Returns nullopt if the chain of
+  /// events that caused the failure should be shown instead.
+  virtual std::optional<protocols::Diagnostic> timeline(const RunResult&,
+                                                        const ReplayEvents&) const {
+    return std::nullopt;
+  }
+
+ protected:
+  BackendTraits traits_;
+  const protocols::ProtocolSpec* spec_ = nullptr;
+};
+
+/// Returns the backend of a Scenario that was built in code: that of a C++ protocol, without a
+/// spec().
+std::shared_ptr<const NodeBackend> default_backend();
+
+}  // namespace ordeal::tools
