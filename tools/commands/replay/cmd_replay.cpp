@@ -6,7 +6,6 @@
 
 #include "sim/trace/trace.hpp"
 #include "tools/analysis/shrink/regression.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/commands/replay/debugger.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/reference_flags.hpp"
@@ -77,7 +76,7 @@ Comparison compare_with_stored(const ValidatedScenario& validated, const StoredR
     // Another version may word the labels of the same events differently.
     if (stored.digest == comparison.now.result.digest) comparison.difference.reset();
   }
-  const std::string changed = changed_binaries_text(stored.binaries, validated.scenario.settings);
+  const std::string changed = changed_binaries_text(stored.binaries, validated.scenario);
   if (!changed.empty()) comparison.remark = "changed since the run was saved: " + changed;
   return comparison;
 }
@@ -170,7 +169,7 @@ ExitCode debug(const ReferencedRun& run, const ReplayArgs& args, Args arguments,
     return ExitCode::ok;
   }
   if (args.json) return refuse("CLI007", "--gdb and --json exclude each other");
-  if (runs_external_programs(validated.scenario.protocol)) {
+  if (validated.scenario.traits().runs_processes) {
     return refuse("CLI007",
                   "--gdb debugs code in this process, but these nodes are external programs");
   }
