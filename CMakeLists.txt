@@ -105,7 +105,8 @@ target_compile_definitions(ordeal_core_scenario_objects PRIVATE ORDEAL_VERSION="
 target_compile_definitions(ordeal_core_run_objects PRIVATE ORDEAL_BACKTRACE_HEADER="${BACKTRACE_HEADER}")
 
 # Node backends
-ordeal_module(tools/backends/drivers PACKAGES libpq-dev libmariadb-dev LINKS ordeal_database_headers)
+ordeal_module(tools/backends/drivers PACKAGES libpq-dev libmariadb-dev LINKS ordeal_database_headers
+  ENTRY tools::run_driver_program/4)
 ordeal_module(tools/backends/supervisor NEEDS sim/process)
 ordeal_module(tools/backends/maelstrom NEEDS backends/supervisor)
 ordeal_module(tools/backends/servers NEEDS backends/supervisor)
@@ -117,6 +118,7 @@ ordeal_module(tools/course/checks NEEDS backends/maelstrom)
 ordeal_module(tools/analysis/shrink ENTRY tools::replay_regression/2)
 ordeal_module(tools/analysis/explain)
 ordeal_module(tools/analysis/export)
+ordeal_module(tools/analysis/campaign)
 ordeal_module(tools/analysis/html NEEDS analysis/shrink)
 ordeal_embed(tools/analysis/html/space_time_text.hpp.in space_time_style=space_time.css sequence_style=sequence.css
   space_time_script=script/events.js,script/layout.js,script/canvas.js,script/faults.js,script/arrows.js,script/lanes.js
@@ -124,29 +126,35 @@ ordeal_embed(tools/analysis/html/space_time_text.hpp.in space_time_style=space_t
 ordeal_module(tools/analysis/failure NEEDS analysis/html ENTRY tools::analyze_run/4)
 ordeal_module(tools/analysis/fuzz ENTRY tools::drawn_scenario/2 tools::varies_faults/1 tools::describe_draw/3
   tools::fuzzer_flags/2 tools::reachable_by/1 tools::reached_in/3 tools::coverage_text/2)
-ordeal_module(tools/course/learn NEEDS analysis/failure analysis/fuzz)
+# The grader cannot load a module in its sandbox, so it needs all that an exercise may use.
+ordeal_module(tools/course/learn
+  NEEDS analysis/failure analysis/fuzz course/checks checkers/classification checkers/sessions checkers/workloads)
 ordeal_module(tools/embed)
 
 # Commands
+ordeal_module(tools/commands/protocol_details ENTRY tools::protocol_details/1)
+ordeal_module(tools/commands/reference)
 ordeal_command(check NEEDS checkers/formats checkers/classification analysis/html)
-ordeal_command(cluster NEEDS backends/cluster)
+ordeal_command(cluster NEEDS backends/cluster
+  ENTRY tools::cmd_client/1 tools::cmd_serve/1 tools::run_server_program/2)
 ordeal_command(compare NEEDS analysis/html)
-ordeal_command(explain NEEDS analysis/explain analysis/failure)
-ordeal_command(export NEEDS analysis/export)
+ordeal_command(shrink NEEDS commands/reference analysis/shrink)
+ordeal_command(explain NEEDS commands/shrink analysis/explain analysis/failure)
+ordeal_command(export NEEDS commands/reference analysis/export)
 ordeal_command(fuzz NEEDS analysis/fuzz)
-ordeal_command(keep NEEDS analysis/shrink)
+ordeal_command(keep NEEDS commands/reference analysis/shrink)
 ordeal_command(learn NEEDS course/learn)
-ordeal_command(list NEEDS checkers/classification)
+ordeal_command(lint)
+ordeal_command(list NEEDS checkers/formats checkers/classification analysis/campaign ENTRY tools::atlas_markdown/0)
 ordeal_command(maelstrom NEEDS backends/maelstrom)
 ordeal_command(new)
-ordeal_command(open NEEDS analysis/failure)
+ordeal_command(open NEEDS commands/reference analysis/failure)
 ordeal_command(record NEEDS commands/check backends/record)
-ordeal_command(replay NEEDS analysis/shrink)
+ordeal_command(replay NEEDS commands/reference analysis/shrink)
 ordeal_command(schema)
-ordeal_command(shrink NEEDS analysis/shrink)
-ordeal_command(teach NEEDS course/learn)
-ordeal_command(trace NEEDS analysis/export)
-ordeal_command(ui NEEDS analysis/failure)
+ordeal_command(teach NEEDS commands/learn)  # It starts `sim learn` for each submission.
+ordeal_command(trace NEEDS commands/reference analysis/export)
+ordeal_command(ui NEEDS analysis/campaign analysis/failure)
 ordeal_embed(tools/commands/ui/assets.hpp.in ui_style=assets/ui.css ui_page=assets/index.html
   ui_script=assets/common.js,assets/campaign.js,assets/recording.js,assets/stage.js,assets/panels.js
   ui_script=assets/playground.js,assets/start.js)

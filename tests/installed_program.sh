@@ -61,6 +61,7 @@ check 'flags are completed' completes sim run --se --seeds
 check 'scenarios are completed' completes sim run raft/quiet raft/quiet_cluster
 check 'checkers are completed' completes sim check h.edn --checker line linearizable
 check 'lists are completed' completes sim list mod models
+check 'zsh has the script that sim prints' cmp "$work/usr/share/zsh/vendor-completions/_sim" <(sim completion zsh)
 
 echo "$passed passed, $failed failed"
 ((failed == 0))

@@ -31,7 +31,7 @@ workload: {{kind: register, keys: {KEYS}, mix: {{write: 100%}}, final_reads: non
 time: {{run: {seconds + 2}s, recover: 0s}}
 check: [linearizable]
 ''')
-    done = subprocess.run(['sim', 'cluster', scenario, '--runs-dir', folder, '--keep', '--json'],
+    done = subprocess.run(['sim', 'cluster', scenario, '--runs-dir', folder, '--keep', 'all', '--format', 'jsonl'],
                           stdout=open(Path(folder, 'record'), 'w'))
     if done.returncode != 2:  # A history without reads is inconclusive.
         sys.exit(f'sim cluster exited with {done.returncode}')

@@ -89,10 +89,11 @@ TEST_CASE("traces, reports, diagrams and exports are valid JSON or printable UTF
       directory.sim({"run", "bytes.yaml", "--junit", "runs/junit.xml", "--diagram", "runs/d.html"});
   CHECK(run.exit == 1);
   CHECK(cli_test::contains(directory.sim({"trace", "@last"}).out, std::string(kAsText)));
-  check_json_lines(directory.sim({"trace", "@last", "--json"}).out);
+  check_json_lines(directory.sim({"trace", "@last", "--format", "jsonl"}).out);
   for (const std::string format : {"perfetto", "otlp", "shiviz", "jepsen", "porcupine"}) {
-    CHECK(directory.sim({"export", "@last", "--to", format, "--output", "runs/" + format}).exit ==
-          0);
+    CHECK(
+        directory.sim({"export", "@last", "--format", format, "--output", "runs/" + format}).exit ==
+        0);
   }
   for (const auto& file : std::filesystem::recursive_directory_iterator(directory.path())) {
     if (!file.is_regular_file() || file.path().extension() == ".sqlite") continue;

@@ -40,7 +40,7 @@ TEST_CASE("a folder of Cobra logs is one history with its own report") {
     CHECK(contains(page.out, "strongest models satisfied"));
     CHECK(last_line(page.out) == "1 valid, 0 invalid, 0 unknown");
   }
-  CHECK(directory.sim({"check", "run", "--format", "cobra"}).exit == 0);
+  CHECK(directory.sim({"check", "run", "--input-format", "cobra"}).exit == 0);
   CHECK(directory.sim({"check", "run", "--diagram", "run.html"}).exit == 0);
   CHECK(contains(directory.sim({"check", "run", "--diagram", "run/T0.log"}).err,
                  "would overwrite the history"));
@@ -82,7 +82,7 @@ TEST_CASE("each nested log folder is one history; other files are checked as usu
   CHECK(contains(lines.out, "kept/c/etcd.log   linearizable: valid"));
   CHECK(last_line(lines.out) == "3 valid, 1 invalid, 0 unknown; skipped 1 file of other kinds");
   // With another format specified, each log is treated as a separate file again.
-  CHECK(last_line(directory.sim({"check", "kept", "--format", "jepsen-log"}).out) ==
+  CHECK(last_line(directory.sim({"check", "kept", "--input-format", "jepsen-log"}).out) ==
         "1 valid, 0 invalid, 0 unknown; skipped 6 files of other kinds");
 }
 
@@ -120,7 +120,7 @@ TEST_CASE("a folder of Viper's logs is one history, too") {
   directory.write("run/J12.log", "{\"value\": [[\"w\", 1, 7, true]]}\n");
   directory.write("run/J13.log", "{\"value\": [[\"r\", 1, 7, false]]}\n");
   for (const std::vector<std::string>& words :
-       {std::vector<std::string>{"check", "run"}, {"check", "run", "--format", "viper"}}) {
+       {std::vector<std::string>{"check", "run"}, {"check", "run", "--input-format", "viper"}}) {
     const Result page = directory.sim(words);
     CHECK(contains(page.out, "read as viper   no real-time order"));
     CHECK(contains(page.out, "2 operations"));

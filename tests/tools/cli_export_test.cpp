@@ -26,7 +26,7 @@ std::vector<std::string> lines_of(const std::string& text) {
 
 Json perfetto_of(TestDirectory& directory) {
   const Result result =
-      directory.sim({"export", directory.scenario("crash", "", kCrash), "--to", "perfetto"});
+      directory.sim({"export", directory.scenario("crash", "", kCrash), "--format", "perfetto"});
   REQUIRE(result.exit == 0);
   CHECK(result.err == "");
   return Json::parse(result.out)["traceEvents"];
@@ -72,7 +72,7 @@ TEST_CASE("for Perfetto, no time of a track goes back, and every slice that begi
 TEST_CASE("for ShiViz, clocks count the events of each machine without gaps") {
   TestDirectory directory;
   const std::string crash = directory.scenario("crash", "", kCrash);
-  const auto lines = lines_of(directory.sim({"export", crash, "--to", "shiviz"}).out);
+  const auto lines = lines_of(directory.sim({"export", crash, "--format", "shiviz"}).out);
   CHECK(lines[0] == R"((?<time>\S* s) (?<event>.*)\n(?<host>\S*) (?<clock>{.*}))");
   CHECK(lines[1].empty());
   std::map<std::string, int> counted;
@@ -101,7 +101,7 @@ TEST_CASE("an exported history keeps its verdict") {
     const auto verdict = verdict_of("@last");
     CHECK(verdict.first == (variant[0] == '\0' ? "valid" : "invalid"));
     for (const char* format : {"jepsen-edn", "porcupine-json"}) {
-      CHECK(directory.sim({"export", "@last", "--to", format, "--output", "out"}).exit == 0);
+      CHECK(directory.sim({"export", "@last", "--format", format, "--output", "out"}).exit == 0);
       CHECK_MESSAGE(verdict_of("out") == verdict, format);
     }
   }
@@ -113,7 +113,7 @@ TEST_CASE("for Porcupine, returns precede calls with the same timestamp") {
   std::string text = directory.read(crash);  // make each client send its next request immediately
   text.replace(text.find("rate: 60/s"), 10, "rate: unlimited");
   directory.write(crash, text);
-  const Json document = Json::parse(directory.sim({"export", crash, "--to", "porcupine"}).out);
+  const Json document = Json::parse(directory.sim({"export", crash, "--format", "porcupine"}).out);
   std::set<std::int64_t> moments;
   std::size_t known = 0;
   for (const Json& operation : document["Operations"]) {
@@ -130,7 +130,7 @@ TEST_CASE("for Porcupine, returns precede calls with the same timestamp") {
 TEST_CASE("for OpenTelemetry, an operation is a trace of spans that hang together") {
   TestDirectory directory;
   const std::string crash = directory.scenario("crash", "", kCrash);
-  const Result result = directory.sim({"export", crash, "--to", "otlp-json"});
+  const Result result = directory.sim({"export", crash, "--format", "otlp-json"});
   std::set<std::string> traces, spans;
   for (const std::string& line : lines_of(result.out)) {
     std::set<std::string> parents{""}, here{""};
@@ -150,7 +150,7 @@ TEST_CASE("for OpenTelemetry, an operation is a trace of spans that hang togethe
   }
   CHECK(traces.size() == static_cast<std::size_t>(count_of(
                              directory.sim({"trace", "crash.yaml"}).out, "emit Invoked{")));
-  CHECK(directory.sim({"export", crash, "--to", "otlp-json"}).out == result.out);
+  CHECK(directory.sim({"export", crash, "--format", "otlp-json"}).out == result.out);
 }
 
 TEST_CASE("an impossible export is reported and leaves no file") {
@@ -158,20 +158,21 @@ TEST_CASE("an impossible export is reported and leaves no file") {
   REQUIRE(directory.sim({"run", directory.scenario("plain")}).exit == 0);
   const Result without = directory.sim({"export", "@last"});
   CHECK(without.exit == 64);
-  CHECK(contains(without.err, "error[CLI008]: --to is missing: the formats are perfetto, "));
-  const Result unknown = directory.sim({"export", "@last", "--to", "jepson", "--output", "out"});
+  CHECK(contains(without.err, "error[CLI008]: --format is missing: the formats are perfetto, "));
+  const Result unknown =
+      directory.sim({"export", "@last", "--format", "jepson", "--output", "out"});
   CHECK(unknown.exit == 64);
   CHECK(contains(unknown.err, "jepsen-edn"));
   CHECK(!directory.has("out"));
   const Result lost =
-      directory.sim({"export", "@last", "--to", "shiviz", "--output", "no/such/file"});
+      directory.sim({"export", "@last", "--format", "shiviz", "--output", "no/such/file"});
   CHECK(lost.exit == 74);
   CHECK(contains(lost.err, "error: cannot write no/such/file"));
   const std::string idle = directory.scenario("idle", "", "");
   std::string text = directory.read(idle);
   text.replace(text.find("run: 2s"), 7, "run: 1ms");
   directory.write(idle, text);
-  const Result nothing = directory.sim({"export", idle, "--to", "jepsen", "--output", "out"});
+  const Result nothing = directory.sim({"export", idle, "--format", "jepsen", "--output", "out"});
   CHECK(nothing.exit == 64);
   CHECK_MESSAGE(contains(nothing.err, "this run has none"), nothing.err);
   CHECK(!directory.has("out"));

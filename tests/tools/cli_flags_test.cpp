@@ -11,7 +11,6 @@
 #include "tools/core/cli/cli.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/run_flags.hpp"
-#include "tools/core/cli/usage.hpp"
 #include "tools/core/support/environment.hpp"
 #include "tools/core/support/exit_code.hpp"
 #include "tools/core/support/shell_quote.hpp"
@@ -30,8 +29,8 @@ TEST_CASE("sim alone prints twelve lines, and so does sim -h") {
 TEST_CASE("help shows examples first, and no verb that does not exist") {
   const TestDirectory directory;
   std::string pages = directory.sim({}).out + directory.sim({"--help"}).out;
-  for (const ordeal::tools::CommandSpec& command : ordeal::tools::commands()) {
-    const std::string verb(command.verb);
+  for (const ordeal::tools::Subcommand* command : ordeal::tools::commands()) {
+    const std::string verb(command->name);
     const Result full = directory.sim({verb, "--help"});
     CHECK(full.exit == 0);
     CHECK(full.out.find("Examples:") < full.out.find("Flags:"));
@@ -139,7 +138,7 @@ TEST_CASE("bad command lines of other commands are rejected too") {
       {{"check", good, "--model", "regster"}, "did you mean \"register\"?"},
       {{"check", good, "--model", "set", "--initial", "7"},
        "error[CLI006]: --initial is for registers and counters; a set begins empty"},
-      {{"check", good, "--format", "toml"}, "error[CLI006]: --format takes one of"},
+      {{"check", good, "--input-format", "toml"}, "error[CLI006]: --input-format takes one of"},
       {{"version", "now"}, "error[CLI005]: unexpected argument \"now\""},
   };
   check_refused(directory, rows);
@@ -199,9 +198,13 @@ TEST_CASE("in CI, progress is printed as plain lines by default") {
   using ordeal::tools::ProgressMode;
   const auto mode = [](const std::map<std::string, std::string>& variables,
                        const std::optional<std::string>& flag) {
-    ordeal::tools::RunArgs words;
-    words.progress = flag;
-    return std::get<ordeal::tools::RunFlags>(read_run_flags(words, with(variables))).progress;
+    ordeal::tools::Environment env = with(variables);
+    const ordeal::protocols::ProtocolCatalog catalog;
+    ordeal::tools::Invocation call(*ordeal::tools::find_command("run"), catalog, env);
+    if (flag) call.set(ordeal::tools::flag::kProgress, {*flag});
+    ordeal::tools::RunFlags flags;
+    CHECK(!read_run_flags(call, flags));
+    return flags.progress;
   };
   CHECK(mode({}, std::nullopt) == ProgressMode::automatic);
   CHECK(mode({{"CI", "true"}}, std::nullopt) == ProgressMode::plain);
@@ -315,7 +318,7 @@ TEST_CASE("version and lists need no folder; a missing one is exit 66") {
   TestDirectory directory;
   CHECK(contains(directory.sim({"version"}).out, "sim "));
   CHECK(!contains(directory.sim({"version"}).out, "/"));
-  CHECK(contains(directory.sim({"list", "protocols"}).out, "wrong_claim"));
+  CHECK(contains(directory.sim({"list", "protocols", "shelf"}).out, "wrong_claim"));
   CHECK(contains(directory.sim({"list", "faults"}).out, "partition"));
   CHECK(contains(directory.sim({"list", "checkers"}).out, "linearizable"));
   CHECK(contains(directory.sim({"list", "models"}).out, "register"));

@@ -37,10 +37,12 @@ std::vector<Words> all_sorts_of_commands(TestDirectory& directory) {
       {"check", "runs"},
       {"trace", "good@1", "--causal", "--events", "1..200"},
       {"trace", "good@1", "--only", "everything"},
+      {"help", "LIN001"},
+      {"list", "protocols", "shelf"},
       {"list", "everything"}};
-  for (const ordeal::tools::CommandSpec& command : ordeal::tools::commands()) {
-    all.push_back({std::string(command.verb), "--help"});
-    all.push_back({std::string(command.verb), "-h"});
+  for (const ordeal::tools::Subcommand* command : ordeal::tools::commands()) {
+    all.push_back({std::string(command->name), "--help"});
+    all.push_back({std::string(command->name), "-h"});
   }
   for (const char* what : {"protocols", "workloads", "faults", "steps", "checkers", "models",
                            "lattice", "formats", "codes"}) {
@@ -74,8 +76,8 @@ TEST_CASE("commands that are printed name the program that printed them") {
         directory.sim(words, {{"LC_ALL", "C.UTF-8"}}, "", {"./counter", 100, false});
     const std::string text = result.out + result.err;
     CAPTURE(words);
-    for (const ordeal::tools::CommandSpec& command : ordeal::tools::commands()) {
-      const std::string foreign = "sim " + std::string(command.verb);
+    for (const ordeal::tools::Subcommand* command : ordeal::tools::commands()) {
+      const std::string foreign = "sim " + std::string(command->name);
       CHECK_MESSAGE(!contains(text, foreign), text.substr(text.find(foreign), 80));
     }
   }

@@ -43,7 +43,7 @@ TEST_CASE("a trace has every event of the saved run and can be filtered") {
 TEST_CASE("a trace can be limited by time and has one line per event without a terminal") {
   TestDirectory directory;
   REQUIRE(directory.sim({"run", directory.scenario("plain")}).exit == 0);
-  const Result part = directory.sim({"trace", "@last", "--from", "1s", "--to", "1.1s"});
+  const Result part = directory.sim({"trace", "@last", "--since", "1s", "--until", "1.1s"});
   std::istringstream lines(part.out.substr(part.out.find('\n') + 1));
   int events = 0;
   for (std::string line; std::getline(lines, line) && !contains(line, " events of ");) {
@@ -51,13 +51,14 @@ TEST_CASE("a trace can be limited by time and has one line per event without a t
     ++events;
   }
   CHECK(events > 3);
-  CHECK(contains(directory.sim({"trace", "@last", "--from", "1"}).err, "--from takes a time"));
+  CHECK(contains(directory.sim({"trace", "@last", "--since", "1"}).err, "--since takes a time"));
 }
 
 TEST_CASE("a trace is JSON for programs: an event a line, and its message as an object") {
   TestDirectory directory;
   REQUIRE(directory.sim({"run", directory.scenario("plain")}).exit == 0);
-  std::istringstream lines(directory.sim({"trace", "@last", "--json", "--only", "send"}).out);
+  std::istringstream lines(
+      directory.sim({"trace", "@last", "--format", "jsonl", "--only", "send"}).out);
   int events = 0;
   for (std::string line; std::getline(lines, line); ++events) {
     const Json event = Json::parse(line);
@@ -65,7 +66,7 @@ TEST_CASE("a trace is JSON for programs: an event a line, and its message as an 
     CHECK(event["message"]["type"].is_string());
   }
   CHECK(events > 3);
-  CHECK(contains(directory.sim({"trace", "@last", "--json", "--causal"}).err, "CLI007"));
+  CHECK(contains(directory.sim({"trace", "@last", "--json", "--at", "1s"}).err, "CLI007"));
 }
 
 TEST_CASE("a trace shows node states at a given time") {

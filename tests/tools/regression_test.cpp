@@ -109,7 +109,7 @@ TEST_CASE_FIXTURE(SavedFailure, "a failure is saved once, and another does not o
   CHECK(sim({"run", "old.yaml", "--set", "clients.count=4", "--quiet"}).exit == 1);
   CHECK(contains(sim({"keep", "@last"}).out, "kept as regressions/shelf_stale_read_2.yaml"));
   CHECK(read(file) == before);
-  CHECK(sim({"keep", "@last", "--to", "other/place"}).exit == 0);
+  CHECK(sim({"keep", "@last", "--output", "other/place"}).exit == 0);
   CHECK(has("other/place/shelf_stale_read.yaml"));
 }
 

@@ -2,7 +2,7 @@
 
 #include <doctest/doctest.h>
 
-#include "tools/core/scenario/difference.hpp"
+#include "tools/commands/compare/difference.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -10,6 +10,7 @@
 #include "checkers/workloads/workloads.hpp"
 #include "protocols/built_in.hpp"
 #include "sim/log/log.hpp"
+#include "tools/core/cli/child_modes.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/session/fuzzing.hpp"
 #include "tools/core/session/run_analysis.hpp"

@@ -27,10 +27,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Names the program that builds a module. Its arguments are "module", the module's name, and a
-// text to print if there is work to do. `./dev` sets it.
-constexpr const char* kBuilderVariable = "SIM_BUILD_MODULE";
-
 // Returns the time of the file's last change in nanoseconds, or 0 if it does not exist.
 std::int64_t modified_ns(const fs::path& file) {
   struct stat status {};
@@ -98,7 +94,7 @@ void* load_module(const std::string& module) {
   std::ranges::replace(name, '/', '_');
   const fs::path file = core.file.parent_path().parent_path() / "modules" / name;
   if (void* loaded = ::dlopen(file.c_str(), RTLD_NOW | RTLD_NOLOAD)) return loaded;
-  const char* builder = std::getenv(kBuilderVariable);
+  const char* builder = std::getenv(tools::kModuleBuilderVariable);
   if (builder != nullptr && !build_module(builder, module)) fail_to_load(module, "was not built");
   const std::string advice = "; run this command with ./dev sim, which builds it";
   if (modified_ns(core.file) != core.linked_ns) {

@@ -31,6 +31,10 @@ endforeach()
 install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME copyright COMPONENT program)
 install(FILES tools/package/completion.bash RENAME sim COMPONENT program
   DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions)
+install(FILES tools/package/completion.zsh RENAME _sim COMPONENT program
+  DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/vendor-completions)
+install(FILES tools/package/completion.bash tools/package/completion.zsh  # for `sim completion`
+  DESTINATION ${share} COMPONENT program)
 install(FILES ${PROJECT_BINARY_DIR}/sim.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1
   COMPONENT program OPTIONAL)  # `./dev package` writes it
 
@@ -41,7 +45,7 @@ install(FILES tools/package/ordeal-tests.cmake ${PROJECT_BINARY_DIR}/share/ordea
 # Both the built and the installed program look for their data files in share/ordeal, next to bin/.
 file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/share/ordeal)
 foreach(folder scenarios protocols docs tools/examples/templates tools/course/exercises .github/actions
-    tools/package/ordeal-tests.cmake)
+    tools/package/ordeal-tests.cmake tools/package/completion.bash tools/package/completion.zsh)
   cmake_path(GET folder FILENAME name)
   file(CREATE_LINK ${PROJECT_SOURCE_DIR}/${folder} ${PROJECT_BINARY_DIR}/share/ordeal/${name}
     SYMBOLIC)

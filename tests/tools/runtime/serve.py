@@ -4,6 +4,7 @@
 The tests wait for events and never for a fixed time, so the load of the machine does not matter.
 """
 import contextlib
+import json
 import os
 import random
 import re
@@ -116,6 +117,8 @@ class ServeTest(ClusterTest):
         self.assertEqual(self.client('write x 1', 'write x "a"', 'operator add c1', 'operator replace n1 n4'),
                          ['ok', 'fail raft supports only integer values', 'fail there is no server c1', 'ok'])
         self.assertIn('operator replace <server> <by>', self.client('operator replace n1')[0])
+        responses = json.loads(''.join(self.client('operator replace n1', '--json')))['responses']
+        self.assertEqual([response['outcome'] for response in responses], ['fail'])
         servers[0].kill()
         self.assertEqual(self.client('read x', 'write x 2'), ['ok 1', 'ok'])
 

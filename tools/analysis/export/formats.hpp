@@ -23,9 +23,9 @@ struct ExportedRun {
 
 /// Describes one export format.
 struct ExportFormat {
-  /// The format's name. If `sim check --format` can read the format, it uses the same name.
+  /// The format's name. If `sim check` can read the format, it uses the same name. The help of
+  /// `sim export` describes it; see tools/core/cli/analysis_commands.cpp.
   std::string_view name;
-  std::string_view about;
   void (*write)(const ExportedRun& run, std::ostream& output);
   bool needs_clients = false;  ///< Covers only client operations, so the run must have some.
 };

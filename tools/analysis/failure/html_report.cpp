@@ -28,7 +28,7 @@ std::optional<ShrinkResult> confirmed(const ValidatedScenario& validated, const 
 // randomness, and so is already reduced, instead marks the necessary faults in `run.record` and
 // returns nullopt.
 std::optional<ShrinkResult> find_need(const ValidatedScenario& validated, FinishedRun& run,
-                                      const std::optional<Scenario>& shrunk,
+                                      const std::optional<Scenario>& shrunk, int processes,
                                       sim::StackPool& stacks) {
   if (!is_quickly_shrinkable(run.record) || Watchdog::interrupted()) return {};
   if (runs_external_programs(validated.scenario.protocol)) {
@@ -36,7 +36,7 @@ std::optional<ShrinkResult> find_need(const ValidatedScenario& validated, Finish
   }
   if (validated.scenario.randomness == sim::Randomness::drawn) {
     return quick_shrink(single_run_scenario(validated.scenario, run.result.seed, {}),
-                        *validated.spec, run.record, shrunk);
+                        *validated.spec, run.record, shrunk, processes);
   }
   if (run.result.faults.size() > attributed_faults_max(validated.scenario)) return {};
   RunOptions options;
@@ -52,13 +52,14 @@ std::optional<ShrinkResult> find_need(const ValidatedScenario& validated, Finish
 // Runs the scenario and returns the result of `render` for the inputs of its report.
 template <typename Render>
 auto render_report(const ValidatedScenario& validated, std::uint64_t seed,
-                   const std::optional<Scenario>& shrunk, Render render) {
+                   const std::optional<Scenario>& shrunk, int processes, Render render) {
   sim::StackPool stacks(validated.scenario.stack_size);
   const ExecuteOptions requested{seed, {}, false, false, true};
   FinishedRun run = execute_run(validated, requested, stacks);
   find_causes(validated, requested, run, stacks);
   classify_histories(validated, run);
-  const std::optional<ShrinkResult> counterexample = find_need(validated, run, shrunk, stacks);
+  const std::optional<ShrinkResult> counterexample =
+      find_need(validated, run, shrunk, processes, stacks);
   const TracedRun traced_run = traced(validated, requested, run.result, stacks);
   const Style plain{.color = false, .unicode = true};
   const std::string again =
@@ -72,13 +73,13 @@ auto render_report(const ValidatedScenario& validated, std::uint64_t seed,
 }  // namespace
 
 std::string html_report_of(const ValidatedScenario& validated, std::uint64_t seed,
-                           const std::optional<Scenario>& shrunk) {
-  return render_report(validated, seed, shrunk, &run_report_html);
+                           const std::optional<Scenario>& shrunk, int processes) {
+  return render_report(validated, seed, shrunk, processes, &run_report_html);
 }
 
 std::optional<std::string> svg_report_of(const ValidatedScenario& validated, std::uint64_t seed,
-                                         const std::optional<Scenario>& shrunk) {
-  return render_report(validated, seed, shrunk, &run_report_svg);
+                                         const std::optional<Scenario>& shrunk, int processes) {
+  return render_report(validated, seed, shrunk, processes, &run_report_svg);
 }
 
 }  // namespace ordeal::tools

@@ -27,7 +27,7 @@ class FailureAnalysis final : public RunAnalysis {
     find_waits(validated_, requested_, run_, stacks_);
   }
 
-  std::string shrink(RunFolder* folder) override {
+  std::string shrink(RunFolder* folder, int processes) override {
     if (!is_quickly_shrinkable(run_.record)) return "";
     const protocols::ProtocolSpec& spec = *validated_.spec;
     // `sim shrink` searches for longer, so its file is replaced only by a better one.
@@ -36,7 +36,7 @@ class FailureAnalysis final : public RunAnalysis {
       known = read_counterexample_file(folder->path() / kCounterexampleFile, spec);
     counterexample_ = quick_shrink(
         single_run_scenario(validated_.scenario, requested_.seed, requested_.overrides), spec,
-        run_.record, known);
+        run_.record, known, processes);
     if (!counterexample_) return "";
     const bool is_new = !known || known->resolved != resolved_text(counterexample_->scenario);
     if (folder != nullptr && is_new) {

@@ -84,7 +84,9 @@ std::vector<ComparedMetric> compare_metrics(const Runs& a, const Runs& b) {
     rows.push_back({number.name,
                     {text(first), text(second)},
                     first && second ? ratio_text(*first, *second) : "",
-                    a.size() > 1 ? seeds_apart(a, b, number) : ""});
+                    a.size() > 1 ? seeds_apart(a, b, number) : "",
+                    number.unit,
+                    {first, second}});
   }
   return rows;
 }

@@ -26,6 +26,8 @@ struct ComparedMetric {
   /// With several seeds, the number of seeds in which the second side is higher and lower: "49
   /// more, 1 less".
   std::string seeds;
+  Unit unit = Unit::count;
+  std::array<std::optional<std::int64_t>, 2> medians = {};  ///< `values` as numbers in `unit`
 };
 
 /// Returns one row per metric. `a[i]` and `b[i]` are the metrics of the two runs with the same

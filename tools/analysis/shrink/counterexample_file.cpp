@@ -147,9 +147,10 @@ bool is_quickly_shrinkable(const RunRecord& record) {
 }
 
 std::optional<ShrinkResult> quick_shrink(const Scenario& run, const protocols::ProtocolSpec& spec,
-                                         const RunRecord& failure, std::optional<Scenario> known) {
+                                         const RunRecord& failure, std::optional<Scenario> known,
+                                         int processes) {
   constexpr std::uint64_t kEventsMax = 3'000'000;  // about 1 s of simulation work
-  return shrink(run, spec, failure, {{processor_count(), kEventsMax}, std::move(known), {}});
+  return shrink(run, spec, failure, {{processes, kEventsMax}, std::move(known), {}});
 }
 
 }  // namespace ordeal::tools

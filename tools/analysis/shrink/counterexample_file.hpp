@@ -27,8 +27,8 @@ std::optional<Scenario> read_counterexample_file(const std::string& file,
 /// smallest counterexample found, or nullopt if none reproduced the violation. `known` is the
 /// result of an earlier search; it is the starting point if it still has the same violation.
 std::optional<ShrinkResult> quick_shrink(const Scenario& run, const protocols::ProtocolSpec& spec,
-                                         const RunRecord& failure,
-                                         std::optional<Scenario> known = {});
+                                         const RunRecord& failure, std::optional<Scenario> known,
+                                         int processes);
 
 /// Returns true if a report may look for a counterexample of this failure unasked. Each candidate
 /// of a stall takes seconds, and a run with fewer operations has other average costs.

@@ -12,9 +12,6 @@
 
 namespace ordeal::tools {
 
-/// `sim --server PROTOCOL FLAG...` calls protocols::runtime::server_main() with the flags.
-inline constexpr const char* kServerFlag = "--server";
-
 inline constexpr sim::Duration kDefaultStartTimeout = std::chrono::seconds(20);
 
 struct ClusterRunOptions {

@@ -1,4 +1,4 @@
-#include "tools/backends/drivers/driver_program.hpp"
+// Implements `sim --driver`; see tools/core/cli/child_modes.hpp.
 
 #include <poll.h>
 
@@ -9,6 +9,7 @@
 #include <ostream>
 
 #include "tools/backends/drivers/driver.hpp"
+#include "tools/core/cli/child_modes.hpp"
 #include "tools/core/support/parse_integer.hpp"
 #include "tools/core/workload/commands.hpp"
 #include "tools/core/workload/line_protocol.hpp"

@@ -6,8 +6,8 @@
 #include <stdexcept>
 
 #include "sim/process/host.hpp"
-#include "tools/backends/drivers/driver_program.hpp"
 #include "tools/backends/maelstrom/exec_protocol.hpp"
+#include "tools/core/cli/child_modes.hpp"
 #include "tools/core/support/json.hpp"
 
 namespace ordeal::tools {

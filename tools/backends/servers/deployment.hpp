@@ -65,7 +65,7 @@ struct Deployment {
   const NodeGroup& group_of(std::size_t node) const;
 
   std::vector<NodeGroup> groups;
-  /// For a built-in driver, the first arguments of tools/backends/drivers/driver_program.hpp, up to
+  /// For a built-in driver, the first arguments of tools/core/cli/child_modes.hpp, up to
   /// ISOLATION.
   Arguments client_command;
   Arguments client_urls;  ///< `connect`; empty unless the clients use a built-in driver.

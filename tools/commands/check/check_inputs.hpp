@@ -30,7 +30,7 @@ struct CheckInput {
 /// - Several files of operations in a directory, or in its subdirectories client-1, client-2, ...
 /// - The directory of a Jepsen or Maelstrom run, whose other files are ignored.
 ///
-/// `format` is the argument of --format, or empty.
+/// `format` is the argument of --input-format, or empty.
 std::vector<CheckInput> check_inputs(const std::vector<std::string>& arguments,
                                      const std::string& format);
 

@@ -4,7 +4,6 @@
 
 #include "tools/analysis/html/check_report.hpp"
 #include "tools/commands/check/check_diagram.hpp"
-#include "tools/core/cli/usage.hpp"
 #include "tools/core/run/run_record.hpp"
 #include "tools/core/support/printable.hpp"
 
@@ -12,12 +11,12 @@ namespace ordeal::tools {
 
 using Outcome = CheckedFile::Outcome;
 
-CheckSession::CheckSession(const CheckArgs& args, bool has_many_files, Environment& env)
-    : env_(env),
+CheckSession::CheckSession(const Invocation& call, bool has_many_files)
+    : env_(call.env),
       has_many_files_(has_many_files),
-      json_(args.json),
-      style_(style_for(env, args.color.value_or("auto"), env.out_is_terminal)),
-      err_style_(style_for(env, args.color.value_or("auto"), env.err_is_terminal)) {}
+      json_(call.has(flag::kJson)),
+      style_(call.out_style()),
+      err_style_(call.err_style()) {}
 
 void CheckSession::show(const CheckedFile& file) {
   counts_.add(file);
@@ -66,8 +65,12 @@ ExitCode CheckSession::finish() {
     env_.out << list_item_line("", counts_.line());
   }
   env_.out << std::flush;
-  const ExitCode exit = counts_.exit();
-  return is_output_lost_ && exit == ExitCode::ok ? ExitCode::output_lost : exit;
+  return exit();
+}
+
+ExitCode CheckSession::exit() const {
+  const ExitCode code = counts_.exit();
+  return is_output_lost_ && code == ExitCode::ok ? ExitCode::output_lost : code;
 }
 
 void CheckSession::report_unreadable(const CheckedFile& file) {

@@ -6,7 +6,7 @@
 
 #include "tools/commands/check/check_counts.hpp"
 #include "tools/commands/check/check_files.hpp"
-#include "tools/commands/check/check_flags.hpp"
+#include "tools/core/cli/invocation.hpp"
 #include "tools/core/run/run_record.hpp"
 #include "tools/core/support/exit_code.hpp"
 #include "tools/core/support/style.hpp"
@@ -16,7 +16,7 @@ namespace ordeal::tools {
 class CheckSession {
  public:
   /// If `has_many_files` is true, prints one line per result instead of a full report.
-  CheckSession(const CheckArgs& args, bool has_many_files, Environment& env);
+  CheckSession(const Invocation& call, bool has_many_files);
 
   /// Counts `file` and prints its results or read error. JSON output is buffered until `finish()`.
   void show(const CheckedFile& file);
@@ -25,6 +25,8 @@ class CheckSession {
   void draw(const CheckedFile& file, const std::string& path);
   /// Prints the summary line or the JSON document, and returns the exit code.
   ExitCode finish();
+  /// Returns the exit code for the files so far.
+  ExitCode exit() const;
 
  private:
   void report_unreadable(const CheckedFile& file);

@@ -1,5 +1,3 @@
-
-#include "tools/analysis/shrink/counterexample_file.hpp"
 #include "tools/commands/check/check_diagram.hpp"
 #include "tools/commands/check/check_files.hpp"
 #include "tools/commands/check/check_flags.hpp"
@@ -7,7 +5,6 @@
 #include "tools/commands/check/flag_effects.hpp"
 #include "tools/commands/check/stream_observer.hpp"
 #include "tools/core/cli/commands.hpp"
-#include "tools/core/cli/usage.hpp"
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/session/run_session.hpp"
 #include "tools/core/support/shell_quote.hpp"
@@ -15,19 +12,20 @@
 namespace ordeal::tools {
 namespace {
 
-// Replaces run references in `words.files`, such as "@last", with the paths of their history files.
+// Replaces run references in `files`, such as "@last", with the paths of their history files.
 // If a reference has no saved run, prints an error, sets `exit` and returns false.
-bool name_histories(CheckArgs& args, const protocols::ProtocolCatalog& specs, Environment& env,
-                    ExitCode& exit) {
+bool name_histories(const Invocation& call, Args& files, ExitCode& exit) {
+  Environment& env = call.env;
+  const auto runs_dir = call.value(flag::kRunsDir);
   exit = ExitCode::not_found;
-  for (std::string& token : args.files) {
-    const auto named = named_file(token, runs_folder(args.runs_dir, env), "history.jsonl", env);
+  for (std::string& token : files) {
+    const auto named = named_file(token, runs_folder(runs_dir, env), "history.jsonl", env);
     if (!named) return false;
     if (!named->seed) {
       token = named->file;
       continue;
     }
-    const auto run = referenced_run(token, args.runs_dir, args.color.value_or("auto"), specs, env,
+    const auto run = referenced_run(token, runs_dir, call.color(), call.specs, env,
                                     exit);  // the reference is FILE@SEED
     if (!run) return false;
     if (!run->stored) {
@@ -58,65 +56,47 @@ std::optional<UsageError> follow_error(const CheckRequest& request,
 }
 
 ExitCode check_and_report(const std::vector<CheckInput>& inputs, bool many,
-                          const CheckRequest& request, const CheckArgs& args,
-                          const CommandLine& line, Environment& env) {
-  const Style style = style_for(env, "auto", env.err_is_terminal);
-  CheckSession session(args, many, env);
+                          const CheckRequest& request, const Invocation& call) {
+  CheckSession session(call, many);
   FlagEffects effects;
   int signal = 0;
-  check_files(inputs, request, env, [&](const CheckedFile& file) {
+  check_files(inputs, request, call.env, [&](const CheckedFile& file) {
     effects.add_file(file, request);
     if (!many && effects.error(request)) return;
     signal = file.signal;
     session.show(file);
-    if (args.diagram) session.draw(file, *args.diagram);
+    if (const auto path = call.value(flag::kDiagram)) session.draw(file, *path);
   });
   if (const auto error = many ? std::nullopt : effects.error(request)) {
-    return report_usage_error(*error, line.usage(), style, env);
+    return call.reject(*error);
   }
   ExitCode exit = session.finish();
   if (signal != 0 && exit != ExitCode::violation) exit = interrupted_by(signal);
   // With several files, whether a flag had an effect is known only after the last file.
   const auto error = effects.error(request);
   if (!error) return exit;
-  const ExitCode usage = report_usage_error(*error, line.usage(), style, env);
+  const ExitCode usage = call.reject(*error);
   return exit == ExitCode::violation ? exit : usage;
 }
 
 }  // namespace
 
-ExitCode cmd_check(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                   Environment& env) {
-  CheckArgs args;
-  CommandLine line = check_command_line(args);
-  ExitCode exit = ExitCode::ok;
-  if (!read_arguments(line, arguments, env, exit)) return exit;
-  const Style style = style_for(env, "auto", env.err_is_terminal);
+ExitCode cmd_check(const Invocation& call) {
   CheckRequest request;
   request.jobs = static_cast<std::size_t>(processor_count());
-  if (const auto error = read_check_args(args, request)) {
-    return report_usage_error(*error, line.usage(), style, env);
-  }
-  if (!name_histories(args, specs, env, exit)) return exit;
-  const std::vector<CheckInput> inputs = check_inputs(args.files, request.format);
+  if (const auto error = read_check_flags(call, request)) return call.reject(*error);
+  Args files = call.positionals;
+  if (ExitCode exit = ExitCode::ok; !name_histories(call, files, exit)) return exit;
+  const std::vector<CheckInput> inputs = check_inputs(files, request.format);
   const bool many = inputs.size() != 1 || inputs.front().is_discovered;
-  if (args.diagram) {
-    if (const auto error = validate_diagram_path(*args.diagram, inputs, many)) {
-      return report_usage_error(*error, line.usage(), style, env);
-    }
+  if (const auto path = call.value(flag::kDiagram)) {
+    if (const auto error = validate_diagram_path(*path, inputs, many)) return call.reject(*error);
     request.diagram = true;
   }
-  if (args.classify || !many) request.model_bounds.emplace();
-  if (args.classify) request.model_bounds = checkers::kUnboundedModelLimits;
-  if (const auto error = follow_error(request, inputs, many)) {
-    return report_usage_error(*error, line.usage(), style, env);
-  }
-  return check_and_report(inputs, many, request, args, line, env);
-}
-
-std::string check_help() {
-  CheckArgs args;
-  return check_command_line(args).help();
+  if (!many) request.model_bounds.emplace();
+  if (call.has(flag::kClassify)) request.model_bounds = checkers::kUnboundedModelLimits;
+  if (const auto error = follow_error(request, inputs, many)) return call.reject(*error);
+  return check_and_report(inputs, many, request, call);
 }
 
 }  // namespace ordeal::tools

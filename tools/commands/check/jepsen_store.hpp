@@ -12,7 +12,7 @@ namespace ordeal::tools {
 
 /// Searches `folder` recursively, appends each run in it to `runs`, and returns the regular files
 /// that belong to no run. Does not follow symbolic links to directories. `format` is the argument
-/// of --format, or empty.
+/// of --input-format, or empty.
 std::vector<std::filesystem::path> files_outside_jepsen_runs(const std::string& folder,
                                                              const std::string& format,
                                                              std::vector<CheckInput>& runs);

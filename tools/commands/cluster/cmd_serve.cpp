@@ -1,16 +1,20 @@
 // Implements `sim serve` and `sim client`, which run one server or client of a real cluster.
 #include <deque>
 #include <iterator>
+#include <nlohmann/json.hpp>
 #include <sstream>
 
 #include "protocols/runtime/remote_client.hpp"
 #include "protocols/runtime/server.hpp"
 #include "tools/backends/cluster/served_scenario.hpp"
+#include "tools/commands/cluster/real_scenario.hpp"
+#include "tools/core/cli/child_modes.hpp"
 #include "tools/core/cli/commands.hpp"
-#include "tools/core/cli/usage.hpp"
 #include "tools/core/scenario/text_values.hpp"
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/session/validated_scenario.hpp"
+#include "tools/core/support/comma_list.hpp"
+#include "tools/core/support/json.hpp"
 #include "tools/core/workload/line_protocol.hpp"
 
 namespace ordeal::tools {
@@ -18,94 +22,45 @@ namespace {
 
 namespace runtime = protocols::runtime;
 
-struct RealNodeArgs {
-  Args positionals;
-  Args sets;
-  std::optional<std::string> node, peers, directory, listen, certificate, key, authority;
-  bool is_insecure = false;
-  bool is_rejoining = false;
-  bool is_reconfiguring = false;
-};
-
-void add_cluster_flags(RealNodeArgs& args, CommandLine& line) {
-  line.add({"--peers", "FILE", "one line for each node, such as \"n1 127.0.0.1:7001\""},
-           args.peers);
-  line.add(
-      {"--cert", "FILE", "for mutual TLS: the certificate for this node's name, in PEM format"},
-      args.certificate);
-  line.add({"--key", "FILE", "the private key of that certificate"}, args.key);
-  line.add({"--cacert", "FILE", "the certificate authority of all servers and clients"},
-           args.authority);
-  line.add({"--set", "PATH=VALUE", "set a key of the scenario; repeatable"}, args.sets);
-  line.add_no_exec();
+// Returns the value of `flag`. Throws SetupError, whose text begins with `lead`, if there is none.
+std::string required_value(const Invocation& call, const Flag& flag, const std::string& lead = "") {
+  const std::string value = call.value(flag).value_or("");
+  if (!value.empty()) return value;
+  throw runtime::SetupError(
+      sim::real::kBadFlag,
+      lead + std::string(flag.name) + ' ' + std::string(flag.value) + " is required; see --help");
 }
 
-CommandLine serve_command_line(RealNodeArgs& args) {
-  CommandLine line("serve", "serve SCENARIO --node NAME --peers FILE --data DIR [flags]",
-                   "runs one node of a scenario as a real server, on TCP, real files and real "
-                   "clocks, until SIGTERM or Ctrl-C. Only the scenario's `nodes` section is used. "
-                   "Peers are authenticated only with --cert, --key and --cacert.",
-                   {{"serve FILE --node n1 --peers peers.txt --data n1", "in each terminal"}});
-  line.add_positionals("SCENARIO", args.positionals, 1, 1);
-  line.add({"--node", "NAME", "the node to run"}, args.node);
-  line.add({"--data", "DIR", "the directory of its files; created if necessary"}, args.directory);
-  line.add({"--listen", "HOST:PORT", "default: the node's address in the peers file"}, args.listen);
-  line.add({"--insecure", "", "listen beyond loopback without TLS; only for a trusted network"},
-           args.is_insecure);
-  line.add(
-      {"--rejoin", "", "accept an emptied or replaced directory; can lose acknowledged writes"},
-      args.is_rejoining);
-  line.add({"--reconfigure", "", "accept a change of fixed settings; can lose acknowledged writes"},
-           args.is_reconfiguring);
-  add_cluster_flags(args, line);
-  return line;
-}
-
-CommandLine client_command_line(RealNodeArgs& args) {
-  CommandLine line(
-      "client", "client SCENARIO [REQUEST...] --peers FILE [flags]",
-      "sends requests to running servers through the protocol's own "
-      "client, and prints the responses. Without a REQUEST, it reads one from each "
-      "line of standard input. Requests include read x, write x 1, write x \"text\", cas x 1 2, "
-      "add x 1, txn r x append y 2 and transfer a b 5, depending on the workload, and admin "
-      "commands such as operator replace n1 n4. Exits with 1 unless every REQUEST is ok.",
-      {{"client FILE 'write x 1' 'read x' --peers peers.txt", "two requests"},
-       {"client FILE --peers peers.txt", "an interactive client"}});
-  line.add_positionals("SCENARIO", args.positionals, 1, 0);
-  line.add({"--node", "NAME",
-            "c1 to c1000, distinct across machines; default: the certificate's, or any"},
-           args.node);
-  add_cluster_flags(args, line);
-  return line;
-}
-
-void require_flag(const std::optional<std::string>& value, const std::string& flag) {
-  if (!value || value->empty())
-    throw runtime::SetupError(sim::real::kBadFlag, flag + " is required; see --help");
-}
-
-runtime::ClusterConfig addressed_config(const ValidatedScenario& validated,
-                                        const RealNodeArgs& args, Environment& env) {
-  require_flag(args.peers, "--peers FILE");
-  runtime::ClusterConfig config = cluster_config_of(validated.scenario, *args.node);
-  read_addresses(*args.peers, *validated.spec, config);
-  config.is_reconfiguring = args.is_reconfiguring;
-  if (args.certificate || args.key || args.authority) {
-    require_flag(args.certificate, "for TLS, --cert FILE");
-    require_flag(args.key, "for TLS, --key FILE");
-    require_flag(args.authority, "for TLS, --cacert FILE");
-    config.tls = {*args.certificate, *args.key, *args.authority};
+runtime::ClusterConfig addressed_config(const ValidatedScenario& validated, const std::string& node,
+                                        const Invocation& call) {
+  const std::string peers = required_value(call, flag::kPeers);
+  runtime::ClusterConfig config = cluster_config_of(validated.scenario, node);
+  read_addresses(peers, *validated.spec, config);
+  if (call.has(flag::kCert) || call.has(flag::kKey) || call.has(flag::kCacert)) {
+    const std::string certificate = required_value(call, flag::kCert, "for TLS, ");
+    const std::string key = required_value(call, flag::kKey, "for TLS, ");
+    const std::string authority = required_value(call, flag::kCacert, "for TLS, ");
+    config.tls = {certificate, key, authority};
   }
   for (const auto& [name, values] : validated.scenario.randomized_settings) {
-    env.err << "warning[" << kNotAppliedCode << "]: the setting " << name << " is not drawn; it is "
-            << config.settings.at(name) << '\n';
+    call.env.err << "warning[" << kNotAppliedCode << "]: the setting " << name
+                 << " is not drawn; it is " << config.settings.at(name) << '\n';
   }
   return config;
 }
 
+struct ClientResponse {
+  protocols::OutcomeType type;
+  std::string line;  // in the line protocol
+};
+
+ClientResponse refusal(const std::string& reason) {
+  return {protocols::OutcomeType::fail, "fail " + reason};
+}
+
 // Returns the response to "operator NAME ARGUMENT...", with the arguments in their declared order.
-std::string command_response(const Args& tokens, const protocols::ProtocolSpec& spec,
-                             runtime::RemoteClient& client) {
+ClientResponse command_response(const Args& tokens, const protocols::ProtocolSpec& spec,
+                                runtime::RemoteClient& client) {
   Args usages;
   for (const protocols::CommandSpec& known : spec.commands) {
     if (!known.is_remote) continue;
@@ -119,55 +74,46 @@ std::string command_response(const Args& tokens, const protocols::ProtocolSpec& 
       if (known.args[i].kind == "node" &&
           (node == nullptr ||
            std::ranges::count(client.host().cluster().all_nodes(), node->id()) == 0))
-        return "fail there is no server " + value;
+        return refusal("there is no server " + value);
     }
     const std::string problem = client.run_command(command);
-    return problem.empty() ? "ok" : "unknown " + problem;
+    if (problem.empty()) return {protocols::OutcomeType::ok, "ok"};
+    return {protocols::OutcomeType::info, "unknown " + problem};
   }
-  return usages.empty() ? "fail " + spec.name + " has no commands for real servers"
-                        : "fail expected one of: " + comma_list(usages);
+  return refusal(usages.empty() ? spec.name + " has no commands for real servers"
+                                : "expected one of: " + comma_list(usages));
 }
 
-std::string operation_response(const std::string& request, const ValidatedScenario& validated,
-                               runtime::RemoteClient& client) {
+ClientResponse operation_response(const std::string& request, const ValidatedScenario& validated,
+                                  runtime::RemoteClient& client) {
   const WorkloadSpec& workload = *find_workload(validated.scenario.workload.kind);
   const protocols::ProtocolSpec& spec = *validated.spec;
   const auto operation = parse_request(request, workload.name);
   const std::string function = request.substr(0, request.find(' '));
   if (!operation || !issues_operation(workload, *operation)) {
-    return "fail not a request of the " + std::string(workload.name) + " workload, which has " +
-           std::string(workload.records) + "; see the examples in --help";
+    return refusal("not a request of the " + std::string(workload.name) + " workload, which has " +
+                   std::string(workload.records) + "; see the examples in --help");
   }
   if (std::ranges::count(spec.unsupported_functions, function) != 0)
-    return "fail " + spec.name + " does not support " + function;
+    return refusal(spec.name + " does not support " + function);
   if (operation->has_text_values() && !spec.accepts_text_values)
-    return "fail " + spec.name + " supports only integer values";
-  return response_line(*operation, client.perform(*operation), /*explains_refusal=*/true);
+    return refusal(spec.name + " supports only integer values");
+  const protocols::Outcome outcome = client.perform(*operation);
+  return {outcome.type, response_line(*operation, outcome, /*explains_refusal=*/true)};
 }
 
-// Prints the response to one line, and returns true if it is `ok`.
-bool answer(const std::string& request, const ValidatedScenario& validated,
-            runtime::RemoteClient& client, Environment& env) {
+ClientResponse respond(const std::string& request, const ValidatedScenario& validated,
+                       runtime::RemoteClient& client) {
   std::istringstream in(request);
   const Args tokens(std::istream_iterator<std::string>(in), {});
-  const std::string response = !tokens.empty() && tokens[0] == "operator"
-                                   ? command_response(tokens, *validated.spec, client)
-                                   : operation_response(request, validated, client);
-  env.out << response << std::endl;
-  return response.starts_with("ok");
+  return !tokens.empty() && tokens[0] == "operator"
+             ? command_response(tokens, *validated.spec, client)
+             : operation_response(request, validated, client);
 }
 
-ExitCode run_client(const ValidatedScenario& validated, const RealNodeArgs& args,
-                    Environment& env) {
-  protocols::ClientOptions options{validated.scenario.clients.timeout,
-                                   validated.scenario.clients.retries};
-  options.has_text_values = has_text_values(validated.scenario);
-  runtime::RemoteClient client(*validated.spec, addressed_config(validated, args, env), *args.node,
-                               options);
-  bool is_ok = true;
-  for (std::size_t i = 1; i < args.positionals.size(); ++i)
-    is_ok &= answer(args.positionals[i], validated, client, env);
-  if (args.positionals.size() > 1) return is_ok ? ExitCode::ok : ExitCode::violation;
+// Passes each line of standard input that is not empty to `send`.
+void read_requests(runtime::RemoteClient& client,
+                   const std::function<void(const std::string&)>& send) {
   std::deque<std::optional<std::string>> lines;
   sim::real::LineReader reader(client.host().reactor(), STDIN_FILENO,
                                [&](auto line) { lines.push_back(std::move(line)); });
@@ -177,16 +123,45 @@ ExitCode run_client(const ValidatedScenario& validated, const RealNodeArgs& args
     }
     reader.pause();
     if (lines.empty()) throw std::runtime_error(client.host().world().failure()->reason());
-    if (!lines.front()) return ExitCode::ok;
-    if (!lines.front()->empty()) answer(*lines.front(), validated, client, env);
+    if (!lines.front()) return;
+    if (!lines.front()->empty()) send(*lines.front());
   }
+}
+
+ExitCode run_client(const ValidatedScenario& validated, const Invocation& call) {
+  protocols::ClientOptions options{validated.scenario.clients.timeout,
+                                   validated.scenario.clients.retries};
+  options.has_text_values = has_text_values(validated.scenario);
+  const std::string node = call.value(flag::kNode).value_or("");
+  runtime::RemoteClient client(*validated.spec, addressed_config(validated, node, call), node,
+                               options);
+  Json responses = Json::array();
+  bool is_ok = true;
+  const auto send = [&](const std::string& request) {
+    const auto [type, line] = respond(request, validated, client);
+    is_ok &= type == protocols::OutcomeType::ok;
+    if (!call.has(flag::kJson)) return void(call.env.out << line << std::endl);
+    const char* outcome = type == protocols::OutcomeType::ok     ? "ok"
+                          : type == protocols::OutcomeType::fail ? "fail"
+                                                                 : "unknown";
+    responses.push_back({{"request", request}, {"outcome", outcome}, {"response", line}});
+  };
+  const bool is_interactive = call.positionals.size() == 1;
+  if (is_interactive) read_requests(client, send);
+  for (const std::string& request : std::span(call.positionals).subspan(1)) send(request);
+  if (call.has(flag::kJson))
+    call.env.out << json_document("sim-client", {{"responses", responses}});
+  return is_ok || is_interactive ? ExitCode::ok : ExitCode::violation;
 }
 
 }  // namespace
 
-ExitCode with_real_scenario(const std::string& name, const Args& sets,
-                            const protocols::ProtocolCatalog& specs, Environment& env,
+ExitCode with_real_scenario(const Invocation& call,
                             const std::function<ExitCode(const ValidatedScenario&)>& run) {
+  const std::string& name = call.positionals[0];
+  const Args& sets = call.values(flag::kSet);
+  const protocols::ProtocolCatalog& specs = call.specs;
+  Environment& env = call.env;
   const auto named = named_scenarios({name}, runs_folder({}, env), env);
   if (!named) return ExitCode::not_found;
   try {
@@ -202,44 +177,32 @@ ExitCode with_real_scenario(const std::string& name, const Args& sets,
   }
 }
 
-ExitCode cmd_serve(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                   Environment& env) {
-  RealNodeArgs args;
-  CommandLine line = serve_command_line(args);
-  ExitCode exit = ExitCode::ok;
-  if (!read_arguments(line, arguments, env, exit)) return exit;
-  return with_real_scenario(args.positionals[0], args.sets, specs, env, [&](const auto& validated) {
-    require_flag(args.node, "--node NAME");
-    require_flag(args.directory, "--data DIR");
-    runtime::ServerOptions options{*args.node, *args.directory};
-    options.is_insecure = args.is_insecure;
-    options.is_rejoining = args.is_rejoining;
-    if (args.listen) options.listen = runtime::parse_listen_address(*args.listen);
-    return static_cast<ExitCode>(
-        runtime::serve(*validated.spec, addressed_config(validated, args, env), options));
+ExitCode cmd_serve(const Invocation& call) {
+  return with_real_scenario(call, [&](const ValidatedScenario& validated) {
+    const std::string node = required_value(call, flag::kNode);
+    runtime::ServerOptions options{node, required_value(call, flag::kData)};
+    options.is_insecure = call.has(flag::kInsecure);
+    options.is_rejoining = call.has(flag::kRejoin);
+    if (const auto address = call.value(flag::kListen))
+      options.listen = runtime::parse_listen_address(*address);
+    runtime::ClusterConfig config = addressed_config(validated, node, call);
+    config.is_reconfiguring = call.has(flag::kReconfigure);
+    return static_cast<ExitCode>(runtime::serve(*validated.spec, std::move(config), options));
   });
 }
 
-ExitCode cmd_client(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                    Environment& env) {
-  RealNodeArgs args;
-  CommandLine line = client_command_line(args);
-  ExitCode exit = ExitCode::ok;
-  if (!read_arguments(line, arguments, env, exit)) return exit;
-  args.node = args.node.value_or("");
-  return with_real_scenario(args.positionals[0], args.sets, specs, env, [&](const auto& validated) {
-    return run_client(validated, args, env);
-  });
+ExitCode cmd_client(const Invocation& call) {
+  return with_real_scenario(call,
+                            [&](const auto& validated) { return run_client(validated, call); });
 }
 
-std::string serve_help() {
-  RealNodeArgs args;
-  return serve_command_line(args).help();
-}
-
-std::string client_help() {
-  RealNodeArgs args;
-  return client_command_line(args).help();
+ExitCode run_server_program(Args arguments, const protocols::ProtocolCatalog& specs) {
+  const protocols::ProtocolSpec* spec = protocols::find_protocol(specs, arguments[0]);
+  if (spec == nullptr) return ExitCode::usage;
+  std::vector<char*> argv;
+  for (std::string& argument : arguments) argv.push_back(argument.data());
+  return static_cast<ExitCode>(
+      runtime::server_main(static_cast<int>(argv.size()), argv.data(), *spec));
 }
 
 }  // namespace ordeal::tools

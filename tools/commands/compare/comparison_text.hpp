@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "tools/analysis/html/metric_comparison.hpp"
+#include "tools/commands/compare/difference.hpp"
 #include "tools/commands/compare/trace_divergence.hpp"
-#include "tools/core/scenario/difference.hpp"
 #include "tools/core/support/style.hpp"
 
 namespace ordeal::tools {

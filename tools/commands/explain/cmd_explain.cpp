@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <nlohmann/json.hpp>
 
 #include "tools/analysis/explain/failure_probability_text.hpp"
 #include "tools/analysis/failure/causes.hpp"
@@ -6,10 +7,10 @@
 #include "tools/analysis/shrink/counterexample_text.hpp"
 #include "tools/backends/maelstrom/exec_protocol.hpp"
 #include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/commands/reference/read_reference.hpp"
+#include "tools/commands/shrink/counterexample_json.hpp"
 #include "tools/core/cli/commands.hpp"
-#include "tools/core/cli/reference_flags.hpp"
 #include "tools/core/cli/run_flags.hpp"
-#include "tools/core/cli/usage.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/report/violation_context.hpp"
@@ -21,16 +22,6 @@ namespace ordeal::tools {
 namespace {
 
 constexpr std::uint64_t kContinuedEvents = 1'000'000;  // per resume point; at most about 1 s
-
-CommandLine explain_command_line(SearchArgs& args) {
-  CommandLine line(
-      "explain", "explain REF [flags]",
-      "explains why a run fails: the conditions it needs, their consequences, and when the failure "
-      "became likely.",
-      {{"explain @last", "the most recent run"}, {"explain FILE@17", "a scenario and a seed"}});
-  add_search_flags(line, args);
-  return line;
-}
 
 // Returns the time at which the check that determines the run's verdict was violated, or the last
 // instant before a crash.
@@ -46,17 +37,22 @@ Expectation violation_of(const RunResult& result) {
   return {.violation = true, .violation_name = check.property ? check.name : check.code};
 }
 
-// Describes when the failure became likely, or returns an empty string if that is not found. Uses
-// the original run, because the counterexample may have no randomness left to vary.
-std::string resumed_runs_text(const Style& style, const ReferencedRun& referenced, int jobs) {
+// The original run, and the rate at which it fails when it is resumed with new seeds.
+struct ResumedRun {
+  RunResult result;
+  FailureProbability probability;
+};
+
+// Finds when the failure became likely, or returns nullopt. Uses the original run, because the
+// counterexample may have no randomness left to vary.
+std::optional<ResumedRun> resume(const ReferencedRun& referenced, int jobs) {
   const ValidatedScenario& validated = referenced.scenario;
-  if (validated.scenario.protocol == kExec) return "";  // external programs cannot be rewound
+  if (validated.scenario.protocol == kExec) return {};  // external programs cannot be rewound
   sim::StackPool stacks(validated.scenario.stack_size);
-  const RunResult result =
-      execute_run(validated, {referenced.seed, {}, false, false}, stacks).result;
-  if (result.failure && crash_code(*result.failure) == kStallCode) return "";  // too slow
+  RunResult result = execute_run(validated, {referenced.seed, {}, false, false}, stacks).result;
+  if (result.failure && crash_code(*result.failure) == kStallCode) return {};  // too slow
   // A figure of the whole run has no single instant of failure, and runs under load are expensive.
-  if (!result.has_crashed() && is_load_code(result.leading_check()->code)) return "";
+  if (!result.has_crashed() && is_load_code(result.leading_check()->code)) return {};
   RunOptions options;
   options.seed = referenced.seed;
   const std::uint64_t tries = kContinuedEvents / std::max<std::uint64_t>(result.event_count, 1);
@@ -70,12 +66,19 @@ std::string resumed_runs_text(const Style& style, const ReferencedRun& reference
   if (!result.ended_by.empty()) scenario.run_time = result.simulated;
   const auto bound = find_failure_probability(
       scenario, *validated.spec, options, violation_of(result), broken_at(result), continuations);
-  return bound ? '\n' + failure_probability_text(style, *bound, result) : "";
+  if (!bound) return {};
+  return ResumedRun{std::move(result), *bound};
 }
 
-// Returns the report of the counterexample in `found.file`, and of the resumed original run.
-std::string report_of(const Style& style, const CounterexampleFile& found,
-                      const ReferencedRun& referenced, int jobs) {
+// The run of the counterexample, with its causes, and the resumed original run.
+struct FailureExplanation {
+  ValidatedScenario validated;
+  FinishedRun run;
+  std::optional<ResumedRun> resumed;
+};
+
+FailureExplanation explain_failure(const CounterexampleFile& found, const ReferencedRun& referenced,
+                                   int jobs) {
   const protocols::ProtocolSpec& spec = *referenced.scenario.spec;
   const LoadedScenario loaded = load_scenario(found.file, {spec});
   sim::require(loaded.scenario.has_value(), "a scenario that sim writes can be read");
@@ -84,45 +87,73 @@ std::string report_of(const Style& style, const CounterexampleFile& found,
   const ExecuteOptions requested{validated.scenario.seeds.first, {}, false, false, true};
   FinishedRun run = execute_run(validated, requested, stacks);
   find_causes(validated, requested, run, stacks);
-  return run_report(
-      {style,
-       validated.scenario,
-       run.result,
-       run.record,
-       {},
-       {},
-       counterexample_text(found.counterexample) + resumed_runs_text(style, referenced, jobs)});
+  return {validated, std::move(run), resume(referenced, jobs)};
+}
+
+// `explanation` is unset after an interrupt.
+std::string explain_text(const Style& style, const CounterexampleFile& found,
+                         const std::optional<FailureExplanation>& explanation) {
+  std::string text = counterexample_text(found.counterexample);
+  if (!explanation) return text + "interrupted; saved as " + found.file + '\n';
+  const auto& [validated, run, resumed] = *explanation;
+  if (resumed)
+    text += '\n' + failure_probability_text(style, resumed->probability, resumed->result);
+  return run_report({style, validated.scenario, run.result, run.record, {}, {}, text});
+}
+
+Json failure_rate_json(const FailureRate& rate) {
+  const RateInterval interval = confidence_interval(rate);
+  return {{"from_ns", rate.from.time_since_epoch().count()},
+          {"continued", rate.continued},
+          {"failed", rate.failed},
+          {"broken", rate.broken},
+          {"low_percent", interval.low_percent},
+          {"high_percent", interval.high_percent}};
+}
+
+Json explain_json(const CounterexampleFile& found,
+                  const std::optional<FailureExplanation>& explanation) {
+  Json json = {{"counterexample", counterexample_json(found)}};
+  if (!explanation) return json;
+  const RunResult& result = explanation->run.result;
+  json["counterexample"]["run"] = to_json(explanation->run.record);
+  json["causes"] = Json::array();
+  for (const sim::TraceEvent& event : result.causes) {
+    json["causes"].push_back({{"time_ns", event.time.time_since_epoch().count()},
+                              {"event", sim::Trace::text(event, {&result.node_names})}});
+  }
+  if (!explanation->resumed) return json;
+  const FailureProbability& probability = explanation->resumed->probability;
+  for (const FailureRate& rate : probability.samples)
+    json["failure_rates"].push_back(failure_rate_json(rate));
+  json["uncertain"] = failure_rate_json(probability.uncertain);
+  json["inevitable"] = failure_rate_json(probability.inevitable);
+  return json;
 }
 
 }  // namespace
 
-ExitCode cmd_explain(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                     Environment& env) {
-  SearchArgs args;
-  CommandLine line = explain_command_line(args);
-  ExitCode exit = ExitCode::ok;
+ExitCode cmd_explain(const Invocation& call) {
   RunFlags flags;
-  const auto run = read_reference(line, args, arguments, specs, env, exit,
-                                  [&] { return read_search_flags(args, env, flags); });
+  if (const auto error = read_search_flags(call, flags)) return call.reject(*error);
+  ExitCode exit = ExitCode::ok;
+  const auto run = read_reference(call, exit);
   if (!run) return exit;
   Watchdog::clear_interrupt();
   const Watchdog watch(&exit_on_stall);
-  const auto found = shrink_to_file(*run, args.reference(), "", flags, env, exit);
-  const Style style = style_for(env, args.color.value_or("auto"), env.out_is_terminal);
+  const auto found = shrink_to_file(*run, call.positionals[0], "", flags, call.env, exit);
   if (!found) return exit;
-  std::string report = exit == ExitCode::ok ? report_of(style, *found, *run, flags.jobs) : "";
+  std::optional<FailureExplanation> explanation;
+  if (exit == ExitCode::ok) explanation.emplace(explain_failure(*found, *run, flags.jobs));
   if (const int signal = Watchdog::interrupted()) {
     exit = interrupted_by(signal);
-    report =
-        counterexample_text(found->counterexample) + "interrupted; saved as " + found->file + '\n';
+    explanation.reset();
   }
-  env.out << for_terminal(style, report);
+  const Style style = call.out_style();
+  call.env.out << (call.has(flag::kJson)
+                       ? json_document("sim-explain", explain_json(*found, explanation))
+                       : for_terminal(style, explain_text(style, *found, explanation)));
   return exit;
-}
-
-std::string explain_help() {
-  SearchArgs args;
-  return explain_command_line(args).help();
 }
 
 }  // namespace ordeal::tools

@@ -1,8 +1,6 @@
 #include "tools/analysis/export/formats.hpp"
+#include "tools/commands/reference/read_reference.hpp"
 #include "tools/core/cli/commands.hpp"
-#include "tools/core/cli/reference_flags.hpp"
-#include "tools/core/cli/run_flags.hpp"
-#include "tools/core/cli/usage.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/scenario/fields.hpp"
 #include "tools/core/session/execute_run.hpp"
@@ -13,60 +11,38 @@
 namespace ordeal::tools {
 namespace {
 
-struct ExportArgs : ReferenceArgs {
-  std::optional<std::string> to;
-  std::optional<std::string> output;
-};
-
 Args names_of_formats() {
   Args names;
   for (const ExportFormat& format : export_formats()) names.emplace_back(format.name);
   return names;
 }
 
-CommandLine export_command_line(ExportArgs& args) {
-  CommandLine line("export", "export REF --to FORMAT [flags]",
-                   "writes a run in the format of another tool.",
-                   {{"export @last --to perfetto --output run.json", "for ui.perfetto.dev"},
-                    {"export FILE@17 --to jepsen-edn", "a scenario and a seed, to stdout"}});
-  std::string formats;
-  for (const ExportFormat& format : export_formats()) {
-    formats += (formats.empty() ? "" : "; ") + std::string(format.name) + ": ";
-    formats += format.about;
-  }
-  line.add({"--to", "FORMAT", formats}, args.to);
-  line.add({"--output", "FILE", "output file; default: stdout"}, args.output);
-  add_reference(line, args);
-  return line;
-}
-
-// Sets `found` to the format whose name uniquely starts with the `--to` argument, or returns a
+// Sets `found` to the format whose name uniquely starts with the `--format` argument, or returns a
 // usage error.
-std::optional<UsageError> find_format(const ExportArgs& args, const ExportFormat*& found) {
-  if (!args.to) {
+std::optional<UsageError> find_format(const std::optional<std::string>& name,
+                                      const ExportFormat*& found) {
+  if (!name) {
     return UsageError{"CLI008",
-                      "--to is missing: the formats are " + comma_list(names_of_formats())};
+                      "--format is missing: the formats are " + comma_list(names_of_formats())};
   }
   std::size_t count = 0;
   for (const ExportFormat& format : export_formats()) {
-    if (!format.name.starts_with(*args.to)) continue;
+    if (!format.name.starts_with(*name)) continue;
     found = &format;
     ++count;
   }
   if (count == 1) return std::nullopt;
-  return check_choice("--to", *args.to, names_of_formats());
+  return check_choice("--format", *name, names_of_formats());
 }
 
 }  // namespace
 
-ExitCode cmd_export(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                    Environment& env) {
-  ExportArgs args;
-  CommandLine line = export_command_line(args);
-  ExitCode exit = ExitCode::ok;
+ExitCode cmd_export(const Invocation& call) {
+  Environment& env = call.env;
   const ExportFormat* format = nullptr;
-  const auto run = read_reference(line, args, arguments, specs, env, exit,
-                                  [&] { return find_format(args, format); });
+  if (const auto error = find_format(call.value(flag::kFormat), format)) return call.reject(*error);
+  ExitCode exit = ExitCode::ok;
+  const auto run = read_reference(call, exit);
   if (!run) return exit;
   Watchdog::clear_interrupt();
   const Watchdog watch(&exit_on_stall);
@@ -77,10 +53,8 @@ ExitCode cmd_export(const Args& arguments, const protocols::ProtocolCatalog& spe
   const RunResult result = execute_run(validated, requested, stacks, [](auto&&...) {}).result;
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
   if (format->needs_clients && result.history.operations().empty()) {
-    return report_usage_error({"CLI006", "--to " + std::string(format->name) +
-                                             " exports client operations, and this run has "
-                                             "none"},
-                              line.usage(), style_for(env, "auto", env.err_is_terminal), env);
+    return call.reject({"CLI006", "--format " + std::string(format->name) +
+                                      " exports client operations, and this run has none"});
   }
   warn_if_digest_differs(*run, result.digest, env);
   const auto write = [&](std::ostream& out) -> std::string {
@@ -94,17 +68,12 @@ ExitCode cmd_export(const Args& arguments, const protocols::ProtocolCatalog& spe
     EscapingStream out(file);  // as on stdout
     return write(out);
   };
-  const std::string problem =
-      args.output ? write_file_atomically(*args.output, write_escaped) : write(env.out);
+  const auto file = call.value(flag::kOutput);
+  const std::string problem = file ? write_file_atomically(*file, write_escaped) : write(env.out);
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
   if (problem.empty()) return ExitCode::ok;
   env.err << list_item_line("error: ", problem);
   return ExitCode::output_lost;
-}
-
-std::string export_help() {
-  ExportArgs args;
-  return export_command_line(args).help();
 }
 
 }  // namespace ordeal::tools

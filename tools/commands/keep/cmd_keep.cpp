@@ -1,37 +1,22 @@
 #include <chrono>
 #include <filesystem>
+#include <nlohmann/json.hpp>
 
 #include "tools/analysis/shrink/counterexample_file.hpp"
 #include "tools/analysis/shrink/new_regression.hpp"
+#include "tools/commands/keep/regressions.hpp"
+#include "tools/commands/reference/read_reference.hpp"
 #include "tools/core/cli/commands.hpp"
-#include "tools/core/cli/reference_flags.hpp"
-#include "tools/core/cli/run_flags.hpp"
-#include "tools/core/cli/usage.hpp"
 #include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/session/execute_run.hpp"
 #include "tools/core/session/referenced_run.hpp"
-#include "tools/core/store/regressions.hpp"
+#include "tools/core/support/json.hpp"
 #include "tools/core/support/shell_quote.hpp"
 #include "tools/core/support/version.hpp"
 
 namespace ordeal::tools {
 namespace {
-
-struct KeepArgs : ReferenceArgs {
-  std::optional<std::string> to;
-};
-
-CommandLine keep_command_line(KeepArgs& args) {
-  CommandLine line("keep", "keep REF [flags]",
-                   "saves a failure as a regression test: a self-contained scenario to commit.",
-                   {{"keep @last", "the most recent run"},
-                    {"keep raft@17 --to tests/regressions", "in another folder"},
-                    {"run regressions", "run all regression tests"}});
-  line.add({"--to", "FOLDER", "folder of regression tests; default: regressions"}, args.to);
-  add_reference(line, args);
-  return line;
-}
 
 std::string today() {
   const auto now = std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now());
@@ -45,9 +30,7 @@ std::string today() {
 
 // Returns the minimal counterexample that `sim shrink` saved in the run's directory, or else the
 // run's own scenario with its seed. Empty, with `exit` set, if the saved file is invalid.
-std::optional<ValidatedScenario> smallest_of(const ReferencedRun& run,
-                                             const protocols::ProtocolCatalog& specs,
-                                             const std::string& color, Environment& env,
+std::optional<ValidatedScenario> smallest_of(const ReferencedRun& run, const Invocation& call,
                                              ExitCode& exit) {
   ValidatedScenario validated = run.scenario;
   validated.scenario.seeds = {run.seed, run.seed};
@@ -55,8 +38,8 @@ std::optional<ValidatedScenario> smallest_of(const ReferencedRun& run,
       run.stored ? run.stored->folder / kCounterexampleFile : std::filesystem::path();
   std::error_code ignored;
   if (counterexample.empty() || !std::filesystem::exists(counterexample, ignored)) return validated;
-  const ValidatedScenarios read =
-      read_scenarios({counterexample.string()}, {}, specs, env, color, "nothing was kept");
+  const ValidatedScenarios read = read_scenarios({counterexample.string()}, {}, call.specs,
+                                                 call.env, call.color(), "nothing was kept");
   exit = read.exit;
   return read.scenarios.empty() ? std::nullopt : std::optional(read.scenarios.front());
 }
@@ -68,11 +51,19 @@ ExitCode report_nothing_failed(const std::string& reference, Environment& env) {
   return ExitCode::usage;
 }
 
-ExitCode print_outcome(const SavedRegression& kept, const Scenario& regression, const Style& style,
-                       Environment& env) {
+ExitCode print_outcome(const SavedRegression& kept, const Scenario& regression,
+                       const Invocation& call) {
+  Environment& env = call.env;
+  const Style style = call.out_style();
   if (!kept.error.empty()) {
     env.err << list_item_line(style.painted(Tint::bad, "error:") + ' ', kept.error);
     return ExitCode::output_lost;
+  }
+  if (call.has(flag::kJson)) {
+    env.out << json_document("sim-keep", {{"file", kept.file.string()},
+                                          {"already_kept", kept.already_existed},
+                                          {"guards_against", regression.about}});
+    return ExitCode::ok;
   }
   std::string page = hanging(
       "", (kept.already_existed ? "this run is kept already: " : "kept as ") + kept.file.string());
@@ -84,15 +75,11 @@ ExitCode print_outcome(const SavedRegression& kept, const Scenario& regression, 
 
 }  // namespace
 
-ExitCode cmd_keep(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                  Environment& env) {
-  KeepArgs args;
-  CommandLine line = keep_command_line(args);
+ExitCode cmd_keep(const Invocation& call) {
   ExitCode exit = ExitCode::ok;
-  const auto run = read_reference(line, args, arguments, specs, env, exit);
+  const auto run = read_reference(call, exit);
   if (!run) return exit;
-  const std::string color = args.color.value_or("auto");
-  auto validated = smallest_of(*run, specs, color, env, exit);
+  auto validated = smallest_of(*run, call, exit);
   if (!validated) return exit;
   Watchdog::clear_interrupt();
   const Watchdog watch(&exit_on_stall);
@@ -105,17 +92,12 @@ ExitCode cmd_keep(const Args& arguments, const protocols::ProtocolCatalog& specs
   std::optional<Scenario> regression;
   run_rehearsed(failing, [&] { regression = new_regression(failing, run_first); });
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
-  if (!regression) return report_nothing_failed(args.reference(), env);
+  if (!regression) return report_nothing_failed(call.positionals[0], call.env);
   const std::string since = "Kept " + today() + " with sim " + sim_version() + ", of " +
                             run->scenario.scenario.name + '@' + std::to_string(run->seed) + '.';
-  return print_outcome(
-      save_regression(args.to.value_or("regressions"), *regression, since, *validated->spec),
-      *regression, style_for(env, color, env.out_is_terminal), env);
-}
-
-std::string keep_help() {
-  KeepArgs args;
-  return keep_command_line(args).help();
+  const std::string folder = call.value(flag::kOutput).value_or("regressions");
+  return print_outcome(save_regression(folder, *regression, since, *validated->spec), *regression,
+                       call);
 }
 
 }  // namespace ordeal::tools

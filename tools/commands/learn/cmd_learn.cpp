@@ -4,9 +4,9 @@
 #include <sstream>
 
 #include "sim/process/host.hpp"
+#include "tools/commands/learn/lesson_json.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/run_flags.hpp"
-#include "tools/core/cli/usage.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/session/run_session.hpp"
@@ -24,57 +24,20 @@ namespace {
 
 namespace fs = std::filesystem;
 
-struct LearnArgs {
-  Args numbers;
-  std::optional<std::string> language;
-  std::optional<std::string> folder;
-  std::optional<std::string> from;
-  std::optional<std::string> grade;
-  std::optional<std::string> seeds;
-  std::optional<std::string> salt;
-  bool starter = false;
-  bool hint = false;
-};
-
-CommandLine learn_command_line(LearnArgs& args) {
-  CommandLine line(
-      "learn", "learn [N] [flags]",
-      "lists the exercises. With N, creates a folder for exercise N, or checks the solution in it.",
-      {{"learn", "list the exercises and your progress"},
-       {"learn 3", "start exercise 3; run again to check it"},
-       {"learn 3 --hint", "show the next hint"},
-       {"learn 3 --grade gradescope --folder HANDED_IN", "grade a submission"}});
-  line.add_positionals("N", args.numbers, 0, 1);
-  line.add({"--language", "NAME", "language of the program: python (default), cpp or go"},
-           args.language);
-  line.add({"--folder", "DIR", "folder of the solution; default: the exercise's name"},
-           args.folder);
-  line.add(
-      {"--from", "DIR", "start with your program in DIR; default: the exercise that N continues"},
-      args.from);
-  line.add({"--starter", "", "start with the starter code instead of your earlier program"},
-           args.starter);
-  line.add({"--hint", "", "show a hint for the first check that fails"}, args.hint);
-  line.add({"--grade", "FORM", "run every check and print the score: plain, junit or gradescope"},
-           args.grade);
-  line.add({"--seeds", "A..B", "grade with these seeds instead of the public seeds"}, args.seeds);
-  line.add({"--salt", "FILE", "derive secret grading seeds from this file"}, args.salt);
-  return line;
-}
-
 // The context and actions of one `sim learn` invocation.
 class Lesson {
  public:
-  Lesson(const LearnArgs& args, const protocols::ProtocolCatalog& specs, Environment& env,
-         const Course& course)
-      : args_(args),
-        env_(env),
+  Lesson(const Invocation& call, const Course& course)
+      : call_(call),
+        env_(call.env),
         course_(course),
         workspace_(find_workspace(course.exercises)),
-        style_(style_for(env, "auto", env.out_is_terminal)),
-        context_{specs, env, args.language.value_or(""), args.seeds} {}
+        style_(call.out_style()),
+        context_{call.specs, call.env, call.value(flag::kLanguage).value_or(""),
+                 call.value(flag::kSeeds)} {}
 
   ExitCode list() {
+    if (is_json_) return print(exercises_document(course_.exercises, workspace_));
     bool has_begun = false;
     for (const Exercise& exercise : course_.exercises) {
       const std::string progress = progress_text(exercise, workspace_);
@@ -91,20 +54,26 @@ class Lesson {
   ExitCode study(const Exercise& exercise) {
     std::error_code ignored;
     const bool is_inside = fs::current_path(ignored).filename() == exercise.name();
-    const fs::path folder = args_.folder.value_or(is_inside ? "." : workspace_ / exercise.name());
-    const bool is_new = !args_.grade && !fs::exists(folder, ignored);
-    if (exercise.kind != "program" && (args_.language || args_.from || args_.starter)) {
-      warn("--language, --from and --starter have no effect: this exercise needs no program");
-    } else if (!is_new && (args_.from || args_.starter)) {
-      warn("--from and --starter have no effect, because " + folder.string() + " exists");
+    const fs::path folder =
+        call_.value(flag::kFolder).value_or(is_inside ? "." : workspace_ / exercise.name());
+    const bool is_new = !call_.has(flag::kGrade) && !fs::exists(folder, ignored);
+    const bool chooses_code = call_.has(flag::kReuse) || call_.has(flag::kStarter);
+    if (exercise.kind != "program" && (call_.has(flag::kLanguage) || chooses_code)) {
+      warn("--language, --reuse and --starter have no effect: this exercise needs no program");
+    } else if (!is_new && chooses_code) {
+      warn("--reuse and --starter have no effect, because " + folder.string() + " exists");
     }
-    if (args_.grade) return grade(exercise, folder);
+    if (call_.has(flag::kGrade)) return grade(exercise, folder);
     return is_new ? begin(exercise, folder) : check(exercise, folder);
   }
 
  private:
   ExitCode error(ExitCode exit, const std::string& problem) {
     return report_course_error(env_, exit, problem);
+  }
+  ExitCode print(const std::string& text, ExitCode exit = ExitCode::ok) {
+    env_.out << text;
+    return exit;
   }
   void warn(const std::string& text) { env_.err << list_item_line("warning: ", text); }
 
@@ -117,6 +86,7 @@ class Lesson {
     if (!draft.publish()) {
       return error(ExitCode::output_lost, folder.string() + "/ was not created: " + draft.error());
     }
+    if (is_json_) return print(handout_document(exercise, folder, file));
     env_.out << "made " << folder.string() << "/: read README.md there, work in " << file
              << ", and run " << command_for(exercise) << " again\n";
     if (const auto& earlier = context_.carried_from) {
@@ -128,8 +98,8 @@ class Lesson {
   // Selects the student's earlier program or else the starter code. Returns the problem if neither
   // is available.
   std::optional<std::string> choose_code(const Exercise& exercise) {
-    std::optional<fs::path> earlier = args_.from;
-    if (!earlier && !args_.starter && exercise.continues != 0) {
+    std::optional<fs::path> earlier = call_.value(flag::kReuse);
+    if (!earlier && !call_.has(flag::kStarter) && exercise.continues != 0) {
       earlier = workspace_ / course_.find(exercise.continues)->name();
     }
     if (const auto own = earlier ? find_submission(*earlier, context_.language) : std::nullopt) {
@@ -137,14 +107,15 @@ class Lesson {
       context_.carried_from = earlier;
       return std::nullopt;
     }
-    if (args_.from) return "there is no program to start with in " + *args_.from;
-    context_.language = args_.language.value_or(course_languages().front().name);
+    if (call_.has(flag::kReuse))
+      return "there is no program to start with in " + *call_.value(flag::kReuse);
+    context_.language = call_.value(flag::kLanguage).value_or(course_languages().front().name);
     std::vector<std::string> available;
     for (const CourseLanguage& language : course_languages()) {
       if (fs::exists(language.starter_of(exercise))) available.push_back(language.name);
     }
     if (std::ranges::count(available, context_.language) != 0) return std::nullopt;
-    const std::string own_code = "start with a program of your own: --from DIR";
+    const std::string own_code = "start with a program of your own: --reuse DIR";
     if (!available.empty()) {
       return "this exercise has no starter code in " + context_.language + "; choose " +
              alternatives_text(available) + ", or " + own_code;
@@ -191,26 +162,35 @@ class Lesson {
 
   // Runs the exercise's checks in order and stops at the first failure.
   ExitCode check(const Exercise& exercise, const fs::path& folder) {
-    env_.out << exercise.number() << ". " << style_.painted(Tint::strong, exercise.title) << "\n\n";
+    if (!is_json_)
+      env_.out << exercise.number() << ". " << style_.painted(Tint::strong, exercise.title)
+               << "\n\n";
     const SubmissionChecker evaluate = open(exercise, folder);
     if (!evaluate) return ExitCode::not_found;
+    std::vector<ExerciseCheckResult> results;
     std::size_t passed = 0;
     for (const ExerciseCheck& each : exercise.checks) {
-      const ExerciseCheckResult part = evaluate(each);
+      results.push_back(evaluate(each));
       if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
-      if (!part.is_passed) {
-        report_failure(exercise, part, folder);
-        break;
-      }
+      if (!results.back().is_passed) break;
       ++passed;
+      if (is_json_) continue;
       env_.out << "  " << style_.painted(Tint::good, style_.tick()) << ' '
                << padded(each.name, width_of(exercise)) << each.about << '\n';
     }
     std::error_code ignored;
     const bool counts =
-        fs::equivalent(folder, workspace_ / exercise.name(), ignored) && !args_.seeds;
+        fs::equivalent(folder, workspace_ / exercise.name(), ignored) && !call_.has(flag::kSeeds);
     if (counts) record_progress(folder, passed);
-    if (passed == exercise.checks.size()) {
+    const bool has_failed = passed < results.size();
+    const Args hints =
+        has_failed && call_.has(flag::kHint) ? next_hints(*results.back().check, folder) : Args();
+    if (is_json_)
+      return print(checks_document(exercise, results, hints),
+                   has_failed ? ExitCode::violation : ExitCode::ok);
+    if (has_failed) {
+      report_failure(exercise, results.back(), hints);
+    } else {
       env_.out << "\nAll of it works." << (counts ? ' ' + next_text("Next: ") : "") << "\n\n";
     }
     return end(exercise, passed);
@@ -241,7 +221,7 @@ class Lesson {
   }
 
   void report_failure(const Exercise& exercise, const ExerciseCheckResult& part,
-                      const fs::path& folder) {
+                      const Args& hints) {
     const ExerciseCheck& check = *part.check;
     env_.out << "  " << style_.painted(Tint::bad, style_.cross()) << ' '
              << padded(check.name, width_of(exercise)) << check.about << "\n\n"
@@ -252,26 +232,26 @@ class Lesson {
     for (const NextCommand& next : part.next) {
       env_.out << "  " << padded(next.purpose, 9) << next.command << '\n';
     }
-    if (args_.hint) {
-      report_hint(check, folder);
+    if (call_.has(flag::kHint)) {
+      env_.out << '\n';
+      for (std::size_t i = 0; i < hints.size(); ++i) {
+        env_.out << hanging("  hint " + std::to_string(i + 1) + "   ", hints[i]);
+      }
     } else if (!check.hints.empty()) {
       env_.out << "  stuck?   add --hint\n";
     }
     env_.out << '\n';
   }
 
-  // Prints one more hint than last time. The count is stored in a file in the student's directory.
-  void report_hint(const ExerciseCheck& check, const fs::path& folder) {
+  // Returns one more hint than last time. The count is stored in a file in the student's directory.
+  static Args next_hints(const ExerciseCheck& check, const fs::path& folder) {
     const fs::path file = folder / (".hints_" + check.name);
     std::uint64_t given = 0;
     const std::string before = read_file_or_empty(file);
     parse_unsigned(before.substr(0, before.find('\n')), given);
     given = std::min<std::uint64_t>(given + 1, check.hints.size());
     write_file_atomically(file.string(), std::to_string(given) + '\n');
-    env_.out << '\n';
-    for (std::uint64_t i = 0; i < given; ++i) {
-      env_.out << hanging("  hint " + std::to_string(i + 1) + "   ", check.hints[i]);
-    }
+    return {check.hints.begin(), check.hints.begin() + static_cast<std::ptrdiff_t>(given)};
   }
 
   // Runs all checks and prints the grade. The submission is untrusted.
@@ -280,16 +260,18 @@ class Lesson {
     if (!fs::exists(folder, ignored)) {
       return error(ExitCode::not_found, "there is no folder " + folder.string());
     }
-    if (!grade_text(*args_.grade, exercise, {})) {
+    const std::string form = *call_.value(flag::kGrade);
+    if (!grade_text(form, exercise, {})) {
       return error(ExitCode::usage, "--grade is plain, junit or gradescope");
     }
     const CommandOutput output =
-        grade_submission(exercise, folder, *args_.grade, context_, args_.salt);
+        grade_submission(exercise, folder, form, context_, call_.value(flag::kSalt));
     env_.out << output.text;
     return output.exit;
   }
 
-  const LearnArgs& args_;
+  const Invocation& call_;
+  const bool is_json_ = call_.has(flag::kJson);
   Environment& env_;
   const Course& course_;
   const fs::path workspace_;
@@ -297,55 +279,55 @@ class Lesson {
   CourseContext context_;
 };
 
-}  // namespace
-
-ExitCode cmd_learn(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                   Environment& env) {
-  LearnArgs args;
-  CommandLine line = learn_command_line(args);
-  ExitCode exit = ExitCode::ok;
-  if (!read_arguments(line, arguments, env, exit)) return exit;
-  const Style style = style_for(env, "auto", env.err_is_terminal);
-  const Course course = read_course(env);
-  if (course.exit != ExitCode::ok) return course.exit;
-  if (args.salt && !accept_salt(env, *args.salt)) return ExitCode::not_found;
-  if (args.salt && !args.grade) {
+// Reports the first invalid flag, and returns `ok` if there is none.
+ExitCode validate_learn_flags(const Invocation& call) {
+  Environment& env = call.env;
+  if (call.has(flag::kSalt) && !accept_salt(env, *call.value(flag::kSalt)))
+    return ExitCode::not_found;
+  if (call.has(flag::kSalt) && !call.has(flag::kGrade)) {
     return report_course_error(env, ExitCode::usage, "--salt has no effect without --grade");
   }
-  if (args.from && args.starter) {
-    return report_course_error(env, ExitCode::usage, "give either --from or --starter");
+  if (call.has(flag::kReuse) && call.has(flag::kStarter)) {
+    return report_course_error(env, ExitCode::usage, "give either --reuse or --starter");
   }
-  if (args.language && find_course_language(*args.language) == nullptr) {
+  const auto language = call.value(flag::kLanguage);
+  if (language && find_course_language(*language) == nullptr) {
     return report_course_error(env, ExitCode::usage,
-                               "--language is python, cpp or go, not " + *args.language);
+                               "--language is python, cpp or go, not " + *language);
   }
-  if (args.seeds) {
-    const std::optional<SeedRange> seeds = parse_seeds(*args.seeds);
-    if (!seeds || (seeds->last == 0 && args.seeds->find('.') == std::string::npos)) {
-      return report_usage_error(
-          {"CLI006", "--seeds takes a range such as 1..200, not \"" + *args.seeds + '"'},
-          line.usage(), style, env);
+  if (const auto text = call.value(flag::kSeeds)) {
+    const std::optional<SeedRange> seeds = parse_seeds(*text);
+    if (!seeds || (seeds->last == 0 && text->find('.') == std::string::npos)) {
+      return call.reject({"CLI006", "--seeds takes a range such as 1..200, not \"" + *text + '"'});
     }
   }
+  if (call.has(flag::kGrade) && call.has(flag::kJson)) {
+    return call.reject(
+        {"CLI007", "--grade and --json exclude each other: --grade gradescope prints JSON"});
+  }
+  return ExitCode::ok;
+}
+
+}  // namespace
+
+ExitCode cmd_learn(const Invocation& call) {
+  Environment& env = call.env;
+  const Course course = read_course(env);
+  if (course.exit != ExitCode::ok) return course.exit;
+  if (const ExitCode exit = validate_learn_flags(call); exit != ExitCode::ok) return exit;
   Watchdog::clear_interrupt();
   // Disable the wall-clock stall limit. Submissions have their own limits, which do not depend on
   // machine load.
   const Watchdog watch(&exit_on_stall, nullptr, std::numeric_limits<int>::max());
-  Lesson lesson(args, specs, env, course);
-  if (args.numbers.empty()) return lesson.list();
+  Lesson lesson(call, course);
+  if (call.positionals.empty()) return lesson.list();
   std::uint64_t number = 0;
-  if (!parse_unsigned(args.numbers.front(), number)) {
-    return report_usage_error(
-        {"CLI006", "expected an exercise number, not \"" + args.numbers.front() + "\""},
-        line.usage(), style, env);
+  if (!parse_unsigned(call.positionals.front(), number)) {
+    return call.reject(
+        {"CLI006", "expected an exercise number, not \"" + call.positionals.front() + "\""});
   }
   const Exercise* exercise = course.find(number);
   return exercise != nullptr ? lesson.study(*exercise) : report_unknown_exercise(env, number);
-}
-
-std::string learn_help() {
-  LearnArgs args;
-  return learn_command_line(args).help();
 }
 
 }  // namespace ordeal::tools

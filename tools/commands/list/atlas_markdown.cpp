@@ -1,4 +1,4 @@
-#include "tools/commands/list/atlas_markdown.hpp"
+// Generates the consistency atlas for `sim --reference atlas`.
 
 #include <array>
 #include <span>
@@ -10,6 +10,7 @@
 #include "checkers/transactions/lattice.hpp"
 #include "tools/commands/list/lanes_text.hpp"
 #include "tools/commands/list/model_difference.hpp"
+#include "tools/core/cli/commands.hpp"
 #include "tools/core/scenario/fields.hpp"
 
 namespace ordeal::tools {

@@ -3,7 +3,6 @@
 #include <sstream>
 
 #include "tools/core/cli/commands.hpp"
-#include "tools/core/cli/usage.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/copied_folder.hpp"
 #include "tools/core/support/suggest.hpp"
@@ -13,31 +12,6 @@ namespace ordeal::tools {
 namespace {
 
 namespace fs = std::filesystem;
-
-struct NewArgs {
-  Args names;
-  std::optional<std::string> from;
-  std::optional<std::string> language;
-  std::optional<std::string> template_name;
-};
-
-CommandLine new_command_line(NewArgs& args) {
-  CommandLine line("new", "new NAME [flags]",
-                   "creates a project for your own protocol: a program with all of sim's commands, "
-                   "a twenty-line protocol with a bug, and scenarios that find the bug.",
-                   {{"new mailbox", "in the new folder mailbox/"},
-                    {"new store --template service", "a key-value store that our Raft replicates"},
-                    {"new my_raft --from raft", "a copy of Raft, to modify"},
-                    {"new rumour --language python", "nodes in Python, and a scenario for them"}});
-  line.add_positionals("NAME", args.names, 1, 1);
-  line.add({"--from", "PROTOCOL", "start from a copy of a built-in protocol, such as raft"},
-           args.from);
-  line.add(
-      {"--template", "NAME", "node (default): a single node; service: a state machine on Raft"},
-      args.template_name);
-  line.add({"--language", "NAME", "cpp (default) or python"}, args.language);
-  return line;
-}
 
 // Returns true if `name` matches `[a-z][a-z0-9_]*`, so that it can name a program and a namespace.
 bool is_name(const std::string& name) {
@@ -138,34 +112,34 @@ void copy_protocol(const fs::path& shared, const std::string& protocol_name,
                  "#else\n  return ordeal::tools::run_cli(argc, argv, {spec});\n#endif\n}\n");
 }
 
-std::optional<UsageError> check(const NewArgs& args, const fs::path& shared) {
-  const std::string& name = args.names.front();
+std::optional<UsageError> check(const Invocation& call, const fs::path& shared) {
+  const auto from = call.value(flag::kFrom);
+  const auto template_name = call.value(flag::kTemplate);
+  const std::string& name = call.positionals.front();
   if (!is_name(name)) {
     return UsageError{"CLI006", '"' + name +
                                     "\" is not a valid project name: use lowercase letters, digits "
                                     "and underscores, and start with a letter"};
   }
-  const std::string language = args.language.value_or("cpp");
-  if (language != "cpp" && (language != "python" || args.from)) {
-    return UsageError{"CLI006", args.from
-                                    ? "protocols to copy are written in C++"
-                                    : "--language takes cpp or python, not \"" + language + '"'};
+  const std::string language = call.value(flag::kLanguage).value_or("cpp");
+  if (language != "cpp" && (language != "python" || from)) {
+    return UsageError{"CLI006", from ? "protocols to copy are written in C++"
+                                     : "--language takes cpp or python, not \"" + language + '"'};
   }
-  if (args.template_name && args.template_name != "node" && args.template_name != "service") {
-    return UsageError{"CLI006",
-                      "--template takes node or service, not \"" + *args.template_name + '"'};
+  if (template_name && template_name != "node" && template_name != "service") {
+    return UsageError{"CLI006", "--template takes node or service, not \"" + *template_name + '"'};
   }
-  if (args.template_name && (args.from || language != "cpp")) {
+  if (template_name && (from || language != "cpp")) {
     return UsageError{"CLI007", std::string("--template has no effect with ") +
-                                    (args.from ? "--from" : "--language python") +
+                                    (from ? "--from" : "--language python") +
                                     ": remove one of them"};
   }
   const auto folders = protocol_folders(shared);
-  if (!args.from || folders.contains(*args.from)) return std::nullopt;
+  if (!from || folders.contains(*from)) return std::nullopt;
   std::vector<std::string> known;
   for (const auto& [protocol, folder] : folders) known.push_back(protocol);
-  return UsageError{"CLI006", "sim has no protocol \"" + *args.from + "\" to copy" +
-                                  did_you_mean(nearest_or_completion(*args.from, known))};
+  return UsageError{"CLI006", "sim has no protocol \"" + *from + "\" to copy" +
+                                  did_you_mean(nearest_or_completion(*from, known))};
 }
 
 void print_next_steps(const fs::path& shared, const std::string& name, bool is_python,
@@ -184,31 +158,24 @@ void print_next_steps(const fs::path& shared, const std::string& name, bool is_p
 
 }  // namespace
 
-ExitCode cmd_new(const Args& arguments, const protocols::ProtocolCatalog& /*specs*/,
-                 Environment& env) {
-  NewArgs args;
-  CommandLine line = new_command_line(args);
-  ExitCode exit = ExitCode::ok;
-  if (!read_arguments(line, arguments, env, exit)) return exit;
-  const Style style = style_for(env, "auto", env.err_is_terminal);
-  const std::string error = style.painted(Tint::bad, "error:") + ' ';
+ExitCode cmd_new(const Invocation& call) {
+  Environment& env = call.env;
+  const std::string error = call.err_style().painted(Tint::bad, "error:") + ' ';
   const fs::path shared = find_shared(env, "templates/keeper").parent_path().parent_path();
   if (shared.empty()) {
     env.err << error << "the project template is not installed\n";
     return ExitCode::not_found;
   }
-  if (const auto wrong = check(args, shared)) {
-    return report_usage_error(*wrong, line.usage(), style, env);
-  }
-  const std::string& name = args.names.front();
+  if (const auto wrong = check(call, shared)) return call.reject(*wrong);
+  const std::string& name = call.positionals.front();
   FolderDraft draft{fs::path(name)};
   std::error_code ignored;
   if (fs::exists(name, ignored)) draft.fail("it already exists");
-  const bool is_python = args.language == "python";
+  const bool is_python = call.value(flag::kLanguage) == "python";
   if (draft.error().empty()) {
-    if (args.from) {
-      copy_protocol(shared, *args.from, name, draft);
-    } else if (args.template_name == "service") {
+    if (const auto from = call.value(flag::kFrom)) {
+      copy_protocol(shared, *from, name, draft);
+    } else if (call.value(flag::kTemplate) == "service") {
       copy_service(shared, name, draft);
     } else {
       (is_python ? copy_python : copy_example)(shared, name, draft);
@@ -221,11 +188,6 @@ ExitCode cmd_new(const Args& arguments, const protocols::ProtocolCatalog& /*spec
   }
   print_next_steps(shared, name, is_python, env);
   return ExitCode::ok;
-}
-
-std::string new_help() {
-  NewArgs args;
-  return new_command_line(args).help();
 }
 
 }  // namespace ordeal::tools

@@ -1,36 +1,21 @@
+#include <nlohmann/json.hpp>
+
 #include "tools/analysis/failure/html_report.hpp"
 #include "tools/analysis/shrink/counterexample_file.hpp"
+#include "tools/commands/reference/read_reference.hpp"
 #include "tools/core/cli/commands.hpp"
-#include "tools/core/cli/reference_flags.hpp"
-#include "tools/core/cli/usage.hpp"
+#include "tools/core/cli/run_flags.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/store/run_folder.hpp"
 #include "tools/core/support/atomic_file.hpp"
+#include "tools/core/support/json.hpp"
 #include "tools/core/support/subprocess.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-struct OpenArgs : ReferenceArgs {
-  std::optional<std::string> output;
-};
-
-CommandLine open_command_line(OpenArgs& args) {
-  CommandLine line(
-      "open", "open REF [flags]",
-      "writes an HTML report with a diagram of the run, and opens it if a browser is available.",
-      {{"open @last", "the most recent run"},
-       {"open FILE@17 --output run.html", "a scenario and a seed, into a file"},
-       {"open @last --output cause.svg", "only the diagram that explains the failure"}});
-  line.add({"--output", "FILE", "an .html or .svg file; default: report.html in the run's folder"},
-           args.output);
-  add_reference(line, args);
-  return line;
-}
-
-std::string output_path(const OpenArgs& args, const ReferencedRun& run) {
-  if (args.output) return *args.output;
+std::string default_report_path(const ReferencedRun& run) {
   if (run.stored) return (run.stored->folder / kHtmlReportFile).string();
   return run.scenario.scenario.name + '_' + std::to_string(run.seed) + ".html";
 }
@@ -45,21 +30,21 @@ void show_in_browser(const std::string& file, const Environment& env) {
 
 }  // namespace
 
-ExitCode cmd_open(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                  Environment& env) {
-  OpenArgs args;
-  CommandLine line = open_command_line(args);
+ExitCode cmd_open(const Invocation& call) {
+  Environment& env = call.env;
+  RunFlags flags;
+  if (const auto error = read_jobs(call, flags)) return call.reject(*error);
   ExitCode exit = ExitCode::ok;
-  const auto run = read_reference(line, args, arguments, specs, env, exit);
+  const auto run = read_reference(call, exit);
   if (!run) return exit;
   Watchdog::clear_interrupt();
   const Watchdog watch(&exit_on_stall);
-  const std::string file = output_path(args, *run);
+  const std::string file = call.value(flag::kOutput).value_or(default_report_path(*run));
   const std::optional<Scenario> shrunk =
       read_counterexample_file(counterexample_path(*run), *run->scenario.spec);
-  const std::optional<std::string> diagram = file.ends_with(".svg")
-                                                 ? svg_report_of(run->scenario, run->seed, shrunk)
-                                                 : html_report_of(run->scenario, run->seed, shrunk);
+  const std::optional<std::string> diagram =
+      file.ends_with(".svg") ? svg_report_of(run->scenario, run->seed, shrunk, flags.jobs)
+                             : html_report_of(run->scenario, run->seed, shrunk, flags.jobs);
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
   if (!diagram) {
     env.err << list_item_line(
@@ -72,14 +57,10 @@ ExitCode cmd_open(const Args& arguments, const protocols::ProtocolCatalog& specs
     env.err << list_item_line("error: ", problem);
     return ExitCode::output_lost;
   }
-  env.out << file << '\n' << std::flush;
+  env.out << (call.has(flag::kJson) ? json_document("sim-open", {{"file", file}}) : file + '\n')
+          << std::flush;
   show_in_browser(file, env);
   return ExitCode::ok;
-}
-
-std::string open_help() {
-  OpenArgs args;
-  return open_command_line(args).help();
 }
 
 }  // namespace ordeal::tools

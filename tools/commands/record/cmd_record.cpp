@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <mutex>
+#include <nlohmann/json.hpp>
 #include <system_error>
 #include <utility>
 
@@ -13,7 +14,7 @@
 #include "tools/commands/check/stream_observer.hpp"
 #include "tools/commands/record/record_flags.hpp"
 #include "tools/core/cli/commands.hpp"
-#include "tools/core/cli/usage.hpp"
+#include "tools/core/support/json.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/printable.hpp"
 #include "tools/core/support/shell_quote.hpp"
@@ -99,16 +100,16 @@ class EarlyViolation {
 
 class RecordSession {
  public:
-  RecordSession(const RecordArgs& args, RecordRequest request, Environment& env)
-      : args_(args),
+  RecordSession(const Invocation& call, RecordRequest request)
+      : call_(call),
         request_(std::move(request)),
-        env_(env),
-        style_(style_for(env, args.color.value_or("auto"), env.out_is_terminal)),
-        err_style_(style_for(env, args.color.value_or("auto"), env.err_is_terminal)) {}
+        env_(call.env),
+        style_(call.out_style()),
+        err_style_(call.err_style()) {}
 
   ExitCode run() {
     std::error_code error;
-    if (args_.output) {
+    if (call_.has(flag::kOutput)) {
       std::filesystem::create_directories(request_.folder, error);
     } else {
       create_new_folder(request_.folder, error);
@@ -123,31 +124,34 @@ class RecordSession {
       print_error(file + " already exists: choose another folder with --output");
       return ExitCode::usage;
     }
-    const ExitCode exit = request_.hold_texts.size() == 1 ? record_once() : record_each();
+    ExitCode exit = request_.hold_texts.size() == 1 ? record_once() : record_each();
     const bool has_no_violation = exit == ExitCode::ok || exit == ExitCode::inconclusive;
-    return has_no_violation && latest_.signal != 0 ? interrupted_by(latest_.signal) : exit;
+    if (has_no_violation && latest_.signal != 0) exit = interrupted_by(latest_.signal);
+    if (!is_json_) return exit;
+    env_.out << json_document("sim-record",
+                              {{"recordings", recordings_}, {"exit", static_cast<int>(exit)}});
+    return exit;
   }
 
  private:
   ExitCode record_once() {
     const RecordingPlan plan = request_.plan_of(0);
     if (!make(plan)) return ExitCode::inconclusive;
-    if (latest_.history.history) {
+    if (latest_.history.history && !is_json_) {
       std::string text = recording_text(latest_.history, latest_.outage);
       if (latest_.retried > 0) text += hanging("  retried ", counted(latest_.retried, "operation"));
       env_.out << for_terminal(style_, text + '\n');
     }
-    return show(evaluate(plan.file));
+    return show(evaluate(0));
   }
 
-  // Prints the same report as `sim check` would for `file`, and returns its exit code.
+  // Prints the same report as `sim check` would for `file`, except with --json, and returns its
+  // exit code.
   ExitCode show(const CheckedFile& file) {
-    CheckArgs args;
-    args.color = args_.color;
-    CheckSession session(args, false, env_);
+    CheckSession session(call_, false);
     session.show(file);
-    if (args_.diagram) session.draw(file, *args_.diagram);
-    return session.finish();
+    if (diagram_) session.draw(file, *diagram_);
+    return is_json_ ? session.exit() : session.finish();
   }
 
   ExitCode record_each() {
@@ -162,30 +166,50 @@ class RecordSession {
       is_complete = make(plan);
       if (!is_complete) break;
       is_complete = !latest_.is_server_lost;
-      const CheckedFile file = evaluate(plan.file);
+      const CheckedFile file = evaluate(i);
       counts.add(file);
       if (file.outcome != CheckedFile::Outcome::evaluated) return show(file);
       rows.push_back(row_of(request_.hold_texts[i], file));
       const bool is_first = violation.empty() && file.verdict() == checkers::Verdict::kInvalid;
       if (is_first) violation = plan.file;
-      if (args_.diagram && (is_first || i == 0)) draw(file);
+      if (diagram_ && (is_first || i == 0)) draw(file);
     }
     if (rows.empty()) return ExitCode::inconclusive;
+    const ExitCode exit =
+        is_complete ? counts.exit() : worse(counts.exit(), ExitCode::inconclusive);
+    if (is_json_) return exit;
     env_.out << for_terminal(style_, sweep_table(rows, request_.timeout_texts) + '\n');
     if (!violation.empty()) {
       env_.out << command_lines("  why  ", recheck_command(violation, request_.check));
     }
     env_.out << list_item_line("", counts.line());
-    return is_complete ? counts.exit() : worse(counts.exit(), ExitCode::inconclusive);
+    return exit;
   }
 
-  CheckedFile evaluate(const std::string& file) {
+  // Checks the latest recording, which is that of `hold_texts[index]`.
+  CheckedFile evaluate(std::size_t index) {
+    const std::string file = request_.plan_of(index).file;
     CheckRequest request = request_.check;
-    request.diagram = args_.diagram.has_value();
+    request.diagram = diagram_.has_value();
     if (request_.hold_texts.size() == 1) request.model_bounds.emplace();
     CheckedFile checked = check_read_file({.name = file}, request, std::move(latest_.history));
     for (checkers::Report& report : checked.reports) withdraw_unsupported_verdict(latest_, report);
+    if (is_json_) recordings_.push_back(recording_json(index, checked));
     return checked;
+  }
+
+  Json recording_json(std::size_t index, const CheckedFile& file) const {
+    Json json = {{"file", file.name},
+                 {"operations", latest_.operations},
+                 {"retried", latest_.retried},
+                 {"longest_outage_ns", latest_.outage.length_ns}};
+    if (!request_.hold_texts[index].empty())
+      json["hold_ns"] = request_.hold_durations[index].count();
+    json["checks"] = Json::array();
+    for (const checkers::Report& report : file.reports) {
+      json["checks"].push_back(check_json(file.name, file.format, *file.history, report, nullptr));
+    }
+    return json;
   }
 
   FaultSweepRow row_of(const std::string& hold, const CheckedFile& file) const {
@@ -201,7 +225,7 @@ class RecordSession {
   }
 
   void draw(const CheckedFile& file) {
-    const WrittenDiagram written = write_diagram(file, *args_.diagram);
+    const WrittenDiagram written = write_diagram(file, *diagram_);
     if (!written.error.empty()) print_error(written.error);
   }
 
@@ -259,35 +283,23 @@ class RecordSession {
   }
   void warn(const std::string& text) { env_.err << list_item_line("warning: ", text); }
 
-  const RecordArgs& args_;
+  const Invocation& call_;
+  const bool is_json_ = call_.has(flag::kJson);
+  const std::optional<std::string> diagram_ = call_.value(flag::kDiagram);
   RecordRequest request_;
   Environment& env_;
   Style style_;
   Style err_style_;
   Recording latest_;
+  Json recordings_ = Json::array();  // for --json
 };
 
 }  // namespace
 
-ExitCode cmd_record(const Args& arguments, const protocols::ProtocolCatalog& /*specs*/,
-                    Environment& env) {
-  RecordArgs args;
-  CommandLine line = record_command_line(args);
-  const auto dashes = std::ranges::find(arguments, "--");
-  if (dashes != arguments.end()) args.command.assign(dashes + 1, arguments.end());
-  ExitCode exit = ExitCode::ok;
-  if (!read_arguments(line, {arguments.begin(), dashes}, env, exit)) return exit;
+ExitCode cmd_record(const Invocation& call) {
   RecordRequest request;
-  if (const auto error = read_record_args(args, request)) {
-    const Style style = style_for(env, "auto", env.err_is_terminal);
-    return report_usage_error(*error, line.usage(), style, env);
-  }
-  return RecordSession(args, std::move(request), env).run();
-}
-
-std::string record_help() {
-  RecordArgs args;
-  return record_command_line(args).help();
+  if (const auto error = read_record_flags(call, request)) return call.reject(*error);
+  return RecordSession(call, std::move(request)).run();
 }
 
 }  // namespace ordeal::tools

@@ -122,40 +122,25 @@ std::optional<UsageError> first_error_in(const char* flag, const Document& docum
                                   (first.help.empty() ? "" : "; " + first.help)};
 }
 
-void add_record_fault_flags(CommandLine& line, RecordArgs& args) {
-  line.add(
-      {"--fault", "FAULT",
-       "pause:PORTS, crash:PORTS (or kill:) or restart:PORTS (a clean shutdown) of a server "
-       "on this machine, or, of several, the last to accept a write; cut:PORT=PORT, which forwards "
-       "the first port to the second except during the fault; the same as in a scenario, "
-       "'{at: 5s, crash: 6379, restart_after: 1s}'; or a shell command"},
-      args.fault);
-  line.add({"--at", "TIME", "the delay between the clients' start and the fault; default: 2s"},
-           args.at);
-  line.add({"--hold", "TIME,...",
-            "how long the fault lasts, with one recording for each; default: 1s,3s,6s,12s"},
-           args.hold);
-  line.add({"--heal", "COMMAND", "ends the fault; runs even if the recording is interrupted"},
-           args.heal);
-}
-
-std::optional<UsageError> read_record_fault(const RecordArgs& args, RecordRequest& request) {
+std::optional<UsageError> read_record_fault(const Invocation& call, RecordRequest& request) {
+  const auto fault = call.value(flag::kFault), heal = call.value(flag::kHeal);
+  const auto at = call.value(flag::kAt), hold = call.value(flag::kHold);
   request.hold_texts = {""};
-  if (!args.fault) {
-    if (args.heal) return UsageError{"CLI008", "--heal requires --fault"};
-    if (!args.at && !args.hold) return std::nullopt;
+  if (!fault) {
+    if (heal) return UsageError{"CLI008", "--heal requires --fault"};
+    if (!at && !hold) return std::nullopt;
     return UsageError{"CLI008",
-                      std::string(args.at ? "--at" : "--hold") + " has no effect without --fault"};
+                      std::string(at ? "--at" : "--hold") + " has no effect without --fault"};
   }
-  if (args.fault->empty() || args.heal == "") {
+  if (fault->empty() || heal == "") {
     return UsageError{"CLI006", "--fault and --heal cannot be empty"};
   }
-  FaultFlags flags{*args.fault, args.at, args.hold};
+  FaultFlags flags{*fault, at, hold};
   if (is_fault_map(flags.fault)) {
     if (auto error = read_fault_map(flags)) return error;
   }
   FaultPlan& plan = request.plan.fault.emplace();
-  plan.heal_command = args.heal.value_or("");
+  plan.heal_command = heal.value_or("");
   if (flags.at != "0s") {
     if (auto error = read_duration_flag("--at", flags.at.value_or("2s"), plan.at)) return error;
   }
@@ -164,8 +149,8 @@ std::optional<UsageError> read_record_fault(const RecordArgs& args, RecordReques
     return read_server_fault(flags, plan);
   }
   plan.command = flags.fault;
-  if (args.heal) return read_holds(flags, request);
-  if (!args.hold) return std::nullopt;
+  if (heal) return read_holds(flags, request);
+  if (!hold) return std::nullopt;
   return UsageError{"CLI008", "--hold requires --heal when the fault is a shell command"};
 }
 

@@ -1,6 +1,5 @@
 #pragma once
-// Defines and validates the flags of `sim record` that describe a fault: --fault, --at, --hold and
-// --heal.
+// Validates the flags of `sim record` that describe a fault: --fault, --at, --hold and --heal.
 
 #include <optional>
 #include <string>
@@ -11,12 +10,9 @@
 
 namespace ordeal::tools {
 
-/// Declares the flags; parsing the command line fills `args`.
-void add_record_fault_flags(CommandLine& line, RecordArgs& args);
-
 /// Stores the fault and its durations (--hold) in `request`, or returns the first error. For a
 /// `cut` fault, this also starts the proxy that forwards connections.
-std::optional<UsageError> read_record_fault(const RecordArgs& args, RecordRequest& request);
+std::optional<UsageError> read_record_fault(const Invocation& call, RecordRequest& request);
 
 /// Parses a positive duration such as "500ms", the value of `flag`.
 std::optional<UsageError> read_duration_flag(const char* flag, const std::string& token,

@@ -1,5 +1,5 @@
 #pragma once
-// Defines and validates the command-line flags of `sim record`.
+// Validates the command-line flags of `sim record`.
 
 #include <optional>
 #include <string>
@@ -7,21 +7,8 @@
 
 #include "tools/backends/record/recorder.hpp"
 #include "tools/commands/check/check_flags.hpp"
-#include "tools/core/cli/command_line.hpp"
-#include "tools/core/cli/commands.hpp"
 
 namespace ordeal::tools {
-
-/// The arguments of `sim record` as typed, before validation.
-struct RecordArgs {
-  std::optional<std::string> workload, clients, length, rate, client_timeout, retries, settle;
-  std::optional<std::string> min_operations;
-  std::optional<std::string> fault, at, hold, heal;
-  std::optional<std::string> output, diagram, color, isolation;
-  CheckArgs check;  ///< the flags that are shared with `sim check`
-  Args stores;      ///< URLs, e.g. "postgres://..."
-  Args command;     ///< the arguments after `--`
-};
 
 /// The validated options: either a single recording or one recording per fault duration.
 struct RecordRequest {
@@ -38,10 +25,7 @@ struct RecordRequest {
   RecordingPlan plan_of(std::size_t index) const;
 };
 
-/// Returns the command-line definition. Parsing it stores the arguments in `args`.
-CommandLine record_command_line(RecordArgs& args);
-
-/// Validates `args` and fills `request`. Returns the first error, if any.
-std::optional<UsageError> read_record_args(const RecordArgs& args, RecordRequest& request);
+/// Validates the flags and fills `request`. Returns the first error, if any.
+std::optional<UsageError> read_record_flags(const Invocation& call, RecordRequest& request);
 
 }  // namespace ordeal::tools

@@ -7,10 +7,9 @@
 #include "sim/trace/trace.hpp"
 #include "tools/analysis/shrink/regression.hpp"
 #include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/commands/reference/read_reference.hpp"
 #include "tools/commands/replay/debugger.hpp"
 #include "tools/core/cli/commands.hpp"
-#include "tools/core/cli/reference_flags.hpp"
-#include "tools/core/cli/usage.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/session/execute_run.hpp"
@@ -23,25 +22,6 @@
 
 namespace ordeal::tools {
 namespace {
-
-struct ReplayArgs : ReferenceArgs {
-  bool json = false;
-  bool gdb = false;
-};
-
-CommandLine replay_command_line(ReplayArgs& args) {
-  CommandLine line("replay", "replay REF [flags]",
-                   "repeats a run and compares it, event by event, with the saved trace.",
-                   {{"replay quiet_cluster@1", "the saved run of that scenario and seed"},
-                    {"replay @last", "the most recent run"},
-                    {"replay runs/quiet_cluster/1", "a run's folder"},
-                    {"replay FILE@17", "a scenario file that has no saved run: runs it twice"},
-                    {"replay @last --gdb", "in the debugger, stopped at the failing event"}});
-  line.add({"--json", "", "print one JSON document"}, args.json);
-  line.add({"--gdb", "", "run under gdb and stop just before the event that fails"}, args.gdb);
-  add_reference(line, args);
-  return line;
-}
 
 // The result of comparing a replay with the original run.
 struct Comparison {
@@ -122,9 +102,7 @@ std::string comparison_text(const Style& style, const Comparison& comparison) {
 }
 
 Json comparison_json(const Comparison& comparison) {
-  Json json = {{"format", "sim-replay"},
-               {"version", 1},
-               {"identical", comparison.is_identical()},
+  Json json = {{"identical", comparison.is_identical()},
                {"stored_digest", sim::digest_text(comparison.stored_digest)}};
   if (comparison.difference) {
     json["first_difference"] = {{"event", comparison.difference->index},
@@ -137,13 +115,13 @@ Json comparison_json(const Comparison& comparison) {
 }
 
 ExitCode print_outcome(const Comparison& comparison, const ValidatedScenario& validated,
-                       const ReplayArgs& args, Environment& env) {
+                       const Invocation& call) {
+  Environment& env = call.env;
   const bool identical = comparison.is_identical();
-  if (args.json) {
-    env.out << comparison_json(comparison).dump(2, ' ', false, Json::error_handler_t::replace)
-            << '\n';
+  if (call.has(flag::kJson)) {
+    env.out << json_document("sim-replay", comparison_json(comparison));
   } else {
-    const Style style = style_for(env, args.color.value_or("auto"), env.out_is_terminal);
+    const Style style = call.out_style();
     std::string page = header_text(style, validated.scenario, comparison.now.record);
     if (!comparison.now.record.title.empty()) {
       const std::string& code = comparison.now.record.code;
@@ -156,7 +134,8 @@ ExitCode print_outcome(const Comparison& comparison, const ValidatedScenario& va
 }
 
 // Implements --gdb. This program calls it twice: to start gdb, and again as gdb's child.
-ExitCode debug(const ReferencedRun& run, const ReplayArgs& args, Args arguments, Environment& env) {
+ExitCode debug(const ReferencedRun& run, const Invocation& call) {
+  Environment& env = call.env;
   const auto refuse = [&](const std::string& code, const std::string& why) {
     env.err << list_item_line("error[" + code + "]: ", why);
     return ExitCode::usage;
@@ -167,7 +146,7 @@ ExitCode debug(const ReferencedRun& run, const ReplayArgs& args, Args arguments,
     run_under_debugger(validated, run.seed, slice, env);
     return ExitCode::ok;
   }
-  if (args.json) return refuse("CLI007", "--gdb and --json exclude each other");
+  if (call.has(flag::kJson)) return refuse("CLI007", "--gdb and --json exclude each other");
   if (runs_external_programs(validated.scenario.protocol)) {
     return refuse("CLI007",
                   "--gdb debugs code in this process, but these nodes are external programs");
@@ -178,11 +157,12 @@ ExitCode debug(const ReferencedRun& run, const ReplayArgs& args, Args arguments,
     sim::StackPool stacks(validated.scenario.stack_size);
     const RunResult result = execute_run(validated, {run.seed, {}, false, false}, stacks).result;
     if (!has_failed(result)) {
-      return refuse("RUN002", args.reference() + " does not fail: there is no event to stop at");
+      return refuse("RUN002", call.positionals[0] + " does not fail: there is no event to stop at");
     }
     slice = failing_slice(validated, result);
   }
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
+  Args arguments = call.arguments;
   arguments.insert(arguments.begin(), "replay");
   exec_debugger(arguments, slice);
   env.err << list_item_line("error: ", std::string("cannot start gdb: ") + std::strerror(errno) +
@@ -192,25 +172,17 @@ ExitCode debug(const ReferencedRun& run, const ReplayArgs& args, Args arguments,
 
 }  // namespace
 
-ExitCode cmd_replay(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                    Environment& env) {
-  ReplayArgs args;
-  CommandLine line = replay_command_line(args);
+ExitCode cmd_replay(const Invocation& call) {
   ExitCode exit = ExitCode::ok;
-  const auto run = read_reference(line, args, arguments, specs, env, exit);
+  const auto run = read_reference(call, exit);
   if (!run) return exit;
   Watchdog::clear_interrupt();
-  if (args.gdb) return debug(*run, args, arguments, env);
+  if (call.has(flag::kGdb)) return debug(*run, call);
   const Watchdog watch(&exit_on_stall);
   const Comparison comparison =
       run->stored ? compare_with_stored(run->scenario, *run->stored) : compare_two_runs(*run);
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
-  return print_outcome(comparison, run->scenario, args, env);
-}
-
-std::string replay_help() {
-  ReplayArgs args;
-  return replay_command_line(args).help();
+  return print_outcome(comparison, run->scenario, call);
 }
 
 }  // namespace ordeal::tools

@@ -1,31 +1,17 @@
+#include <nlohmann/json.hpp>
+
 #include "tools/analysis/shrink/counterexample_file.hpp"
 #include "tools/analysis/shrink/counterexample_text.hpp"
+#include "tools/commands/reference/read_reference.hpp"
+#include "tools/commands/shrink/counterexample_json.hpp"
 #include "tools/core/cli/commands.hpp"
-#include "tools/core/cli/reference_flags.hpp"
 #include "tools/core/cli/run_flags.hpp"
-#include "tools/core/cli/usage.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/shell_quote.hpp"
 
 namespace ordeal::tools {
 namespace {
-
-struct ShrinkArgs : SearchArgs {
-  std::optional<std::string> output;
-};
-
-CommandLine shrink_command_line(ShrinkArgs& args) {
-  CommandLine line("shrink", "shrink REF [flags]",
-                   "finds a minimal counterexample that violates the same property in the same "
-                   "way, and writes it as a scenario. Ctrl-C keeps the best result so far.",
-                   {{"shrink @last", "the most recent run, into its folder"},
-                    {"shrink FILE@17 --output minimal.yaml", "a scenario and a seed"}});
-  line.add({"--output", "FILE", "output file; default: minimal.yaml in the run's folder"},
-           args.output);
-  add_search_flags(line, args);
-  return line;
-}
 
 std::string text_of(const CounterexampleFile& found, const std::string& reference) {
   std::string text = counterexample_text(found.counterexample) + '\n';
@@ -41,27 +27,22 @@ std::string text_of(const CounterexampleFile& found, const std::string& referenc
 
 }  // namespace
 
-ExitCode cmd_shrink(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                    Environment& env) {
-  ShrinkArgs args;
-  CommandLine line = shrink_command_line(args);
-  ExitCode exit = ExitCode::ok;
+ExitCode cmd_shrink(const Invocation& call) {
   RunFlags flags;
-  const auto run = read_reference(line, args, arguments, specs, env, exit,
-                                  [&] { return read_search_flags(args, env, flags); });
+  if (const auto error = read_search_flags(call, flags)) return call.reject(*error);
+  ExitCode exit = ExitCode::ok;
+  const auto run = read_reference(call, exit);
   if (!run) return exit;
   Watchdog::clear_interrupt();
   const Watchdog watch(&exit_on_stall);
-  const std::string& reference = args.reference();
-  const auto found = shrink_to_file(*run, reference, args.output.value_or(""), flags, env, exit);
-  const Style style = style_for(env, args.color.value_or("auto"), env.out_is_terminal);
-  if (found) env.out << for_terminal(style, text_of(*found, reference));
+  const std::string& reference = call.positionals[0];
+  const std::string file = call.value(flag::kOutput).value_or("");
+  const auto found = shrink_to_file(*run, reference, file, flags, call.env, exit);
+  if (!found) return exit;
+  call.env.out << (call.has(flag::kJson)
+                       ? json_document("sim-shrink", counterexample_json(*found))
+                       : for_terminal(call.out_style(), text_of(*found, reference)));
   return exit;
-}
-
-std::string shrink_help() {
-  ShrinkArgs args;
-  return shrink_command_line(args).help();
 }
 
 }  // namespace ordeal::tools

@@ -2,12 +2,14 @@
 #include <atomic>
 #include <ctime>
 #include <filesystem>
+#include <nlohmann/json.hpp>
 #include <set>
 #include <thread>
 
 #include "tools/core/cli/commands.hpp"
-#include "tools/core/cli/usage.hpp"
+#include "tools/core/cli/run_flags.hpp"
 #include "tools/core/support/atomic_file.hpp"
+#include "tools/core/support/json.hpp"
 #include "tools/core/support/parse_integer.hpp"
 #include "tools/core/support/shell_quote.hpp"
 #include "tools/course/learn/class_report.hpp"
@@ -20,30 +22,6 @@ namespace ordeal::tools {
 namespace {
 
 namespace fs = std::filesystem;
-
-struct TeachArgs {
-  Args places;
-  std::optional<std::string> due;
-  std::optional<std::string> release;
-  std::optional<std::string> salt;
-};
-
-CommandLine teach_command_line(TeachArgs& args) {
-  CommandLine line(
-      "teach", "teach [N] FOLDER [flags]",
-      "creates a course in a new folder. With N, grades the submissions for exercise N and reports "
-      "how common each misconception is.",
-      {{"teach spring --due 2027-01-18", "handouts, points, due dates and a salt"},
-       {"teach spring --release today", "publish the held handouts whose date has come"},
-       {"teach 3 handed_in --salt spring/staff/salt",
-        "each folder in handed_in/ is one submission; the grades go to handed_in-grades/"}});
-  line.add_positionals("FOLDER", args.places, 1, 2);
-  line.add({"--due", "DATE", "the course's first due date, such as 2027-01-18"}, args.due);
-  line.add({"--release", "DATE", "publish the handouts that are held until DATE, or until `today`"},
-           args.release);
-  line.add({"--salt", "FILE", "derive secret grading seeds from this file"}, args.salt);
-  return line;
-}
 
 // Returns the entries of `folder` that are not hidden. A loose file counts as a misplaced
 // submission.
@@ -60,7 +38,7 @@ std::vector<fs::path> submissions_in(const fs::path& folder) {
 // Grades each submission in a separate process, so that a failure in one does not affect the
 // others. Prints each distinct warning or error of those processes once.
 std::vector<Grade> grade_all(const std::vector<fs::path>& folders, const std::string& command,
-                             FolderDraft& draft, Environment& env) {
+                             int jobs, FolderDraft& draft, Environment& env) {
   std::vector<std::string> results(folders.size());
   const auto error_file = [&](std::size_t i) { return draft.file('.' + std::to_string(i)); };
   std::atomic<std::size_t> next = 0;
@@ -74,8 +52,7 @@ std::vector<Grade> grade_all(const std::vector<fs::path>& folders, const std::st
   {
     const OrphanReaper reaper;  // for a grading process that is killed before it has cleaned up
     std::vector<std::jthread> workers;
-    const unsigned count = std::max(1U, std::thread::hardware_concurrency());
-    for (unsigned i = 0; i < count; ++i) workers.emplace_back(work);
+    for (int i = 0; i < jobs; ++i) workers.emplace_back(work);
   }
   std::vector<Grade> grades;
   std::set<std::string> printed;
@@ -92,56 +69,70 @@ std::vector<Grade> grade_all(const std::vector<fs::path>& folders, const std::st
 
 class Staff {
  public:
-  Staff(const TeachArgs& args, const protocols::ProtocolCatalog& specs, Environment& env,
-        const Course& course)
-      : args_(args), specs_(specs), env_(env), course_(course) {}
+  Staff(const Invocation& call, const Course& course)
+      : call_(call), env_(call.env), course_(course) {}
 
   ExitCode make_course(const fs::path& place) {
-    const auto due = read_date(args_.due.value_or(""));
+    const auto due = read_date(call_.value(flag::kDue).value_or(""));
     if (!due) return error(ExitCode::usage, "--due takes the first due date, such as 2027-01-18");
     FolderDraft draft(place);
+    const std::vector<int> without_handout = add_course(draft, course_, *due, {call_.specs, env_});
     std::string numbers;
-    for (const int number : add_course(draft, course_, *due, {specs_, env_})) {
+    for (const int number : without_handout) {
       numbers += (numbers.empty() ? "" : ", ") + std::to_string(number);
     }
     if (!draft.publish()) {
       return error(ExitCode::output_lost, place.string() + "/ was not created: " + draft.error());
     }
     if (!numbers.empty()) warn_of_missing_package("there are no handouts for exercises " + numbers);
-    env_.out << "made " << place.string() << "/: " << course_.exercises.size()
-             << " exercises; distribute handouts/, and keep staff/ private\n";
-    return ExitCode::ok;
+    const std::size_t count = course_.exercises.size();
+    return print(
+        "made " + place.string() + "/: " + std::to_string(count) +
+            " exercises; distribute handouts/, and keep staff/ private\n",
+        "sim-course",
+        {{"folder", place.string()}, {"exercises", count}, {"without_handout", without_handout}});
   }
 
   ExitCode release(const fs::path& place) {
-    const auto day = *args_.release == "today" ? local_date() : read_date(*args_.release);
+    const std::string date = *call_.value(flag::kRelease);
+    const auto day = date == "today" ? local_date() : read_date(date);
     if (!day)
       return error(ExitCode::usage, "--release takes `today` or a date, such as 2027-03-02");
-    return release_handouts(place, *day, env_);
+    std::vector<HeldHandout> handouts;
+    const ExitCode exit = release_handouts(place, *day, handouts, env_);
+    std::string text;
+    Json list = Json::array();
+    for (const HeldHandout& held : handouts) {
+      text +=
+          held.name + (held.is_released ? " is released" : " is held until " + held.date) + '\n';
+      list.push_back({{"name", held.name}, {"date", held.date}, {"released", held.is_released}});
+    }
+    print(text, "sim-release", {{"handouts", list}});
+    return exit;
   }
 
-  ExitCode grade(std::uint64_t number, fs::path handed_in) {
+  ExitCode grade(std::uint64_t number, fs::path handed_in, int jobs) {
     const std::vector<fs::path> folders = submissions_in(handed_in);
     if (folders.empty()) {
       return error(ExitCode::not_found, "there are no folders in " + handed_in.string());
     }
     const Exercise* exercise = course_.find(number);
     if (exercise == nullptr) return report_unknown_exercise(env_, number);
-    if (args_.salt && !accept_salt(env_, *args_.salt)) return ExitCode::not_found;
+    if (salt_ && !accept_salt(env_, *salt_)) return ExitCode::not_found;
     if (!course_.has_solutions()) warn_of_missing_package("the report suggests no likely mistakes");
     if (!handed_in.has_filename()) handed_in = handed_in.parent_path();
-    return grade(*exercise, folders, handed_in.string() + "-grades");
+    return grade(*exercise, folders, handed_in.string() + "-grades", jobs);
   }
 
  private:
   ExitCode grade(const Exercise& exercise, const std::vector<fs::path>& folders,
-                 const fs::path& place) {
+                 const fs::path& place, int jobs) {
     std::string command = "timeout --kill-after=5 1800 prlimit --as=8589934592 " +
                           shell_quote(fs::read_symlink("/proc/self/exe").string()) + " learn " +
                           std::to_string(exercise.number()) + " --grade gradescope ";
-    if (args_.salt) command += "--salt " + shell_quote(fs::absolute(*args_.salt).string()) + ' ';
+    if (salt_) command += "--salt " + shell_quote(fs::absolute(*salt_).string()) + ' ';
     FolderDraft draft(place);
-    std::vector<Grade> grades = grade_all(folders, command + "--folder ", draft, env_);
+    std::vector<Grade> grades = grade_all(folders, command + "--folder ", jobs, draft, env_);
     for (std::size_t i = 0; i < folders.size(); ++i) {
       grades[i].problem = submission_problem(exercise, folders[i]).value_or(grades[i].problem);
     }
@@ -151,7 +142,21 @@ class Staff {
     if (!draft.replace()) {
       return error(ExitCode::output_lost, place.string() + "/ was not created: " + draft.error());
     }
-    env_.out << report << "\nSee " << place.string() << "/grades.csv\n";
+    Json list = Json::array();
+    for (const Grade& each : grades) {
+      list.push_back({{"name", each.name}, {"points", each.points}, {"failed", each.failed}});
+      if (!each.problem.empty()) list.back()["problem"] = each.problem;
+    }
+    return print(report + "\nSee " + place.string() + "/grades.csv\n", "sim-grades",
+                 {{"exercise", exercise.number()},
+                  {"max_points", exercise.points()},
+                  {"folder", place.string()},
+                  {"grades", list}});
+  }
+
+  // Prints `text`, or with --json, the document of this `format` and these `members`.
+  ExitCode print(const std::string& text, const std::string& format, const Json& members) {
+    env_.out << (call_.has(flag::kJson) ? json_document(format, members) : text);
     return ExitCode::ok;
   }
 
@@ -172,43 +177,37 @@ class Staff {
     return report_course_error(env_, exit, problem);
   }
 
-  const TeachArgs& args_;
-  const protocols::ProtocolCatalog& specs_;
+  const Invocation& call_;
+  const std::optional<std::string> salt_ = call_.value(flag::kSalt);
   Environment& env_;
   const Course& course_;
 };
 
 }  // namespace
 
-ExitCode cmd_teach(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                   Environment& env) {
-  TeachArgs args;
-  CommandLine line = teach_command_line(args);
-  ExitCode exit = ExitCode::ok;
-  if (!read_arguments(line, arguments, env, exit)) return exit;
-  const bool is_grading = args.places.size() == 2;
-  if (is_grading ? args.due || args.release : args.salt || (args.due && args.release)) {
-    return report_course_error(env, ExitCode::usage,
+ExitCode cmd_teach(const Invocation& call) {
+  const Args& positionals = call.positionals;
+  const bool is_grading = positionals.size() == 2;
+  const bool has_due = call.has(flag::kDue), has_release = call.has(flag::kRelease);
+  const bool has_grading_flag = call.has(flag::kSalt) || call.has(flag::kJobs);
+  if (is_grading ? has_due || has_release : has_grading_flag || (has_due && has_release)) {
+    return report_course_error(call.env, ExitCode::usage,
                                "use one of: FOLDER --due DATE, FOLDER --release DATE, "
-                               "N FOLDER [--salt FILE]");
+                               "N FOLDER [--salt FILE] [-j N]");
   }
-  const Course course = read_course(env);
+  const Course course = read_course(call.env);
   if (course.exit != ExitCode::ok) return course.exit;
-  Staff staff(args, specs, env, course);
-  if (args.release) return staff.release(args.places.front());
-  if (!is_grading) return staff.make_course(args.places.front());
+  Staff staff(call, course);
+  if (has_release) return staff.release(positionals.front());
+  if (!is_grading) return staff.make_course(positionals.front());
   std::uint64_t number = 0;
-  if (!parse_unsigned(args.places.front(), number)) {
-    return report_usage_error(
-        {"CLI006", "expected an exercise number, not \"" + args.places.front() + "\""},
-        line.usage(), style_for(env, "auto", env.err_is_terminal), env);
+  if (!parse_unsigned(positionals.front(), number)) {
+    return call.reject(
+        {"CLI006", "expected an exercise number, not \"" + positionals.front() + "\""});
   }
-  return staff.grade(number, args.places.back());
-}
-
-std::string teach_help() {
-  TeachArgs args;
-  return teach_command_line(args).help();
+  RunFlags flags;
+  if (const auto error = read_jobs(call, flags)) return call.reject(*error);
+  return staff.grade(number, positionals.back(), flags.jobs);
 }
 
 }  // namespace ordeal::tools

@@ -2,10 +2,10 @@
 
 #include "sim/trace/trace.hpp"
 #include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/commands/reference/read_reference.hpp"
 #include "tools/commands/trace/trace_text.hpp"
 #include "tools/core/cli/commands.hpp"
-#include "tools/core/cli/reference_flags.hpp"
-#include "tools/core/cli/usage.hpp"
+#include "tools/core/cli/run_flags.hpp"
 #include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/report/run_report.hpp"
@@ -21,45 +21,6 @@
 
 namespace ordeal::tools {
 namespace {
-
-struct TraceArgs : ReferenceArgs {
-  Args kinds;
-  Args nodes;
-  std::optional<std::string> events;
-  std::optional<std::string> between;
-  std::optional<std::string> history;
-  std::optional<std::string> at;
-  std::optional<std::string> from;
-  std::optional<std::string> to;
-  bool causal = false;
-  bool json = false;
-};
-
-CommandLine trace_command_line(TraceArgs& args) {
-  CommandLine line("trace", "trace REF [flags]",
-                   "prints the events of a run and their causal order.",
-                   {{"trace @last", "every event of the most recent run"},
-                    {"trace FILE@17 --only send,deliver", "only the messages of a new run"},
-                    {"trace @last --at 13.98s", "node states at that time: roles, logs, data"},
-                    {"trace @last --only send --json", "each message as a JSON object"},
-                    {"trace @last --causal", "with Lamport times and vector clocks"},
-                    {"trace @last --between 12,40", "did one happen before the other, and how?"},
-                    {"trace @last --history 40", "the causal history of an event"}});
-  line.add({"--causal", "", "show each event's Lamport time and vector clock"}, args.causal);
-  line.add({"--only", "KINDS",
-            "only events of these kinds: send,deliver,emit,...; clocks count only these"},
-           args.kinds);
-  line.add({"--node", "NAMES", "only events or states of these nodes"}, args.nodes);
-  line.add({"--at", "TIME", "print each node's state at this time instead of events"}, args.at);
-  line.add({"--from", "TIME", "only events from this time on"}, args.from);
-  line.add({"--to", "TIME", "only events up to this time"}, args.to);
-  line.add({"--events", "A..B", "only events A to B, or the single event A"}, args.events);
-  line.add({"--between", "A,B", "which of the two events happened before the other"}, args.between);
-  line.add({"--history", "A", "the events that happened before this one"}, args.history);
-  line.add({"--json", "", "print only the events, as one JSON object per line"}, args.json);
-  add_reference(line, args);
-  return line;
-}
 
 std::vector<std::string> split(const std::vector<std::string>& lists) {
   std::vector<std::string> args;
@@ -86,12 +47,12 @@ bool read_pair(const std::string& text, const std::string& separator, std::uint6
          read_number(text.substr(at + separator.size()), second);
 }
 
-std::optional<UsageError> read_kinds(const TraceArgs& args, TraceViewOptions& requested) {
+std::optional<UsageError> read_kinds(const Invocation& call, TraceViewOptions& requested) {
   std::vector<std::string> known;
   for (std::size_t i = 0; i <= static_cast<std::size_t>(sim::EventKind::step); ++i) {
     known.emplace_back(sim::kind_text(static_cast<sim::EventKind>(i)));
   }
-  for (const std::string& token : split(args.kinds)) {
+  for (const std::string& token : split(call.values(flag::kOnly))) {
     const auto found = std::find(known.begin(), known.end(), token);
     if (found == known.end()) {
       const std::string meant = nearest_or_completion(token, known);
@@ -104,63 +65,65 @@ std::optional<UsageError> read_kinds(const TraceArgs& args, TraceViewOptions& re
   return std::nullopt;
 }
 
-std::optional<UsageError> read_time(const std::string& flag, const std::optional<std::string>& text,
-                                    sim::Time& time) {
+std::optional<UsageError> read_instant(const Invocation& call, const Flag& flag, sim::Time& time) {
+  const auto text = call.value(flag);
   sim::Duration since{};
   if (text && !sim::parse_duration(*text, since)) {
-    return UsageError{"CLI006", flag + " takes a time with its unit, as in " + flag +
-                                    " 13.98s, not \"" + *text + '"'};
+    return bad_value(flag.name, "a time with its unit, as in " + std::string(flag.name) + " 13.98s",
+                     *text);
   }
   if (text) time = sim::Time{} + since;
   return std::nullopt;
 }
 
-std::optional<UsageError> read_times(const TraceArgs& args, TraceViewOptions& requested,
-                                     sim::Time& at) {
-  if (const auto error = read_time("--at", args.at, at)) return error;
-  if (const auto error = read_time("--from", args.from, requested.from)) return error;
-  return read_time("--to", args.to, requested.to);
+std::optional<UsageError> read_event_numbers(const Invocation& call, TraceViewOptions& requested) {
+  const auto wrong = [&](const Flag& flag, const std::string& example) {
+    return bad_value(flag.name, "event numbers, as in " + std::string(flag.name) + ' ' + example,
+                     *call.value(flag));
+  };
+  const auto events = call.value(flag::kEvents);
+  if (events && read_number(*events, requested.first)) {
+    requested.last = requested.first;
+  } else if (events && (!read_pair(*events, "..", requested.first, requested.last) ||
+                        requested.first > requested.last)) {
+    return wrong(flag::kEvents, "12..40");
+  }
+  if (const auto text = call.value(flag::kBetween)) {
+    auto& [first, second] = requested.between.emplace();
+    if (!read_pair(*text, ",", first, second)) return wrong(flag::kBetween, "12,40");
+  }
+  const auto history = call.value(flag::kHistory);
+  if (!history || read_number(*history, requested.history.emplace())) return std::nullopt;
+  return wrong(flag::kHistory, "40");
 }
 
-std::optional<UsageError> read_view_options(const TraceArgs& args, TraceViewOptions& requested) {
-  if (args.json && (args.causal || args.at || args.between || args.history)) {
+std::optional<UsageError> conflict_with_at(const Invocation& call, Format format) {
+  if (!call.has(flag::kAt)) return std::nullopt;
+  if (format != Format::human) {
     return UsageError{"CLI007",
-                      "--json prints only events and cannot be used with --at, --between, --causal "
-                      "and --history"};
+                      "--json and --format print only events and cannot be used with --at"};
   }
-  if (args.at && (args.causal || !args.kinds.empty() || args.from || args.to || args.events ||
-                  args.between || args.history)) {
+  for (const Flag& other : {flag::kBetween, flag::kCausal, flag::kEvents, flag::kHistory,
+                            flag::kOnly, flag::kSince, flag::kUntil}) {
+    if (!call.has(other)) continue;
     return UsageError{"CLI007",
                       "--at prints states instead of events, so it cannot be used with --between, "
-                      "--causal, --events, --from, --history, --only and --to"};
-  }
-  requested.is_json = args.json;
-  requested.is_causal = args.causal;
-  requested.nodes = split(args.nodes);
-  if (const auto error = read_kinds(args, requested)) return error;
-  const auto wrong = [](const std::string& flag, const std::string& text,
-                        const std::string& example) {
-    return UsageError{"CLI006", flag + " takes event numbers, as in " + flag + ' ' + example +
-                                    ", not \"" + text + '"'};
-  };
-  if (args.events && read_number(*args.events, requested.first)) {
-    requested.last = requested.first;
-  } else if (args.events && (!read_pair(*args.events, "..", requested.first, requested.last) ||
-                             requested.first > requested.last)) {
-    return wrong("--events", *args.events, "12..40");
-  }
-  if (args.between) {
-    requested.between.emplace();
-    if (!read_pair(*args.between, ",", requested.between->first, requested.between->second)) {
-      return wrong("--between", *args.between, "12,40");
-    }
-  }
-  if (args.history) {
-    requested.history.emplace();
-    if (!read_number(*args.history, *requested.history))
-      return wrong("--history", *args.history, "40");
+                      "--causal, --events, --history, --only, --since and --until"};
   }
   return std::nullopt;
+}
+
+std::optional<UsageError> read_view_options(const Invocation& call, TraceViewOptions& requested,
+                                            sim::Time& at) {
+  if (auto error = read_instant(call, flag::kAt, at)) return error;
+  if (auto error = read_instant(call, flag::kSince, requested.from)) return error;
+  if (auto error = read_instant(call, flag::kUntil, requested.to)) return error;
+  if (auto error = read_output_format(call, requested.format)) return error;
+  if (auto error = conflict_with_at(call, requested.format)) return error;
+  requested.is_causal = call.has(flag::kCausal);
+  requested.nodes = split(call.values(flag::kNode));
+  if (auto error = read_kinds(call, requested)) return error;
+  return read_event_numbers(call, requested);
 }
 
 // Returns an error message if `requested` refers to a node or event that the run does not have, or
@@ -181,13 +144,13 @@ std::string missing_in(const RunResult& result, const TraceViewOptions& requeste
 }
 
 ExitCode show_nodes(const ReferencedRun& run, sim::Time at, const std::vector<std::string>& only,
-                    const CommandLine& line, sim::StackPool& stacks, Environment& env) {
+                    sim::StackPool& stacks, const Invocation& call) {
+  Environment& env = call.env;
   const std::vector<std::string>& servers = run.scenario.scenario.nodes;
   for (const std::string& name : only) {
     if (std::ranges::count(servers, name) > 0) continue;
-    return report_usage_error(
-        {"CLI006", "--at shows the states of " + comma_list(servers) + ", but not of " + name},
-        line.usage(), style_for(env, "auto", env.err_is_terminal), env);
+    return call.reject(
+        {"CLI006", "--at shows the states of " + comma_list(servers) + ", but not of " + name});
   }
   RunOptions options;
   options.seed = run.seed;
@@ -211,22 +174,18 @@ ExitCode show_nodes(const ReferencedRun& run, sim::Time at, const std::vector<st
 
 }  // namespace
 
-ExitCode cmd_trace(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                   Environment& env) {
-  TraceArgs args;
-  CommandLine line = trace_command_line(args);
-  ExitCode exit = ExitCode::ok;
+ExitCode cmd_trace(const Invocation& call) {
+  Environment& env = call.env;
   TraceViewOptions requested;
   sim::Time at{};
-  const auto run = read_reference(line, args, arguments, specs, env, exit, [&] {
-    const auto error = read_times(args, requested, at);
-    return error ? error : read_view_options(args, requested);
-  });
+  if (const auto error = read_view_options(call, requested, at)) return call.reject(*error);
+  ExitCode exit = ExitCode::ok;
+  const auto run = read_reference(call, exit);
   if (!run) return exit;
   Watchdog::clear_interrupt();
   const Watchdog watch(&exit_on_stall);
   sim::StackPool stacks(run->scenario.scenario.stack_size);
-  if (args.at) return show_nodes(*run, at, requested.nodes, line, stacks, env);
+  if (call.has(flag::kAt)) return show_nodes(*run, at, requested.nodes, stacks, call);
   // Print each event on a single line when the output goes to a program, unless a screen width was
   // specified.
   requested.no_wrap = !env.out_is_terminal && terminal().columns == Terminal{}.columns;
@@ -234,23 +193,17 @@ ExitCode cmd_trace(const Args& arguments, const protocols::ProtocolCatalog& spec
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
   warn_if_digest_differs(*run, finished.result.digest, env);
   if (const std::string missing = missing_in(finished.result, requested); !missing.empty()) {
-    return report_usage_error({"CLI006", missing}, line.usage(),
-                              style_for(env, "auto", env.err_is_terminal), env);
+    return call.reject({"CLI006", missing});
   }
-  if (args.json) {
+  if (requested.format != Format::human) {
     env.out << trace_text(finished.result, requested) << std::flush;
     return ExitCode::ok;
   }
-  const Style style = style_for(env, args.color.value_or("auto"), env.out_is_terminal);
+  const Style style = call.out_style();
   env.out << for_terminal(style, header_text(style, run->scenario.scenario, finished.record) +
                                      trace_text(finished.result, requested))
           << std::flush;
   return ExitCode::ok;
-}
-
-std::string trace_help() {
-  TraceArgs args;
-  return trace_command_line(args).help();
 }
 
 }  // namespace ordeal::tools

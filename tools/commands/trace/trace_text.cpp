@@ -1,9 +1,11 @@
 #include "tools/commands/trace/trace_text.hpp"
 
 #include <algorithm>
+#include <numeric>
 
+#include "checkers/text/json_text.hpp"
 #include "tools/analysis/export/causality.hpp"
-#include "tools/commands/trace/event_line.hpp"
+#include "tools/core/store/event_line.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/style.hpp"
 
@@ -32,10 +34,10 @@ class TraceFormatter {
                    [&](const sim::TraceEvent& event) { return is_requested_kind(event.kind); }) {}
 
   std::string text() const {
+    if (requested_.format != Format::human) return json_text();
     if (requested_.between)
       return between_text(requested_.between->first, requested_.between->second);
     if (requested_.history) return history_text(*requested_.history);
-    if (requested_.is_json) return json_lines();
     return legend() + events_text();
   }
 
@@ -72,14 +74,58 @@ class TraceFormatter {
     return text + "  " + counted(shown, "event") + " of " + grouped(result_.events.size()) + '\n';
   }
 
-  std::string json_lines() const {
-    std::string text;
-    for (std::uint64_t index = 1; index <= result_.events.size(); ++index) {
-      if (!is_shown(index)) continue;
-      add_event_line(text, index, result_.events[index - 1], {&result_.node_names, true});
-      text += '\n';
+  // Returns the indices of the events to print as JSON.
+  std::vector<std::uint64_t> selected_events() const {
+    if (requested_.between) {
+      const auto [first, second] =
+          std::minmax(requested_.between->first, requested_.between->second);
+      return is_between_ordered() ? causality_.causal_path(first, second)
+                                  : std::vector{first, second};
     }
-    return text;
+    std::vector<std::uint64_t> events;
+    if (!requested_.history) {
+      events.resize(result_.events.size());
+      std::iota(events.begin(), events.end(), 1);
+    } else if (causality_.is_counted(*requested_.history)) {
+      events = causality_.history(*requested_.history);
+    }
+    std::erase_if(events, [&](std::uint64_t index) { return !is_shown(index); });
+    return events;
+  }
+
+  // Returns true if the earlier of the two events of `between` happened before the later one.
+  bool is_between_ordered() const {
+    const auto [first, second] = std::minmax(requested_.between->first, requested_.between->second);
+    return causality_.is_counted(first) && causality_.is_counted(second) &&
+           causality_.happened_before(first, second);
+  }
+
+  void add_json_event(std::string& text, std::uint64_t index) const {
+    add_event_line(text, index, result_.events[index - 1], {&result_.node_names, true});
+    if (!requested_.is_causal || !causality_.is_counted(index)) return;
+    text.insert(text.size() - 1, ",\"lamport\":" + std::to_string(causality_.lamport(index)) +
+                                     ",\"clock\":" + clock_text(causality_.clock(index)));
+  }
+
+  // A trace can have millions of events, so the document is not built as a tree.
+  std::string json_text() const {
+    const bool is_document = requested_.format == Format::json;
+    std::string events;
+    for (const std::uint64_t index : selected_events()) {
+      if (!events.empty()) events += is_document ? ",\n" : "\n";
+      add_json_event(events, index);
+    }
+    if (!events.empty()) events += '\n';
+    if (!is_document) return events;
+    std::string head = R"({"format":"sim-trace","version":1,"nodes":[)";
+    for (const std::string& name : result_.node_names) {
+      if (!head.ends_with('[')) head += ',';
+      checkers::add_json_text(head, name);
+    }
+    head += "],";
+    if (requested_.between)
+      head += std::string("\"happened_before\":") + (is_between_ordered() ? "true," : "false,");
+    return head + "\"events\":[\n" + events + "]}\n";
   }
 
   // Formats an event as "     17  0.012 s  n1 > n2  send Token{}". Clocks, if requested, go between

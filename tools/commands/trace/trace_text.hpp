@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "tools/core/run/run.hpp"
+#include "tools/core/session/run_config.hpp"
 
 namespace ordeal::tools {
 
@@ -22,8 +23,9 @@ struct TraceViewOptions {
   sim::Time from{};  ///< Events outside [from, to] are omitted.
   sim::Time to = sim::kEndOfTime;
   bool no_wrap = false;  ///< Never wrap an event, however long.
-  /// Print only JSON lines, as in events.jsonl but with messages as objects.
-  bool is_json = false;
+  /// In JSON, an event is as in events.jsonl, but with its message as an object. `jsonl` has only
+  /// the events. For `between`, they are a causal path, or else the two concurrent events.
+  Format format = Format::human;
   /// If set, explain the causal relation between these two events.
   std::optional<std::pair<std::uint64_t, std::uint64_t>> between;
   /// If set, list the events that happened before this event.

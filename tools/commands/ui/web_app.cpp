@@ -14,11 +14,11 @@
 #include <system_error>
 
 #include "sim/trace/trace.hpp"
+#include "tools/analysis/campaign/campaign.hpp"
 #include "tools/analysis/failure/html_report.hpp"
 #include "tools/analysis/html/common_assets.hpp"
 #include "tools/commands/ui/assets.hpp"
 #include "tools/core/scenario/load.hpp"
-#include "tools/core/store/campaign.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/descriptor.hpp"
 #include "tools/core/support/parse_integer.hpp"

@@ -2,20 +2,20 @@
 
 #include <algorithm>
 #include <csignal>
+#include <cstdlib>
 #include <exception>
-#include <filesystem>
-#include <system_error>
 
-#include "protocols/runtime/server.hpp"
-#include "tools/backends/cluster/cluster_run.hpp"
-#include "tools/backends/drivers/driver_program.hpp"
 #include "tools/backends/maelstrom/exec_protocol.hpp"
 #include "tools/backends/servers/deployment_protocol.hpp"
-#include "tools/commands/list/atlas_markdown.hpp"
+#include "tools/core/cli/child_modes.hpp"
+#include "tools/core/cli/command_line.hpp"
 #include "tools/core/cli/commands.hpp"
-#include "tools/core/cli/usage.hpp"
+#include "tools/core/cli/completion.hpp"
+#include "tools/core/cli/help.hpp"
 #include "tools/core/crash/watchdog.hpp"
+#include "tools/core/support/comma_list.hpp"
 #include "tools/core/support/log.hpp"
+#include "tools/core/support/module_notice.hpp"
 #include "tools/core/support/printable.hpp"
 #include "tools/core/support/shell_quote.hpp"
 #include "tools/core/support/suggest.hpp"
@@ -24,134 +24,93 @@
 namespace ordeal::tools {
 namespace {
 
-// Returns the path of the guide's first chapter, in the installed files or else relative to the
-// source tree.
-std::string guide(const Environment& env) {
-  const std::filesystem::path chapter = find_shared(env, "docs/tutorial/first_run.md");
-  if (!chapter.empty()) return chapter.string();
-  return "docs/tutorial/first_run.md";
-}
-
-// Returns the short help: a description, the main workflow and pointers to further help.
-std::string greeting(const Environment& env) {
-  std::string out =
-      hanging("", "sim " + sim_version() +
-                      ": deterministic simulator and consistency checker for distributed systems") +
-      "\nTry:\n";
-  constexpr std::pair<const char*, const char*> kToTry[] = {
-      {"run raft/quiet_cluster", "simulate a scenario and check it"},
-      {"open @last", "view the run in the browser"},
-      {"shrink @last", "minimize a failing run"},
-      {"keep @last", "save a failure as a regression test"},
-      {"new my_protocol", "create a project for your own protocol"},
-      {"learn", "work through graded exercises"}};
-  const std::size_t width = sim_command(kToTry[0].first).size() + 3;
-  for (const auto& [args, about] : kToTry) {
-    out += hanging("  " + padded(sim_command(args), width), about);
-  }
-  return out + "\n" +
-         hanging("Help      ", sim_command("help") + ", " + sim_command("help COMMAND") + ", " +
-                                   sim_command("list scenarios")) +
-         hanging("Learn     ", guide(env));
-}
-
-std::string full_help(const Environment& env) {
-  std::string out = greeting(env) + "\nCommands:\n";
-  for (const CommandSpec& command : commands()) {
-    out += hanging("  " + padded(std::string(command.verb), 10), command.about);
-  }
-  return out + '\n' +
-         hanging("Environment: ",
-                 "SIM_SEED, SIM_SEEDS, SIM_JOBS, SIM_RUNS_DIR; NO_COLOR, CLICOLOR_FORCE, TERM, "
-                 "COLUMNS, CI, GITHUB_ACTIONS. Precedence, highest first: flag, environment, "
-                 "scenario, default.") +
-         '\n' + hanging("Exit codes: ", exit_codes_text());
-}
-
-const CommandSpec* find_command(const std::string& verb) {
-  const auto row = std::find_if(commands().begin(), commands().end(),
-                                [&](const CommandSpec& command) { return command.verb == verb; });
-  return row == commands().end() ? nullptr : &*row;
+ExitCode reject_with_usage(const UsageError& error, std::string_view usage, Environment& env) {
+  return report_usage_error(error, sim_command(usage), style_for(env, "auto", env.err_is_terminal),
+                            env);
 }
 
 ExitCode unknown_verb(const std::string& token, Environment& env) {
-  std::vector<std::string> verbs = {"help"};
-  std::string all;
-  for (const CommandSpec& command : commands()) {
-    verbs.emplace_back(command.verb);
-    all += (all.empty() ? "" : ", ") + std::string(command.verb);
-  }
-  const Style style = style_for(env, "auto", env.err_is_terminal);
   if (const auto error = unicode_dash_error({token})) {
-    return report_usage_error(*error, sim_command("COMMAND ..."), style, env);
+    return reject_with_usage(*error, "COMMAND ...", env);
   }
+  Args verbs;
+  for (const Subcommand* command : commands()) verbs.emplace_back(command->name);
+  const std::string all = comma_list(verbs);
+  verbs.insert(verbs.begin(), "help");
   const std::string meant = nearest_or_completion(token, verbs);
   const bool is_flag = token.starts_with("-");
-  return report_usage_error(
+  return reject_with_usage(
       {is_flag ? "CLI001" : "CLI002",
        (is_flag ? "unknown flag \"" : "unknown command \"") + token + '"' +
            (meant.empty() ? "; the commands are " + all : did_you_mean(meant))},
-      sim_command("COMMAND ..."), style, env);
+      "COMMAND ...", env);
 }
 
-// Implements `sim help` and `sim help COMMAND`.
-ExitCode help(const std::vector<std::string>& arguments, const protocols::ProtocolCatalog& specs,
-              Environment& env) {
+constexpr std::string_view kHelpUsage = "help [COMMAND | CODE]";
+
+ExitCode explain_code(const std::string& token, Environment& env) {
+  std::string wanted = token;
+  for (char& c : wanted) c = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
+  Args known;
+  for (const CodeText& code : all_codes()) {
+    if (code.code == wanted) return print_plain(code_help(code, env), env);
+    known.emplace_back(code.code);
+  }
+  const std::string meant = nearest_or_completion(wanted, known);
+  const std::string advice = meant.empty() ? "; see " + sim_command("list codes") : "";
+  return reject_with_usage(
+      {"CLI006", "there is no code \"" + token + '"' + did_you_mean(meant) + advice}, kHelpUsage,
+      env);
+}
+
+// Implements `sim help`, `sim help COMMAND` and `sim help CODE`. Only codes contain digits.
+ExitCode help(const Args& arguments, Environment& env) {
+  if (arguments.empty()) return print_plain(full_help(env), env);
   if (arguments.size() > 1) {
-    return report_usage_error({"CLI005", "unexpected argument \"" + arguments[1] + '"'},
-                              sim_command("help [COMMAND]"),
-                              style_for(env, "auto", env.err_is_terminal), env);
+    return reject_with_usage({"CLI005", "unexpected argument \"" + arguments[1] + '"'}, kHelpUsage,
+                             env);
   }
-  if (arguments.empty()) {
-    env.out << for_terminal(style_for(env, "never", false), full_help(env));
-    return ExitCode::ok;
+  const std::string& topic = arguments[0];
+  if (const Subcommand* command = find_command(topic)) {
+    return print_plain(command_help(*command), env);
   }
-  const CommandSpec* command = find_command(arguments[0]);
-  if (command == nullptr) return unknown_verb(arguments[0], env);
-  return command->run({"--help"}, specs, env);
+  const bool is_code = topic.find_first_of("0123456789") != std::string::npos;
+  return is_code ? explain_code(topic, env) : unknown_verb(topic, env);
 }
 
-// Runs a server for `sim cluster`. `arguments` begins with kServerFlag and the protocol.
-ExitCode run_server(std::vector<std::string> arguments, const protocols::ProtocolCatalog& specs) {
-  const protocols::ProtocolSpec* spec = protocols::find_protocol(specs, arguments[1]);
-  if (spec == nullptr) return ExitCode::usage;
-  std::vector<char*> argv;
-  for (std::string& argument : std::span(arguments).subspan(1)) argv.push_back(argument.data());
-  return static_cast<ExitCode>(
-      protocols::runtime::server_main(static_cast<int>(argv.size()), argv.data(), *spec));
+ExitCode run_child_mode(const std::string& mode, const Args& arguments,
+                        const protocols::ProtocolCatalog& specs, Environment& env) {
+  ::unsetenv(kModuleBuilderVariable);  // Asking the builder would delay each start of a server.
+  if (mode == kServerFlag) return run_server_program(arguments, specs);
+  return run_driver_program(arguments, env.in, env.out, env.err) ? ExitCode::ok : ExitCode::usage;
 }
 
-ExitCode dispatch(const std::vector<std::string>& arguments,
-                  const protocols::ProtocolCatalog& specs, Environment& env) {
-  const Style plain = style_for(env, "never", false);
-  if (arguments.empty() || arguments[0] == "-h") {
-    env.out << for_terminal(plain, greeting(env));
-    return ExitCode::ok;
-  }
+ExitCode dispatch(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                  Environment& env) {
+  if (arguments.empty() || arguments[0] == "-h") return print_plain(greeting(env), env);
   const std::string& verb = arguments[0];
-  const bool alone = arguments.size() == 1;
-  if (verb == "--help" && alone) return help({}, specs, env);
-  if (verb == "help") return help({arguments.begin() + 1, arguments.end()}, specs, env);
-  if (verb == "--reference" && alone) return env.out << reference_markdown(), ExitCode::ok;
-  if (arguments == std::vector<std::string>{"--reference", "atlas"}) {
-    return env.out << atlas_markdown(), ExitCode::ok;
+  Args rest(arguments.begin() + 1, arguments.end());
+  if (const Subcommand* command = find_command(verb))
+    return run_command(*command, rest, specs, env);
+  if (verb == "help" || (verb == "--help" && rest.empty())) return help(rest, env);
+  if (verb == "--version" && rest.empty()) return dispatch({"version"}, specs, env);
+  if (verb == "--reference" && (rest.empty() || rest == Args{"atlas"})) {
+    env.out << (rest.empty() ? reference_markdown() : atlas_markdown());
+    return ExitCode::ok;
   }
-  if (verb == kDriverFlag) {
-    const bool is_valid =
-        run_driver_program({arguments.begin() + 1, arguments.end()}, env.in, env.out, env.err);
-    return is_valid ? ExitCode::ok : ExitCode::usage;
+  if (verb == kCompleteFlag) {
+    for (const std::string& word : completions(rest, specs, env)) env.out << word << '\n';
+    return ExitCode::ok;
   }
-  if (verb == kServerFlag && !alone) return run_server(arguments, specs);
-  if (verb == "--version" && alone) return cmd_version({}, specs, env);
-  if ((verb == "-v" || verb == "-vv" || verb == "--verbose") && !alone &&
-      find_command(arguments[1]) != nullptr) {  // `sim -v run` means `sim run -v`
-    std::vector<std::string> swapped = arguments;
-    std::swap(swapped[0], swapped[1]);
-    return dispatch(swapped, specs, env);
+  if (verb == kDriverFlag || (verb == kServerFlag && !rest.empty())) {
+    return run_child_mode(verb, rest, specs, env);
   }
-  const CommandSpec* command = find_command(verb);
-  if (command == nullptr) return unknown_verb(verb, env);
-  return command->run({arguments.begin() + 1, arguments.end()}, specs, env);
+  const bool is_verbose = verb == "-v" || verb == "-vv" || verb == "--verbose";
+  if (!is_verbose || rest.empty() || find_command(rest[0]) == nullptr) {
+    return unknown_verb(verb, env);
+  }
+  rest.insert(rest.begin() + 1, verb);  // `sim -v run` means `sim run -v`
+  return dispatch(rest, specs, env);
 }
 
 }  // namespace

@@ -3,9 +3,8 @@
 #include <algorithm>
 
 #include "checkers/registry/registry.hpp"
-#include "tools/backends/maelstrom/exec_protocol.hpp"
+#include "checkers/verify/verify.hpp"
 #include "tools/core/cli/run_flags.hpp"
-#include "tools/core/cli/usage.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/session/crash_handler.hpp"
 #include "tools/core/session/progress_line.hpp"
@@ -114,14 +113,33 @@ void run_share(RunSession& session, const ValidatedScenario& validated, const Se
   run_all_seeds(session, validated, *share);
 }
 
+std::optional<UsageError> read_checker_flags(const Invocation& call, RunFlags& flags) {
+  flags.verify = call.has(flag::kVerify);
+  flags.classify = call.has(flag::kClassify);
+  const auto budget = call.value(flag::kBudget);
+  if (budget) flags.budget = parse_count(*budget);
+  if (!budget || flags.budget.value_or(0) > 0) return std::nullopt;
+  return bad_value("--budget", "a number of steps such as 200M", *budget);
+}
+
+Args whole_command_line(const Invocation& call) {
+  Args words = {"sim", std::string(call.command.name)};
+  words.insert(words.end(), call.arguments.begin(), call.arguments.end());
+  return words;
+}
+
+// Loads the verifier's module by calling it, so that the workers of a sweep inherit it.
+void load_verifier() { checkers::has_reference_model(checkers::History(), "register"); }
+
 }  // namespace
 
-ExitCode run_scenarios(const RunFlags& flags, const Args& arguments,
-                       std::vector<ValidatedScenario>& scenarios, const Args& empty_folders,
-                       Environment& env) {
+ExitCode run_scenarios(const Invocation& call, const RunFlags& flags,
+                       std::vector<ValidatedScenario>& scenarios, const Args& empty_folders) {
+  Environment& env = call.env;
   if (!is_budget_used(flags, scenarios, env)) return ExitCode::usage;
   apply_checker_flags(flags, scenarios);
-  RunSession session(flags, arguments, env);
+  if (flags.verify) load_verifier();
+  RunSession session(flags, whole_command_line(call), env);
   for (const std::string& folder : empty_folders) session.report_empty(folder);
   if (const std::string problem = session.find_results(); !problem.empty()) {
     env.err << list_item_line("error: ", problem);
@@ -156,43 +174,27 @@ ExitCode run_scenarios(const RunFlags& flags, const Args& arguments,
   return session.finish();
 }
 
-ExitCode cmd_run(const Args& arguments, const protocols::ProtocolCatalog& specs, Environment& env) {
-  RunArgs args;
-  CommandLine line = run_command_line(args);
-  ExitCode exit = ExitCode::ok;
-  if (!read_arguments(line, arguments, env, exit)) return exit;
-  const auto read = read_run_flags(args, env);
-  const Style style = style_for(env, "auto", env.err_is_terminal);
-  if (const auto* error = std::get_if<UsageError>(&read)) {
-    return report_usage_error(*error, line.usage(), style, env);
-  }
-  const RunFlags& flags = std::get<RunFlags>(read);
-  const auto named = named_scenarios(flags.files, flags.runs_dir, env);
+ExitCode cmd_run(const Invocation& call) {
+  RunFlags flags;
+  if (const auto error = read_run_flags(call, flags)) return call.reject(*error);
+  if (const auto error = read_checker_flags(call, flags)) return call.reject(*error);
+  const auto named = named_scenarios(flags.files, flags.runs_dir, call.env);
   if (!named) return ExitCode::not_found;
-  ValidatedScenarios validated = read_named(named->files, flags, specs, env);
+  ValidatedScenarios validated = read_named(named->files, flags, call.specs, call.env);
   if (validated.exit != ExitCode::ok) return validated.exit;
   for (const ValidatedScenario& each : validated.scenarios) {
     const SeedRange range = flags.seeds_for(each.scenario).range;
     if (!flags.decisions || range.first == range.last) continue;
-    return report_usage_error({"CLI007", "--decisions lists one run: choose it with --seed N"},
-                              line.usage(), style, env);
+    return call.reject({"CLI007", "--decisions lists one run: choose it with --seed N"});
   }
   const auto is_sweep = [&](const ValidatedScenario& each) {
     return !flags.replays(each.scenario) && seed_count(flags.seeds_for(each.scenario).range) > 1;
   };
-  if (args.failures_max && std::ranges::none_of(validated.scenarios, is_sweep)) {
-    return report_usage_error(
-        {"CLI007", "--max-failures has no effect on single runs: add --seeds or --for"},
-        line.usage(), style, env);
+  if (call.has(flag::kMaxFailures) && std::ranges::none_of(validated.scenarios, is_sweep)) {
+    return call.reject(
+        {"CLI007", "--max-failures has no effect on single runs: add --seeds or --for"});
   }
-  Args full = {"sim", "run"};
-  full.insert(full.end(), arguments.begin(), arguments.end());
-  return run_scenarios(flags, full, validated.scenarios, named->empty_folders, env);
-}
-
-std::string run_help() {
-  RunArgs args;
-  return run_command_line(args).help();
+  return run_scenarios(call, flags, validated.scenarios, named->empty_folders);
 }
 
 }  // namespace ordeal::tools

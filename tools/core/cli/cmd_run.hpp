@@ -9,10 +9,9 @@
 
 namespace ordeal::tools {
 
-/// Runs `scenarios`, prints the results and returns the exit code. `arguments` is the whole command
-/// line, for the run folders. `empty_folders` are named folders without a scenario.
-ExitCode run_scenarios(const RunFlags& flags, const Args& arguments,
-                       std::vector<ValidatedScenario>& scenarios, const Args& empty_folders,
-                       Environment& env);
+/// Runs `scenarios`, prints the results and returns the exit code. The run folders record the
+/// command line of `call`. `empty_folders` are named folders without a scenario.
+ExitCode run_scenarios(const Invocation& call, const RunFlags& flags,
+                       std::vector<ValidatedScenario>& scenarios, const Args& empty_folders);
 
 }  // namespace ordeal::tools

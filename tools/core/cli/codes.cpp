@@ -5,112 +5,143 @@
 
 #include "checkers/core/codes.hpp"
 #include "tools/backends/supervisor/node_errors.hpp"
+#include "tools/core/cli/invocation.hpp"
 #include "tools/core/run/crash_codes.hpp"
 #include "tools/core/scenario/codes.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-struct OwnCodeSpec {
-  std::string_view code;
-  std::string_view about;
-};
-
 constexpr std::array kRuns = {
-    OwnCodeSpec{"PRP001", "a property of the protocol was violated"},
-    OwnCodeSpec{"AVL001",
-                "availability was lower than the scenario requires, or an outage lasted too long"},
-    OwnCodeSpec{"AVL002",
-                "liveness violation: no request succeeded although enough nodes were healthy"},
-    OwnCodeSpec{"AVL003",
-                "liveness violation: service did not resume after all faults were healed"},
-    OwnCodeSpec{"CST001", "messages, bytes or latency exceed a limit of the `cost` check"},
-    OwnCodeSpec{"SLO001", "goodput is below the target of the `goodput` check"},
-    OwnCodeSpec{"SLO002", "latency exceeds a limit of the `latency` check"},
-    OwnCodeSpec{"SLO003", "messages per request exceed the limit of the `amplification` check"},
-    OwnCodeSpec{"SLO004", "goodput did not return in time after a fault or a surge of load"},
-    OwnCodeSpec{"SLO010", "requests waited because of the default limit on outstanding operations"},
-    OwnCodeSpec{"SLO011", "the `amplification` check counted no message"},
-    OwnCodeSpec{"SRV001", "the peers file is missing or invalid, or does not match the scenario"},
-    OwnCodeSpec{"SRV002", "a real server cannot listen on its address"},
-    OwnCodeSpec{"SRV003",
-                "a data directory is in use, not writable, damaged, or not this node's latest"},
-    OwnCodeSpec{"SRV004", "the scenario or protocol works only in simulation"},
-    OwnCodeSpec{"SRV005", "a server of a local cluster did not start, or exited unasked"},
-    OwnCodeSpec{"SRV006", "a part of the scenario has no effect on real processes"},
-    OwnCodeSpec{"SRV007", "a TLS certificate or key cannot be used"},
-    OwnCodeSpec{"EVD002",
-                "a check that the scenario names was not evaluated: the run is inconclusive"},
-    OwnCodeSpec{"EVD003", "no operation succeeded: the run is inconclusive"},
-    OwnCodeSpec{"EVD004", "a requested fault had no effect"},
-    OwnCodeSpec{"EVD005",
-                "a verdict rests on an assumption: the meaning of nil reads, or the initial state"},
-    OwnCodeSpec{"EVD006", "a regression passes without reaching the state that it tests"},
-    OwnCodeSpec{"EVD007", "a node got a message that its program does not handle"},
-    OwnCodeSpec{"EVD008", "a node refused to start, because one of its files is damaged"},
-    OwnCodeSpec{"EVD010", "no requested fault took effect: the run is inconclusive"},
-    OwnCodeSpec{"EVD011",
-                "the code under test is nondeterministic: two runs with the same seed differed"},
-    OwnCodeSpec{"EVD012",
-                "the run did not read the final state, so lost updates could not be checked"},
-    OwnCodeSpec{"EVD013", "exec programs ran without the tracer, which this machine cannot use"},
-    OwnCodeSpec{"EVD014", "a seed fails in a sweep and passes alone: state survives between runs"},
-    OwnCodeSpec{"EVD015", "a third of the runs gave no evidence: the sweep is inconclusive"},
-    OwnCodeSpec{"EVD016", "the recovery phase ended before liveness was decided"},
-    OwnCodeSpec{"EVD017", "random faults cannot reach a kind of machine"},
-    OwnCodeSpec{"EVD020", "a traced program used a system call or option that is not simulated"},
-    OwnCodeSpec{"EVD021", "external programs did not report the state that their properties use"},
-    OwnCodeSpec{"EVD022", "a program or script has changed since the failure was kept"},
-    OwnCodeSpec{"EVD023", "a thread spins without system calls: the run is inconclusive"},
-    OwnCodeSpec{"EVD025", "a compiled program is older than its source code"},
-    OwnCodeSpec{"EVD027", "a command of the `commands` workload never succeeded"},
-    OwnCodeSpec{"EVD028", "a program ended just after a disk error, which excuses that"},
-    OwnCodeSpec{"EVD029", "a program was not ready when its node went down or the run ended"},
-    OwnCodeSpec{"EVD031",
-                "a violation ended the run early, so checks that need its end were skipped"},
-    OwnCodeSpec{"EVD032", "a long history was checked during the run and not kept"},
-    OwnCodeSpec{"EVD040", "the search budget ran out before refused cas operations were checked"},
-    OwnCodeSpec{"EVD050", "the checker tests only necessary conditions, and can miss violations"},
-    OwnCodeSpec{"RUN001", "no such run is saved, or its folder cannot be read"},
-    OwnCodeSpec{"RUN002", "the run does not fail, so there is nothing to keep or shrink"},
-    OwnCodeSpec{"RUN003", "no smaller run was found that fails in the same way"},
-    OwnCodeSpec{"RUN004", "the run is nondeterministic and cannot be replayed"},
+    CodeText{"PRP001", "a property of the protocol was violated"},
+    CodeText{"AVL001",
+             "availability was lower than the scenario requires, or an outage lasted too long"},
+    CodeText{"AVL002",
+             "liveness violation: no request succeeded although enough nodes were healthy"},
+    CodeText{"AVL003", "liveness violation: service did not resume after all faults were healed"},
+    CodeText{"CST001", "messages, bytes or latency exceed a limit of the `cost` check"},
+    CodeText{"SLO001", "goodput is below the target of the `goodput` check"},
+    CodeText{"SLO002", "latency exceeds a limit of the `latency` check"},
+    CodeText{"SLO003", "messages per request exceed the limit of the `amplification` check"},
+    CodeText{"SLO004", "goodput did not return in time after a fault or a surge of load"},
+    CodeText{"SLO010", "requests waited because of the default limit on outstanding operations"},
+    CodeText{"SLO011", "the `amplification` check counted no message"},
+    CodeText{"SRV001", "the peers file is missing or invalid, or does not match the scenario"},
+    CodeText{"SRV002", "a real server cannot listen on its address"},
+    CodeText{"SRV003",
+             "a data directory is in use, not writable, damaged, or not this node's latest"},
+    CodeText{"SRV004", "the scenario or protocol works only in simulation"},
+    CodeText{"SRV005", "a server of a local cluster did not start, or exited unasked"},
+    CodeText{"SRV006", "a part of the scenario has no effect on real processes"},
+    CodeText{"SRV007", "a TLS certificate or key cannot be used"},
+    CodeText{"EVD002",
+             "a check that the scenario names was not evaluated: the run is inconclusive"},
+    CodeText{"EVD003", "no operation succeeded: the run is inconclusive"},
+    CodeText{"EVD004", "a requested fault had no effect"},
+    CodeText{"EVD005",
+             "a verdict rests on an assumption: the meaning of nil reads, or the initial state"},
+    CodeText{"EVD006", "a regression passes without reaching the state that it tests"},
+    CodeText{"EVD007", "a node got a message that its program does not handle"},
+    CodeText{"EVD008", "a node refused to start, because one of its files is damaged"},
+    CodeText{"EVD010", "no requested fault took effect: the run is inconclusive"},
+    CodeText{"EVD011",
+             "the code under test is nondeterministic: two runs with the same seed differed"},
+    CodeText{"EVD012",
+             "the run did not read the final state, so lost updates could not be checked"},
+    CodeText{"EVD013", "exec programs ran without the tracer, which this machine cannot use"},
+    CodeText{"EVD014", "a seed fails in a sweep and passes alone: state survives between runs"},
+    CodeText{"EVD015", "a third of the runs gave no evidence: the sweep is inconclusive"},
+    CodeText{"EVD016", "the recovery phase ended before liveness was decided"},
+    CodeText{"EVD017", "random faults cannot reach a kind of machine"},
+    CodeText{"EVD020", "a traced program used a system call or option that is not simulated"},
+    CodeText{"EVD021", "external programs did not report the state that their properties use"},
+    CodeText{"EVD022", "a program or script has changed since the failure was kept"},
+    CodeText{"EVD023", "a thread spins without system calls: the run is inconclusive"},
+    CodeText{"EVD025", "a compiled program is older than its source code"},
+    CodeText{"EVD027", "a command of the `commands` workload never succeeded"},
+    CodeText{"EVD028", "a program ended just after a disk error, which excuses that"},
+    CodeText{"EVD029", "a program was not ready when its node went down or the run ended"},
+    CodeText{"EVD031", "a violation ended the run early, so checks that need its end were skipped"},
+    CodeText{"EVD032", "a long history was checked during the run and not kept"},
+    CodeText{"EVD040", "the search budget ran out before refused cas operations were checked"},
+    CodeText{"EVD050", "the checker tests only necessary conditions, and can miss violations"},
+    CodeText{"RUN001", "no such run is saved, or its folder cannot be read"},
+    CodeText{"RUN002", "the run does not fail, so there is nothing to keep or shrink"},
+    CodeText{"RUN003", "no smaller run was found that fails in the same way"},
+    CodeText{"RUN004", "the run is nondeterministic and cannot be replayed"},
 };
 
 constexpr std::array kCommandLine = {
-    OwnCodeSpec{"CLI001", "unknown flag"},
-    OwnCodeSpec{"CLI002", "unknown command"},
-    OwnCodeSpec{"CLI003", "a flag starts with a Unicode dash instead of '-'"},
-    OwnCodeSpec{"CLI004", "a flag is missing its value"},
-    OwnCodeSpec{"CLI005", "too many arguments"},
-    OwnCodeSpec{"CLI006", "invalid value"},
-    OwnCodeSpec{"CLI007", "flags conflict, or a flag is repeated or has no effect"},
-    OwnCodeSpec{"CLI008", "an argument is missing"},
-    OwnCodeSpec{"CLI009", "an override's value is invalid for its decision"},
+    CodeText{"CLI001", "unknown flag"},
+    CodeText{"CLI002", "unknown command"},
+    CodeText{"CLI003", "a flag starts with a Unicode dash instead of '-'"},
+    CodeText{"CLI004", "a flag is missing its value"},
+    CodeText{"CLI005", "too many arguments"},
+    CodeText{"CLI006", "invalid value"},
+    CodeText{"CLI007", "flags conflict, or a flag is repeated or has no effect"},
+    CodeText{"CLI008", "an argument is missing"},
+    CodeText{"CLI009", "an override's value is invalid for its decision"},
+    CodeText{"SIM001", "a bug in sim, not in your input"},
+    CodeText{"SIM002", "the output could not be written in full"},
+    CodeText{"SIM003", "in a checkout, a module cannot be built or loaded, or is out of date"},
 };
+
+// The last family has all other prefixes, which are those of the checkers.
+constexpr CodeFamily kFamilies[] = {
+    {"PRP AVL CST",
+     "A run violated one of the scenario's checks. The command `explain` finds the conditions that "
+     "the failure needs, and `shrink` finds a minimal counterexample.",
+     "reference/scenario.md"},
+    {"SLO", "This code is about a check of a run under load.", "reference/load.md"},
+    {"SRV", "This code is about servers that run as real processes.", "reference/runtime.md"},
+    {"EVD",
+     "This code is about the evidence for a verdict: the run may have tested less than the "
+     "scenario "
+     "asks for. It does not report a violation.",
+     "reference/scenario.md"},
+    {"RUN", "A command cannot use the run that it was given.",
+     "tutorial/shrinking_and_regressions.md"},
+    {"CRS",
+     "The code under test crashed or hung. The command `replay` with --gdb stops just before the "
+     "failing event.",
+     "design/crashes.md"},
+    {"NODE RPC", "An external program did not behave as the simulator requires.",
+     "how_to/external_programs.md"},
+    {"CLI", "The command line is invalid. Each command prints its flags with --help.",
+     "reference/sim.md"},
+    {"SIM", "The program itself failed, so this says nothing about the code under test.",
+     "reference/sim.md"},
+    {"YAML SEM",
+     "This is an error or a warning about a scenario file. The command `lint` reports all of them "
+     "without running the scenario.",
+     "reference/scenario.md"},
+    {"",
+     "A checker found this anomaly in a history. The report lists the operations that prove it. "
+     "For "
+     "a simulated run, the command `shrink` finds a minimal counterexample.",
+     "how_to/checking_histories.md"}};
 
 }  // namespace
 
 std::vector<CodeText> all_codes() {
   std::vector<CodeText> all;
-  for (const checkers::CodeSpec& row : checkers::violation_codes()) {
-    all.push_back({std::string(row.code), std::string(row.title)});
-  }
-  for (const OwnCodeSpec& row : kRuns)
-    all.push_back({std::string(row.code), std::string(row.about)});
-  for (const CrashCodeSpec& row : crash_codes()) {
-    all.push_back({std::string(row.code), std::string(row.about)});
-  }
-  for (const NodeErrorSpec& row : node_error_table()) {
-    all.push_back({std::string(row.code), std::string(row.about)});
-  }
-  for (const OwnCodeSpec& row : kCommandLine) {
-    all.push_back({std::string(row.code), std::string(row.about)});
-  }
-  for (const ScenarioCodeSpec& row : scenario_codes()) {
-    all.push_back({std::string(row.code), std::string(row.description)});
-  }
+  for (const auto& spec : checkers::violation_codes()) all.push_back({spec.code, spec.title});
+  for (const CodeText& code : kRuns) all.push_back(code);
+  for (const auto& spec : crash_codes()) all.push_back({spec.code, spec.about});
+  for (const auto& spec : node_error_table()) all.push_back({spec.code, spec.about});
+  for (const CodeText& code : kCommandLine) all.push_back(code);
+  for (const auto& spec : scenario_codes()) all.push_back({spec.code, spec.description});
   return all;
+}
+
+const CodeFamily& family_of(std::string_view code) {
+  const std::string_view prefix = code.substr(0, code.find_first_of("0123456789"));
+  for (const CodeFamily& family : kFamilies) {
+    for (const std::string& each : words_of(family.prefixes)) {
+      if (each == prefix) return family;
+    }
+  }
+  return kFamilies[std::size(kFamilies) - 1];
 }
 
 }  // namespace ordeal::tools

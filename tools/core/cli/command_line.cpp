@@ -5,8 +5,10 @@
 #include <array>
 #include <string_view>
 
-#include "tools/core/support/style.hpp"
+#include "tools/core/cli/help.hpp"
+#include "tools/core/support/log.hpp"
 #include "tools/core/support/suggest.hpp"
+#include "tools/core/support/version.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -32,25 +34,115 @@ const Dash* leading_dash(std::string_view text) {
   return dash == kDashes.end() ? nullptr : &*dash;
 }
 
-std::vector<std::string> names_of(const FlagSpec& spec) {
-  std::vector<std::string> names;
-  for (std::size_t at = 0; at <= spec.names.size();) {
-    const std::size_t comma = std::min(spec.names.find(',', at), spec.names.size());
-    names.push_back(spec.names.substr(at, comma - at));
-    at = comma + 1;
+UsageError unknown_flag(const std::string& argument, const std::vector<FlagUse>& uses) {
+  const std::string name = argument.substr(0, argument.find('='));
+  Args known;
+  std::string meant;
+  for (const FlagUse& use : uses) {
+    if (use.former_name == name) meant = use.flag->name;
+    if (!use.flag->short_name.empty()) known.emplace_back(use.flag->short_name);
+    known.emplace_back(use.flag->name);
   }
-  return names;
+  if (meant.empty()) meant = nearest_or_completion(name, known);
+  return {"CLI001", "unknown flag \"" + name + '"' + did_you_mean(meant)};
 }
 
-std::string label_of(const FlagSpec& spec) {
-  std::string label;
-  for (const std::string& name : names_of(spec)) label += (label.empty() ? "" : ", ") + name;
-  return spec.value.empty() ? label : label + ' ' + spec.value;
+UsageError unexpected_argument(const std::string& argument) {
+  return {"CLI005", "unexpected argument \"" + argument + '"'};
+}
+
+std::optional<UsageError> leftover_error(const Args& leftovers, const std::vector<FlagUse>& uses) {
+  for (const std::string& left : leftovers) {
+    if (left == "--") continue;  // "--" only marks the end of the flags
+    if (left.starts_with("-") && left.size() > 1) return unknown_flag(left, uses);
+    return unexpected_argument(left);
+  }
+  return std::nullopt;
+}
+
+// `message` is CLI11's, which begins with the flag's name and a colon.
+UsageError missing_value(const std::string& message, const std::vector<FlagUse>& uses) {
+  const std::string name = message.substr(0, message.find(':'));
+  for (const FlagUse& use : uses) {
+    if (use.flag->name != name && use.flag->short_name != name) continue;
+    return {"CLI004", name + " needs a value: " + name + ' ' + std::string(use.flag->value)};
+  }
+  return {"CLI004", message};
+}
+
+// Stores the flags and positionals in `call`. Each further type of variable costs compile time.
+std::optional<UsageError> parse_with_cli11(const Args& arguments, Invocation& call) {
+  const std::vector<FlagUse> uses = flags_of(call.command);
+  std::vector<Args> values(uses.size());
+  std::vector<int> counts(uses.size());
+  CLI::App app;
+  app.set_help_flag();
+  app.allow_extras();
+  for (std::size_t i = 0; i < uses.size(); ++i) {
+    const Flag& flag = *uses[i].flag;
+    std::string names(flag.name);
+    if (!flag.short_name.empty()) names = std::string(flag.short_name) + ',' + names;
+    if (flag.value.empty()) {
+      app.add_flag(names, counts[i]);
+    } else {
+      app.add_option(names, values[i])->allow_extra_args(false);
+    }
+  }
+  if (call.command.positionals.max_count > 0) app.add_option("positionals", call.positionals);
+  try {
+    Args reversed(arguments.rbegin(), arguments.rend());
+    app.parse(reversed);
+  } catch (const CLI::ArgumentMismatch& mismatch) {
+    return missing_value(mismatch.what(), uses);
+  } catch (const CLI::ParseError& error) {
+    return UsageError{"CLI006", error.what()};
+  }
+  constexpr int kCountMax = 2;  // `--verbose=N` sets the count, and only -vv differs from -v.
+  for (std::size_t i = 0; i < uses.size(); ++i) {
+    for (int n = 0; n < std::min(counts[i], kCountMax); ++n) values[i].emplace_back();
+    call.set(*uses[i].flag, std::move(values[i]));
+  }
+  return leftover_error(app.remaining(), uses);
+}
+
+// Compares the parsed arguments with the subcommand's declaration.
+std::optional<UsageError> declaration_error(const Invocation& call) {
+  for (const FlagUse& use : call.command.flags) {
+    if (use.is_repeatable || use.flag->value.empty() || call.values(*use.flag).size() < 2) continue;
+    return UsageError{"CLI007", std::string(use.flag->name) + " is given twice"};
+  }
+  if (call.has(flag::kShortHelp) || call.has(flag::kHelp)) return std::nullopt;
+  const Positionals& declared = call.command.positionals;
+  if (call.positionals.size() < declared.min_count) {
+    return UsageError{"CLI008", "missing argument: " + std::string(declared.name)};
+  }
+  if (call.positionals.size() > declared.max_count) {
+    return unexpected_argument(call.positionals[declared.max_count]);
+  }
+  for (const FlagUse& use : call.command.flags) {
+    if (use.choices.empty()) continue;
+    for (const std::string& word : call.values(*use.flag)) {
+      if (auto error = check_choice(use.flag->name, word, words_of(use.choices))) return error;
+    }
+  }
+  return std::nullopt;
+}
+
+std::optional<UsageError> parse_arguments(Args arguments, Invocation& call) {
+  call.arguments = arguments;
+  const auto dashes = std::find(arguments.begin(), arguments.end(), "--");
+  if (call.command.takes_program && dashes != arguments.end()) {
+    call.program.assign(dashes + 1, arguments.end());
+    arguments.erase(dashes, arguments.end());
+  }
+  if (auto error = unicode_dash_error(arguments)) return error;
+  if (auto error = parse_with_cli11(arguments, call)) return error;
+  return declaration_error(call);
 }
 
 }  // namespace
 
-std::optional<UsageError> unicode_dash_error(const std::vector<std::string>& arguments) {
+std::optional<UsageError> unicode_dash_error(const Args& arguments) {
   for (const std::string& argument : arguments) {
     if (argument == "--") break;
     std::string_view rest = argument;
@@ -71,151 +163,20 @@ std::optional<UsageError> unicode_dash_error(const std::vector<std::string>& arg
   return std::nullopt;
 }
 
-CommandLine::CommandLine(std::string subcommand, std::string usage, std::string about,
-                         std::vector<std::pair<std::string, std::string>> examples)
-    : subcommand_(std::move(subcommand)),
-      usage_(std::move(usage)),
-      about_(std::move(about)),
-      examples_(std::move(examples)) {
-  add({"-h", "", "show a usage summary"}, short_help_);
-  add({"--help", "", "show this help"}, help_);
-  Flag& verbose = flags_.emplace_back();
-  verbose.spec = {"-v,--verbose", "", "write a log to stderr; -vv: in more detail"};
-  verbose.count = &verbosity_;
-}
-
-void CommandLine::add(FlagSpec spec, bool& value) {
-  Flag flag;
-  flag.spec = std::move(spec);
-  flag.on = &value;
-  flags_.push_back(std::move(flag));
-}
-
-void CommandLine::add(FlagSpec spec, std::optional<std::string>& value) {
-  Flag flag;
-  flag.spec = std::move(spec);
-  flag.one = &value;
-  flags_.push_back(std::move(flag));
-}
-
-void CommandLine::add(FlagSpec spec, std::vector<std::string>& values) {
-  Flag flag;
-  flag.spec = std::move(spec);
-  flag.many = &values;
-  flags_.push_back(std::move(flag));
-}
-
-void CommandLine::add_no_exec() {
-  add({"--no-exec", "", "refuse scenarios that start external programs; for untrusted files"},
-      no_exec_);
-}
-
-void CommandLine::add_positionals(std::string name, std::vector<std::string>& values,
-                                  std::size_t min_count, std::size_t max_count) {
-  positional_name_ = std::move(name);
-  positionals_ = &values;
-  positionals_min_ = min_count;
-  positionals_max_ = max_count;
-}
-
-UsageError CommandLine::unknown_flag(const std::string& flag) const {
-  std::vector<std::string> known;
-  for (const Flag& each : flags_) {
-    for (const std::string& name : names_of(each.spec)) known.push_back(name);
+ExitCode run_command(const Subcommand& command, const Args& arguments,
+                     const protocols::ProtocolCatalog& specs, Environment& env) {
+  Invocation call(command, specs, env);
+  if (const auto error = parse_arguments(arguments, call)) return call.reject(*error);
+  if (call.has(flag::kVerbose)) {
+    set_log_level(call.values(flag::kVerbose).size() == 1 ? LogLevel::kInfo : LogLevel::kDebug);
+    log_info("sim ", sim_version(), ", ", compiler_text(), ", ", build_text());
   }
-  const std::string name = flag.substr(0, flag.find('='));
-  return {"CLI001",
-          "unknown flag \"" + name + '"' + did_you_mean(nearest_or_completion(name, known))};
-}
-
-std::optional<UsageError> CommandLine::leftover_error(
-    const std::vector<std::string>& leftovers) const {
-  for (const std::string& left : leftovers) {
-    if (left == "--") continue;  // "--" only marks the end of the flags
-    if (left.starts_with("-") && left.size() > 1) return unknown_flag(left);
-    return UsageError{"CLI005", "unexpected argument \"" + left + '"'};
+  if (call.has(flag::kHelp)) return print_plain(command_help(command), env);
+  if (call.has(flag::kShortHelp)) return print_plain(short_command_help(command), env);
+  for (const FlagUse& use : command.flags) {
+    if (use.flag->name == flag::kNoExec.name) env.no_exec = call.has(flag::kNoExec);
   }
-  return std::nullopt;
-}
-
-std::optional<UsageError> CommandLine::take_values() {
-  for (Flag& flag : flags_) {
-    if (flag.one == nullptr || flag.raw_values.empty()) continue;
-    if (flag.raw_values.size() > 1) {
-      return UsageError{"CLI007", names_of(flag.spec).back() + " is given twice"};
-    }
-    *flag.one = flag.raw_values.front();
-  }
-  if (short_help_ || help_) return std::nullopt;
-  if (positionals_ != nullptr && positionals_->size() < positionals_min_) {
-    return UsageError{"CLI008", "missing argument: " + positional_name_};
-  }
-  if (positionals_ != nullptr && positionals_max_ != 0 && positionals_->size() > positionals_max_) {
-    return UsageError{"CLI005", "unexpected argument \"" + (*positionals_)[positionals_max_] + '"'};
-  }
-  return std::nullopt;
-}
-
-std::optional<UsageError> CommandLine::parse(const std::vector<std::string>& arguments) {
-  if (auto error = unicode_dash_error(arguments)) return error;
-  CLI::App app;
-  app.set_help_flag();
-  app.allow_extras();
-  for (Flag& flag : flags_) {
-    if (flag.on != nullptr) {
-      app.add_flag(flag.spec.names, *flag.on);
-    } else if (flag.count != nullptr) {
-      app.add_flag(flag.spec.names, *flag.count);
-    } else {
-      app.add_option(flag.spec.names, flag.many != nullptr ? *flag.many : flag.raw_values)
-          ->allow_extra_args(false);
-    }
-  }
-  if (positionals_ != nullptr) app.add_option("positionals", *positionals_);
-  try {
-    std::vector<std::string> reversed(arguments.rbegin(), arguments.rend());
-    app.parse(reversed);
-  } catch (const CLI::ArgumentMismatch& mismatch) {
-    const std::string what = mismatch.what();
-    const std::string name = what.substr(0, what.find(':'));
-    for (const Flag& flag : flags_) {
-      if (names_of(flag.spec).back() != name && names_of(flag.spec).front() != name) continue;
-      return UsageError{"CLI004", name + " needs a value: " + name + ' ' + flag.spec.value};
-    }
-    return UsageError{"CLI004", what};
-  } catch (const CLI::ParseError& error) {
-    return UsageError{"CLI006", error.what()};
-  }
-  if (auto error = leftover_error(app.remaining())) return error;
-  return take_values();
-}
-
-std::string CommandLine::short_help() const {
-  return list_item_line("usage: ", usage()) + list_item_line("", about_) +
-         list_item_line("", "All flags and examples: " + sim_command(subcommand_ + " --help"));
-}
-
-std::string CommandLine::usage() const { return sim_command(usage_); }
-
-std::string CommandLine::help() const {
-  std::string out = hanging("", sim_command(subcommand_ + ": " + about_)) + "\nExamples:\n";
-  std::size_t width = 0;
-  for (const auto& [command, about] : examples_) width = std::max(width, columns_of(command));
-  width += terminal().program.size() + 1;
-  for (const auto& [command, about] : examples_) {
-    out += hanging("  " + padded(sim_command(command), width + 3), about);
-  }
-  out += '\n' + hanging("Usage: ", usage()) + "\nFlags:\n";
-  constexpr std::size_t kLabelColumns = 26;
-  for (const Flag& flag : flags_) {
-    const std::string label = label_of(flag.spec);
-    if (columns_of(label) < kLabelColumns) {
-      out += hanging("  " + padded(label, kLabelColumns), flag.spec.about);
-    } else {
-      out += "  " + label + '\n' + hanging(std::string(kLabelColumns + 2, ' '), flag.spec.about);
-    }
-  }
-  return out;
+  return command.run(call);
 }
 
 }  // namespace ordeal::tools

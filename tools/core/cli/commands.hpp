@@ -1,107 +1,64 @@
 #pragma once
-// Declares the subcommands of `sim`. The registry is in commands.cpp.
+// Declares the table of subcommands and all entry points of the command line. Most entry points are
+// in modules, which the first call loads; see ordeal_command() in CMakeLists.txt.
 
-#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "protocols/api/protocol_spec.hpp"
-#include "tools/core/cli/command_line.hpp"
-#include "tools/core/support/environment.hpp"
-#include "tools/core/support/exit_code.hpp"
+#include "tools/core/cli/invocation.hpp"
+#include "tools/core/report/listing.hpp"
 
 namespace ordeal::tools {
 
-using Args = std::vector<std::string>;
+/// Returns the groups of subcommands, in the order of `sim help`.
+std::vector<CommandGroup> command_groups();
+/// Returns the subcommands of all groups.
+std::vector<const Subcommand*> commands();
+/// Returns the subcommand called `name`, or null.
+const Subcommand* find_command(std::string_view name);
 
-/// Describes one subcommand. `run` receives the arguments that follow the subcommand's name.
-struct CommandSpec {
-  std::string_view verb;
-  std::string_view about;
-  ExitCode (*run)(const Args& arguments, const protocols::ProtocolCatalog& specs, Environment& env);
-  std::string (*help)();
-};
+// The groups. Each is defined in the file of its name.
+CommandGroup simulation_commands();
+CommandGroup analysis_commands();
+CommandGroup system_commands();
+CommandGroup project_commands();
+CommandGroup reference_commands();
 
-std::span<const CommandSpec> commands();
+// The entry points of the subcommands. `run` is in the core; `serve` and `client` are in
+// tools/commands/cluster; each other is in the folder of its name in tools/commands.
+ExitCode cmd_check(const Invocation& call);
+ExitCode cmd_client(const Invocation& call);
+ExitCode cmd_cluster(const Invocation& call);
+ExitCode cmd_compare(const Invocation& call);
+ExitCode cmd_explain(const Invocation& call);
+ExitCode cmd_export(const Invocation& call);
+ExitCode cmd_fuzz(const Invocation& call);
+ExitCode cmd_keep(const Invocation& call);
+ExitCode cmd_learn(const Invocation& call);
+ExitCode cmd_lint(const Invocation& call);
+ExitCode cmd_maelstrom(const Invocation& call);
+ExitCode cmd_new(const Invocation& call);
+ExitCode cmd_open(const Invocation& call);
+ExitCode cmd_record(const Invocation& call);
+ExitCode cmd_replay(const Invocation& call);
+ExitCode cmd_run(const Invocation& call);
+ExitCode cmd_schema(const Invocation& call);
+ExitCode cmd_serve(const Invocation& call);
+ExitCode cmd_shrink(const Invocation& call);
+ExitCode cmd_teach(const Invocation& call);
+ExitCode cmd_trace(const Invocation& call);
+ExitCode cmd_ui(const Invocation& call);
 
-/// Returns the help text that explains the exit codes.
-std::string_view exit_codes_text();
+/// Prints the topics of `sim list` that the core does not have: lattice, formats and runs.
+/// REQUIRES: list_topic() has validated the positionals.
+ExitCode cmd_list(const Invocation& call);
 
-/// Returns the command reference in Markdown, as stored in docs/reference/sim.md.
-std::string reference_markdown();
+/// Returns the entry of `sim list protocols NAME`, with variants, settings and names for scripts.
+ListEntry protocol_details(const protocols::ProtocolSpec& spec);
 
-struct ValidatedScenario;
-/// Loads one scenario for a command that runs real processes, and returns the result of `run`.
-/// Reports an invalid scenario, and a SetupError that `run` throws.
-ExitCode with_real_scenario(const std::string& name, const Args& sets,
-                            const protocols::ProtocolCatalog& specs, Environment& env,
-                            const std::function<ExitCode(const ValidatedScenario&)>& run);
-
-// Entry points and help texts. Each pair is defined in cmd_<verb>.cpp.
-ExitCode cmd_run(const Args& arguments, const protocols::ProtocolCatalog& specs, Environment& env);
-ExitCode cmd_fuzz(const Args& arguments, const protocols::ProtocolCatalog& specs, Environment& env);
-ExitCode cmd_replay(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                    Environment& env);
-ExitCode cmd_shrink(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                    Environment& env);
-ExitCode cmd_explain(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                     Environment& env);
-ExitCode cmd_trace(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                   Environment& env);
-ExitCode cmd_open(const Args& arguments, const protocols::ProtocolCatalog& specs, Environment& env);
-ExitCode cmd_ui(const Args& arguments, const protocols::ProtocolCatalog& specs, Environment& env);
-ExitCode cmd_compare(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                     Environment& env);
-ExitCode cmd_keep(const Args& arguments, const protocols::ProtocolCatalog& specs, Environment& env);
-ExitCode cmd_learn(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                   Environment& env);
-ExitCode cmd_teach(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                   Environment& env);
-ExitCode cmd_new(const Args& arguments, const protocols::ProtocolCatalog& specs, Environment& env);
-ExitCode cmd_export(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                    Environment& env);
-ExitCode cmd_lint(const Args& arguments, const protocols::ProtocolCatalog& specs, Environment& env);
-ExitCode cmd_schema(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                    Environment& env);
-ExitCode cmd_list(const Args& arguments, const protocols::ProtocolCatalog& specs, Environment& env);
-ExitCode cmd_record(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                    Environment& env);
-ExitCode cmd_serve(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                   Environment& env);
-ExitCode cmd_client(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                    Environment& env);
-ExitCode cmd_cluster(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                     Environment& env);
-ExitCode cmd_check(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                   Environment& env);
-ExitCode cmd_maelstrom(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                       Environment& env);
-ExitCode cmd_version(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                     Environment& env);
-std::string run_help();
-std::string fuzz_help();
-std::string replay_help();
-std::string shrink_help();
-std::string explain_help();
-std::string trace_help();
-std::string open_help();
-std::string ui_help();
-std::string compare_help();
-std::string keep_help();
-std::string learn_help();
-std::string teach_help();
-std::string new_help();
-std::string export_help();
-std::string lint_help();
-std::string schema_help();
-std::string list_help();
-std::string record_help();
-std::string serve_help();
-std::string client_help();
-std::string cluster_help();
-std::string check_help();
-std::string maelstrom_help();
-std::string version_help();
+/// Returns the Markdown text of docs/reference/atlas.md, which gives for each pair of consistency
+/// models the smallest history that only one of them allows. Resets `terminal()` to its defaults.
+std::string atlas_markdown();
 
 }  // namespace ordeal::tools

@@ -2,20 +2,83 @@
 
 #include "tools/core/scenario/values.hpp"
 #include "tools/core/support/parse_integer.hpp"
-#include "tools/core/support/suggest.hpp"
 
 namespace ordeal::tools {
 namespace {
 
 using Problem = std::optional<UsageError>;
 
-UsageError bad_value(const std::string& flag_name, const std::string& wanted,
-                     const std::string& word) {
-  return {"CLI006", flag_name + " takes " + wanted + ", not \"" + word + '"'};
+Problem read_time(const Invocation& call, RunFlags& flags) {
+  const auto text = call.value(flag::kFor);
+  if (!text) return std::nullopt;
+  if (call.has(flag::kSeed)) {
+    return UsageError{"CLI007",
+                      "--seed and --for exclude each other: use --seeds A..B to begin at A"};
+  }
+  sim::Duration time{};
+  const bool is_read = sim::parse_duration(*text, time) || sim::parse_duration(*text + 's', time);
+  if (!is_read || time <= sim::Duration{}) {
+    return bad_value("--for", "a duration such as 2m", *text);
+  }
+  // Much more would overflow when it is added to the clock.
+  if (time > std::chrono::years(100)) return bad_value("--for", "at most 100 years", *text);
+  flags.time = time;
+  flags.daily_seeds = seeds_of_day(std::chrono::system_clock::now());
+  return std::nullopt;
 }
 
-Problem read_seeds(const RunArgs& args, const Environment& env, RunFlags& flags) {
-  if (args.seed && args.seeds) {
+Problem read_shard(const Invocation& call, RunFlags& flags) {
+  flags.results = call.values(flag::kResults);
+  const auto text = call.value(flag::kShard);
+  if (!text) return std::nullopt;
+  for (const auto& [name, is_given] : {std::pair("--results", !flags.results.empty()),
+                                       std::pair("--junit", call.has(flag::kJunit))}) {
+    if (!is_given) continue;
+    return UsageError{"CLI007", std::string("--shard and ") + name + " exclude each other"};
+  }
+  const std::size_t slash = text->find('/');
+  Shard shard;
+  const bool is_read = slash != std::string::npos &&
+                       parse_unsigned(std::string_view(*text).substr(0, slash), shard.number) &&
+                       parse_unsigned(std::string_view(*text).substr(slash + 1), shard.count);
+  if (!is_read || shard.number == 0 || shard.number > shard.count) {
+    return bad_value("--shard", "a part such as 2/8, the second of eight", *text);
+  }
+  flags.shard = shard;
+  return std::nullopt;
+}
+
+Problem read_overrides(const Invocation& call, RunFlags& flags) {
+  for (const std::string& text : call.values(flag::kOverride)) {
+    const std::size_t equals = text.find('=');
+    if (equals == std::string::npos || !is_decision_name(text.substr(0, equals))) {
+      return bad_value("--override", "NAME=VALUE such as net/n1>n2/Ping/1/delay=5ms", text);
+    }
+    flags.overrides[text.substr(0, equals)] = text.substr(equals + 1);
+  }
+  return std::nullopt;
+}
+
+Problem read_limits(const Invocation& call, RunFlags& flags) {
+  const auto failures = call.value(flag::kMaxFailures);
+  if (failures && (!parse_unsigned(*failures, flags.failures_max) || flags.failures_max == 0)) {
+    return bad_value("--max-failures", "a positive number", *failures);
+  }
+  if (const auto text = call.value(flag::kStall)) {
+    std::uint64_t seconds = 0;
+    if (!parse_unsigned(*text, seconds) || seconds == 0 || seconds > 86400) {
+      return bad_value("--stall", "a number of seconds", *text);
+    }
+    flags.stall_seconds = static_cast<int>(seconds);
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+Problem read_seeds(const Invocation& call, const std::optional<std::string>& seed,
+                   RunFlags& flags) {
+  if (seed && call.has(flag::kSeeds)) {
     return UsageError{"CLI007", "--seed and --seeds exclude each other"};
   }
   struct Source {
@@ -24,9 +87,9 @@ Problem read_seeds(const RunArgs& args, const Environment& env, RunFlags& flags)
     bool one;
   };
   for (const Source& source :
-       {Source{"--seed", args.seed, true}, Source{"--seeds", args.seeds, false},
-        Source{"SIM_SEED", env.variable("SIM_SEED"), true},
-        Source{"SIM_SEEDS", env.variable("SIM_SEEDS"), false}}) {
+       {Source{"--seed", seed, true}, Source{"--seeds", call.value(flag::kSeeds), false},
+        Source{"SIM_SEED", call.env.variable("SIM_SEED"), true},
+        Source{"SIM_SEEDS", call.env.variable("SIM_SEEDS"), false}}) {
     if (!source.word || (source.name[0] == 'S' && source.word->empty())) continue;
     auto range = parse_seeds(*source.word);
     const bool is_number = source.word->find('.') == std::string::npos;
@@ -43,51 +106,11 @@ Problem read_seeds(const RunArgs& args, const Environment& env, RunFlags& flags)
   return std::nullopt;
 }
 
-Problem read_time(const RunArgs& args, RunFlags& flags) {
-  if (!args.time) return std::nullopt;
-  if (args.seed) {
-    return UsageError{"CLI007",
-                      "--seed and --for exclude each other: use --seeds A..B to begin at A"};
-  }
-  sim::Duration time{};
-  const bool is_read =
-      sim::parse_duration(*args.time, time) || sim::parse_duration(*args.time + 's', time);
-  if (!is_read || time <= sim::Duration{}) {
-    return bad_value("--for", "a duration such as 2m", *args.time);
-  }
-  // Much more would overflow when it is added to the clock.
-  if (time > std::chrono::years(100)) return bad_value("--for", "at most 100 years", *args.time);
-  flags.time = time;
-  flags.daily_seeds = seeds_of_day(std::chrono::system_clock::now());
-  return std::nullopt;
-}
-
-Problem read_shard(const RunArgs& args, RunFlags& flags) {
-  flags.results = args.results;
-  if (!args.shard) return std::nullopt;
-  for (const auto& [name, is_given] : {std::pair("--results", !args.results.empty()),
-                                       std::pair("--junit", args.junit.has_value())}) {
-    if (!is_given) continue;
-    return UsageError{"CLI007", std::string("--shard and ") + name + " exclude each other"};
-  }
-  const std::size_t slash = args.shard->find('/');
-  Shard shard;
-  const bool is_read =
-      slash != std::string::npos &&
-      parse_unsigned(std::string_view(*args.shard).substr(0, slash), shard.number) &&
-      parse_unsigned(std::string_view(*args.shard).substr(slash + 1), shard.count);
-  if (!is_read || shard.number == 0 || shard.number > shard.count) {
-    return bad_value("--shard", "a part such as 2/8, the second of eight", *args.shard);
-  }
-  flags.shard = shard;
-  return std::nullopt;
-}
-
-Problem read_jobs(const RunArgs& args, const Environment& env, RunFlags& flags) {
+Problem read_jobs(const Invocation& call, RunFlags& flags) {
   flags.jobs = processor_count();
-  const bool by_flag = args.jobs.has_value();
-  if (!by_flag && !env.has("SIM_JOBS")) return std::nullopt;
-  const std::string word = by_flag ? *args.jobs : *env.variable("SIM_JOBS");
+  const bool by_flag = call.has(flag::kJobs);
+  if (!by_flag && !call.env.has("SIM_JOBS")) return std::nullopt;
+  const std::string word = by_flag ? *call.value(flag::kJobs) : *call.env.variable("SIM_JOBS");
   flags.jobs_source = by_flag ? "-j" : "SIM_JOBS";
   std::uint64_t number = 0;
   if (!parse_unsigned(word, number) || number == 0 || number > 1024) {
@@ -97,198 +120,59 @@ Problem read_jobs(const RunArgs& args, const Environment& env, RunFlags& flags) 
   return std::nullopt;
 }
 
-Problem read_overrides(const RunArgs& args, RunFlags& flags) {
-  for (const std::string& text : args.overrides) {
-    const std::size_t equals = text.find('=');
-    if (equals == std::string::npos || !is_decision_name(text.substr(0, equals))) {
-      return bad_value("--override", "NAME=VALUE such as net/n1>n2/Ping/1/delay=5ms", text);
-    }
-    flags.overrides[text.substr(0, equals)] = text.substr(equals + 1);
-  }
-  return std::nullopt;
+Problem read_output_format(const Invocation& call, Format& format) {
+  constexpr Format kMeanings[] = {Format::human, Format::json, Format::jsonl};
+  if (call.has(flag::kJson)) format = Format::json;
+  if (const auto choice = call.choice(flag::kFormat)) format = kMeanings[*choice];
+  if (!call.has(flag::kJson) || format == Format::json) return std::nullopt;
+  return UsageError{"CLI007",
+                    "--json and --format " + *call.value(flag::kFormat) + " exclude each other"};
 }
 
-// Parses a flag whose argument names an enumerator. Leaves `value` unchanged if the flag is absent.
-template <class Enumeration>
-Problem read_choice(const std::string& flag, const std::optional<std::string>& word,
-                    const std::vector<std::pair<std::string, Enumeration>>& choices,
-                    Enumeration& value) {
-  if (!word) return std::nullopt;
-  std::vector<std::string> names;
-  for (const auto& [name, choice] : choices) {
-    if (*word == name) {
-      value = choice;
-      return std::nullopt;
-    }
-    names.push_back(name);
-  }
-  return check_choice(flag, *word, names);
+Keep read_keep(const Invocation& call) {
+  constexpr Keep kMeanings[] = {Keep::fail, Keep::all, Keep::none};
+  const auto choice = call.choice(flag::kKeep);
+  return choice ? kMeanings[*choice] : Keep::default_value;
 }
 
-Problem read_output(const RunArgs& args, const Environment& env, RunFlags& flags) {
-  if (args.json && args.format && *args.format != "json") {
-    return UsageError{"CLI007", "--json and --format " + *args.format + " exclude each other"};
-  }
-  if (args.json) flags.format = Format::json;
-  const std::vector<std::pair<std::string, Format>> formats = {
-      {"human", Format::human}, {"json", Format::json}, {"jsonl", Format::jsonl}};
-  if (auto problem = read_choice("--format", args.format, formats, flags.format)) return problem;
-  const std::vector<std::pair<std::string, Keep>> keeps = {
-      {"fail", Keep::fail}, {"all", Keep::all}, {"none", Keep::none}};
-  if (auto problem = read_choice("--keep", args.keep, keeps, flags.keep)) return problem;
-  if (env.has("CI") || env.has("GITHUB_ACTIONS")) flags.progress = ProgressMode::plain;
-  const std::vector<std::pair<std::string, ProgressMode>> modes = {
-      {"auto", ProgressMode::automatic},
-      {"bar", ProgressMode::bar},
-      {"plain", ProgressMode::plain},
-      {"json", ProgressMode::json},
-      {"none", ProgressMode::none}};
-  if (auto problem = read_choice("--progress", args.progress, modes, flags.progress))
-    return problem;
-  flags.color = args.color.value_or("auto");
-  return check_color(flags.color);
-}
-
-Problem read_limits(const RunArgs& args, RunFlags& flags) {
-  if (args.budget) {
-    flags.budget = parse_count(*args.budget);
-    if (!flags.budget || *flags.budget == 0) {
-      return bad_value("--budget", "a number of steps such as 200M", *args.budget);
-    }
-  }
-  if (args.failures_max &&
-      (!parse_unsigned(*args.failures_max, flags.failures_max) || flags.failures_max == 0)) {
-    return bad_value("--max-failures", "a positive number", *args.failures_max);
-  }
-  if (args.stall) {
-    std::uint64_t seconds = 0;
-    if (!parse_unsigned(*args.stall, seconds) || seconds == 0 || seconds > 86400) {
-      return bad_value("--stall", "a number of seconds", *args.stall);
-    }
-    flags.stall_seconds = static_cast<int>(seconds);
-  }
-  return std::nullopt;
-}
-
-void add_checking(RunArgs& args, CommandLine& line) {
-  line.add({"--budget", "STEPS", "checker search steps per key; default: 200M"}, args.budget);
-  line.add({"--classify", "",
-            "find the strongest satisfied and the weakest violated models; default: for a reported "
-            "violation, up to 10,000 operations"},
-           args.classify);
-  line.add({"--verify", "",
-            "produce a certificate for each verdict (an order that explains the history, or a "
-            "subset that fails alone) and verify it independently"},
-           args.verify);
-}
-
-}  // namespace
-
-void add_seed_flags(RunArgs& args, CommandLine& line) {
-  line.add({"--seed", "N", "the seed; default: the scenario's seeds, or 1"}, args.seed);
-  line.add({"--seeds", "A..B", "every seed from A to B; a single number N means 1..N"}, args.seeds);
-  line.add({"--for", "TIME",
-            "run as many seeds as fit in this wall-clock time, such as 2m, shared among the "
-            "scenarios; without --seeds, the seeds change daily"},
-           args.time);
-  line.add({"--shard", "I/N",
-            "run part I of N of the seeds, on one of N machines; prints results for --results, "
-            "without a verdict"},
-           args.shard);
-  line.add({"--results", "PATH",
-            "merge results from a --shard output file, or a folder of them, instead of running "
-            "those seeds again; repeatable"},
-           args.results);
-  line.add({"--max-failures", "N", "stop after this many failing seeds; default: no limit"},
-           args.failures_max);
-}
-
-void add_output_flags(RunArgs& args, CommandLine& line) {
-  line.add({"--json", "", "the same as --format json"}, args.json);
-  line.add(
-      {"--format", "FORMAT", "human (default), json: one document, or jsonl: one line per run"},
-      args.format);
-  line.add({"--junit", "OUT.xml", "write a JUnit report with one test case per scenario"},
-           args.junit);
-  line.add({"--diagram", "OUT.html", "write an HTML diagram of the reported run"}, args.diagram);
-  line.add({"--runs-dir", "DIR", "directory of saved runs; default: runs"}, args.runs_dir);
-  line.add(
-      {"--keep", "WHICH",
-       "which runs to save: fail, all or none; default: single runs, and the failures of a sweep"},
-      args.keep);
-}
-
-void add_process_flags(RunArgs& args, CommandLine& line) {
-  line.add({"-j,--jobs", "N", "number of worker processes; default: one per processor"}, args.jobs);
-  line.add({"--stall", "SECONDS",
-            "wall-clock time without an event after which a run counts as stalled; default: 10"},
-           args.stall);
-  line.add({"--progress", "HOW", "progress on stderr: auto, bar, plain, json or none"},
-           args.progress);
-  line.add({"--color", "WHEN", "auto, always or never"}, args.color);
-  line.add({"-q,--quiet", "", "verdicts only"}, args.quiet);
-}
-
-CommandLine run_command_line(RunArgs& args) {
-  CommandLine line(
-      "run", "run SCENARIO... [flags]",
-      "simulates scenarios with one or many seeds and reports the results.",
-      {{"run scenarios/raft/quiet_cluster.yaml", "one run"},
-       {"run regressions", "all scenarios below a folder"},
-       {"run FILE --seed 17", "another seed"},
-       {"run FILE --seeds 1..200 -j 2", "200 seeds in two processes"},
-       {"run FILE... --for 2m", "for two minutes, with new seeds each day"},
-       {"run FILE --seeds 9000 --shard 2/3 >results/2.jsonl", "a third, on one of three machines"},
-       {"run FILE --seeds 9000 --results results", "merge the results of all three"},
-       {"run FILE --set network.loss=5%", "with one key of the scenario changed"},
-       {"run FILE --decisions", "every named decision of the run"},
-       {"run FILE --override faults/1/happens=false", "with one decision replaced"},
-       {"run FILE --diagram run.html", "also write a diagram of the messages"},
-       {"run FILE --json", "print one JSON document"}});
-  line.add_positionals("SCENARIO", args.files, 1, 0);
-  add_seed_flags(args, line);
-  line.add({"--set", "PATH=VALUE", "set a key of the scenario: --set network.loss=5%; repeatable"},
-           args.sets);
-  line.add({"--override", "NAME=VALUE", "replace a named decision; repeatable"}, args.overrides);
-  line.add({"--decisions", "", "list the run's decisions in the order they were made"},
-           args.decisions);
-  line.add_no_exec();
-  add_output_flags(args, line);
-  add_checking(args, line);
-  add_process_flags(args, line);
-  return line;
-}
-
-std::variant<RunFlags, UsageError> read_run_flags(const RunArgs& args, const Environment& env) {
-  RunFlags flags;
-  flags.files = args.files;
-  flags.sets = args.sets;
-  flags.decisions = args.decisions;
-  flags.verify = args.verify;
-  flags.classify = args.classify;
-  flags.junit = args.junit;
-  flags.diagram = args.diagram;
-  flags.quiet = args.quiet;
-  if (args.runs_dir) {
-    flags.runs_dir = *args.runs_dir;
+Problem read_search_flags(const Invocation& call, RunFlags& flags) {
+  const Environment& env = call.env;
+  if (const auto folder = call.value(flag::kRunsDir)) {
+    flags.runs_dir = *folder;
     flags.runs_dir_source = "--runs-dir";
   } else if (env.has("SIM_RUNS_DIR")) {
     flags.runs_dir = *env.variable("SIM_RUNS_DIR");
     flags.runs_dir_source = "SIM_RUNS_DIR";
   }
   if (flags.runs_dir.empty()) return bad_value("--runs-dir", "a folder", "");
-  if (auto problem = read_seeds(args, env, flags)) return *problem;
-  if (auto problem = read_time(args, flags)) return *problem;
-  if (auto problem = read_shard(args, flags)) return *problem;
-  if (auto problem = read_jobs(args, env, flags)) return *problem;
-  if (auto problem = read_overrides(args, flags)) return *problem;
-  if (auto problem = read_output(args, env, flags)) return *problem;
-  if (auto problem = read_limits(args, flags)) return *problem;
+  using Mode = ProgressMode;
+  constexpr ProgressMode kMeanings[] = {Mode::automatic, Mode::bar, Mode::plain, Mode::json,
+                                        Mode::none};
+  if (env.has("CI") || env.has("GITHUB_ACTIONS")) flags.progress = Mode::plain;
+  if (const auto choice = call.choice(flag::kProgress)) flags.progress = kMeanings[*choice];
+  flags.color = call.color();
+  return read_jobs(call, flags);
+}
+
+Problem read_run_flags(const Invocation& call, RunFlags& flags) {
+  flags.files = call.positionals;
+  flags.sets = call.values(flag::kSet);
+  flags.decisions = call.has(flag::kDecisions);
+  flags.junit = call.value(flag::kJunit);
+  flags.diagram = call.value(flag::kDiagram);
+  flags.quiet = call.has(flag::kQuiet);
+  flags.keep = read_keep(call);
+  if (auto problem = read_seeds(call, call.value(flag::kSeed), flags)) return problem;
+  if (auto problem = read_time(call, flags)) return problem;
+  if (auto problem = read_shard(call, flags)) return problem;
+  if (auto problem = read_search_flags(call, flags)) return problem;
+  if (auto problem = read_overrides(call, flags)) return problem;
+  if (auto problem = read_output_format(call, flags.format)) return problem;
   if (flags.shard) {
     flags.format = Format::jsonl;
     flags.keep = Keep::none;  // the merging invocation reruns and saves runs
   }
-  return flags;
+  return read_limits(call, flags);
 }
 
 std::optional<SeedRange> parse_seeds(const std::string& text) {
@@ -319,28 +203,6 @@ std::optional<std::uint64_t> parse_count(const std::string& text) {
   std::uint64_t number = 0;
   if (!parse_unsigned(digits, number) || number > UINT64_MAX / unit) return std::nullopt;
   return number * unit;
-}
-
-std::optional<UsageError> check_choice(const std::string& flag, const std::string& word,
-                                       const std::vector<std::string>& choices) {
-  std::string all;
-  for (const std::string& choice : choices) {
-    if (choice == word) return std::nullopt;
-    all += (all.empty() ? "" : ", ") + choice;
-  }
-  const std::string meant = nearest_or_completion(word, choices);
-  const std::string question = did_you_mean(meant);
-  constexpr std::size_t kListedMax = 6;  // a longer list does not help with a typo
-  if (!meant.empty() && choices.size() > kListedMax) {
-    return UsageError{"CLI006", flag + " does not accept \"" + word + '"' + question};
-  }
-  UsageError error = bad_value(flag, "one of " + all, word);
-  error.text += question;
-  return error;
-}
-
-std::optional<UsageError> check_color(const std::string& word) {
-  return check_choice("--color", word, {"auto", "always", "never"});
 }
 
 }  // namespace ordeal::tools

@@ -193,7 +193,7 @@ void DetailedRun::find_counterexample() {
   if (runs_external_programs(validated_.scenario.protocol))
     return;  // external programs are too slow
   if (!is_shrinkable(record()) || !has_time || is_small) return;
-  counterexample_ = analysis().shrink(folder_ ? &*folder_ : nullptr);
+  counterexample_ = analysis().shrink(folder_ ? &*folder_ : nullptr, session_.flags().jobs);
 }
 
 std::string DetailedRun::report_text(const Style& style,

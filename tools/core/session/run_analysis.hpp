@@ -22,7 +22,7 @@ class RunAnalysis {
   virtual void explain() = 0;
   /// Shrinks a failure within a small budget, and saves the result in `folder`, which may be null.
   /// Returns a description of the counterexample, or an empty string if none was found.
-  virtual std::string shrink(RunFolder* folder) = 0;
+  virtual std::string shrink(RunFolder* folder, int processes) = 0;
   /// Returns the HTML report, which shows the command `again` and the text report.
   /// REQUIRES: trace() has been called.
   virtual std::string html_report(const std::string& again, const std::string& report_text) = 0;

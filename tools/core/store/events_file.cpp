@@ -3,8 +3,8 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/core/time.hpp"
-#include "tools/commands/trace/event_line.hpp"
 #include "tools/core/run/run_record.hpp"
+#include "tools/core/store/event_line.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -1,6 +1,6 @@
 #pragma once
 // Writes and compares events.jsonl, the trace of a run: a header line followed by one event per
-// line (tools/commands/trace/event_line.hpp). Identical runs produce identical bytes. Both
+// line (tools/core/store/event_line.hpp). Identical runs produce identical bytes. Both
 // operations stream during the run and hold only the current line in memory.
 
 #include <cstdint>

@@ -1,11 +1,11 @@
 #include "tools/core/store/results_db.hpp"
 
 #include <array>
+#include <chrono>
 #include <nlohmann/json.hpp>
 #include <system_error>
 
 #include "sim/trace/trace.hpp"
-#include "tools/core/store/campaign.hpp"
 #include "tools/core/support/log.hpp"
 #include "tools/core/support/version.hpp"
 
@@ -145,6 +145,11 @@ void ResultsDatabase::end_sweep() {
   totals_.is_finished = true;
   commit();
   origin_.reset();
+}
+
+std::int64_t unix_time_ms() {
+  const auto now = std::chrono::system_clock::now().time_since_epoch();
+  return std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
 }
 
 }  // namespace ordeal::tools

@@ -84,4 +84,7 @@ class ResultsDatabase {
   std::string error_;
 };
 
+/// Returns the wall time in milliseconds since the Unix epoch.
+std::int64_t unix_time_ms();
+
 }  // namespace ordeal::tools

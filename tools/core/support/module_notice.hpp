@@ -6,6 +6,10 @@
 
 namespace ordeal::tools {
 
+/// Names the program that builds a module. Its arguments are "module", the module's name, and a
+/// text to print if there is work to do. `./dev` sets it.
+inline constexpr const char* kModuleBuilderVariable = "SIM_BUILD_MODULE";
+
 /// While an object exists, its text is printed to stderr before any module is built. Nothing is
 /// printed if the modules are up to date or linked into the program.
 class ModuleNotice {

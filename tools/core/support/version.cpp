@@ -1,5 +1,9 @@
 #include "tools/core/support/version.hpp"
 
+#include <nlohmann/json.hpp>
+
+#include "tools/core/support/json.hpp"
+
 namespace ordeal::tools {
 
 std::string sim_version() { return ORDEAL_VERSION; }
@@ -28,6 +32,12 @@ std::string build_text() {
 #endif
 #endif
   return build;
+}
+
+std::string version_json() {
+  return json_document(
+      "sim-version",
+      {{"sim", sim_version()}, {"compiler", compiler_text()}, {"build", build_text()}});
 }
 
 }  // namespace ordeal::tools

@@ -11,5 +11,7 @@ std::string sim_version();
 std::string compiler_text();
 /// Returns the build type, such as "release", "debug" or "debug with AddressSanitizer".
 std::string build_text();
+/// Returns these three as the JSON document of `sim version --json`.
+std::string version_json();
 
 }  // namespace ordeal::tools

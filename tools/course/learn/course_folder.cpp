@@ -111,7 +111,8 @@ std::vector<int> add_course(FolderDraft& draft, const Course& course, std::chron
   return without_starter;
 }
 
-ExitCode release_handouts(const fs::path& folder, std::chrono::sys_days today, Environment& env) {
+ExitCode release_handouts(const fs::path& folder, std::chrono::sys_days today,
+                          std::vector<HeldHandout>& handouts, Environment& env) {
   const std::string file = folder / kReleasesFile;
   std::ifstream schedule(file);
   if (!schedule) {
@@ -139,7 +140,7 @@ ExitCode release_handouts(const fs::path& folder, std::chrono::sys_days today, E
       return report_course_error(env, ExitCode::output_lost,
                                  "cannot create " + released.string() + ": " + error.message());
     }
-    env.out << name << (*day <= today ? " is released" : " is held until " + date) << '\n';
+    handouts.push_back({name, date, *day <= today});
   }
   return ExitCode::ok;
 }

@@ -25,9 +25,16 @@ std::optional<std::chrono::sys_days> read_date(const std::string& text);
 std::vector<int> add_course(FolderDraft& draft, const Course& course, std::chrono::sys_days due,
                             const CourseContext& course_context);
 
+/// A handout that was held when release_handouts() began.
+struct HeldHandout {
+  std::string name;
+  std::string date;  ///< of its release
+  bool is_released = false;
+};
+
 /// Moves the held handouts of the course in `folder` whose release date is at most `today` to
-/// handouts/. Prints a line to `env.out` for each handout that was held, and errors to `env.err`.
+/// handouts/. Appends each handout that was held to `handouts`, and prints errors to `env.err`.
 ExitCode release_handouts(const std::filesystem::path& folder, std::chrono::sys_days today,
-                          Environment& env);
+                          std::vector<HeldHandout>& handouts, Environment& env);
 
 }  // namespace ordeal::tools

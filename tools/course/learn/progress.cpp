@@ -12,6 +12,12 @@ namespace fs = std::filesystem;
 
 constexpr const char* kProgressFile = ".progress";
 
+bool has_passed(const Exercise& exercise, const fs::path& workspace) {
+  return passed_checks(exercise, workspace) >= exercise.checks.size();
+}
+
+}  // namespace
+
 bool is_started(const Exercise& exercise, const fs::path& workspace) {
   std::error_code ignored;
   return fs::is_directory(workspace / exercise.name(), ignored);
@@ -22,12 +28,6 @@ std::size_t passed_checks(const Exercise& exercise, const fs::path& workspace) {
   std::ifstream(workspace / exercise.name() / kProgressFile) >> passed;
   return passed;
 }
-
-bool has_passed(const Exercise& exercise, const fs::path& workspace) {
-  return passed_checks(exercise, workspace) >= exercise.checks.size();
-}
-
-}  // namespace
 
 fs::path find_workspace(const std::vector<Exercise>& exercises) {
   std::error_code ignored;

@@ -17,6 +17,12 @@ std::filesystem::path find_workspace(const std::vector<Exercise>& exercises);
 /// Records in `folder` that the first `passed` checks of the exercise have passed.
 void record_progress(const std::filesystem::path& folder, std::size_t passed);
 
+/// Returns true if the workspace has a folder for the exercise.
+bool is_started(const Exercise& exercise, const std::filesystem::path& workspace);
+
+/// Returns the number that record_progress() has stored for the exercise, or 0.
+std::size_t passed_checks(const Exercise& exercise, const std::filesystem::path& workspace);
+
 /// Returns "passed", "2 of 5 checks passed", "started", or an empty string if the workspace has no
 /// folder for the exercise.
 std::string progress_text(const Exercise& exercise, const std::filesystem::path& workspace);

@@ -1,4 +1,4 @@
-// The campaign page: sweeps over time, and failures grouped by cause. See tools/core/store/campaign.hpp.
+// The campaign page: sweeps over time, and failures grouped by cause. See tools/analysis/campaign/campaign.hpp.
 const kVerdicts = ["broken", "violation", "inconclusive", "pass"];
 const openSweeps = new Set();
 const dateText = (unixMs) => new Date(unixMs).toLocaleString([], { dateStyle: "medium", timeStyle: "short" });

@@ -1,4 +1,4 @@
-#include "tools/core/scenario/difference.hpp"
+#include "tools/commands/compare/difference.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,8 +1,8 @@
 #pragma once
-// Reads the summaries in runs/campaign.sqlite (see results_db.hpp), for `sim ui` and `sim list
-// runs`. The cost does not depend on the number of runs. A missing database is an empty campaign;
-// other failures throw SqliteError. Times are in milliseconds since the Unix epoch, and seeds are
-// strings, because a JSON number cannot hold 64 bits.
+// Reads the summaries in runs/campaign.sqlite (see store/results_db.hpp), for `sim ui` and `sim
+// list runs`. The cost does not depend on the number of runs. A missing database is an empty
+// campaign; other failures throw SqliteError. Times are in milliseconds since the Unix epoch, and
+// seeds are strings, because a JSON number cannot hold 64 bits.
 
 #include <cstdint>
 #include <filesystem>
@@ -12,9 +12,6 @@
 #include "tools/core/support/json.hpp"
 
 namespace ordeal::tools {
-
-/// Returns the wall time in milliseconds since the Unix epoch.
-std::int64_t unix_time_ms();
 
 /// Returns the campaign in the folder `runs`, or only the part for `scenario` if that is not empty:
 /// - "sweeps": the newest 500, newest first, with their counts by verdict, their "coverage", and a

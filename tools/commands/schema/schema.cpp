@@ -1,4 +1,4 @@
-#include "tools/core/scenario/schema.hpp"
+#include "tools/commands/schema/schema.hpp"
 
 #include <nlohmann/json.hpp>
 

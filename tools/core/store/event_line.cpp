@@ -1,4 +1,4 @@
-#include "tools/commands/trace/event_line.hpp"
+#include "tools/core/store/event_line.hpp"
 
 #include "checkers/text/json_text.hpp"
 #include "sim/core/time.hpp"

@@ -1,9 +1,9 @@
-#include "tools/core/store/campaign.hpp"
+#include "tools/analysis/campaign/campaign.hpp"
 
-#include <chrono>
 #include <memory>
 #include <nlohmann/json.hpp>
 
+#include "tools/core/store/results_db.hpp"
 #include "tools/core/store/run_folder.hpp"
 #include "tools/core/store/sqlite.hpp"
 
@@ -59,11 +59,6 @@ Json read_failures(Sqlite& database, const std::string& scenario) {
 }
 
 }  // namespace
-
-std::int64_t unix_time_ms() {
-  const auto now = std::chrono::system_clock::now().time_since_epoch();
-  return std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
-}
 
 Json read_campaign(const std::filesystem::path& runs, const std::string& scenario) {
   const std::unique_ptr<Sqlite> database = open_campaign(runs);

@@ -1,4 +1,4 @@
-#include "tools/core/store/regressions.hpp"
+#include "tools/commands/keep/regressions.hpp"
 
 #include <system_error>
 #include <utility>

@@ -1,8 +1,6 @@
 #include <nlohmann/json.hpp>
 
 #include "tools/core/cli/commands.hpp"
-#include "tools/core/cli/run_flags.hpp"
-#include "tools/core/cli/usage.hpp"
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/session/run_session.hpp"
@@ -10,28 +8,6 @@
 
 namespace ordeal::tools {
 namespace {
-
-struct LintArgs {
-  Args files;
-  Args sets;
-  std::optional<std::string> runs_dir;
-  std::optional<std::string> color;
-  bool json = false;
-};
-
-CommandLine lint_command_line(LintArgs& args) {
-  CommandLine line("lint", "lint FILE... [flags]",
-                   "validates scenarios without running them and reports all errors.",
-                   {{"lint scenarios/raft", "all scenarios in a folder"},
-                    {"lint FILE --set network.loss=5%", "with one key changed"}});
-  line.add_positionals("FILE", args.files, 1, 0);
-  line.add({"--set", "PATH=VALUE", "set a key before validating; repeatable"}, args.sets);
-  line.add_no_exec();
-  line.add({"--runs-dir", "DIR", "directory of saved runs; default: runs"}, args.runs_dir);
-  line.add({"--json", "", "print one JSON document"}, args.json);
-  line.add({"--color", "WHEN", "auto, always or never"}, args.color);
-  return line;
-}
 
 Json diagnostic_json(const Diagnostic& diagnostic) {
   Json json = {{"severity", diagnostic.severity == Severity::error ? "error" : "warning"},
@@ -77,45 +53,29 @@ LintCount lint_all(const NamedScenarios& named, const std::vector<SetOption>& se
 
 }  // namespace
 
-ExitCode cmd_lint(const Args& arguments, const protocols::ProtocolCatalog& specs,
-                  Environment& env) {
-  LintArgs args;
-  CommandLine line = lint_command_line(args);
-  ExitCode exit = ExitCode::ok;
-  if (!read_arguments(line, arguments, env, exit)) return exit;
-  const Style plain = style_for(env, "auto", env.err_is_terminal);
-  const std::string color = args.color.value_or("auto");
-  if (const auto error = check_color(color)) {
-    return report_usage_error(*error, line.usage(), plain, env);
-  }
+ExitCode cmd_lint(const Invocation& call) {
+  const protocols::ProtocolCatalog& specs = call.specs;
+  Environment& env = call.env;
   std::vector<SetOption> sets;
-  if (const auto error = read_sets(args.sets, sets)) {
-    return report_usage_error(*error, line.usage(), plain, env);
-  }
-  const auto named = named_scenarios(args.files, runs_folder(args.runs_dir, env), env);
+  if (const auto error = read_sets(call.values(flag::kSet), sets)) return call.reject(*error);
+  const auto named =
+      named_scenarios(call.positionals, runs_folder(call.value(flag::kRunsDir), env), env);
   if (!named) return ExitCode::not_found;
   const LintCount count = lint_all(*named, sets, permitted_protocols(specs, env), env);
-  if (args.json) {
-    Json document = {{"format", "sim-lint"}, {"version", 1}, {"diagnostics", Json::array()}};
-    for (const Diagnostic& each : count.all)
-      document["diagnostics"].push_back(diagnostic_json(each));
-    document["passed"] = count.good;
-    document["failed"] = count.bad;
-    env.out << document.dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
+  if (call.has(flag::kJson)) {
+    Json diagnostics = Json::array();
+    for (const Diagnostic& each : count.all) diagnostics.push_back(diagnostic_json(each));
+    env.out << json_document(
+        "sim-lint", {{"diagnostics", diagnostics}, {"passed", count.good}, {"failed", count.bad}});
     return count.exit;
   }
-  const Style style = style_for(env, color, env.out_is_terminal);
+  const Style style = call.out_style();
   for (const Diagnostic& each : count.all) {
     env.out << for_terminal(style, render(each, style.color)) << '\n';
   }
   if (!count.all.empty()) env.out << summary_text(count.all, count.omitted_count) << '\n';
   env.out << counts_line(count.good, count.bad, 0) << std::flush;
   return count.exit;
-}
-
-std::string lint_help() {
-  LintArgs args;
-  return lint_command_line(args).help();
 }
 
 }  // namespace ordeal::tools

@@ -1,0 +1,21 @@
+#include "tools/commands/shrink/counterexample_json.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include "tools/core/scenario/print.hpp"
+
+namespace ordeal::tools {
+
+Json counterexample_json(const CounterexampleFile& found) {
+  const ShrinkResult& result = found.counterexample;
+  Json faults = Json::array(), steps = Json::array(), overrides = Json::object();
+  for (const auto& fault : result.scenario.faults) faults.push_back(fault_text(fault));
+  for (const Step& step : result.scenario.steps) steps.push_back(step_text(step));
+  for (const auto& [name, value] : result.scenario.overrides) overrides[name] = value;
+  return {{"file", found.file},        {"minimal", result.is_minimal},
+          {"candidates", result.runs}, {"nodes", result.scenario.nodes},
+          {"faults", faults},          {"steps", steps},
+          {"overrides", overrides},    {"run", to_json(result.record)}};
+}
+
+}  // namespace ordeal::tools

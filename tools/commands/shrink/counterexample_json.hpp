@@ -1,0 +1,14 @@
+#pragma once
+// Describes a counterexample for the `--json` of `sim shrink` and `sim explain`.
+
+#include "tools/analysis/shrink/counterexample_file.hpp"
+#include "tools/core/support/json.hpp"
+
+namespace ordeal::tools {
+
+/// Returns the counterexample's "file", whether it is "minimal", the number of "candidates" that
+/// were tried, its "nodes", its "faults" and "steps" in the syntax of scenarios, its "overrides",
+/// and the record of its "run".
+Json counterexample_json(const CounterexampleFile& found);
+
+}  // namespace ordeal::tools
