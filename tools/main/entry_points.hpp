@@ -12,6 +12,7 @@
 #include "sim/log/log.hpp"
 #include "tools/analysis/service_spans/service_spans.hpp"
 #include "tools/backends/drivers/driver.hpp"
+#include "tools/core/cli/child_modes.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/scenario/backends.hpp"
 #include "tools/core/session/fuzzing.hpp"

@@ -5,7 +5,7 @@
 #include <system_error>
 
 #include "sim/sync.hpp"
-#include "tools/backends/drivers/driver_program.hpp"
+#include "tools/core/cli/child_modes.hpp"
 #include "tools/backends/host/search_path.hpp"
 #include "tools/core/run/node_errors.hpp"
 

@@ -40,7 +40,7 @@ class DeploymentState {
   DeploymentState(Deployment deployment, std::string workload);
 
   /// For a built-in driver, the client's command has the first arguments of
-  /// tools/backends/drivers/driver_program.hpp, up to ISOLATION.
+  /// tools/core/cli/child_modes.hpp, up to ISOLATION.
   const Deployment& deployment() const { return deployment_; }
   const std::string& workload() const { return workload_; }
   const Launcher& launcher() const { return launcher_; }

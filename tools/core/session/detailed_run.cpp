@@ -187,7 +187,7 @@ void DetailedRun::find_counterexample() {
   const bool is_small = run_.result.regression_status != RegressionStatus::none;
   if (validated_.scenario.traits().runs_processes) return;  // external programs are too slow
   if (!is_shrinkable(record()) || !has_time || is_small) return;
-  counterexample_ = analysis().shrink(folder_ ? &*folder_ : nullptr);
+  counterexample_ = analysis().shrink(folder_ ? &*folder_ : nullptr, session_.flags().jobs);
 }
 
 std::string DetailedRun::report_text(const Style& style,
