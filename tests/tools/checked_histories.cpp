@@ -95,7 +95,7 @@ History busy_registers(const BusyOptions& busy) {
       client.asked =
           Invocation{now,
                      Value::integer(number),
-                     writes ? Function::kWrite : Function::kRead,
+                     writes ? Function::write : Function::read,
                      key,
                      writes ? Value::integer(static_cast<std::int64_t>(begun)) : Value::nil(),
                      {},
@@ -104,13 +104,13 @@ History busy_registers(const BusyOptions& busy) {
       ++pending;
     } else if (!client.seen) {
       Value& value = registers[client.asked->key];
-      if (client.asked->function == Function::kWrite) {
+      if (client.asked->function == Function::write) {
         value = client.asked->input;
         first.try_emplace(client.asked->key, value);
       }
       client.seen = value;
     } else {
-      const bool writes = client.asked->function == Function::kWrite;
+      const bool writes = client.asked->function == Function::write;
       const bool crashes = drawn(rng) % 1'000 < busy.crash_per_mille;
       if (busy.stale && !is_stale && !writes && begun > busy.operations - 40 &&
           *client.seen != first[client.asked->key]) {
@@ -119,7 +119,7 @@ History busy_registers(const BusyOptions& busy) {
       }
       builder.complete({now,
                         Value::integer(number),
-                        crashes ? Completion::kInfo : Completion::kOk,
+                        crashes ? Completion::info : Completion::ok,
                         writes || crashes ? Value::nil() : *client.seen,
                         {},
                         {}});

@@ -137,7 +137,7 @@ TEST_CASE("a read's dependencies appear step by step in the JSON and the diagram
 TEST_CASE("a rejected certificate is reported as an internal error") {
   using ordeal::checkers::Verification;
   const ordeal::checkers::Certification refused = {
-      {}, {Verification::Outcome::kRefused, "operation 3 is not possible there"}};
+      {}, {Verification::Outcome::refused, "operation 3 is not possible there"}};
   CHECK(ordeal::tools::certificate_text(refused) ==
         "certificate refused: operation 3 is not possible there. The verdict may be wrong; this is "
         "a bug in sim");

@@ -100,7 +100,7 @@ TEST_CASE("positions reflect happened-before; no two bars of a lane overlap") {
                                                          .stale = stale,
                                                          .crash_per_mille = 30}),
                                          "linearizable");
-    CHECK((evaluated.report.verdict == Verdict::kInvalid) == stale);
+    CHECK((evaluated.report.verdict == Verdict::invalid) == stale);
     check_places(evaluated, layout_of(evaluated));
     CHECK(markup_problem(evaluated.html()) == "");
   }
@@ -114,7 +114,7 @@ TEST_CASE("a long history is drawn as a window, with a note on the omitted part"
       const Evaluated evaluated = evaluate(
           busy_registers({.operations = 3'000, .clients = 20, .keys = keys, .stale = stale}),
           "linearizable");
-      REQUIRE(evaluated.report.verdict == (stale ? Verdict::kInvalid : Verdict::kValid));
+      REQUIRE(evaluated.report.verdict == (stale ? Verdict::invalid : Verdict::valid));
       const Selection selection = select_operations(evaluated.evaluated());
       const std::size_t drawn = selection.operations.size();
       CHECK(drawn <= std::max(kWindowMax, evaluated.report.witness.size() + kNeighboursDrawnMax));
@@ -164,7 +164,7 @@ TEST_CASE("a valid history: every place in the order is marked, within its bar a
                                                          .seed = seed,
                                                          .crash_per_mille = 20}),
                                          "linearizable");
-    REQUIRE(evaluated.report.verdict == Verdict::kValid);
+    REQUIRE(evaluated.report.verdict == Verdict::valid);
     const Selection selection = select_operations(evaluated.evaluated());
     const DrawnOrder order = drawn_order(evaluated.evaluated(), selection);
     const DiagramLayout layout = layout_of(evaluated);
@@ -193,7 +193,7 @@ TEST_CASE("a valid history: every place in the order is marked, within its bar a
 
 TEST_CASE("a cycle of transactions: an arrow for each step, with its kind, its key, its reason") {
   const Evaluated skew = evaluate_text(kSkew, "serializable");
-  REQUIRE(skew.report.verdict == Verdict::kInvalid);
+  REQUIRE(skew.report.verdict == Verdict::invalid);
   const DiagramLayout layout = layout_of(skew);
   REQUIRE(layout.arrows.size() == 2);
   CHECK(kind_text(layout.arrows[0].order) == "rw x");
@@ -230,7 +230,7 @@ TEST_CASE("no version order: the cases are shown side by side with every step's 
                  "T2.\nT1 < T2, because T2's write of 1 to key 100004 came after the one T1 read.\n"
                  "However, T2 < T1, because T1 observed T2's write of 1 to key 100003: a "
                  "contradiction.\nSo T2 < T4.\n"));
-  CHECK(evaluated.certification.verification.outcome == Verification::Outcome::kVerified);
+  CHECK(evaluated.certification.verification.outcome == Verification::Outcome::verified);
   const DiagramLayout layout = layout_of(evaluated);
   REQUIRE(layout.arrows.size() > 8);
   for (const Arrow& one : layout.arrows) {
@@ -248,7 +248,7 @@ TEST_CASE("no version order: the cases are shown side by side with every step's 
 void check_kinds(const std::string& text, std::string_view level, const std::string& kinds) {
   const Evaluated evaluated = evaluate_text(text, level, {}, true);
   CAPTURE(text);
-  REQUIRE(evaluated.report.verdict == Verdict::kInvalid);
+  REQUIRE(evaluated.report.verdict == Verdict::invalid);
   std::vector<std::string> found;
   for (const Precedence& order : find_references(evaluated.evaluated()).precedences) {
     found.push_back(kind_text(order));
@@ -326,7 +326,7 @@ TEST_CASE("an undecided history: the key and the operations that remained so") {
             " :type :ok :f " + (i % 2 == 0 ? ":acquire" : ":release") + " :value nil}\n";
   }
   const Evaluated unknown = evaluate_text(text, "linearizable", few);
-  REQUIRE(unknown.report.verdict == Verdict::kUnknown);
+  REQUIRE(unknown.report.verdict == Verdict::unknown);
   const DiagramLayout layout = layout_of(unknown);
   CHECK(layout.bars.size() == 12);
   for (const Bar& bar : layout.bars) CHECK(bar.part == Part::undecided);

@@ -26,7 +26,7 @@ History with_output(const History& good, OperationId changed, const Rewrite& rew
 History failed(const History& good, OperationId changed) {
   return with_completions(good, [&](ValuePool&, OperationId id, CompletionEvent& conclusion) {
     if (id != changed) return;
-    conclusion.completion = checkers::Completion::kFail;
+    conclusion.completion = checkers::Completion::fail;
     conclusion.output = Value::nil();
   });
 }

@@ -33,7 +33,7 @@ TEST_CASE("history text cannot inject markup, hide text or reverse the text dire
       "{:index 2 :process \"<b>\" :type :invoke :f :read :value nil}\n"
       "{:index 3 :process \"<b>\" :type :ok :f :read :value \"\\\"onload='x'\"}\n",
       "linearizable");
-  CHECK(hostile.report.verdict == Verdict::kInvalid);
+  CHECK(hostile.report.verdict == Verdict::invalid);
   const std::string page = hostile.html("<u>\".edn");
   CHECK(markup_problem(page) == "");
   CHECK(count_in(page, "<script>") == 1);

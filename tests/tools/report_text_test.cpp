@@ -262,13 +262,13 @@ TEST_CASE("a witness table fits the terminal width for any contents") {
   checkers::Report report;
   for (std::int64_t i = 0; i < 40; ++i) {
     const checkers::Value process = checkers::Value::integer(i);
-    builder.invoke({i * 1'000'000'000'000, process, checkers::Function::kCas,
+    builder.invoke({i * 1'000'000'000'000, process, checkers::Function::cas,
                     builder.values().string("a_key_with_a_very_long_name_indeed"),
                     checkers::Value::integer(INT64_MAX - i),
                     checkers::Value::integer(INT64_MIN + i),
                     "n1, which is the leader of term 123456789 and says so at length"});
     if (i % 2 == 0) {
-      builder.complete({i * 1'000'000'000'000 + 5, process, checkers::Completion::kOk, {}, {}, {}});
+      builder.complete({i * 1'000'000'000'000 + 5, process, checkers::Completion::ok, {}, {}, {}});
     }
     report.witness.push_back(static_cast<checkers::OperationId>(i));
   }
@@ -292,7 +292,7 @@ TEST_CASE("a witness table fits the terminal width for any contents") {
 TEST_CASE("the table of a file without timestamps shows event numbers instead of times") {
   checkers::HistoryBuilder builder;
   const checkers::Value process = checkers::Value::integer(1);
-  builder.invoke({.process = process, .function = checkers::Function::kWrite});
+  builder.invoke({.process = process, .function = checkers::Function::write});
   builder.complete({.process = process});
   checkers::Report report;
   report.witness = {0};
@@ -317,9 +317,9 @@ TEST_CASE("a transaction is printed in full below its row, with each part's resu
       list({part("r", "x", list({number(1), number(2)})), part("append", "y", number(7))});
   std::vector<checkers::Value> many;
   for (int i = 0; i < 100; ++i) many.push_back(part("append", "a_long_name", number(i)));
-  const checkers::Function txn = checkers::Function::kTxn;
+  const checkers::Function txn = checkers::Function::txn;
   builder.invoke({1, number(1), txn, {}, asked, {}, "n1"});
-  builder.complete({2, number(1), checkers::Completion::kOk, seen, {}, {}});
+  builder.complete({2, number(1), checkers::Completion::ok, seen, {}, {}});
   builder.invoke({3, number(2), txn, {}, asked, {}, {}});
   builder.invoke({4, number(3), txn, {}, list(many), {}, {}});
   report.witness = {0, 1, 2};

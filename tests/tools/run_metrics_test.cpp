@@ -47,7 +47,7 @@ checkers::History ten_operations() {
     const checkers::Value process = checkers::Value::integer(i);
     builder.invoke({.time_ns = i * 100'000'000, .process = process});
     if (i == 12) break;
-    const auto completion = i == 11 ? checkers::Completion::kFail : checkers::Completion::kOk;
+    const auto completion = i == 11 ? checkers::Completion::fail : checkers::Completion::ok;
     builder.complete({.time_ns = i * 101'000'000, .process = process, .completion = completion});
   }
   return builder.finish();

@@ -90,7 +90,7 @@ checkers::CheckOptions options_of(const Source& source) {
   checkers::CheckOptions options;
   if (source.workload == "bank") options.total = 500;
   if (source.workload == "priority-queue") options.model = "priority-queue";
-  options.semantics.negative_balance = checkers::NegativeBalance::kForbidden;
+  options.semantics.negative_balance = checkers::NegativeBalance::forbidden;
   return options;
 }
 

@@ -60,15 +60,15 @@ void find_planted(const Source& source, const Small& small, std::uint64_t seeds)
   if (!small.model.empty()) options.model = small.model;
   const checkers::CheckerSpec& checker = *checkers::find_checker(small.checker);
   // Some anomalies are reported but allowed.
-  const bool is_forbidden = checker.check(small.history, options).verdict == Verdict::kInvalid;
+  const bool is_forbidden = checker.check(small.history, options).verdict == Verdict::invalid;
   for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
     CAPTURE(seed);
     const History good = history_of(source, seed);
-    REQUIRE(checker.check(good, options).verdict != Verdict::kInvalid);
+    REQUIRE(checker.check(good, options).verdict != Verdict::invalid);
     const Report report = checker.check(checkers::testing::plant(good, small.history), options);
     CAPTURE(report.refusal);
     CAPTURE(report.code);
-    REQUIRE((report.verdict == Verdict::kInvalid) == is_forbidden);
+    REQUIRE((report.verdict == Verdict::invalid) == is_forbidden);
     const auto names_anomaly = [&](const Report& checked) {
       return checked.code == small.name ||
              std::ranges::any_of(checked.anomalies, [&](const checkers::AnomalyReport& anomaly) {
@@ -174,8 +174,8 @@ TEST_CASE("no checker gives a false positive on a valid simulated history") {
         if (checker.name == "total-queue" && source.workload != "drained-queue") continue;
         CAPTURE(checker.name);
         const Report report = checker.check(history, options);
-        verdicts += report.verdict == Verdict::kValid;
-        if (report.verdict == Verdict::kInvalid) REQUIRE(report.code == "no violation");
+        verdicts += report.verdict == Verdict::valid;
+        if (report.verdict == Verdict::invalid) REQUIRE(report.code == "no violation");
       }
     }
     // Nearly all verdicts must be valid. A verdict is unknown if no read happened to observe a
@@ -203,7 +203,7 @@ TEST_CASE("each anomaly injected into a simulated history is found by name") {
         options.model = mutation.model;
         const Report report = checkers::find_checker(mutation.checker)->check(*history, options);
         CAPTURE(report.refusal);
-        REQUIRE(report.verdict == Verdict::kInvalid);
+        REQUIRE(report.verdict == Verdict::invalid);
         CAPTURE(report.code);
         CHECK(names(report, mutation.codes));
       }

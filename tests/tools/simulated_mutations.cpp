@@ -7,10 +7,10 @@ namespace ordeal::tools::simulated {
 namespace {
 
 bool is_ok_read(const Operation& operation) {
-  return operation.is_ok() && operation.function == Function::kRead;
+  return operation.is_ok() && operation.function == Function::read;
 }
 bool is_ok_write(const Operation& operation) {
-  return operation.is_ok() && operation.function == Function::kWrite;
+  return operation.is_ok() && operation.function == Function::write;
 }
 
 // Registers
@@ -29,7 +29,7 @@ const Operation* replaced_before(const History& good, const Operation& late) {
 }
 
 Mutated stale_register(const History& good, Splitmix& rng) {
-  if (any_operation(good, [](const Operation& one) { return one.function == Function::kCas; }))
+  if (any_operation(good, [](const Operation& one) { return one.function == Function::cas; }))
     return {};
   const auto read = random_operation(good, rng, [&](const Operation& operation) {
     return is_ok_read(operation) && replaced_before(good, operation) != nullptr;
@@ -58,7 +58,7 @@ Mutated failed_register(const History& good, Splitmix& rng) {
 
 Mutated impossible_cas(const History& good, Splitmix& rng) {
   const auto cas = random_operation(good, rng, [&](const Operation& operation) {
-    if (operation.function != Function::kCas || !operation.is_fail()) return false;
+    if (operation.function != Function::cas || !operation.is_fail()) return false;
     // The expected value was permanently overwritten before the CAS began.
     return any_operation(good, [&](const Operation& first) {
       return is_ok_write(first) && first.key == operation.key &&
@@ -70,7 +70,7 @@ Mutated impossible_cas(const History& good, Splitmix& rng) {
   });
   if (!cas) return {};
   return with_completions(good, [&](ValuePool&, OperationId id, CompletionEvent& conclusion) {
-    if (id == *cas) conclusion.completion = checkers::Completion::kOk;
+    if (id == *cas) conclusion.completion = checkers::Completion::ok;
   });
 }
 
@@ -79,7 +79,7 @@ Mutated nothing_after(const History& good, Splitmix& rng, bool (*before)(const O
   const auto read = random_operation(good, rng, [&](const Operation& operation) {
     return is_ok_read(operation) && any_operation(good, [&](const Operation& earlier) {
              const bool knew = before(earlier) &&
-                               (earlier.function == Function::kWrite || !earlier.output.is_nil());
+                               (earlier.function == Function::write || !earlier.output.is_nil());
              return knew && earlier.key == operation.key && earlier.process == operation.process &&
                     precedes(earlier, operation);
            });
@@ -134,7 +134,7 @@ Mutated without_element(const History& good, Splitmix& rng, bool for_good) {
     const auto later_reads = std::ranges::count_if(good.operations(), [&](const Operation& read) {
       return is_ok_read(read) && read.key == operation.key && precedes(operation, read);
     });
-    return operation.is_ok() && operation.function == Function::kAdd && later_reads > 3;
+    return operation.is_ok() && operation.function == Function::add && later_reads > 3;
   });
   if (!add) return {};
   const Operation& added = good.operation(*add);
@@ -160,7 +160,7 @@ Mutated stale_element(const History& good, Splitmix& rng) {
 
 Mutated failed_element(const History& good, Splitmix& rng) {
   const auto add = random_operation(good, rng, [&](const Operation& operation) {
-    return operation.is_ok() && operation.function == Function::kAdd &&
+    return operation.is_ok() && operation.function == Function::add &&
            any_operation(good,
                          [&](const Operation& read) { return holds(good, read, operation.input); });
   });

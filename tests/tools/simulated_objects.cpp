@@ -63,9 +63,9 @@ class User {
     request.client = client_;
     const auto response = machine_.call(recording_.server, std::move(request), 50ms);
     CompletionEvent conclusion{.time_ns = now(), .process = Value::integer(process_)};
-    conclusion.completion = !response        ? Completion::kInfo
-                            : response->done ? Completion::kOk
-                                             : Completion::kFail;
+    conclusion.completion = !response        ? Completion::info
+                            : response->done ? Completion::ok
+                                             : Completion::fail;
     conclusion.output = response && response->done ? output(*response) : input;
     REQUIRE_FALSE(builder.complete(conclusion));
     if (!response) process_ = recording_.next_process++;

@@ -66,7 +66,7 @@ std::string word(const History& history, Value value) { return history.values().
 std::vector<std::vector<Value>> ok_parts(const History& history) {
   std::vector<std::vector<Value>> parts;
   for (const Operation& operation : history.operations()) {
-    CHECK(operation.function == checkers::Function::kTxn);
+    CHECK(operation.function == checkers::Function::txn);
     CHECK(history.key_text(operation.key).empty());
     const std::vector<Value> asked = elements(history, operation.input);
     CHECK(asked.size() >= 1);
@@ -89,7 +89,7 @@ TEST_CASE("register: no value is written twice") {
   const RunResult result = run(scenario("register"));
   std::set<std::int64_t> written;
   for (const Operation& operation : result.history.operations()) {
-    if (operation.function == checkers::Function::kRead) continue;
+    if (operation.function == checkers::Function::read) continue;
     CHECK(written.insert(operation.input.as_integer()).second);
   }
 }
@@ -99,7 +99,7 @@ TEST_CASE("set: elements are added once each, and a read is a list of them") {
   std::set<std::int64_t> added;
   std::size_t longest = 0;
   for (const Operation& operation : result.history.operations()) {
-    if (operation.function == checkers::Function::kAdd) {
+    if (operation.function == checkers::Function::add) {
       CHECK(added.insert(operation.input.as_integer()).second);
     } else if (operation.is_ok()) {
       const std::vector<Value> seen = elements(result.history, operation.output);
@@ -114,7 +114,7 @@ TEST_CASE("counter: small numbers are added, and a read is their sum") {
   const RunResult result = run(scenario("counter, add_max: 3"));
   std::int64_t sum = 0;
   for (const Operation& operation : result.history.operations()) {
-    if (operation.function != checkers::Function::kAdd) continue;
+    if (operation.function != checkers::Function::add) continue;
     CHECK(operation.input.as_integer() >= 1);
     CHECK(operation.input.as_integer() <= 3);
     sum += operation.input.as_integer();
@@ -128,7 +128,7 @@ TEST_CASE("register: a delete is a write of nil") {
   CHECK(result.verdict == RunVerdict::pass);
   std::size_t deletes = 0;
   for (const Operation& operation : result.history.operations()) {
-    deletes += operation.function == checkers::Function::kWrite && operation.input.is_nil();
+    deletes += operation.function == checkers::Function::write && operation.input.is_nil();
   }
   CHECK(deletes > 5);
 }
@@ -137,7 +137,7 @@ TEST_CASE("counter: decrements occur when the scenario enables them") {
   const RunResult result = run(scenario("counter, add_max: 2, subtract_max: 4"));
   std::set<std::int64_t> added;
   for (const Operation& operation : result.history.operations()) {
-    if (operation.function == checkers::Function::kAdd) added.insert(operation.input.as_integer());
+    if (operation.function == checkers::Function::add) added.insert(operation.input.as_integer());
   }
   CHECK(added == std::set<std::int64_t>{-4, -3, -2, -1, 1, 2});
 }
@@ -146,7 +146,7 @@ TEST_CASE("queue: the queue is drained at the end") {
   const RunResult result = run(scenario("queue, mix: {enqueue: 80%, dequeue: 20%}"));
   std::size_t inside = 0;
   for (const Operation& operation : result.history.operations()) {
-    if (operation.function == checkers::Function::kEnqueue) {
+    if (operation.function == checkers::Function::enqueue) {
       ++inside;
     } else if (!operation.output.is_nil()) {
       --inside;
@@ -162,10 +162,10 @@ TEST_CASE("lock: the holder writes with its fencing token, then releases the loc
   std::size_t writes = 0;
   for (const Operation& operation : history.operations()) {
     const std::string process = history.process_text(operation.process);
-    if (operation.function == checkers::Function::kAcquire) {
+    if (operation.function == checkers::Function::acquire) {
       CHECK_FALSE(held.contains(process));
       if (operation.is_ok()) held[process] = operation.output.as_integer();
-    } else if (operation.function == checkers::Function::kRelease) {
+    } else if (operation.function == checkers::Function::release) {
       CHECK(held.erase(process) == 1);
     } else {
       CHECK(elements(history, operation.input)[0].as_integer() == held[process]);
@@ -195,7 +195,7 @@ TEST_CASE("bank: every read sees all accounts and the full total; no account is 
         refused += operation.is_fail() ? 1 : 0;
         continue;
       }
-      CHECK(operation.function == checkers::Function::kRead);
+      CHECK(operation.function == checkers::Function::read);
       const std::vector<Value> pairs = elements(history, operation.output);
       CHECK(pairs.size() == 3);
       std::int64_t total = 0;
@@ -381,7 +381,7 @@ TEST_CASE("checker and workload incompatibilities are known before the run, for 
       checkers::HistoryChecker history_checker(result.history,
                                                check_options_of(check, plain.workload));
       CHECK(diagnostic.empty() ==
-            (history_checker.check(checker).verdict == checkers::Verdict::kValid));
+            (history_checker.check(checker).verdict == checkers::Verdict::valid));
       if (diagnostic.empty()) ++applicable;
       if (diagnostic.empty()) continue;
       CHECK(diagnostic.starts_with(check.name + " cannot check the workload " + workload + ": "));

@@ -41,15 +41,15 @@ void add_edn_list(std::string& out, const ValuePool& pool, Value list, bool begi
 
 void add_edn(std::string& out, const ValuePool& pool, Value value) {
   switch (value.kind()) {
-    case checkers::ValueKind::kNil:
+    case checkers::ValueKind::nil:
       out += "nil";
       return;
-    case checkers::ValueKind::kInteger:
+    case checkers::ValueKind::integer:
       out += std::to_string(value.as_integer());
       return;
-    case checkers::ValueKind::kString:
+    case checkers::ValueKind::string:
       return checkers::add_json_text(out, pool.text_of(value));
-    case checkers::ValueKind::kList:
+    case checkers::ValueKind::list:
       return add_edn_list(out, pool, value, false);
   }
 }
@@ -130,7 +130,7 @@ class JepsenHistory {
     }
     add_value(operation, is_completion);
     if (!key.is_nil()) line_ += ']';
-    if (is_completion && operation.error != checkers::TextId::kNone) {
+    if (is_completion && operation.error != checkers::TextId::none) {
       line_ += ", :error ";
       checkers::add_json_text(line_, history_.text(operation.error));
     }
@@ -144,8 +144,8 @@ class JepsenHistory {
     const Value reported_value = is_completion && operation.is_ok() && !operation.output.is_nil()
                                      ? operation.output
                                      : operation.input;
-    if (operation.function == Function::kTxn) return add_transaction(line_, pool, reported_value);
-    if (operation.function != Function::kCas) return add_edn(line_, pool, reported_value);
+    if (operation.function == Function::txn) return add_transaction(line_, pool, reported_value);
+    if (operation.function != Function::cas) return add_edn(line_, pool, reported_value);
     line_ += '[';
     add_edn(line_, pool, operation.expected);
     line_ += ' ';

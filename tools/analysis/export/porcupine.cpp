@@ -63,7 +63,7 @@ Json input_of(const checkers::History& history, const Operation& operation) {
   Json input = {{"op", history.function_name(operation.function)}};
   const Value key = history.key_value(operation.key);
   if (!key.is_nil()) input["key"] = json_of(pool, key);
-  if (operation.function == Function::kCas) input["expected"] = json_of(pool, operation.expected);
+  if (operation.function == Function::cas) input["expected"] = json_of(pool, operation.expected);
   if (!operation.input.is_nil()) input["value"] = json_of(pool, operation.input);
   return input;
 }
@@ -74,7 +74,7 @@ void write_operations(const checkers::History& history, std::int64_t& last, std:
   for (std::size_t id = 0; id < intervals.size(); ++id) {
     const Operation& operation = history.operation(static_cast<checkers::OperationId>(id));
     const bool is_in_doubt = operation.is_info() || operation.is_pending();
-    if (operation.is_fail() || (is_in_doubt && operation.function == Function::kRead)) continue;
+    if (operation.is_fail() || (is_in_doubt && operation.function == Function::read)) continue;
     const Json json = {
         {"ClientId", static_cast<std::uint32_t>(operation.process)},
         {"Input", input_of(history, operation)},

@@ -18,14 +18,14 @@ using checkers::Verdict;
 // Returns true if the verifier rejected the certificate, in which case the verdict is void.
 bool is_refused(const checkers::Certification* certification) {
   return certification != nullptr &&
-         certification->verification.outcome == checkers::Verification::Outcome::kRefused;
+         certification->verification.outcome == checkers::Verification::Outcome::refused;
 }
 
 std::string sign_of(const Style& style, Verdict verdict,
                     const checkers::Certification* certification) {
   if (is_refused(certification)) return style.painted(Tint::bad, "!");
-  if (verdict == Verdict::kInvalid) return style.painted(Tint::bad, style.cross());
-  if (verdict == Verdict::kUnknown) return style.painted(Tint::doubt, "?");
+  if (verdict == Verdict::invalid) return style.painted(Tint::bad, style.cross());
+  if (verdict == Verdict::unknown) return style.painted(Tint::doubt, "?");
   return style.painted(Tint::good, style.tick());
 }
 
@@ -140,7 +140,7 @@ std::string check_report(const Style& style, const std::string& file, const std:
   }
   if (!report.refusal.empty()) out += hanging("  ", report.refusal);
   if (report.exhausted) out += hanging("  ", exhaustion_text(*report.exhausted) + '.');
-  if (report.verdict == Verdict::kInvalid) {
+  if (report.verdict == Verdict::invalid) {
     const std::string key = report.key.empty() ? "" : " (key \"" + report.key + "\")";
     out += '\n' + list_item_line(style.painted(Tint::bad, "error[" + report.code + "]:") + ' ',
                                  report.title + key);
@@ -163,7 +163,7 @@ std::string check_report_line(const Style& style, const std::string& file,
                               const checkers::Certification* certification,
                               const HistoryExtent& extent) {
   std::string out = file + "   " + verdict_text(report, certification);
-  if (report.verdict == Verdict::kInvalid) {
+  if (report.verdict == Verdict::invalid) {
     out += "   " + report.code + ' ' + report.title.substr(0, report.title.find(':'));
   } else if (!report.refusal.empty()) {
     out += "   " + report.refusal;
@@ -174,9 +174,9 @@ std::string check_report_line(const Style& style, const std::string& file,
   }
   // The first EVD001 of an unknown verdict is its reason, and EVD050 qualifies a valid one.
   const auto caveat =
-      std::ranges::find(report.warnings, report.verdict == Verdict::kValid ? "EVD050" : "EVD001",
+      std::ranges::find(report.warnings, report.verdict == Verdict::valid ? "EVD050" : "EVD001",
                         &checkers::Warning::code);
-  if (report.verdict != Verdict::kInvalid && !report.exhausted && caveat != report.warnings.end())
+  if (report.verdict != Verdict::invalid && !report.exhausted && caveat != report.warnings.end())
     out += "   " + caveat->text.substr(0, caveat->text.find(':'));
   if (certification != nullptr) out += "   " + certificate_text(*certification);
   return list_item_line(sign_of(style, report.verdict, certification) + ' ', out);
@@ -205,7 +205,7 @@ Json check_json(const std::string& file, const std::string& format,
         {"limit", report.exhausted->limit},       {"setting", report.exhausted->setting},
         {"advice", report.exhausted->advice}};
   }
-  if (report.verdict == Verdict::kInvalid) add_violation(json, history, report);
+  if (report.verdict == Verdict::invalid) add_violation(json, history, report);
   add_models(json, report);
   json["keys"] = Json::array();
   for (const checkers::KeyReport& key : report.keys) {

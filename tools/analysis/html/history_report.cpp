@@ -77,9 +77,9 @@ class Section {
   }
 
   std::string heading() const {
-    const char* sign = report_.verdict == Verdict::kValid     ? "\xE2\x9C\x93"
-                       : report_.verdict == Verdict::kInvalid ? "\xE2\x9C\x97"
-                                                              : "?";
+    const char* sign = report_.verdict == Verdict::valid     ? "\xE2\x9C\x93"
+                       : report_.verdict == Verdict::invalid ? "\xE2\x9C\x97"
+                                                             : "?";
     const std::string checker = report_.checker.empty() ? "no checker" : report_.checker;
     std::string out = "<h1><span class=\"sign\" aria-hidden=\"true\">" + std::string(sign) +
                       "</span> " + escaped(checker + ": " + verdict()) + " <span class=\"file\">" +
@@ -94,7 +94,7 @@ class Section {
   // Summarizes the verdict in a sentence, naming the impossible operation if there is one.
   std::string lead_text() const {
     if (!report_.refusal.empty()) return report_.refusal;
-    if (report_.verdict == Verdict::kInvalid) {
+    if (report_.verdict == Verdict::invalid) {
       std::string text = report_.code + ' ' + report_.title;
       if (report_.culprit && references_.names.empty()) {
         text += ". Impossible: " +
@@ -105,7 +105,7 @@ class Section {
     if (report_.exhausted) {
       return "Not decided: " + exhaustion_text(*report_.exhausted) + '.';
     }
-    if (report_.verdict == Verdict::kUnknown) {
+    if (report_.verdict == Verdict::unknown) {
       return report_.warnings.empty() ? "" : "Not decided: " + report_.warnings.front().text + '.';
     }
     return {};
@@ -177,7 +177,7 @@ class Section {
   }
 
   std::string order_text() const {
-    if (report_.verdict != Verdict::kValid) return {};
+    if (report_.verdict != Verdict::valid) return {};
     if (order_.positions.empty()) {
       return report_.keys.empty() || selection_.operations.empty()
                  ? ""
@@ -207,7 +207,7 @@ class Section {
     bool reads = false, updates = false, failed = false, open = false;
     for (const DrawnOperation& drawn : selection_.operations) {
       const checkers::Operation& operation = history_.operation(drawn.id);
-      const bool is_read = operation.function == checkers::Function::kRead;
+      const bool is_read = operation.function == checkers::Function::read;
       if (drawn.part != Part::neighbour && !is_transaction(operation)) {
         reads = reads || is_read;
         updates = updates || !is_read;

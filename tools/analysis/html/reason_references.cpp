@@ -97,13 +97,13 @@ class ReasonReader {
     if (ambiguous_timestamps_.at(words) == 1 && says(reason, words)) return true;
     if (says(reason, checkers::subject_text(history_, operation))) return true;
     const bool is_only_read =
-        reads_of_witness() == 1 && operation.function == checkers::Function::kRead;
+        reads_of_witness() == 1 && operation.function == checkers::Function::read;
     return is_only_read && (says(reason, "the read") || says(reason, "The read"));
   }
 
   std::size_t reads_of_witness() const {
     return static_cast<std::size_t>(std::ranges::count_if(report_.witness, [&](OperationId id) {
-      return history_.operation(id).function == checkers::Function::kRead;
+      return history_.operation(id).function == checkers::Function::read;
     }));
   }
 
@@ -125,7 +125,7 @@ class ReasonReader {
     };
     if (std::ranges::any_of(found_.precedences, is_known)) return;
     found_.precedences.push_back(
-        {end->id, begin->id, checkers::Dependency::kRealtime, "", reason, false});
+        {end->id, begin->id, checkers::Dependency::realtime, "", reason, false});
   }
 
   const checkers::History& history_;

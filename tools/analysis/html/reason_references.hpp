@@ -24,7 +24,7 @@ struct OperationReference {
 struct Precedence {
   checkers::OperationId from = 0;
   checkers::OperationId to = 0;
-  checkers::Dependency kind = checkers::Dependency::kRealtime;
+  checkers::Dependency kind = checkers::Dependency::realtime;
   std::string key;         ///< The key involved; empty if none is given.
   std::size_t reason = 0;  ///< 1-based number of the reason that states it.
   bool is_in_cycle = false;

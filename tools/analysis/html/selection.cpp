@@ -97,7 +97,7 @@ class Selector {
       while (interval != intervals.end() && interval->end < operation.invoke_event) ++interval;
       if (interval == intervals.end()) break;
       if (!is_in_scope(operation) || operation.effect_before() < interval->begin) continue;
-      const bool is_read = operation.function == checkers::Function::kRead;
+      const bool is_read = operation.function == checkers::Function::read;
       // An indeterminate read carries no information.
       if (is_read && operation.is_info()) continue;
       const bool meets_last = operation.invoke_event < last.effect_before() &&
@@ -140,7 +140,7 @@ class Selector {
       begin = std::min(busiest - std::min(busiest, kWindowMax / 2), ids.size() - kWindowMax);
       end = begin + kWindowMax;
     }
-    const bool is_unknown = report_.verdict == checkers::Verdict::kUnknown;
+    const bool is_unknown = report_.verdict == checkers::Verdict::unknown;
     for (std::size_t i = begin; i < end; ++i) {
       selection_.operations.push_back({ids[i], is_unknown ? Part::undecided : Part::plain});
     }

@@ -30,7 +30,7 @@ std::string line_from(int x1, int y1, int x2, int y2, std::string_view css) {
 }
 
 bool is_update(const Operation& operation) {
-  return operation.function != checkers::Function::kRead && !is_transaction(operation);
+  return operation.function != checkers::Function::read && !is_transaction(operation);
 }
 
 std::string classes_of(const Bar& bar, const Operation& operation) {

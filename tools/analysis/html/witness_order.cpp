@@ -26,7 +26,7 @@ std::vector<std::span<const OperationId>> known_orders(const CheckedHistory& eva
 
 DrawnOrder drawn_order(const CheckedHistory& evaluated, const Selection& selection) {
   DrawnOrder drawn;
-  if (evaluated.report.verdict != checkers::Verdict::kValid) return drawn;
+  if (evaluated.report.verdict != checkers::Verdict::valid) return drawn;
   const auto orders = known_orders(evaluated);
   drawn.respects_real_time = evaluated.history.has_real_time();
   bool has_snapshots = false;

@@ -52,25 +52,25 @@ class LostWriteCounter {
  private:
   void take(OperationId id) {
     const checkers::Operation& operation = history_.operation(id);
-    if (operation.function == Function::kTxn) return take_transaction(id);
+    if (operation.function == Function::txn) return take_transaction(id);
     Key& key = keys_[history_.key_value(operation.key)];
     switch (operation.function) {
-      case Function::kEnqueue:
+      case Function::enqueue:
         key.is_queue = true;
         [[fallthrough]];
-      case Function::kAdd:
-      case Function::kAppend:
+      case Function::add:
+      case Function::append:
         key.added.push_back({id, operation.input});
         break;
-      case Function::kWrite:
-      case Function::kCas:
+      case Function::write:
+      case Function::cas:
         if (!operation.is_fail()) key.written.push_back({id, operation.input});
         break;
-      case Function::kDequeue:
+      case Function::dequeue:
         if (operation.is_ok()) key.taken.push_back(operation.output);
         key.dequeues_in_doubt += operation.is_info();
         break;
-      case Function::kRead:
+      case Function::read:
         if (operation.is_ok()) key.reads.push_back({id, operation.output});
         break;
       default:

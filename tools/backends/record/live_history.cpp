@@ -53,7 +53,7 @@ PendingOperation LiveHistory::invoke(std::int64_t time_ns, std::int64_t process,
     pending.subject += ",\"key\":";
     checkers::add_json_value(pending.subject, values_.values(), invocation.key);
   }
-  const bool is_cas = invocation.function == checkers::Function::kCas;
+  const bool is_cas = invocation.function == checkers::Function::cas;
   if (is_cas) {
     pending.value = '[';
     checkers::add_json_value(pending.value, values_.values(), invocation.expected);
@@ -72,8 +72,8 @@ void LiveHistory::complete(std::int64_t time_ns, std::int64_t process,
   if (pending.role == OperationRole::setup) return;
   begin(time_ns, process, checkers::completion_name(recorded_completion(outcome.type)));
   text_.append(pending.subject).append(",\"value\":");
-  const bool echoes = pending.function == checkers::Function::kWrite ||
-                      pending.function == checkers::Function::kCas;
+  const bool echoes =
+      pending.function == checkers::Function::write || pending.function == checkers::Function::cas;
   const bool is_text_id = pending.operation.function == protocols::Function::generate &&
                           outcome.type == protocols::OutcomeType::ok && !outcome.value;
   if (echoes) {

@@ -5,8 +5,8 @@
 #include <system_error>
 
 #include "sim/sync.hpp"
-#include "tools/core/cli/child_modes.hpp"
 #include "tools/backends/host/search_path.hpp"
+#include "tools/core/cli/child_modes.hpp"
 #include "tools/core/run/node_errors.hpp"
 
 namespace ordeal::tools {

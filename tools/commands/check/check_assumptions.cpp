@@ -34,7 +34,7 @@ std::size_t reads_of_nothing(const checkers::History& history) {
   for (const checkers::Operation& operation : history.operations()) {
     checkers::EventNumber& first = written[static_cast<std::size_t>(operation.key)];
     if (!operation.is_ok()) continue;
-    if (operation.function != checkers::Function::kRead) {
+    if (operation.function != checkers::Function::read) {
       first = std::min(first, operation.complete_event);
     } else if (operation.output.is_nil() && first < operation.invoke_event) {
       ++count;
@@ -57,15 +57,15 @@ Verdict verdict_if(checkers::HistoryChecker& history_checker, const checkers::Ch
 void report_nil_reads(checkers::HistoryChecker& history_checker,
                       const checkers::CheckerSpec& checker, checkers::Report& report) {
   const std::size_t count = reads_of_nothing(history_checker.history());
-  if (count == 0 || report.verdict == Verdict::kUnknown || checkers::is_stopped()) return;
+  if (count == 0 || report.verdict == Verdict::unknown || checkers::is_stopped()) return;
   checkers::Semantics semantics = history_checker.options().semantics;
-  const bool is_nothing = semantics.nil_read == NilRead::kValueWasNil;
-  semantics.nil_read = is_nothing ? NilRead::kMatchesAnything : NilRead::kValueWasNil;
+  const bool is_nothing = semantics.nil_read == NilRead::value_was_nil;
+  semantics.nil_read = is_nothing ? NilRead::matches_anything : NilRead::value_was_nil;
   const Verdict other = verdict_if(history_checker, checker, semantics);
-  if (other == Verdict::kUnknown || other == report.verdict) return;
+  if (other == Verdict::unknown || other == report.verdict) return;
   const std::string found =
       counted(count, "read") + " found nothing where something had been written: ";
-  const bool is_valid = report.verdict == Verdict::kValid;
+  const bool is_valid = report.verdict == Verdict::valid;
   report.warnings.push_back(
       {kDependsOnAssumption, is_valid
                                  ? "valid, but " + found +
@@ -82,15 +82,15 @@ void report_failed(checkers::HistoryChecker& history_checker, const checkers::Ch
                    checkers::Report& report) {
   const auto& all = history_checker.history().operations();
   const auto is_failed_write = [](const checkers::Operation& operation) {
-    return operation.is_fail() && operation.function != checkers::Function::kRead;
+    return operation.is_fail() && operation.function != checkers::Function::read;
   };
   checkers::Semantics semantics = history_checker.options().semantics;
-  const bool may_matter = report.verdict == Verdict::kInvalid &&
-                          semantics.fail == checkers::FailMeaning::kNeverHappened &&
+  const bool may_matter = report.verdict == Verdict::invalid &&
+                          semantics.fail == checkers::FailMeaning::never_happened &&
                           std::ranges::any_of(all, is_failed_write) && !checkers::is_stopped();
   if (!may_matter) return;
-  semantics.fail = checkers::FailMeaning::kInDoubt;
-  if (verdict_if(history_checker, checker, semantics) != Verdict::kValid) return;
+  semantics.fail = checkers::FailMeaning::in_doubt;
+  if (verdict_if(history_checker, checker, semantics) != Verdict::valid) return;
   report.warnings.push_back({kDependsOnAssumption,
                              "valid if failed operations may still have taken effect, as after a "
                              "timeout (--fail in-doubt)"});
@@ -118,7 +118,7 @@ bool needs_guessed_initial(checkers::HistoryChecker& history_checker,
   if (semantics.is_initial_specified || semantics.initial_of_keys == nullptr) return false;
   const std::string guess = checkers::initial_text(semantics, history_checker.history());
   semantics.initial_of_keys = nullptr;
-  if (verdict_if(history_checker, checker, semantics) == Verdict::kValid) return false;
+  if (verdict_if(history_checker, checker, semantics) == Verdict::valid) return false;
   report.warnings.push_back(
       {kDependsOnAssumption,
        "reads returned values that no operation had written. The history is valid only if the keys "
@@ -135,7 +135,7 @@ bool needs_guessed_total(const checkers::HistoryChecker& history_checker,
                          checkers::Report& report) {
   if (report.checker != "bank" || history_checker.options().total) return false;
   const auto has_balances = [](const checkers::Operation& operation) {
-    return operation.function == checkers::Function::kRead && operation.output.is_list();
+    return operation.function == checkers::Function::read && operation.output.is_list();
   };
   const bool is_single =
       std::ranges::count_if(history_checker.history().operations(), has_balances) < 2;
@@ -173,8 +173,8 @@ void set_initial(const std::vector<std::string>& arguments, checkers::History& h
                  checkers::Semantics& semantics) {
   history.forget_initial_values();  // the reader's guesses
   if (std::ranges::count(arguments, "unknown") > 0) {
-    find_initial_values(history, checkers::FirstReads::kBeforeAnyWrite);
-    find_initial_values(history, checkers::FirstReads::kAll);
+    find_initial_values(history, checkers::FirstReads::before_any_write);
+    find_initial_values(history, checkers::FirstReads::all);
   }
   for (const std::string& argument : arguments) {
     if (argument == "unknown") continue;
@@ -194,7 +194,7 @@ void set_initial(const std::vector<std::string>& arguments, checkers::History& h
 
 void warn_about_missing_times(const checkers::HistoryChecker& history_checker,
                               checkers::Report& report) {
-  if (report.verdict != Verdict::kValid || history_checker.history().has_real_time()) return;
+  if (report.verdict != Verdict::valid || history_checker.history().has_real_time()) return;
   report.warnings.push_back({kDependsOnAssumption,
                              "valid for the order within each client only: the file has no "
                              "invocation and completion times, so stale reads cannot be detected"});
@@ -210,14 +210,14 @@ void warn_about_assumptions(checkers::HistoryChecker& history_checker,
 
 bool downgrade_guessed_verdict(checkers::HistoryChecker& history_checker,
                                const checkers::CheckerSpec& checker, checkers::Report& report) {
-  if (report.verdict != Verdict::kValid) return false;
+  if (report.verdict != Verdict::valid) return false;
   if (!needs_guessed_initial(history_checker, checker, report) &&
       !needs_guessed_total(history_checker, report) &&
       !has_single_id(history_checker.history(), report)) {
     return false;
   }
-  report.verdict = Verdict::kUnknown;
-  for (checkers::KeyReport& key : report.keys) key.verdict = Verdict::kUnknown;
+  report.verdict = Verdict::unknown;
+  for (checkers::KeyReport& key : report.keys) key.verdict = Verdict::unknown;
   report.models_satisfied.clear();
   return true;
 }

@@ -14,10 +14,10 @@ void CheckCounts::add(const CheckedFile& file) {
     ++unreadable_;
   } else if (file.has_rejected_certificate()) {
     ++rejected_;
-  } else if (file.verdict() == checkers::Verdict::kValid) {
+  } else if (file.verdict() == checkers::Verdict::valid) {
     ++valid_;
   } else {
-    ++(file.verdict() == checkers::Verdict::kInvalid ? invalid_ : unknown_);
+    ++(file.verdict() == checkers::Verdict::invalid ? invalid_ : unknown_);
   }
 }
 

@@ -40,7 +40,7 @@ void suggest_function_flags(const checkers::History& history, checkers::Report& 
   std::vector<std::string> ours = {"transfer", "generate",   "echo", "insert", "drain",
                                    "vote",     "decide",     "send", "poll",   "begin",
                                    "step",     "compensate", "end"};
-  for (auto i = static_cast<int>(checkers::Function::kOther); i-- > 0;) {
+  for (auto i = static_cast<int>(checkers::Function::other); i-- > 0;) {
     ours.emplace(ours.begin(), checkers::known_function_name(static_cast<checkers::Function>(i)));
   }
   std::string flags;
@@ -60,7 +60,7 @@ checkers::Report no_checker_fits(const checkers::History& history) {
   for (const std::string& name : function_names_in(history))
     list += (list.empty() ? "" : ", ") + name;
   checkers::Report report;
-  report.verdict = checkers::Verdict::kUnknown;
+  report.verdict = checkers::Verdict::unknown;
   report.refusal = "no checker fits a history of " + (list.empty() ? "nothing" : list) +
                    "; choose one with --checker, see " + sim_command("list checkers");
   return report;
@@ -75,7 +75,7 @@ std::optional<checkers::Certification> order_for_diagram(
   const checkers::Report& report = file.reports.back();
   const bool has_order = std::ranges::any_of(
       report.keys, [](const checkers::KeyReport& key) { return !key.order.empty(); });
-  if (report.verdict != checkers::Verdict::kValid || has_order ||
+  if (report.verdict != checkers::Verdict::valid || has_order ||
       file.history->operations().size() > kOperationsMax) {
     return std::nullopt;
   }
@@ -224,14 +224,14 @@ CheckedFile check_read_file(const CheckInput& input, const CheckRequest& request
 }
 
 checkers::Verdict CheckedFile::verdict() const {
-  auto worst = checkers::Verdict::kValid;
+  auto worst = checkers::Verdict::valid;
   for (const checkers::Report& report : reports) worst = checkers::worse(worst, report.verdict);
   return worst;
 }
 
 bool CheckedFile::has_rejected_certificate() const {
   return std::ranges::any_of(certifications, [](const checkers::Certification& each) {
-    return each.verification.outcome == checkers::Verification::Outcome::kRefused;
+    return each.verification.outcome == checkers::Verification::Outcome::refused;
   });
 }
 

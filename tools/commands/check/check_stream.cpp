@@ -190,7 +190,7 @@ class StreamCheck {
     request.checkers = {violation.report.checker};
     request.options.model = violation.report.model;
     CheckedFile file = recheck_until(violation.event + 1, request);
-    if (is_certain && file.verdict() != checkers::Verdict::kInvalid) {  // out of budget
+    if (is_certain && file.verdict() != checkers::Verdict::invalid) {  // out of budget
       return observer_.violation_result();
     }
     file.extent.last_event = violation.event;

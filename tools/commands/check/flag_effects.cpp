@@ -30,7 +30,7 @@ void FlagEffects::add_initial_keys(const CheckedFile& file) {
   if (file.extent.operations || file.extent.last_event) absent.clear();
   for (const checkers::Operation& operation : history.operations()) {
     absent.erase(history.key_value(operation.key));
-    if (operation.function != checkers::Function::kTxn || !operation.input.is_list()) continue;
+    if (operation.function != checkers::Function::txn || !operation.input.is_list()) continue;
     for (const checkers::Value part : pool.elements_of(operation.input)) {
       if (part.is_list() && pool.elements_of(part).size() > 1)
         absent.erase(pool.elements_of(part)[1]);

@@ -24,11 +24,11 @@ std::set<checkers::Value> zero_values_read(const checkers::History& history,
     if (is_zero) zeros.insert(value);
   };
   for (const checkers::Operation& operation : history.operations()) {
-    if (operation.function == checkers::Function::kRead) note(operation.output);
+    if (operation.function == checkers::Function::read) note(operation.output);
   }
   for (const checkers::OperationId id : report.witness) {
     const checkers::Operation& operation = history.operation(id);
-    if (operation.function != checkers::Function::kTxn || !operation.output.is_list()) continue;
+    if (operation.function != checkers::Function::txn || !operation.output.is_list()) continue;
     for (const checkers::Value step : pool.elements_of(operation.output)) {
       if (step.is_list() && pool.elements_of(step).size() == 3) note(pool.elements_of(step)[2]);
     }
@@ -43,7 +43,7 @@ checkers::History with_missing(checkers::Value missing, const checkers::History&
   if (!semantics.is_initial_specified) semantics.initial_of_keys = nullptr;
   if (semantics.initial.is_nil()) semantics.initial = missing;
   semantics.is_initial_specified = true;
-  return history.with_nil_as(missing, semantics.nil_read == checkers::NilRead::kValueWasNil);
+  return history.with_nil_as(missing, semantics.nil_read == checkers::NilRead::value_was_nil);
 }
 
 }  // namespace
@@ -56,7 +56,7 @@ void set_missing(checkers::Value missing, checkers::History& history,
 
 void suggest_missing_value(const checkers::HistoryChecker& history_checker,
                            const checkers::CheckerSpec& checker, checkers::Report& report) {
-  if (report.verdict == checkers::Verdict::kValid || !report.refusal.empty() || report.exhausted ||
+  if (report.verdict == checkers::Verdict::valid || !report.refusal.empty() || report.exhausted ||
       !reads_option(checker, report.model, "missing")) {
     return;
   }
@@ -67,7 +67,7 @@ void suggest_missing_value(const checkers::HistoryChecker& history_checker,
     options.shrink = options.keep_order = false;
     options.steps_max = std::min(options.steps_max, kStepsForSuggestion);
     const checkers::History reread = with_missing(zero, history, options.semantics);
-    if (checker.check(reread, options).verdict != checkers::Verdict::kValid) continue;
+    if (checker.check(reread, options).verdict != checkers::Verdict::valid) continue;
     report.warnings.push_back(
         {"EVD005", "valid if the client returns " + history.value_text(zero) +
                        " for a key that does not exist, as Go does (--missing " +

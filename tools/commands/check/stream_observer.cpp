@@ -54,11 +54,11 @@ void StreamObserver::begin(checkers::HistoryBuilder& builder,
 void StreamObserver::add(const checkers::Operation& operation) {
   using checkers::Function;
   if (is_stopped_ || !obstacle_.empty()) return;
-  const bool is_read = operation.function == Function::kRead;
+  const bool is_read = operation.function == Function::read;
   const bool has_list = operation.input.is_list() || operation.output.is_list() ||
                         (!is_read && operation.expected.is_list()) ||
                         names_.key_value(operation.key).is_list();
-  const bool is_known = operation.function <= Function::kCas;
+  const bool is_known = operation.function <= Function::cas;
   if (has_list || !is_known) {
     check_now();
     obstacle_ = "event " + std::to_string(event_end_) +
@@ -88,7 +88,7 @@ void StreamObserver::add(const checkers::Operation& operation) {
 
 bool StreamObserver::after_event(checkers::HistoryBuilder& builder, checkers::EventOrder order) {
   order_ = order;
-  if (order == checkers::EventOrder::kUnsorted && obstacle_.empty()) {
+  if (order == checkers::EventOrder::unsorted && obstacle_.empty()) {
     checker_.reset();  // its verdict is for another order
     obstacle_ = "event " + std::to_string(event_end_ - 1) +
                 " has an earlier time than the one before it, so the log is not in time order";
@@ -120,13 +120,13 @@ const checkers::StreamViolation* StreamObserver::violation() const {
 bool StreamObserver::depends_on_initial_value() const {
   const checkers::StreamViolation& found = *violation();
   return std::ranges::any_of(found.history.operations(), [&](const checkers::Operation& operation) {
-    if (operation.function == checkers::Function::kWrite) return false;
+    if (operation.function == checkers::Function::write) return false;
     const auto key = static_cast<std::size_t>(operation.key);
     if (key < written_at_.size() && written_at_[key] < operation.invoke_event) return false;
     if (operation.is_pending()) return !options_.semantics.is_initial_specified;
     if (operation.complete_event != found.event) return false;
     const checkers::Value seen =
-        operation.function == checkers::Function::kRead ? operation.output : operation.expected;
+        operation.function == checkers::Function::read ? operation.output : operation.expected;
     if (seen.is_string() && names_.values().text_of(seen).empty()) return true;
     return !options_.semantics.is_initial_specified && !seen.is_nil();
   });
@@ -154,7 +154,7 @@ std::optional<CheckedFile> StreamObserver::valid_result() {
   if (!checker_ || !obstacle_.empty() || !is_of_registers() || has_refused_cas_)
     return std::nullopt;
   checkers::Report report = checker_->finish();
-  if (report.verdict != checkers::Verdict::kValid) return std::nullopt;
+  if (report.verdict != checkers::Verdict::valid) return std::nullopt;
   std::ranges::sort(samples_, {}, &checkers::Operation::invoke_event);
   CheckedFile file = result_of(names_.with_operations(samples_), std::move(report));
   file.extent.operations = operations_;

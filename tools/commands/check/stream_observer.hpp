@@ -45,7 +45,7 @@ class StreamObserver final : public checkers::HistoryObserver {
   /// Returns true if violation() would be explained by another initial value, which `sim check` may
   /// infer from the complete history.
   bool depends_on_initial_value() const;
-  bool is_order_final() const { return order_ == checkers::EventOrder::kFinal; }
+  bool is_order_final() const { return order_ == checkers::EventOrder::final; }
   bool is_exhausted() const { return checker_ && checker_->is_exhausted(); }
   /// Returns one past the number of the latest event.
   checkers::EventNumber event_end() const { return event_end_; }
@@ -66,7 +66,7 @@ class StreamObserver final : public checkers::HistoryObserver {
   checkers::History names_;
   checkers::CheckOptions options_;
   std::optional<checkers::StreamChecker> checker_;
-  checkers::EventOrder order_ = checkers::EventOrder::kSortedSoFar;
+  checkers::EventOrder order_ = checkers::EventOrder::sorted_so_far;
   checkers::EventNumber event_end_ = 0;
   std::uint64_t operations_ = 0;
   std::string obstacle_;

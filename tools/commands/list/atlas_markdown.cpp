@@ -157,8 +157,8 @@ std::string model_bounds_of(const Chapter& chapter, std::string_view lanes) {
   for (const std::string_view name : chapter.models) {
     const std::string_view model = checkers::registered_name(name);
     const checkers::Report report = checkers::checked_by(model, lanes);
-    if (report.verdict == checkers::Verdict::kValid) allowing.push_back(model);
-    if (report.verdict == checkers::Verdict::kInvalid) forbidding.push_back(model);
+    if (report.verdict == checkers::Verdict::valid) allowing.push_back(model);
+    if (report.verdict == checkers::Verdict::invalid) forbidding.push_back(model);
   }
   const auto model_list = [](const std::vector<std::string_view>& models) {
     return comma_list({models.begin(), models.end()});

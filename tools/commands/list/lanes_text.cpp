@@ -15,8 +15,8 @@ std::string drawn_step(const Style& style, bool is_read, const std::string& key,
 
 std::string drawn_operation(const Style& style, const checkers::History& history,
                             const checkers::Operation& operation) {
-  if (operation.function != checkers::Function::kTxn) {
-    const bool is_read = operation.function == checkers::Function::kRead;
+  if (operation.function != checkers::Function::txn) {
+    const bool is_read = operation.function == checkers::Function::read;
     return drawn_step(style, is_read, history.key_text(operation.key),
                       history.value_text(is_read ? operation.output : operation.input));
   }

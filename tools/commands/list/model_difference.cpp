@@ -10,7 +10,7 @@ namespace ordeal::tools {
 namespace {
 
 bool is_level(std::string_view model) {
-  return checkers::find_in_lattice(model)->subject == checkers::Subject::kTransactions;
+  return checkers::find_in_lattice(model)->subject == checkers::Subject::transactions;
 }
 
 std::string reads_and_writes(std::size_t count) {

@@ -48,7 +48,7 @@ std::string recheck_command(const std::string& file, const CheckRequest& check) 
 // Makes a verdict unknown if the recording does not support it: a pass needs the fault and all
 // final reads, and the loss of an element needs the final reads.
 void withdraw_unsupported_verdict(const Recording& recording, checkers::Report& report) {
-  const bool is_invalid = report.verdict == checkers::Verdict::kInvalid;
+  const bool is_invalid = report.verdict == checkers::Verdict::invalid;
   const bool is_loss =
       report.code == checkers::kSetLostElement || report.code == checkers::kKafkaUnseen;
   checkers::Report unknown;
@@ -60,7 +60,7 @@ void withdraw_unsupported_verdict(const Recording& recording, checkers::Report& 
     return;
   }
   unknown.checker = report.checker;
-  unknown.verdict = checkers::Verdict::kUnknown;
+  unknown.verdict = checkers::Verdict::unknown;
   report = std::move(unknown);
 }
 
@@ -170,7 +170,7 @@ class RecordSession {
       counts.add(file);
       if (file.outcome != CheckedFile::Outcome::evaluated) return show(file);
       rows.push_back(row_of(request_.hold_texts[i], file));
-      const bool is_first = violation.empty() && file.verdict() == checkers::Verdict::kInvalid;
+      const bool is_first = violation.empty() && file.verdict() == checkers::Verdict::invalid;
       if (is_first) violation = plan.file;
       if (diagram_ && (is_first || i == 0)) draw(file);
     }

@@ -218,7 +218,7 @@ inline constexpr Flag kFault{
     "pause:PORTS, crash:PORTS (or kill:) or restart:PORTS (a clean shutdown) of a server on this "
     "machine, or, of several, the last to accept a write; cut:PORT=PORT, which forwards the first "
     "port to the second except during the fault; the same as in a scenario, '{at: 5s, crash: 6379, "
-    "restart_after: 1s}'; or a shell command"};
+    "for: 1s}'; or a shell command"};
 inline constexpr Flag kHold{
     "--hold", "TIME,...",
     "how long the fault lasts, with one recording for each; default: 1s,3s,6s,12s"};

@@ -79,11 +79,11 @@ Json cases_json(const std::vector<checkers::CertifiedCase>& cases) {
 std::string certificate_text(const checkers::Certification& certification) {
   const checkers::Verification& verification = certification.verification;
   switch (verification.outcome) {
-    case checkers::Verification::Outcome::kVerified:
+    case checkers::Verification::Outcome::verified:
       return "certificate verified: " + proof_text(certification.certificate);
-    case checkers::Verification::Outcome::kNotVerified:
+    case checkers::Verification::Outcome::not_verified:
       return "no certificate: " + verification.why;
-    case checkers::Verification::Outcome::kRefused:
+    case checkers::Verification::Outcome::refused:
       break;
   }
   return "certificate refused: " + verification.why +
@@ -93,9 +93,9 @@ std::string certificate_text(const checkers::Certification& certification) {
 Json certificate_json(const checkers::Certification& certification) {
   const checkers::Certificate& certificate = certification.certificate;
   const checkers::Verification::Outcome outcome = certification.verification.outcome;
-  Json json = {{"outcome", outcome == checkers::Verification::Outcome::kVerified  ? "verified"
-                           : outcome == checkers::Verification::Outcome::kRefused ? "refused"
-                                                                                  : "none"},
+  Json json = {{"outcome", outcome == checkers::Verification::Outcome::verified  ? "verified"
+                           : outcome == checkers::Verification::Outcome::refused ? "refused"
+                                                                                 : "none"},
                {"text", certificate_text(certification)}};
   if (!certificate.orders.empty()) json["orders"] = certificate.orders;
   if (certificate.is_by_process) json["orders_are_of"] = "processes";

@@ -33,11 +33,11 @@ constexpr const char* kUncheckedRefusalsCode = "EVD040";
 
 RunVerdict run_verdict(checkers::Verdict verdict) {
   switch (verdict) {
-    case checkers::Verdict::kValid:
+    case checkers::Verdict::valid:
       return RunVerdict::pass;
-    case checkers::Verdict::kUnknown:
+    case checkers::Verdict::unknown:
       return RunVerdict::inconclusive;
-    case checkers::Verdict::kInvalid:
+    case checkers::Verdict::invalid:
       return RunVerdict::violation;
   }
   return RunVerdict::inconclusive;
@@ -48,7 +48,7 @@ void certify_verdict(checkers::HistoryChecker& history_checker, const checkers::
                      CheckResult& outcome) {
   const checkers::Certification proof = certify(history_checker, report);
   outcome.certificate = certificate_text(proof);
-  if (proof.verification.outcome != checkers::Verification::Outcome::kRefused) return;
+  if (proof.verification.outcome != checkers::Verification::Outcome::refused) return;
   outcome.verdict = RunVerdict::broken;
   outcome.code.clear();
   outcome.title = outcome.name + ": " + outcome.certificate;
@@ -61,7 +61,7 @@ bool finds_only_missing_updates(const checkers::Report& report) {
       checkers::kSetLostElement,       checkers::kQueueLostElement, checkers::kDiverged,
       checkers::kCounterTooLow,        checkers::kCounterNoSum,     checkers::kAllUpdatesLost,
       checkers::kOverwrittenValueWins, checkers::kKafkaUnseen};
-  if (report.verdict != checkers::Verdict::kInvalid) return false;
+  if (report.verdict != checkers::Verdict::invalid) return false;
   return std::ranges::all_of(report.anomalies, [&](const checkers::AnomalyReport& anomaly) {
     return !anomaly.is_forbidden || std::ranges::count(kCodes, anomaly.code) != 0;
   });
@@ -70,7 +70,7 @@ bool finds_only_missing_updates(const checkers::Report& report) {
 // Returns true if the verdict holds only for a run that has reached its final state.
 bool needs_end_of_run(const Check& check, const checkers::Report& report) {
   return relies_on_final_reads(check) &&
-         (report.verdict != checkers::Verdict::kInvalid || finds_only_missing_updates(report));
+         (report.verdict != checkers::Verdict::invalid || finds_only_missing_updates(report));
 }
 
 // Returns true if the run ended before it could read the final state. With `final_reads: none`, the
@@ -119,7 +119,7 @@ std::optional<CheckResult> without_final_state(const Check& check, const checker
   if (!relies_on_final_reads(check) || !lacks_final_state(scenario, result)) return std::nullopt;
   const CheckResult unknown = unknown_final_state(check, scenario, result);
   if (finds_only_missing_updates(report)) return unknown;
-  const bool is_valid_so_far = report.verdict == checkers::Verdict::kValid && !result.failure;
+  const bool is_valid_so_far = report.verdict == checkers::Verdict::valid && !result.failure;
   if (!is_valid_so_far || result.recovery.has_final_reads) return std::nullopt;
   if (result.recovery.final_readers > 0) return unknown;
   // Without a recovery phase, the last reads of the workload are all that the scenario asks for.
@@ -133,7 +133,7 @@ std::size_t checked_key_count(const checkers::History& history, const checkers::
   if (report.keys.size() != 1 || history.operations().empty()) return report.keys.size();
   std::set<checkers::Value> keys;
   for (const checkers::Operation& operation : history.operations()) {
-    if (operation.function != checkers::Function::kTxn) {
+    if (operation.function != checkers::Function::txn) {
       keys.insert(history.key_value(operation.key));
     } else if (operation.input.is_list()) {
       for (const checkers::Value part : history.values().elements_of(operation.input)) {
@@ -162,7 +162,7 @@ bool check_refusals(checkers::HistoryChecker& history_checker, const checkers::C
                               ": refused cas operations were not checked: " + title_of(stricter));
     return false;
   }
-  if (stricter.verdict == checkers::Verdict::kInvalid) explain_wrong_refusal(stricter);
+  if (stricter.verdict == checkers::Verdict::invalid) explain_wrong_refusal(stricter);
   report = std::move(stricter);
   return true;
 }
@@ -197,7 +197,7 @@ CheckResult run_checker(const Check& check, const Scenario& scenario, RunResult&
       result.streamed_report ? *result.streamed_report : history_checker.check(*row);
   // The refusals may be the only observations, without which the verdict is unknown.
   const bool is_unrefuted =
-      !result.streamed_report && report.verdict != checkers::Verdict::kInvalid && !report.exhausted;
+      !result.streamed_report && report.verdict != checkers::Verdict::invalid && !report.exhausted;
   const auto refusals =
       is_unrefuted ? with_refusals_as_evidence(scenario, check, result.history) : std::nullopt;
   std::optional<checkers::HistoryChecker> refusal_checker;

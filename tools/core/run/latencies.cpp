@@ -14,8 +14,8 @@ namespace {
 std::span<const checkers::Value> elements_shown_by(const checkers::History& history,
                                                    const checkers::Operation& operation) {
   if (!operation.is_ok()) return {};
-  if (operation.function == checkers::Function::kAdd) return {&operation.input, 1};
-  if (operation.function != checkers::Function::kRead || !operation.output.is_list()) return {};
+  if (operation.function == checkers::Function::add) return {&operation.input, 1};
+  if (operation.function != checkers::Function::read || !operation.output.is_list()) return {};
   return history.values().elements_of(operation.output);
 }
 
@@ -27,7 +27,7 @@ void add_stable_latencies(const checkers::History& history,
   std::vector<const checkers::Operation*> reads;
   for (const checkers::OperationId id : ids) {
     const checkers::Operation& operation = history.operation(id);
-    if (operation.is_ok() && operation.function == checkers::Function::kRead) {
+    if (operation.is_ok() && operation.function == checkers::Function::read) {
       reads.push_back(&operation);
     }
     for (const checkers::Value element : elements_shown_by(history, operation)) {

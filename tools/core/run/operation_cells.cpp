@@ -27,7 +27,7 @@ OperationCells operation_headings() {
 }
 
 bool is_transaction(const checkers::Operation& operation) {
-  return operation.function == checkers::Function::kTxn;
+  return operation.function == checkers::Function::txn;
 }
 
 std::string micro_operations_text(const Style& style, const checkers::History& history,

@@ -30,18 +30,18 @@ std::optional<RefusalEvidence> with_refusals_as_evidence(const Scenario& scenari
   std::vector operations(history.operations().begin(), history.operations().end());
   bool has_refusal = false;
   for (checkers::Operation& operation : operations) {
-    if (operation.function != checkers::Function::kCas || !operation.is_fail()) continue;
+    if (operation.function != checkers::Function::cas || !operation.is_fail()) continue;
     if (history.text(operation.error) == kCasMismatch) {
       has_refusal = true;
     } else {  // It neither changed nor observed the register, just like a failed write.
-      operation.function = checkers::Function::kWrite;
+      operation.function = checkers::Function::write;
       operation.expected = checkers::Value::nil();
     }
   }
   if (!has_refusal) return std::nullopt;
   RefusalEvidence evidence{history.with_operations(std::move(operations)),
                            check_options_of(check, scenario.workload)};
-  evidence.options.semantics.failed_cas = checkers::FailedCas::kValueDiffered;
+  evidence.options.semantics.failed_cas = checkers::FailedCas::value_differed;
   if (check.budget == 0) evidence.options.steps_max = kRefusalStepsMax;
   return evidence;
 }

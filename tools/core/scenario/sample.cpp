@@ -201,7 +201,7 @@ std::string checker_rejection_reason(const checkers::History& sample, const Scen
   if (std::ranges::find(functions, Function::other) != functions.end()) return "";
   checkers::HistoryChecker history_checker(sample, check_options_of(check, scenario.workload));
   const checkers::Report report = history_checker.check(*checkers::find_checker(check.name));
-  if (report.verdict == checkers::Verdict::kValid || report.exhausted) return "";
+  if (report.verdict == checkers::Verdict::valid || report.exhausted) return "";
   return report.refusal.empty() ? report.title : report.refusal;
 }
 
@@ -227,7 +227,7 @@ checkers::CheckOptions check_options_of(const Check& check, const Workload& work
   }
   // The final reads poll each log to its end.
   if (workload.final_reads != FinalReads::none && !workload.is_script_only())
-    options.semantics.unseen_messages = checkers::UnseenMessages::kForbidden;
+    options.semantics.unseen_messages = checkers::UnseenMessages::forbidden;
   return options;
 }
 

@@ -85,7 +85,7 @@ class Bank final : public Generator {
       invocation.function = history.function("transfer");
       invocation.input = history.values().list(words);
     } else if (is_audit(operation)) {
-      invocation.function = checkers::Function::kRead;
+      invocation.function = checkers::Function::read;
       invocation.input = checkers::Value::nil();
     }
     return invocation;

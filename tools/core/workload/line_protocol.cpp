@@ -57,8 +57,8 @@ std::optional<std::vector<ResultItem>> parse_reported(std::string_view text) {
 
 bool sees_something(checkers::Function function) {
   constexpr checkers::Function kBlind[] = {
-      checkers::Function::kWrite, checkers::Function::kCas,     checkers::Function::kAppend,
-      checkers::Function::kAdd,   checkers::Function::kEnqueue, checkers::Function::kRelease};
+      checkers::Function::write, checkers::Function::cas,     checkers::Function::append,
+      checkers::Function::add,   checkers::Function::enqueue, checkers::Function::release};
   return std::ranges::find(kBlind, function) == std::end(kBlind);
 }
 
@@ -122,7 +122,7 @@ bool take_result(const protocols::Operation& operation, checkers::Function funct
   const bool is_bare = text.find_first_not_of(kBetween) == std::string_view::npos;
   if (!sees_something(function) || is_bank_transfer(operation) || is_user_command(operation))
     return true;
-  if (is_bare && (function == checkers::Function::kAcquire ||
+  if (is_bare && (function == checkers::Function::acquire ||
                   operation.function == protocols::Function::send)) {
     return true;
   }
@@ -133,7 +133,7 @@ bool take_result(const protocols::Operation& operation, checkers::Function funct
     return !is_bare && take_id(text, outcome);
   auto items = parse_reported(text);
   if (!items) return false;
-  if (function == checkers::Function::kRead && !operation.parts.empty() && items->size() == 1) {
+  if (function == checkers::Function::read && !operation.parts.empty() && items->size() == 1) {
     const std::vector<std::int64_t> balances = std::move(items->front().values);  // as one list
     items->clear();
     for (const std::int64_t balance : balances) items->push_back({{balance}});
@@ -150,7 +150,7 @@ std::string own_arguments(const protocols::Operation& operation, checkers::Funct
     return ' ' + operation.key + key_suffix + ' ' + std::to_string(operation.value);
   }
   std::string text;
-  if (function == checkers::Function::kTxn) return text;
+  if (function == checkers::Function::txn) return text;
   for (const protocols::MicroOperation& part : operation.parts) text += ' ' + part.key + key_suffix;
   if (is_bank_transfer(operation)) text += ' ' + std::to_string(operation.parts.back().value);
   return text;
@@ -217,7 +217,7 @@ Outcome parse_response(const protocols::Operation& operation, checkers::Function
   rest.remove_prefix(word.size());
   if (word == "fail") {
     outcome.type = protocols::OutcomeType::fail;
-    outcome.is_refusal = function == checkers::Function::kCas || is_bank_transfer(operation);
+    outcome.is_refusal = function == checkers::Function::cas || is_bank_transfer(operation);
     outcome.error = rest.substr(std::min(rest.find_first_not_of(kBetween), rest.size()));
     return outcome;
   }

@@ -30,8 +30,8 @@ std::string_view micro_function_name(MicroFunction function) {
 // Checkers treat a delete as a write of nil.
 checkers::Function recorded_function(checkers::HistoryBuilder& history,
                                      const Operation& operation) {
-  if (operation.function == Function::transaction) return checkers::Function::kTxn;
-  if (operation.function == Function::remove) return checkers::Function::kWrite;
+  if (operation.function == Function::transaction) return checkers::Function::txn;
+  if (operation.function == Function::remove) return checkers::Function::write;
   return history.function(protocols::function_spec(operation).name);
 }
 
@@ -130,13 +130,13 @@ checkers::Value recorded_output(checkers::HistoryBuilder& history, const Operati
 checkers::Completion recorded_completion(OutcomeType type) {
   switch (type) {
     case OutcomeType::ok:
-      return checkers::Completion::kOk;
+      return checkers::Completion::ok;
     case OutcomeType::fail:
-      return checkers::Completion::kFail;
+      return checkers::Completion::fail;
     case OutcomeType::info:
-      return checkers::Completion::kInfo;
+      return checkers::Completion::info;
   }
-  return checkers::Completion::kInfo;
+  return checkers::Completion::info;
 }
 
 std::string format_request(const Operation& operation) {

@@ -94,8 +94,8 @@ std::string problem_with_order(const QuestionHistory& question, const Value& ord
   const std::string model = check_linearizable(question.history, question.options).model;
   const checkers::Verification verification = checkers::verify_linearizability(
       question.history,
-      {"linearizable", model, question.options.semantics, checkers::Verdict::kValid}, certificate);
-  if (verification.outcome == checkers::Verification::Outcome::kVerified) return "";
+      {"linearizable", model, question.options.semantics, checkers::Verdict::valid}, certificate);
+  if (verification.outcome == checkers::Verification::Outcome::verified) return "";
   return "that order is not valid: " + verification.why;
 }
 
@@ -106,7 +106,7 @@ std::string problem_with_impossible(const QuestionHistory& question, const Value
   const auto marked = read_number(impossible, question.history, problem);
   if (!marked) return problem;
   const auto is_valid = [&](const checkers::History& history) {
-    return check_linearizable(history, question.options).verdict == checkers::Verdict::kValid;
+    return check_linearizable(history, question.options).verdict == checkers::Verdict::valid;
   };
   if (is_valid(question.history)) return "the history has a valid order";
   std::vector<OperationId> others(question.history.operations().size());

@@ -15,7 +15,7 @@ struct MaxRegister {
   using State = std::int64_t;
   State initial() const { return 0; }
   bool step(State& greatest, const checkers::Operation& operation) const {
-    if (operation.function == checkers::Function::kRead) {
+    if (operation.function == checkers::Function::read) {
       return !operation.is_ok() || operation.output == checkers::Value::integer(greatest);
     }
     if (!operation.input.is_integer()) return false;
@@ -23,7 +23,7 @@ struct MaxRegister {
     return true;
   }
 };
-constexpr std::array kFunctions = {checkers::Function::kRead, checkers::Function::kWrite};
+constexpr std::array kFunctions = {checkers::Function::read, checkers::Function::write};
 
 }  // namespace
 

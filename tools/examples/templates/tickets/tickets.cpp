@@ -149,7 +149,7 @@ struct Seat {
   using State = checkers::Value;  // the seat's owner
   State initial() const { return {}; }
   bool step(State& owner, const checkers::Operation& operation) const {
-    if (operation.function == checkers::Function::kRead) {
+    if (operation.function == checkers::Function::read) {
       return !operation.is_ok() || operation.output == owner;
     }
     if (owner.is_nil()) owner = operation.input;
@@ -162,7 +162,7 @@ struct Seat {
     return operation.output;
   }
   std::optional<checkers::Value> produced(const checkers::Operation& operation) const {
-    if (operation.function == checkers::Function::kRead) return std::nullopt;
+    if (operation.function == checkers::Function::read) return std::nullopt;
     return operation.input;
   }
   std::string text(const State& owner, const checkers::ValuePool& pool) const {
@@ -170,7 +170,7 @@ struct Seat {
   }
 };
 // The first custom function is kOther; further custom functions are numbered in mix order.
-constexpr std::array kModelFunctions = {checkers::Function::kRead, checkers::Function::kOther};
+constexpr std::array kModelFunctions = {checkers::Function::read, checkers::Function::other};
 
 constexpr std::array kFunctions = {Function::read, Function::other};
 constexpr std::array<std::string_view, 1> kCheckers = {"linearizable"};
