@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(ordeal VERSION 0.2.0 LANGUAGES CXX)
+project(ordeal VERSION 0.3.0 LANGUAGES CXX)
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
@@ -52,6 +52,7 @@ list(TRANSFORM workload_entries REPLACE "^bool ([a-z_]+).*" "checkers::\\1/1")
 ordeal_module(checkers/workloads NEEDS checkers/graphs
   ENTRY ${workload_entries} checkers::check_saga/2 checkers::fits_saga/1)
 ordeal_module(checkers/classification NEEDS checkers/transactions ENTRY checkers::find_model_bounds/3)
+ordeal_module(checkers/atlas NEEDS checkers/formats checkers/transactions)
 
 # The protocols
 ordeal_precompiled_headers(protocols protocols/api/fuzz_spec.hpp protocols/api/settings.hpp
@@ -111,7 +112,7 @@ ordeal_module(tools/backends/supervisor NEEDS sim/process backends/host)
 ordeal_module(tools/backends/maelstrom NEEDS backends/supervisor ENTRY tools::make_maelstrom_backend/0)
 ordeal_module(tools/backends/servers NEEDS backends/supervisor ENTRY tools::make_server_backend/0)
 ordeal_module(tools/backends/service_graph NEEDS patterns/services ENTRY tools::make_service_graph_backend/1)
-ordeal_module(tools/backends/record NEEDS backends/drivers)
+ordeal_module(tools/backends/record NEEDS backends/drivers checkers/formats)
 ordeal_module(tools/backends/cluster NEEDS backends/record protocols/runtime)
 ordeal_module(tools/course/checks NEEDS backends/maelstrom ENTRY tools::find_program_properties/1)
 
@@ -130,7 +131,8 @@ ordeal_module(tools/analysis/fuzz ENTRY tools::drawn_scenario/2 tools::varies_fa
   tools::fuzzer_flags/2 tools::reachable_by/1 tools::reached_in/3 tools::coverage_text/2)
 # The grader cannot load a module in its sandbox, so it needs all that an exercise may use.
 ordeal_module(tools/course/learn
-  NEEDS analysis/failure analysis/fuzz course/checks checkers/classification checkers/sessions checkers/workloads)
+  NEEDS analysis/failure analysis/fuzz course/checks checkers/classification checkers/sessions
+  checkers/workloads checkers/formats)
 ordeal_module(tools/embed)
 
 # Commands
@@ -147,7 +149,7 @@ ordeal_command(fuzz NEEDS analysis/fuzz)
 ordeal_command(keep NEEDS commands/reference analysis/shrink)
 ordeal_command(learn NEEDS course/learn)
 ordeal_command(lint)
-ordeal_command(list NEEDS checkers/formats checkers/classification analysis/campaign ENTRY tools::atlas_markdown/0)
+ordeal_command(list NEEDS checkers/atlas analysis/campaign ENTRY tools::atlas_markdown/0)
 ordeal_command(maelstrom NEEDS backends/maelstrom)
 ordeal_command(new)
 ordeal_command(open NEEDS commands/reference analysis/failure)
@@ -167,7 +169,7 @@ set_source_files_properties(tools/commands/ui/http_server.cpp PROPERTIES
 include(tools/package/programs.cmake)
 include(tools/package/package.cmake)
 
-if(doctest_FOUND)
+if(ORDEAL_TESTS AND doctest_FOUND)
   enable_testing()
   add_subdirectory(tests)
 endif()

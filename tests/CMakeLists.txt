@@ -9,7 +9,7 @@ target_link_libraries(ordeal_doctest PRIVATE ordeal_flags)
 # Expected failures inside a test are not reported to GitHub. Tests that compile code or trace programs depend
 # on the host's compiler, C library and interpreters. They get the label `host`, and CI repeats them on Debian 13.
 function(ordeal_test name label)
-  if(name MATCHES "^(sim/process|redirect|templates|installed_program|golden_digests|test_setup|tools/(crash|exec/|learn/sandbox/)|exercises/0[17])")
+  if(name MATCHES "^(sim/process|redirect|templates|installed_program|golden_digests|modules|test_setup|tools/(crash|exec/|learn/sandbox/)|exercises/0[17])")
     list(APPEND label host)
   endif()
   add_test(NAME ${name} COMMAND ${ARGN} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
@@ -171,6 +171,9 @@ endforeach()
 
 ordeal_optional_test(slurm tools/slurm unit ${CMAKE_CURRENT_SOURCE_DIR}/tools/slurm.sh)
 ordeal_optional_test(actionlint workflows/lint house ${CMAKE_CURRENT_SOURCE_DIR}/workflows/lint.sh)
+if(ORDEAL_MODULES)
+  ordeal_test(modules unit ${CMAKE_CURRENT_SOURCE_DIR}/modules.sh ${PROJECT_BINARY_DIR})
+endif()
 ordeal_test(test_setup unit ${CMAKE_CURRENT_SOURCE_DIR}/test_setup.sh)
 ordeal_test(installed_program unit
   ${CMAKE_CURRENT_SOURCE_DIR}/installed_program.sh ${PROJECT_BINARY_DIR})

@@ -2,7 +2,7 @@
 // and minimal. Checks all histories of up to 4 reads and writes against every model. Nightly runs
 // take several minutes and go up to the size that the atlas states.
 
-#include "checkers/classification/atlas.hpp"
+#include "checkers/atlas/atlas.hpp"
 
 #include <doctest/doctest.h>
 

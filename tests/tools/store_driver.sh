@@ -57,7 +57,7 @@ done
 
 # Requests that time out during the pause are executed afterwards, and so are their retries.
 for workload in log list-append; do
-  recorded --workload "$workload" "${level[@]}" --fault "{at: 200ms, pause: $port, resume_after: 1500ms}" \
+  recorded --workload "$workload" "${level[@]}" --fault "{at: 200ms, pause: $port, for: 1500ms}" \
     --timeout 300ms --retries 8 --for 500ms --output "retried-$workload"
   grep '^  retried' page
 done

@@ -3,6 +3,7 @@
 // docs/design/modules.md.
 
 #include <dlfcn.h>
+#include <fcntl.h>
 #include <signal.h>
 #include <spawn.h>
 #include <sys/auxv.h>
@@ -17,9 +18,11 @@
 #include <iostream>
 #include <string>
 #include <tuple>
+#include <utility>
 
+#include "tools/core/crash/watchdog.hpp"
 #include "tools/core/support/exit_code.hpp"
-#include "tools/core/support/module_notice.hpp"
+#include "tools/core/support/modules.hpp"
 #include "tools/main/entry_points.hpp"
 
 namespace ordeal {
@@ -34,37 +37,40 @@ std::int64_t modified_ns(const fs::path& file) {
   return status.st_mtim.tv_sec * 1'000'000'000 + status.st_mtim.tv_nsec;
 }
 
-// The file of this program when it started. The builder may replace it.
+void build_module(const std::string& module);
+
+// The state of this program when it started.
 struct Core {
   Core() {
     std::error_code error;
     file = fs::read_symlink("/proc/self/exe", error);
     if (error) file = fs::canonical(reinterpret_cast<const char*>(::getauxval(AT_EXECFN)), error);
     linked_ns = modified_ns(file);
+    tools::build_complete_program = [] {
+      static bool is_built = false;
+      if (!std::exchange(is_built, true)) build_module("all");
+    };
   }
 
   fs::path file;
-  std::int64_t linked_ns = 0;
+  std::int64_t linked_ns = 0;  // The builder may replace the file.
+  // A duplicate of standard error, which is redirected in workers and during a run.
+  int messages = ::fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 100);
 };
 const Core core;
 
 // No caller can do without the function that it called, so this ends the process.
 [[noreturn]] void fail_to_load(const std::string& module, const std::string& problem) {
   std::cout.flush();
-  std::cerr << "error[SIM003]: the module " << module << ' ' << problem << '\n';
+  ::dprintf(core.messages, "error[SIM003]: the module %s %s\n", module.c_str(), problem.c_str());
   ::_exit(static_cast<int>(tools::ExitCode::unavailable));
 }
 
-// Runs `builder`, with its output on stderr, and returns true if it succeeded. The watchdog's alarm
-// is held back meanwhile, because a build is not a stall.
-bool build_module(const char* builder, const std::string& module) {
-  std::cout.flush();
-  sigset_t alarm, before, none, all;
-  ::sigemptyset(&alarm);
-  ::sigaddset(&alarm, SIGALRM);
+// Runs `builder` and returns its wait status.
+int run_builder(const char* builder, const std::string& module) {
+  sigset_t none, all;
   ::sigemptyset(&none);
   ::sigfillset(&all);
-  ::sigprocmask(SIG_BLOCK, &alarm, &before);
   posix_spawnattr_t attributes;
   ::posix_spawnattr_init(&attributes);
   ::posix_spawnattr_setsigmask(&attributes, &none);
@@ -72,20 +78,37 @@ bool build_module(const char* builder, const std::string& module) {
   ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
   posix_spawn_file_actions_t actions;
   ::posix_spawn_file_actions_init(&actions);
-  ::posix_spawn_file_actions_adddup2(&actions, STDERR_FILENO, STDOUT_FILENO);
+  ::posix_spawn_file_actions_adddup2(&actions, core.messages, STDOUT_FILENO);
+  ::posix_spawn_file_actions_adddup2(&actions, core.messages, STDERR_FILENO);
   const char* arguments[] = {builder, "module", module.c_str(), tools::ModuleNotice::text().c_str(),
                              nullptr};
   pid_t child = 0;
-  int status = ::posix_spawn(&child, builder, &actions, &attributes,
-                             const_cast<char* const*>(arguments), environ);
-  if (status == 0) {
-    status = -1;
+  int status = W_EXITCODE(127, 0);
+  if (::posix_spawn(&child, builder, &actions, &attributes, const_cast<char* const*>(arguments),
+                    environ) == 0) {
     while (::waitpid(child, &status, 0) < 0 && errno == EINTR) continue;
   }
   ::posix_spawn_file_actions_destroy(&actions);
   ::posix_spawnattr_destroy(&attributes);
+  return status;
+}
+
+// Brings the module up to date if there is a builder. Ends the process if that fails.
+void build_module(const std::string& module) {
+  const char* builder = std::getenv(kBuilderVariable);
+  if (builder == nullptr) return;
+  std::cout.flush();
+  sigset_t alarm, before;  // A build is not a stall, so the watchdog's alarm must wait.
+  ::sigemptyset(&alarm);
+  ::sigaddset(&alarm, SIGALRM);
+  ::sigprocmask(SIG_BLOCK, &alarm, &before);
+  const int status = run_builder(builder, module);
   ::sigprocmask(SIG_SETMASK, &before, nullptr);
-  return status == 0;
+  if (status == 0) return;
+  if (const int signal = tools::Watchdog::interrupted()) {
+    ::_exit(static_cast<int>(tools::interrupted_by(signal)));
+  }
+  fail_to_load(module, "was not built");
 }
 
 // Returns the handle of the module, such as "algorithms/raft", after building it if necessary.
@@ -94,8 +117,7 @@ void* load_module(const std::string& module) {
   std::ranges::replace(name, '/', '_');
   const fs::path file = core.file.parent_path().parent_path() / "modules" / name;
   if (void* loaded = ::dlopen(file.c_str(), RTLD_NOW | RTLD_NOLOAD)) return loaded;
-  const char* builder = std::getenv(tools::kModuleBuilderVariable);
-  if (builder != nullptr && !build_module(builder, module)) fail_to_load(module, "was not built");
+  build_module(module);
   const std::string advice = "; build it with: ./dev module " + module;
   if (modified_ns(core.file) != core.linked_ns) {
     fail_to_load(module, "is for a newer build of sim than this process; run the command again");

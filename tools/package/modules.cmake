@@ -99,6 +99,7 @@ function(ordeal_module folder)
   add_library(module_${id} SHARED $<TARGET_OBJECTS:${objects}>)
   set_target_properties(module_${id} PROPERTIES OUTPUT_NAME ${id} PREFIX "" LINKER_LANGUAGE CXX
     LIBRARY_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/modules LINK_DEPENDS $<TARGET_FILE:ordeal_modular>)
+  add_dependencies(module_${id} ordeal_modular)
   foreach(needed IN LISTS given_NEEDS)
     string(REPLACE / _ needed module_${needed})
     get_target_property(packages ${needed} ORDEAL_PACKAGES)

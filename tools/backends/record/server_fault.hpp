@@ -24,7 +24,7 @@ struct ServerFaultKind {
   enum class Action { pause, kill, shut_down, cut };
   std::string_view name;
   Action action;
-  std::string_view duration_key;  ///< as in scenarios: "restart_after"
+  std::string_view old_duration_key;  ///< the name of `for` in version 0.2: "restart_after"
 };
 
 std::span<const ServerFaultKind> server_fault_kinds();

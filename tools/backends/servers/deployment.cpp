@@ -1,10 +1,10 @@
 #include "tools/backends/servers/deployment.hpp"
 
 #include <csignal>
-#include <filesystem>
 #include <stdexcept>
 
 #include "sim/process/host.hpp"
+#include "tools/core/support/modules.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -37,7 +37,7 @@ std::optional<std::string> group_field(const std::vector<PlaceholderScope>& memb
 std::optional<std::string> placeholder_value(const std::string& placeholder,
                                              const std::vector<NodeGroup>& groups,
                                              const PlaceholderScope& scope) {
-  if (placeholder == "sim") return std::filesystem::read_symlink("/proc/self/exe");
+  if (placeholder == "sim") return complete_program();
   const std::size_t dot = placeholder.find('.');
   if (dot == std::string::npos) return field_of(scope, placeholder);
   const std::string owner = placeholder.substr(0, dot), field = placeholder.substr(dot + 1);

@@ -8,6 +8,7 @@
 #include "tools/backends/host/search_path.hpp"
 #include "tools/core/cli/child_modes.hpp"
 #include "tools/core/run/node_errors.hpp"
+#include "tools/core/support/modules.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -31,7 +32,8 @@ Arguments paths_in(const Variables& variables) {
 Deployment with_driver_command(Deployment deployment, const std::string& workload) {
   ClientProgram& client = deployment.client;
   if (client.urls.empty()) return deployment;
-  client.command = {expand_placeholders("{sim}", {}, {}), kDriverFlag, workload, client.isolation};
+  client.command = {std::filesystem::read_symlink("/proc/self/exe"), kDriverFlag, workload,
+                    client.isolation};
   return deployment;
 }
 
@@ -45,15 +47,19 @@ std::vector<Arguments> command_lines(const Deployment& deployment) {
     for (const auto& [role, probe] : group.roles) lines.push_back(probe.command);
     for (const auto& [name, command] : group.versions) lines.push_back(command);
   }
-  const std::string own_program = expand_placeholders("{sim}", {}, {});
-  for (Arguments& line : lines) std::ranges::replace(line, std::string("{sim}"), own_program);
-  // In a checkout, this program loads its drivers and commands from a folder beside its own.
-  const auto runs_own_program = [&](const Arguments& line) {
-    return std::ranges::count(line, own_program) != 0;
-  };
-  if (std::ranges::any_of(lines, runs_own_program)) {
-    lines.push_back({std::filesystem::path(own_program).parent_path().parent_path() / "modules"});
+  const std::filesystem::path sim = complete_program();
+  bool runs_sim = false;
+  for (Arguments& line : lines) {
+    for (std::string& argument : line) {
+      runs_sim = runs_sim || argument.find("{sim}") != std::string::npos;
+      if (argument == "{sim}") argument = sim;
+    }
   }
+  if (build_complete_program == nullptr) return lines;
+  if (runs_sim) build_complete_program();
+  // The built-in drivers are a module, which the scenario's validation has built.
+  if (!deployment.client.urls.empty())
+    lines.push_back({sim.parent_path().parent_path() / "modules"});
   return lines;
 }
 

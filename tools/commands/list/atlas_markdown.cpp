@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/classification/atlas.hpp"
+#include "checkers/atlas/atlas.hpp"
 #include "checkers/registry/checker_names.hpp"
 #include "checkers/transactions/lattice.hpp"
 #include "tools/commands/list/lanes_text.hpp"

@@ -2,7 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "checkers/classification/atlas.hpp"
+#include "checkers/atlas/atlas.hpp"
 #include "checkers/transactions/lattice.hpp"
 #include "tools/commands/list/lanes_text.hpp"
 

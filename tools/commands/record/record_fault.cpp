@@ -42,7 +42,7 @@ int read_shutdown_signal(Document& document, const Value& value) {
   return choice ? kShutdownSignals[std::ranges::find(names, *choice) - names.begin()].second : 0;
 }
 
-// Reads the syntax of scenarios: {at: 5s, crash: [6379, 6380], restart_after: 1s}.
+// Reads the syntax of scenarios: {at: 5s, crash: [6379, 6380], for: 1s}.
 std::optional<UsageError> read_fault_map(FaultFlags& flags) {
   Document document(SourceText("--fault", flags.fault), {});
   if (!document.has_tree()) return first_error_in("--fault", document);
@@ -55,7 +55,9 @@ std::optional<UsageError> read_fault_map(FaultFlags& flags) {
     return UsageError{"CLI006",
                       "--fault: a fault of a real server has one of: " + comma_list(names)};
   }
-  const std::string name(kind->name), duration_key(kind->duration_key);
+  const std::string name(kind->name), old_key(kind->old_duration_key);
+  const bool has_old_key = document.root().find(old_key) && !document.root().find("for");
+  const std::string duration_key = has_old_key ? old_key : "for";
   Args known = {name, "at", duration_key};
   if (kind->action == ServerFaultKind::Action::shut_down) known.emplace_back("signal");
   const Fields fields(document, document.root(), "this fault", KeySet::of_other_format(known));

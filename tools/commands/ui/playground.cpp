@@ -81,17 +81,17 @@ SetOption expectation_of(const RunResult& result) {
 Json Playground::catalog() const {
   if (base_) return {{"scenario", base_->scenario.name}};
   Json protocols = Json::array();
-  for (const protocols::ProtocolEntry& entry : specs_) {
-    const protocols::ProtocolSpec& spec = entry.get();
-    Json variants = Json::array();
-    for (const protocols::VariantSpec& variant : spec.variants)
-      variants.push_back({{"name", variant.name}, {"about", variant.about}});
-    protocols.push_back({{"name", spec.name},
-                         {"about", spec.about},
-                         {"count", default_node_count(spec)},
-                         {"variants", variants}});
-  }
+  for (const protocols::ProtocolEntry& entry : specs_) protocols.push_back(entry.name);
   return {{"protocols", protocols}};
+}
+
+std::optional<Json> Playground::describe(const std::string& protocol) const {
+  const protocols::ProtocolSpec* spec = protocols::find_protocol(specs_, protocol);
+  if (spec == nullptr) return std::nullopt;
+  Json variants = Json::array();
+  for (const protocols::VariantSpec& variant : spec->variants)
+    variants.push_back({{"name", variant.name}, {"about", variant.about}});
+  return Json{{"about", spec->about}, {"count", default_node_count(*spec)}, {"variants", variants}};
 }
 
 std::string Playground::base_text(const Json& request) const {

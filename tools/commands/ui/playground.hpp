@@ -30,8 +30,10 @@ class Playground {
   Playground(protocols::ProtocolCatalog specs, std::optional<ValidatedScenario> base)
       : specs_(std::move(specs)), base_(std::move(base)) {}
 
-  /// Returns the name of the base scenario, or else the protocols and their variants.
+  /// Returns the name of the base scenario, or else the names of the protocols.
   Json catalog() const;
+  /// Returns a protocol's description, default size and variants, or nullopt if it is unknown.
+  std::optional<Json> describe(const std::string& protocol) const;
   /// Returns the state at `now`, the checks up to then, and everything that happens until `until`.
   Json frame(const Json& request) const;
   /// Writes the scenario to a new file in `folder`, with the `expect` that it meets. Returns its

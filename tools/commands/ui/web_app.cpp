@@ -143,6 +143,10 @@ HttpResponse WebApp::route(const HttpRequest& request, const std::string& path) 
   if (path == "ui.css") return {200, "text/css", common_css() + std::string(kUiStyle)};
   if (path == "ui.js") return {200, "text/javascript; charset=utf-8", std::string(kUiScript)};
   if (path == "catalog") return json(playground_.catalog());
+  if (path.starts_with("protocol/")) {
+    const std::optional<Json> protocol = playground_.describe(path.substr(path.find('/') + 1));
+    return protocol ? json(*protocol) : http_error(404, "there is no such protocol");
+  }
   if (path == "campaign") return json(read_campaign(runs_));
   if (path.starts_with("report/")) return report(path.substr(path.find('/') + 1));
   return http_error(404, "there is no such page");

@@ -13,7 +13,7 @@
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/support/comma_list.hpp"
 #include "tools/core/support/log.hpp"
-#include "tools/core/support/module_notice.hpp"
+#include "tools/core/support/modules.hpp"
 #include "tools/core/support/printable.hpp"
 #include "tools/core/support/shell_quote.hpp"
 #include "tools/core/support/suggest.hpp"

@@ -8,7 +8,7 @@
 #include "tools/core/report/violation_context.hpp"
 #include "tools/core/run/crash_codes.hpp"
 #include "tools/core/support/atomic_file.hpp"
-#include "tools/core/support/module_notice.hpp"
+#include "tools/core/support/modules.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/suggest.hpp"
 #include "tools/core/support/usage_error.hpp"

@@ -144,19 +144,23 @@ async function save() {
 
 function setUpPlayground(catalog) {
   const { protocol, variant, count } = byId("setup").elements;
-  const chosen = () => catalog.protocols.find(({ name }) => name === protocol.value);
-  const onChange = (event) => {
-    if (catalog.protocols && event.target === protocol) {
+  let chosen = null;
+  // In a checkout, the server may have to build a protocol before it can describe it.
+  const describe = async (isNewProtocol) => {
+    if (isNewProtocol) {
+      chosen = await request(`protocol/${protocol.value}`);
       variant.replaceChildren(html("option", { value: "none" }, "correct"),
-        ...chosen().variants.map(({ name }) => html("option", {}, name)));
-      count.value = chosen().count;
+        ...chosen.variants.map(({ name }) => html("option", {}, name)));
+      count.value = chosen.count;
     }
-    if (catalog.protocols)
-      byId("about").textContent = (chosen().variants.find(({ name }) => name === variant.value) ?? chosen()).about;
+    byId("about").textContent = (chosen.variants.find(({ name }) => name === variant.value) ?? chosen).about;
+  };
+  const onChange = (event) => {
+    if (catalog.protocols) enqueue(() => describe(event.target === protocol));
     startOver();
   };
   if (catalog.protocols) {
-    protocol.append(...catalog.protocols.map(({ name }) => html("option", {}, name)));
+    protocol.append(...catalog.protocols.map((name) => html("option", {}, name)));
   } else {
     for (const field of [protocol, variant, count]) field.parentElement.hidden = true;
     Object.assign(byId("base-name"), { hidden: false, textContent: catalog.scenario });

@@ -1,4 +1,4 @@
-#include "checkers/classification/atlas.hpp"
+#include "checkers/atlas/atlas.hpp"
 
 #include <algorithm>
 #include <array>

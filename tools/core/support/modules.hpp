@@ -1,6 +1,8 @@
 #pragma once
-// Lets a command show a result before the user has to wait for a module to be built.
+// Declares the little that the tools must know about modules that are built on demand. See
+// docs/design/modules.md.
 
+#include <filesystem>
 #include <string>
 #include <utility>
 
@@ -25,5 +27,15 @@ class ModuleNotice {
  private:
   static inline std::string text_;
 };
+
+/// Builds the program `sim`, which contains every module. Null unless this program loads modules.
+inline void (*build_complete_program)() = nullptr;
+
+/// Returns the path of a program that has every command and protocol, for a child process that
+/// cannot build modules. Call build_complete_program, if it is set, before running it.
+inline std::filesystem::path complete_program() {
+  std::filesystem::path own = std::filesystem::read_symlink("/proc/self/exe");
+  return build_complete_program != nullptr ? own.replace_filename("sim") : own;
+}
 
 }  // namespace ordeal::tools
