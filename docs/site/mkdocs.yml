@@ -91,6 +91,7 @@ nav:
       - C++ API: api/index.html
   - Design:
       - design/architecture.md
+      - design/modules.md
       - design/determinism.md
       - design/crashes.md
       - design/composition.md

@@ -10,7 +10,7 @@ inputs:
     description: The public repository that holds Ordeal, as OWNER/NAME or as a Git URL.
     default: ''
   ref:
-    description: The tag, branch or commit of that repository. A tag such as v0.2.0 may have a release.
+    description: The tag, branch or commit of that repository. A tag such as v0.3.0 may have a release.
     default: ''
   library:
     description: If true, also installs the compiler and the libraries for find_package(ordeal).

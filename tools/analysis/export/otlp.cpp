@@ -24,7 +24,7 @@
 #include <vector>
 
 #include "sim/core/hash.hpp"
-#include "tools/analysis/service_spans/service_spans.hpp"
+#include "tools/analysis/export/service_spans.hpp"
 #include "tools/core/run/run_record.hpp"
 #include "tools/core/run/workload.hpp"
 

@@ -5,7 +5,7 @@
 // are work for a client that has left; they follow in lines of their own. As in a real system, a
 // span is lost if its process crashes first.
 
-#include "tools/analysis/service_spans/service_spans.hpp"
+#include "tools/analysis/export/service_spans.hpp"
 
 #include <map>
 

@@ -7,6 +7,7 @@
 #include "protocols/api/settings.hpp"
 #include "tools/backends/maelstrom/exec_client.hpp"
 #include "tools/backends/maelstrom/operator_request.hpp"
+#include "tools/backends/maelstrom/program_properties.hpp"
 #include "tools/backends/maelstrom/services.hpp"
 #include "tools/backends/maelstrom/stale_program.hpp"
 #include "tools/backends/maelstrom/topology.hpp"
@@ -14,7 +15,6 @@
 #include "tools/backends/maelstrom/untraced_program.hpp"
 #include "tools/core/scenario/backends.hpp"
 #include "tools/core/support/comma_list.hpp"
-#include "tools/course/checks/program_properties.hpp"
 
 namespace ordeal::tools {
 namespace {

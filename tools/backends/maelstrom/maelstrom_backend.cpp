@@ -8,12 +8,12 @@
 #include "sim/process/host.hpp"
 #include "tools/backends/maelstrom/exec_program.hpp"
 #include "tools/backends/maelstrom/exec_protocol.hpp"
+#include "tools/backends/maelstrom/program_properties.hpp"
 #include "tools/core/scenario/backends.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/protocol_backend.hpp"
 #include "tools/core/scenario/values.hpp"
-#include "tools/course/checks/program_properties.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -1,4 +1,4 @@
-#include "tools/course/checks/program_properties.hpp"
+#include "tools/backends/maelstrom/program_properties.hpp"
 
 #include <map>
 
