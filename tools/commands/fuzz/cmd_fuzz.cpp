@@ -18,7 +18,7 @@ std::optional<UsageError> read_fuzz_flags(Invocation call, RunFlags& flags) {
     return UsageError{"CLI007", std::string(prints ? "--print" : "--decisions") +
                                     " shows one run: choose it with --seed N"};
   }
-  if (prints && flags.format == Format::json) {
+  if (prints && flags.format != Format::human) {
     return UsageError{"CLI007", "--print and --json exclude each other"};
   }
   const auto faults = call.value(flag::kFaults);

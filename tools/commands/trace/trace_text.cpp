@@ -93,11 +93,13 @@ class TraceFormatter {
     return events;
   }
 
-  // Returns true if the earlier of the two events of `between` happened before the later one.
-  bool is_between_ordered() const {
-    const auto [first, second] = std::minmax(requested_.between->first, requested_.between->second);
-    return causality_.is_counted(first) && causality_.is_counted(second) &&
-           causality_.happened_before(first, second);
+  // Returns the causal relation of the first event of `between` to the second.
+  const char* relation_between() const {
+    const auto [first, second] = *requested_.between;
+    if (!causality_.is_counted(first) || !causality_.is_counted(second)) return "none";
+    if (first == second) return "same";
+    if (causality_.happened_before(first, second)) return "before";
+    return causality_.happened_before(second, first) ? "after" : "concurrent";
   }
 
   void add_json_event(std::string& text, std::uint64_t index) const {
@@ -124,7 +126,7 @@ class TraceFormatter {
     }
     head += "],";
     if (requested_.between)
-      head += std::string("\"happened_before\":") + (is_between_ordered() ? "true," : "false,");
+      head += std::string("\"relation\":\"") + relation_between() + "\",";
     return head + "\"events\":[\n" + events + "]}\n";
   }
 
