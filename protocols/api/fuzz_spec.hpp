@@ -99,10 +99,10 @@ struct FuzzSpec {
   /// Sizes of the other ProtocolSpec::groups, by name. A group that is not listed has a size near
   /// its default.
   std::map<std::string, std::vector<std::size_t>> group_sizes;
-  /// Settings that are not listed, or whose ProtocolSpec::prerequisites are unmet, keep their
+  /// Settings that are not listed, or whose SettingSpec::prerequisites are unmet, keep their
   /// defaults.
   std::vector<FuzzSetting> settings;
-  /// If empty, all of ProtocolSpec::workloads are used, with their default checkers.
+  /// If empty, all of ClientSupport::workloads are used, with their default checkers.
   std::vector<FuzzWorkload> workloads;
   std::vector<FuzzCommand> commands;
   /// A run has one of those whose conditions hold.

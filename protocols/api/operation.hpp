@@ -80,7 +80,7 @@ struct Operation {
   std::string through{};
   std::string name{};  ///< The function's name for Function::other, e.g. "reserve".
   /// If not nil, these replace `value` and `expected` with values that are not integers. They are
-  /// always nil unless ProtocolSpec::accepts_text_values is set.
+  /// always nil unless ClientSupport::accepts_text_values is set.
   Value argument{};
   Value expected_argument{};
 

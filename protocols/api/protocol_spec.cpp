@@ -4,22 +4,17 @@
 
 namespace ordeal::protocols {
 
-const std::vector<sim::NodeId>& Cluster::group(const std::string& name) const {
-  const auto found = groups.find(name);
-  sim::require(found != groups.end(), "ProtocolSpec::groups must declare each node group");
-  return found->second;
-}
-
-bool Cluster::is_in(const std::string& name, sim::NodeId node) const {
-  return std::ranges::find(group(name), node) != group(name).end();
-}
-
-std::vector<sim::NodeId> Cluster::all_nodes() const {
-  if (groups.empty()) return nodes;
-  std::vector<sim::NodeId> all;
-  for (const auto& [name, members] : groups) all.insert(all.end(), members.begin(), members.end());
-  std::ranges::sort(all);
-  return all;
+std::vector<Prerequisite> prerequisites_of(const ProtocolSpec& spec, const std::string& name) {
+  for (const SettingSpec& setting : spec.settings) {
+    if (setting.name == name) return setting.prerequisites;
+  }
+  for (const VariantSpec& variant : spec.variants) {
+    if (variant.name == name) return variant.prerequisites;
+  }
+  for (const auto& [kind, prerequisite] : spec.clients.prerequisites) {
+    if ("workload " + kind == name) return {prerequisite};
+  }
+  return {};
 }
 
 std::vector<std::string> names_enabled_by(const ProtocolSpec& spec, const Settings& settings,
@@ -31,7 +26,7 @@ std::vector<std::string> names_enabled_by(const ProtocolSpec& spec, const Settin
     const std::string& value = found == settings.end() ? setting->default_value : found->second;
     return conditional.value.empty() ? value != setting->default_value : value == conditional.value;
   };
-  for (const ConditionalNames& conditional : spec.conditional_names) {
+  for (const ConditionalNames& conditional : spec.vocabulary.conditional_names) {
     if (is_enabled(conditional)) continue;
     std::erase_if(names, [&](const std::string& name) {
       return std::ranges::find(conditional.names, name) != conditional.names.end();

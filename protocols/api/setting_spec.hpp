@@ -1,6 +1,6 @@
 #pragma once
-// Describes the settings of a protocol to the tools. Protocols generate these descriptions from a
-// typed table; see settings.hpp.
+// Describes the settings and variants of a protocol to the tools. Protocols generate these
+// descriptions from typed tables; see settings.hpp and variant.hpp.
 
 #include <cstdint>
 #include <map>
@@ -25,6 +25,22 @@ enum class SettingKind : std::uint8_t {
   text,            ///< Any nonempty text; ProtocolSpec::validate_settings may restrict it.
 };
 
+/// A condition without which a setting or a variant has no effect. A scenario that uses either
+/// without meeting all of its prerequisites gets a warning.
+struct Prerequisite {
+  std::string key;  ///< A setting's name, kNeedsWorkload or kNeedsCommand.
+  /// The values of `key` that satisfy the prerequisite. One of:
+  /// - a single value, such as "on";
+  /// - alternatives, such as "set|sequence";
+  /// - a negation, such as "!0s" for any value except 0s;
+  /// - empty, for any value except the setting's default.
+  std::string values;
+};
+/// Prerequisite::key for the kind of the workload.
+inline constexpr const char* kNeedsWorkload = "workload.kind";
+/// Prerequisite::key for an admin command that a step of the scenario's script issues.
+inline constexpr const char* kNeedsCommand = "operator";
+
 /// Describes one setting of a protocol.
 struct SettingSpec {
   std::string name;  ///< E.g. "election_timeout".
@@ -35,9 +51,17 @@ struct SettingSpec {
   /// True if the value may differ between the servers of a real cluster, and between the runs of
   /// one server. See Setting::tunable().
   bool is_tunable = false;
+  std::vector<Prerequisite> prerequisites = {};
 
   /// Returns true if `text` is a valid value of this setting.
   bool accepts(const std::string& text) const;
+};
+
+/// Declares a broken variant: the protocol with one rule deliberately omitted.
+struct VariantSpec {
+  std::string name;   ///< E.g. "read_without_heartbeat".
+  std::string about;  ///< Describes the omitted rule and the consequence.
+  std::vector<Prerequisite> prerequisites = {};
 };
 
 }  // namespace ordeal::protocols

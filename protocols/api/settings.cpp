@@ -107,9 +107,34 @@ Setting Setting::on_off(std::string_view name, bool& variable, std::string_view 
   return choice(name, variable, {{"off", false}, {"on", true}}, about);
 }
 
-void Setting::add_choice(std::string_view name, bool is_default) {
-  choices_.push_back(name);
-  if (is_default) default_choice_ = name;
+void Setting::add_choice(Choice choice, bool is_default) {
+  choices_.push_back(choice);
+  if (is_default) default_choice_ = choice.name;
+}
+
+std::string Setting::text_of(std::int64_t number) const {
+  if (kind_ <= SettingKind::timeout_range) return sim::duration_text(sim::Duration(number));
+  if (kind_ == SettingKind::count) return std::to_string(number);
+  if (kind_ == SettingKind::percent) return std::to_string(number) + '%';
+  if (kind_ == SettingKind::flag) return number != 0 ? "true" : "false";
+  const auto found = std::ranges::find(choices_, number, &Choice::number);
+  sim::require(found != choices_.end(), "needs() takes an alternative of the setting");
+  return std::string(found->name);
+}
+
+std::vector<Prerequisite> Setting::prerequisites(const std::vector<Need>& needs,
+                                                 const std::vector<Setting>& table) {
+  std::vector<Prerequisite> all;
+  for (const Need& need : needs) {
+    all.push_back({std::string(need.key), std::string(need.text)});
+    if (need.variable == nullptr) continue;
+    const auto setting = std::ranges::find(table, need.variable, &Setting::variable_);
+    sim::require(setting != table.end(), "needs() takes a variable that is bound to a setting");
+    all.back().key = setting->name_;
+    for (std::size_t i = 0; i < need.value_count; ++i)
+      all.back().values += (i == 0 ? "" : "|") + setting->text_of(need.values[i]);
+  }
+  return all;
 }
 
 std::string Setting::default_text() const {
@@ -158,16 +183,17 @@ bool Setting::assign(const std::string& text) const {
     case SettingKind::choice:
       break;
   }
-  const auto found = std::ranges::find(choices_, std::string_view(text));
+  const auto found = std::ranges::find(choices_, std::string_view(text), &Choice::name);
   if (found == choices_.end()) return false;
   select_(static_cast<std::size_t>(found - choices_.begin()));
   return true;
 }
 
-SettingSpec Setting::spec() const {
+SettingSpec Setting::spec(const std::vector<Setting>& table) const {
   SettingSpec result{std::string(name_), kind_, default_text(), std::string(about_)};
-  result.choices.assign(choices_.begin(), choices_.end());
+  for (const Choice& choice : choices_) result.choices.emplace_back(choice.name);
   result.is_tunable = is_tunable_;
+  result.prerequisites = prerequisites(needs_, table);
   sim::require(result.accepts(result.default_value), "the default of a setting is a valid value");
   return result;
 }
@@ -181,7 +207,7 @@ void Setting::read(const Settings& values) const {
 std::vector<SettingSpec> setting_specs(const std::vector<Setting>& settings) {
   std::vector<SettingSpec> specs;
   specs.reserve(settings.size());
-  for (const Setting& setting : settings) specs.push_back(setting.spec());
+  for (const Setting& setting : settings) specs.push_back(setting.spec(settings));
   return specs;
 }
 

@@ -16,6 +16,8 @@
 //   }
 //   spec.settings = setting_specs(settings);
 //   const Options options = parse_settings(settings, cluster.settings);
+//
+// See needs.hpp for prerequisites, and variant.hpp for a protocol that also has broken variants.
 
 #include <cstdint>
 #include <functional>
@@ -25,6 +27,7 @@
 #include <utility>
 #include <vector>
 
+#include "protocols/api/needs.hpp"
 #include "protocols/api/setting_spec.hpp"
 #include "sim/core/distribution.hpp"
 #include "sim/core/time.hpp"
@@ -40,7 +43,7 @@ struct Alternative {
 
 /// A setting bound to a variable, whose initial value is the default. There is one factory for each
 /// SettingKind. A Setting refers to its variable and to all strings, which must outlive it.
-class Setting {
+class Setting : public WithNeeds<Setting> {
  public:
   static Setting duration(std::string_view name, sim::Duration& variable, std::string_view about);
   static Setting timeout(std::string_view name, sim::Duration& variable, std::string_view about);
@@ -62,7 +65,10 @@ class Setting {
                         std::string_view about) {
     Setting setting(name, SettingKind::choice, &variable, about);
     for (const Alternative<T>& alternative : alternatives) {
-      setting.add_choice(alternative.name, alternative.value == variable);
+      Choice choice{alternative.name};
+      if constexpr (std::is_integral_v<T> || std::is_enum_v<T>)
+        choice.number = Need::number_of(alternative.value);
+      setting.add_choice(choice, alternative.value == variable);
     }
     setting.select_ = [&variable, list = std::move(alternatives)](std::size_t index) {
       variable = list[index].value;
@@ -83,16 +89,25 @@ class Setting {
   }
 
   /// Returns the description of this setting, with the variable's initial value as the default.
-  /// REQUIRES: read() has not been called.
-  SettingSpec spec() const;
+  /// `table` holds the settings that it needs. REQUIRES: read() has not been called.
+  SettingSpec spec(const std::vector<Setting>& table) const;
+  /// Translates `needs`, which refer to the variables of `table`, into text.
+  static std::vector<Prerequisite> prerequisites(const std::vector<Need>& needs,
+                                                 const std::vector<Setting>& table);
   /// Assigns this setting's entry in `values`, if there is one, to the variable. The scenario
   /// parser has validated the entry; an invalid one fails a require() check.
   void read(const Settings& values) const;
 
  private:
+  struct Choice {
+    std::string_view name;
+    std::int64_t number = 0;  // See Need::number_of().
+  };
+
   Setting(std::string_view name, SettingKind kind, void* variable, std::string_view about)
       : name_(name), kind_(kind), variable_(variable), about_(about) {}
-  void add_choice(std::string_view name, bool is_default);
+  void add_choice(Choice choice, bool is_default);
+  std::string text_of(std::int64_t number) const;
   std::string default_text() const;
   bool assign(const std::string& text) const;
 
@@ -102,7 +117,7 @@ class Setting {
   std::string_view about_;
   bool is_tunable_ = kind_ <= SettingKind::timeout_range;
   // For SettingKind::choice only:
-  std::vector<std::string_view> choices_;
+  std::vector<Choice> choices_;
   std::string_view default_choice_;
   std::function<void(std::size_t)> select_;  // Assigns the alternative with the given index.
 };

@@ -97,7 +97,7 @@ std::vector<std::string> names_of(sim::Handles<Messages...>) {
 }  // namespace simple_protocol_detail
 
 /// Returns the names of the messages that `Program` handles, followed by those of their replies.
-/// Assign them to ProtocolSpec::messages, so that `timing: triggers` injects faults at messages.
+/// Assign them to Vocabulary::messages, so that `timing: triggers` injects faults at messages.
 template <class Program>
 std::vector<std::string> handled_messages() {
   return simple_protocol_detail::names_of(typename Program::Handles{});
@@ -112,7 +112,7 @@ ProtocolSpec simple_protocol(std::string name, std::string about,
   ProtocolSpec spec;
   spec.name = std::move(name);
   spec.about = std::move(about);
-  spec.workloads = std::move(workloads);
+  spec.clients.workloads = std::move(workloads);
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     if constexpr (std::is_constructible_v<Program, sim::Node&, const ClusterInfo&>) {
       return sim::runs<Program>(ClusterInfo{cluster.nodes, cluster.variant, cluster.settings});

@@ -47,7 +47,7 @@ Outcome RemoteClient::perform(const Operation& operation) {
 
 std::string RemoteClient::run_command(const Command& command) {
   std::string refusal;
-  run_on_fiber([&] { refusal = spec_.run_command(host_.cluster(), host_.node(), command); });
+  run_on_fiber([&] { refusal = spec_.admin.run_command(host_.cluster(), host_.node(), command); });
   return refusal;
 }
 

@@ -24,7 +24,7 @@ class RemoteClient {
   /// then throws too.
   Outcome perform(const Operation& operation);
 
-  /// Issues an admin command, and returns or fails as ProtocolSpec::run_command and perform() do.
+  /// Issues an admin command, and returns or fails as AdminCommands::run_command and perform() do.
   /// REQUIRES: the command is CommandSpec::is_remote, and has valid arguments.
   std::string run_command(const Command& command);
 

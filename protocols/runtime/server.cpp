@@ -113,7 +113,8 @@ class Server {
     host_.reactor().catch_stop_signals();
     node_.disk().mount(directory_);
     node_.set_factory(spec.boot(host_.cluster(), node_.id()));
-    const std::string unit = spec.role_number.empty() ? "" : ", " + spec.role_number + ' ';
+    const std::string unit =
+        spec.vocabulary.role_number.empty() ? "" : ", " + spec.vocabulary.role_number + ' ';
     world_.watch_roles([unit](sim::Node& node) {
       write_log(Severity::info,
                 "became " + node.role() +

@@ -115,6 +115,31 @@ TEST_CASE("every protocol declares its settings and variants accurately") {
   CHECK(find_protocol(registry(), "no such protocol") == nullptr);
 }
 
+bool is_declared(const ProtocolSpec& spec, const std::string& key, const std::string& value) {
+  if (key == kNeedsWorkload) return std::ranges::count(spec.clients.workloads, value) == 1;
+  if (key == kNeedsCommand)
+    return std::ranges::count(spec.admin.commands, value, &CommandSpec::name) == 1;
+  const auto setting = std::ranges::find(spec.settings, key, &SettingSpec::name);
+  return setting != spec.settings.end() && setting->accepts(value);
+}
+
+TEST_CASE("prerequisites refer to declared settings, workloads and commands") {
+  for (const ProtocolSpec& spec : registry()) {
+    CAPTURE(spec.name);
+    std::vector<Prerequisite> all;
+    for (const SettingSpec& setting : spec.settings)
+      all.insert(all.end(), setting.prerequisites.begin(), setting.prerequisites.end());
+    for (const VariantSpec& variant : spec.variants)
+      all.insert(all.end(), variant.prerequisites.begin(), variant.prerequisites.end());
+    for (const auto& [kind, prerequisite] : spec.clients.prerequisites) all.push_back(prerequisite);
+    for (const Prerequisite& prerequisite : all) {
+      std::istringstream values(prerequisite.values.substr(prerequisite.values.starts_with('!')));
+      for (std::string value; std::getline(values, value, '|');)
+        CHECK_MESSAGE(is_declared(spec, prerequisite.key, value), prerequisite.key, ": ", value);
+    }
+  }
+}
+
 TEST_CASE("conditional names refer to declared names and settings of their protocol") {
   const auto has = [](const auto& list, const std::string& name) {
     return std::ranges::find(list, name) != list.end();

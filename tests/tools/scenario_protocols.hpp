@@ -55,8 +55,7 @@ inline std::vector<ordeal::protocols::ProtocolSpec> specs() {
   registers.unsupported_functions = {"cas"};
   registers.roles = {{"keeper"}};
   registers.client = raft.client;
-  registers.variants = {{"skip_a_copy", ""}};
-  registers.prerequisites = {{{"skip_a_copy"}, "copies", "!1"}};
+  registers.variants = {{"skip_a_copy", "", {{"copies", "!1"}}}};
   protocols::ProtocolSpec gossip;
   gossip.name = "gossip";
   return {raft, registers, gossip};

@@ -6,61 +6,60 @@
 #include "protocols/algorithms/atomic_commit/coordinator.hpp"
 #include "protocols/algorithms/atomic_commit/properties.hpp"
 #include "protocols/algorithms/atomic_commit/site.hpp"
-#include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/lib/state_cell.hpp"
 
 namespace ordeal::protocols::atomic_commit {
 namespace {
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"timeout_is_yes",
-        "the coordinator counts a timeout as a yes vote: the participant may have nothing to "
-        "commit"},
-       &Rules::timeout_is_no},
-      {{"vote_after_no",
-        "a participant forgets that it aborted a transaction and votes yes when the request is "
-        "repeated"},
-       &Rules::abort_is_final},
-      {{"state_without_sync",
-        "a participant reports its state before syncing it: after a crash it is in a different "
-        "state"},
-       &Rules::state_is_synced},
-      {{"skip_prepare_to_commit",
-        "the coordinator commits as soon as all votes are yes: participants that miss the decision "
-        "take over and abort"},
-       &Rules::all_prepare_first},
-      {{"trust_restarted_state",
-        "in three-phase commit, a restarted participant's stale state determines the outcome, "
-        "which may contradict the earlier one"},
-       &Rules::survivors_decide},
-      {{"disjoint_quorums",
-        "the abort quorum is one participant too small: one side commits and the other aborts"},
-       &Rules::quorums_intersect},
-      {{"prepare_both_outcomes",
-        "a participant that is prepared to commit also prepares to abort, and counts in both "
-        "quorums"},
-       &Rules::prepares_one_outcome},
-      {{"abort_unprepared",
-        "a backup coordinator aborts without a prepare-to-abort round: another coordinator may "
-        "commit"},
-       &Rules::abort_is_prepared},
-      {{"break_promises",
-        "an acceptor accepts an old leader's proposal after promising a higher ballot"},
-       &Rules::promise_is_kept},
-      {{"share_ballots",
-        "an acceptor promises the same ballot to two leaders: they get different votes chosen"},
-       &Rules::ballot_is_unique},
-      {{"ignore_accepted_votes",
-        "a new leader proposes abort without checking which votes were accepted"},
-       &Rules::adopts_accepted_votes},
-      {{"presume_yes", "a new leader counts a vote that no acceptor reports as a yes"},
-       &Rules::unreported_vote_is_no},
-      {{"accept_without_sync", "an acceptor acknowledges votes before syncing them"},
-       &Rules::acceptor_is_synced},
+std::vector<Variant> variants(Options& options) {
+  return {
+      Variant("timeout_is_yes", options.rules.timeout_is_no,
+              "the coordinator counts a timeout as a yes vote: the participant may have nothing to "
+              "commit"),
+      Variant("vote_after_no", options.rules.abort_is_final,
+              "a participant forgets that it aborted a transaction and votes yes when the request "
+              "is repeated"),
+      Variant("state_without_sync", options.rules.state_is_synced,
+              "a participant reports its state before syncing it: after a crash it is in a "
+              "different state"),
+      Variant("skip_prepare_to_commit", options.rules.all_prepare_first,
+              "the coordinator commits as soon as all votes are yes: participants that miss the "
+              "decision take over and abort")
+          .needs(options.protocol, {Protocol::three_phase, Protocol::quorum}),
+      Variant("trust_restarted_state", options.rules.survivors_decide,
+              "in three-phase commit, a restarted participant's stale state determines the "
+              "outcome, which may contradict the earlier one")
+          .needs(options.protocol, Protocol::three_phase),
+      Variant("disjoint_quorums", options.rules.quorums_intersect,
+              "the abort quorum is one participant too small: one side commits and the other "
+              "aborts")
+          .needs(options.protocol, Protocol::quorum),
+      Variant("prepare_both_outcomes", options.rules.prepares_one_outcome,
+              "a participant that is prepared to commit also prepares to abort, and counts in both "
+              "quorums")
+          .needs(options.protocol, Protocol::quorum),
+      Variant("abort_unprepared", options.rules.abort_is_prepared,
+              "a backup coordinator aborts without a prepare-to-abort round: another coordinator "
+              "may commit")
+          .needs(options.protocol, Protocol::quorum),
+      Variant("break_promises", options.rules.promise_is_kept,
+              "an acceptor accepts an old leader's proposal after promising a higher ballot")
+          .needs(options.protocol, {Protocol::consensus, Protocol::paxos_commit}),
+      Variant("share_ballots", options.rules.ballot_is_unique,
+              "an acceptor promises the same ballot to two leaders: they get different votes "
+              "chosen")
+          .needs(options.protocol, {Protocol::consensus, Protocol::paxos_commit}),
+      Variant("ignore_accepted_votes", options.rules.adopts_accepted_votes,
+              "a new leader proposes abort without checking which votes were accepted")
+          .needs(options.protocol, {Protocol::consensus, Protocol::paxos_commit}),
+      Variant("presume_yes", options.rules.unreported_vote_is_no,
+              "a new leader counts a vote that no acceptor reports as a yes")
+          .needs(options.protocol, {Protocol::consensus, Protocol::paxos_commit}),
+      Variant("accept_without_sync", options.rules.acceptor_is_synced,
+              "an acceptor acknowledges votes before syncing them")
+          .needs(options.protocol, {Protocol::consensus, Protocol::paxos_commit}),
   };
-  return rows;
 }
 
 std::vector<Setting> settings(Options& options) {
@@ -74,13 +73,15 @@ std::vector<Setting> settings(Options& options) {
                       "their coordinator"),
       Setting::count("acceptors", options.acceptor_count,
                      "number of nodes (the last ones) that store the votes of paxos_commit and "
-                     "the decisions of consensus; 1: two-phase commit"),
+                     "the decisions of consensus; 1: two-phase commit")
+          .needs(options.protocol, {Protocol::consensus, Protocol::paxos_commit}),
       Setting::choice("commit_quorum", options.commit_quorum,
                       {{"one", CommitQuorum::one},
                        {"majority", CommitQuorum::majority},
                        {"all", CommitQuorum::all}},
                       "number of prepared participants in a commit quorum; an abort quorum "
-                      "intersects every commit quorum"),
+                      "intersects every commit quorum")
+          .needs(options.protocol, Protocol::quorum),
       Setting::timeout("rpc_timeout", options.rpc_timeout,
                        "timeout for a reply; must exceed two round trips and two syncs"),
       Setting::timeout("takeover_timeout", options.takeover_timeout,
@@ -125,47 +126,29 @@ void watch_cuts(sim::World& world, const CutCallback& report_state) {
   world.watch<Resolved>(report_node);
 }
 
-std::vector<Prerequisite> prerequisites() {
-  return {
-      {{"acceptors", "break_promises", "share_ballots", "ignore_accepted_votes", "presume_yes",
-        "accept_without_sync"},
-       "protocol",
-       "consensus|paxos_commit"},
-      {{"skip_prepare_to_commit"}, "protocol", "three_phase|quorum"},
-      {{"trust_restarted_state"}, "protocol", "three_phase"},
-      {{"commit_quorum", "disjoint_quorums", "prepare_both_outcomes", "abort_unprepared"},
-       "protocol",
-       "quorum"},
-  };
-}
-
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
-  Options options = parse_settings(settings, cluster.settings);
+  Options options = parse_options(settings, variants, cluster);
   options.nodes = cluster.nodes;
   const std::size_t acceptors = std::min(options.acceptor_count, cluster.nodes.size());
   options.acceptors.assign(cluster.nodes.end() - static_cast<std::ptrdiff_t>(acceptors),
                            cluster.nodes.end());
-  options.rules = rules_of(variants(), cluster.variant);
   return options;
 }
 
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "atomic_commit";
-  spec.needs_node_per_client = true;
+  spec.clients.needs_node_per_client = true;
   spec.paper =
       "D. Skeen: Nonblocking Commit Protocols, 1981, and A Quorum-Based Commit Protocol, 1982; "
       "J. Gray, L. Lamport: Consensus on Transaction Commit, 2006";
-  spec.variants = variant_specs(variants());
-  spec.prerequisites = prerequisites();
-  spec.settings = setting_specs(settings);
-  spec.workloads = {"list-append", "rw-register", "bank"};
-  spec.messages = {"Prepare", "Vote",  "Inquire", "Standing", "PrepareToCommit", "PrepareToAbort",
-                   "Commit",  "Abort", "Phase1a", "Phase1b",  "Phase2a",         "Phase2b"};
-  spec.roles = {{"participant"}};
-  spec.failpoints = {"voted_yes", "all_voted_yes"};
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"list-append", "rw-register", "bank"};
+  spec.vocabulary.messages = messages_of<Prepare, Inquire, Standing, Site>();
+  spec.vocabulary.roles = {{"participant"}};
+  spec.vocabulary.failpoints = {"voted_yes", "all_voted_yes"};
   spec.validate_settings = validate_settings;
   spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
@@ -178,8 +161,8 @@ ProtocolSpec spec() {
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<CommitProperties>(cluster.world);
   };
-  spec.watch_states = watch_states;
-  spec.watch_cuts = watch_cuts;
+  spec.diagrams.watch_states = watch_states;
+  spec.diagrams.watch_cuts = watch_cuts;
   return spec;
 }
 

@@ -9,36 +9,29 @@
 #include "protocols/algorithms/chandy_lamport/apps/transfers.hpp"
 #include "protocols/algorithms/chandy_lamport/apps/work.hpp"
 #include "protocols/algorithms/chandy_lamport/properties.hpp"
-#include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
 
 namespace ordeal::protocols::chandy_lamport {
 namespace {
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"marker_after_message",
-        "a marker is sent after the next application message instead of before it: the receiver "
-        "counts that message as sent before the snapshot"},
-       &Rules::marker_is_first},
-      {{"channels_not_recorded",
-        "only process states are recorded: messages in flight are missing from the snapshot, so "
-        "pending work appears finished"},
-       &Rules::channels_are_recorded},
-      {{"markers_not_forwarded",
-        "a process records its state but sends no markers: processes without a channel from the "
-        "initiator never record, and the other channels are never closed"},
-       &Rules::markers_are_forwarded},
-      {{"snapshots_mixed_up",
-        "a marker is attributed to the snapshot in progress, regardless of its ID: two initiators "
-        "corrupt each other's snapshots"},
-       &Rules::snapshots_are_separate},
-      {{"records_once",
-        "a process reuses its first recorded state in every later snapshot: stable properties that "
-        "become true later are never detected"},
-       &Rules::records_each_snapshot},
+std::vector<Variant> variants(Options& options) {
+  return {
+      Variant("marker_after_message", options.rules.marker_is_first,
+              "a marker is sent after the next application message instead of before it: the "
+              "receiver counts that message as sent before the snapshot"),
+      Variant("channels_not_recorded", options.rules.channels_are_recorded,
+              "only process states are recorded: messages in flight are missing from the snapshot, "
+              "so pending work appears finished"),
+      Variant("markers_not_forwarded", options.rules.markers_are_forwarded,
+              "a process records its state but sends no markers: processes without a channel from "
+              "the initiator never record, and the other channels are never closed"),
+      Variant("snapshots_mixed_up", options.rules.snapshots_are_separate,
+              "a marker is attributed to the snapshot in progress, regardless of its ID: two "
+              "initiators corrupt each other's snapshots"),
+      Variant("records_once", options.rules.records_each_snapshot,
+              "a process reuses its first recorded state in every later snapshot: stable "
+              "properties that become true later are never detected"),
   };
-  return rows;
 }
 
 // A registered application, with the function that boots a snapshot layer for it.
@@ -78,7 +71,8 @@ std::vector<Setting> settings(Options& options) {
       Setting::duration_range("snapshot_every", options.snapshot_every,
                               "interval between an initiator's snapshots; 0s: no snapshots"),
       Setting::count("initiators", options.initiators,
-                     "number of processes that initiate snapshots, starting with n1"),
+                     "number of processes that initiate snapshots, starting with n1")
+          .needs_nonzero(options.snapshot_every),
       Setting::duration("snapshot_timeout", options.snapshot_timeout,
                         "a snapshot started at least this long before the end of the run must "
                         "complete (liveness)"),
@@ -114,10 +108,9 @@ void watch_cuts(sim::World& world, const CutCallback& report_cut) {
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
-  Options options = parse_settings(settings, cluster.settings);
+  Options options = parse_options(settings, variants, cluster);
   options.nodes = cluster.nodes;
   options.app = apps()[options.app_index].table;
-  options.rules = rules_of(variants(), cluster.variant);
   return options;
 }
 
@@ -127,25 +120,24 @@ ProtocolSpec spec() {
   spec.paper =
       "K. M. Chandy, L. Lamport: Distributed Snapshots: Determining Global States of Distributed "
       "Systems, 1985";
-  spec.variants = variant_specs(variants());
-  spec.prerequisites = {
-      {{"initiators"}, "snapshot_every", "!0s"},
-  };
-  spec.settings = setting_specs(settings);
-  spec.commands = {
+  declare_options(spec, settings, variants);
+  spec.admin.commands = {
       {"snapshot", "starts a snapshot at a node", "{operator: snapshot, at: n1}", {{"at", "node"}}},
       {"move",
        "makes a node's application take one step",
        "{operator: move, at: n1}",
        {{"at", "node"}}},
   };
-  spec.roles.emplace();  // the protocol has no roles
-  spec.messages = {"Marker",      "Part",         "Transfer", "Token", "Work", "Timed",
-                   "LockMessage", "TakeSnapshot", "Taken",    "Move",  "Moved"};
-  spec.conditional_names = {
-      {{"Transfer"}, "program", "transfers"}, {{"Token"}, "program", "token"},
-      {{"Work"}, "program", "work"},          {{"LockMessage"}, "program", "locks"},
-      {{"Timed"}, "program", "mutex"},        {{"TakeSnapshot", "Taken", "Move", "Moved"}, "", ""},
+  spec.vocabulary.roles.emplace();  // the protocol has no roles
+  spec.vocabulary.messages =
+      messages_of<Marker, Part, Transfer, Token, Work, Timed, LockMessage, TakeSnapshot, Move>();
+  spec.vocabulary.conditional_names = {
+      {messages_of<Transfer>(), "program", "transfers"},
+      {messages_of<Token>(), "program", "token"},
+      {messages_of<Work>(), "program", "work"},
+      {messages_of<LockMessage>(), "program", "locks"},
+      {messages_of<Timed>(), "program", "mutex"},
+      {messages_of<TakeSnapshot, Move>(), kNeedsAnyCommand},
   };
   spec.needs_fifo = true;
   spec.validate_settings = [](const Settings&, std::size_t nodes) -> std::string {
@@ -156,11 +148,11 @@ ProtocolSpec spec() {
     const Options options = options_of(cluster);
     return apps()[options.app_index].boot(options);
   };
-  spec.run_command = run_command;
+  spec.admin.run_command = run_command;
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<SnapshotProperties>(cluster, options_of(cluster));
   };
-  spec.watch_cuts = watch_cuts;
+  spec.diagrams.watch_cuts = watch_cuts;
   return spec;
 }
 

@@ -138,8 +138,9 @@ struct Outcome {
 /// Adds the messages and failpoints of this file to `spec`. The coordinator reaches
 /// `votes_collected` before it proposes a decision, and `decision_logged` before it announces one.
 inline void add_to_spec(ProtocolSpec& spec) {
-  spec.messages.insert(spec.messages.end(), {"Finish", "Finished", "Inquire", "Decision"});
-  spec.failpoints.insert(spec.failpoints.end(), {"votes_collected", "decision_logged"});
+  spec.vocabulary.add_messages(messages_of<Finish, Inquire>());
+  spec.vocabulary.failpoints.insert(spec.vocabulary.failpoints.end(),
+                                    {"votes_collected", "decision_logged"});
 }
 
 /// One server's part in two-phase commit. It serves Inquire and Finish.

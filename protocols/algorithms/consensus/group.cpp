@@ -73,7 +73,7 @@ void add_conditional(ProtocolSpec& spec, std::vector<std::string>& declared,
                      std::vector<std::string> names, const std::string& algorithm) {
   std::erase_if(names, [&](const auto& name) { return std::ranges::count(declared, name) != 0; });
   add_missing(declared, names);
-  spec.conditional_names.push_back({names, "consensus", algorithm});
+  spec.vocabulary.conditional_names.push_back({names, "consensus", algorithm});
 }
 
 }  // namespace
@@ -94,33 +94,36 @@ std::vector<Setting> with_settings(std::vector<Setting> own, Options& options) {
            "timeout of a request between replicas; must exceed a round trip and a sync"),
        Setting::count("snapshot_every", options.snapshot_every,
                       "with Raft: a replica takes a snapshot after applying this many entries")
-           .tunable()});
+           .tunable()
+           .needs(options.algorithm, Algorithm::raft)});
   return own;
 }
 
 void add_to_spec(ProtocolSpec& spec) {
-  add_conditional(spec, spec.messages,
-                  {"RequestPreVote", "RequestVote", "Vote", "AppendEntries", "AppendEntriesReply",
-                   "InstallSnapshot", "InstallSnapshotReply"},
+  add_conditional(spec, spec.vocabulary.messages,
+                  messages_of<raft::RequestPreVote, raft::RequestVote, raft::AppendEntries,
+                              raft::InstallSnapshot>(),
                   "raft");
-  add_conditional(spec, spec.failpoints,
+  add_conditional(spec, spec.vocabulary.failpoints,
                   {"entry_appended_unsynced", "committed_before_reply", "vote_cast_unsynced",
                    "vote_granted", "snapshot_taken"},
                   "raft");
-  spec.conditional_names.push_back(
-      {{"InstallSnapshot", "InstallSnapshotReply", "snapshot_taken"}, "snapshot_every", ""});
-  add_conditional(spec, spec.messages,
-                  {"Prepare", "Promise", "Accept", "Accepted", "Learn", "Learned"}, "paxos");
-  add_conditional(spec, spec.failpoints, {"promise_unsynced", "vote_unsynced", "chosen"}, "paxos");
-  if (!spec.roles) spec.roles.emplace();
-  add_missing(*spec.roles, {"leader", "follower", "candidate", "acceptor", "proposer"});
-  if (spec.role_number.empty()) spec.role_number = "term";
-  spec.prerequisites.push_back({{"snapshot_every"}, "consensus", "raft"});
-  if (!spec.leader_condition) {
-    spec.leader_condition = [](const Settings&) { return LeaderCondition{{"proposer", "leader"}}; };
+  spec.vocabulary.conditional_names.push_back(
+      {messages_of<raft::InstallSnapshot>(), "snapshot_every"});
+  spec.vocabulary.conditional_names.push_back({{"snapshot_taken"}, "snapshot_every"});
+  add_conditional(spec, spec.vocabulary.messages, messages_of<paxos::Paxos>(), "paxos");
+  add_conditional(spec, spec.vocabulary.failpoints, {"promise_unsynced", "vote_unsynced", "chosen"},
+                  "paxos");
+  if (!spec.vocabulary.roles) spec.vocabulary.roles.emplace();
+  add_missing(*spec.vocabulary.roles, {"leader", "follower", "candidate", "acceptor", "proposer"});
+  if (spec.vocabulary.role_number.empty()) spec.vocabulary.role_number = "term";
+  if (!spec.availability.leader_condition) {
+    spec.availability.leader_condition = [](const Settings&) {
+      return LeaderCondition{{"proposer", "leader"}};
+    };
   }
-  if (spec.watch_states) return;
-  spec.watch_states = [](sim::World& world, const StateCallback& report_state) {
+  if (spec.diagrams.watch_states) return;
+  spec.diagrams.watch_states = [](sim::World& world, const StateCallback& report_state) {
     raft::watch_states(world, report_state);
     paxos::watch_states(world, report_state);
   };

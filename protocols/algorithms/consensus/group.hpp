@@ -34,7 +34,7 @@ struct Options {
 /// consensus_heartbeat, consensus_timeout and snapshot_every.
 std::vector<Setting> with_settings(std::vector<Setting> own, Options& options);
 
-/// Adds the messages, failpoints, roles, setting prerequisites and leader condition of both
+/// Adds the messages, failpoints, roles and leader condition of both
 /// algorithms to `spec`, and their logs to its diagrams unless it has `watch_states`. Call it after
 /// setting the protocol's own. REQUIRES: `spec.settings` includes those of with_settings().
 void add_to_spec(ProtocolSpec& spec);

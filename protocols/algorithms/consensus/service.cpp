@@ -34,10 +34,10 @@ ProtocolSpec service_spec(std::string name, std::string about, std::vector<std::
   ProtocolSpec spec;
   spec.name = std::move(name);
   spec.about = std::move(about);
-  spec.workloads = std::move(workloads);
-  spec.messages = std::move(messages);
+  spec.clients.workloads = std::move(workloads);
+  spec.vocabulary.messages = std::move(messages);
   spec.settings = setting_specs(service_settings);
-  spec.min_healthy_nodes = majority_of;
+  spec.availability.min_healthy_nodes = majority_of;
   spec.client = [perform](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                           const ClientOptions& options) {
     return std::make_unique<ServiceFunctionClient>(

@@ -6,54 +6,53 @@
 #include "protocols/algorithms/gossip/client.hpp"
 #include "protocols/algorithms/gossip/peer.hpp"
 #include "protocols/algorithms/gossip/properties.hpp"
-#include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
 
 namespace ordeal::protocols::gossip {
 namespace {
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"merge_adds",
-        "merging adds a received counter to the local one: the same increments are counted on "
-        "every merge"},
-       &Rules::merge_counters_by_max},
-      {{"remove_by_value",
-        "a remove deletes by value, so it also deletes a concurrent add of that value"},
-       &Rules::remove_observed_tags_only},
-      {{"remove_without_tombstone",
-        "a removed element leaves no tombstone: it comes back from a node that still has it"},
-       &Rules::keep_tombstones},
-      {{"wall_clock_timestamp",
-        "a write is stamped with the node's wall clock: it may be older than a value that its "
-        "writer has read"},
-       &Rules::timestamp_exceeds_replaced},
-      {{"change_without_sync",
-        "a change is acknowledged before it is synced: after a crash the node reuses sequence "
-        "numbers, and peers mistake new changes for old ones"},
-       &Rules::update_is_synced},
-      {{"apply_duplicates", "a request duplicated by the network is counted twice"},
-       &Rules::deduplicate_requests},
-      {{"no_refutation", "a suspected node does not refute the suspicion and is declared dead"},
-       &Rules::refute_suspicion},
-      {{"dead_is_final",
-        "a node declared dead stays dead, even if it announces a later incarnation"},
-       &Rules::later_incarnation_wins},
-      {{"never_probe_dead",
-        "nodes declared dead are never pinged: the two sides of a partition never reconnect"},
-       &Rules::probe_dead_members},
-      {{"no_suspicion_timeout", "a suspicion never times out, so no node is ever declared dead"},
-       &Rules::suspicion_times_out},
-      {{"order_by_id",
-        "elements inserted after the same element are ordered by ID: replicas converge, but an "
-        "insert lands at the wrong position"},
-       &Rules::newest_insert_first},
-      {{"learn_from_outages",
-        "the phi accrual detector counts an outage as a heartbeat interval: the node's next crash "
-        "is detected late"},
-       &Rules::exclude_outages_from_window},
+std::vector<Variant> variants(Options& options) {
+  return {
+      Variant("merge_adds", options.rules.merge_counters_by_max,
+              "merging adds a received counter to the local one: the same increments are counted "
+              "on every merge")
+          .needs(options.type, DataType::counter),
+      Variant("remove_by_value", options.rules.remove_observed_tags_only,
+              "a remove deletes by value, so it also deletes a concurrent add of that value")
+          .needs(options.type, {DataType::set, DataType::sequence}),
+      Variant("remove_without_tombstone", options.rules.keep_tombstones,
+              "a removed element leaves no tombstone: it comes back from a node that still has it")
+          .needs(options.type, {DataType::set, DataType::sequence}),
+      Variant("wall_clock_timestamp", options.rules.timestamp_exceeds_replaced,
+              "a write is stamped with the node's wall clock: it may be older than a value that "
+              "its writer has read")
+          .needs(options.type, DataType::register_),
+      Variant("change_without_sync", options.rules.update_is_synced,
+              "a change is acknowledged before it is synced: after a crash the node reuses "
+              "sequence numbers, and peers mistake new changes for old ones"),
+      Variant("apply_duplicates", options.rules.deduplicate_requests,
+              "a request duplicated by the network is counted twice"),
+      Variant("no_refutation", options.rules.refute_suspicion,
+              "a suspected node does not refute the suspicion and is declared dead")
+          .needs(options.detector, Detector::swim),
+      Variant("dead_is_final", options.rules.later_incarnation_wins,
+              "a node declared dead stays dead, even if it announces a later incarnation")
+          .needs(options.detector, Detector::swim),
+      Variant("never_probe_dead", options.rules.probe_dead_members,
+              "nodes declared dead are never pinged: the two sides of a partition never reconnect")
+          .needs(options.detector, Detector::swim),
+      Variant("no_suspicion_timeout", options.rules.suspicion_times_out,
+              "a suspicion never times out, so no node is ever declared dead")
+          .needs(options.detector, Detector::swim),
+      Variant("order_by_id", options.rules.newest_insert_first,
+              "elements inserted after the same element are ordered by ID: replicas converge, but "
+              "an insert lands at the wrong position")
+          .needs(options.type, DataType::sequence),
+      Variant("learn_from_outages", options.rules.exclude_outages_from_window,
+              "the phi accrual detector counts an outage as a heartbeat interval: the node's next "
+              "crash is detected late")
+          .needs(options.detector, Detector::phi),
   };
-  return rows;
 }
 
 std::vector<Setting> settings(Options& options) {
@@ -70,7 +69,8 @@ std::vector<Setting> settings(Options& options) {
       Setting::duration("rumor_interval", options.rumor_interval,
                         "how often a node gossips its recent changes to a peer; 0s: never"),
       Setting::count("rumor_stop_count", options.rumor_stop_count,
-                     "a node stops spreading a change after this many peers already had it"),
+                     "a node stops spreading a change after this many peers already had it")
+          .needs_nonzero(options.rumor_interval),
       Setting::duration("anti_entropy", options.anti_entropy,
                         "how often a node compares its full state with a peer (anti-entropy); 0s: "
                         "never"),
@@ -81,16 +81,19 @@ std::vector<Setting> settings(Options& options) {
           "(`suspicion`) or an adaptive one (phi accrual)"),
       Setting::count("phi", options.phi,
                      "a node is declared dead when a live node would be silent for this long "
-                     "with probability 10^-phi"),
+                     "with probability 10^-phi")
+          .needs(options.detector, Detector::phi),
       Setting::timeout("period", options.period,
                        "how often a node pings a peer or sends heartbeats"),
       Setting::timeout("rpc_timeout", options.rpc_timeout,
                        "timeout for a reply; must exceed a round trip and a sync"),
       Setting::choice("indirect_probes", options.indirect_probes,
                       {{"0", 0}, {"1", 1}, {"2", 2}, {"3", 3}},
-                      "number of peers asked to ping an unresponsive node"),
+                      "number of peers asked to ping an unresponsive node")
+          .needs(options.detector, Detector::swim),
       Setting::timeout("suspicion", options.suspicion,
-                       "a suspected node that does not refute within this time is declared dead"),
+                       "a suspected node that does not refute within this time is declared dead")
+          .needs(options.detector, {Detector::swim, Detector::timeout}),
   };
 }
 
@@ -161,29 +164,11 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
   world.watch<MemberStatusChanged>(report);
 }
 
-std::vector<Prerequisite> prerequisites() {
-  return {
-      {{"workload register"}, "type", "set|register|sequence"},
-      {{"merge_adds", "workload counter"}, "type", "counter"},
-      {{"remove_by_value", "remove_without_tombstone", "workload set"}, "type", "set|sequence"},
-      {{"wall_clock_timestamp"}, "type", "register"},
-      {{"order_by_id"}, "type", "sequence"},
-      {{"rumor_stop_count"}, "rumor_interval", "!0s"},
-      {{"indirect_probes", "no_refutation", "dead_is_final", "never_probe_dead",
-        "no_suspicion_timeout"},
-       "detector",
-       "swim"},
-      {{"suspicion"}, "detector", "swim|timeout"},
-      {{"phi", "learn_from_outages"}, "detector", "phi"},
-  };
-}
-
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
-  Options options = parse_settings(settings, cluster.settings);
+  Options options = parse_options(settings, variants, cluster);
   options.nodes = cluster.nodes;
-  options.rules = rules_of(variants(), cluster.variant);
   return options;
 }
 
@@ -194,19 +179,20 @@ ProtocolSpec spec() {
       "M. Shapiro and others: Conflict-free Replicated Data Types, 2011; A. Demers and others: "
       "Epidemic Algorithms for Replicated Database Maintenance, 1987; A. Das, I. Gupta, A. "
       "Motivala: SWIM, 2002";
-  spec.variants = variant_specs(variants());
-  spec.prerequisites = prerequisites();
-  spec.settings = setting_specs(settings);
-  spec.workloads = {"counter", "set", "register"};
-  spec.checkers = {{"counter", ""}, {"set", "set"}, {"register", ""}};  // reads may be stale
-  spec.unsupported_functions = {"cas"};
-  spec.messages = {"Update",  "Updated",  "Read", "Shown", "Rumour",  "Heard",
-                   "Compare", "Contents", "Ping", "Ack",   "AskPing", "Heartbeat"};
-  spec.conditional_names = {{{"Heartbeat"}, "detector", ""},
-                            {{"Ping", "Ack", "AskPing"}, "detector", "swim"}};
-  spec.roles.emplace();  // nodes have no roles
-  spec.failpoints = {"change_unsynced"};
-  spec.commands = commands();
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"counter", "set", "register"};
+  spec.clients.prerequisites = {{"register", {"type", "set|register|sequence"}},
+                                {"counter", {"type", "counter"}},
+                                {"set", {"type", "set|sequence"}}};
+  spec.clients.checkers = {
+      {"counter", ""}, {"set", "set"}, {"register", ""}};  // reads may be stale
+  spec.clients.unsupported_functions = {"cas"};
+  spec.vocabulary.messages = messages_of<Update, Read, Rumour, Compare, Ping, Ack, Peer>();
+  spec.vocabulary.conditional_names = {{messages_of<Heartbeat>(), "detector"},
+                                       {messages_of<Ping, AskPing>(), "detector", "swim"}};
+  spec.vocabulary.roles.emplace();  // nodes have no roles
+  spec.vocabulary.failpoints = {"change_unsynced"};
+  spec.admin.commands = commands();
   spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Peer>(options_of(cluster));
@@ -215,11 +201,11 @@ ProtocolSpec spec() {
                    const ClientOptions& client) -> std::unique_ptr<Client> {
     return std::make_unique<GossipClient>(cluster, machine, process, options_of(cluster), client);
   };
-  spec.run_command = run_command;
+  spec.admin.run_command = run_command;
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<GossipProperties>(cluster, options_of(cluster));
   };
-  spec.watch_states = watch_states;
+  spec.diagrams.watch_states = watch_states;
   return spec;
 }
 

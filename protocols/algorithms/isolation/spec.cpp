@@ -6,59 +6,60 @@
 #include "protocols/algorithms/isolation/client.hpp"
 #include "protocols/algorithms/isolation/properties.hpp"
 #include "protocols/algorithms/isolation/store.hpp"
-#include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/lib/state_cell.hpp"
 
 namespace ordeal::protocols::isolation {
 namespace {
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"unlock_after_write",
-        "a write lock is released right after the write: two transactions overwrite each other on "
-        "different keys (dirty write)"},
-       &Rules::writes_stay_locked},
-      {{"no_deadlock_detection",
-        "deadlocks are not detected: the transactions wait until one of them times out"},
-       &Rules::resolve_deadlocks},
-      {{"snapshot_moves",
-        "a read sees the latest commit instead of the transaction's snapshot: two reads see "
-        "different states"},
-       &Rules::snapshot_is_fixed},
-      {{"stale_client_snapshot",
-        "the snapshot is the last state that the client knew: serializable, but stale"},
-       &Rules::snapshot_is_latest},
-      {{"last_committer_wins",
-        "two concurrent transactions may overwrite the same version: the first update is lost"},
-       &Rules::first_committer_wins},
-      {{"forget_past_conflicts",
-        "only the committing transaction is checked for being a pivot: a pivot that has already "
-        "committed is missed"},
-       &Rules::detect_committed_pivots},
-      {{"validate_by_start_time",
-        "a transaction is validated only against those that began after it: one that began earlier "
-        "and committed meanwhile is missed"},
-       &Rules::validate_by_commit_time},
-      {{"validate_then_commit",
-        "validation and commit are not atomic: a commit between them invalidates the transaction"},
-       &Rules::atomic_validate_and_commit},
-      {{"apply_duplicate_statements", "a duplicated write request is executed again"},
-       &Rules::deduplicate_statements},
-      {{"no_idle_timeout",
-        "a transaction whose client is gone never times out and keeps its locks"},
-       &Rules::abort_idle_transactions},
-      {{"forget_outcomes",
-        "a client that retries the commit of a committed transaction gets the response that it "
-        "aborted"},
-       &Rules::outcome_is_remembered},
-      {{"commit_without_sync", "a commit is acknowledged before it is synced: a crash undoes it"},
-       &Rules::commit_is_synced},
-      {{"read_only_skips_sync",
-        "a read-only transaction does not wait for the sync: a crash undoes data that it has read"},
-       &Rules::reader_waits_for_disk},
+std::vector<Variant> variants(Options& options) {
+  return {
+      Variant("unlock_after_write", options.rules.writes_stay_locked,
+              "a write lock is released right after the write: two transactions overwrite each "
+              "other on different keys (dirty write)")
+          .needs_setting("isolation",
+                         "read_uncommitted|read_committed|repeatable_read|two_phase_locking"),
+      Variant("no_deadlock_detection", options.rules.resolve_deadlocks,
+              "deadlocks are not detected: the transactions wait until one of them times out")
+          .needs_setting("isolation",
+                         "read_uncommitted|read_committed|repeatable_read|two_phase_locking"),
+      Variant("snapshot_moves", options.rules.snapshot_is_fixed,
+              "a read sees the latest commit instead of the transaction's snapshot: two reads see "
+              "different states")
+          .needs_setting("isolation", "snapshot|serializable_snapshot"),
+      Variant("stale_client_snapshot", options.rules.snapshot_is_latest,
+              "the snapshot is the last state that the client knew: serializable, but stale")
+          .needs_setting("isolation", "optimistic_by_time|snapshot|serializable_snapshot"),
+      Variant("last_committer_wins", options.rules.first_committer_wins,
+              "two concurrent transactions may overwrite the same version: the first update is "
+              "lost")
+          .needs_setting("isolation", "snapshot|serializable_snapshot"),
+      Variant("forget_past_conflicts", options.rules.detect_committed_pivots,
+              "only the committing transaction is checked for being a pivot: a pivot that has "
+              "already committed is missed")
+          .needs_setting("isolation", "serializable_snapshot"),
+      Variant("validate_by_start_time", options.rules.validate_by_commit_time,
+              "a transaction is validated only against those that began after it: one that began "
+              "earlier and committed meanwhile is missed")
+          .needs_setting("isolation", "optimistic_by_time"),
+      Variant("validate_then_commit", options.rules.atomic_validate_and_commit,
+              "validation and commit are not atomic: a commit between them invalidates the "
+              "transaction")
+          .needs_setting("isolation",
+                         "optimistic_by_version|optimistic_by_time|snapshot|serializable_snapshot"),
+      Variant("apply_duplicate_statements", options.rules.deduplicate_statements,
+              "a duplicated write request is executed again"),
+      Variant("no_idle_timeout", options.rules.abort_idle_transactions,
+              "a transaction whose client is gone never times out and keeps its locks"),
+      Variant("forget_outcomes", options.rules.outcome_is_remembered,
+              "a client that retries the commit of a committed transaction gets the response that "
+              "it aborted"),
+      Variant("commit_without_sync", options.rules.commit_is_synced,
+              "a commit is acknowledged before it is synced: a crash undoes it"),
+      Variant("read_only_skips_sync", options.rules.reader_waits_for_disk,
+              "a read-only transaction does not wait for the sync: a crash undoes data that it has "
+              "read"),
   };
-  return rows;
 }
 
 std::vector<Alternative<Isolation>> isolation_levels() {
@@ -75,7 +76,9 @@ std::vector<Setting> settings(Options& options) {
                       "or lock-free execution with validation at commit"),
       Setting::duration("lock_poll_timeout", options.lock_poll_timeout,
                         "after this long the store replies that a transaction is still waiting "
-                        "for a lock"),
+                        "for a lock")
+          .needs_setting("isolation",
+                         "read_uncommitted|read_committed|repeatable_read|two_phase_locking"),
       Setting::timeout("idle_timeout", options.idle_timeout,
                        "a transaction is aborted when its client has been silent for this long"),
       Setting::timeout("rpc_timeout", options.rpc_timeout,
@@ -112,26 +115,10 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
   world.watch<Blocked>(report);
 }
 
-std::vector<Prerequisite> prerequisites() {
-  return {
-      {{"lock_poll_timeout", "unlock_after_write", "no_deadlock_detection"},
-       "isolation",
-       "read_uncommitted|read_committed|repeatable_read|two_phase_locking"},
-      {{"snapshot_moves", "last_committer_wins"}, "isolation", "snapshot|serializable_snapshot"},
-      {{"stale_client_snapshot"}, "isolation", "optimistic_by_time|snapshot|serializable_snapshot"},
-      {{"forget_past_conflicts"}, "isolation", "serializable_snapshot"},
-      {{"validate_by_start_time"}, "isolation", "optimistic_by_time"},
-      {{"validate_then_commit"},
-       "isolation",
-       "optimistic_by_version|optimistic_by_time|snapshot|serializable_snapshot"},
-  };
-}
-
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
-  Options options = parse_settings(settings, cluster.settings);
-  options.rules = rules_of(variants(), cluster.variant);
+  Options options = parse_options(settings, variants, cluster);
   return options;
 }
 
@@ -141,12 +128,10 @@ ProtocolSpec spec() {
   spec.paper =
       "K. Eswaran and others, 1976; H. Kung, J. Robinson, 1981; H. Berenson and others, 1995; M. "
       "Cahill, U. Roehm, A. Fekete, 2008";
-  spec.variants = variant_specs(variants());
-  spec.prerequisites = prerequisites();
-  spec.settings = setting_specs(settings);
-  spec.workloads = {"list-append", "rw-register", "bank"};
-  spec.messages = {"Begin", "TransactionId", "Read", "Write", "Commit", "Answer", "Rollback"};
-  spec.roles = std::vector<std::string>{};
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"list-append", "rw-register", "bank"};
+  spec.vocabulary.messages = messages_of<Store>();
+  spec.vocabulary.roles = std::vector<std::string>{};
   spec.validate_settings = [](const Settings&, std::size_t nodes) {
     return nodes == 1 ? ""
                       : "the store needs exactly one node, but there are " + std::to_string(nodes);
@@ -166,7 +151,7 @@ ProtocolSpec spec() {
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<IsolationProperties>(cluster.world, options_of(cluster));
   };
-  spec.watch_states = watch_states;
+  spec.diagrams.watch_states = watch_states;
   return spec;
 }
 

@@ -4,35 +4,30 @@
 
 #include "protocols/algorithms/lease_lock/client.hpp"
 #include "protocols/algorithms/lease_lock/properties.hpp"
-#include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
 
 namespace ordeal::protocols::lease_lock {
 namespace {
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"restart_forgets_leases",
-        "a restarted or newly elected lock server grants locks immediately, while earlier holders "
-        "are still writing"},
-       &Rules::restart_waits},
-      {{"token_without_sync",
-        "a fencing token is issued before it is synced: after a crash it is issued again to "
-        "another client"},
-       &Rules::token_is_synced},
-      {{"writes_without_fence",
-        "files do not check fencing tokens: a paused lock holder overwrites its successor's write"},
-       &Rules::writes_are_fenced},
-      {{"fence_without_sync",
-        "a file's highest fencing token is kept only in memory: after a crash a stale holder can "
-        "write"},
-       &Rules::fence_is_synced},
-      {{"failover_keeps_old_timers",
-        "a lock server that becomes the leader again trusts its old lease timers: it grants a "
-        "lock that another leader has just granted"},
-       &Rules::old_timers_are_discarded},
+std::vector<Variant> variants(Options& options) {
+  return {
+      Variant("restart_forgets_leases", options.rules.restart_waits,
+              "a restarted or newly elected lock server grants locks immediately, while earlier "
+              "holders are still writing"),
+      Variant("token_without_sync", options.rules.token_is_synced,
+              "a fencing token is issued before it is synced: after a crash it is issued again to "
+              "another client"),
+      Variant("writes_without_fence", options.rules.writes_are_fenced,
+              "files do not check fencing tokens: a paused lock holder overwrites its successor's "
+              "write"),
+      Variant("fence_without_sync", options.rules.fence_is_synced,
+              "a file's highest fencing token is kept only in memory: after a crash a stale holder "
+              "can write"),
+      Variant("failover_keeps_old_timers", options.rules.old_timers_are_discarded,
+              "a lock server that becomes the leader again trusts its old lease timers: it grants "
+              "a lock that another leader has just granted")
+          .needs_other_than(options.lock_servers, 1),
   };
-  return rows;
 }
 
 std::vector<Setting> settings(Options& options) {
@@ -56,8 +51,7 @@ std::string validate_settings(const Settings& values, std::size_t nodes) {
 }
 
 Options options_of(const Cluster& cluster) {
-  Options options = parse_settings(settings, cluster.settings);
-  options.rules = rules_of(variants(), cluster.variant);
+  Options options = parse_options(settings, variants, cluster);
   for (const sim::NodeId node : cluster.nodes) {
     const bool is_lock_server = options.group.servers.size() < options.lock_servers;
     (is_lock_server ? options.group.servers : options.file_servers).push_back(node);
@@ -106,12 +100,9 @@ ProtocolSpec spec() {
   spec.paper =
       "C. Gray, D. Cheriton: Leases: An Efficient Fault-Tolerant Mechanism for Distributed File "
       "Cache Consistency, 1989";
-  spec.variants = variant_specs(variants());
-  spec.settings = setting_specs(settings);
-  spec.workloads = {"lock"};
-  spec.prerequisites = {{{"failover_keeps_old_timers"}, "lock_servers", "!1"}};
-  spec.messages = {"Acquire",  "Grant",   "Release",   "Released",
-                   "ReadFile", "Content", "WriteFile", "Written"};
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"lock"};
+  spec.vocabulary.messages = messages_of<Acquire, Release, fenced_files::FileServer>();
   spec.validate_settings = validate_settings;
   spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId node) {
@@ -124,7 +115,7 @@ ProtocolSpec spec() {
     return std::make_unique<LockClient>(machine, process, options_of(cluster), client);
   };
   spec.properties = properties_of;
-  spec.watch_states = watch_states;
+  spec.diagrams.watch_states = watch_states;
   consensus::add_to_spec(spec);
   return spec;
 }

@@ -81,7 +81,7 @@ struct Options {
 
 class Peer {
  public:
-  using Handles = sim::Handles<Put, Get, Keep, Fetch, Forget, AskHashes, SyncRanges>;
+  using Handles = sim::Handles<Put, Get, Fetch, Keep, Forget, AskHashes, SyncRanges>;
 
   Peer(sim::Node& node, const Options& options);
   /// Starts the background fibers for hinted handoff, anti-entropy and tombstone collection.

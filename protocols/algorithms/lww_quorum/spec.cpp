@@ -8,53 +8,49 @@
 
 #include "protocols/algorithms/lww_quorum/client.hpp"
 #include "protocols/algorithms/lww_quorum/properties.hpp"
-#include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
 
 namespace ordeal::protocols::lww_quorum {
 namespace {
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"per_server_vectors",
-        "versions have per-server version vectors without dots: the second of two concurrent "
-        "writes replaces the first (Raptis, Distributed Systems for Practitioners, figure 44)"},
-       &Rules::dot_is_separate},
-      {{"repair_overwrites",
-        "read repair overwrites without comparing versions: a newer version that arrived meanwhile "
-        "is lost"},
-       &Rules::repair_merges},
-      {{"acknowledge_without_quorum",
-        "a write is acknowledged as soon as the coordinator has it, regardless of W"},
-       &Rules::acks_are_awaited},
-      {{"store_without_sync",
-        "a replica acknowledges a version before syncing it: a crash loses the version"},
-       &Rules::replica_syncs_before_ack},
-      {{"dot_without_sync",
-        "a coordinator sends a version before syncing it: after a crash it reuses the dot, and the "
-        "new write is mistaken for the old one"},
-       &Rules::dot_is_synced},
-      {{"purge_tombstones_early",
-        "tombstones are dropped after the grace period even if a replica lacks them: that replica "
-        "resurrects the deleted value"},
-       &Rules::purge_waits_for_all},
-      {{"hints_never_delivered",
-        "hints are stored but never handed off: a replica that missed a write does not receive it"},
-       &Rules::hints_are_delivered},
-      {{"first_child_only",
-        "anti-entropy descends only into the first child of a differing Merkle tree node: most "
-        "differences remain"},
-       &Rules::visit_all_children},
-      {{"timestamp_ignores_read",
-        "a Lamport timestamp ignores the versions that the client read: a write may be ordered "
-        "before a write that it depends on"},
-       &Rules::timestamp_exceeds_seen},
-      {{"no_quorum_is_failure",
-        "a client reports a write that reached fewer than W replicas as failed, although it may be "
-        "read (Raptis, Distributed Systems for Practitioners, figure 61)"},
-       &Rules::no_quorum_is_indeterminate},
+std::vector<Variant> variants(Options& options) {
+  return {
+      Variant("per_server_vectors", options.rules.dot_is_separate,
+              "versions have per-server version vectors without dots: the second of two concurrent "
+              "writes replaces the first (Raptis, Distributed Systems for Practitioners, figure "
+              "44)")
+          .needs(options.order, {Order::siblings, Order::clients}),
+      Variant("repair_overwrites", options.rules.repair_merges,
+              "read repair overwrites without comparing versions: a newer version that arrived "
+              "meanwhile is lost")
+          .needs(options.read_repair, {ReadRepair::after, ReadRepair::before}),
+      Variant("acknowledge_without_quorum", options.rules.acks_are_awaited,
+              "a write is acknowledged as soon as the coordinator has it, regardless of W")
+          .needs_other_than(options.write_quorum, 1),
+      Variant("store_without_sync", options.rules.replica_syncs_before_ack,
+              "a replica acknowledges a version before syncing it: a crash loses the version"),
+      Variant("dot_without_sync", options.rules.dot_is_synced,
+              "a coordinator sends a version before syncing it: after a crash it reuses the dot, "
+              "and the new write is mistaken for the old one"),
+      Variant("purge_tombstones_early", options.rules.purge_waits_for_all,
+              "tombstones are dropped after the grace period even if a replica lacks them: that "
+              "replica resurrects the deleted value"),
+      Variant("hints_never_delivered", options.rules.hints_are_delivered,
+              "hints are stored but never handed off: a replica that missed a write does not "
+              "receive it")
+          .needs_nonzero(options.handoff),
+      Variant("first_child_only", options.rules.visit_all_children,
+              "anti-entropy descends only into the first child of a differing Merkle tree node: "
+              "most differences remain")
+          .needs_nonzero(options.anti_entropy),
+      Variant("timestamp_ignores_read", options.rules.timestamp_exceeds_seen,
+              "a Lamport timestamp ignores the versions that the client read: a write may be "
+              "ordered before a write that it depends on")
+          .needs(options.order, Order::lamport),
+      Variant("no_quorum_is_failure", options.rules.no_quorum_is_indeterminate,
+              "a client reports a write that reached fewer than W replicas as failed, although it "
+              "may be read (Raptis, Distributed Systems for Practitioners, figure 61)"),
   };
-  return rows;
 }
 
 std::vector<Setting> settings(Options& options) {
@@ -152,23 +148,11 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
   world.watch<TombstonesPurged>(report);
 }
 
-std::vector<Prerequisite> prerequisites() {
-  return {
-      {{"per_server_vectors"}, "order", "siblings|clients"},
-      {{"timestamp_ignores_read"}, "order", "lamport"},
-      {{"repair_overwrites"}, "read_repair", "after|before"},
-      {{"hints_never_delivered"}, "handoff", "!0s"},
-      {{"first_child_only"}, "anti_entropy", "!0s"},
-      {{"acknowledge_without_quorum"}, "w", "!1"},
-  };
-}
-
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
-  Options options = parse_settings(settings, cluster.settings);
+  Options options = parse_options(settings, variants, cluster);
   options.nodes = cluster.nodes;
-  options.rules = rules_of(variants(), cluster.variant);
   return options;
 }
 
@@ -176,23 +160,20 @@ ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "lww_quorum";
   spec.paper = "G. DeCandia and others: Dynamo: Amazon's Highly Available Key-value Store, 2007";
-  spec.variants = variant_specs(variants());
-  spec.prerequisites = prerequisites();
-  spec.settings = setting_specs(settings);
-  spec.workloads = {"register", "set"};
-  spec.unsupported_functions = {"cas"};
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"register", "set"};
+  spec.clients.unsupported_functions = {"cas"};
   spec.validate_settings = validate_settings;
-  spec.roles.emplace();  // the protocol has no roles
-  spec.messages = {"Put",  "PutReply", "Get",       "GetReply", "Fetch",      "Fetched",     "Keep",
-                   "Kept", "Forget",   "AskHashes", "Hashes",   "SyncRanges", "RangesSynced"};
-  spec.failpoints = {"write_unsynced"};
-  spec.commands = {{"delete",
-                    "deletes a key, superseding its current versions",
-                    "{operator: delete, key: x}",
-                    {{"key"}, {"through", "node", false}},
-                    true}};
+  spec.vocabulary.roles.emplace();  // the protocol has no roles
+  spec.vocabulary.messages = messages_of<Peer>();
+  spec.vocabulary.failpoints = {"write_unsynced"};
+  spec.admin.commands = {{"delete",
+                          "deletes a key, superseding its current versions",
+                          "{operator: delete, key: x}",
+                          {{"key"}, {"through", "node", false}},
+                          true}};
   // The number of healthy nodes that guarantees max(R, W) healthy replicas for every key.
-  spec.min_healthy_nodes = [](const Settings& values, std::size_t nodes) {
+  spec.availability.min_healthy_nodes = [](const Settings& values, std::size_t nodes) {
     const Options options = parse_settings(settings, values);
     const std::size_t quorum = std::max(options.read_quorum, options.write_quorum);
     return nodes + quorum - std::min(options.replicas, nodes);
@@ -205,11 +186,11 @@ ProtocolSpec spec() {
                    const ClientOptions& client) -> std::unique_ptr<Client> {
     return std::make_unique<StoreClient>(cluster, machine, process, options_of(cluster), client);
   };
-  spec.run_command = run_command;
+  spec.admin.run_command = run_command;
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<StoreProperties>(cluster, options_of(cluster));
   };
-  spec.watch_states = watch_states;
+  spec.diagrams.watch_states = watch_states;
   return spec;
 }
 

@@ -4,27 +4,22 @@
 #include <memory>
 
 #include "protocols/algorithms/nakamoto/properties.hpp"
-#include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
 
 namespace ordeal::protocols::nakamoto {
 namespace {
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"first_chain_wins", "a miner never switches to a longer branch: a fork lasts forever"},
-       &Rules::longest_chain_wins},
-      {{"reject_large_blocks",
-        "a miner rejects a valid block with more than three payments: the chain splits"},
-       &Rules::large_blocks_are_valid},
-      {{"spend_twice",
-        "a payment stays pending after a block has included it: its coin is spent again"},
-       &Rules::coin_is_spent_once},
-      {{"drop_orphaned_payments",
-        "the payments of a replaced block are not mined again: a confirmed payment is lost"},
-       &Rules::orphaned_payments_return},
+std::vector<Variant> variants(Options& options) {
+  return {
+      Variant("first_chain_wins", options.rules.longest_chain_wins,
+              "a miner never switches to a longer branch: a fork lasts forever"),
+      Variant("reject_large_blocks", options.rules.large_blocks_are_valid,
+              "a miner rejects a valid block with more than three payments: the chain splits"),
+      Variant("spend_twice", options.rules.coin_is_spent_once,
+              "a payment stays pending after a block has included it: its coin is spent again"),
+      Variant("drop_orphaned_payments", options.rules.orphaned_payments_return,
+              "the payments of a replaced block are not mined again: a confirmed payment is lost"),
   };
-  return rows;
 }
 
 std::vector<Setting> settings(Options& options) {
@@ -48,14 +43,14 @@ std::vector<Setting> settings(Options& options) {
                       "the hash power of the last node, which then attempts double spends"),
       Setting::choice("head_start", options.head_start, {{"mined", mined}, {"expected", expected}},
                       "while the merchant waits, the attacker mines for the actual time, or for "
-                      "the expected time as in the paper's calculation"),
+                      "the expected time as in the paper's calculation")
+          .needs_non_default(options.attacker_percent),
   };
 }
 
 Options options_of(const Cluster& cluster) {
-  Options options = parse_settings(settings, cluster.settings);
+  Options options = parse_options(settings, variants, cluster);
   options.miners = cluster.nodes;
-  options.rules = rules_of(variants(), cluster.variant);
   return options;
 }
 
@@ -126,15 +121,13 @@ ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "nakamoto";
   spec.paper = "S. Nakamoto: Bitcoin: A Peer-to-Peer Electronic Cash System, 2008";
-  spec.variants = variant_specs(variants());
-  spec.settings = setting_specs(settings);
-  spec.prerequisites = {{{"head_start"}, "attacker", ""}};
+  declare_options(spec, settings, variants);
   spec.validate_settings = validate;
-  spec.workloads = {"set"};
-  spec.unsupported_functions = {"remove"};
-  spec.checkers = {{"set", ""}};  // Any confirmation can be undone.
-  spec.roles = {"miner", "attacker"};
-  spec.messages = {"Blocks", "GetBlocks", "Payment", "Pay", "Read", "Confirmed"};
+  spec.clients.workloads = {"set"};
+  spec.clients.unsupported_functions = {"remove"};
+  spec.clients.checkers = {{"set", ""}};  // Any confirmation can be undone.
+  spec.vocabulary.roles = {"miner", "attacker"};
+  spec.vocabulary.messages = messages_of<Miner>();
   spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Miner>(options_of(cluster));
@@ -146,7 +139,7 @@ ProtocolSpec spec() {
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<ChainProperties>(cluster.world, options_of(cluster));
   };
-  spec.watch_states = watch_chains;
+  spec.diagrams.watch_states = watch_chains;
   return spec;
 }
 

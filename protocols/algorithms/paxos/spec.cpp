@@ -4,61 +4,54 @@
 #include <memory>
 
 #include "protocols/algorithms/paxos/api.hpp"
-#include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/lib/key_value.hpp"
 
 namespace ordeal::protocols::paxos {
 namespace {
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"break_promises",
-        "an acceptor ignores its promises: an old proposer gets its value chosen after a different "
-        "value was chosen"},
-       &Rules::promise_is_kept},
-      {{"promise_without_sync",
-        "an acceptor sends a promise before syncing it: after a crash it breaks the promise"},
-       &Rules::promise_is_synced},
-      {{"vote_without_sync",
-        "an acceptor acknowledges a proposal before syncing it: a crash may lose the chosen value"},
-       &Rules::vote_is_synced},
-      {{"shared_ballots",
-        "ballots do not include the proposer's ID: two proposers get promises for the same ballot"},
-       &Rules::ballot_is_unique},
-      {{"ignore_accepted_values",
-        "a proposer proposes its own value and ignores accepted values: two values are chosen"},
-       &Rules::adopts_accepted_value},
-      {{"any_accepted_value",
-        "a proposer adopts the first accepted value reported instead of the one with the highest "
-        "ballot: an older value replaces the chosen one"},
-       &Rules::adopts_highest_ballot},
-      {{"disjoint_quorums",
-        "the phase 1 quorum is one too small: a new proposer may miss the chosen value"},
-       &Rules::quorums_intersect},
-      {{"duel_without_backoff",
-        "a preempted proposer retries without backoff: two proposers can duel forever (livelock)"},
-       &Rules::preempted_backs_off},
-      {{"gaps_not_filled",
-        "a new leader does not fill gaps with no-ops: all later commands are blocked"},
-       &Rules::gap_is_filled},
-      {{"retry_applies_twice",
-        "a command chosen for two instances is applied twice: it undoes the commands between them"},
-       &Rules::retry_applies_once},
-      {{"read_without_quorum",
-        "a leader serves reads locally without a lease or a quorum: a deposed leader returns stale "
-        "values"},
-       &Rules::read_needs_quorum},
-      {{"promise_during_lease",
-        "servers promise to a new leader while the old leader's lease is valid: the old leader "
-        "returns stale values"},
-       &Rules::lease_is_kept},
-      {{"restart_forgets_lease",
-        "a restarted server forgets the lease that it granted and promises to a new leader "
-        "immediately"},
-       &Rules::restart_waits_for_lease},
+std::vector<Variant> variants(Options& options) {
+  return {
+      Variant("break_promises", options.rules.promise_is_kept,
+              "an acceptor ignores its promises: an old proposer gets its value chosen after a "
+              "different value was chosen"),
+      Variant("promise_without_sync", options.rules.promise_is_synced,
+              "an acceptor sends a promise before syncing it: after a crash it breaks the promise"),
+      Variant("vote_without_sync", options.rules.vote_is_synced,
+              "an acceptor acknowledges a proposal before syncing it: a crash may lose the chosen "
+              "value"),
+      Variant("shared_ballots", options.rules.ballot_is_unique,
+              "ballots do not include the proposer's ID: two proposers get promises for the same "
+              "ballot"),
+      Variant("ignore_accepted_values", options.rules.adopts_accepted_value,
+              "a proposer proposes its own value and ignores accepted values: two values are "
+              "chosen"),
+      Variant("any_accepted_value", options.rules.adopts_highest_ballot,
+              "a proposer adopts the first accepted value reported instead of the one with the "
+              "highest ballot: an older value replaces the chosen one"),
+      Variant("disjoint_quorums", options.rules.quorums_intersect,
+              "the phase 1 quorum is one too small: a new proposer may miss the chosen value"),
+      Variant("duel_without_backoff", options.rules.preempted_backs_off,
+              "a preempted proposer retries without backoff: two proposers can duel forever "
+              "(livelock)")
+          .needs(options.any_node_proposes),
+      Variant("gaps_not_filled", options.rules.gap_is_filled,
+              "a new leader does not fill gaps with no-ops: all later commands are blocked"),
+      Variant("retry_applies_twice", options.rules.retry_applies_once,
+              "a command chosen for two instances is applied twice: it undoes the commands between "
+              "them"),
+      Variant("read_without_quorum", options.rules.read_needs_quorum,
+              "a leader serves reads locally without a lease or a quorum: a deposed leader returns "
+              "stale values"),
+      Variant("promise_during_lease", options.rules.lease_is_kept,
+              "servers promise to a new leader while the old leader's lease is valid: the old "
+              "leader returns stale values")
+          .needs_nonzero(options.lease),
+      Variant("restart_forgets_lease", options.rules.restart_waits_for_lease,
+              "a restarted server forgets the lease that it granted and promises to a new leader "
+              "immediately")
+          .needs_nonzero(options.lease),
   };
-  return rows;
 }
 
 // The value of Options::accept_quorum that stands for a majority until options_of() resolves it.
@@ -93,7 +86,8 @@ std::vector<Setting> settings(Options& options) {
                        "a round trip and a sync"),
       Setting::duration_range(
           "backoff", options.backoff,
-          "with proposers: any, the backoff before a preempted proposer retries"),
+          "with proposers: any, the backoff before a preempted proposer retries")
+          .needs(options.any_node_proposes),
       Setting::duration("lease", options.lease,
                         "duration of the lease under which the leader serves reads locally; 0ms: "
                         "no lease")
@@ -129,8 +123,7 @@ std::string validate_settings(const Settings& values, std::size_t nodes) {
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
-  Options options = parse_settings(settings, cluster.settings);
-  options.rules = rules_of(variants(), cluster.variant);
+  Options options = parse_options(settings, variants, cluster);
   options.servers = cluster.nodes;
   const Quorums quorums = quorums_of(cluster.settings, cluster.nodes.size());
   options.prepare_quorum = quorums.prepare - (options.rules.quorums_intersect ? 0 : 1);
@@ -145,21 +138,17 @@ ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "paxos";
   spec.paper = "L. Lamport: Paxos Made Simple, 2001";
-  spec.variants = variant_specs(variants());
-  spec.prerequisites = {
-      {{"backoff", "duel_without_backoff"}, "proposers", "any"},
-      {{"promise_during_lease", "restart_forgets_lease"}, "lease", "!0s"},
-  };
-  spec.settings = setting_specs(settings);
-  spec.workloads = {"register"};
-  spec.messages = {"Prepare", "Promise", "Accept", "Accepted",   "Learn",
-                   "Learned", "Command", "Read",   "ClientReply"};
-  spec.roles = {{"acceptor", "proposer", "leader"}};
-  spec.failpoints = {"promise_unsynced", "vote_unsynced", "chosen"};
-  spec.role_number = "ballot";
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"register"};
+  spec.vocabulary.messages = messages_of<Paxos, key_value::Store>();
+  spec.vocabulary.roles = {{"acceptor", "proposer", "leader"}};
+  spec.vocabulary.failpoints = {"promise_unsynced", "vote_unsynced", "chosen"};
+  spec.vocabulary.role_number = "ballot";
   spec.validate_settings = validate_settings;
-  spec.leader_condition = [](const Settings&) { return LeaderCondition{{"proposer", "leader"}}; };
-  spec.min_healthy_nodes = [](const Settings& values, std::size_t nodes) {
+  spec.availability.leader_condition = [](const Settings&) {
+    return LeaderCondition{{"proposer", "leader"}};
+  };
+  spec.availability.min_healthy_nodes = [](const Settings& values, std::size_t nodes) {
     const Quorums quorums = quorums_of(values, nodes);
     return std::max(quorums.prepare, quorums.accept);
   };
@@ -177,7 +166,7 @@ ProtocolSpec spec() {
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<PaxosProperties>(cluster.world, options_of(cluster));
   };
-  spec.watch_states = watch_states;
+  spec.diagrams.watch_states = watch_states;
   return spec;
 }
 

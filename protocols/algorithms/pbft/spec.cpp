@@ -2,60 +2,47 @@
 
 #include "protocols/algorithms/pbft/client.hpp"
 #include "protocols/algorithms/pbft/properties.hpp"
-#include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/lib/state_cell.hpp"
 
 namespace ordeal::protocols::pbft {
 namespace {
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> all = {
-      {{"quorum_of_2f_plus_1",
-        "a quorum is 2f + 1 even with more than 3f + 1 replicas: two quorums may share no correct "
-        "replica"},
-       &Rules::quorums_share_correct_replica},
-      {{"unchecked_signatures",
-        "the signatures of replicas are not verified: one replica can vote in all names"},
-       &Rules::checks_signatures},
-      {{"unchecked_request",
-        "a backup does not verify the client's signature in a proposal: the primary invents "
-        "requests"},
-       &Rules::checks_requests},
-      {{"second_pre_prepare",
-        "a backup accepts conflicting pre-prepares: two requests commit at one sequence number"},
-       &Rules::accepts_one_pre_prepare},
-      {{"no_commit_phase",
-        "a replica executes a request once it is prepared: the next view may not know of it"},
-       &Rules::has_commit_phase},
-      {{"vote_without_sync",
-        "a replica votes before its log is synced: after a crash it contradicts its votes"},
-       &Rules::syncs_before_sending},
-      {{"new_view_drops_prepared",
-        "a new view does not propose the prepared requests again: it reuses their sequence "
-        "numbers"},
-       &Rules::new_view_keeps_prepared},
-      {{"new_view_takes_oldest",
-        "a new view proposes the request that was prepared first instead of last: it replaces a "
-        "committed request"},
-       &Rules::new_view_prefers_latest},
-      {{"unchecked_view_change",
-        "the certificates in a view change are not verified: one replica can replace a committed "
-        "request"},
-       &Rules::checks_view_changes},
-      {{"unchecked_new_view",
-        "a backup does not count the view changes in a new view: its primary can drop committed "
-        "requests"},
-       &Rules::checks_new_views},
-      {{"unchecked_snapshot",
-        "a transferred snapshot is not compared with its signed digest: one replica can plant any "
-        "state"},
-       &Rules::checks_snapshots},
-      {{"client_trusts_one_reply",
-        "a client accepts the first reply instead of f + 1 equal ones: it believes a liar"},
-       &Rules::client_compares_replies},
+std::vector<Variant> variants(Options& options) {
+  return {
+      Variant("quorum_of_2f_plus_1", options.rules.quorums_share_correct_replica,
+              "a quorum is 2f + 1 even with more than 3f + 1 replicas: two quorums may share no "
+              "correct replica"),
+      Variant("unchecked_signatures", options.rules.checks_signatures,
+              "the signatures of replicas are not verified: one replica can vote in all names"),
+      Variant("unchecked_request", options.rules.checks_requests,
+              "a backup does not verify the client's signature in a proposal: the primary invents "
+              "requests"),
+      Variant("second_pre_prepare", options.rules.accepts_one_pre_prepare,
+              "a backup accepts conflicting pre-prepares: two requests commit at one sequence "
+              "number"),
+      Variant("no_commit_phase", options.rules.has_commit_phase,
+              "a replica executes a request once it is prepared: the next view may not know of it"),
+      Variant("vote_without_sync", options.rules.syncs_before_sending,
+              "a replica votes before its log is synced: after a crash it contradicts its votes"),
+      Variant("new_view_drops_prepared", options.rules.new_view_keeps_prepared,
+              "a new view does not propose the prepared requests again: it reuses their sequence "
+              "numbers"),
+      Variant("new_view_takes_oldest", options.rules.new_view_prefers_latest,
+              "a new view proposes the request that was prepared first instead of last: it "
+              "replaces a committed request"),
+      Variant("unchecked_view_change", options.rules.checks_view_changes,
+              "the certificates in a view change are not verified: one replica can replace a "
+              "committed request"),
+      Variant("unchecked_new_view", options.rules.checks_new_views,
+              "a backup does not count the view changes in a new view: its primary can drop "
+              "committed requests"),
+      Variant("unchecked_snapshot", options.rules.checks_snapshots,
+              "a transferred snapshot is not compared with its signed digest: one replica can "
+              "plant any state"),
+      Variant("client_trusts_one_reply", options.rules.client_compares_replies,
+              "a client accepts the first reply instead of f + 1 equal ones: it believes a liar"),
   };
-  return all;
 }
 
 std::vector<Setting> settings(Options& options) {
@@ -70,9 +57,8 @@ std::vector<Setting> settings(Options& options) {
 }
 
 Options options_of(const Cluster& cluster) {
-  Options options = parse_settings(settings, cluster.settings);
+  Options options = parse_options(settings, variants, cluster);
   options.replicas = cluster.nodes;
-  options.rules = rules_of(variants(), cluster.variant);
   return options;
 }
 
@@ -103,21 +89,21 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "pbft";
-  spec.needs_node_per_client = true;
+  spec.clients.needs_node_per_client = true;
   spec.paper = "M. Castro, B. Liskov: Practical Byzantine Fault Tolerance, 1999";
-  spec.variants = variant_specs(variants());
-  spec.settings = setting_specs(settings);
-  spec.workloads = {"register"};
-  spec.messages = {"Request",    "Reply",      "PrePrepare", "Prepare", "Commit",
-                   "Checkpoint", "ViewChange", "NewView",    "Status",  "Transfer"};
-  spec.failpoints = {sim::kMisbehaving};
-  spec.roles = std::vector<std::string>{"primary", "backup", "changing"};
-  spec.role_number = "view";
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"register"};
+  spec.vocabulary.messages = messages_of<Request, Reply, Replica>();
+  spec.vocabulary.failpoints = {sim::kMisbehaving};
+  spec.vocabulary.roles = std::vector<std::string>{"primary", "backup", "changing"};
+  spec.vocabulary.role_number = "view";
   spec.validate_settings = [](const Settings&, std::size_t nodes) -> std::string {
     return nodes >= 4 ? "" : "PBFT needs at least 4 replicas to tolerate a Byzantine one";
   };
-  spec.min_healthy_nodes = [](const Settings&, std::size_t nodes) { return quorum_of(nodes); };
-  spec.leader_condition = [](const Settings&) { return LeaderCondition{{"primary"}}; };
+  spec.availability.min_healthy_nodes = [](const Settings&, std::size_t nodes) {
+    return quorum_of(nodes);
+  };
+  spec.availability.leader_condition = [](const Settings&) { return LeaderCondition{{"primary"}}; };
   spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Replica>(options_of(cluster), sim::ByzantineNodes::watch(cluster.world));
@@ -129,7 +115,7 @@ ProtocolSpec spec() {
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<PbftProperties>(cluster.world, options_of(cluster));
   };
-  spec.watch_states = watch_states;
+  spec.diagrams.watch_states = watch_states;
   return spec;
 }
 

@@ -5,7 +5,6 @@
 
 #include "protocols/algorithms/primary_backup/properties.hpp"
 #include "protocols/algorithms/primary_backup/view_service.hpp"
-#include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
 
 namespace ordeal::protocols::primary_backup {
@@ -15,48 +14,37 @@ namespace {
 // `leader` of the consensus algorithm apart from that of the primary.
 constexpr const char* kViewService = "view_service";
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"update_without_sync",
-        "a server acknowledges an update before syncing it: a crash may lose the update"},
-       &Rules::update_is_synced},
-      {{"retry_applies_twice",
-        "a retried command is applied twice: it undoes the commands in between"},
-       &Rules::retry_applies_once},
-      {{"accept_deposed_leader",
-        "backups keep accepting updates from a deposed leader: the updates that it acknowledges "
-        "are lost"},
-       &Rules::old_view_is_refused},
-      {{"restart_in_old_view",
-        "a restarted server stays in its old view, although it has forgotten what it sent in that "
-        "view"},
-       &Rules::new_incarnation_needs_view},
-      {{"skip_unresponsive_backup",
-        "a leader stops waiting for an unresponsive backup that is still in the view: that backup "
-        "may lead the next view without acknowledged updates"},
-       &Rules::wait_until_backup_removed},
-      {{"ignore_joining_replica",
-        "a leader waits for a joining server only after the view service confirms the join: that "
-        "server may already lead, without acknowledged updates"},
-       &Rules::wait_for_joining_backup},
-      {{"promote_non_member",
-        "any server may lead the next view, even one that was not in the previous view and lacks "
-        "its updates"},
-       &Rules::primary_from_last_view},
-      {{"promote_first_backup",
-        "the first backup becomes leader instead of the most up-to-date one: with one "
-        "acknowledgment it may lack the update"},
-       &Rules::promote_most_up_to_date},
-      {{"announce_uncommitted_view",
-        "the view service's leader announces a failover before it is committed: its successor may "
-        "give the same number to another view"},
-       &Rules::view_is_committed_first},
-      {{"restart_with_stale_view",
-        "a restarted server reads the view without a read barrier: a deposed leader of the view "
-        "service makes it resume its old view"},
-       &Rules::restart_reads_latest_view},
+std::vector<Variant> variants(Options& options) {
+  return {
+      Variant("update_without_sync", options.rules.update_is_synced,
+              "a server acknowledges an update before syncing it: a crash may lose the update"),
+      Variant("retry_applies_twice", options.rules.retry_applies_once,
+              "a retried command is applied twice: it undoes the commands in between"),
+      Variant("accept_deposed_leader", options.rules.old_view_is_refused,
+              "backups keep accepting updates from a deposed leader: the updates that it "
+              "acknowledges are lost"),
+      Variant("restart_in_old_view", options.rules.new_incarnation_needs_view,
+              "a restarted server stays in its old view, although it has forgotten what it sent in "
+              "that view"),
+      Variant("skip_unresponsive_backup", options.rules.wait_until_backup_removed,
+              "a leader stops waiting for an unresponsive backup that is still in the view: that "
+              "backup may lead the next view without acknowledged updates"),
+      Variant("ignore_joining_replica", options.rules.wait_for_joining_backup,
+              "a leader waits for a joining server only after the view service confirms the join: "
+              "that server may already lead, without acknowledged updates"),
+      Variant("promote_non_member", options.rules.primary_from_last_view,
+              "any server may lead the next view, even one that was not in the previous view and "
+              "lacks its updates"),
+      Variant("promote_first_backup", options.rules.promote_most_up_to_date,
+              "the first backup becomes leader instead of the most up-to-date one: with one "
+              "acknowledgment it may lack the update"),
+      Variant("announce_uncommitted_view", options.rules.view_is_committed_first,
+              "the view service's leader announces a failover before it is committed: its "
+              "successor may give the same number to another view"),
+      Variant("restart_with_stale_view", options.rules.restart_reads_latest_view,
+              "a restarted server reads the view without a read barrier: a deposed leader of the "
+              "view service makes it resume its old view"),
   };
-  return rows;
 }
 
 std::vector<Setting> settings(Options& options) {
@@ -167,8 +155,7 @@ void watch_servers(sim::World& world, const StateCallback& report_state) {
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
-  Options options = parse_settings(settings, cluster.settings);
-  options.rules = rules_of(variants(), cluster.variant);
+  Options options = parse_options(settings, variants, cluster);
   options.servers = cluster.nodes;
   return options;
 }
@@ -185,28 +172,29 @@ ProtocolSpec spec() {
        .about = "decides the views by consensus",
        .min_healthy_nodes = majority_of},
   };
-  spec.components = [](const Settings&) { return std::vector<std::string>{kViewService}; };
-  spec.variants = variant_specs(variants());
-  spec.settings = setting_specs(settings);
-  spec.workloads = {"register"};
-  spec.commands = {{"promote",
-                    "makes the given server the leader in place of the current one",
-                    "{operator: promote, server: n2}",
-                    {{"server", "node"}}}};
-  spec.messages = {"Command", "Read", "ClientReply", "Copy",    "Update",   "Held", "Alive",
-                   "GetView", "View", "Propose",     "Promote", "Promoted", "Stop", "Standing"};
-  spec.roles = {{"leader", "backup", "outsider"}};
-  spec.failpoints = {"update_synced", "awaiting_acks", "backups_stopped"};
-  spec.role_number = "view";
+  spec.vocabulary.components = [](const Settings&) {
+    return std::vector<std::string>{kViewService};
+  };
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"register"};
+  spec.admin.commands = {{"promote",
+                          "makes the given server the leader in place of the current one",
+                          "{operator: promote, server: n2}",
+                          {{"server", "node"}}}};
+  spec.vocabulary.messages =
+      messages_of<key_value::Store, Copy, Update, Alive, GetView, View, Propose, Promote, Stop>();
+  spec.vocabulary.roles = {{"leader", "backup", "outsider"}};
+  spec.vocabulary.failpoints = {"update_synced", "awaiting_acks", "backups_stopped"};
+  spec.vocabulary.role_number = "view";
   spec.validate_settings = validate_settings;
   spec.fuzz = fuzz_spec;
   spec.boot = boot;
   spec.client = client;
-  spec.run_command = run_command;
+  spec.admin.run_command = run_command;
   spec.properties = properties;
   consensus::add_to_spec(spec);
-  spec.watch_states = [watch_logs = spec.watch_states](sim::World& world,
-                                                       const StateCallback& report_state) {
+  spec.diagrams.watch_states = [watch_logs = spec.diagrams.watch_states](
+                                   sim::World& world, const StateCallback& report_state) {
     watch_logs(world, report_state);
     watch_servers(world, report_state);
   };

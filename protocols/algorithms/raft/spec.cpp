@@ -31,7 +31,8 @@ std::vector<Setting> consensus_settings(Options& options) {
           .tunable(),
       Setting::count("snapshot_chunk_max", options.snapshot_chunk_max,
                      "maximum snapshot bytes per message")
-          .tunable(),
+          .tunable()
+          .needs_non_default(options.snapshot_every),
       Setting::count("members", options.member_count,
                      "number of nodes (the first ones) that are initially voters; the rest are "
                      "learners and can be added"),
@@ -39,15 +40,8 @@ std::vector<Setting> consensus_settings(Options& options) {
                       {{"joint", true}, {"one_by_one", false}},
                       "the replace command uses joint consensus, or adds one member and then "
                       "removes one")
-          .tunable(),
-      Setting::on_off("pre_vote", options.pre_vote,
-                      "PreVote: a server starts an election only if a majority has not heard "
-                      "from a leader")
-          .tunable(),
-      Setting::on_off("check_quorum", options.check_quorum,
-                      "CheckQuorum: a leader steps down if no majority replies within an "
-                      "election timeout")
-          .tunable(),
+          .tunable()
+          .needs_command("replace"),
   };
 }
 
@@ -55,14 +49,23 @@ std::vector<Setting> settings(Options& options) {
   std::vector<Setting> all = consensus_settings(options);
   all.insert(
       all.end(),
-      {Setting::on_off("follower_reads", options.follower_reads,
+      {Setting::on_off("pre_vote", options.pre_vote,
+                       "PreVote: a server starts an election only if a majority has not heard "
+                       "from a leader")
+           .tunable(),
+       Setting::on_off("check_quorum", options.check_quorum,
+                       "CheckQuorum: a leader steps down if no majority replies within an "
+                       "election timeout")
+           .tunable(),
+       Setting::on_off("follower_reads", options.follower_reads,
                        "followers serve reads after getting a read index from the leader")
            .tunable(),
        Setting::on_off("leases", options.leases,
                        "a leader serves reads locally while its lease guarantees that no other "
                        "leader exists"),
        Setting::count("drift_max", options.drift_max,
-                      "with leases: maximum clock drift in parts per million"),
+                      "with leases: maximum clock drift in parts per million")
+           .needs(options.leases),
        Setting::choice("sessions", options.preassigns_sessions,
                        {{"preassigned", true}, {"registered", false}},
                        "the first 256 simulated client processes have a session from the start, or "
@@ -158,19 +161,14 @@ std::vector<CommandSpec> commands() {
   return all;
 }
 
+// Not messages_of<Raft, key_value::Store>(): another order would change the faults of every seed.
 std::vector<std::string> messages() {
-  return {"RequestVote",       "Vote",
-          "RequestPreVote",    "RequestVoteByOrder",
-          "TimeoutNow",        "TransferLeadership",
-          "ChangeMembers",     "ReplaceMember",
-          "AppendEntries",     "AppendEntriesReply",
-          "InstallSnapshot",   "InstallSnapshotReply",
-          "ReadIndex",         "ReadIndexReply",
-          "Command",           "Read",
-          "ClientReply",       "RegisterClient",
-          "Registered",        "FetchEntries",
-          "FetchEntriesReply", "FetchSnapshot",
-          "FetchSnapshotReply"};
+  return type_names<RequestVote, Vote, RequestPreVote, RequestVoteByOrder, TimeoutNow,
+                    TransferLeadership, ChangeMembers, ReplaceMember, AppendEntries,
+                    AppendEntriesReply, InstallSnapshot, InstallSnapshotReply, ReadIndex,
+                    ReadIndexReply, key_value::Command, key_value::Read, key_value::ClientReply,
+                    rsm::RegisterClient, rsm::Registered, FetchEntries, FetchEntriesReply,
+                    FetchSnapshot, FetchSnapshotReply>();
 }
 
 std::unique_ptr<Client> client_of(const Cluster& cluster, sim::Node& machine, ProcessNumber process,
@@ -184,53 +182,29 @@ std::unique_ptr<Client> client_of(const Cluster& cluster, sim::Node& machine, Pr
       rsm::ServiceClient(machine, cluster.nodes, policy, process), "term", options.follower_reads);
 }
 
-std::vector<Prerequisite> prerequisites() {
-  return {
-      {{"snapshot_chunk_max", "snapshot_forgets_sessions", "snapshot_discards_newer_entries",
-        "compacted_entry_conflicts"},
-       "snapshot_every",
-       ""},
-      {{"expired_session_is_reopened"}, "sessions", "registered"},
-      {{"pre_vote_despite_leader"}, "pre_vote", "on"},
-      {{"leader_without_majority"}, "check_quorum", "on"},
-      {{"drift_max", "lease_ignores_restart", "lease_by_wall_clock", "lease_kept_in_transfer"},
-       "leases",
-       "on"},
-      {{"lease_kept_in_transfer"}, kNeedsCommand, "transfer"},
-      {{"members_change_before_own_commit"}, kNeedsCommand, "add|remove|replace"},
-      {{"restart_forgets_membership"}, kNeedsCommand, "remove|replace"},
-      {{"replacement", "replace_without_joint_consensus", "joint_change_ends_uncommitted"},
-       kNeedsCommand,
-       "replace"},
-      {{"replace_without_joint_consensus", "joint_change_ends_uncommitted"},
-       "replacement",
-       "joint"},
-  };
-}
-
 std::vector<ConditionalNames> conditional_names() {
   return {
-      {{"RequestPreVote"}, "pre_vote", "on"},
-      {{"RegisterClient", "Registered"}, "sessions", "registered"},
-      {{"InstallSnapshot", "InstallSnapshotReply", "snapshot_taken"}, "snapshot_every", ""},
-      {{"ReadIndex", "ReadIndexReply"}, "follower_reads", "on"},
-      {{"RequestVoteByOrder", "TimeoutNow", "TransferLeadership", "leadership_offered"}, "", ""},
-      {{"ChangeMembers", "ReplaceMember"}, "", ""},
-      {{"FetchEntries", "FetchEntriesReply", "FetchSnapshot", "FetchSnapshotReply"},
-       kNeedsDamage,
-       ""},
+      {type_names<RequestPreVote>(), "pre_vote", "on"},
+      {messages_of<rsm::RegisterClient>(), "sessions", "registered"},
+      {messages_of<InstallSnapshot>(), "snapshot_every"},
+      {{"snapshot_taken"}, "snapshot_every"},
+      {messages_of<ReadIndex>(), "follower_reads", "on"},
+      {type_names<RequestVoteByOrder, TimeoutNow, TransferLeadership, ChangeMembers,
+                  ReplaceMember>(),
+       kNeedsAnyCommand},
+      {{"leadership_offered"}, kNeedsAnyCommand},
+      {messages_of<FetchEntries, FetchSnapshot>(), kNeedsDamage},
   };
 }
 
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
-  Options options = parse_settings(settings, cluster.settings);
+  Options options = parse_options(settings, variants, cluster);
   options.servers = cluster.nodes;
   const auto count = std::min<std::uint64_t>(options.member_count, cluster.nodes.size());
   options.members.assign(cluster.nodes.begin(),
                          cluster.nodes.begin() + static_cast<std::ptrdiff_t>(count));
-  options.rules = rules_of(variants(), cluster.variant);
   return options;
 }
 
@@ -238,30 +212,28 @@ ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "raft";
   spec.paper = "D. Ongaro, J. Ousterhout: In Search of an Understandable Consensus Algorithm, 2014";
-  spec.variants = variant_specs(variants());
-  spec.prerequisites = prerequisites();
-  spec.settings = setting_specs(settings);
-  spec.workloads = {"register"};
-  spec.messages = messages();
-  spec.roles = {{"follower", "candidate", "leader"}};
-  spec.failpoints = {"entry_appended_unsynced", "committed_before_reply",
-                     "vote_cast_unsynced",      "vote_granted",
-                     "snapshot_taken",          "leadership_offered"};
-  spec.conditional_names = conditional_names();
-  spec.commands = commands();
-  spec.role_number = "term";
-  spec.min_healthy_nodes = min_healthy_nodes;
-  spec.leader_condition = leader_condition;
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"register"};
+  spec.vocabulary.messages = messages();
+  spec.vocabulary.roles = {{"follower", "candidate", "leader"}};
+  spec.vocabulary.failpoints = {"entry_appended_unsynced", "committed_before_reply",
+                                "vote_cast_unsynced",      "vote_granted",
+                                "snapshot_taken",          "leadership_offered"};
+  spec.vocabulary.conditional_names = conditional_names();
+  spec.admin.commands = commands();
+  spec.vocabulary.role_number = "term";
+  spec.availability.min_healthy_nodes = min_healthy_nodes;
+  spec.availability.leader_condition = leader_condition;
   spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return key_value::server(replica_options(options_of(cluster)));
   };
   spec.client = client_of;
-  spec.run_command = run_command;
+  spec.admin.run_command = run_command;
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<RaftProperties>(cluster.world, options_of(cluster));
   };
-  spec.watch_states = watch_states;
+  spec.diagrams.watch_states = watch_states;
   return spec;
 }
 

@@ -5,131 +5,121 @@
 namespace ordeal::protocols::raft {
 namespace {
 
-std::vector<Variant<Rules>> paper_variants() {
+std::vector<Variant> paper_variants(Options& options) {
   return {
-      {{"read_without_heartbeat",
-        "a leader serves reads without confirming its leadership with a majority: a deposed leader "
-        "returns stale values"},
-       &Rules::read_needs_heartbeat},
-      {{"read_before_own_commit",
-        "a new leader serves reads before committing an entry of its own term: its commit index "
-        "may be stale"},
-       &Rules::read_needs_own_commit},
-      {{"vote_without_sync",
-        "term and vote are sent before they are synced: after a crash the server votes again, and "
-        "a term has two leaders"},
-       &Rules::vote_is_synced},
-      {{"match_without_ack",
-        "a leader counts entries as replicated once they are sent: a committed entry may be on its "
-        "disk only, and the next leader may lack it"},
-       &Rules::match_needs_ack},
-      {{"commit_counts_old_terms",
-        "entries of earlier terms are committed by counting replicas: an entry on a majority can "
-        "still be overwritten (Raft paper, figure 8)"},
-       &Rules::commit_needs_own_term},
-      {{"vote_without_log_check",
-        "votes are granted without checking the candidate's log: a leader may lack committed "
-        "entries and remove them from followers"},
-       &Rules::vote_needs_log_check},
-      {{"retry_applies_twice", "the session table is ignored: a retried command is applied twice"},
-       &Rules::retry_applies_once},
-      {{"damage_taken_for_torn_tail",
-        "a server discards its log from a damaged record on: it forgets acknowledged entries and "
-        "votes for a candidate that lacks them (Alagappan et al. 2018)"},
-       &Rules::damage_is_repaired},
+      Variant("read_without_heartbeat", options.rules.read_needs_heartbeat,
+              "a leader serves reads without confirming its leadership with a majority: a deposed "
+              "leader returns stale values"),
+      Variant("read_before_own_commit", options.rules.read_needs_own_commit,
+              "a new leader serves reads before committing an entry of its own term: its commit "
+              "index may be stale"),
+      Variant("vote_without_sync", options.rules.vote_is_synced,
+              "term and vote are sent before they are synced: after a crash the server votes "
+              "again, and a term has two leaders"),
+      Variant("match_without_ack", options.rules.match_needs_ack,
+              "a leader counts entries as replicated once they are sent: a committed entry may be "
+              "on its disk only, and the next leader may lack it"),
+      Variant("commit_counts_old_terms", options.rules.commit_needs_own_term,
+              "entries of earlier terms are committed by counting replicas: an entry on a majority "
+              "can still be overwritten (Raft paper, figure 8)"),
+      Variant("vote_without_log_check", options.rules.vote_needs_log_check,
+              "votes are granted without checking the candidate's log: a leader may lack committed "
+              "entries and remove them from followers"),
+      Variant("retry_applies_twice", options.rules.retry_applies_once,
+              "the session table is ignored: a retried command is applied twice"),
+      Variant("damage_taken_for_torn_tail", options.rules.damage_is_repaired,
+              "a server discards its log from a damaged record on: it forgets acknowledged entries "
+              "and votes for a candidate that lacks them (Alagappan et al. 2018)"),
   };
 }
 
-std::vector<Variant<Rules>> dissertation_variants() {
+std::vector<Variant> dissertation_variants(Options& options) {
   return {
-      {{"snapshot_forgets_sessions",
-        "a snapshot omits the session table: a server that installs it applies a retried command "
-        "twice"},
-       &Rules::snapshot_holds_sessions},
-      {{"expired_session_is_reopened",
-        "a command of an unknown session opens it again: a retry after the expiry is applied "
-        "twice"},
-       &Rules::expired_session_is_refused},
-      {{"snapshot_discards_newer_entries",
-        "a server that installs a snapshot discards its whole log: acknowledged entries after the "
-        "snapshot are lost"},
-       &Rules::snapshot_keeps_newer_entries},
-      {{"pre_vote_despite_leader",
-        "a server grants a pre-vote while it hears from a leader: a server returning from a "
-        "partition deposes a healthy leader"},
-       &Rules::pre_vote_needs_no_leader},
-      {{"leader_without_majority",
-        "a leader does not step down when no majority replies: its clients wait in vain"},
-       &Rules::leader_needs_majority},
-      {{"read_confirmed_by_stale_reply",
-        "a heartbeat reply confirms reads that arrived after the heartbeat was sent: a leader "
-        "deposed meanwhile returns stale values"},
-       &Rules::reply_confirms_only_earlier_reads},
-      {{"lease_ignores_restart",
-        "a restarted server votes immediately, although the leader's lease depends on it not "
-        "voting"},
-       &Rules::lease_survives_restart},
-      {{"lease_by_wall_clock",
-        "leases are measured by the wall clock: if it is set back, the leader uses its lease after "
-        "it has expired for the others"},
-       &Rules::lease_is_monotonic},
-      {{"lease_kept_in_transfer",
-        "a leader keeps its lease during a leadership transfer and serves reads after its "
-        "successor is elected"},
-       &Rules::lease_ends_with_transfer},
+      Variant("snapshot_forgets_sessions", options.rules.snapshot_holds_sessions,
+              "a snapshot omits the session table: a server that installs it applies a retried "
+              "command twice")
+          .needs_non_default(options.snapshot_every),
+      Variant("expired_session_is_reopened", options.rules.expired_session_is_refused,
+              "a command of an unknown session opens it again: a retry after the expiry is applied "
+              "twice")
+          .needs(options.preassigns_sessions, false),
+      Variant("snapshot_discards_newer_entries", options.rules.snapshot_keeps_newer_entries,
+              "a server that installs a snapshot discards its whole log: acknowledged entries "
+              "after the snapshot are lost")
+          .needs_non_default(options.snapshot_every),
+      Variant("pre_vote_despite_leader", options.rules.pre_vote_needs_no_leader,
+              "a server grants a pre-vote while it hears from a leader: a server returning from a "
+              "partition deposes a healthy leader")
+          .needs(options.pre_vote),
+      Variant("leader_without_majority", options.rules.leader_needs_majority,
+              "a leader does not step down when no majority replies: its clients wait in vain")
+          .needs(options.check_quorum),
+      Variant("read_confirmed_by_stale_reply", options.rules.reply_confirms_only_earlier_reads,
+              "a heartbeat reply confirms reads that arrived after the heartbeat was sent: a "
+              "leader deposed meanwhile returns stale values"),
+      Variant("lease_ignores_restart", options.rules.lease_survives_restart,
+              "a restarted server votes immediately, although the leader's lease depends on it not "
+              "voting")
+          .needs(options.leases),
+      Variant("lease_by_wall_clock", options.rules.lease_is_monotonic,
+              "leases are measured by the wall clock: if it is set back, the leader uses its lease "
+              "after it has expired for the others")
+          .needs(options.leases),
+      Variant("lease_kept_in_transfer", options.rules.lease_ends_with_transfer,
+              "a leader keeps its lease during a leadership transfer and serves reads after its "
+              "successor is elected")
+          .needs(options.leases)
+          .needs_command("transfer"),
   };
 }
 
-std::vector<Variant<Rules>> membership_variants() {
+std::vector<Variant> membership_variants(Options& options) {
   return {
-      {{"members_change_before_own_commit",
-        "a new leader changes the membership before committing an entry of its term: with its "
-        "predecessor's pending change, two majorities may be disjoint"},
-       &Rules::change_needs_own_commit},
-      {{"replace_without_joint_consensus",
-        "a member is replaced in one step, without joint consensus: majorities of the old and new "
-        "configurations may be disjoint"},
-       &Rules::replacement_is_joint},
-      {{"joint_change_ends_uncommitted",
-        "a leader leaves the joint configuration before it is committed: a server that missed it "
-        "can be elected by the old members alone"},
-       &Rules::joint_change_is_committed},
-      {{"restart_forgets_membership",
-        "a server that restarts before its own removal is committed does not start elections: no "
-        "other server may be able to win one"},
-       &Rules::removed_server_campaigns},
+      Variant("members_change_before_own_commit", options.rules.change_needs_own_commit,
+              "a new leader changes the membership before committing an entry of its term: with "
+              "its predecessor's pending change, two majorities may be disjoint")
+          .needs_command("add|remove|replace"),
+      Variant("replace_without_joint_consensus", options.rules.replacement_is_joint,
+              "a member is replaced in one step, without joint consensus: majorities of the old "
+              "and new configurations may be disjoint")
+          .needs_command("replace")
+          .needs(options.uses_joint_consensus),
+      Variant("joint_change_ends_uncommitted", options.rules.joint_change_is_committed,
+              "a leader leaves the joint configuration before it is committed: a server that "
+              "missed it can be elected by the old members alone")
+          .needs_command("replace")
+          .needs(options.uses_joint_consensus),
+      Variant("restart_forgets_membership", options.rules.removed_server_campaigns,
+              "a server that restarts before its own removal is committed does not start "
+              "elections: no other server may be able to win one")
+          .needs_command("remove|replace"),
   };
 }
 
 // Returns the variants modeled on real incidents. Each has a report in scenarios/incidents/.
-std::vector<Variant<Rules>> incident_variants() {
+std::vector<Variant> incident_variants(Options& options) {
   return {
-      {{"entry_without_sync",
-        "a follower acknowledges entries before syncing them: after a crash, committed entries are "
-        "on too few servers"},
-       &Rules::entry_is_synced},
-      {{"compacted_entry_conflicts",
-        "compacted entries are treated as a log conflict: a delayed message makes a follower "
-        "remove acknowledged entries"},
-       &Rules::compacted_entries_match},
-      {{"write_error_ignored",
-        "a leader drops entries that it fails to write and remains leader: a follower keeps such "
-        "an entry and mistakes it for the next one at that index"},
-       &Rules::write_error_is_fatal},
+      Variant("entry_without_sync", options.rules.entry_is_synced,
+              "a follower acknowledges entries before syncing them: after a crash, committed "
+              "entries are on too few servers"),
+      Variant("compacted_entry_conflicts", options.rules.compacted_entries_match,
+              "compacted entries are treated as a log conflict: a delayed message makes a follower "
+              "remove acknowledged entries")
+          .needs_non_default(options.snapshot_every),
+      Variant("write_error_ignored", options.rules.write_error_is_fatal,
+              "a leader drops entries that it fails to write and remains leader: a follower keeps "
+              "such an entry and mistakes it for the next one at that index"),
   };
 }
 
 }  // namespace
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = [] {
-    std::vector<Variant<Rules>> all = paper_variants();
-    for (Variant<Rules>& variant : dissertation_variants()) all.push_back(std::move(variant));
-    for (Variant<Rules>& variant : membership_variants()) all.push_back(std::move(variant));
-    for (Variant<Rules>& variant : incident_variants()) all.push_back(std::move(variant));
-    return all;
-  }();
-  return rows;
+std::vector<Variant> variants(Options& options) {
+  std::vector<Variant> all = paper_variants(options);
+  for (const auto table : {dissertation_variants, membership_variants, incident_variants}) {
+    for (Variant& variant : table(options)) all.push_back(std::move(variant));
+  }
+  return all;
 }
 
 }  // namespace ordeal::protocols::raft

@@ -9,6 +9,6 @@
 namespace ordeal::protocols::raft {
 
 /// Returns all variants. Each disables one rule and describes the failure that results.
-const std::vector<Variant<Rules>>& variants();
+std::vector<Variant> variants(Options& options);
 
 }  // namespace ordeal::protocols::raft

@@ -52,7 +52,7 @@ namespace ordeal::protocols::two_phase_commit {
 class Site {
  public:
   using Handles =
-      sim::Handles<Begin, Execute, Work, Prepare, Commit, Abort, Inquire, WhoWaits, Force>;
+      sim::Handles<Begin, Execute, Work, WhoWaits, Prepare, Commit, Abort, Inquire, Force>;
 
   /// Replays the log and reacquires the write locks of in-doubt transactions.
   Site(sim::Node& node, const Options& options);

@@ -7,79 +7,66 @@
 #include "protocols/algorithms/two_phase_commit/client.hpp"
 #include "protocols/algorithms/two_phase_commit/properties.hpp"
 #include "protocols/algorithms/two_phase_commit/site.hpp"
-#include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/lib/state_cell.hpp"
 
 namespace ordeal::protocols::two_phase_commit {
 namespace {
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"execute_twice",
-        "a delayed duplicate of a transaction is executed as a new one: its money moves twice"},
-       &Rules::executes_once},
-      {{"timeout_is_yes",
-        "the coordinator counts a timeout as a yes vote: the participant may have nothing to "
-        "commit"},
-       &Rules::timeout_is_no},
-      {{"decision_without_sync",
-        "a commit is announced before its record is durable: after a crash the coordinator "
-        "presumes abort and reports that to other participants"},
-       &Rules::decision_is_synced},
-      {{"forget_before_ack",
-        "the coordinator sends a commit once and forgets it: a participant that missed it is later "
-        "instructed to abort"},
-       &Rules::remembers_until_acked},
-      {{"never_forget_commits",
-        "the coordinator remembers a commit after every writer has acknowledged it: its memory and "
-        "log eventually fill up"},
-       &Rules::forgets_when_acked},
-      {{"presume_commit",
-        "the coordinator presumes that unknown transactions committed, although it does not log "
-        "aborts"},
-       &Rules::presumes_abort},
-      {{"leak_log_space",
-        "log space reserved for a commit decision is not released on abort: reservations fill the "
-        "disk"},
-       &Rules::abort_releases_log_space},
-      {{"read_without_lock",
-        "reads take no locks: a transaction sees one account before a transfer and the other after "
-        "it (read skew)"},
-       &Rules::reads_are_locked},
-      {{"vote_for_duplicate_branch",
-        "a participant votes yes on any state that it has for a transaction, even state rebuilt "
-        "from a duplicate message after a crash lost the original"},
-       &Rules::branch_is_numbered},
-      {{"vote_without_sync",
-        "a yes vote is sent before its record is durable: after a crash the participant forgets "
-        "that it prepared"},
-       &Rules::vote_is_synced},
-      {{"commit_ack_without_sync",
-        "a commit is acknowledged before its record is durable: after a crash the participant asks "
-        "a coordinator that has forgotten the transaction"},
-       &Rules::commit_is_synced},
-      {{"unlock_at_vote",
-        "write locks are released at the vote: other transactions read and overwrite uncommitted "
-        "data"},
-       &Rules::in_doubt_keeps_locks},
-      {{"unlock_at_restart",
-        "a restarted participant does not reacquire the locks of its in-doubt transactions"},
-       &Rules::restart_keeps_locks},
-      {{"disk_full_at_commit",
-        "a yes vote reserves no disk space for the outcome record: a prepared participant may be "
-        "unable to commit"},
-       &Rules::space_is_reserved},
-      {{"unilateral_abort_in_doubt",
-        "a participant that voted yes aborts unilaterally after a timeout"},
-       &Rules::no_unilateral_abort},
-      {{"take_over_by_guess",
-        "in-doubt participants abort when the coordinator is unreachable and no reachable peer "
-        "knows the outcome: an unreachable peer may have committed"},
-       &Rules::blocks_if_peers_in_doubt},
-      {{"no_deadlock_detection", "deadlocks are never detected"}, &Rules::deadlocks_are_broken},
+std::vector<Variant> variants(Options& options) {
+  return {
+      Variant("execute_twice", options.rules.executes_once,
+              "a delayed duplicate of a transaction is executed as a new one: its money moves "
+              "twice"),
+      Variant("timeout_is_yes", options.rules.timeout_is_no,
+              "the coordinator counts a timeout as a yes vote: the participant may have nothing to "
+              "commit"),
+      Variant("decision_without_sync", options.rules.decision_is_synced,
+              "a commit is announced before its record is durable: after a crash the coordinator "
+              "presumes abort and reports that to other participants"),
+      Variant("forget_before_ack", options.rules.remembers_until_acked,
+              "the coordinator sends a commit once and forgets it: a participant that missed it is "
+              "later instructed to abort"),
+      Variant("never_forget_commits", options.rules.forgets_when_acked,
+              "the coordinator remembers a commit after every writer has acknowledged it: its "
+              "memory and log eventually fill up"),
+      Variant("presume_commit", options.rules.presumes_abort,
+              "the coordinator presumes that unknown transactions committed, although it does not "
+              "log aborts"),
+      Variant("leak_log_space", options.rules.abort_releases_log_space,
+              "log space reserved for a commit decision is not released on abort: reservations "
+              "fill the disk"),
+      Variant("read_without_lock", options.rules.reads_are_locked,
+              "reads take no locks: a transaction sees one account before a transfer and the other "
+              "after it (read skew)"),
+      Variant("vote_for_duplicate_branch", options.rules.branch_is_numbered,
+              "a participant votes yes on any state that it has for a transaction, even state "
+              "rebuilt from a duplicate message after a crash lost the original"),
+      Variant("vote_without_sync", options.rules.vote_is_synced,
+              "a yes vote is sent before its record is durable: after a crash the participant "
+              "forgets that it prepared"),
+      Variant("commit_ack_without_sync", options.rules.commit_is_synced,
+              "a commit is acknowledged before its record is durable: after a crash the "
+              "participant asks a coordinator that has forgotten the transaction"),
+      Variant("unlock_at_vote", options.rules.in_doubt_keeps_locks,
+              "write locks are released at the vote: other transactions read and overwrite "
+              "uncommitted data"),
+      Variant("unlock_at_restart", options.rules.restart_keeps_locks,
+              "a restarted participant does not reacquire the locks of its in-doubt transactions"),
+      Variant("disk_full_at_commit", options.rules.space_is_reserved,
+              "a yes vote reserves no disk space for the outcome record: a prepared participant "
+              "may be unable to commit")
+          .needs_non_default(options.log_max),
+      Variant("unilateral_abort_in_doubt", options.rules.no_unilateral_abort,
+              "a participant that voted yes aborts unilaterally after a timeout"),
+      Variant("take_over_by_guess", options.rules.blocks_if_peers_in_doubt,
+              "in-doubt participants abort when the coordinator is unreachable and no reachable "
+              "peer knows the outcome: an unreachable peer may have committed")
+          .needs(options.uses_cooperative_termination),
+      Variant("no_deadlock_detection", options.rules.deadlocks_are_broken,
+              "deadlocks are never detected")
+          .needs(options.deadlocks, Deadlocks::detection),
   };
-  return rows;
 }
 
 std::vector<Setting> settings(Options& options) {
@@ -105,7 +92,8 @@ std::vector<Setting> settings(Options& options) {
                         "after this long a participant replies that a transaction is still "
                         "waiting for a lock"),
       Setting::timeout("deadlock_interval", options.deadlock_interval,
-                       "how often a participant runs deadlock detection"),
+                       "how often a participant runs deadlock detection")
+          .needs(options.deadlocks, Deadlocks::detection),
       Setting::timeout("inquiry_interval", options.inquiry_interval,
                        "a participant asks for a transaction's outcome after this long without a "
                        "message about it"),
@@ -174,14 +162,13 @@ void watch_cuts(sim::World& world, const CutCallback& report_state) {
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
-  Options options = parse_settings(settings, cluster.settings);
+  Options options = parse_options(settings, variants, cluster);
   options.coordinators = options.participants = cluster.nodes;
   if (options.has_dedicated_coordinator) {
     sim::require(cluster.nodes.size() > 1, "separate roles need two nodes");
     options.coordinators.resize(1);
     options.participants.erase(options.participants.begin());
   }
-  options.rules = rules_of(variants(), cluster.variant);
   return options;
 }
 
@@ -191,28 +178,21 @@ ProtocolSpec spec() {
   spec.paper =
       "J. Gray: Notes on Data Base Operating Systems, 1978; presumed abort: C. Mohan, "
       "B. Lindsay, R. Obermarck, 1986";
-  spec.variants = variant_specs(variants());
-  spec.prerequisites = {
-      {{"deadlock_interval", "no_deadlock_detection"}, "deadlocks", "detection"},
-      {{"take_over_by_guess"}, "termination", "cooperative"},
-      {{"disk_full_at_commit"}, "log_max", ""},
-  };
-  spec.settings = setting_specs(settings);
-  spec.workloads = {"bank", "list-append", "rw-register"};
-  spec.commands = {{"decide",
-                    "forces an outcome on a node's in-doubt transactions without the coordinator "
-                    "(a heuristic decision)",
-                    "{operator: decide, at: n2, outcome: abort}",
-                    {{"at", "node"}, {"outcome", "commit|abort"}}}};
-  spec.messages = {"Begin",    "TransactionId", "Execute", "Executed", "Work",   "Worked",
-                   "WhoWaits", "Waits",         "Prepare", "Vote",     "Commit", "Acknowledged",
-                   "Abort",    "Inquire",       "Known",   "Force",    "Forced"};
-  spec.conditional_names = {{{"WhoWaits", "Waits"}, "deadlocks", "detection"},
-                            {{"Force", "Forced"}, "", ""}};
-  spec.roles = {{"coordinator", "participant"}};
-  spec.failpoints = {"voted_yes", "all_voted_yes", "decided", "committed"};
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"bank", "list-append", "rw-register"};
+  spec.admin.commands = {
+      {"decide",
+       "forces an outcome on a node's in-doubt transactions without the coordinator "
+       "(a heuristic decision)",
+       "{operator: decide, at: n2, outcome: abort}",
+       {{"at", "node"}, {"outcome", "commit|abort"}}}};
+  spec.vocabulary.messages = messages_of<Site>();
+  spec.vocabulary.conditional_names = {{messages_of<WhoWaits>(), "deadlocks", "detection"},
+                                       {messages_of<Force>(), kNeedsAnyCommand}};
+  spec.vocabulary.roles = {{"coordinator", "participant"}};
+  spec.vocabulary.failpoints = {"voted_yes", "all_voted_yes", "decided", "committed"};
   // The log is never compacted, so with a small `log_max`, no number of nodes guarantees service.
-  spec.min_healthy_nodes = [](const Settings& values, std::size_t nodes) {
+  spec.availability.min_healthy_nodes = [](const Settings& values, std::size_t nodes) {
     return parse_settings(settings, values).log_max < Options().log_max ? nodes + 1 : nodes;
   };
   spec.fuzz = fuzz_spec;
@@ -230,12 +210,12 @@ ProtocolSpec spec() {
                ? "roles: separate needs at least two nodes, a coordinator and a participant"
                : "";
   };
-  spec.run_command = run_command;
+  spec.admin.run_command = run_command;
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<CommitProperties>(cluster, options_of(cluster));
   };
-  spec.watch_states = watch_states;
-  spec.watch_cuts = watch_cuts;
+  spec.diagrams.watch_states = watch_states;
+  spec.diagrams.watch_cuts = watch_cuts;
   return spec;
 }
 

@@ -1,6 +1,5 @@
 #include "protocols/patterns/data_sync/spec.hpp"
 
-#include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/patterns/data_sync/application.hpp"
 #include "protocols/patterns/data_sync/broker.hpp"
@@ -13,36 +12,34 @@
 namespace ordeal::protocols::data_sync {
 namespace {
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"no_idempotency_key", "a retried write is committed again, and may undo a later write"},
-       &Rules::retry_applies_once},
-      {{"outbox_cursor",
-        "the relay reads the outbox above the last id that it published: it skips a transaction "
-        "that commits late"},
-       &Rules::outbox_deletes_by_id},
-      {{"capture_before_flush",
-        "CDC streams log records that are not durable: the views keep a change that a crash "
-        "undoes"},
-       &Rules::capture_awaits_flush},
-      {{"confirm_before_publish",
-        "the relay confirms changes before it publishes them: its crash loses them"},
-       &Rules::confirm_awaits_publish},
-      {{"ack_before_flush",
-        "the broker acknowledges events that are not durable: its crash loses them"},
-       &Rules::ack_awaits_flush},
-      {{"no_version_check", "views apply every event: a late duplicate restores an old value"},
-       &Rules::view_checks_version},
-      {{"forget_tombstones",
-        "views forget the version of a deleted row: a late duplicate brings the row back"},
-       &Rules::view_keeps_tombstones},
-      {{"offset_before_rows",
-        "a view stores its offset after each fetch, and its rows later: a restart skips events"},
-       &Rules::offset_stored_with_rows},
-      {{"return_dangling_hit", "a search returns a hit whose row the database does not have"},
-       &Rules::search_discards_dangling},
+std::vector<Variant> variants(Options& options) {
+  return {
+      Variant("no_idempotency_key", options.rules.retry_applies_once,
+              "a retried write is committed again, and may undo a later write"),
+      Variant("outbox_cursor", options.rules.outbox_deletes_by_id,
+              "the relay reads the outbox above the last id that it published: it skips a "
+              "transaction that commits late")
+          .needs(options.sync, Sync::outbox),
+      Variant("capture_before_flush", options.rules.capture_awaits_flush,
+              "CDC streams log records that are not durable: the views keep a change that a crash "
+              "undoes")
+          .needs(options.sync, Sync::cdc),
+      Variant("confirm_before_publish", options.rules.confirm_awaits_publish,
+              "the relay confirms changes before it publishes them: its crash loses them")
+          .needs(options.sync, {Sync::outbox, Sync::cdc}),
+      Variant("ack_before_flush", options.rules.ack_awaits_flush,
+              "the broker acknowledges events that are not durable: its crash loses them"),
+      Variant("no_version_check", options.rules.view_checks_version,
+              "views apply every event: a late duplicate restores an old value"),
+      Variant("forget_tombstones", options.rules.view_keeps_tombstones,
+              "views forget the version of a deleted row: a late duplicate brings the row back"),
+      Variant("offset_before_rows", options.rules.offset_stored_with_rows,
+              "a view stores its offset after each fetch, and its rows later: a restart skips "
+              "events"),
+      Variant("return_dangling_hit", options.rules.search_discards_dangling,
+              "a search returns a hit whose row the database does not have")
+          .needs(options.reads, Reads::search),
   };
-  return rows;
 }
 
 std::vector<Setting> design_settings(Options& options) {
@@ -59,13 +56,16 @@ std::vector<Setting> design_settings(Options& options) {
                        {"versioned", SecondWrite::versioned},
                        {"event", SecondWrite::event}},
                       "after its commit, a dual write overwrites the views, updates them if its "
-                      "version is newer, or publishes an event"),
+                      "version is newer, or publishes an event")
+          .needs(options.sync, Sync::dual_write),
       Setting::choice("capture", options.captures_visible, {{"visible", true}, {"flushed", false}},
                       "CDC sends a change once the database shows it, or once it is durable "
-                      "(PostgreSQL without synchronized_standby_slots)"),
+                      "(PostgreSQL without synchronized_standby_slots)")
+          .needs(options.sync, Sync::cdc),
       Setting::on_off("conditional_append", options.conditional_append,
                       "the broker refuses a cas that was checked against an old version (an event "
-                      "store's expected version; Kafka has none)"),
+                      "store's expected version; Kafka has none)")
+          .needs(options.sync, Sync::event_sourcing),
       Setting::choice("reads", options.reads,
                       {{"database", Reads::database},
                        {"cache", Reads::cache},
@@ -77,13 +77,15 @@ std::vector<Setting> design_settings(Options& options) {
                       "a read falls back to the database if the view is behind a version that the "
                       "client has read or written"),
       Setting::choice("cache", options.cache_invalidates, {{"invalidate", true}, {"update", false}},
-                      "a change removes the cached value, or replaces it"),
+                      "a change removes the cached value, or replaces it")
+          .needs(options.reads, Reads::cache),
       Setting::choice("cache_fill", options.cache_fill,
                       {{"versioned", CacheFill::versioned},
                        {"leased", CacheFill::leased},
                        {"unchecked", CacheFill::unchecked}},
                       "after a miss, the cache accepts a row unless it knows a newer version, "
-                      "unless the key has changed since the miss (memcache's leases), or always"),
+                      "unless the key has changed since the miss (memcache's leases), or always")
+          .needs(options.reads, Reads::cache),
   };
 }
 
@@ -93,20 +95,24 @@ std::vector<Setting> settings(Options& options) {
       all.end(),
       {
           Setting::duration("cache_ttl", options.cache_ttl,
-                            "lifetime of a cached value; 0s for unlimited"),
+                            "lifetime of a cached value; 0s for unlimited")
+              .needs(options.reads, Reads::cache),
           Setting::duration("staleness_max", options.staleness_max,
                             "a read of a row that was overwritten longer ago violates "
                             "staleness-is-bounded; 0s for no limit"),
-          Setting::duration_range(
-              "transaction_time", options.transaction_time,
-              "time from locking the row and taking an outbox id to the commit"),
+          Setting::duration_range("transaction_time", options.transaction_time,
+                                  "time from locking the row and taking an outbox id to the commit")
+              .needs_other_than(options.sync, Sync::event_sourcing),
           Setting::duration_range("standby_delay", options.standby_delay,
                                   "time for which a durable commit stays invisible, as it waits "
-                                  "for a synchronous standby"),
+                                  "for a synchronous standby")
+              .needs_other_than(options.sync, Sync::event_sourcing),
           Setting::timeout("poll_interval", options.poll_interval,
-                           "pause between queries of the outbox"),
+                           "pause between queries of the outbox")
+              .needs(options.sync, Sync::outbox),
           Setting::timeout("checkpoint_interval", options.checkpoint_interval,
-                           "interval at which the replication slot's position becomes durable"),
+                           "interval at which the replication slot's position becomes durable")
+              .needs(options.sync, Sync::cdc),
           Setting::count("batch_max", options.batch_max,
                          "most changes in a response to the relay or to a view"),
           Setting::count("snapshot_every", options.snapshot_every,
@@ -117,22 +123,8 @@ std::vector<Setting> settings(Options& options) {
   return all;
 }
 
-std::vector<Prerequisite> prerequisites() {
-  return {
-      {{"second_write"}, "sync", "dual_write"},
-      {{"outbox_cursor", "poll_interval"}, "sync", "outbox"},
-      {{"capture", "capture_before_flush", "checkpoint_interval"}, "sync", "cdc"},
-      {{"confirm_before_publish"}, "sync", "outbox|cdc"},
-      {{"conditional_append"}, "sync", "event_sourcing"},
-      {{"transaction_time", "standby_delay"}, "sync", "!event_sourcing"},
-      {{"cache", "cache_fill", "cache_ttl"}, "reads", "cache"},
-      {{"return_dangling_hit"}, "reads", "search"},
-  };
-}
-
 Options options_of(const Cluster& cluster) {
-  Options options = parse_settings(settings, cluster.settings);
-  options.rules = rules_of(variants(), cluster.variant);
+  Options options = parse_options(settings, variants, cluster);
   options.applications = cluster.nodes;
   options.database = cluster.group("database").front();
   options.broker = cluster.group("broker").front();
@@ -196,19 +188,19 @@ ProtocolSpec spec() {
   spec.name = "data_sync";
   spec.paper = "M. Kleppmann: Designing Data-Intensive Applications, 2017, chapter 11";
   spec.groups = groups();
-  spec.variants = variant_specs(variants());
-  spec.settings = setting_specs(settings);
-  spec.prerequisites = prerequisites();
-  spec.workloads.emplace_back("register");
-  spec.checkers = {{"register", ""}};  // the settings decide which consistency model holds
-  spec.messages = {"Write", "Written", "Append",  "Put",     "Read",  "Found",  "Fill",
-                   "Poll",  "Changes", "Publish", "Confirm", "Fetch", "Events", "Ack"};
-  spec.failpoints = {"commit_unsynced", "committed", "published", "event_unsynced",
-                     "snapshot_unsynced"};
-  spec.conditional_names = {{{"Append"}, "sync", "event_sourcing"},
-                            {{"Put"}, "sync", "dual_write"}};
-  spec.roles.emplace();
-  spec.min_healthy_nodes = [](const Settings&, std::size_t) -> std::size_t { return 1; };
+  declare_options(spec, settings, variants);
+  spec.clients.workloads.emplace_back("register");
+  spec.clients.checkers = {{"register", ""}};  // the settings decide which consistency model holds
+  spec.vocabulary.messages = type_names<Write, Written, Append, Put, Read, Found, Fill, Poll,
+                                        Changes, Publish, Confirm, Fetch, Events, Ack>();
+  spec.vocabulary.failpoints = {"commit_unsynced", "committed", "published", "event_unsynced",
+                                "snapshot_unsynced"};
+  spec.vocabulary.conditional_names = {{type_names<Append>(), "sync", "event_sourcing"},
+                                       {type_names<Put>(), "sync", "dual_write"}};
+  spec.vocabulary.roles.emplace();
+  spec.availability.min_healthy_nodes = [](const Settings&, std::size_t) -> std::size_t {
+    return 1;
+  };
   spec.fuzz = fuzz_spec;
   spec.boot = boot;
   spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
@@ -218,7 +210,7 @@ ProtocolSpec spec() {
   spec.properties = [](const Cluster& cluster) {
     return std::make_unique<SyncProperties>(cluster.world, options_of(cluster));
   };
-  spec.watch_states = watch_states;
+  spec.diagrams.watch_states = watch_states;
   return spec;
 }
 

@@ -1,6 +1,5 @@
 #include "protocols/patterns/messaging/spec.hpp"
 
-#include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/lib/state_cell.hpp"
 #include "protocols/patterns/messaging/broker.hpp"
@@ -14,34 +13,39 @@ namespace {
 
 constexpr std::uint64_t kDiskCopiesMax = 8;
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"new_id_on_retry",
-        "a producer gives each attempt a new id: no receiver can deduplicate it"},
-       &Rules::retry_keeps_id},
-      {{"confirm_before_sync",
-        "the broker confirms a message that is not yet durable: a crash loses it"},
-       &Rules::confirm_awaits_sync},
-      {{"confirm_duplicate_early",
-        "a duplicate is confirmed before its original is durable: a crash loses both"},
-       &Rules::duplicate_awaits_original},
-      {{"forget_ids_at_restart",
-        "a restarted broker knows only the ids of the messages in its queues, as NATS 2.9 did: it "
-        "stores a retry again"},
-       &Rules::ids_survive_restart},
-      {{"deliver_before_sync",
-        "the broker delivers a message before its deletion is durable: a crash brings it back"},
-       &Rules::delivery_awaits_sync},
-      {{"ids_in_memory",
-        "each consumer keeps the processed ids in its memory: another consumer repeats the effect"},
-       &Rules::ids_in_database},
-      {{"shared_queue", "all subscriptions read one queue: each message reaches only one of them"},
-       &Rules::queue_per_subscription},
-      {{"shared_ids",
-        "all subscriptions use one table of processed ids: only the first processes a message"},
-       &Rules::ids_per_subscription},
+std::vector<Variant> variants(Options& options) {
+  return {
+      Variant("new_id_on_retry", options.rules.retry_keeps_id,
+              "a producer gives each attempt a new id: no receiver can deduplicate it")
+          .needs_other_than(options.dedup, Dedup::off),
+      Variant("confirm_before_sync", options.rules.confirm_awaits_sync,
+              "the broker confirms a message that is not yet durable: a crash loses it")
+          .needs(options.is_direct, false),
+      Variant("confirm_duplicate_early", options.rules.duplicate_awaits_original,
+              "a duplicate is confirmed before its original is durable: a crash loses both")
+          .needs_other_than(options.dedup, Dedup::off),
+      Variant("forget_ids_at_restart", options.rules.ids_survive_restart,
+              "a restarted broker knows only the ids of the messages in its queues, as NATS 2.9 "
+              "did: it stores a retry again")
+          .needs(options.dedup, {Dedup::broker, Dedup::both}),
+      Variant("deliver_before_sync", options.rules.delivery_awaits_sync,
+              "the broker delivers a message before its deletion is durable: a crash brings it "
+              "back")
+          .needs(options.is_direct, false)
+          .needs(options.acks_first),
+      Variant("ids_in_memory", options.rules.ids_in_database,
+              "each consumer keeps the processed ids in its memory: another consumer repeats the "
+              "effect")
+          .needs(options.dedup, {Dedup::consumer, Dedup::both}),
+      Variant("shared_queue", options.rules.queue_per_subscription,
+              "all subscriptions read one queue: each message reaches only one of them")
+          .needs_non_default(options.subscriptions),
+      Variant("shared_ids", options.rules.ids_per_subscription,
+              "all subscriptions use one table of processed ids: only the first processes a "
+              "message")
+          .needs(options.dedup, {Dedup::consumer, Dedup::both})
+          .needs_non_default(options.subscriptions),
   };
-  return rows;
 }
 
 std::vector<Setting> delivery_settings(Options& options) {
@@ -73,10 +77,13 @@ std::vector<Setting> delivery_settings(Options& options) {
                       {{"with_effect", IdRecorded::with_effect},
                        {"before_effect", IdRecorded::before_effect},
                        {"after_effect", IdRecorded::after_effect}},
-                      "a consumer stores the id in the effect's transaction, or in a separate one"),
+                      "a consumer stores the id in the effect's transaction, or in a separate one")
+          .needs(options.dedup, {Dedup::consumer, Dedup::both}),
       Setting::duration("dedup_window", options.dedup_window,
-                        "an id is forgotten after this time; 0s for never"),
-      Setting::count("dedup_ids", options.dedup_ids, "ids that are remembered for each producer"),
+                        "an id is forgotten after this time; 0s for never")
+          .needs_other_than(options.dedup, Dedup::off),
+      Setting::count("dedup_ids", options.dedup_ids, "ids that are remembered for each producer")
+          .needs_other_than(options.dedup, Dedup::off),
   };
 }
 
@@ -84,30 +91,45 @@ std::vector<Setting> queue_settings(Options& options) {
   return {
       Setting::count("subscriptions", options.subscriptions,
                      "queues that each get every message; the consumers are assigned to them in "
-                     "turn"),
+                     "turn")
+          .needs(options.is_direct, false),
       Setting::choice("ordering", options.orders_by_key, {{"none", false}, {"per_key", true}},
                       "with per_key, a message is delivered only when all older ones of its key "
-                      "are deleted"),
+                      "are deleted")
+          .needs(options.is_direct, false)
+          .needs(options.acks_first, false),
       Setting::timeout("visibility_timeout", options.visibility_timeout,
-                       "a message that is not acknowledged in this time is delivered again"),
+                       "a message that is not acknowledged in this time is delivered again")
+          .needs(options.is_direct, false)
+          .needs(options.acks_first, false),
       Setting::duration("heartbeat", options.heartbeat,
                         "interval at which a busy consumer restarts the visibility timeout; 0s "
-                        "for never"),
+                        "for never")
+          .needs(options.is_direct, false)
+          .needs(options.acks_first, false),
       Setting::choice(
           "requeue", options.requeue,
           {{"original", Requeue::original}, {"front", Requeue::front}, {"back", Requeue::back}},
-          "a returned message keeps its position, or precedes or follows all undelivered ones"),
+          "a returned message keeps its position, or precedes or follows all undelivered ones")
+          .needs(options.is_direct, false)
+          .needs(options.acks_first, false),
       Setting::count("max_deliveries", options.max_deliveries,
-                     "a message becomes a dead letter after this many unacknowledged deliveries"),
+                     "a message becomes a dead letter after this many unacknowledged deliveries")
+          .needs(options.is_direct, false)
+          .needs(options.acks_first, false),
       Setting::count("capacity", options.capacity,
-                     "messages in one queue, including those in flight"),
+                     "messages in one queue, including those in flight")
+          .needs(options.is_direct, false),
       Setting::choice("overflow", options.overflow,
                       {{"reject", Overflow::reject},
                        {"drop_newest", Overflow::drop_newest},
                        {"drop_oldest", Overflow::drop_oldest}},
-                      "a full queue makes the producer retry, or silently drops a message"),
+                      "a full queue makes the producer retry, or silently drops a message")
+          .needs(options.is_direct, false)
+          .needs_non_default(options.capacity),
       Setting::duration("retention", options.retention,
-                        "a message is deleted at this age, even if unprocessed; 0s for never"),
+                        "a message is deleted at this age, even if unprocessed; 0s for never")
+          .needs(options.is_direct, false),
   };
 }
 
@@ -119,7 +141,8 @@ std::vector<Setting> integrity_settings(Options& options) {
                        {"none", Checksum::none}},
                       "a message's checksum is computed by the producer, by each sender, or never"),
       Setting::on_off("error_correction", options.corrects_errors,
-                      "a receiver corrects one flipped bit of the value with a Hamming code"),
+                      "a receiver corrects one flipped bit of the value with a Hamming code")
+          .needs_other_than(options.checksum, Checksum::none),
       Setting::count("disk_copies", options.disk_copies,
                      "copies of the broker's and the database's log: the files log1, log2, ..."),
   };
@@ -130,27 +153,6 @@ std::vector<Setting> settings(Options& options) {
   for (Setting& setting : queue_settings(options)) all.push_back(std::move(setting));
   for (Setting& setting : integrity_settings(options)) all.push_back(std::move(setting));
   return all;
-}
-
-std::vector<Prerequisite> prerequisites() {
-  return {
-      {{"subscriptions", "ordering", "visibility_timeout", "heartbeat", "requeue", "max_deliveries",
-        "capacity", "overflow", "retention", "confirm_before_sync", "deliver_before_sync"},
-       "transport",
-       "queue"},
-      {{"ordering", "visibility_timeout", "heartbeat", "requeue", "max_deliveries"},
-       "ack",
-       "after_processing"},
-      {{"deliver_before_sync"}, "ack", "before_processing"},
-      {{"dedup_window", "dedup_ids", "new_id_on_retry", "confirm_duplicate_early"},
-       "dedup",
-       "!off"},
-      {{"id_recorded", "ids_in_memory", "shared_ids"}, "dedup", "consumer|both"},
-      {{"forget_ids_at_restart"}, "dedup", "broker|both"},
-      {{"shared_queue", "shared_ids"}, "subscriptions", ""},
-      {{"overflow"}, "capacity", ""},
-      {{"error_correction"}, "checksum", "!none"},
-  };
 }
 
 std::string validate(const Settings& values, std::size_t consumers) {
@@ -168,8 +170,7 @@ std::string validate(const Settings& values, std::size_t consumers) {
 }
 
 Options options_of(const Cluster& cluster) {
-  Options options = parse_settings(settings, cluster.settings);
-  options.rules = rules_of(variants(), cluster.variant);
+  Options options = parse_options(settings, variants, cluster);
   options.consumers = cluster.nodes;
   options.broker = cluster.group("broker").front();
   options.database = cluster.group("database").front();
@@ -236,31 +237,29 @@ ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "messaging";
   spec.paper = "J. Saltzer, D. Reed and D. Clark: End-to-End Arguments in System Design, 1984";
-  spec.variants = variant_specs(variants());
-  spec.settings = setting_specs(settings);
-  spec.prerequisites = prerequisites();
-  spec.workloads = {"counter", "register"};
-  spec.unsupported_functions.emplace_back("cas");
-  spec.checkers = {{"counter", ""}, {"register", ""}};  // reads lag behind a queue
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"counter", "register"};
+  spec.clients.unsupported_functions.emplace_back("cas");
+  spec.clients.checkers = {{"counter", ""}, {"register", ""}};  // reads lag behind a queue
   spec.groups = {{"consumer", "processes the messages of one subscription"},
                  {"broker", "stores a queue for each subscription", 1, 1, brokers_needed},
                  {"database", "stores the effects of messages, and the processed ids", 1, 1}};
-  spec.commands = {{"flip_bit",
-                    "corrupts the next message in the memory of the broker or of a consumer",
-                    "{operator: flip_bit, at: broker}",
-                    {{"at", "node"}}}};
-  spec.messages = {"Publish", "Confirm", "Receive", "Delivery", "Ack",    "Heartbeat",
-                   "Apply",   "Applied", "Query",   "Row",      "FlipBit"};
-  spec.failpoints = {"enqueued_unsynced", "received", "applied_unsynced", "effect_applied",
-                     "id_recorded"};
-  spec.conditional_names = {
-      {{"Receive", "Delivery", "Ack", "enqueued_unsynced"}, "transport", "queue"},
-      {{"Ack"}, "ack", "after_processing"},
-      {{"Heartbeat"}, "heartbeat", ""},
-      {{"id_recorded"}, "id_recorded", ""},
-      {{"FlipBit"}, "", ""}};
-  spec.roles.emplace();
-  spec.min_healthy_nodes = consumers_needed;
+  spec.admin.commands = {{"flip_bit",
+                          "corrupts the next message in the memory of the broker or of a consumer",
+                          "{operator: flip_bit, at: broker}",
+                          {{"at", "node"}}}};
+  spec.vocabulary.messages =
+      messages_of<Publish, Receive, Ack, Heartbeat, Database, Broker, Consumer>();
+  spec.vocabulary.failpoints = {"enqueued_unsynced", "received", "applied_unsynced",
+                                "effect_applied", "id_recorded"};
+  spec.vocabulary.conditional_names = {{messages_of<Receive, Ack>(), "transport", "queue"},
+                                       {{"enqueued_unsynced"}, "transport", "queue"},
+                                       {messages_of<Ack>(), "ack", "after_processing"},
+                                       {messages_of<Heartbeat>(), "heartbeat"},
+                                       {{"id_recorded"}, "id_recorded"},
+                                       {type_names<FlipBit>(), kNeedsAnyCommand}};
+  spec.vocabulary.roles.emplace();
+  spec.availability.min_healthy_nodes = consumers_needed;
   spec.validate_settings = validate;
   spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId node) {
@@ -272,11 +271,11 @@ ProtocolSpec spec() {
                    const ClientOptions& client) {
     return std::make_unique<Producer>(machine, process, options_of(cluster), client);
   };
-  spec.run_command = flip_bit;
+  spec.admin.run_command = flip_bit;
   spec.properties = [](const Cluster& cluster) {
     return std::make_unique<DeliveryProperties>(cluster.world, options_of(cluster));
   };
-  spec.watch_states = watch_states;
+  spec.diagrams.watch_states = watch_states;
   return spec;
 }
 

@@ -1,6 +1,5 @@
 #include "protocols/patterns/partitioning/spec.hpp"
 
-#include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/patterns/partitioning/client.hpp"
 #include "protocols/patterns/partitioning/controller.hpp"
@@ -11,37 +10,31 @@
 namespace ordeal::protocols::partitioning {
 namespace {
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"rehash_without_moving",
-        "the placement changes but no rows move, as in a cache: every key that moves is lost"},
-       &Rules::rebalance_moves_rows},
-      {{"server_trusts_router",
-        "a server accepts keys that it does not own: a router with a stale layout loses writes"},
-       &Rules::server_checks_owner},
-      {{"copy_without_freeze",
-        "the old owner serves a key until the rebalance ends: writes after the copy are lost"},
-       &Rules::source_stops_serving},
-      {{"serve_before_arrival",
-        "the new owner serves a key before its row has arrived: reads find nothing"},
-       &Rules::target_awaits_rows},
-      {{"release_without_sync",
-        "the old owner does not sync its freeze: after a crash it serves stale values"},
-       &Rules::release_is_synced},
-      {{"acquire_without_sync",
-        "the new owner confirms rows before syncing them: a crash loses the only copy"},
-       &Rules::acquire_is_synced},
-      {{"steps_without_fence",
-        "a server repeats a delayed step of a rebalance: it overwrites or deletes newer rows"},
-       &Rules::steps_are_fenced},
-      {{"keep_leftovers",
-        "the old owner keeps its copy: the next rebalance moves it over the newer row"},
-       &Rules::source_drops_rows},
-      {{"sessions_stay_behind",
-        "the new owner cannot recognize retries: an update is applied a second time"},
-       &Rules::sessions_move},
+std::vector<Variant> variants(Options& options) {
+  return {
+      Variant(
+          "rehash_without_moving", options.rules.rebalance_moves_rows,
+          "the placement changes but no rows move, as in a cache: every key that moves is lost"),
+      Variant("server_trusts_router", options.rules.server_checks_owner,
+              "a server accepts keys that it does not own: a router with a stale layout loses "
+              "writes"),
+      Variant(
+          "copy_without_freeze", options.rules.source_stops_serving,
+          "the old owner serves a key until the rebalance ends: writes after the copy are lost"),
+      Variant("serve_before_arrival", options.rules.target_awaits_rows,
+              "the new owner serves a key before its row has arrived: reads find nothing"),
+      Variant("release_without_sync", options.rules.release_is_synced,
+              "the old owner does not sync its freeze: after a crash it serves stale values"),
+      Variant("acquire_without_sync", options.rules.acquire_is_synced,
+              "the new owner confirms rows before syncing them: a crash loses the only copy"),
+      Variant(
+          "steps_without_fence", options.rules.steps_are_fenced,
+          "a server repeats a delayed step of a rebalance: it overwrites or deletes newer rows"),
+      Variant("keep_leftovers", options.rules.source_drops_rows,
+              "the old owner keeps its copy: the next rebalance moves it over the newer row"),
+      Variant("sessions_stay_behind", options.rules.sessions_move,
+              "the new owner cannot recognize retries: an update is applied a second time"),
   };
-  return rows;
 }
 
 std::vector<Setting> settings(Options& options) {
@@ -58,17 +51,22 @@ std::vector<Setting> settings(Options& options) {
                       "the algorithm that maps a key to a server"),
       Setting::count("members", options.members,
                      "at most this many servers own keys at the start; the others are spares"),
-      Setting::count("virtual_nodes", options.virtual_nodes, "points per server on the ring"),
-      Setting::count("probes", options.probes, "hashes per key in multi-probe hashing"),
+      Setting::count("virtual_nodes", options.virtual_nodes, "points per server on the ring")
+          .needs(options.scheme, Scheme::ring),
+      Setting::count("probes", options.probes, "hashes per key in multi-probe hashing")
+          .needs(options.scheme, Scheme::multi_probe),
       Setting::choice("hash", options.hash,
                       {{"murmur2", KeyHash::murmur2},
                        {"murmur2_unsigned", KeyHash::murmur2_unsigned},
                        {"crc32", KeyHash::crc32},
                        {"fnv1a", KeyHash::fnv1a}},
-                      "the hash function of modulo; each is that of some Kafka clients"),
+                      "the hash function of modulo; each is that of some Kafka clients")
+          .needs(options.scheme, Scheme::modulo),
       Setting::choice("identity", options.identifies_by_position,
                       {{"node", false}, {"position", true}},
-                      "hash the server itself, or its position in the list, as HAProxy does"),
+                      "hash the server itself, or its position in the list, as HAProxy does")
+          .needs(options.scheme,
+                 {Scheme::ring, Scheme::ketama, Scheme::rendezvous, Scheme::multi_probe}),
       Setting::choice(
           "partition_by", options.partition_by,
           {{"key", PartitionBy::key}, {"row", PartitionBy::row}, {"column", PartitionBy::column}},
@@ -77,8 +75,10 @@ std::vector<Setting> settings(Options& options) {
           "isolation", options.isolation,
           {{"none", Isolation::none}, {"fixed", Isolation::fixed}, {"shuffle", Isolation::shuffle}},
           "a tenant (a row) uses all routers, one of several disjoint shards, or a shuffle shard"),
-      Setting::count("routers_per_tenant", options.routers_per_tenant, "the size of such a shard"),
-      Setting::timeout("poison_time", options.poison_time, "a poisoned router hangs for this long"),
+      Setting::count("routers_per_tenant", options.routers_per_tenant, "the size of such a shard")
+          .needs_other_than(options.isolation, Isolation::none),
+      Setting::timeout("poison_time", options.poison_time, "a poisoned router hangs for this long")
+          .needs_command("poison"),
       Setting::timeout("request_timeout", options.request_timeout,
                        "timeout of a request to a server; a client waits three times as long"),
       Setting::choice(
@@ -90,7 +90,8 @@ std::vector<Setting> settings(Options& options) {
       Setting::count("sample_rows", options.sample_rows, "the number of rows in the sample"),
       Setting::count("sample_columns", options.sample_columns, "the number of keys in each row"),
       Setting::percent("moved_max", options.moved_max_percent,
-                       "limit on the percentage of keys that one rebalance moves"),
+                       "limit on the percentage of keys that one rebalance moves")
+          .needs_command("add_node|remove_node"),
       Setting::percent("share_max", options.share_max_percent,
                        "limit on the percentage of keys on one server"),
       Setting::percent("blast_radius_max", options.blast_radius_max_percent,
@@ -108,8 +109,7 @@ std::string validate_settings(const Settings& values, std::size_t) {
 }
 
 Options options_of(const Cluster& cluster) {
-  Options options = parse_settings(settings, cluster.settings);
-  options.rules = rules_of(variants(), cluster.variant);
+  Options options = parse_options(settings, variants, cluster);
   options.servers = cluster.nodes;
   options.routers = cluster.group("router");
   options.controller = cluster.group("controller").front();
@@ -135,25 +135,24 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
 }
 
 void add_names(ProtocolSpec& spec) {
-  spec.commands = {{"add_node",
-                    "makes a spare server a member, and waits for the rebalance",
-                    "{operator: add_node, node: n4}",
-                    {{"node", "node"}, {"split_at", "text", false}}},
-                   {"remove_node",
-                    "moves all keys off a member, and waits for the rebalance",
-                    "{operator: remove_node, node: n3}",
-                    {{"node", "node"}}},
-                   {"poison",
-                    "a tenant's requests make all its routers hang",
-                    "{operator: poison, tenant: x}",
-                    {{"tenant"}}}};
-  const std::vector<std::string> by_command = {"Rebalance", "Release", "Released", "Acquire",
-                                               "Drop",      "Poison",  "Done"};
-  spec.messages = {"Access", "Accessed", "GetLayout", "CurrentLayout"};
-  spec.messages.insert(spec.messages.end(), by_command.begin(), by_command.end());
-  spec.failpoints = {"keys_released", "all_released", "keys_acquired", "all_acquired"};
-  spec.conditional_names = {{by_command, "", ""}, {spec.failpoints, "", ""}};
-  spec.roles = std::vector<std::string>{};
+  spec.admin.commands = {{"add_node",
+                          "makes a spare server a member, and waits for the rebalance",
+                          "{operator: add_node, node: n4}",
+                          {{"node", "node"}, {"split_at", "text", false}}},
+                         {"remove_node",
+                          "moves all keys off a member, and waits for the rebalance",
+                          "{operator: remove_node, node: n3}",
+                          {{"node", "node"}}},
+                         {"poison",
+                          "a tenant's requests make all its routers hang",
+                          "{operator: poison, tenant: x}",
+                          {{"tenant"}}}};
+  spec.vocabulary.messages = messages_of<Access, Controller, Server, Router>();
+  spec.vocabulary.failpoints = {"keys_released", "all_released", "keys_acquired", "all_acquired"};
+  spec.vocabulary.conditional_names = {
+      {messages_of<Rebalance, Release, Acquire, Drop, Poison>(), kNeedsAnyCommand},
+      {spec.vocabulary.failpoints, kNeedsAnyCommand}};
+  spec.vocabulary.roles = std::vector<std::string>{};
 }
 
 }  // namespace
@@ -165,16 +164,8 @@ ProtocolSpec spec() {
   spec.groups = {{"server", "stores the keys that it owns, without replication"},
                  {"router", "forwards the operations of clients to the servers", 2},
                  {"controller", "stores the layout and moves keys", 1, 1}};
-  spec.variants = variant_specs(variants());
-  spec.settings = setting_specs(settings);
-  spec.prerequisites = {{{"virtual_nodes"}, "scheme", "ring"},
-                        {{"probes"}, "scheme", "multi_probe"},
-                        {{"hash"}, "scheme", "modulo"},
-                        {{"identity"}, "scheme", "ring|ketama|rendezvous|multi_probe"},
-                        {{"routers_per_tenant"}, "isolation", "!none"},
-                        {{"poison_time"}, kNeedsCommand, "poison"},
-                        {{"moved_max"}, kNeedsCommand, "add_node|remove_node"}};
-  spec.workloads = {"register"};
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"register"};
   spec.validate_settings = validate_settings;
   spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId node) {
@@ -186,13 +177,13 @@ ProtocolSpec spec() {
                    const ClientOptions& client) {
     return make_client(machine, process, options_of(cluster), client);
   };
-  spec.run_command = [](const Cluster& cluster, sim::Node& admin, const Command& command) {
+  spec.admin.run_command = [](const Cluster& cluster, sim::Node& admin, const Command& command) {
     return run_command(admin, options_of(cluster), command);
   };
   spec.properties = [](const Cluster& cluster) {
     return std::make_unique<PartitionProperties>(cluster.world, options_of(cluster));
   };
-  spec.watch_states = watch_states;
+  spec.diagrams.watch_states = watch_states;
   add_names(spec);
   return spec;
 }

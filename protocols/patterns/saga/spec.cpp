@@ -7,7 +7,6 @@
 #include <memory>
 #include <utility>
 
-#include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/patterns/saga/client.hpp"
 #include "protocols/patterns/saga/orchestrator.hpp"
@@ -17,51 +16,54 @@
 namespace ordeal::protocols::saga {
 namespace {
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"step_not_idempotent", "a service does not deduplicate steps: a retry charges twice"},
-       &Rules::step_is_idempotent},
-      {{"compensation_not_idempotent",
-        "a service does not deduplicate compensations: a retry refunds twice"},
-       &Rules::compensation_is_idempotent},
-      {{"compensate_missing_step",
-        "a compensation does not check that its step ran: it refunds a charge that was never made"},
-       &Rules::compensation_checks_step},
-      {{"no_tombstone",
-        "a compensation that finds nothing to undo leaves no record: the delayed step runs later"},
-       &Rules::compensation_leaves_tombstone},
-      {{"publish_without_outbox",
-        "a service keeps its unsent events only in memory: a crash stops the saga halfway"},
-       &Rules::outbox_is_durable},
-      {{"step_without_sync",
-        "the orchestrator calls a step before its log is durable: after a crash, nothing finishes "
-        "or compensates the step"},
-       &Rules::step_is_logged_first},
-      {{"decision_without_sync",
-        "the orchestrator acts on a decision before it is durable: after a crash, it decides again "
-        "and completes a compensated saga"},
-       &Rules::decision_is_logged_first},
-      {{"result_without_successor",
-        "a step's result and the next step are saved separately: after a crash between them, the "
-        "saga skips its other steps and reports completion"},
-       &Rules::result_names_successor},
-      {{"timeout_means_failure",
-        "a step that timed out is not compensated, although it may have run"},
-       &Rules::timed_out_step_is_compensated},
-      {{"compensation_not_retried",
-        "a compensation is sent only once: if it is lost, its step stays"},
-       &Rules::compensation_is_retried},
-      {{"rollback_skips_later_steps",
-        "the steps after a caught failure of the optional step are not compensated"},
-       &Rules::rollback_passes_caught_failure},
-      {{"give_up_on_pivot",
-        "the saga is compensated when the pivot times out, although the pivot may have run"},
-       &Rules::pivot_is_retried},
-      {{"give_up_after_pivot",
-        "the saga is compensated when a step after the pivot keeps failing: the pivot stays"},
-       &Rules::steps_after_pivot_are_retried},
+std::vector<Variant> variants(Options& options) {
+  return {
+      Variant("step_not_idempotent", options.rules.step_is_idempotent,
+              "a service does not deduplicate steps: a retry charges twice"),
+      Variant("compensation_not_idempotent", options.rules.compensation_is_idempotent,
+              "a service does not deduplicate compensations: a retry refunds twice"),
+      Variant("compensate_missing_step", options.rules.compensation_checks_step,
+              "a compensation does not check that its step ran: it refunds a charge that was never "
+              "made")
+          .needs(options.is_orchestrated),
+      Variant("no_tombstone", options.rules.compensation_leaves_tombstone,
+              "a compensation that finds nothing to undo leaves no record: the delayed step runs "
+              "later")
+          .needs(options.is_orchestrated),
+      Variant("publish_without_outbox", options.rules.outbox_is_durable,
+              "a service keeps its unsent events only in memory: a crash stops the saga halfway")
+          .needs(options.is_orchestrated, false),
+      Variant("step_without_sync", options.rules.step_is_logged_first,
+              "the orchestrator calls a step before its log is durable: after a crash, nothing "
+              "finishes or compensates the step")
+          .needs(options.is_orchestrated),
+      Variant("decision_without_sync", options.rules.decision_is_logged_first,
+              "the orchestrator acts on a decision before it is durable: after a crash, it decides "
+              "again and completes a compensated saga")
+          .needs(options.is_orchestrated),
+      Variant("result_without_successor", options.rules.result_names_successor,
+              "a step's result and the next step are saved separately: after a crash between them, "
+              "the saga skips its other steps and reports completion")
+          .needs(options.is_orchestrated),
+      Variant("timeout_means_failure", options.rules.timed_out_step_is_compensated,
+              "a step that timed out is not compensated, although it may have run")
+          .needs(options.is_orchestrated),
+      Variant("compensation_not_retried", options.rules.compensation_is_retried,
+              "a compensation is sent only once: if it is lost, its step stays")
+          .needs(options.is_orchestrated),
+      Variant("rollback_skips_later_steps", options.rules.rollback_passes_caught_failure,
+              "the steps after a caught failure of the optional step are not compensated")
+          .needs(options.is_orchestrated)
+          .needs_other_than(options.optional_step, kNoStep),
+      Variant("give_up_on_pivot", options.rules.pivot_is_retried,
+              "the saga is compensated when the pivot times out, although the pivot may have run")
+          .needs(options.is_orchestrated)
+          .needs_other_than(options.pivot, kNoStep),
+      Variant("give_up_after_pivot", options.rules.steps_after_pivot_are_retried,
+              "the saga is compensated when a step after the pivot keeps failing: the pivot stays")
+          .needs(options.is_orchestrated)
+          .needs_other_than(options.pivot, kNoStep),
   };
-  return rows;
 }
 
 constexpr std::array<std::string_view, 10> kStepNames = {"none", "1", "2", "3", "4",
@@ -85,10 +87,12 @@ std::vector<Setting> settings(Options& options) {
                    "the saga continues if this step is rejected"),
       Setting::on_off("semantic_lock", options.has_semantic_lock,
                       "a step before the pivot locks its key against other sagas and reads until "
-                      "the saga completes or the step is compensated"),
+                      "the saga completes or the step is compensated")
+          .needs_other_than(options.pivot, 1),
       Setting::choice("compensation", options.compensation_restores,
                       {{"subtract", false}, {"restore", true}},
-                      "a compensation is a commutative update, or writes back the previous total"),
+                      "a compensation is a commutative update, or writes back the previous total")
+          .needs_other_than(options.pivot, 1),
       Setting::on_off("check_isolation", options.checks_isolation,
                       "adds the properties no-dirty-read and no-false-rejection"),
       Setting::count("stock", options.stock,
@@ -97,7 +101,8 @@ std::vector<Setting> settings(Options& options) {
                        "the share of its steps that each service rejects at random; at most 50%"),
       Setting::count("attempts", options.attempts,
                      "the orchestrator compensates after this many timeouts of a step before the "
-                     "pivot"),
+                     "pivot")
+          .needs(options.is_orchestrated),
       Setting::timeout("request_timeout", options.request_timeout,
                        "time to wait for a response, or for a semantic lock"),
       Setting::timeout("retry_delay", options.retry_delay, "the pause before a request is retried"),
@@ -119,24 +124,10 @@ std::string validate_settings(const Settings& values, std::size_t services) {
 }
 
 Options options_of(const Cluster& cluster) {
-  Options options = parse_settings(settings, cluster.settings);
-  options.rules = rules_of(variants(), cluster.variant);
+  Options options = parse_options(settings, variants, cluster);
   options.services = cluster.nodes;
   options.orchestrator = cluster.group("orchestrator").front();
   return options;
-}
-
-std::vector<Prerequisite> prerequisites() {
-  return {{{"attempts", "compensate_missing_step", "no_tombstone", "step_without_sync",
-            "decision_without_sync", "result_without_successor", "timeout_means_failure",
-            "compensation_not_retried", "rollback_skips_later_steps", "give_up_on_pivot",
-            "give_up_after_pivot"},
-           "coordination",
-           "orchestration"},
-          {{"publish_without_outbox"}, "coordination", "choreography"},
-          {{"give_up_on_pivot", "give_up_after_pivot"}, "pivot", "!none"},
-          {{"rollback_skips_later_steps"}, "optional_step", "!none"},
-          {{"semantic_lock", "compensation"}, "pivot", "!1"}};
 }
 
 // Reports the totals and locks of each service, and the orchestrator's latest log record.
@@ -177,23 +168,22 @@ ProtocolSpec spec() {
   spec.groups = {{"service", "runs one step of each saga, in the order of the nodes"},
                  {"orchestrator", "logs and drives the sagas; idle in a choreography", 1, 1,
                   orchestrators_needed}};
-  spec.variants = variant_specs(variants());
-  spec.settings = setting_specs(settings);
-  spec.prerequisites = prerequisites();
-  spec.workloads = {"counter"};
-  spec.checkers = {{"counter", ""}};
-  spec.commands = {{"reject",
-                    "makes a service reject its next step; after the pivot, the step is retried",
-                    "{operator: reject, at: n2}",
-                    {{"at", "node"}}}};
-  spec.messages = {"StartSaga", "SagaResult", "Execute", "Compensate", "Complete",
-                   "Response",  "Read",       "Total",   "RejectNext"};
-  spec.failpoints = {"committed", "step_logged", "decision_logged", "compensation_returned"};
-  spec.conditional_names = {{{"RejectNext"}, "", ""},
-                            {{"step_logged", "decision_logged", "compensation_returned"},
-                             "coordination",
-                             "orchestration"}};
-  spec.roles = std::vector<std::string>{};
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"counter"};
+  spec.clients.checkers = {{"counter", ""}};
+  spec.admin.commands = {
+      {"reject",
+       "makes a service reject its next step; after the pivot, the step is retried",
+       "{operator: reject, at: n2}",
+       {{"at", "node"}}}};
+  spec.vocabulary.messages = messages_of<Orchestrator, Service>();
+  spec.vocabulary.failpoints = {"committed", "step_logged", "decision_logged",
+                                "compensation_returned"};
+  spec.vocabulary.conditional_names = {{type_names<RejectNext>(), kNeedsAnyCommand},
+                                       {{"step_logged", "decision_logged", "compensation_returned"},
+                                        "coordination",
+                                        "orchestration"}};
+  spec.vocabulary.roles = std::vector<std::string>{};
   spec.validate_settings = validate_settings;
   spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId node) {
@@ -204,13 +194,13 @@ ProtocolSpec spec() {
                    const ClientOptions& client) {
     return make_client(machine, process, options_of(cluster), client);
   };
-  spec.run_command = [](const Cluster& cluster, sim::Node& admin, const Command& command) {
+  spec.admin.run_command = [](const Cluster& cluster, sim::Node& admin, const Command& command) {
     return run_reject_command(admin, options_of(cluster), command);
   };
   spec.properties = [](const Cluster& cluster) {
     return std::make_unique<SagaProperties>(cluster.world, options_of(cluster));
   };
-  spec.watch_states = watch_states;
+  spec.diagrams.watch_states = watch_states;
   return spec;
 }
 

@@ -10,19 +10,16 @@
 namespace ordeal::protocols::services {
 namespace {
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"retry_bypasses_breaker",
-        "only a call's first attempt asks the circuit breaker: retries pass while it is open"},
-       &Rules::retries_ask_breaker},
-      {{"retries_earn_budget",
-        "retries count as calls that fill the retry budget: they exceed its ratio"},
-       &Rules::only_first_attempts_earn},
-      {{"deadline_ignores_queue",
-        "a deadline starts when a worker takes the request: its calls outlast the caller"},
-       &Rules::deadline_starts_on_arrival},
+std::vector<Variant> variants(Rules& rules) {
+  return {
+      Variant(
+          "retry_bypasses_breaker", rules.retries_ask_breaker,
+          "only a call's first attempt asks the circuit breaker: retries pass while it is open"),
+      Variant("retries_earn_budget", rules.only_first_attempts_earn,
+              "retries count as calls that fill the retry budget: they exceed its ratio"),
+      Variant("deadline_ignores_queue", rules.deadline_starts_on_arrival,
+              "a deadline starts when a worker takes the request: its calls outlast the caller"),
   };
-  return rows;
 }
 
 // The state of a run that outlives programs and Client objects.
@@ -36,7 +33,8 @@ std::shared_ptr<RunState> state_of(const Cluster& cluster) {
   std::shared_ptr<const void>& slot = cluster.shared_by_versions[sim::kNoNode];
   if (slot) return std::static_pointer_cast<RunState>(std::const_pointer_cast<void>(slot));
   const auto state = std::make_shared<RunState>();
-  state->model = {read_graph(cluster.settings), rules_of(variants(), cluster.variant)};
+  state->model = {read_graph(cluster.settings), {}};
+  apply_variant(variants, cluster.variant, state->model.rules);
   std::vector<Service>& services = state->model.graph.services;
   if (declares_graph(cluster.settings)) {
     for (Service& service : services) service.replicas = cluster.group(service.name);
@@ -85,10 +83,11 @@ ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "services";
   spec.paper = "N. Bronson and others: Metastable Failures in Distributed Systems, 2021";
-  spec.variants = variant_specs(variants());
-  spec.workloads = {"requests"};
-  spec.messages = {"Call", "Response", "Probe", "Healthy"};
-  spec.roles = std::vector<std::string>{};
+  Rules rules;
+  declare_options(spec, {}, variants(rules));
+  spec.clients.workloads = {"requests"};
+  spec.vocabulary.messages = messages_of<Call, Probe>();
+  spec.vocabulary.roles = std::vector<std::string>{};
   spec.validate_settings = [](const Settings& settings, std::size_t nodes) {
     return declares_graph(settings) || nodes >= 2 ? "" : "the example graph needs two nodes";
   };
@@ -102,7 +101,7 @@ ProtocolSpec spec() {
   spec.properties = [](const Cluster& cluster) {
     return std::make_unique<ServiceProperties>(cluster.world, state_of(cluster)->model.graph);
   };
-  spec.watch_states = watch_states;
+  spec.diagrams.watch_states = watch_states;
   return spec;
 }
 

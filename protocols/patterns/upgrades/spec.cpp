@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <memory>
 
-#include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/patterns/upgrades/client.hpp"
 #include "protocols/patterns/upgrades/properties.hpp"
@@ -13,35 +12,7 @@
 namespace ordeal::protocols::upgrades {
 namespace {
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"send_without_negotiation",
-        "a message has all fields, regardless of the release of its receiver: an old node rejects "
-        "it"},
-       &Rules::messages_are_gated},
-      {{"trust_cached_release",
-        "a release is negotiated only once: after a rollback, the server gets fields that it does "
-        "not know"},
-       &Rules::server_checks_assumed_release},
-      {{"store_before_finalize",
-        "a new field is stored before the upgrade is finalized: a rollback cannot read the record"},
-       &Rules::storage_is_gated},
-      {{"serve_below_cluster_release",
-        "an old release serves after the upgrade is finalized: it drops the fields that it does "
-        "not know"},
-       &Rules::old_release_stops},
-      {{"publish_rejected_schema",
-        "a writer ignores that the registry rejected its schema: readers cannot decode its "
-        "records"},
-       &Rules::rejected_schema_stops_writes},
-      {{"register_without_sync",
-        "the registry forgets a schema in a crash: its id is unknown, or refers to another schema"},
-       &Rules::registry_syncs},
-  };
-  return rows;
-}
-
-// The values of the settings, before parse_options() has validated them.
+// The values of the settings, before validate_options() has validated them.
 struct RawOptions {
   Options options;
   std::string schema = "int64 value = 1";
@@ -50,6 +21,31 @@ struct RawOptions {
   Encoding encoding = Encoding::protobuf;
   std::optional<UnknownFields> unknown_fields;
 };
+
+std::vector<Variant> variants(RawOptions& raw) {
+  return {
+      Variant("send_without_negotiation", raw.options.rules.messages_are_gated,
+              "a message has all fields, regardless of the release of its receiver: an old node "
+              "rejects it"),
+      Variant("trust_cached_release", raw.options.rules.server_checks_assumed_release,
+              "a release is negotiated only once: after a rollback, the server gets fields that it "
+              "does not know"),
+      Variant("store_before_finalize", raw.options.rules.storage_is_gated,
+              "a new field is stored before the upgrade is finalized: a rollback cannot read the "
+              "record"),
+      Variant("serve_below_cluster_release", raw.options.rules.old_release_stops,
+              "an old release serves after the upgrade is finalized: it drops the fields that it "
+              "does not know"),
+      Variant("publish_rejected_schema", raw.options.rules.rejected_schema_stops_writes,
+              "a writer ignores that the registry rejected its schema: readers cannot decode its "
+              "records")
+          .needs_setting("registry", "!off"),
+      Variant("register_without_sync", raw.options.rules.registry_syncs,
+              "the registry forgets a schema in a crash: its id is unknown, or refers to another "
+              "schema")
+          .needs_setting("registry", "!off"),
+  };
+}
 
 Setting registry_setting(std::optional<Compatibility>& variable) {
   return Setting::choice("registry", variable,
@@ -88,15 +84,15 @@ std::vector<Setting> settings(RawOptions& raw) {
       Setting::duration("heartbeat", options.heartbeat,
                         "interval between a server's heartbeats; 0s turns them off"),
       Setting::timeout("failure_timeout", options.failure_timeout,
-                       "a server suspects a peer after this long without a heartbeat"),
+                       "a server suspects a peer after this long without a heartbeat")
+          .needs_nonzero(options.heartbeat),
       Setting::timeout("request_timeout", options.request_timeout,
                        "timeout of a request to the store or the registry; a caller waits twice "
                        "as long for a server, and a client three times")};
 }
 
-// Returns the options without the nodes and rules, or nullopt after setting `error`.
-std::optional<Options> parse_options(const Settings& values, std::string& error) {
-  RawOptions raw = parse_settings(settings, values);
+// Returns the options without the nodes, or nullopt after setting `error`.
+std::optional<Options> validate_options(RawOptions raw, std::string& error) {
   Options& options = raw.options;
   const UnknownFields unknown_fields = raw.unknown_fields.value_or(
       raw.encoding == Encoding::protobuf ? UnknownFields::preserve : UnknownFields::drop);
@@ -123,7 +119,7 @@ std::optional<Options> parse_options(const Settings& values, std::string& error)
 
 std::string validate_settings(const Settings& values, std::size_t) {
   std::string error;
-  const std::optional<Options> options = parse_options(values, error);
+  const std::optional<Options> options = validate_options(parse_settings(settings, values), error);
   if (!options) return error;
   for (const Field& field : options->schema.fields) {
     if (field.since <= options->release) continue;
@@ -135,8 +131,7 @@ std::string validate_settings(const Settings& values, std::size_t) {
 
 Options options_of(const Cluster& cluster) {
   std::string error;
-  Options options = parse_options(cluster.settings, error).value();
-  options.rules = rules_of(variants(), cluster.variant);
+  Options options = validate_options(parse_options(settings, variants, cluster), error).value();
   options.servers = cluster.group("server");
   options.callers = cluster.group("caller");
   options.producers = cluster.group("producer");
@@ -185,39 +180,33 @@ ProtocolSpec spec() {
                  {"producer", "takes the clients' writes, and replaces records", 0, 1000, any_one},
                  {"store", "the database", 1, 1},
                  {"registry", "the schema registry; idle with `registry: off`", 1, 1}};
-  spec.variants = variant_specs(variants());
-  spec.settings = setting_specs(settings);
-  spec.prerequisites = {{{"failure_timeout"}, "heartbeat", "!0s"},
-                        {{"publish_rejected_schema", "register_without_sync"}, "registry", "!off"}};
-  spec.workloads = {"register"};
-  spec.unsupported_functions = {"cas", "delete"};
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"register"};
+  spec.clients.unsupported_functions = {"cas", "delete"};
   // The register is linearizable only if every version starts with the same attribute.
-  spec.checkers = {{"register", ""}};
-  spec.commands = command_specs();
-  spec.messages = {"Request",      "Response", "Call",         "CallResult", "Get",  "Row",
-                   "Put",          "Ack",      "Finalize",     "ListKeys",   "Keys", "Register",
-                   "Registration", "Lookup",   "LookupResult", "Heartbeat"};
-  spec.failpoints = {"record_encoded", "record_unsynced"};
-  spec.conditional_names = {
-      {{"Register", "Registration", "Lookup", "LookupResult"}, "registry", ""},
-      {{"Heartbeat"}, "heartbeat", ""},
-      {{"Finalize", "ListKeys", "Keys"}, "", ""}};
-  spec.roles.emplace();
+  spec.clients.checkers = {{"register", ""}};
+  spec.admin.commands = command_specs();
+  spec.vocabulary.messages = messages_of<Request, Call, Get, Put, Ack, Store, Registry, Service>();
+  spec.vocabulary.failpoints = {"record_encoded", "record_unsynced"};
+  spec.vocabulary.conditional_names = {{messages_of<Registry>(), "registry"},
+                                       {messages_of<Heartbeat>(), "heartbeat"},
+                                       {type_names<Finalize, ListKeys, Keys>(), kNeedsAnyCommand}};
+  spec.vocabulary.roles.emplace();
   spec.validate_settings = validate_settings;
-  spec.min_healthy_nodes = any_one;
+  spec.availability.min_healthy_nodes = any_one;
   spec.fuzz = fuzz_spec;
   spec.boot = boot;
   spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                    const ClientOptions& client) {
     return make_client(machine, process, options_of(cluster), client);
   };
-  spec.run_command = [](const Cluster& cluster, sim::Node& admin, const Command& command) {
+  spec.admin.run_command = [](const Cluster& cluster, sim::Node& admin, const Command& command) {
     return run_command(admin, options_of(cluster), command);
   };
   spec.properties = [](const Cluster& cluster) {
     return std::make_unique<UpgradeProperties>(cluster.world);
   };
-  spec.watch_states = watch_states;
+  spec.diagrams.watch_states = watch_states;
   return spec;
 }
 

@@ -3,7 +3,6 @@
 #include <memory>
 #include <utility>
 
-#include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/lib/state_cell.hpp"
 #include "protocols/systems/calvin/client.hpp"
@@ -14,39 +13,35 @@
 namespace ordeal::protocols::calvin {
 namespace {
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"order_without_sync",
-        "the leader sends an epoch to the schedulers before a majority has synced it: the next "
-        "leader reuses its log positions"},
-       &Rules::publish_after_commit},
-      {{"sequence_duplicates",
-        "a retried transaction gets a second log position: it is executed twice"},
-       &Rules::deduplicate_submissions},
-      {{"forget_submissions",
-        "a new leader does not look up earlier submissions in the log: a transaction that is "
-        "retried across a failover is executed twice"},
-       &Rules::recover_submissions},
-      {{"lock_in_arrival_order",
-        "locks are granted in arrival order, not log order: two nodes execute in different orders"},
-       &Rules::lock_in_log_order},
-      {{"ignore_remote_abort",
-        "a node executes its part without checking that the other nodes can execute theirs: money "
-        "is created"},
-       &Rules::abort_everywhere},
-      {{"skip_validation",
-        "reconnaissance reads are not repeated under locks: a transaction acts on outdated values, "
-        "or on a record that has moved"},
-       &Rules::validate_reconnaissance},
-      {{"fuzzy_checkpoint",
-        "a checkpoint includes writes from beyond its log position: the replay applies them again"},
-       &Rules::checkpoint_is_prefix},
-      {{"ignore_client_position",
-        "a read that bypasses the log omits the client's last log position: it may miss the "
-        "client's own write"},
-       &Rules::monotonic_snapshots},
+std::vector<Variant> variants(Options& options) {
+  return {
+      Variant("order_without_sync", options.rules.publish_after_commit,
+              "the leader sends an epoch to the schedulers before a majority has synced it: the "
+              "next leader reuses its log positions"),
+      Variant("sequence_duplicates", options.rules.deduplicate_submissions,
+              "a retried transaction gets a second log position: it is executed twice"),
+      Variant("forget_submissions", options.rules.recover_submissions,
+              "a new leader does not look up earlier submissions in the log: a transaction that is "
+              "retried across a failover is executed twice"),
+      Variant("lock_in_arrival_order", options.rules.lock_in_log_order,
+              "locks are granted in arrival order, not log order: two nodes execute in different "
+              "orders"),
+      Variant("ignore_remote_abort", options.rules.abort_everywhere,
+              "a node executes its part without checking that the other nodes can execute theirs: "
+              "money is created")
+          .needs_workload("bank"),
+      Variant("skip_validation", options.rules.validate_reconnaissance,
+              "reconnaissance reads are not repeated under locks: a transaction acts on outdated "
+              "values, or on a record that has moved")
+          .needs_other_than(options.transactions, Transactions::declared),
+      Variant("fuzzy_checkpoint", options.rules.checkpoint_is_prefix,
+              "a checkpoint includes writes from beyond its log position: the replay applies them "
+              "again"),
+      Variant("ignore_client_position", options.rules.monotonic_snapshots,
+              "a read that bypasses the log omits the client's last log position: it may miss the "
+              "client's own write")
+          .needs(options.reads_bypass_log),
   };
-  return rows;
 }
 
 std::vector<Setting> settings(Options& options) {
@@ -127,9 +122,8 @@ void watch_cuts(sim::World& world, const CutCallback& report_state) {
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
-  Options options = parse_settings(settings, cluster.settings);
+  Options options = parse_options(settings, variants, cluster);
   options.schedulers = cluster.nodes;
-  options.rules = rules_of(variants(), cluster.variant);
   return options;
 }
 
@@ -145,20 +139,13 @@ ProtocolSpec spec() {
        .about = "orders the transactions by consensus",
        .min_healthy_nodes = majority_of},
   };
-  spec.variants = variant_specs(variants());
-  spec.prerequisites = {
-      {{"ignore_client_position"}, "reads", "snapshot"},
-      {{"ignore_remote_abort"}, kNeedsWorkload, "bank"},
-      {{"skip_validation"}, "transactions", "!declared"},
-  };
-  spec.settings = setting_specs(settings);
-  spec.workloads = {"list-append", "rw-register", "bank"};
-  spec.messages = {"Submit",       "Ordered", "Fetch",    "Batch",  "RemoteRead",
-                   "RemoteValues", "Collect", "Executed", "ReadAt", "Seen"};
-  spec.failpoints = {"epoch_closed", "epoch_committed", "checkpoint_synced"};
-  spec.roles = std::vector<std::string>{"scheduler"};
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"list-append", "rw-register", "bank"};
+  spec.vocabulary.messages = messages_of<Submit, Fetch, Scheduler>();
+  spec.vocabulary.failpoints = {"epoch_closed", "epoch_committed", "checkpoint_synced"};
+  spec.vocabulary.roles = std::vector<std::string>{"scheduler"};
   spec.validate_settings = validate_settings;
-  spec.min_healthy_nodes = min_healthy_schedulers;
+  spec.availability.min_healthy_nodes = min_healthy_schedulers;
   spec.fuzz = fuzz_spec;
   spec.boot = boot;
   spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
@@ -168,12 +155,12 @@ ProtocolSpec spec() {
   };
   spec.properties = properties;
   consensus::add_to_spec(spec);
-  spec.watch_states = [watch_logs = spec.watch_states](sim::World& world,
-                                                       const StateCallback& report_state) {
+  spec.diagrams.watch_states = [watch_logs = spec.diagrams.watch_states](
+                                   sim::World& world, const StateCallback& report_state) {
     watch_logs(world, report_state);
     watch_schedulers(world, report_state);
   };
-  spec.watch_cuts = watch_cuts;
+  spec.diagrams.watch_cuts = watch_cuts;
   return spec;
 }
 

@@ -28,7 +28,7 @@ inline bool contains(const std::vector<sim::NodeId>& nodes, sim::NodeId node) {
 
 class Membership {
  public:
-  using Handles = sim::Handles<Gossip, ChangeRing, Bootstrap, Stream>;
+  using Handles = sim::Handles<Gossip, Stream, ChangeRing, Bootstrap>;
 
   Membership(sim::Node& node, const Options& options, Storage& storage);
   /// Starts gossip and repair. The seed also resumes an unfinished ring change.

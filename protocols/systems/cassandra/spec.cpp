@@ -1,6 +1,5 @@
 #include "protocols/systems/cassandra/spec.hpp"
 
-#include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/systems/cassandra/client.hpp"
 #include "protocols/systems/cassandra/properties.hpp"
@@ -8,46 +7,44 @@
 namespace ordeal::protocols::cassandra {
 namespace {
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"read_without_proposal",
-        "a serial read or a false condition proposes nothing: an update that it missed can still "
-        "be completed (CASSANDRA-12126)"},
-       &Rules::reads_propose},
-      {{"ignore_unfinished_proposal",
-        "a transaction ignores an update that is accepted but not committed: two conflicting "
-        "updates both take effect"},
-       &Rules::proposals_are_finished},
-      {{"propose_before_commit",
-        "a transaction proposes although only a minority has stored the previous update: the next "
-        "quorum finds it neither in Paxos nor in the table"},
-       &Rules::commit_precedes_next_proposal},
-      {{"ignore_pending_replica",
-        "requests during a ring change go only to the old replicas: the new replica misses writes "
-        "that follow its streaming"},
-       &Rules::pending_replicas_take_part},
-      {{"stream_from_any_replica",
-        "a new replica streams from a range's first replica instead of the one that it replaces: "
-        "an acknowledged write drops below a quorum"},
-       &Rules::stream_from_leaving_replica},
-      {{"stale_ring_accepted",
-        "replicas serve a coordinator that has missed a ring change: old and new quorums do not "
-        "intersect"},
-       &Rules::stale_ring_is_rejected},
-      {{"paxos_state_not_streamed",
-        "a new replica gets rows but no promises and proposals: a chosen update is forgotten"},
-       &Rules::paxos_state_is_streamed},
-      {{"apply_before_batch_log",
-        "a logged batch is applied before the batch log has it: half of it may be lost"},
-       &Rules::batch_is_logged_first},
-      {{"view_update_not_logged",
-        "view updates wait in memory only: after a crash, the view differs from its base forever"},
-       &Rules::view_update_is_logged},
-      {{"index_trusts_replicas",
-        "an index query returns the matches of any replica: a stale match hides a newer row"},
-       &Rules::index_matches_are_reread},
+std::vector<Variant> variants(Options& options) {
+  return {
+      Variant("read_without_proposal", options.rules.reads_propose,
+              "a serial read or a false condition proposes nothing: an update that it missed can "
+              "still be completed (CASSANDRA-12126)"),
+      Variant("ignore_unfinished_proposal", options.rules.proposals_are_finished,
+              "a transaction ignores an update that is accepted but not committed: two conflicting "
+              "updates both take effect"),
+      Variant("propose_before_commit", options.rules.commit_precedes_next_proposal,
+              "a transaction proposes although only a minority has stored the previous update: the "
+              "next quorum finds it neither in Paxos nor in the table"),
+      Variant("ignore_pending_replica", options.rules.pending_replicas_take_part,
+              "requests during a ring change go only to the old replicas: the new replica misses "
+              "writes that follow its streaming")
+          .needs_command("join|decommission|remove_node"),
+      Variant("stream_from_any_replica", options.rules.stream_from_leaving_replica,
+              "a new replica streams from a range's first replica instead of the one that it "
+              "replaces: an acknowledged write drops below a quorum")
+          .needs_command("join|decommission|remove_node"),
+      Variant("stale_ring_accepted", options.rules.stale_ring_is_rejected,
+              "replicas serve a coordinator that has missed a ring change: old and new quorums do "
+              "not intersect")
+          .needs_command("join|decommission|remove_node"),
+      Variant("paxos_state_not_streamed", options.rules.paxos_state_is_streamed,
+              "a new replica gets rows but no promises and proposals: a chosen update is forgotten")
+          .needs_command("join|decommission|remove_node"),
+      Variant("apply_before_batch_log", options.rules.batch_is_logged_first,
+              "a logged batch is applied before the batch log has it: half of it may be lost")
+          .needs_workload("rw-register")
+          .needs(options.logs_batches),
+      Variant("view_update_not_logged", options.rules.view_update_is_logged,
+              "view updates wait in memory only: after a crash, the view differs from its base "
+              "forever")
+          .needs(options.has_view),
+      Variant("index_trusts_replicas", options.rules.index_matches_are_reread,
+              "an index query returns the matches of any replica: a stale match hides a newer row")
+          .needs_command("select"),
   };
-  return rows;
 }
 
 std::vector<Setting> settings(Options& options) {
@@ -66,7 +63,8 @@ std::vector<Setting> settings(Options& options) {
                       "the consistency level of writes and deletes; batches use quorum for serial, "
                       "and a cas is always serial"),
       Setting::choice("batches", options.logs_batches, {{"logged", true}, {"unlogged", false}},
-                      "whether the writes of a transaction go through the batch log"),
+                      "whether the writes of a transaction go through the batch log")
+          .needs_workload("rw-register"),
       Setting::on_off("view", options.has_view,
                       "maintains a materialized view that is partitioned by a value's last digit"),
       Setting::timeout("rpc_timeout", options.rpc_timeout,
@@ -89,9 +87,8 @@ std::string validate_settings(const Settings& values, std::size_t nodes) {
 }
 
 Options options_of(const Cluster& cluster) {
-  Options options = parse_settings(settings, cluster.settings);
+  Options options = parse_options(settings, variants, cluster);
   options.nodes = cluster.nodes;
-  options.rules = rules_of(variants(), cluster.variant);
   return options;
 }
 
@@ -126,29 +123,17 @@ ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "cassandra";
   spec.paper = "A. Lakshman, P. Malik: Cassandra: A Decentralized Structured Storage System, 2010";
-  spec.variants = variant_specs(variants());
-  spec.settings = setting_specs(settings);
-  spec.prerequisites = {{{"batches", "apply_before_batch_log"}, kNeedsWorkload, "rw-register"},
-                        {{"apply_before_batch_log"}, "batches", "logged"},
-                        {{"view_update_not_logged"}, "view", "on"},
-                        {{"index_trusts_replicas"}, kNeedsCommand, "select"},
-                        {{"ignore_pending_replica", "stream_from_any_replica",
-                          "stale_ring_accepted", "paxos_state_not_streamed"},
-                         kNeedsCommand,
-                         "join|decommission|remove_node"}};
-  spec.workloads = {"register", "rw-register"};
-  spec.checkers = {{"rw-register", ""}};  // Batches are not isolated.
-  spec.commands = command_specs();
-  spec.messages = {"Query",      "QueryResult", "Mutate",      "Written",  "Fetch",
-                   "Fetched",    "LogBatch",    "Prepare",     "Promise",  "Propose",
-                   "Accepted",   "Gossip",      "Stream",      "Streamed", "ChangeRing",
-                   "RingStatus", "Bootstrap",   "Bootstrapped"};
-  spec.failpoints = {"proposal_accepted", "batch_logged"};
-  spec.conditional_names = {{{"ChangeRing", "RingStatus", "Bootstrap", "Bootstrapped"}, "", ""}};
-  spec.roles.emplace();  // The protocol has no roles.
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"register", "rw-register"};
+  spec.clients.checkers = {{"rw-register", ""}};  // Batches are not isolated.
+  spec.admin.commands = command_specs();
+  spec.vocabulary.messages = messages_of<Coordinator, Replica, Membership>();
+  spec.vocabulary.failpoints = {"proposal_accepted", "batch_logged"};
+  spec.vocabulary.conditional_names = {{messages_of<ChangeRing, Bootstrap>(), kNeedsAnyCommand}};
+  spec.vocabulary.roles.emplace();  // The protocol has no roles.
   spec.validate_settings = validate_settings;
   // The number of healthy nodes that leaves enough replicas of every key, also for a cas.
-  spec.min_healthy_nodes = [](const Settings& values, std::size_t nodes) {
+  spec.availability.min_healthy_nodes = [](const Settings& values, std::size_t nodes) {
     const Options options = parse_settings(settings, values);
     return nodes - options.replicas +
            std::max({options.required(options.read), options.required(options.write),
@@ -162,13 +147,13 @@ ProtocolSpec spec() {
                    const ClientOptions& client) {
     return make_client(machine, process, options_of(cluster), client);
   };
-  spec.run_command = [](const Cluster& cluster, sim::Node& admin, const Command& command) {
+  spec.admin.run_command = [](const Cluster& cluster, sim::Node& admin, const Command& command) {
     return run_command(admin, options_of(cluster), command);
   };
   spec.properties = [](const Cluster& cluster) {
     return std::make_unique<ClusterProperties>(cluster.world, options_of(cluster));
   };
-  spec.watch_states = watch_states;
+  spec.diagrams.watch_states = watch_states;
   return spec;
 }
 

@@ -10,59 +10,57 @@
 namespace ordeal::protocols::chubby {
 namespace {
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"write_without_waiting",
-        "the master sends invalidations but does not wait for them: a slow client reads the old "
-        "contents from its cache"},
-       &Rules::write_waits_for_caches},
-      {{"absence_not_invalidated",
-        "the master does not track clients that found no file: they never see it created"},
-       &Rules::absence_is_invalidated},
-      {{"cacheable_during_write",
-        "a client may cache a file whose write is waiting for other clients: it keeps the old "
-        "contents"},
-       &Rules::written_file_is_uncacheable},
-      {{"expiry_without_invalidation",
-        "the ephemeral files of an ended session are deleted without invalidation: other clients "
-        "still see them"},
-       &Rules::expiry_invalidates},
-      {{"overtaken_reply_is_cached",
-        "a client caches a reply that arrives after its invalidation: it keeps the old contents"},
-       &Rules::overtaken_reply_is_not_cached},
-      {{"cache_used_in_jeopardy",
-        "a client uses its cache during the grace period, when writes no longer wait for it"},
-       &Rules::jeopardy_disables_cache},
-      {{"lease_counted_from_reply",
-        "a client counts its lease from when the reply arrives: it outlasts the master's lease"},
-       &Rules::lease_counts_from_request},
-      {{"deposed_master_extends",
-        "a master extends leases without confirming its role: the clients of a deposed master miss "
-        "the new master's writes"},
-       &Rules::extension_needs_quorum},
-      {{"failover_without_extension",
-        "a new master assumes that all leases have expired: it ends sessions that their clients "
-        "consider safe"},
-       &Rules::failover_extends_leases},
-      {{"failover_without_flush",
-        "a new master does not make clients flush their caches, although it does not know what "
-        "they hold"},
-       &Rules::failover_flushes_caches},
-      {{"stale_epoch_accepted",
-        "a master ignores the client epoch number: it takes an acknowledgment for the previous "
-        "master as a flushed cache"},
-       &Rules::epoch_is_checked},
-      {{"no_lock_delay",
-        "the locks of an ended session are free at once, while its requests may be in flight"},
-       &Rules::locks_are_delayed},
-      {{"retry_applies_twice",
-        "a retried change is applied again: it overwrites the writes of other clients"},
-       &Rules::change_applies_once},
-      {{"writes_without_fence",
-        "the file server ignores sequencers: a stale lock holder overwrites its successor's write"},
-       &Rules::writes_are_fenced},
+std::vector<Variant> variants(Cell& cell) {
+  return {
+      Variant("write_without_waiting", cell.rules.write_waits_for_caches,
+              "the master sends invalidations but does not wait for them: a slow client reads the "
+              "old contents from its cache")
+          .needs_workload("register|recipes"),
+      Variant("absence_not_invalidated", cell.rules.absence_is_invalidated,
+              "the master does not track clients that found no file: they never see it created")
+          .needs_workload("register|recipes"),
+      Variant("cacheable_during_write", cell.rules.written_file_is_uncacheable,
+              "a client may cache a file whose write is waiting for other clients: it keeps the "
+              "old contents")
+          .needs_workload("register|recipes"),
+      Variant("expiry_without_invalidation", cell.rules.expiry_invalidates,
+              "the ephemeral files of an ended session are deleted without invalidation: other "
+              "clients still see them")
+          .needs_workload("recipes"),
+      Variant("overtaken_reply_is_cached", cell.rules.overtaken_reply_is_not_cached,
+              "a client caches a reply that arrives after its invalidation: it keeps the old "
+              "contents")
+          .needs_workload("register|recipes"),
+      Variant("cache_used_in_jeopardy", cell.rules.jeopardy_disables_cache,
+              "a client uses its cache during the grace period, when writes no longer wait for it")
+          .needs_workload("register|recipes"),
+      Variant("lease_counted_from_reply", cell.rules.lease_counts_from_request,
+              "a client counts its lease from when the reply arrives: it outlasts the master's "
+              "lease"),
+      Variant("deposed_master_extends", cell.rules.extension_needs_quorum,
+              "a master extends leases without confirming its role: the clients of a deposed "
+              "master miss the new master's writes"),
+      Variant("failover_without_extension", cell.rules.failover_extends_leases,
+              "a new master assumes that all leases have expired: it ends sessions that their "
+              "clients consider safe"),
+      Variant("failover_without_flush", cell.rules.failover_flushes_caches,
+              "a new master does not make clients flush their caches, although it does not know "
+              "what they hold")
+          .needs_workload("register|recipes"),
+      Variant("stale_epoch_accepted", cell.rules.epoch_is_checked,
+              "a master ignores the client epoch number: it takes an acknowledgment for the "
+              "previous master as a flushed cache"),
+      Variant("no_lock_delay", cell.rules.locks_are_delayed,
+              "the locks of an ended session are free at once, while its requests may be in flight")
+          .needs_workload("lock|recipes")
+          .needs_nonzero(cell.lock_delay),
+      Variant("retry_applies_twice", cell.rules.change_applies_once,
+              "a retried change is applied again: it overwrites the writes of other clients"),
+      Variant("writes_without_fence", cell.rules.writes_are_fenced,
+              "the file server ignores sequencers: a stale lock holder overwrites its successor's "
+              "write")
+          .needs_workload("lock"),
   };
-  return rows;
 }
 
 std::vector<Setting> settings(Cell& cell) {
@@ -76,7 +74,8 @@ std::vector<Setting> settings(Cell& cell) {
                          "then gives up its session"),
        Setting::duration("lock_delay", cell.lock_delay,
                          "the locks of an ended session stay unavailable for this long")
-           .fixed()},
+           .fixed()
+           .needs_workload("lock|recipes")},
       cell.group.options);
 }
 
@@ -88,8 +87,7 @@ std::string validate_settings(const Settings& values, std::size_t) {
 }
 
 Cell cell_of(const Cluster& cluster) {
-  Cell cell = parse_settings(settings, cluster.settings);
-  cell.rules = rules_of(variants(), cluster.variant);
+  Cell cell = parse_options(settings, variants, cluster);
   cell.group.servers = cluster.nodes;
   return cell;
 }
@@ -133,10 +131,10 @@ void add_properties(CombinedProperties& properties, sim::World& world, const Cel
 }
 
 void add_to_spec(ProtocolSpec& spec) {
-  spec.messages.insert(spec.messages.end(),
-                       {"OpenSession", "KeepAlive", "Lease", "EndSession", "GetContents",
-                        "FileData", "SetContents", "Delete", "Acquire", "Release", "Done"});
-  spec.failpoints.insert(spec.failpoints.end(), {"lease_extended", "caches_invalidated"});
+  spec.vocabulary.add_messages(type_names<OpenSession, KeepAlive, Lease, EndSession, GetContents,
+                                          FileData, SetContents, Delete, Acquire, Release, Done>());
+  spec.vocabulary.failpoints.insert(spec.vocabulary.failpoints.end(),
+                                    {"lease_extended", "caches_invalidated"});
 }
 
 ProtocolSpec spec() {
@@ -145,23 +143,12 @@ ProtocolSpec spec() {
   spec.paper = "M. Burrows: The Chubby lock service for loosely-coupled distributed systems, 2006";
   spec.groups = {{"replica", "the replicas of the cell"},
                  {"files", "the file servers that the locks protect; they check sequencers", 1}};
-  spec.variants = variant_specs(variants());
-  spec.settings = setting_specs(settings);
-  spec.prerequisites = {
-      {{"write_without_waiting", "absence_not_invalidated", "cacheable_during_write",
-        "overtaken_reply_is_cached", "cache_used_in_jeopardy", "failover_without_flush"},
-       kNeedsWorkload,
-       "register|recipes"},
-      {{"expiry_without_invalidation"}, kNeedsWorkload, "recipes"},
-      {{"lock_delay", "no_lock_delay"}, kNeedsWorkload, "lock|recipes"},
-      {{"no_lock_delay"}, "lock_delay", "!0s"},
-      {{"writes_without_fence"}, kNeedsWorkload, "lock"},
-  };
-  spec.workloads = {"register", "lock", "recipes"};
-  spec.unsupported_functions = {"enter", "watch"};
-  spec.messages = {"WriteFile", "Written"};
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"register", "lock", "recipes"};
+  spec.clients.unsupported_functions = {"enter", "watch"};
+  spec.vocabulary.messages = messages_of<fenced_files::WriteFile>();
   spec.validate_settings = validate_settings;
-  spec.min_healthy_nodes = majority_of;
+  spec.availability.min_healthy_nodes = majority_of;
   spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId node) {
     const Cell cell = cell_of(cluster);
@@ -178,7 +165,7 @@ ProtocolSpec spec() {
     add_properties(*properties, cluster.world, cell_of(cluster));
     return properties;
   };
-  spec.watch_states = watch_states;
+  spec.diagrams.watch_states = watch_states;
   add_to_spec(spec);
   consensus::add_to_spec(spec);
   return spec;

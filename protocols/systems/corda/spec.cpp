@@ -14,50 +14,46 @@ namespace {
 
 constexpr std::uint64_t kNotariesMax = 26;  // Their names end in a letter.
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"no_uniqueness_check",
-        "the notary signs without checking for consumed inputs: a state is spent twice"},
-       &Rules::notary_rejects_conflicts},
-      {{"retry_conflicts_with_itself",
-        "the notary treats a repeated request as a double spend: the flow fails, but its inputs "
-        "are consumed"},
-       &Rules::notary_is_idempotent},
-      {{"time_window_before_retry",
-        "the notary rejects a late retry of a transaction that it has signed: the flow fails, but "
-        "its inputs are consumed (Corda pull request 3004)"},
-       &Rules::retry_ignores_time_window},
-      {{"accept_unnotarized",
-        "a transaction is valid without the notary's signature: a state is spent twice"},
-       &Rules::requires_notary_signature},
-      {{"accept_any_notary",
-        "a transaction may have another notary than its inputs: a state is spent once per notary"},
-       &Rules::inputs_have_same_notary},
-      {{"accept_unsigned", "a transaction is valid without the owners' signatures: cash is stolen"},
-       &Rules::requires_owner_signatures},
-      {{"trust_backchain",
-        "the dependencies of a transaction are not verified: counterfeit cash is accepted"},
-       &Rules::verifies_backchain},
-      {{"notarize_without_checkpoint",
-        "a flow does not store its transaction before notarization: after a crash, the inputs are "
-        "consumed by a transaction that no node has"},
-       &Rules::checkpoints_before_notarizing},
-      {{"message_id_in_second_commit",
-        "the id of a message is stored after its effects: a crash in between makes a flow run "
-        "twice"},
-       &Rules::message_id_commits_with_effects},
-      {{"ack_before_commit",
-        "a payee acknowledges a transaction before it is durable: a crash loses the payment"},
-       &Rules::acknowledges_after_commit},
-      {{"ungated_feature",
-        "a party uses features above the network's minimum platform version: older parties reject "
-        "its final transactions"},
-       &Rules::features_follow_network_minimum},
-      {{"start_below_minimum",
-        "a party runs below the network's minimum platform version: it rejects final transactions"},
-       &Rules::old_node_refuses_to_start},
+std::vector<Variant> variants(Options& options) {
+  return {
+      Variant("no_uniqueness_check", options.rules.notary_rejects_conflicts,
+              "the notary signs without checking for consumed inputs: a state is spent twice"),
+      Variant("retry_conflicts_with_itself", options.rules.notary_is_idempotent,
+              "the notary treats a repeated request as a double spend: the flow fails, but its "
+              "inputs are consumed"),
+      Variant("time_window_before_retry", options.rules.retry_ignores_time_window,
+              "the notary rejects a late retry of a transaction that it has signed: the flow "
+              "fails, but its inputs are consumed (Corda pull request 3004)")
+          .needs_nonzero(options.time_window),
+      Variant("accept_unnotarized", options.rules.requires_notary_signature,
+              "a transaction is valid without the notary's signature: a state is spent twice")
+          .needs_command("cheat"),
+      Variant("accept_any_notary", options.rules.inputs_have_same_notary,
+              "a transaction may have another notary than its inputs: a state is spent once per "
+              "notary")
+          .needs_other_than(options.notaries, 1)
+          .needs_command("cheat"),
+      Variant("accept_unsigned", options.rules.requires_owner_signatures,
+              "a transaction is valid without the owners' signatures: cash is stolen")
+          .needs_command("cheat"),
+      Variant("trust_backchain", options.rules.verifies_backchain,
+              "the dependencies of a transaction are not verified: counterfeit cash is accepted")
+          .needs_command("cheat"),
+      Variant("notarize_without_checkpoint", options.rules.checkpoints_before_notarizing,
+              "a flow does not store its transaction before notarization: after a crash, the "
+              "inputs are consumed by a transaction that no node has"),
+      Variant("message_id_in_second_commit", options.rules.message_id_commits_with_effects,
+              "the id of a message is stored after its effects: a crash in between makes a flow "
+              "run twice"),
+      Variant("ack_before_commit", options.rules.acknowledges_after_commit,
+              "a payee acknowledges a transaction before it is durable: a crash loses the payment"),
+      Variant("ungated_feature", options.rules.features_follow_network_minimum,
+              "a party uses features above the network's minimum platform version: older parties "
+              "reject its final transactions"),
+      Variant("start_below_minimum", options.rules.old_node_refuses_to_start,
+              "a party runs below the network's minimum platform version: it rejects final "
+              "transactions"),
   };
-  return rows;
 }
 
 std::vector<Setting> settings(Options& options) {
@@ -81,8 +77,7 @@ std::vector<Setting> settings(Options& options) {
 }
 
 Options options_of(const Cluster& cluster) {
-  Options options = parse_settings(settings, cluster.settings);
-  options.rules = rules_of(variants(), cluster.variant);
+  Options options = parse_options(settings, variants, cluster);
   options.parties = cluster.nodes;
   options.notary_servers = cluster.group("notary");
   return options;
@@ -113,7 +108,7 @@ void add_factories(ProtocolSpec& spec) {
                    const ClientOptions& client) {
     return make_client(machine, process, options_of(cluster), client);
   };
-  spec.run_command = [](const Cluster& cluster, sim::Node& admin, const Command& command) {
+  spec.admin.run_command = [](const Cluster& cluster, sim::Node& admin, const Command& command) {
     return cheat(admin, options_of(cluster), command);
   };
   spec.properties = [](const Cluster& cluster) {
@@ -134,33 +129,25 @@ ProtocolSpec spec() {
   spec.paper = "M. Hearn and R. G. Brown: Corda: A distributed ledger, 2019";
   spec.groups = {{"party", "holds accounts and runs flows; the first one issues cash"},
                  {"notary", "has a replica of each notary", 3, 1000, majority_of}};
-  spec.components = [](const Settings& values) {
+  spec.vocabulary.components = [](const Settings& values) {
     Options options = parse_settings(settings, values);
     options.notaries = std::min(options.notaries, kNotariesMax);
     std::vector<std::string> names;
     for (const consensus::Group& group : options.notary_groups()) names.push_back(group.component);
     return names;
   };
-  spec.variants = variant_specs(variants());
-  spec.settings = setting_specs(settings);
-  spec.prerequisites = {
-      {{"time_window_before_retry"}, "time_window", "!0s"},
-      {{"accept_any_notary"}, "notaries", "!1"},
-      {{"accept_unnotarized", "accept_any_notary", "accept_unsigned", "trust_backchain"},
-       kNeedsCommand,
-       "cheat"}};
-  spec.workloads = {"bank"};
-  spec.commands = {cheat_spec()};
-  spec.messages = {"StartFlow", "Notarize",         "SendTransaction",
-                   "Verdict",   "ListTransactions", "TransactionList"};
-  spec.failpoints = {"flow_started", "notarized", "transaction_received"};
-  spec.roles = std::vector<std::string>{"outdated"};
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"bank"};
+  spec.admin.commands = {cheat_spec()};
+  spec.vocabulary.messages = messages_of<StartFlow, Notary, Party>();
+  spec.vocabulary.failpoints = {"flow_started", "notarized", "transaction_received"};
+  spec.vocabulary.roles = std::vector<std::string>{"outdated"};
   spec.validate_settings = [](const Settings& values, std::size_t) -> std::string {
     const std::uint64_t notaries = parse_settings(settings, values).notaries;
     return notaries >= 1 && notaries <= kNotariesMax ? "" : "notaries must be from 1 to 26";
   };
   spec.fuzz = fuzz_spec;
-  spec.watch_states = watch_states;
+  spec.diagrams.watch_states = watch_states;
   add_factories(spec);
   consensus::add_to_spec(spec);
   return spec;

@@ -42,10 +42,9 @@ void add_properties(CombinedProperties& properties, sim::World& world, const Con
 }
 
 std::vector<std::string> message_names() {
-  return {"Range",         "RangeResponse", "Put",          "DeleteRange",
-          "WriteResponse", "Txn",           "TxnResponse",  "Compact",
-          "Watch",         "WatchResponse", "LeaseGrant",   "LeaseKeepAlive",
-          "LeaseRevoke",   "LeaseResponse", "GetReadIndex", "ReadIndexResponse"};
+  return type_names<Range, RangeResponse, Put, DeleteRange, WriteResponse, Txn, TxnResponse,
+                    Compact, Watch, WatchResponse, LeaseGrant, LeaseKeepAlive, LeaseRevoke,
+                    LeaseResponse, GetReadIndex, ReadIndexResponse>();
 }
 
 // Client

@@ -11,65 +11,70 @@
 namespace ordeal::protocols::etcd {
 namespace {
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"read_before_apply",
-        "a follower gets the read index but does not wait until it has applied it: stale reads"},
-       &Rules::read_waits_for_apply},
-      {{"read_ignores_compaction",
-        "a read at a compacted revision returns the versions that remain, instead of an error"},
-       &Rules::compacted_read_fails},
-      {{"watch_ignores_compaction",
-        "a watch from a compacted revision silently starts at the oldest remaining event"},
-       &Rules::compacted_watch_fails},
-      {{"compaction_drops_deletion",
-        "a watch from the compaction revision misses a deletion at that revision (etcd issue "
-        "18089)"},
-       &Rules::compaction_keeps_deletion},
-      {{"future_watch_returns_old_events",
-        "a lagging member sends a watcher events from before its start revision (etcd issue "
-        "20221)"},
-       &Rules::future_watch_waits},
-      {{"progress_overtakes_events",
-        "a progress notification covers events that are not yet sent, and a resumed watch skips "
-        "them (etcd issue 15220)"},
-       &Rules::progress_follows_events},
-      {{"deposed_leader_revokes_leases",
-        "a deposed leader forwards its revocations of leases that its successor has renewed (etcd "
-        "issue 15247)"},
-       &Rules::expiry_is_fenced},
-      {{"keep_alive_without_quorum",
-        "a deposed leader acknowledges keep-alives while its successor lets the lease expire (etcd "
-        "issue 15247)"},
-       &Rules::keep_alive_needs_quorum},
-      {{"lock_without_recheck",
-        "a waiter takes the lock although its lease expired during the wait (etcd issue 11456)"},
-       &Rules::lock_rechecks_key},
-      {{"writes_without_fence",
-        "a lock holder writes without comparing its lock's key, even after losing the lock"},
-       &Rules::writes_are_fenced},
-  };
-  return rows;
-}
-
 struct AllOptions {
   Options cluster;
   WorkloadOptions workload;
   consensus::Options consensus;
 };
 
+std::vector<Variant> variants(AllOptions& options) {
+  return {
+      Variant("read_before_apply", options.cluster.rules.read_waits_for_apply,
+              "a follower gets the read index but does not wait until it has applied it: stale "
+              "reads")
+          .needs(options.workload.serializable_reads, false)
+          .needs_workload("!watch"),
+      Variant("read_ignores_compaction", options.cluster.rules.compacted_read_fails,
+              "a read at a compacted revision returns the versions that remain, instead of an "
+              "error")
+          .needs_workload("list-append|rw-register|bank"),
+      Variant("watch_ignores_compaction", options.cluster.rules.compacted_watch_fails,
+              "a watch from a compacted revision silently starts at the oldest remaining event")
+          .needs_workload("watch"),
+      Variant("compaction_drops_deletion", options.cluster.rules.compaction_keeps_deletion,
+              "a watch from the compaction revision misses a deletion at that revision (etcd issue "
+              "18089)")
+          .needs_workload("watch"),
+      Variant("future_watch_returns_old_events", options.cluster.rules.future_watch_waits,
+              "a lagging member sends a watcher events from before its start revision (etcd issue "
+              "20221)")
+          .needs_workload("watch"),
+      Variant("progress_overtakes_events", options.cluster.rules.progress_follows_events,
+              "a progress notification covers events that are not yet sent, and a resumed watch "
+              "skips them (etcd issue 15220)")
+          .needs_workload("watch"),
+      Variant("deposed_leader_revokes_leases", options.cluster.rules.expiry_is_fenced,
+              "a deposed leader forwards its revocations of leases that its successor has renewed "
+              "(etcd issue 15247)")
+          .needs_workload("lock"),
+      Variant("keep_alive_without_quorum", options.cluster.rules.keep_alive_needs_quorum,
+              "a deposed leader acknowledges keep-alives while its successor lets the lease expire "
+              "(etcd issue 15247)")
+          .needs_workload("lock"),
+      Variant("lock_without_recheck", options.cluster.rules.lock_rechecks_key,
+              "a waiter takes the lock although its lease expired during the wait (etcd issue "
+              "11456)")
+          .needs_workload("lock"),
+      Variant("writes_without_fence", options.cluster.rules.writes_are_fenced,
+              "a lock holder writes without comparing its lock's key, even after losing the lock")
+          .needs_workload("lock"),
+  };
+}
+
 std::vector<Setting> settings(AllOptions& options) {
   return consensus::with_settings(
       {Setting::choice("reads", options.workload.serializable_reads,
                        {{"linearizable", false}, {"serializable", true}},
-                       "a member confirms a read with the leader, or answers from its own state"),
+                       "a member confirms a read with the leader, or answers from its own state")
+           .needs_workload("register|list-append|rw-register|bank"),
        Setting::choice("endpoints", options.workload.uses_one_endpoint,
                        {{"all", false}, {"one", true}},
                        "a client fails over between members, or the k-th client uses only the "
                        "k-th member")
            .tunable(),
        Setting::timeout("lease_ttl", options.workload.lease_ttl,
-                        "time to live of a lock holder's lease"),
+                        "time to live of a lock holder's lease")
+           .needs_workload("lock"),
        Setting::timeout("request_timeout", options.cluster.request_timeout,
                         "how long a member waits for a leader, and for the response to a forwarded "
                         "request"),
@@ -78,13 +83,13 @@ std::vector<Setting> settings(AllOptions& options) {
            .tunable(),
        Setting::count("watch_batch_max", options.cluster.watch_batch_max,
                       "maximum revisions in one response to a watcher")
-           .tunable()},
+           .tunable()
+           .needs_workload("watch")},
       options.consensus);
 }
 
 Config config_of(const Cluster& cluster) {
-  AllOptions options = parse_settings(settings, cluster.settings);
-  options.cluster.rules = rules_of(variants(), cluster.variant);
+  const AllOptions options = parse_options(settings, variants, cluster);
   return {{"", cluster.nodes, options.consensus}, options.cluster};
 }
 
@@ -130,23 +135,6 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
   world.watch<LeaseEnded>(report);
 }
 
-std::vector<Prerequisite> prerequisites() {
-  return {
-      {{"lease_ttl", "deposed_leader_revokes_leases", "keep_alive_without_quorum",
-        "lock_without_recheck", "writes_without_fence"},
-       kNeedsWorkload,
-       "lock"},
-      {{"watch_batch_max", "watch_ignores_compaction", "compaction_drops_deletion",
-        "future_watch_returns_old_events", "progress_overtakes_events"},
-       kNeedsWorkload,
-       "watch"},
-      {{"reads"}, kNeedsWorkload, "register|list-append|rw-register|bank"},
-      {{"read_before_apply"}, "reads", "linearizable"},
-      {{"read_before_apply"}, kNeedsWorkload, "!watch"},
-      {{"read_ignores_compaction"}, kNeedsWorkload, "list-append|rw-register|bank"},
-  };
-}
-
 }  // namespace
 
 Options options_of(const Cluster& cluster) { return config_of(cluster).options; }
@@ -155,17 +143,16 @@ ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "etcd";
   spec.paper = "The etcd Authors: etcd3 API; etcd API guarantees";
-  spec.variants = variant_specs(variants());
-  spec.settings = setting_specs(settings);
-  spec.prerequisites = prerequisites();
-  spec.workloads = {"register", "watch", "lock", "list-append", "rw-register", "bank"};
-  spec.accepts_text_values = true;
-  spec.messages = message_names();
-  spec.commands = {{"compact",
-                    "discards the history before a revision; by default, before the current one",
-                    "{operator: compact, revision: 5}",
-                    {{"revision", "text", false}}}};
-  spec.min_healthy_nodes = [](const Settings& values, std::size_t nodes) {
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"register", "watch", "lock", "list-append", "rw-register", "bank"};
+  spec.clients.accepts_text_values = true;
+  spec.vocabulary.messages = message_names();
+  spec.admin.commands = {
+      {"compact",
+       "discards the history before a revision; by default, before the current one",
+       "{operator: compact, revision: 5}",
+       {{"revision", "text", false}}}};
+  spec.availability.min_healthy_nodes = [](const Settings& values, std::size_t nodes) {
     const bool fails_over = !parse_settings(settings, values).workload.uses_one_endpoint;
     return fails_over ? majority_of(values, nodes) : nodes;
   };
@@ -178,13 +165,13 @@ ProtocolSpec spec() {
     const WorkloadOptions options = parse_settings(settings, cluster.settings).workload;
     return std::make_unique<WorkloadClient>(machine, process, config_of(cluster), options, client);
   };
-  spec.run_command = run_command;
+  spec.admin.run_command = run_command;
   spec.properties = [](const Cluster& cluster) {
     auto properties = std::make_unique<CombinedProperties>();
     add_properties(*properties, cluster.world, config_of(cluster));
     return properties;
   };
-  spec.watch_states = watch_states;
+  spec.diagrams.watch_states = watch_states;
   consensus::add_to_spec(spec);
   return spec;
 }

@@ -9,43 +9,38 @@
 namespace ordeal::protocols::flink {
 namespace {
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"skip_alignment",
-        "an input is not blocked after its barrier: the snapshot contains records that the source "
-        "replays"},
-       &Rules::barrier_blocks_input},
-      {{"forget_in_flight",
-        "an unaligned checkpoint omits the records that its barriers overtook: a restart loses "
-        "them"},
-       &Rules::store_in_flight},
-      {{"commit_at_barrier",
-        "the sink commits before the checkpoint is complete: a restart repeats the output"},
-       &Rules::commit_awaits_checkpoint},
-      {{"notify_before_storing",
-        "the JobManager announces a checkpoint before it is durable: its successor restores an "
-        "older one, and the output is repeated"},
-       &Rules::store_before_notify},
-      {{"no_commit_on_recovery",
-        "a restored sink does not commit its checkpoint's transaction: that output is lost"},
-       &Rules::commit_on_recovery},
-      {{"no_abort_on_recovery",
-        "a restored sink leaves the failed attempt's transaction open: consumers see no further "
-        "output until it times out"},
-       &Rules::abort_on_recovery},
-      {{"accept_stale_deploy",
-        "a restarted worker accepts a delayed deployment: its sink aborts a pre-committed "
-        "transaction"},
-       &Rules::deploy_checks_incarnation},
-      {{"watermark_of_fastest_input",
-        "an operator follows its highest input watermark: ordered records of a slower partition "
-        "are late"},
-       &Rules::watermark_is_minimum},
-      {{"forget_watermark",
-        "watermarks are not restored: a late record reopens a window that has fired (FLINK-5601)"},
-       &Rules::restore_watermark},
+std::vector<Variant> variants(Options& options) {
+  return {
+      Variant("skip_alignment", options.rules.barrier_blocks_input,
+              "an input is not blocked after its barrier: the snapshot contains records that the "
+              "source replays")
+          .needs(options.checkpoints, Checkpoints::aligned),
+      Variant("forget_in_flight", options.rules.store_in_flight,
+              "an unaligned checkpoint omits the records that its barriers overtook: a restart "
+              "loses them")
+          .needs(options.checkpoints, Checkpoints::unaligned),
+      Variant("commit_at_barrier", options.rules.commit_awaits_checkpoint,
+              "the sink commits before the checkpoint is complete: a restart repeats the output"),
+      Variant("notify_before_storing", options.rules.store_before_notify,
+              "the JobManager announces a checkpoint before it is durable: its successor restores "
+              "an older one, and the output is repeated"),
+      Variant("no_commit_on_recovery", options.rules.commit_on_recovery,
+              "a restored sink does not commit its checkpoint's transaction: that output is lost"),
+      Variant("no_abort_on_recovery", options.rules.abort_on_recovery,
+              "a restored sink leaves the failed attempt's transaction open: consumers see no "
+              "further output until it times out"),
+      Variant("accept_stale_deploy", options.rules.deploy_checks_incarnation,
+              "a restarted worker accepts a delayed deployment: its sink aborts a pre-committed "
+              "transaction"),
+      Variant("watermark_of_fastest_input", options.rules.watermark_is_minimum,
+              "an operator follows its highest input watermark: ordered records of a slower "
+              "partition are late")
+          .needs(options.window_by, WindowBy::event_time),
+      Variant("forget_watermark", options.rules.restore_watermark,
+              "watermarks are not restored: a late record reopens a window that has fired "
+              "(FLINK-5601)")
+          .needs(options.window_by, WindowBy::event_time),
   };
-  return rows;
 }
 
 std::vector<Setting> window_settings(Options& options) {
@@ -56,24 +51,32 @@ std::vector<Setting> window_settings(Options& options) {
                        {"count", WindowBy::count}},
                       "windows follow the records' timestamps, the operator's clock, or the number "
                       "of records"),
-      Setting::timeout("window", options.window, "length of a tumbling time window").fixed(),
-      Setting::count("window_records", options.window_records, "records in a count window"),
+      Setting::timeout("window", options.window, "length of a tumbling time window")
+          .fixed()
+          .needs_other_than(options.window_by, WindowBy::count),
+      Setting::count("window_records", options.window_records, "records in a count window")
+          .needs(options.window_by, WindowBy::count),
       Setting::choice("timestamps", options.timestamps,
                       {{"producer", Timestamps::producer},
                        {"value", Timestamps::value},
                        {"ingestion", Timestamps::ingestion}},
                       "a record's event time is the client's clock, its value in milliseconds, or "
-                      "the source's clock"),
+                      "the source's clock")
+          .needs(options.window_by, WindowBy::event_time),
       Setting::duration("out_of_orderness", options.out_of_orderness,
-                        "a source's watermark trails its highest timestamp by this much"),
+                        "a source's watermark trails its highest timestamp by this much")
+          .needs(options.window_by, WindowBy::event_time),
       Setting::duration("idle_timeout", options.idle_timeout,
                         "a source without records for this long no longer holds back the "
-                        "watermark; 0s for never"),
+                        "watermark; 0s for never")
+          .needs(options.window_by, WindowBy::event_time),
       Setting::duration("allowed_lateness", options.allowed_lateness,
                         "a window is kept for this long after its end, and fires again for each "
-                        "late record"),
+                        "late record")
+          .needs(options.window_by, WindowBy::event_time),
       Setting::choice("late", options.drops_late, {{"side_output", false}, {"drop", true}},
-                      "a record beyond the allowed lateness is output on its own, or dropped"),
+                      "a record beyond the allowed lateness is output on its own, or dropped")
+          .needs(options.window_by, WindowBy::event_time),
   };
 }
 
@@ -108,8 +111,7 @@ std::string validate(const Settings& values, std::size_t) {
 }
 
 Options options_of(const Cluster& cluster) {
-  Options options = parse_settings(settings, cluster.settings);
-  options.rules = rules_of(variants(), cluster.variant);
+  Options options = parse_options(settings, variants, cluster);
   options.workers = cluster.nodes;
   options.job_managers.servers = cluster.group("jobmanager");
   options.job_managers.options = options.kafka.controllers.options;
@@ -148,31 +150,26 @@ ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "flink";
   spec.paper = "P. Carbone and others: State Management in Apache Flink, 2017";
-  spec.variants = variant_specs(variants());
-  spec.settings = setting_specs(settings);
-  spec.workloads.emplace_back("set");
-  spec.checkers = {{"set", ""}};  // the settings decide whether all records reach the output
-  spec.prerequisites = {
-      {{"skip_alignment"}, "checkpoints", "aligned"},
-      {{"forget_in_flight"}, "checkpoints", "unaligned"},
-      {{"window"}, "window_by", "!count"},
-      {{"window_records"}, "window_by", "count"},
-      {{"timestamps", "out_of_orderness", "idle_timeout", "allowed_lateness", "late",
-        "watermark_of_fastest_input", "forget_watermark"},
-       "window_by",
-       "event_time"},
-  };
+  declare_options(spec, settings, variants);
+  spec.clients.workloads.emplace_back("set");
+  spec.clients.checkers = {
+      {"set", ""}};  // the settings decide whether all records reach the output
   spec.groups = {{"worker", "a TaskManager, which runs sources, window operators and sinks"},
                  {.name = "jobmanager",
                   .about = "deploys the job, and coordinates and replicates its checkpoints",
                   .min_healthy_nodes = majority_of}};
-  spec.components = [](const Settings&) { return std::vector<std::string>{kHaComponent}; };
-  spec.messages = {"RequestSlot", "Slot",           "Deploy", "TriggerCheckpoint",
-                   "Acknowledge", "NotifyComplete", "Buffer", "Received"};
-  spec.failpoints = {"awaiting_barrier", "pre_committed", "acknowledged", "checkpoint_stored"};
-  spec.roles = std::vector<std::string>{"source", "sink"};  // a worker with both is a `sink`
-  spec.role_number = "epoch";
-  spec.min_healthy_nodes = [](const Settings&, std::size_t) -> std::size_t { return 1; };
+  spec.vocabulary.components = [](const Settings&) {
+    return std::vector<std::string>{kHaComponent};
+  };
+  spec.vocabulary.messages = messages_of<Worker>();
+  spec.vocabulary.failpoints = {"awaiting_barrier", "pre_committed", "acknowledged",
+                                "checkpoint_stored"};
+  spec.vocabulary.roles =
+      std::vector<std::string>{"source", "sink"};  // a worker with both is a `sink`
+  spec.vocabulary.role_number = "epoch";
+  spec.availability.min_healthy_nodes = [](const Settings&, std::size_t) -> std::size_t {
+    return 1;
+  };
   spec.validate_settings = validate;
   spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId node) {
@@ -193,8 +190,8 @@ ProtocolSpec spec() {
     kafka::add_properties(*properties, cluster.world, options.kafka);
     return properties;
   };
-  spec.watch_states = watch_states;
-  spec.watch_cuts = watch_cuts;
+  spec.diagrams.watch_states = watch_states;
+  spec.diagrams.watch_cuts = watch_cuts;
   kafka::add_to_spec(spec, false, {});
   return spec;
 }

@@ -9,58 +9,56 @@
 namespace ordeal::protocols::gfs {
 namespace {
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> table = {
-      {{"ack_despite_failure", "a mutation succeeds although a replica has not applied it"},
-       &Rules::ack_needs_all_replicas},
-      {{"ack_before_sync",
-        "a replica acknowledges data that is not on its disk, like hflush in HDFS: a power failure "
-        "loses it"},
-       &Rules::ack_needs_sync},
-      {{"replica_ignores_version",
-        "a replica accepts mutations of an old version: a former primary or writer is not fenced"},
-       &Rules::replicas_check_version},
-      {{"version_not_incremented",
-        "the master drops a failed replica without a new version: it misses mutations and looks "
-        "current"},
-       &Rules::version_increments},
-      {{"unconfirmed_version_committed",
-        "the master commits a version that a dropped replica may also have taken"},
-       &Rules::version_needs_all_acks},
-      {{"version_moves_backward",
-        "a replica applies a delayed version change: it becomes stale and is deleted"},
-       &Rules::version_never_decreases},
-      {{"stale_replica_counts",
-        "the master ignores the versions that chunkservers report, and uses stale replicas"},
-       &Rules::stale_replicas_are_ignored},
-      {{"placement_ignores_racks",
-        "the master places replicas by load alone: one rack may hold all of them"},
-       &Rules::placement_spans_racks},
-      {{"reader_keeps_duplicates",
-        "a reader does not filter records by identifier: it sees a retried append twice"},
-       &Rules::reader_drops_duplicates},
-      {{"apply_in_arrival_order",
-        "a secondary ignores serial numbers: concurrent writes leave the replicas different"},
-       &Rules::mutations_apply_in_order},
-      {{"lease_not_awaited",
-        "the master replaces an unreachable primary before its lease has expired"},
-       &Rules::master_awaits_lease},
-      {{"new_master_forgets_leases", "a new master assumes that no chunk has a primary"},
-       &Rules::new_master_awaits_leases},
-      {{"append_without_padding",
-        "the primary appends a record that does not fit into the chunk: its end is unreadable"},
-       &Rules::append_pads_chunk},
-      {{"recovery_without_fence",
-        "lease recovery closes a file without a new generation stamp: the writer keeps appending"},
-       &Rules::recovery_fences_writer},
-      {{"recovery_without_truncation",
-        "recovery leaves replicas with different lengths: the next writer makes them diverge"},
-       &Rules::recovery_truncates},
-      {{"unacknowledged_is_visible",
-        "a DataNode serves data that the pipeline has not acknowledged: recovery may discard it"},
-       &Rules::reads_stop_at_acknowledged},
+std::vector<Variant> variants(Config& config) {
+  return {
+      Variant("ack_despite_failure", config.rules.ack_needs_all_replicas,
+              "a mutation succeeds although a replica has not applied it"),
+      Variant("ack_before_sync", config.rules.ack_needs_sync,
+              "a replica acknowledges data that is not on its disk, like hflush in HDFS: a power "
+              "failure loses it"),
+      Variant("replica_ignores_version", config.rules.replicas_check_version,
+              "a replica accepts mutations of an old version: a former primary or writer is not "
+              "fenced"),
+      Variant("version_not_incremented", config.rules.version_increments,
+              "the master drops a failed replica without a new version: it misses mutations and "
+              "looks current"),
+      Variant("unconfirmed_version_committed", config.rules.version_needs_all_acks,
+              "the master commits a version that a dropped replica may also have taken"),
+      Variant("version_moves_backward", config.rules.version_never_decreases,
+              "a replica applies a delayed version change: it becomes stale and is deleted"),
+      Variant("stale_replica_counts", config.rules.stale_replicas_are_ignored,
+              "the master ignores the versions that chunkservers report, and uses stale replicas"),
+      Variant("placement_ignores_racks", config.rules.placement_spans_racks,
+              "the master places replicas by load alone: one rack may hold all of them"),
+      Variant("reader_keeps_duplicates", config.rules.reader_drops_duplicates,
+              "a reader does not filter records by identifier: it sees a retried append twice")
+          .needs_workload("set"),
+      Variant("apply_in_arrival_order", config.rules.mutations_apply_in_order,
+              "a secondary ignores serial numbers: concurrent writes leave the replicas different")
+          .needs(config.mode, Mode::gfs),
+      Variant("lease_not_awaited", config.rules.master_awaits_lease,
+              "the master replaces an unreachable primary before its lease has expired")
+          .needs(config.mode, Mode::gfs),
+      Variant("new_master_forgets_leases", config.rules.new_master_awaits_leases,
+              "a new master assumes that no chunk has a primary")
+          .needs(config.mode, Mode::gfs),
+      Variant("append_without_padding", config.rules.append_pads_chunk,
+              "the primary appends a record that does not fit into the chunk: its end is "
+              "unreadable")
+          .needs(config.mode, Mode::gfs)
+          .needs_workload("set"),
+      Variant("recovery_without_fence", config.rules.recovery_fences_writer,
+              "lease recovery closes a file without a new generation stamp: the writer keeps "
+              "appending")
+          .needs(config.mode, Mode::hdfs),
+      Variant("recovery_without_truncation", config.rules.recovery_truncates,
+              "recovery leaves replicas with different lengths: the next writer makes them diverge")
+          .needs(config.mode, Mode::hdfs),
+      Variant("unacknowledged_is_visible", config.rules.reads_stop_at_acknowledged,
+              "a DataNode serves data that the pipeline has not acknowledged: recovery may discard "
+              "it")
+          .needs(config.mode, Mode::hdfs),
   };
-  return table;
 }
 
 std::vector<Setting> settings(Config& config) {
@@ -81,7 +79,8 @@ std::vector<Setting> settings(Config& config) {
        Setting::timeout("rpc_timeout", config.rpc_timeout,
                         "the timeout for each chunkserver on the path of a request"),
        Setting::duration("location_cache", config.location_cache,
-                         "a reader caches the locations of chunks for this long")},
+                         "a reader caches the locations of chunks for this long")
+           .needs(config.mode, Mode::gfs)},
       config.masters.options);
 }
 
@@ -95,8 +94,7 @@ std::string validate_settings(const Settings& values, std::size_t) {
 }
 
 Config config_of(const Cluster& cluster) {
-  Config config = parse_settings(settings, cluster.settings);
-  config.rules = rules_of(variants(), cluster.variant);
+  Config config = parse_options(settings, variants, cluster);
   config.masters.servers = cluster.group("master");
   config.chunkservers = cluster.nodes;
   return config;
@@ -157,14 +155,13 @@ void add_properties(CombinedProperties& properties, sim::World& world, const Con
 }
 
 void add_to_spec(ProtocolSpec& spec) {
-  spec.messages.insert(
-      spec.messages.end(),
-      {"Lookup",       "FileInfo", "GetLease",  "RenewLease", "Lease",      "Open",  "Close",
-       "RecoverLease", "Remove",   "Heartbeat", "Garbage",    "SetVersion", "Clone", "Read",
-       "ChunkData",    "PushData", "Write",     "Apply",      "Packet",     "Done"});
-  spec.failpoints.insert(spec.failpoints.end(),
-                         {"mutation_unsynced", "mutation_ordered", "lease_granted", "lease_revoked",
-                          "version_set", "version_uncommitted"});
+  spec.vocabulary.add_messages(
+      type_names<Lookup, FileInfo, GetLease, RenewLease, Lease, Open, Close, RecoverLease, Remove,
+                 Heartbeat, Garbage, SetVersion, Clone, Read, ChunkData, PushData, Write, Apply,
+                 Packet, Done>());
+  spec.vocabulary.failpoints.insert(spec.vocabulary.failpoints.end(),
+                                    {"mutation_unsynced", "mutation_ordered", "lease_granted",
+                                     "lease_revoked", "version_set", "version_uncommitted"});
 }
 
 ProtocolSpec spec() {
@@ -177,28 +174,20 @@ ProtocolSpec spec() {
       {"chunkserver", "the chunkservers (DataNodes), which store the data"},
       {"master", "the replicas of the operation log; their leader is the master (NameNode)", 3,
        1000, majority_of}};
-  spec.variants = variant_specs(variants());
-  spec.settings = setting_specs(settings);
-  spec.prerequisites = {
-      {{"apply_in_arrival_order", "lease_not_awaited", "new_master_forgets_leases",
-        "append_without_padding", "location_cache", "workload register"},
-       "mode",
-       "gfs"},
-      {{"recovery_without_fence", "recovery_without_truncation", "unacknowledged_is_visible"},
-       "mode",
-       "hdfs"},
-      {{"reader_keeps_duplicates", "append_without_padding"}, kNeedsWorkload, "set"},
-  };
-  spec.workloads = {"set", "register"};
-  spec.unsupported_functions = {"cas"};
-  spec.checkers = {{"set", "set"}, {"register", ""}};
-  spec.commands = {{"recover_lease",
-                    "fences the writer of an HDFS file and closes the file",
-                    "{operator: recover_lease, key: x}",
-                    {{"key"}}}};
-  spec.conditional_names = {
-      {{"PushData", "Write", "Apply", "mutation_ordered", "lease_granted"}, "mode", "gfs"},
-      {{"Open", "Close", "RecoverLease", "Packet", "lease_revoked"}, "mode", "hdfs"}};
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"set", "register"};
+  spec.clients.prerequisites = {{"register", {"mode", "gfs"}}};
+  spec.clients.unsupported_functions = {"cas"};
+  spec.clients.checkers = {{"set", "set"}, {"register", ""}};
+  spec.admin.commands = {{"recover_lease",
+                          "fences the writer of an HDFS file and closes the file",
+                          "{operator: recover_lease, key: x}",
+                          {{"key"}}}};
+  spec.vocabulary.conditional_names = {
+      {type_names<PushData, Write, Apply>(), "mode", "gfs"},
+      {{"mutation_ordered", "lease_granted"}, "mode", "gfs"},
+      {type_names<Open, Close, RecoverLease, Packet>(), "mode", "hdfs"},
+      {{"lease_revoked"}, "mode", "hdfs"}};
   spec.validate_settings = validate_settings;
   spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId node) {
@@ -209,13 +198,13 @@ ProtocolSpec spec() {
                    const ClientOptions& options) -> std::unique_ptr<Client> {
     return std::make_unique<WorkloadClient>(machine, config_of(cluster), options);
   };
-  spec.run_command = run_command;
+  spec.admin.run_command = run_command;
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     auto properties = std::make_unique<CombinedProperties>();
     add_properties(*properties, cluster.world, config_of(cluster));
     return properties;
   };
-  spec.watch_states = watch_states;
+  spec.diagrams.watch_states = watch_states;
   add_to_spec(spec);
   consensus::add_to_spec(spec);
   return spec;

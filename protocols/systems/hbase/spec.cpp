@@ -11,46 +11,40 @@ namespace {
 
 constexpr const char* kHdfsComponent = "hdfs";
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> table = {
-      {{"ack_before_sync",
-        "a mutation succeeds before it is in the log, as with ASYNC_WAL: a crash loses it"},
-       &Rules::ack_needs_sync},
-      {{"visible_before_sync",
-        "an edit enters the memstore before the log: a read returns a value that a crash may lose"},
-       &Rules::visibility_needs_sync},
-      {{"cas_without_row_lock",
-        "checkAndPut does not lock its row: it misses an edit that is waiting for the log"},
-       &Rules::rows_are_locked},
-      {{"retry_without_nonce", "a server applies a retried mutation again"},
-       &Rules::nonces_are_checked},
-      {{"flush_clears_memstore",
-        "a flush empties the whole memstore: edits that arrived during the flush disappear"},
-       &Rules::flush_keeps_new_edits},
-      {{"log_removed_before_flush",
-        "a server removes a rolled log whose edits are only in memstores: a crash loses them"},
-       &Rules::log_outlives_memstore},
-      {{"compaction_removes_inputs_first",
-        "a compaction removes its inputs before its output is durable: a crash loses the data"},
-       &Rules::inputs_outlive_output},
-      {{"replay_flushed_edits",
-        "recovery replays edits that are already in store files: old values hide newer ones"},
-       &Rules::replay_skips_flushed},
-      {{"split_without_lease_recovery",
-        "the master reads the log of an expired server without fencing it: later edits are lost"},
-       &Rules::split_recovers_leases},
-      {{"roll_without_check",
-        "an expired server starts a new log that the master has not fenced (HBASE-2312)"},
-       &Rules::roll_checks_for_split},
-      {{"move_without_close",
-        "the master moves a region although its server has not confirmed that it is closed"},
-       &Rules::move_awaits_close},
-      {{"unconditional_assignment",
-        "a master overwrites an assignment without comparing it: a deposed master gives a region "
-        "a second server"},
-       &Rules::assignment_is_conditional},
+std::vector<Variant> variants(Config& config) {
+  return {
+      Variant("ack_before_sync", config.rules.ack_needs_sync,
+              "a mutation succeeds before it is in the log, as with ASYNC_WAL: a crash loses it"),
+      Variant("visible_before_sync", config.rules.visibility_needs_sync,
+              "an edit enters the memstore before the log: a read returns a value that a crash may "
+              "lose")
+          .needs(config.reads_sync, false),
+      Variant("cas_without_row_lock", config.rules.rows_are_locked,
+              "checkAndPut does not lock its row: it misses an edit that is waiting for the log"),
+      Variant("retry_without_nonce", config.rules.nonces_are_checked,
+              "a server applies a retried mutation again"),
+      Variant("flush_clears_memstore", config.rules.flush_keeps_new_edits,
+              "a flush empties the whole memstore: edits that arrived during the flush disappear"),
+      Variant(
+          "log_removed_before_flush", config.rules.log_outlives_memstore,
+          "a server removes a rolled log whose edits are only in memstores: a crash loses them"),
+      Variant("compaction_removes_inputs_first", config.rules.inputs_outlive_output,
+              "a compaction removes its inputs before its output is durable: a crash loses the "
+              "data"),
+      Variant("replay_flushed_edits", config.rules.replay_skips_flushed,
+              "recovery replays edits that are already in store files: old values hide newer ones"),
+      Variant("split_without_lease_recovery", config.rules.split_recovers_leases,
+              "the master reads the log of an expired server without fencing it: later edits are "
+              "lost"),
+      Variant("roll_without_check", config.rules.roll_checks_for_split,
+              "an expired server starts a new log that the master has not fenced (HBASE-2312)"),
+      Variant("move_without_close", config.rules.move_awaits_close,
+              "the master moves a region although its server has not confirmed that it is closed")
+          .needs_command("move"),
+      Variant("unconditional_assignment", config.rules.assignment_is_conditional,
+              "a master overwrites an assignment without comparing it: a deposed master gives a "
+              "region a second server"),
   };
-  return table;
 }
 
 std::vector<Setting> settings(Config& config) {
@@ -86,8 +80,7 @@ std::string validate_settings(const Settings& values, std::size_t) {
 }
 
 Config config_of(const Cluster& cluster) {
-  Config config = parse_settings(settings, cluster.settings);
-  config.rules = rules_of(variants(), cluster.variant);
+  Config config = parse_options(settings, variants, cluster);
   config.region_servers = cluster.nodes;
   config.zookeeper.servers = cluster.group("zk");
   config.hdfs.mode = gfs::Mode::hdfs;
@@ -146,18 +139,24 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
 }
 
 void add_names(ProtocolSpec& spec) {
-  spec.components = [](const Settings&) { return std::vector<std::string>{kHdfsComponent}; };
-  spec.messages = {"Get", "Mutate", "Transition", "Move", "Result"};
-  spec.failpoints = {"log_synced",         "log_full",      "log_rolled",     "flush_started",
-                     "compaction_started", "region_opened", "region_closed",  "aborted",
-                     "logs_read",          "server_chosen", "region_assigned"};
-  spec.conditional_names = {{{"Move", "region_closed"}, "", ""}};
-  spec.roles = {{"active", "backup"}};
+  spec.vocabulary.components = [](const Settings&) {
+    return std::vector<std::string>{kHdfsComponent};
+  };
+  spec.vocabulary.messages = messages_of<RegionServerHost, Master>();
+  spec.vocabulary.failpoints = {
+      "log_synced",         "log_full",      "log_rolled",     "flush_started",
+      "compaction_started", "region_opened", "region_closed",  "aborted",
+      "logs_read",          "server_chosen", "region_assigned"};
+  spec.vocabulary.conditional_names = {{type_names<Move>(), kNeedsAnyCommand},
+                                       {{"region_closed"}, kNeedsAnyCommand}};
+  spec.vocabulary.roles = {{"active", "backup"}};
   zookeeper::add_to_spec(spec);
   gfs::add_to_spec(spec);
   // These occur only in GFS mode.
-  for (const char* name : {"PushData", "Write", "Apply"}) std::erase(spec.messages, name);
-  for (const char* name : {"mutation_ordered", "lease_granted"}) std::erase(spec.failpoints, name);
+  for (const std::string& name : type_names<gfs::PushData, gfs::Write, gfs::Apply>())
+    std::erase(spec.vocabulary.messages, name);
+  for (const char* name : {"mutation_ordered", "lease_granted"})
+    std::erase(spec.vocabulary.failpoints, name);
   consensus::add_to_spec(spec);
 }
 
@@ -166,23 +165,20 @@ void add_names(ProtocolSpec& spec) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "hbase";
-  spec.needs_node_per_client = true;
+  spec.clients.needs_node_per_client = true;
   spec.paper = "F. Chang et al.: Bigtable: A Distributed Storage System for Structured Data, 2006";
   spec.groups = {{"regionserver", "the region servers, which serve reads and writes"},
                  {"master", "the masters, of which the active one assigns regions", 2},
                  {"zk", "the ZooKeeper ensemble"},
                  {"namenode", "the replicas of the HDFS NameNode", 1},
                  {"datanode", "the HDFS DataNodes, which store logs and store files"}};
-  spec.variants = variant_specs(variants());
-  spec.settings = setting_specs(settings);
-  spec.prerequisites = {{{"visible_before_sync"}, "reads", "local"},
-                        {{"move_without_close"}, kNeedsCommand, "move"}};
-  spec.workloads = {"register", "rw-register"};
-  spec.checkers = {{"rw-register", ""}};
-  spec.commands = {{"move",
-                    "moves the region that contains a key to a region server",
-                    "{operator: move, key: x, to: n3}",
-                    {{"key"}, {"to", "node"}}}};
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"register", "rw-register"};
+  spec.clients.checkers = {{"rw-register", ""}};
+  spec.admin.commands = {{"move",
+                          "moves the region that contains a key to a region server",
+                          "{operator: move, key: x, to: n3}",
+                          {{"key"}, {"to", "node"}}}};
   spec.validate_settings = validate_settings;
   spec.fuzz = fuzz_spec;
   spec.boot = boot;
@@ -190,7 +186,7 @@ ProtocolSpec spec() {
                    const ClientOptions& options) -> std::unique_ptr<Client> {
     return std::make_unique<WorkloadClient>(machine, config_of(cluster), process, options);
   };
-  spec.run_command = run_command;
+  spec.admin.run_command = run_command;
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     const Config config = config_of(cluster);
     auto properties = std::make_unique<CombinedProperties>();
@@ -200,7 +196,7 @@ ProtocolSpec spec() {
     gfs::add_properties(*properties, cluster.world, config.hdfs);
     return properties;
   };
-  spec.watch_states = watch_states;
+  spec.diagrams.watch_states = watch_states;
   add_names(spec);
   return spec;
 }

@@ -43,21 +43,19 @@ void watch_logs(sim::World& world, const StateCallback& report_state) {
 }
 
 void add_names(ProtocolSpec& spec, bool has_groups, ConditionalNames transactions) {
-  extend(spec.messages, {"Produce", "Produced", "Fetch", "Fetched", "Heartbeat", "Metadata",
-                         "AlterPartition", "PartitionState"});
-  if (has_groups) {
-    extend(spec.messages, {"JoinGroup", "Assignment", "GroupHeartbeat", "GroupStatus",
-                           "CommitOffsets", "FetchOffsets", "Offsets"});
-  }
-  const std::vector<std::string> messages = {"InitProducer", "AddPartitions", "EndTransaction",
-                                             "TransactionStatus", "WriteMarker"};
-  extend(spec.messages, messages);
-  extend(spec.failpoints, {"appended", "decided", "marker_written"});
+  spec.vocabulary.add_messages(messages_of<Produce, Fetch, Heartbeat, AlterPartition>());
+  if (has_groups)
+    spec.vocabulary.add_messages(
+        messages_of<JoinGroup, GroupHeartbeat, GroupStatus, GroupCoordinator>());
+  std::vector<std::string> messages = messages_of<TransactionCoordinator>();
+  extend(messages, type_names<WriteMarker>());
+  spec.vocabulary.add_messages(messages);
+  extend(spec.vocabulary.failpoints, {"appended", "decided", "marker_written"});
   extend(transactions.names, messages);
   extend(transactions.names, {"decided", "marker_written"});
-  if (!transactions.setting.empty()) spec.conditional_names.push_back(transactions);
-  if (!spec.roles) spec.roles.emplace();
-  extend(*spec.roles, {"leader", "follower", "coordinator", "standby"});
+  if (!transactions.setting.empty()) spec.vocabulary.conditional_names.push_back(transactions);
+  if (!spec.vocabulary.roles) spec.vocabulary.roles.emplace();
+  extend(*spec.vocabulary.roles, {"leader", "follower", "coordinator", "standby"});
 }
 
 }  // namespace
@@ -103,20 +101,22 @@ void add_to_spec(ProtocolSpec& spec, bool has_groups, ConditionalNames transacti
   spec.groups.push_back({.name = "controller",
                          .about = "replicates the metadata and elects the partitions' leaders",
                          .min_healthy_nodes = majority_of});
-  spec.components = [own = spec.components, has_groups](const Settings& settings) {
+  spec.vocabulary.components = [own = spec.vocabulary.components,
+                                has_groups](const Settings& settings) {
     std::vector<std::string> names = own ? own(settings) : std::vector<std::string>();
     extend(names, {kControllerComponent, kTransactionComponent});
     if (has_groups) names.emplace_back(kGroupComponent);
     return names;
   };
-  if (!transactions.setting.empty())
-    spec.prerequisites.push_back(
-        {{"transaction_timeout"}, transactions.setting, transactions.value});
+  for (SettingSpec& setting : spec.settings) {
+    if (setting.name == "transaction_timeout" && !transactions.setting.empty())
+      setting.prerequisites.push_back({transactions.setting, transactions.value});
+  }
   add_names(spec, has_groups, std::move(transactions));
-  const auto watch_own = std::exchange(spec.watch_states, nullptr);
+  const auto watch_own = std::exchange(spec.diagrams.watch_states, nullptr);
   consensus::add_to_spec(spec);
-  spec.watch_states = [watch_own, watch_consensus = spec.watch_states](
-                          sim::World& world, const StateCallback& report_state) {
+  spec.diagrams.watch_states = [watch_own, watch_consensus = spec.diagrams.watch_states](
+                                   sim::World& world, const StateCallback& report_state) {
     if (watch_own) watch_own(world, report_state);
     watch_consensus(world, report_state);
     watch_logs(world, report_state);

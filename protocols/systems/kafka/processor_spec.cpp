@@ -8,39 +8,32 @@
 namespace ordeal::protocols::kafka {
 namespace {
 
-const std::vector<Variant<GroupRules>>& group_variants() {
-  static const std::vector<Variant<GroupRules>> rows = {
-      {{"assign_before_revoke",
-        "a new member is assigned partitions that other members have not released: two consumers "
-        "process one partition"},
-       &GroupRules::rebalance_waits},
-      {{"no_session_timeout",
-        "a crashed member is never expelled: the next rebalance waits for it forever"},
-       &GroupRules::expel_on_session_timeout},
-      {{"zombie_commits",
-        "an expelled consumer can still commit offsets: records that its successor processed are "
-        "processed again"},
-       &GroupRules::commit_is_fenced},
-      {{"commit_last_offset",
-        "the last record's offset is committed instead of the next offset: each rebalance repeats "
-        "a record"},
-       &GroupRules::commit_next_offset},
-      {{"start_at_log_end",
-        "a partition's new owner starts at the end of the log: records that arrived during the "
-        "rebalance are skipped"},
-       &GroupRules::resumes_at_commit},
-      {{"retry_stores_twice", "output whose acknowledgment was lost is resent and written twice"},
-       &GroupRules::deduplicate_retries},
-      {{"load_to_watermark",
-        "a new group coordinator loads its log only up to its high watermark: it forgets the "
-        "latest commits"},
-       &GroupRules::load_to_log_end},
-      {{"ignore_pending_offsets",
-        "a partition's new owner does not wait for offsets in an open transaction: it repeats that "
-        "transaction's records (before KIP-447)"},
-       &GroupRules::await_pending_offsets},
+std::vector<Variant> group_variants(ProcessorOptions& options) {
+  return {
+      Variant("assign_before_revoke", options.rules.rebalance_waits,
+              "a new member is assigned partitions that other members have not released: two "
+              "consumers process one partition"),
+      Variant("no_session_timeout", options.rules.expel_on_session_timeout,
+              "a crashed member is never expelled: the next rebalance waits for it forever"),
+      Variant("zombie_commits", options.rules.commit_is_fenced,
+              "an expelled consumer can still commit offsets: records that its successor processed "
+              "are processed again"),
+      Variant("commit_last_offset", options.rules.commit_next_offset,
+              "the last record's offset is committed instead of the next offset: each rebalance "
+              "repeats a record"),
+      Variant("start_at_log_end", options.rules.resumes_at_commit,
+              "a partition's new owner starts at the end of the log: records that arrived during "
+              "the rebalance are skipped"),
+      Variant("retry_stores_twice", options.rules.deduplicate_retries,
+              "output whose acknowledgment was lost is resent and written twice"),
+      Variant("load_to_watermark", options.rules.load_to_log_end,
+              "a new group coordinator loads its log only up to its high watermark: it forgets the "
+              "latest commits"),
+      Variant("ignore_pending_offsets", options.rules.await_pending_offsets,
+              "a partition's new owner does not wait for offsets in an open transaction: it "
+              "repeats that transaction's records (before KIP-447)")
+          .needs(options.commit, CommitPoint::with_output),
   };
-  return rows;
 }
 
 std::vector<Setting> processor_settings(ProcessorOptions& options) {
@@ -130,8 +123,8 @@ void watch_ownership(sim::World& world, const StateCallback& report_state) {
 }  // namespace
 
 ProcessorOptions processor_options_of(const Cluster& cluster) {
-  ProcessorOptions options = parse_settings(processor_settings, cluster.settings);
-  options.rules = options.kafka.group.rules = rules_of(group_variants(), cluster.variant);
+  ProcessorOptions options = parse_options(processor_settings, group_variants, cluster);
+  options.kafka.group.rules = options.rules;
   options.kafka.rules.sequence_is_checked = options.rules.deduplicate_retries;
   options.kafka.partitions = options.inputs + 1;
   options.kafka.has_groups = true;
@@ -142,22 +135,20 @@ ProcessorOptions processor_options_of(const Cluster& cluster) {
 ProtocolSpec consumer_group_spec() {
   ProtocolSpec spec;
   spec.name = "consumer_group";
-  spec.needs_node_per_client = true;
+  spec.clients.needs_node_per_client = true;
   spec.paper =
       "G. Wang and others: Consistency and Completeness: Rethinking Distributed Stream Processing "
       "in Apache Kafka, 2021";
-  spec.variants = variant_specs(group_variants());
-  spec.settings = setting_specs(processor_settings);
-  spec.workloads.emplace_back("set");
+  declare_options(spec, processor_settings, group_variants);
+  spec.clients.workloads.emplace_back("set");
   // The output lags behind the input, and `commit` determines whether it may repeat or skip
   // records.
-  spec.checkers = {{"set", ""}};
-  spec.prerequisites = {{{"ignore_pending_offsets"}, "commit", "with_output"}};
+  spec.clients.checkers = {{"set", ""}};
   spec.groups = {{"member", "consumes the input and produces the output"}};
-  spec.failpoints = {"output_unwritten", "output_written", "before_end"};
-  spec.roles = std::vector<std::string>{"joining", "consumer"};
-  spec.role_number = "epoch";
-  spec.min_healthy_nodes = [](const Settings&, std::size_t) { return std::size_t{1}; };
+  spec.vocabulary.failpoints = {"output_unwritten", "output_written", "before_end"};
+  spec.vocabulary.roles = std::vector<std::string>{"joining", "consumer"};
+  spec.vocabulary.role_number = "epoch";
+  spec.availability.min_healthy_nodes = [](const Settings&, std::size_t) { return std::size_t{1}; };
   spec.validate_settings = [](const Settings& values, std::size_t) {
     return validate_min_insync(parse_settings(processor_settings, values).kafka);
   };
@@ -178,7 +169,7 @@ ProtocolSpec consumer_group_spec() {
     add_properties(*properties, cluster.world, options.kafka);
     return properties;
   };
-  spec.watch_states = watch_ownership;
+  spec.diagrams.watch_states = watch_ownership;
   add_to_spec(spec, true, {{"before_end"}, "commit", "with_output"});
   return spec;
 }

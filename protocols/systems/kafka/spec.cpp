@@ -2,7 +2,6 @@
 
 #include <memory>
 
-#include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/systems/kafka/api.hpp"
 #include "protocols/systems/kafka/client.hpp"
@@ -10,98 +9,87 @@
 namespace ordeal::protocols::kafka {
 namespace {
 
-std::vector<Variant<Rules>> replication_variants() {
-  return {
-      {{"shrink_before_recorded",
-        "a leader stops waiting for a lagging follower before the controller removes it from the "
-        "ISR: it may be elected without acknowledged records"},
-       &Rules::shrink_is_recorded},
-      {{"ignore_joining_replica",
-        "a leader waits for a joining follower only after the controller confirms the join: the "
-        "follower may lack records acknowledged meanwhile"},
-       &Rules::wait_for_joining_follower},
-      {{"join_at_watermark",
-        "a follower joins the ISR on reaching the new leader's high watermark, which may be behind "
-        "the previous leader's (KAFKA-7128)"},
-       &Rules::joiner_reaches_epoch_start},
-      {{"stale_broker_epoch_joins",
-        "a broker joins the ISR based on the log that it had before losing power (before KIP-903)"},
-       &Rules::check_joiner_broker_epoch},
-      {{"restart_stays_in_sync",
-        "a restarted broker stays in the ISR and remains leader: it may have lost unsynced "
-        "records"},
-       &Rules::restart_leaves_isr},
-      {{"ignore_min_insync",
-        "a record is acknowledged however small the ISR is (acks=all alone): the last replica may "
-        "lose it"},
-       &Rules::enforce_min_isr},
-      {{"unclean_election",
-        "with an empty ISR any replica may lead (unclean.leader.election.enable=true): the "
-        "partition stays available but loses acknowledged records"},
-       &Rules::elect_only_in_sync},
-      {{"no_eligible_leader_replicas",
-        "with an empty ISR only the last leader may lead, even if it lost unsynced records that "
-        "other replicas have (before KIP-966)"},
-       &Rules::elect_eligible_replicas},
-      {{"reply_before_commit",
-        "the active controller confirms an ISR change before it is committed: after a failover, a "
-        "follower that lacks acknowledged records may be elected"},
-       &Rules::reply_after_commit},
-      {{"truncate_to_watermark",
-        "a follower truncates to its high watermark on every leader change: it may drop "
-        "acknowledged records (before KIP-101)"},
-       &Rules::truncate_by_leader_epoch},
-      {{"fetch_before_flush",
-        "a new follower reports records of an earlier epoch that it has not synced: it joins the "
-        "ISR and may lose committed records, even with flush: always"},
-       &Rules::new_follower_flushes},
-      {{"poll_beyond_watermark",
-        "consumers read beyond the high watermark: such a record may be lost and its offset "
-        "reused"},
-       &Rules::poll_ends_at_watermark},
-      {{"retry_appends_twice",
-        "a record that a producer resends is appended again (enable.idempotence=false)"},
-       &Rules::sequence_is_checked},
-  };
-}
-
-std::vector<Variant<Rules>> transaction_variants() {
-  return {
-      {{"markers_before_decision",
-        "markers are written before the decision is committed: after a failover, the other "
-        "partitions may get the opposite marker"},
-       &Rules::decision_precedes_markers},
-      {{"forget_prepared_transactions",
-        "a new coordinator does not finish the transactions that its predecessor decided: they "
-        "block consumers forever"},
-       &Rules::resume_prepared_transactions},
-      {{"no_transaction_timeout",
-        "the transaction of a crashed producer is never aborted: it blocks consumers forever"},
-       &Rules::abort_on_timeout},
-      {{"ignore_producer_epoch",
-        "a delayed record of an aborted transaction is appended: the producer's next transaction "
-        "commits it (before KIP-890)"},
-       &Rules::producer_epoch_is_checked},
-      {{"poll_beyond_stable_offset",
-        "read_committed consumers read up to the high watermark: they see records that are aborted "
-        "later"},
-       &Rules::poll_ends_at_stable_offset},
-  };
-}
-
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = [] {
-    std::vector<Variant<Rules>> all = replication_variants();
-    for (Variant<Rules>& variant : transaction_variants()) all.push_back(std::move(variant));
-    return all;
-  }();
-  return rows;
-}
-
 struct KafkaSettings {
   Options cluster;
   WorkloadOptions workload;
 };
+
+std::vector<Variant> replication_variants(Options& options) {
+  return {
+      Variant("shrink_before_recorded", options.rules.shrink_is_recorded,
+              "a leader stops waiting for a lagging follower before the controller removes it from "
+              "the ISR: it may be elected without acknowledged records"),
+      Variant("ignore_joining_replica", options.rules.wait_for_joining_follower,
+              "a leader waits for a joining follower only after the controller confirms the join: "
+              "the follower may lack records acknowledged meanwhile"),
+      Variant("join_at_watermark", options.rules.joiner_reaches_epoch_start,
+              "a follower joins the ISR on reaching the new leader's high watermark, which may be "
+              "behind the previous leader's (KAFKA-7128)"),
+      Variant("stale_broker_epoch_joins", options.rules.check_joiner_broker_epoch,
+              "a broker joins the ISR based on the log that it had before losing power (before "
+              "KIP-903)"),
+      Variant("restart_stays_in_sync", options.rules.restart_leaves_isr,
+              "a restarted broker stays in the ISR and remains leader: it may have lost unsynced "
+              "records"),
+      Variant("ignore_min_insync", options.rules.enforce_min_isr,
+              "a record is acknowledged however small the ISR is (acks=all alone): the last "
+              "replica may lose it")
+          .needs_other_than(options.min_insync, 1),
+      Variant("unclean_election", options.rules.elect_only_in_sync,
+              "with an empty ISR any replica may lead (unclean.leader.election.enable=true): the "
+              "partition stays available but loses acknowledged records"),
+      Variant("no_eligible_leader_replicas", options.rules.elect_eligible_replicas,
+              "with an empty ISR only the last leader may lead, even if it lost unsynced records "
+              "that other replicas have (before KIP-966)"),
+      Variant("reply_before_commit", options.rules.reply_after_commit,
+              "the active controller confirms an ISR change before it is committed: after a "
+              "failover, a follower that lacks acknowledged records may be elected"),
+      Variant("truncate_to_watermark", options.rules.truncate_by_leader_epoch,
+              "a follower truncates to its high watermark on every leader change: it may drop "
+              "acknowledged records (before KIP-101)"),
+      Variant("fetch_before_flush", options.rules.new_follower_flushes,
+              "a new follower reports records of an earlier epoch that it has not synced: it joins "
+              "the ISR and may lose committed records, even with flush: always")
+          .needs(options.is_flushed),
+      Variant("poll_beyond_watermark", options.rules.poll_ends_at_watermark,
+              "consumers read beyond the high watermark: such a record may be lost and its offset "
+              "reused"),
+      Variant("retry_appends_twice", options.rules.sequence_is_checked,
+              "a record that a producer resends is appended again (enable.idempotence=false)"),
+  };
+}
+
+std::vector<Variant> transaction_variants(KafkaSettings& all) {
+  Options& options = all.cluster;
+  return {
+      Variant("markers_before_decision", options.rules.decision_precedes_markers,
+              "markers are written before the decision is committed: after a failover, the other "
+              "partitions may get the opposite marker")
+          .needs_workload("log-transactions"),
+      Variant("forget_prepared_transactions", options.rules.resume_prepared_transactions,
+              "a new coordinator does not finish the transactions that its predecessor decided: "
+              "they block consumers forever")
+          .needs_workload("log-transactions"),
+      Variant("no_transaction_timeout", options.rules.abort_on_timeout,
+              "the transaction of a crashed producer is never aborted: it blocks consumers forever")
+          .needs_workload("log-transactions"),
+      Variant("ignore_producer_epoch", options.rules.producer_epoch_is_checked,
+              "a delayed record of an aborted transaction is appended: the producer's next "
+              "transaction commits it (before KIP-890)")
+          .needs_workload("log-transactions"),
+      Variant("poll_beyond_stable_offset", options.rules.poll_ends_at_stable_offset,
+              "read_committed consumers read up to the high watermark: they see records that are "
+              "aborted later")
+          .needs_workload("log-transactions")
+          .needs(all.workload.isolation, Isolation::read_committed),
+  };
+}
+
+std::vector<Variant> variants(KafkaSettings& all) {
+  std::vector<Variant> table = replication_variants(all.cluster);
+  for (Variant& variant : transaction_variants(all)) table.push_back(std::move(variant));
+  return table;
+}
 
 std::vector<Setting> settings(KafkaSettings& all) {
   Options& options = all.cluster;
@@ -118,13 +106,16 @@ std::vector<Setting> settings(KafkaSettings& all) {
               "a broker that is silent for longer is fenced (broker.session.timeout.ms; "
               "Kafka: 9s)"),
           Setting::on_off("transactions", options.has_transactions,
-                          "the cluster has a transaction coordinator, with an internal partition"),
+                          "the cluster has a transaction coordinator, with an internal partition")
+              .needs_workload("log-transactions"),
           Setting::choice("isolation", all.workload.isolation,
                           {{"read_committed", Isolation::read_committed},
                            {"read_uncommitted", Isolation::read_uncommitted}},
-                          "whether consumers see only committed transactions (isolation.level)"),
+                          "whether consumers see only committed transactions (isolation.level)")
+              .needs_workload("log-transactions"),
           Setting::count("abort_every", all.workload.abort_every,
-                         "a client aborts one in this many of its transactions on purpose"),
+                         "a client aborts one in this many of its transactions on purpose")
+              .needs_workload("log-transactions"),
       },
       options);
 }
@@ -144,9 +135,7 @@ std::string validate_settings(const Settings& values, std::size_t nodes) {
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
-  Options options = parse_settings(settings, cluster.settings).cluster;
-  options.rules = rules_of(variants(), cluster.variant);
-  return options;
+  return parse_options(settings, variants, cluster).cluster;
 }
 
 ProtocolSpec spec() {
@@ -157,26 +146,15 @@ ProtocolSpec spec() {
   };
   ProtocolSpec spec;
   spec.name = "kafka";
-  spec.needs_node_per_client = true;
+  spec.clients.needs_node_per_client = true;
   spec.paper =
       "J. Kreps, N. Narkhede, J. Rao: Kafka: a Distributed Messaging System for Log Processing, "
       "2011";
-  spec.variants = variant_specs(variants());
-  spec.prerequisites = {
-      {{"ignore_min_insync"}, "min_insync", "!1"},
-      {{"fetch_before_flush"}, "flush", "always"},
-      {{"workload log-transactions"}, "transactions", "on"},
-      {{"transactions", "isolation", "abort_every", "markers_before_decision",
-        "forget_prepared_transactions", "no_transaction_timeout", "ignore_producer_epoch",
-        "poll_beyond_stable_offset"},
-       kNeedsWorkload,
-       "log-transactions"},
-      {{"poll_beyond_stable_offset"}, "isolation", "read_committed"},
-  };
-  spec.settings = setting_specs(settings);
-  spec.workloads = {"log", "log-transactions"};
-  spec.failpoints.emplace_back("before_end");
-  spec.role_number = "epoch";
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"log", "log-transactions"};
+  spec.clients.prerequisites = {{"log-transactions", {"transactions", "on"}}};
+  spec.vocabulary.failpoints.emplace_back("before_end");
+  spec.vocabulary.role_number = "epoch";
   spec.validate_settings = validate_settings;
   spec.fuzz = fuzz_spec;
   spec.boot = [=](const Cluster& cluster, sim::NodeId node) {

@@ -12,38 +12,38 @@
 namespace ordeal::protocols::kubernetes {
 namespace {
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"update_without_version",
-        "an update ignores the resource version: a controller's status undoes a client's change"},
-       &Rules::update_checks_version},
-      {{"watch_ignores_expiry",
-        "a watch from a version that the cache no longer has skips the lost changes instead of "
-        "failing: the watcher never learns of them"},
-       &Rules::expired_watch_fails},
-      {{"list_from_stale_cache",
-        "an informer lists from any API server's watch cache: a restarted kubelet runs a pod that "
-        "has moved (Kubernetes issue 59848)"},
-       &Rules::informer_lists_consistently},
-      {{"no_expectations",
-        "a controller acts on a cache that lacks its own writes: it creates the same replicas "
-        "again"},
-       &Rules::loop_awaits_own_writes},
-      {{"lease_trusts_timestamp",
-        "a candidate compares the lease's renewal time with its own wall clock: clock skew gives "
-        "two leaders"},
-       &Rules::lease_uses_local_clock},
-      {{"eviction_by_force",
-        "the pods of an unreachable node are removed without its confirmation: they run twice"},
-       &Rules::eviction_is_graceful},
-      {{"delete_before_stop",
-        "a kubelet removes a pod while its container is stopping: its successor starts too early"},
-       &Rules::deletion_waits_for_container},
-      {{"delete_without_uid",
-        "a kubelet removes a pod by name only: a delayed request removes the running successor"},
-       &Rules::deletion_checks_uid},
+std::vector<Variant> variants(Options& options) {
+  return {
+      Variant("update_without_version", options.rules.update_checks_version,
+              "an update ignores the resource version: a controller's status undoes a client's "
+              "change"),
+      Variant("watch_ignores_expiry", options.rules.expired_watch_fails,
+              "a watch from a version that the cache no longer has skips the lost changes instead "
+              "of failing: the watcher never learns of them"),
+      Variant("list_from_stale_cache", options.rules.informer_lists_consistently,
+              "an informer lists from any API server's watch cache: a restarted kubelet runs a pod "
+              "that has moved (Kubernetes issue 59848)"),
+      Variant("no_expectations", options.rules.loop_awaits_own_writes,
+              "a controller acts on a cache that lacks its own writes: it creates the same "
+              "replicas again")
+          .needs_other_than(options.kind, Kind::stateful_set),
+      Variant("lease_trusts_timestamp", options.rules.lease_uses_local_clock,
+              "a candidate compares the lease's renewal time with its own wall clock: clock skew "
+              "gives two leaders"),
+      Variant("eviction_by_force", options.rules.eviction_is_graceful,
+              "the pods of an unreachable node are removed without its confirmation: they run "
+              "twice")
+          .needs(options.kind, Kind::stateful_set),
+      Variant("delete_before_stop", options.rules.deletion_waits_for_container,
+              "a kubelet removes a pod while its container is stopping: its successor starts too "
+              "early")
+          .needs(options.kind, Kind::stateful_set)
+          .needs_nonzero(options.stop_time),
+      Variant("delete_without_uid", options.rules.deletion_checks_uid,
+              "a kubelet removes a pod by name only: a delayed request removes the running "
+              "successor")
+          .needs(options.kind, Kind::stateful_set),
   };
-  return rows;
 }
 
 std::vector<Setting> settings(Options& options) {
@@ -73,7 +73,8 @@ std::vector<Setting> settings(Options& options) {
        Setting::duration("toleration", options.toleration,
                          "the pods of a node that is not ready are evicted after this long"),
        Setting::duration("stop_time", options.stop_time, "time that a container needs to stop"),
-       Setting::duration("job_time", options.job_time, "time that the pod of a job runs")},
+       Setting::duration("job_time", options.job_time, "time that the pod of a job runs")
+           .needs(options.kind, Kind::job)},
       options.etcd.group.options);
 }
 
@@ -85,8 +86,7 @@ std::string validate_settings(const Settings& values, std::size_t) {
 }
 
 Options options_of(const Cluster& cluster) {
-  Options options = parse_settings(settings, cluster.settings);
-  options.rules = rules_of(variants(), cluster.variant);
+  Options options = parse_options(settings, variants, cluster);
   options.etcd.group.servers = cluster.group("etcd");
   options.api_servers = cluster.group("api");
   return options;
@@ -134,33 +134,25 @@ ProtocolSpec spec() {
                  {"api", "an API server with its watch cache", 2, 1000, needs_nodes<1>},
                  {"control", "runs a scheduler and a controller manager", 2, 1000, needs_nodes<1>},
                  {"etcd", "a member of etcd", 3, 1000, majority_of}};
-  spec.components = [](const Settings&) {
+  spec.vocabulary.components = [](const Settings&) {
     return std::vector<std::string>{"etcd", "scheduler", "controllers"};
   };
-  spec.variants = variant_specs(variants());
-  spec.settings = setting_specs(settings);
-  spec.prerequisites = {
-      {{"eviction_by_force", "delete_before_stop", "delete_without_uid"}, "kind", "stateful_set"},
-      {{"delete_before_stop"}, "stop_time", "!0s"},
-      {{"no_expectations"}, "kind", "!stateful_set"},
-      {{"job_time"}, "kind", "job"}};
-  spec.workloads = {"register"};
-  spec.commands = command_specs();
-  spec.messages = {"List",   "ObjectList",    "WatchObjects", "WatchEvents",
-                   "Create", "Update",        "Delete",       "WriteResult",
-                   "Range",  "RangeResponse", "Txn",          "TxnResponse",
-                   "Watch",  "WatchResponse", "GetReadIndex", "ReadIndexResponse"};
-  spec.failpoints = {"status_computed", "container_ended"};
-  spec.roles = std::vector<std::string>{"standby"};
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"register"};
+  spec.admin.commands = command_specs();
+  spec.vocabulary.messages = messages_of<List, WatchObjects, Create, Update, Delete, etcd::Range,
+                                         etcd::Txn, etcd::Watch, etcd::GetReadIndex>();
+  spec.vocabulary.failpoints = {"status_computed", "container_ended"};
+  spec.vocabulary.roles = std::vector<std::string>{"standby"};
   spec.validate_settings = validate_settings;
-  spec.min_healthy_nodes = needs_nodes<1>;
+  spec.availability.min_healthy_nodes = needs_nodes<1>;
   spec.fuzz = fuzz_spec;
   spec.boot = boot;
   spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                    const ClientOptions& client) {
     return make_client(machine, process, options_of(cluster), client);
   };
-  spec.run_command = [](const Cluster& cluster, sim::Node& admin, const Command& command) {
+  spec.admin.run_command = [](const Cluster& cluster, sim::Node& admin, const Command& command) {
     return run_command(admin, options_of(cluster), command);
   };
   spec.properties = [](const Cluster& cluster) {
@@ -170,7 +162,7 @@ ProtocolSpec spec() {
     etcd::add_properties(*properties, cluster.world, options.etcd);
     return properties;
   };
-  spec.watch_states = watch_states;
+  spec.diagrams.watch_states = watch_states;
   consensus::add_to_spec(spec);
   return spec;
 }

@@ -37,7 +37,7 @@ BOOST_DESCRIBE_STRUCT(Change, (), (files, from, to))
 /// The program of a file server. Write and Rename block until the change is durable.
 class FileServer {
  public:
-  using Handles = sim::Handles<Write, Rename, Read>;
+  using Handles = sim::Handles<Read, Write, Rename>;
 
   FileServer(sim::Node& node, const Rules& rules);
   /// REQUIRES: the request has at least one file, and all are in one top-level directory.

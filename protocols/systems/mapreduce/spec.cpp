@@ -3,7 +3,6 @@
 #include <memory>
 
 #include "protocols/api/fuzz_spec.hpp"
-#include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/systems/mapreduce/client.hpp"
 #include "protocols/systems/mapreduce/file_system.hpp"
@@ -14,52 +13,56 @@
 namespace ordeal::protocols::mapreduce {
 namespace {
 
-const std::vector<Variant<Rules>>& mapreduce_variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"keep_lost_map_output",
-        "a completed map task is not executed again when its worker fails: the job never ends"},
-       &Rules::reexecute_lost_output},
-      {{"accept_late_completion",
-        "the master records the output of every attempt of a map task: words are counted twice"},
-       &Rules::ignore_late_completion},
-      {{"skip_missing_input",
-        "a reduce task continues without map output that it cannot fetch: words are lost"},
-       &Rules::fetch_failure_is_fatal},
-      {{"write_in_place",
-        "a reduce task writes into the output directory: the files of a failed attempt remain"},
-       &Rules::write_to_temporary},
-      {{"share_temporary_directory",
-        "the attempts of a task use one temporary directory: one commits the files of another"},
-       &Rules::temporary_is_private},
-      {{"commit_file_by_file",
-        "an attempt renames its files one at a time: a failure in between leaves some in the "
-        "output"},
-       &Rules::commit_is_atomic},
-      {{"rename_merges_directories",
-        "a rename adds to a destination that exists: two attempts of a task both commit"},
-       &Rules::first_commit_wins},
+std::vector<Variant> mapreduce_variants(Options& options) {
+  return {
+      Variant("keep_lost_map_output", options.rules.reexecute_lost_output,
+              "a completed map task is not executed again when its worker fails: the job never "
+              "ends"),
+      Variant("accept_late_completion", options.rules.ignore_late_completion,
+              "the master records the output of every attempt of a map task: words are counted "
+              "twice"),
+      Variant("skip_missing_input", options.rules.fetch_failure_is_fatal,
+              "a reduce task continues without map output that it cannot fetch: words are lost"),
+      Variant("write_in_place", options.rules.write_to_temporary,
+              "a reduce task writes into the output directory: the files of a failed attempt "
+              "remain"),
+      Variant("share_temporary_directory", options.rules.temporary_is_private,
+              "the attempts of a task use one temporary directory: one commits the files of "
+              "another"),
+      Variant("commit_file_by_file", options.rules.commit_is_atomic,
+              "an attempt renames its files one at a time: a failure in between leaves some in the "
+              "output"),
+      Variant("rename_merges_directories", options.rules.first_commit_wins,
+              "a rename adds to a destination that exists: two attempts of a task both commit"),
   };
-  return rows;
 }
 
-const std::vector<Variant<Rules>>& spark_variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"no_rollback",
-        "only the lost partitions of an indeterminate stage are recomputed: later stages mix old "
-        "and new output, which loses and duplicates records"},
-       &Rules::roll_back_descendants},
-      {{"rollback_keeps_attempts",
-        "a rollback does not discard running attempts: a result of the old output is accepted"},
-       &Rules::rollback_drops_attempts},
-      {{"rollback_after_commit",
-        "a job continues although a rollback cannot undo its committed partitions"},
-       &Rules::abort_if_committed},
-      {{"commit_without_permission",
-        "a task commits without the driver's permission: an attempt from before a rollback "
-        "commits"},
-       &Rules::commit_needs_permission},
+std::vector<Variant> spark_variants(Options& options) {
+  const auto with_rollback = [&](Variant variant) -> Variant {
+    return std::move(variant)
+        .needs(options.step, Step::repartition)
+        .needs_other_than(options.iterations, 1)
+        .needs_other_than(options.checkpoint_every, 1);
   };
-  return rows;
+  return {
+      with_rollback(
+          Variant("no_rollback", options.rules.roll_back_descendants,
+                  "only the lost partitions of an indeterminate stage are recomputed: later stages "
+                  "mix old and new output, which loses and duplicates records")),
+      with_rollback(Variant(
+          "rollback_keeps_attempts", options.rules.rollback_drops_attempts,
+          "a rollback does not discard running attempts: a result of the old output is accepted")),
+      // The last two need a checkpoint, because the sums of the last stage do not depend on how
+      // earlier shuffles have divided the records.
+      with_rollback(
+          Variant("rollback_after_commit", options.rules.abort_if_committed,
+                  "a job continues although a rollback cannot undo its committed partitions"))
+          .needs_non_default(options.checkpoint_every),
+      with_rollback(Variant("commit_without_permission", options.rules.commit_needs_permission,
+                            "a task commits without the driver's permission: an attempt from "
+                            "before a rollback commits"))
+          .needs_non_default(options.checkpoint_every),
+  };
 }
 
 std::vector<Setting> with_common_settings(std::vector<Setting> own, Options& options) {
@@ -72,7 +75,8 @@ std::vector<Setting> with_common_settings(std::vector<Setting> own, Options& opt
        Setting::on_off("backup_tasks", options.has_backups,
                        "speculative execution: a slow task gets a second attempt on a free node"),
        Setting::duration("backup_after", options.backup_after,
-                         "a task counts as slow once its attempt has run for this long"),
+                         "a task counts as slow once its attempt has run for this long")
+           .needs(options.has_backups),
        Setting::timeout("heartbeat", options.heartbeat, "the interval between pings"),
        Setting::timeout("worker_timeout", options.worker_timeout,
                         "a node that answers no ping for this long loses its tasks and their "
@@ -107,7 +111,8 @@ std::vector<Setting> spark_settings(Options& options) {
                        "cached partitions and shuffle files are kept until the job ends, or only "
                        "until the next stage is complete"),
        Setting::count("memory", options.memory,
-                      "the number of partitions that an executor caches; more are spilled to disk"),
+                      "the number of partitions that an executor caches; more are spilled to disk")
+           .needs(options.step, Step::persist),
        Setting::choice(
            "aggregation", options.combines, {{"reduce_by_key", true}, {"group_by_key", false}},
            "the counts are summed on both sides of the last shuffle, or only after it")},
@@ -158,26 +163,22 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
 
 // Adds the parts that both protocols share. REQUIRES: `spec.groups` has the workers and the master.
 void add_engine(ProtocolSpec& spec, SettingsTable<Options> settings,
-                const std::vector<Variant<Rules>>& variants) {
-  const auto options_of = [settings, &variants,
+                VariantsTable<Options> variants) {
+  const auto options_of = [settings, variants,
                            master = spec.groups[1].name](const Cluster& cluster) {
-    Options options = parse_settings(settings, cluster.settings);
+    Options options = parse_options(settings, variants, cluster);
     options.workers = cluster.nodes;
     options.master = cluster.group(master).front();
     options.file_servers = cluster.group("files");
-    options.rules = rules_of(variants, cluster.variant);
     return options;
   };
   spec.groups.push_back({"files", "stores input and output, and renames atomically", 1});
-  spec.variants = variant_specs(variants);
-  spec.settings = setting_specs(settings);
-  spec.prerequisites.push_back({{"backup_after"}, "backup_tasks", "on"});
-  spec.workloads.emplace_back("unique-ids");
-  spec.messages = {"Submit",     "JobStatus", "Ping", "Pong", "RunTask", "TaskDone", "CanCommit",
-                   "Permission", "Fetch",     "Read", "Data", "Write",   "Rename",   "Ack"};
-  spec.failpoints = {"input_read",       "block_stored", "file_written",
-                     "commit_permitted", "renamed",      "stage_completed"};
-  spec.roles.emplace();
+  declare_options(spec, settings, variants);
+  spec.clients.workloads.emplace_back("unique-ids");
+  spec.vocabulary.messages = messages_of<Submit, Ping, RunTask, Master, Fetch, FileServer>();
+  spec.vocabulary.failpoints = {"input_read",       "block_stored", "file_written",
+                                "commit_permitted", "renamed",      "stage_completed"};
+  spec.vocabulary.roles.emplace();
   spec.boot = [options_of](const Cluster& cluster, sim::NodeId node) {
     const Options options = options_of(cluster);
     if (cluster.is_in("files", node)) return sim::runs<FileServer>(options.rules);
@@ -190,7 +191,7 @@ void add_engine(ProtocolSpec& spec, SettingsTable<Options> settings,
   spec.properties = [options_of](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<JobProperties>(cluster.world, options_of(cluster));
   };
-  spec.watch_states = watch_states;
+  spec.diagrams.watch_states = watch_states;
 }
 
 }  // namespace
@@ -203,7 +204,7 @@ ProtocolSpec spec() {
   spec.groups = {{"worker", "runs map and reduce tasks", 4},
                  {"master", "assigns the tasks and detects failed workers", 1, 1}};
   spec.fuzz = fuzz_spec;
-  add_engine(spec, mapreduce_settings, mapreduce_variants());
+  add_engine(spec, mapreduce_settings, mapreduce_variants);
   return spec;
 }
 
@@ -216,18 +217,9 @@ ProtocolSpec spark_spec() {
   spec.groups = {{"executor", "runs tasks and caches partitions", 4},
                  {"driver", "tracks the lineage and schedules the stages", 1, 1}};
   spec.fuzz = spark_fuzz_spec;
-  add_engine(spec, spark_settings, spark_variants());
-  spec.messages.emplace_back("Release");
-  spec.conditional_names = {{{"Release"}, "retain", "latest"}};
-  spec.prerequisites.push_back({{"memory"}, "step", "persist"});
-  for (const VariantSpec& variant : spec.variants) {
-    spec.prerequisites.push_back({{variant.name}, "step", "repartition"});
-    spec.prerequisites.push_back({{variant.name}, "iterations", "!1"});
-    spec.prerequisites.push_back({{variant.name}, "checkpoint_every", "!1"});
-  }
-  // The sums of the last stage do not depend on how earlier shuffles have divided the records.
-  spec.prerequisites.push_back(
-      {{"rollback_after_commit", "commit_without_permission"}, "checkpoint_every", ""});
+  add_engine(spec, spark_settings, spark_variants);
+  spec.vocabulary.add_messages(messages_of<Release>());
+  spec.vocabulary.conditional_names = {{messages_of<Release>(), "retain", "latest"}};
   return spec;
 }
 

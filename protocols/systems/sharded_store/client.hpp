@@ -41,7 +41,7 @@ class RoutingClient final : public Client {
   bool is_stale_ = false;           // a shard has contradicted `ranges_`
 };
 
-/// Runs the operator's command `split` or `move`; see ProtocolSpec::run_command.
+/// Runs the operator's command `split` or `move`; see AdminCommands::run_command.
 std::string run_command(sim::Node& admin, const Layout& layout, const Command& command);
 
 }  // namespace ordeal::protocols::sharded_store

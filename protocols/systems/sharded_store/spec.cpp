@@ -16,42 +16,37 @@ constexpr const char* kMapNodes = "meta";
 constexpr const char* kMapComponent = "map";
 constexpr std::uint64_t kShardsMax = 64;
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"no_atomic_commit",
-        "a client runs a transaction shard by shard: a failure in between leaves half of it"},
-       &Rules::commit_is_atomic},
-      {{"read_ignores_locks",
-        "a read does not respect prepared writes: it misses a commit that was acknowledged"},
-       &Rules::reads_respect_locks},
-      {{"shard_trusts_client_map",
-        "a shard serves keys that it no longer owns: a client with a stale map loses writes"},
-       &Rules::shard_checks_owner},
-      {{"move_omits_changes", "a move sends only its first copy: writes during the copy are lost"},
-       &Rules::move_sends_changes},
-      {{"move_ignores_prepared",
-        "a range leaves while a transaction is prepared on it: the commit is applied at the old "
-        "owner and lost"},
-       &Rules::move_awaits_prepared},
-      {{"source_resumes_after_timeout",
-        "the source serves the range again if the target does not reply: the target takes it "
-        "later, without those writes"},
-       &Rules::freeze_is_final},
-      {{"install_before_replication",
-        "the target confirms a hand-off before replicating it: one failover loses the range"},
-       &Rules::install_is_replicated},
-      {{"install_without_fence",
-        "the target applies a delayed request of a completed move: it overwrites newer values"},
-       &Rules::install_is_fenced},
-      {{"move_leaves_leftovers",
-        "the source keeps its copy: when the range moves back, deleted keys reappear"},
-       &Rules::source_deletes_range},
-      {{"retry_follows_move",
-        "the old owner redirects a retry instead of recognizing it: the new owner applies the "
-        "command again"},
-       &Rules::retry_precedes_redirect},
+std::vector<Variant> variants(Options& options) {
+  return {
+      Variant("no_atomic_commit", options.rules.commit_is_atomic,
+              "a client runs a transaction shard by shard: a failure in between leaves half of it")
+          .needs_workload("!register"),
+      Variant("read_ignores_locks", options.rules.reads_respect_locks,
+              "a read does not respect prepared writes: it misses a commit that was acknowledged")
+          .needs_workload("!register"),
+      Variant("shard_trusts_client_map", options.rules.shard_checks_owner,
+              "a shard serves keys that it no longer owns: a client with a stale map loses writes"),
+      Variant("move_omits_changes", options.rules.move_sends_changes,
+              "a move sends only its first copy: writes during the copy are lost"),
+      Variant("move_ignores_prepared", options.rules.move_awaits_prepared,
+              "a range leaves while a transaction is prepared on it: the commit is applied at the "
+              "old owner and lost")
+          .needs_workload("!register"),
+      Variant("source_resumes_after_timeout", options.rules.freeze_is_final,
+              "the source serves the range again if the target does not reply: the target takes it "
+              "later, without those writes"),
+      Variant("install_before_replication", options.rules.install_is_replicated,
+              "the target confirms a hand-off before replicating it: one failover loses the range"),
+      Variant("install_without_fence", options.rules.install_is_fenced,
+              "the target applies a delayed request of a completed move: it overwrites newer "
+              "values"),
+      Variant("move_leaves_leftovers", options.rules.source_deletes_range,
+              "the source keeps its copy: when the range moves back, deleted keys reappear")
+          .needs_workload("register"),
+      Variant("retry_follows_move", options.rules.retry_precedes_redirect,
+              "the old owner redirects a retry instead of recognizing it: the new owner applies "
+              "the command again"),
   };
-  return rows;
 }
 
 std::vector<Setting> settings(Options& options) {
@@ -63,11 +58,13 @@ std::vector<Setting> settings(Options& options) {
            {{"off", Balancer::off}, {"size", Balancer::size}, {"random", Balancer::random}},
            "splits and moves ranges: to even out the number of keys, or at random"),
        Setting::timeout("balance_every", options.balance_every,
-                        "the balancer's pause between moves"),
+                        "the balancer's pause between moves")
+           .needs_other_than(options.balancer, Balancer::off),
        Setting::timeout("request_timeout", options.commit.request_timeout,
                         "timeout of a request to another group, with its retries"),
        Setting::timeout("in_doubt_timeout", options.commit.in_doubt_timeout,
-                        "a prepared shard asks for the decision after this long")},
+                        "a prepared shard asks for the decision after this long")
+           .needs_workload("!register")},
       options.consensus);
 }
 
@@ -138,26 +135,27 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
 }
 
 void add_names(ProtocolSpec& spec) {
-  spec.components = [](const Settings& values) {
+  spec.vocabulary.components = [](const Settings& values) {
     std::vector<std::string> names = {kMapComponent};
     const std::uint64_t shards = std::min(parse_settings(settings, values).shards, kShardsMax);
     for (ShardIndex shard = 0; shard < shards; ++shard) names.push_back(shard_name(shard));
     return names;
   };
-  spec.commands = {
+  spec.admin.commands = {
       {"split", "makes a key the first of a new range", "{operator: split, key: a2}", {{"key"}}},
       {"move",
        "moves the range that contains a key to a shard",
        "{operator: move, key: x, to: shard2}",
        {{"key"}, {"to"}}}};
-  spec.messages = {"Read",    "Execute",       "Executed", "Commit",    "Lock",     "Locked",
-                   "GetMap",  "ShardMap",      "Split",    "BeginMove", "ListKeys", "Keys",
-                   "HandOff", "HandOffStatus", "Copy",     "Install",   "Done"};
-  spec.failpoints = {"range_copied", "range_frozen", "range_installed", "hand_off_complete"};
-  spec.conditional_names = {
-      {{"Split", "BeginMove"}, "", ""},
-      {{"ListKeys", "Keys", "HandOff", "HandOffStatus", "Copy", "Install", "Done"}, "balancer", ""},
-      {spec.failpoints, "balancer", ""}};
+  spec.vocabulary.messages =
+      type_names<Read, Execute, Executed, Commit, Lock, Locked, GetMap, ShardMap, Split, BeginMove,
+                 ListKeys, Keys, HandOff, HandOffStatus, Copy, Install, Done>();
+  spec.vocabulary.failpoints = {"range_copied", "range_frozen", "range_installed",
+                                "hand_off_complete"};
+  spec.vocabulary.conditional_names = {
+      {type_names<Split, BeginMove>(), kNeedsAnyCommand},
+      {messages_of<ListKeys, HandOff, Copy, Install>(), "balancer"},
+      {spec.vocabulary.failpoints, "balancer"}};
 }
 
 void add_factories(ProtocolSpec& spec) {
@@ -171,7 +169,7 @@ void add_factories(ProtocolSpec& spec) {
     return std::make_unique<RoutingClient>(machine, process, client, layout_of(cluster),
                                            options_of(cluster));
   };
-  spec.run_command = [](const Cluster& cluster, sim::Node& admin, const Command& command) {
+  spec.admin.run_command = [](const Cluster& cluster, sim::Node& admin, const Command& command) {
     return run_command(admin, layout_of(cluster), command);
   };
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
@@ -188,8 +186,7 @@ void add_factories(ProtocolSpec& spec) {
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
-  Options options = parse_settings(settings, cluster.settings);
-  options.rules = rules_of(variants(), cluster.variant);
+  Options options = parse_options(settings, variants, cluster);
   return options;
 }
 
@@ -201,23 +198,17 @@ ProtocolSpec spec() {
       "others: Bigtable, 2006";
   spec.groups = {{"server", "host the replicas of the shards"},
                  {kMapNodes, "replicate the shard map", 3, 1000, majority_of}};
-  spec.variants = variant_specs(variants());
-  spec.settings = setting_specs(settings);
-  spec.prerequisites = {
-      {{"balance_every"}, "balancer", "!off"},
-      {{"no_atomic_commit", "read_ignores_locks", "move_ignores_prepared", "in_doubt_timeout"},
-       kNeedsWorkload,
-       "!register"},
-      {{"move_leaves_leftovers"}, kNeedsWorkload, "register"}};
-  spec.workloads = {"list-append", "rw-register", "bank", "register"};
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"list-append", "rw-register", "bank", "register"};
   spec.validate_settings = validate_settings;
   // Any of the unhealthy nodes may belong to the same shard.
-  spec.min_healthy_nodes = [](const Settings& values, std::size_t nodes) -> std::size_t {
+  spec.availability.min_healthy_nodes = [](const Settings& values,
+                                           std::size_t nodes) -> std::size_t {
     return nodes -
            (std::min<std::uint64_t>(parse_settings(settings, values).replicas, nodes) - 1) / 2;
   };
   spec.fuzz = fuzz_spec;
-  spec.watch_states = watch_states;
+  spec.diagrams.watch_states = watch_states;
   add_names(spec);
   add_factories(spec);
   commit::add_to_spec(spec);

@@ -4,7 +4,6 @@
 #include <charconv>
 #include <memory>
 
-#include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/lib/state_cell.hpp"
 #include "protocols/systems/spanner/client.hpp"
@@ -16,46 +15,49 @@ namespace {
 
 constexpr const char* kTimeMasters = "time_master";
 
-const std::vector<Variant<Rules>> kVariants = {
-    {{"skip_commit_wait",
-      "commit wait is skipped: a later transaction on a slower clock gets an earlier timestamp"},
-     &Rules::commit_wait},
-    {{"read_ignores_prepared",
-      "a read does not wait for prepared transactions that may commit below its timestamp: it sees "
-      "only part of one"},
-     &Rules::reader_waits_for_prepared},
-    {{"follower_ignores_safe_time",
-      "a follower serves a read before its log has reached the timestamp: the read misses commits"},
-     &Rules::follower_waits_for_log},
-    {{"commit_below_reads",
-      "a commit gets a timestamp below that of an earlier read: the read has missed it"},
-     &Rules::commit_above_max_read_ts},
-    {{"crash_forgets_reads",
-      "with hybrid clocks, a new leader assigns timestamps within the old lease: a commit gets a "
-      "timestamp below that of an earlier read"},
-     &Rules::starts_above_old_lease},
-    {{"overlapping_leases",
-      "a new leader does not wait for the old lease to expire: the old leader serves stale reads"},
-     &Rules::waits_for_old_lease},
-    {{"read_after_lease_expiry",
-      "a leader serves reads beyond the end of its lease: they miss the commits of its successor"},
-     &Rules::reads_within_lease},
-    {{"skip_read_validation",
-      "a transaction commits although it has lost a read lock: a concurrent update is lost"},
-     &Rules::reads_are_validated},
-    {{"new_leader_forgets_locks",
-      "a new leader does not restore the locks of prepared transactions: their updates are lost"},
-     &Rules::prepared_locks_are_restored},
-    {{"constant_uncertainty",
-      "the uncertainty does not grow between polls: a drifting clock leaves its interval"},
-     &Rules::uncertainty_grows},
-    {{"trust_every_master", "a server believes every time master: one wrong master misleads it"},
-     &Rules::wrong_masters_are_outvoted},
-    {{"master_never_evicts_itself",
-      "a time master keeps answering after its reference has jumped: two such masters mislead the "
-      "servers"},
-     &Rules::master_evicts_itself},
-};
+std::vector<Variant> variants(Options& options) {
+  return {
+      Variant("skip_commit_wait", options.rules.commit_wait,
+              "commit wait is skipped: a later transaction on a slower clock gets an earlier "
+              "timestamp")
+          .needs_nonzero(options.uncertainty),
+      Variant("read_ignores_prepared", options.rules.reader_waits_for_prepared,
+              "a read does not wait for prepared transactions that may commit below its timestamp: "
+              "it sees only part of one"),
+      Variant("follower_ignores_safe_time", options.rules.follower_waits_for_log,
+              "a follower serves a read before its log has reached the timestamp: the read misses "
+              "commits"),
+      Variant("commit_below_reads", options.rules.commit_above_max_read_ts,
+              "a commit gets a timestamp below that of an earlier read: the read has missed it"),
+      Variant("crash_forgets_reads", options.rules.starts_above_old_lease,
+              "with hybrid clocks, a new leader assigns timestamps within the old lease: a commit "
+              "gets a timestamp below that of an earlier read")
+          .needs(options.uncertainty, sim::Duration::zero()),
+      Variant("overlapping_leases", options.rules.waits_for_old_lease,
+              "a new leader does not wait for the old lease to expire: the old leader serves stale "
+              "reads")
+          .needs_nonzero(options.uncertainty),
+      Variant("read_after_lease_expiry", options.rules.reads_within_lease,
+              "a leader serves reads beyond the end of its lease: they miss the commits of its "
+              "successor"),
+      Variant(
+          "skip_read_validation", options.rules.reads_are_validated,
+          "a transaction commits although it has lost a read lock: a concurrent update is lost"),
+      Variant("new_leader_forgets_locks", options.rules.prepared_locks_are_restored,
+              "a new leader does not restore the locks of prepared transactions: their updates are "
+              "lost"),
+      Variant("constant_uncertainty", options.rules.uncertainty_grows,
+              "the uncertainty does not grow between polls: a drifting clock leaves its interval")
+          .needs_nonzero(options.uncertainty),
+      Variant("trust_every_master", options.rules.wrong_masters_are_outvoted,
+              "a server believes every time master: one wrong master misleads it")
+          .needs_nonzero(options.uncertainty),
+      Variant("master_never_evicts_itself", options.rules.master_evicts_itself,
+              "a time master keeps answering after its reference has jumped: two such masters "
+              "mislead the servers")
+          .needs_nonzero(options.uncertainty),
+  };
+}
 
 std::vector<Setting> settings(Options& options) {
   return consensus::with_settings(
@@ -67,15 +69,18 @@ std::vector<Setting> settings(Options& options) {
                          "uncertainty; 0ms: hybrid logical clocks, without commit wait")
            .fixed(),
        Setting::count("drift_max", options.drift_max_ppm,
-                      "the bound on a server's clock drift in ppm, by which the uncertainty grows"),
+                      "the bound on a server's clock drift in ppm, by which the uncertainty grows")
+           .needs_nonzero(options.uncertainty),
        Setting::timeout("poll_interval", options.poll_interval,
-                        "interval at which a server polls the time masters"),
+                        "interval at which a server polls the time masters")
+           .needs_nonzero(options.uncertainty),
        Setting::timeout("lease", options.lease,
                         "length of a leader lease, which is renewed after half of it")
            .fixed(),
        Setting::duration("staleness", options.staleness,
                          "read-only transactions read this far in the past, but never before what "
-                         "their client has seen; 0ms: strong reads"),
+                         "their client has seen; 0ms: strong reads")
+           .needs_nonzero(options.uncertainty),
        Setting::timeout("rpc_timeout", options.rpc_timeout,
                         "timeout for a reply; must exceed a round trip and a sync. Locks and votes "
                         "time out after ten times as long"),
@@ -154,28 +159,20 @@ void add_vocabulary(ProtocolSpec& spec) {
   // single clock fault corrupts.
   spec.groups = {{"spanserver", "stores replicas of the shards"},
                  {kTimeMasters, "the source of time for the servers"}};
-  spec.components = shard_names;
-  spec.variants = variant_specs(kVariants);
-  spec.settings = setting_specs(settings);
-  spec.prerequisites = {
-      {{"skip_commit_wait", "overlapping_leases", "constant_uncertainty", "trust_every_master",
-        "master_never_evicts_itself", "drift_max", "poll_interval", "staleness"},
-       "uncertainty",
-       "!0s"},
-      {{"crash_forgets_reads"}, "uncertainty", "0s"},
-  };
-  spec.workloads = {"list-append", "rw-register", "bank"};
-  spec.commands = {{"partitioned_update",
-                    "partitioned DML: adds to or sets every key, at least once in each shard",
-                    "{operator: partitioned_update, statement: add, value: 1}",
-                    {{"statement", "add|set"}, {"value"}},
-                    true}};
-  spec.messages = {"Read",     "Locked",   "Release",       "ReadAt",   "Seen",   "AdvanceSafeTime",
-                   "Done",     "Commit",   "PrepareCommit", "Prepared", "Decide", "GetTime",
-                   "Interval", "ListKeys", "Keys"};
-  spec.failpoints = {"prepare_logged"};
-  spec.conditional_names = {{{"ListKeys", "Keys"}, "", ""}};
-  spec.watch_states = watch_states;
+  spec.vocabulary.components = shard_names;
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"list-append", "rw-register", "bank"};
+  spec.admin.commands = {{"partitioned_update",
+                          "partitioned DML: adds to or sets every key, at least once in each shard",
+                          "{operator: partitioned_update, statement: add, value: 1}",
+                          {{"statement", "add|set"}, {"value"}},
+                          true}};
+  spec.vocabulary.messages =
+      type_names<Read, Locked, Release, ReadAt, Seen, AdvanceSafeTime, Done, Commit, PrepareCommit,
+                 Prepared, commit::Decide, GetTime, Interval, ListKeys, Keys>();
+  spec.vocabulary.failpoints = {"prepare_logged"};
+  spec.vocabulary.conditional_names = {{messages_of<ListKeys>(), kNeedsAnyCommand}};
+  spec.diagrams.watch_states = watch_states;
   commit::add_to_spec(spec);
   consensus::add_to_spec(spec);
 }
@@ -183,8 +180,7 @@ void add_vocabulary(ProtocolSpec& spec) {
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
-  Options options = parse_settings(settings, cluster.settings);
-  options.rules = rules_of(kVariants, cluster.variant);
+  Options options = parse_options(settings, variants, cluster);
   if (cluster.groups.contains(kTimeMasters)) options.time_masters = cluster.group(kTimeMasters);
   const std::size_t replicas = std::min<std::size_t>(options.replicas, cluster.nodes.size());
   std::size_t next = 0;
@@ -205,7 +201,7 @@ ProtocolSpec spec() {
       "clocks: S. Kulkarni and others, 2014";
   add_vocabulary(spec);
   spec.validate_settings = validate_settings;
-  spec.min_healthy_nodes = min_healthy_servers;
+  spec.availability.min_healthy_nodes = min_healthy_servers;
   spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId node) {
     return cluster.is_in(kTimeMasters, node) ? sim::runs<TimeMaster>(options_of(cluster))
@@ -216,7 +212,7 @@ ProtocolSpec spec() {
     const std::uint64_t session = static_cast<std::uint64_t>(process) + 1;
     return std::make_unique<SpannerClient>(machine, session, client, options_of(cluster));
   };
-  spec.run_command = partitioned_update;
+  spec.admin.run_command = partitioned_update;
   spec.properties = make_properties;
   return spec;
 }

@@ -15,13 +15,12 @@ void add_properties(CombinedProperties& properties, sim::World& world) {
 }
 
 void add_to_spec(ProtocolSpec& spec) {
-  spec.messages.insert(spec.messages.end(),
-                       {"Vote", "FollowerInfo", "NewEpoch", "AckEpoch", "NewLeader", "Ack",
-                        "Proposals", "Forward", "Place", "Request", "Answer", "Ping"});
-  if (!spec.roles) spec.roles.emplace();
-  spec.roles->insert(spec.roles->end(), {"looking", "follower", "prospective", "leader"});
-  spec.failpoints.insert(spec.failpoints.end(),
-                         {"promise_unsynced", "history_unsynced", "proposal_unsynced"});
+  spec.vocabulary.add_messages(messages_of<Server>());
+  if (!spec.vocabulary.roles) spec.vocabulary.roles.emplace();
+  spec.vocabulary.roles->insert(spec.vocabulary.roles->end(),
+                                {"looking", "follower", "prospective", "leader"});
+  spec.vocabulary.failpoints.insert(spec.vocabulary.failpoints.end(),
+                                    {"promise_unsynced", "history_unsynced", "proposal_unsynced"});
 }
 
 Session::Session(sim::Node& machine, Options options, std::uint64_t number)

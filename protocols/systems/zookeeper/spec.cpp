@@ -2,7 +2,6 @@
 
 #include <memory>
 
-#include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/lib/fenced_files.hpp"
 #include "protocols/systems/zookeeper/api.hpp"
@@ -12,54 +11,50 @@
 namespace ordeal::protocols::zookeeper {
 namespace {
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"promise_without_sync",
-        "a server promises an epoch before syncing it: after a crash it follows an older epoch"},
-       &Rules::promise_is_synced},
-      {{"election_ignores_epoch",
-        "the election compares transaction counters and ignores epochs: transactions committed in "
-        "later epochs are lost"},
-       &Rules::compare_epoch_first},
-      {{"skip_truncation",
-        "a follower does not truncate transactions that its new leader lacks: their histories "
-        "diverge"},
-       &Rules::truncate_divergent_tail},
-      {{"epoch_before_history",
-        "a follower stores the new epoch before the history: after a crash it appears to be the "
-        "most up to date (ZOOKEEPER-4643)"},
-       &Rules::store_epoch_with_history},
-      {{"acknowledge_without_sync",
-        "a server acknowledges a transaction before syncing it: a crash may lose it"},
-       &Rules::ack_is_synced},
-      {{"sync_without_quorum",
-        "sync contacts only the leader, not a quorum, as in ZooKeeper: a deposed leader causes a "
-        "stale read"},
-       &Rules::sync_needs_quorum},
-      {{"ignore_client_zxid",
-        "a server answers a client that has already seen a newer state: reads are not monotonic"},
-       &Rules::catch_up_to_client},
-      {{"unreplicated_session_expiry",
-        "only the leader removes an ended session's ephemeral znodes: clients waiting at other "
-        "servers wait forever"},
-       &Rules::replicate_session_expiry},
-      {{"lock_without_recheck",
-        "a waiter takes the lock when its predecessor disappears, even if the predecessor was only "
-        "waiting: two clients hold the lock"},
-       &Rules::recheck_lock_queue},
-      {{"writes_without_fence",
-        "files accept any fencing token: a paused lock holder overwrites its successor's write"},
-       &Rules::writes_are_fenced},
-      {{"reader_checks_only_predecessor",
-        "a reader takes the lock if its predecessor is a reader, although that reader may be "
-        "waiting for a writer"},
-       &Rules::reader_waits_for_all_writers},
-      {{"barrier_without_ready_znode",
-        "each client only counts the clients at a barrier: the first to pass leaves, and a slow "
-        "client waits forever"},
-       &Rules::barrier_stays_open},
+std::vector<Variant> variants(Options& options) {
+  return {
+      Variant("promise_without_sync", options.rules.promise_is_synced,
+              "a server promises an epoch before syncing it: after a crash it follows an older "
+              "epoch"),
+      Variant("election_ignores_epoch", options.rules.compare_epoch_first,
+              "the election compares transaction counters and ignores epochs: transactions "
+              "committed in later epochs are lost"),
+      Variant("skip_truncation", options.rules.truncate_divergent_tail,
+              "a follower does not truncate transactions that its new leader lacks: their "
+              "histories diverge"),
+      Variant("epoch_before_history", options.rules.store_epoch_with_history,
+              "a follower stores the new epoch before the history: after a crash it appears to be "
+              "the most up to date (ZOOKEEPER-4643)"),
+      Variant("acknowledge_without_sync", options.rules.ack_is_synced,
+              "a server acknowledges a transaction before syncing it: a crash may lose it"),
+      Variant("sync_without_quorum", options.rules.sync_needs_quorum,
+              "sync contacts only the leader, not a quorum, as in ZooKeeper: a deposed leader "
+              "causes a stale read")
+          .needs(options.reads_sync),
+      Variant("ignore_client_zxid", options.rules.catch_up_to_client,
+              "a server answers a client that has already seen a newer state: reads are not "
+              "monotonic"),
+      Variant("unreplicated_session_expiry", options.rules.replicate_session_expiry,
+              "only the leader removes an ended session's ephemeral znodes: clients waiting at "
+              "other servers wait forever")
+          .needs_workload("lock|recipes"),
+      Variant("lock_without_recheck", options.rules.recheck_lock_queue,
+              "a waiter takes the lock when its predecessor disappears, even if the predecessor "
+              "was only waiting: two clients hold the lock")
+          .needs_workload("lock|recipes"),
+      Variant("writes_without_fence", options.rules.writes_are_fenced,
+              "files accept any fencing token: a paused lock holder overwrites its successor's "
+              "write")
+          .needs_workload("lock|recipes"),
+      Variant("reader_checks_only_predecessor", options.rules.reader_waits_for_all_writers,
+              "a reader takes the lock if its predecessor is a reader, although that reader may be "
+              "waiting for a writer")
+          .needs_workload("recipes"),
+      Variant("barrier_without_ready_znode", options.rules.barrier_stays_open,
+              "each client only counts the clients at a barrier: the first to pass leaves, and a "
+              "slow client waits forever")
+          .needs_workload("recipes"),
   };
-  return rows;
 }
 
 std::vector<Setting> settings(Options& options) {
@@ -77,7 +72,8 @@ std::vector<Setting> settings(Options& options) {
       Setting::timeout("session_timeout", options.session_timeout,
                        "the session of a client that is silent for this long expires, and its "
                        "locks are released")
-          .fixed(),
+          .fixed()
+          .needs_workload("lock|recipes"),
   };
 }
 
@@ -119,8 +115,7 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
-  Options options = parse_settings(settings, cluster.settings);
-  options.rules = rules_of(variants(), cluster.variant);
+  Options options = parse_options(settings, variants, cluster);
   options.servers = cluster.nodes;
   return options;
 }
@@ -136,27 +131,18 @@ ProtocolSpec spec() {
                   .about = "the storage that the locks protect, which checks fencing tokens",
                   .default_count = 1,
                   .count_max = 1}};
-  spec.variants = variant_specs(variants());
-  spec.prerequisites = {
-      {{"sync_without_quorum"}, "reads", "sync"},
-      {{"session_timeout", "unreplicated_session_expiry", "lock_without_recheck",
-        "writes_without_fence"},
-       kNeedsWorkload,
-       "lock|recipes"},
-      {{"reader_checks_only_predecessor", "barrier_without_ready_znode"},
-       kNeedsWorkload,
-       "recipes"},
-  };
-  spec.settings = setting_specs(settings);
-  spec.workloads = {"register", "lock", "recipes"};
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"register", "lock", "recipes"};
   add_to_spec(spec);
-  spec.messages.insert(spec.messages.end(), {"WriteFile", "Written"});
-  spec.role_number = "epoch";
+  spec.vocabulary.add_messages(messages_of<fenced_files::WriteFile>());
+  spec.vocabulary.role_number = "epoch";
   spec.validate_settings = validate_settings;
-  spec.min_healthy_nodes = [](const Settings&, std::size_t nodes) { return nodes / 2 + 1; };
+  spec.availability.min_healthy_nodes = [](const Settings&, std::size_t nodes) {
+    return nodes / 2 + 1;
+  };
   // A looking server with the newest history attracts the votes, however bad its links are,
   // and even if it fails again before it can lead.
-  spec.leader_condition = [](const Settings&) {
+  spec.availability.leader_condition = [](const Settings&) {
     return LeaderCondition{.roles = {"looking", "prospective", "leader"},
                            .tolerates_partial_cuts = true,
                            .tolerates_flapping = false};
@@ -178,7 +164,7 @@ ProtocolSpec spec() {
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<ZabProperties>(cluster.world);
   };
-  spec.watch_states = watch_states;
+  spec.diagrams.watch_states = watch_states;
   return spec;
 }
 

@@ -45,7 +45,8 @@ std::vector<protocols::Setting> exec_settings(ExecSettings& settings) {
           "watched: simulated until a program has a timer; lockstep: simulated, timers are an "
           "error; simulated: always simulated; real: wall-clock time"),
       protocols::Setting::choice("topology", settings.topology, topologies,
-                                 "the neighbor topology sent to broadcast nodes"),
+                                 "the neighbor topology sent to broadcast nodes")
+          .needs_workload("broadcast"),
       protocols::Setting::choice("services", settings.services, services,
                                  "the Maelstrom services that the nodes can use"),
       protocols::Setting::choice(
@@ -218,7 +219,6 @@ protocols::ProtocolSpec exec_protocol() {
   spec.role_number = "term";
   spec.watch_states = watch_reported_states;
   spec.settings = protocols::setting_specs(exec_settings);
-  spec.prerequisites = {{{"topology"}, protocols::kNeedsWorkload, "broadcast"}};
   spec.min_healthy_nodes = [](const protocols::Settings& settings, std::size_t nodes) {
     const bool is_consensus =
         has_reported_properties(settings) && settings.at(kPropertiesSetting) != "shards";

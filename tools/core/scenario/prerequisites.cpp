@@ -62,8 +62,8 @@ std::string condition_text(const protocols::Prerequisite& prerequisite) {
 // `subject` is "setting" or "variant".
 void check_name(ParseContext& context, const std::string& subject, const std::string& name,
                 const YamlLocation& location) {
-  for (const protocols::Prerequisite& prerequisite : context.spec->prerequisites) {
-    if (!contains(prerequisite.names, name) || is_met(context, prerequisite)) continue;
+  for (const protocols::Prerequisite& prerequisite : prerequisites_of(*context.spec, name)) {
+    if (is_met(context, prerequisite)) continue;
     if (subject == "setting" && !can_be(context.scenario, *context.spec, name, ""))
       return;  // it only restates the default
     context.document.warning(
@@ -90,8 +90,8 @@ void check_program(ParseContext& context, const Value& program) {
 void check_workload(ParseContext& context, const Value& nodes) {
   if (!context.scenario.steps.empty()) return;  // a script chooses its own operations
   const std::string name = "workload " + context.scenario.workload.kind;
-  for (const protocols::Prerequisite& prerequisite : context.spec->prerequisites) {
-    if (!contains(prerequisite.names, name) || is_met(context, prerequisite)) continue;
+  for (const protocols::Prerequisite& prerequisite : prerequisites_of(*context.spec, name)) {
+    if (is_met(context, prerequisite)) continue;
     context.document.error(codes::kUnsupportedOperation, nodes.location,
                            context.spec->name + " does not serve the " + name + " unless " +
                                condition_text(prerequisite),
@@ -150,9 +150,10 @@ bool can_be(const Scenario& scenario, const protocols::ProtocolSpec& spec, const
 
 bool are_prerequisites_met(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                            const std::string& name) {
-  return std::ranges::all_of(spec.prerequisites, [&](const protocols::Prerequisite& needed) {
-    return !contains(needed.names, name) || can_be(scenario, spec, needed.key, needed.values);
-  });
+  return std::ranges::all_of(prerequisites_of(spec, name),
+                             [&](const protocols::Prerequisite& needed) {
+                               return can_be(scenario, spec, needed.key, needed.values);
+                             });
 }
 
 void check_prerequisites(ParseContext& context, const Value& nodes) {

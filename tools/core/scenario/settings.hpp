@@ -21,7 +21,7 @@ bool can_be(const Scenario& scenario, const protocols::ProtocolSpec& spec, const
             std::string accepted);
 
 /// Returns true if, in some run of `scenario`, each prerequisite of `name` holds. `name` is as in
-/// protocols::Prerequisite::names.
+/// protocols::prerequisites_of().
 bool are_prerequisites_met(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                            const std::string& name);
 

@@ -1,0 +1,54 @@
+#pragma once
+// Defines the commands that an operator can issue outside the client workload.
+
+#include <functional>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "protocols/api/cluster.hpp"
+
+namespace ordeal::protocols {
+
+/// Declares one argument of an admin command.
+struct CommandArgSpec {
+  std::string name;  ///< E.g. "at".
+  /// The type of the value: "node" (a node name in the scenario), "text", or a list of alternatives
+  /// such as "commit|abort".
+  std::string kind = "text";
+  bool is_required = true;
+};
+
+/// Declares an admin command that an operator can issue outside the client workload, e.g.
+/// "snapshot" or "decide".
+struct CommandSpec {
+  std::string name;
+  std::string about;
+  std::string example;  ///< In script syntax, e.g. "{operator: snapshot, at: n1}".
+  std::vector<CommandArgSpec> args = {};  ///< The arguments. If empty, they are not validated.
+  /// True if the command changes data visible to clients. Such changes are missing from the
+  /// history, so no checker can check it, unless the command has an argument `key` and no client
+  /// uses that key.
+  bool changes_data = false;
+  /// True if the command only exchanges messages with the servers, so that `sim client` can issue
+  /// it.
+  bool is_remote = false;
+};
+
+/// An invocation of an admin command. `args` holds its arguments, e.g. {"at", "n1"}, which are
+/// validated if CommandSpec::args declares them.
+struct Command {
+  std::string name;
+  std::map<std::string, std::string> args;
+};
+
+/// The admin commands of a protocol.
+struct AdminCommands {
+  std::vector<CommandSpec> commands;
+  /// Executes an admin command on a fiber of `admin`, the admin client's node. Blocks until the
+  /// command has been answered or abandoned. Returns an empty string on success, or a message that
+  /// explains why the command is invalid or was refused. Null if the protocol has no commands.
+  std::function<std::string(const Cluster&, sim::Node& admin, const Command&)> run_command;
+};
+
+}  // namespace ordeal::protocols

@@ -1,0 +1,113 @@
+#pragma once
+// Defines the names by which scripts and faults refer to the events of a protocol. The names of
+// messages follow from their types:
+//
+//   spec.vocabulary.messages = messages_of<Server, key_value::Store>();
+//   spec.vocabulary.conditional_names = {{messages_of<Ping>(), "detector", "swim"}};
+
+#include <boost/mp11/list.hpp>
+#include <functional>
+#include <initializer_list>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "protocols/api/setting_spec.hpp"
+#include "sim/core/described.hpp"
+#include "sim/program.hpp"
+
+namespace ordeal::protocols {
+
+/// Message types or failpoints that occur only under a condition.
+struct ConditionalNames {
+  std::vector<std::string> names;
+  /// The enabling setting, e.g. "pre_vote", or kNeedsAnyCommand or kNeedsDamage.
+  std::string setting;
+  std::string value = {};  ///< The enabling value, e.g. "on"; empty means any non-default value.
+};
+/// ConditionalNames::setting for names that occur only after an admin command.
+inline constexpr const char* kNeedsAnyCommand = "";
+/// ConditionalNames::setting for names that occur only after damage to a file.
+inline constexpr const char* kNeedsDamage = "damaged file";
+
+/// The names that a scenario may use in scripts and faults.
+///
+/// Random faults, `sim fuzz` and the shrinker select messages, failpoints and roles by index, so a
+/// change to the order or the length of these lists changes the run that a seed produces.
+struct Vocabulary {
+  /// The message types and failpoints (see Node::reached()). If a list is empty, any name is
+  /// accepted.
+  std::vector<std::string> messages;
+  std::vector<std::string> failpoints;
+  /// Message types and failpoints that random fault generators use as triggers only when they can
+  /// occur.
+  std::vector<ConditionalNames> conditional_names;
+  /// The roles that nodes take (see Node::take_role()). If unset, any name is accepted.
+  std::optional<std::vector<std::string>> roles;
+  /// The name of the number that accompanies a role, e.g. "term". Empty if the number is of no
+  /// interest to users.
+  std::string role_number;
+  /// Returns the names of the components (see sim::Node::component()) that exist with these
+  /// settings, by which a scenario may qualify messages, failpoints and roles. Null if there are
+  /// none.
+  std::function<std::vector<std::string>(const Settings&)> components;
+
+  /// Appends those of `names` that are not yet in `messages`.
+  void add_messages(const std::vector<std::string>& names);
+};
+
+namespace vocabulary_detail {
+
+struct MessageName {
+  std::string_view name;
+  std::string_view reply = {};  // Empty for a one-way message.
+};
+template <sim::Described M>
+inline constexpr MessageName kName{sim::type_name<M>()};
+template <sim::Described M>
+requires sim::Described<typename M::Reply>
+inline constexpr MessageName kName<M>{sim::type_name<M>(), sim::type_name<typename M::Reply>()};
+
+std::vector<std::string> with_replies(std::initializer_list<MessageName> messages);
+
+template <class... M>
+std::vector<std::string> with_replies(sim::Handles<M...>) {
+  return with_replies({kName<M>...});
+}
+
+template <class T>
+auto handled_by() {
+  if constexpr (requires { typename T::Handles; }) {
+    return typename T::Handles{};
+  } else if constexpr (requires { typename T::Queries; }) {
+    return boost::mp11::mp_append<typename T::Commands, typename T::Queries>{};
+  } else if constexpr (requires { typename T::Commands; }) {
+    return typename T::Commands{};
+  } else {
+    return sim::Handles<T>{};
+  }
+}
+template <class... T>
+using HandledBy = boost::mp11::mp_append<sim::Handles<>, decltype(handled_by<T>())...>;
+
+}  // namespace vocabulary_detail
+
+/// Returns the names of messages and of their replies, each once and in the order given. A reply
+/// follows its request, or the last of consecutive requests that share it. Each T is one of:
+/// - a program, which stands for its `Handles`;
+/// - a replicated state machine, which stands for its `Commands` and `Queries`;
+/// - a message type, such as one that rsm::Replica::serve() or an Inbox receives.
+template <class... T>
+std::vector<std::string> messages_of() {
+  return vocabulary_detail::with_replies(vocabulary_detail::HandledBy<T...>{});
+}
+
+/// Returns the names of exactly these message types, without their replies.
+template <sim::Described... M>
+std::vector<std::string> type_names() {
+  const std::initializer_list<std::string_view> names = {vocabulary_detail::kName<M>.name...};
+  return {names.begin(), names.end()};
+}
+
+}  // namespace ordeal::protocols
