@@ -90,6 +90,9 @@ std::optional<UsageError> read_event_numbers(const Invocation& call, TraceViewOp
   if (const auto text = call.value(flag::kBetween)) {
     auto& [first, second] = requested.between.emplace();
     if (!read_pair(*text, ",", first, second)) return wrong(flag::kBetween, "12,40");
+    if (call.value(flag::kFormat) == "jsonl") {
+      return UsageError{"CLI007", "--between has no answer in JSON lines: use --json"};
+    }
   }
   const auto history = call.value(flag::kHistory);
   if (!history || read_number(*history, requested.history.emplace())) return std::nullopt;
