@@ -145,14 +145,14 @@ TEST_CASE("conditional names refer to declared names and settings of their proto
     return std::ranges::find(list, name) != list.end();
   };
   for (const ProtocolSpec& spec : registry()) {
-    for (const ConditionalNames& conditional : spec.conditional_names) {
+    for (const ConditionalNames& conditional : spec.vocabulary.conditional_names) {
       const auto found = std::ranges::find(spec.settings, conditional.setting, &SettingSpec::name);
       CHECK((conditional.setting.empty() || conditional.setting == protocols::kNeedsDamage ||
              found != spec.settings.end()));
       CHECK((conditional.value.empty() || found->accepts(conditional.value)));
       for (const std::string& name : conditional.names) {
         CAPTURE(name);
-        CHECK((has(spec.messages, name) || has(spec.failpoints, name)));
+        CHECK((has(spec.vocabulary.messages, name) || has(spec.vocabulary.failpoints, name)));
       }
     }
   }

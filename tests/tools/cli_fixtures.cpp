@@ -172,7 +172,7 @@ std::vector<protocols::ProtocolSpec> specs() {
         "segfaults", "overflows", "aborts", "exits"}) {
     spec.variants.push_back({variant, "a way to go wrong"});
   }
-  spec.workloads = {"register"};
+  spec.clients.workloads = {"register"};
   spec.boot = [](const protocols::Cluster& cluster, sim::NodeId) {
     return sim::runs<Shelf>(cluster.variant);
   };

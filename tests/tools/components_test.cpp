@@ -74,7 +74,7 @@ class RoutingClient final : public protocols::Client {
 protocols::ProtocolSpec make_duo() {
   auto spec = protocols::consensus::service_spec("duo", "", {"register"}, nullptr, {"Read"});
   spec.groups = {{"store", ""}, {"directory", "", 3, 5, protocols::majority_of}};
-  spec.components = [](const protocols::Settings&) {
+  spec.vocabulary.components = [](const protocols::Settings&) {
     return std::vector<std::string>{"left", "right", "map"};
   };
   spec.boot = [](const Cluster& cluster, sim::NodeId) {

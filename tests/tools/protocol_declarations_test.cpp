@@ -56,10 +56,10 @@ std::set<std::string> set_of(const std::vector<std::string>& words) {
 TEST_CASE("a protocol's lists of messages and failpoints are exact") {
   for (const protocols::ProtocolSpec& spec : protocols::registry()) {
     CAPTURE(spec.name);
-    if (spec.messages.empty()) continue;
+    if (spec.vocabulary.messages.empty()) continue;
     const Seen seen = seen_in(spec);
-    const std::set<std::string> messages = set_of(spec.messages);
-    const std::set<std::string> failpoints = set_of(spec.failpoints);
+    const std::set<std::string> messages = set_of(spec.vocabulary.messages);
+    const std::set<std::string> failpoints = set_of(spec.vocabulary.failpoints);
     for (const std::string& type : seen.messages) CHECK_MESSAGE(messages.contains(type), type);
     for (const std::string& failpoint : seen.failpoints)
       CHECK_MESSAGE(failpoints.contains(failpoint), failpoint);

@@ -108,7 +108,7 @@ TEST_CASE("faults are named by their position or their explicit id") {
 
 TEST_CASE("the examples of the fault table are good") {
   auto with_byzantine = specs();
-  with_byzantine.front().failpoints.emplace_back("misbehaving");
+  with_byzantine.front().vocabulary.failpoints.emplace_back("misbehaving");
   for (const sim::FaultSpec& row : sim::fault_table()) {
     CAPTURE(row.kind);
     const std::string text = "sim: 1\nnodes: {count: 5, run: raft}\nfaults: [{at: 1s, " +

@@ -32,15 +32,15 @@ inline std::vector<ordeal::protocols::ProtocolSpec> specs() {
                    {"heartbeat", protocols::SettingKind::timeout, "50ms", ""},
                    {"batch_max", protocols::SettingKind::count, "64", ""},
                    {"pre_vote", protocols::SettingKind::flag, "false", ""}};
-  raft.workloads = {"register"};
-  raft.messages = {"RequestVote", "AppendEntries"};
-  raft.failpoints = {"vote: stored", "appended", "became_leader", "voted",
-                     "entry_appended_unsynced"};
-  raft.commands = {{"transfer", "", ""},
-                   {"demote",
-                    "",
-                    "{operator: demote, at: n1, how: gently}",
-                    {{"at", "node"}, {"how", "gently|at_once"}, {"by", "text", false}}}};
+  raft.clients.workloads = {"register"};
+  raft.vocabulary.messages = {"RequestVote", "AppendEntries"};
+  raft.vocabulary.failpoints = {"vote: stored", "appended", "became_leader", "voted",
+                                "entry_appended_unsynced"};
+  raft.admin.commands = {{"transfer", "", ""},
+                         {"demote",
+                          "",
+                          "{operator: demote, at: n1, how: gently}",
+                          {{"at", "node"}, {"how", "gently|at_once"}, {"by", "text", false}}}};
   raft.client = [](const protocols::Cluster&, ordeal::sim::Node&, protocols::ProcessNumber,
                    const protocols::ClientOptions&) { return nullptr; };
   raft.properties = [](const protocols::Cluster&) { return std::make_unique<StubProperties>(); };
@@ -51,9 +51,9 @@ inline std::vector<ordeal::protocols::ProtocolSpec> specs() {
     const bool fits = std::stoul(settings.at("copies")) <= nodes;
     return fits ? std::string() : "there are fewer nodes than copies";
   };
-  registers.workloads = {"register"};
-  registers.unsupported_functions = {"cas"};
-  registers.roles = {{"keeper"}};
+  registers.clients.workloads = {"register"};
+  registers.clients.unsupported_functions = {"cas"};
+  registers.vocabulary.roles = {{"keeper"}};
   registers.client = raft.client;
   registers.variants = {{"skip_a_copy", "", {{"copies", "!1"}}}};
   protocols::ProtocolSpec gossip;

@@ -19,11 +19,11 @@ namespace {
 // Returns the "store" protocol with operator commands that report the command they received.
 protocols::ProtocolSpec spec() {
   protocols::ProtocolSpec spec = store_test::spec();
-  spec.commands = {{"say", "", ""}, {"refuse", "", ""}};
-  spec.messages = {"Do", "Done"};
-  spec.failpoints = {"store: asked"};
-  spec.run_command = [](const protocols::Cluster&, sim::Node& admin,
-                        const protocols::Command& command) {
+  spec.admin.commands = {{"say", "", ""}, {"refuse", "", ""}};
+  spec.vocabulary.messages = {"Do", "Done"};
+  spec.vocabulary.failpoints = {"store: asked"};
+  spec.admin.run_command = [](const protocols::Cluster&, sim::Node& admin,
+                              const protocols::Command& command) {
     admin.sleep(std::chrono::milliseconds(10));
     if (command.name == "refuse") return "refused: " + command.args.at("what");
     return std::string();

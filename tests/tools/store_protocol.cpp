@@ -147,9 +147,9 @@ ProtocolSpec spec() {
   spec.name = "store";
   spec.about = "one machine that keeps everything";
   spec.variants = {{"sets", ""}, {"silent", ""}};
-  spec.workloads = {"register",   "write-once",  "set",         "broadcast", "counter",
-                    "bank",       "list-append", "rw-register", "queue",     "log",
-                    "unique-ids", "lock",        "echo"};
+  spec.clients.workloads = {"register",   "write-once",  "set",         "broadcast", "counter",
+                            "bank",       "list-append", "rw-register", "queue",     "log",
+                            "unique-ids", "lock",        "echo"};
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Store>(cluster.variant == "silent");
   };

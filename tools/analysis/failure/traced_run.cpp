@@ -10,13 +10,13 @@ namespace {
 // with a line, such as a global snapshot (see protocols::CutCallback).
 void record_node_states(const protocols::ProtocolSpec& spec, sim::World& world,
                         SpaceTime& space_time) {
-  if (spec.watch_states) {
-    spec.watch_states(world, [&](const sim::Node& node, const auto& rows) {
+  if (spec.diagrams.watch_states) {
+    spec.diagrams.watch_states(world, [&](const sim::Node& node, const auto& rows) {
       space_time.add_state(world.trace().count(), node, rows);
     });
   }
-  if (spec.watch_cuts) {
-    spec.watch_cuts(world, [&](const std::string& cut, const std::string& words) {
+  if (spec.diagrams.watch_cuts) {
+    spec.diagrams.watch_cuts(world, [&](const std::string& cut, const std::string& words) {
       space_time.add_cut(world.trace().count(), cut, words);
     });
   }

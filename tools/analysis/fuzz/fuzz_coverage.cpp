@@ -76,7 +76,7 @@ std::string fuzzer_flags(const Fuzzer& fuzzer, sim::Overrides& overrides) {
 Coverage reachable_by(const Fuzzer& fuzzer) {
   const FuzzTemplate& base = fuzzer.base();
   Coverage coverage;
-  for (const auto* failpoints : {&base.spec->failpoints, &base.observed.failpoints}) {
+  for (const auto* failpoints : {&base.spec->vocabulary.failpoints, &base.observed.failpoints}) {
     for (const std::string& name : *failpoints) coverage[kFailpointsCategory][name] = false;
   }
   for (const auto& [name, values] : fuzzer.varied_settings()) {
@@ -94,7 +94,7 @@ Coverage reached_in(const Fuzzer& fuzzer, const Scenario& scenario, const RunRes
   Coverage coverage;
   for (const std::string& name : result.failpoints) {
     // A failpoint is covered if any component reaches it.
-    const bool may_be_qualified = static_cast<bool>(fuzzer.base().spec->components);
+    const bool may_be_qualified = static_cast<bool>(fuzzer.base().spec->vocabulary.components);
     coverage[kFailpointsCategory][may_be_qualified ? std::string(sim::unqualified(name)) : name] =
         true;
   }

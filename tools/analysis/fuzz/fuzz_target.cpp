@@ -89,8 +89,9 @@ class FuzzTargetReader {
     protocols::FuzzSpec fuzz;
     fuzz.nodes = {3, 5, 4, 1, 2};
     if (spec.fuzz != nullptr) fuzz = spec.fuzz();
-    const std::vector<std::string> kinds =
-        spec.client && !spec.workloads.empty() ? spec.workloads : std::vector<std::string>{""};
+    const std::vector<std::string> kinds = spec.client && !spec.clients.workloads.empty()
+                                               ? spec.clients.workloads
+                                               : std::vector<std::string>{""};
     source_ = "(drawn for " + spec.name + ')';
     for (const std::size_t count : fuzz.nodes) {
       for (const std::string& kind : kinds) {

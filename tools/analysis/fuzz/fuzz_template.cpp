@@ -93,7 +93,7 @@ FuzzSpec derived_spec(const FuzzTemplate& base) {
     std::erase_if(values, [&](const std::string& value) { return !setting.accepts(value); });
     if (!values.empty()) fuzz.settings.push_back({setting.name, values});
   }
-  for (const protocols::CommandSpec& command : base.spec->commands) {
+  for (const protocols::CommandSpec& command : base.spec->admin.commands) {
     const auto needs_text = [](const protocols::CommandArgSpec& arg) {
       return arg.is_required && arg.kind == "text";
     };
@@ -273,11 +273,11 @@ FuzzSpec fuzz_spec_of(const FuzzTemplate& base) {
   FuzzSpec fuzz = base.spec->fuzz != nullptr ? base.spec->fuzz() : derived_spec(base);
   if (!base.fault_kinds.empty()) select_kinds(base.fault_kinds, fuzz.faults);
   if (!fuzz.workloads.empty()) return fuzz;
-  for (const std::string& kind : base.spec->workloads) {
+  for (const std::string& kind : base.spec->clients.workloads) {
     const auto fitting = find_workload(kind)->checkers;
-    const auto own = base.spec->checkers.find(kind);
-    fuzz.workloads.push_back({kind, own != base.spec->checkers.end() ? own->second
-                                    : fitting.empty()                ? ""
+    const auto own = base.spec->clients.checkers.find(kind);
+    fuzz.workloads.push_back({kind, own != base.spec->clients.checkers.end() ? own->second
+                                    : fitting.empty()                        ? ""
                                                       : std::string(fitting.front())});
   }
   return fuzz;
@@ -299,14 +299,15 @@ std::optional<std::string> find_mismatch(const FuzzSpec& fuzz,
   }
   if (fuzz.run_time <= sim::Duration::zero()) return "`run_time` must be positive";
   for (const protocols::FuzzWorkload& workload : fuzz.workloads) {
-    if (!contains(spec.workloads, workload.kind)) return "it has no workload " + workload.kind;
+    if (!contains(spec.clients.workloads, workload.kind))
+      return "it has no workload " + workload.kind;
     if (workload.checker.empty() || checkers::find_checker(workload.checker) != nullptr) continue;
     return "there is no checker " + workload.checker;
   }
   for (const protocols::FuzzCommand& command : fuzz.commands) {
     const auto known =
-        std::ranges::find(spec.commands, command.name, &protocols::CommandSpec::name);
-    if (known == spec.commands.end()) return "there is no command " + command.name;
+        std::ranges::find(spec.admin.commands, command.name, &protocols::CommandSpec::name);
+    if (known == spec.admin.commands.end()) return "there is no command " + command.name;
     for (const protocols::CommandArgSpec& arg : known->args) {
       const auto values = command.args.find(arg.name);
       const bool has_values = values != command.args.end() && !values->second.empty();

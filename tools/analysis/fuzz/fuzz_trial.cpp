@@ -34,7 +34,7 @@ RunRecord trial_run(const Scenario& scenario, const protocols::ProtocolSpec& spe
   record.verdict = result.failure ? RunVerdict::broken : RunVerdict::pass;
   // The components may differ from run to run, and an unqualified name matches all of them.
   const auto plain = [&](const std::string& name) {
-    return spec.components ? std::string(sim::unqualified(name)) : name;
+    return spec.vocabulary.components ? std::string(sim::unqualified(name)) : name;
   };
   for (const std::string& name : result.failpoints) record.failpoints.push_back(plain(name));
   for (const std::string& type : types) record.coverage["messages"][plain(type)] = true;
@@ -61,7 +61,7 @@ std::vector<std::string> plain_names(const std::map<std::string, bool>& seen) {
 
 Vocabulary observe_vocabulary(FuzzTemplate base, int stall_seconds) {
   const protocols::ProtocolSpec& spec = *base.spec;
-  if (spec.fuzz != nullptr && !spec.messages.empty()) return {};
+  if (spec.fuzz != nullptr && !spec.vocabulary.messages.empty()) return {};
   base.scenario.variant.clear();
   // External programs are slow and have no drawn features, so one short, quiet run is enough.
   const bool is_external = base.scenario.traits().runs_processes;

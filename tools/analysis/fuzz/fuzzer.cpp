@@ -198,7 +198,8 @@ class ScenarioDraw {
   void add_liveness_check() {
     const std::size_t nodes = main_nodes(scenario_).size();
     // If the protocol promises no service with these settings, only the user's own check remains.
-    if (spec_.min_healthy_nodes && spec_.min_healthy_nodes(scenario_.settings, nodes) > nodes) {
+    if (spec_.availability.min_healthy_nodes &&
+        spec_.availability.min_healthy_nodes(scenario_.settings, nodes) > nodes) {
       std::erase_if(scenario_.checks, [](auto& check) {
         return check.kind == Check::Kind::progress && check.location.file.empty();
       });
@@ -219,7 +220,7 @@ class ScenarioDraw {
   }
 
   const protocols::CommandSpec& spec_of(const protocols::FuzzCommand& command) const {
-    return *std::ranges::find(spec_.commands, command.name, &protocols::CommandSpec::name);
+    return *std::ranges::find(spec_.admin.commands, command.name, &protocols::CommandSpec::name);
   }
 
   Step draw_command(const Chooser& choose, const protocols::FuzzCommand& command) {
@@ -294,7 +295,7 @@ class ScenarioDraw {
   // Returns those of the declared `names` that can occur in this run.
   std::vector<std::string> enabled(const std::vector<std::string>& names) const {
     std::vector<std::string> possible = names_enabled_by(spec_, scenario_.settings, names);
-    for (const protocols::ConditionalNames& conditional : spec_.conditional_names) {
+    for (const protocols::ConditionalNames& conditional : spec_.vocabulary.conditional_names) {
       if (!conditional.setting.empty() || scenario_.steps.empty()) continue;
       for (const std::string& name : conditional.names) {
         if (contains(names, name)) possible.push_back(name);
@@ -305,13 +306,14 @@ class ScenarioDraw {
 
   Vocabulary vocabulary() const {
     Vocabulary names = base_.observed;
-    if (!spec_.messages.empty()) names.messages = enabled(spec_.messages);
+    if (!spec_.vocabulary.messages.empty()) names.messages = enabled(spec_.vocabulary.messages);
     if (is_external_) return names;  // Most programs reach none of the declared failpoints.
-    if (!spec_.failpoints.empty()) names.failpoints = enabled(spec_.failpoints);
-    if (spec_.roles) names.roles = *spec_.roles;
+    if (!spec_.vocabulary.failpoints.empty())
+      names.failpoints = enabled(spec_.vocabulary.failpoints);
+    if (spec_.vocabulary.roles) names.roles = *spec_.vocabulary.roles;
     // An unqualified role may select only the roles of the nodes themselves.
-    if (spec_.components && contains(names.roles, "leader")) {
-      for (const std::string& component : spec_.components(scenario_.settings)) {
+    if (spec_.vocabulary.components && contains(names.roles, "leader")) {
+      for (const std::string& component : spec_.vocabulary.components(scenario_.settings)) {
         names.roles.push_back(component + ".leader");
       }
     }

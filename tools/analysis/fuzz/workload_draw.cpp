@@ -33,7 +33,7 @@ void draw_mix(const Chooser& choose, const FuzzTemplate& base,
   int total = 0;
   for (const MixSpec& part : row.mix) {
     const std::string name(part.name);
-    if (contains(base.spec->unsupported_functions, name)) continue;
+    if (contains(base.spec->clients.unsupported_functions, name)) continue;
     if (adds_operations ? contains(left_out, name) : mix[name] == 0) continue;
     // The first two are the essential operations, such as read and write.
     const auto weight = weights.size() < 2 ? choose.number(name, {1, 2, 2, 5, 12})

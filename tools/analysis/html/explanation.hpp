@@ -1,7 +1,7 @@
 #pragma once
 // Reduces a failed run to the few events that explain the failure. The selection is a heuristic
 // that knows no protocol. It uses the checker's witness, the faults, role changes, the causes of
-// trace events, and the state that nodes publish through `ProtocolSpec::watch_states`.
+// trace events, and the state that nodes publish through `ProtocolSpec::diagrams.watch_states`.
 
 #include <cstddef>
 #include <cstdint>

@@ -347,7 +347,7 @@ std::string SpaceTime::data(const Scenario& scenario, const protocols::ProtocolS
     usual = std::max(usual, usual_latency(pair.latency));
   }
   out["usual"] = usual.count();
-  out["roles"] = spec.roles.value_or(std::vector<std::string>());
+  out["roles"] = spec.vocabulary.roles.value_or(std::vector<std::string>());
   out["lanes"] = Json::array();
   for (std::size_t i = 0; i < result.node_names.size(); ++i) {
     const Before before = i < before_.size() ? before_[i] : Before{};

@@ -22,8 +22,8 @@ class Draw {
        std::uint64_t number)
       : world_(world),
         spec_(spec),
-        messages_(names_enabled_by(spec, world.settings, spec.messages)),
-        failpoints_(names_enabled_by(spec, world.settings, spec.failpoints)),
+        messages_(names_enabled_by(spec, world.settings, spec.vocabulary.messages)),
+        failpoints_(names_enabled_by(spec, world.settings, spec.vocabulary.failpoints)),
         pool_(pool),
         decisions_(number) {}
 
@@ -104,9 +104,9 @@ class Draw {
     return sim::Target::of_node("c" + std::to_string(which - nodes + 1));
   }
   sim::Target target() {
-    const bool has_roles = spec_.roles && !spec_.roles->empty();
+    const bool has_roles = spec_.vocabulary.roles && !spec_.vocabulary.roles->empty();
     if (!has_roles || below(2) == 0) return sim::Target::of_node(node());
-    return sim::Target::of_role((*spec_.roles)[below(spec_.roles->size())]);
+    return sim::Target::of_role((*spec_.vocabulary.roles)[below(spec_.vocabulary.roles->size())]);
   }
   sim::MessageTarget message_target() {
     sim::MessageTarget message_target;

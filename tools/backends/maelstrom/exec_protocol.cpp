@@ -204,32 +204,32 @@ bool has_reported_properties(const protocols::Settings& settings) {
 protocols::ProtocolSpec exec_protocol() {
   protocols::ProtocolSpec spec;
   spec.name = kExec;
-  spec.needs_node_per_client = true;
+  spec.clients.needs_node_per_client = true;
   spec.about = find_backend(kExec)->about;
   for (const ExecWorkload& workload : exec_workloads()) {
     const bool is_known =
         // one workload can have two Maelstrom names
         find_exec_workload(workload.name) != &workload;
-    if (!is_known) spec.workloads.emplace_back(workload.name);
+    if (!is_known) spec.clients.workloads.emplace_back(workload.name);
   }
-  spec.unsupported_functions = {"delete"};
-  spec.accepts_text_values = true;
-  spec.failpoints = {std::string(sim::process::kBeforeSync.text),
-                     std::string(sim::process::kAfterSync.text)};
-  spec.role_number = "term";
-  spec.watch_states = watch_reported_states;
+  spec.clients.unsupported_functions = {"delete"};
+  spec.clients.accepts_text_values = true;
+  spec.vocabulary.failpoints = {std::string(sim::process::kBeforeSync.text),
+                                std::string(sim::process::kAfterSync.text)};
+  spec.vocabulary.role_number = "term";
+  spec.diagrams.watch_states = watch_reported_states;
   spec.settings = protocols::setting_specs(exec_settings);
-  spec.min_healthy_nodes = [](const protocols::Settings& settings, std::size_t nodes) {
+  spec.availability.min_healthy_nodes = [](const protocols::Settings& settings, std::size_t nodes) {
     const bool is_consensus =
         has_reported_properties(settings) && settings.at(kPropertiesSetting) != "shards";
     return is_consensus ? nodes / 2 + 1 : nodes;
   };
-  spec.leader_condition = [](const protocols::Settings&) {
+  spec.availability.leader_condition = [](const protocols::Settings&) {
     return protocols::LeaderCondition{{"leader", "candidate"}};
   };
-  spec.commands = {operator_request_spec()};
-  spec.run_command = [](const protocols::Cluster& cluster, sim::Node& admin,
-                        const protocols::Command& command) {
+  spec.admin.commands = {operator_request_spec()};
+  spec.admin.run_command = [](const protocols::Cluster& cluster, sim::Node& admin,
+                              const protocols::Command& command) {
     return run_operator_request(admin, command, ++ExecState::of(cluster)->operator_requests);
   };
   spec.boot = boot_exec;

@@ -183,15 +183,16 @@ class DeploymentProperties final : public protocols::Properties {
 protocols::ProtocolSpec deployment_protocol() {
   protocols::ProtocolSpec spec;
   spec.name = kDeployment;
-  spec.needs_node_per_client = true;
+  spec.clients.needs_node_per_client = true;
   spec.about = find_backend(kDeployment)->about;
-  spec.workloads = {"register", "set",  "counter",     "queue",       "log",     "unique-ids",
-                    "lock",     "bank", "list-append", "rw-register", "commands"};
-  spec.accepts_text_values = true;
-  spec.messages = sim::segment_type_names();
-  spec.failpoints = {std::string(sim::process::kBeforeSync.text),
-                     std::string(sim::process::kAfterSync.text)};
-  spec.roles.emplace();
+  spec.clients.workloads = {"register",    "set",         "counter", "queue",
+                            "log",         "unique-ids",  "lock",    "bank",
+                            "list-append", "rw-register", "commands"};
+  spec.clients.accepts_text_values = true;
+  spec.vocabulary.messages = sim::segment_type_names();
+  spec.vocabulary.failpoints = {std::string(sim::process::kBeforeSync.text),
+                                std::string(sim::process::kAfterSync.text)};
+  spec.vocabulary.roles.emplace();
   spec.needs_fifo = true;
   spec.boot = [](const protocols::Cluster& cluster, sim::NodeId) {
     return sim::runs<Server>(DeploymentState::of(cluster), cluster.version);

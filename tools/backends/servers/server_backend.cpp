@@ -131,8 +131,9 @@ class ServerBackend final : public NodeBackend {
   void declare_names(ParseContext& context) {
     const DeclaredNames names = declared_names();
     parsed_spec_ = *spec_;
-    parsed_spec_.roles = names.roles;
-    for (const std::string& name : names.failpoints) add_new_name(parsed_spec_.failpoints, name);
+    parsed_spec_.vocabulary.roles = names.roles;
+    for (const std::string& name : names.failpoints)
+      add_new_name(parsed_spec_.vocabulary.failpoints, name);
     context.spec = &parsed_spec_;
     std::vector<std::string> versions;
     for (const NodeGroup& group : deployment_.groups) {

@@ -257,7 +257,7 @@ void read_service_graph(ParseContext& context, const Fields& fields) {
   if (!fields.require("services", kGraphExample) || fields.reject_both("nodes", "services")) return;
   context.spec = protocols::find_protocol(context.specs, "services");
   for (const protocols::ProtocolEntry& entry : context.specs) {  // A user's copy takes precedence.
-    if (entry.spec != nullptr && contains(entry.spec->workloads, kRequestWorkload))
+    if (entry.spec != nullptr && contains(entry.spec->clients.workloads, kRequestWorkload))
       context.spec = entry.spec;
   }
   if (context.spec == nullptr) {

@@ -62,7 +62,7 @@ ClientResponse refusal(const std::string& reason) {
 ClientResponse command_response(const Args& tokens, const protocols::ProtocolSpec& spec,
                                 runtime::RemoteClient& client) {
   Args usages;
-  for (const protocols::CommandSpec& known : spec.commands) {
+  for (const protocols::CommandSpec& known : spec.admin.commands) {
     if (!known.is_remote) continue;
     usages.push_back("operator " + known.name);
     for (const protocols::CommandArgSpec& arg : known.args) usages.back() += " <" + arg.name + '>';
@@ -94,9 +94,9 @@ ClientResponse operation_response(const std::string& request, const ValidatedSce
     return refusal("not a request of the " + std::string(workload.name) + " workload, which has " +
                    std::string(workload.records) + "; see the examples in --help");
   }
-  if (std::ranges::count(spec.unsupported_functions, function) != 0)
+  if (std::ranges::count(spec.clients.unsupported_functions, function) != 0)
     return refusal(spec.name + " does not support " + function);
-  if (operation->has_text_values() && !spec.accepts_text_values)
+  if (operation->has_text_values() && !spec.clients.accepts_text_values)
     return refusal(spec.name + " supports only integer values");
   const protocols::Outcome outcome = client.perform(*operation);
   return {outcome.type, response_line(*operation, outcome, /*explains_refusal=*/true)};

@@ -23,7 +23,7 @@ class Excerpt {
     options.on_event = [this](std::uint64_t index, const sim::TraceEvent& happened,
                               sim::NodeNames names) { look(index, happened, names); };
     options.on_world = [this, &run](sim::World* world) {
-      if (world != nullptr && run.spec.watch_states) listen(run.spec, *world);
+      if (world != nullptr && run.spec.diagrams.watch_states) listen(run.spec, *world);
     };
     run_guarded(run.scenario, run.spec, options);
   }
@@ -45,7 +45,7 @@ class Excerpt {
   // State changes are reported immediately, whereas events are observed later in batches. The
   // trace's own event count therefore decides which changes to include.
   void listen(const protocols::ProtocolSpec& spec, sim::World& world) {
-    spec.watch_states(world, [this, &world](const sim::Node& node, const auto& rows) {
+    spec.diagrams.watch_states(world, [this, &world](const sim::Node& node, const auto& rows) {
       if (world.trace().count() < event_) standings_.set_state(node, rows);
     });
   }

@@ -22,13 +22,15 @@ ListEntry settings_of(const protocols::ProtocolSpec& spec) {
 // Appends the operator commands, messages, failpoints and roles that script steps and
 // event-triggered faults can refer to.
 void add_script_names(const protocols::ProtocolSpec& spec, ListEntry& entry) {
-  for (const protocols::CommandSpec& command : spec.commands) {
+  for (const protocols::CommandSpec& command : spec.admin.commands) {
     entry.parts.push_back({"operator: " + command.name, command.about});
   }
-  if (!spec.messages.empty()) entry.parts.push_back({"messages", comma_list(spec.messages)});
-  if (!spec.failpoints.empty()) entry.parts.push_back({"failpoints", comma_list(spec.failpoints)});
-  if (spec.roles && !spec.roles->empty()) {
-    entry.parts.push_back({"roles", comma_list(*spec.roles)});
+  if (!spec.vocabulary.messages.empty())
+    entry.parts.push_back({"messages", comma_list(spec.vocabulary.messages)});
+  if (!spec.vocabulary.failpoints.empty())
+    entry.parts.push_back({"failpoints", comma_list(spec.vocabulary.failpoints)});
+  if (spec.vocabulary.roles && !spec.vocabulary.roles->empty()) {
+    entry.parts.push_back({"roles", comma_list(*spec.vocabulary.roles)});
   }
 }
 
@@ -45,10 +47,10 @@ void add_structure(const protocols::ProtocolSpec& spec, ListEntry& entry) {
     }
     entry.parts.push_back(std::move(groups));
   }
-  if (!spec.components) return;
+  if (!spec.vocabulary.components) return;
   protocols::Settings defaults;
   for (const protocols::SettingSpec& row : spec.settings) defaults[row.name] = row.default_value;
-  const std::vector<std::string> components = spec.components(defaults);
+  const std::vector<std::string> components = spec.vocabulary.components(defaults);
   if (!components.empty()) entry.parts.push_back({"components", comma_list(components)});
 }
 
@@ -60,12 +62,13 @@ ListEntry protocol_details(const protocols::ProtocolSpec& spec) {
     entry.parts.push_back({variant.name, variant.about});
   }
   if (!spec.settings.empty()) entry.parts.push_back(settings_of(spec));
-  if (spec.min_healthy_nodes) {
+  if (spec.availability.min_healthy_nodes) {
     constexpr std::size_t kNodes = 5;
     entry.parts.push_back(
-        {"promises", "to serve while " + std::to_string(spec.min_healthy_nodes({}, kNodes)) +
-                         " of " + std::to_string(kNodes) + " nodes are healthy" +
-                         (spec.leader_condition ? ", unless a leader has a gray failure" : "")});
+        {"promises",
+         "to serve while " + std::to_string(spec.availability.min_healthy_nodes({}, kNodes)) +
+             " of " + std::to_string(kNodes) + " nodes are healthy" +
+             (spec.availability.leader_condition ? ", unless a leader has a gray failure" : "")});
   }
   add_structure(spec, entry);
   add_script_names(spec, entry);

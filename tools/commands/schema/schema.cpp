@@ -70,7 +70,7 @@ ValueType program_constraints(const protocols::ProtocolSpec& spec) {
 
 ValueType workload_constraints(const protocols::ProtocolSpec& spec) {
   std::vector<WorkloadSpec> served;
-  for (const std::string& name : spec.workloads) {
+  for (const std::string& name : spec.clients.workloads) {
     if (const WorkloadSpec* workload = find_workload(name)) served.push_back(*workload);
   }
   const ValueType kinds = types::open_map({{"kind", types::choice_among(served)}});
@@ -81,8 +81,8 @@ ValueType workload_constraints(const protocols::ProtocolSpec& spec) {
 
 ValueType step_constraints(const protocols::ProtocolSpec& spec) {
   std::vector<ValueType> parts = {
-      types::open_map({{"operator", types::choice_among(spec.commands)}})};
-  for (const protocols::CommandSpec& command : spec.commands) {
+      types::open_map({{"operator", types::choice_among(spec.admin.commands)}})};
+  for (const protocols::CommandSpec& command : spec.admin.commands) {
     if (command.args.empty()) continue;  // its arguments are not validated
     parts.push_back(types::when(types::having("operator", types::choice({command.name})),
                                 types::map(ScenarioKeys::command(command))));

@@ -26,8 +26,8 @@ class FrameRecorder {
       : spec_(spec), begin_(begin) {}
 
   void observe(sim::World& world) {
-    if (spec_.watch_states) {
-      spec_.watch_states(world, [this, &world](const sim::Node& node, auto rows) {
+    if (spec_.diagrams.watch_states) {
+      spec_.diagrams.watch_states(world, [this, &world](const sim::Node& node, auto rows) {
         change(world.now(), node.id(), "rows:" + node.component_name(), std::move(rows));
       });
     }
@@ -92,7 +92,7 @@ class FrameRecorder {
     std::string text(sim::unqualified(event.label));
     const std::string component =
         event.label.substr(0, std::max(event.label.size() - text.size(), 1UL) - 1);
-    if (!spec_.role_number.empty()) text += ' ' + std::to_string(event.detail);
+    if (!spec_.vocabulary.role_number.empty()) text += ' ' + std::to_string(event.detail);
     change(event.time, event.node, "role:" + component, text);
   }
 

@@ -57,7 +57,7 @@ Json example_operations(const ValidatedScenario& validated) {
   for (const protocols::FunctionSpec& function : protocols::function_table()) {
     const std::string name(function.name);
     if (std::ranges::count(workload.functions, function.function) == 0 ||
-        std::ranges::count(validated.spec->unsupported_functions, name) != 0)
+        std::ranges::count(validated.spec->clients.unsupported_functions, name) != 0)
       continue;
     constexpr const char* kArguments[] = {" x", " x = $", " x 1 -> $", " x $"};
     examples.push_back(name + kArguments[static_cast<std::size_t>(function.syntax)]);

@@ -71,14 +71,14 @@ std::vector<NodesNeeded> nodes_needed_by(const protocols::ProtocolSpec& spec,
         {kind, nodes, minimum ? minimum(cluster.settings, nodes.size()) : nodes.size()});
   };
   add(spec.groups.size() > 1 ? spec.groups.front().name : "", cluster.nodes,
-      spec.min_healthy_nodes);
+      spec.availability.min_healthy_nodes);
   for (std::size_t i = 1; i < spec.groups.size(); ++i) {
     const protocols::NodeGroupSpec& kind = spec.groups[i];
     add(kind.name, cluster.group(kind.name), kind.min_healthy_nodes);
   }
   if (!spec.groups.empty()) return needed;
   for (const auto& [kind, nodes] : cluster.groups) {  // groups that the scenario declares
-    if (nodes != cluster.nodes) add(kind, nodes, spec.min_healthy_nodes);
+    if (nodes != cluster.nodes) add(kind, nodes, spec.availability.min_healthy_nodes);
   }
   return needed;
 }

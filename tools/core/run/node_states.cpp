@@ -76,8 +76,8 @@ std::vector<std::string> node_statuses_at(sim::Time instant, const Scenario& sce
   };
   until.on_world = [&, others = options.on_world](sim::World* made) {
     world = made;
-    if (made != nullptr && spec.watch_states) {
-      spec.watch_states(
+    if (made != nullptr && spec.diagrams.watch_states) {
+      spec.diagrams.watch_states(
           *made, [&](const sim::Node& node, const auto& rows) { statuses.set_state(node, rows); });
     }
     if (others) others(made);

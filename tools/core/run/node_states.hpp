@@ -25,7 +25,7 @@ std::string row_name(const sim::Node& node, const protocols::StateRow& row);
 class NodeStatusTracker {
  public:
   explicit NodeStatusTracker(const protocols::ProtocolSpec& spec)
-      : role_number_(spec.role_number) {}
+      : role_number_(spec.vocabulary.role_number) {}
 
   void add(const sim::TraceEvent& event, sim::NodeNames names);
   /// Records the current state of a node or component.

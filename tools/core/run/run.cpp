@@ -38,14 +38,15 @@ class OngoingRun::Run {
   Run(const Scenario& scenario, const protocols::ProtocolSpec& spec, const RunOptions& options)
       : scenario_(scenario),
         options_(options),
-        role_number_(spec.role_number),
+        role_number_(spec.vocabulary.role_number),
         world_(world_options(scenario, options)),
         storm_detector_(world_, scenario),
         cluster_{world_, {}, scenario.variant, {}} {
     if (options.list_decisions) world_.decisions().start_recording();
     versions_ = add_nodes(scenario, spec, cluster_);
     nodes_needed_ = nodes_needed_by(spec, cluster_);
-    if (spec.leader_condition) leader_condition_ = spec.leader_condition(cluster_.settings);
+    if (spec.availability.leader_condition)
+      leader_condition_ = spec.availability.leader_condition(cluster_.settings);
     if (spec.add_auxiliary_nodes) spec.add_auxiliary_nodes(cluster_);
     if (measures_cost(scenario)) metered_nodes_ = world_.node_count();
     if (spec.properties) properties_ = spec.properties(cluster_);

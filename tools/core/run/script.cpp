@@ -348,7 +348,7 @@ void Script::run_command(const Step& step) {
   }
   is_command_running_ = true;
   admin_->spawn("operator", [this, &step] {
-    error_message_ = spec_.run_command(cluster_, *admin_, step.command);
+    error_message_ = spec_.admin.run_command(cluster_, *admin_, step.command);
     is_command_running_ = false;
     if (!error_message_.empty() && !is_command_awaited(step)) {
       break_run(step, error_message_);

@@ -205,9 +205,9 @@ Outcome WorkloadDriver::perform(Process& process, Operation requested) {
   sim::require(!process.busy, "a process runs one operation at a time");
   const RequestContext context{*process.machine, process.index, process.request_count};
   const Operation operation = generator_->with_client_state(context, std::move(requested));
-  sim::require(spec_.accepts_text_values || !operation.has_text_values(),
+  sim::require(spec_.clients.accepts_text_values || !operation.has_text_values(),
                "the workload passes a value that is not an integer: support it in the client, and "
-               "set ProtocolSpec::accepts_text_values");
+               "set ProtocolSpec::clients.accepts_text_values");
   ++operations_;
   process.busy = true;
   process.began_before_healing = !is_backing_off_;

@@ -107,7 +107,7 @@ void read_arrivals(ParseContext& context, const Value& workload_value) {
   const std::size_t errors = document.error_count();
   const Fields fields(document, *value, "\"arrivals\"", ScenarioKeys::arrivals());
   Arrivals& arrivals = context.scenario.workload.arrivals.emplace();
-  arrivals.is_one_per_node = context.spec != nullptr && context.spec->needs_node_per_client;
+  arrivals.is_one_per_node = context.spec != nullptr && context.spec->clients.needs_node_per_client;
   if (!fields.is_map() || fields.reject_both("rate", "profile")) return;
   if (const Value* rate = fields.find("rate")) {
     arrivals.profile.push_back({{}, read_arrival_rate(document, *rate)});

@@ -280,7 +280,7 @@ void read_checks(ParseContext& context, const Value& value) {
 
 std::string default_checker(const ParseContext& context) {
   const std::string& kind = context.scenario.workload.kind;
-  if (context.spec->checkers.contains(kind)) return context.spec->checkers.at(kind);
+  if (context.spec->clients.checkers.contains(kind)) return context.spec->clients.checkers.at(kind);
   const auto fitting = find_workload(kind)->checkers;
   return fitting.empty() ? "" : std::string(fitting.front());
 }

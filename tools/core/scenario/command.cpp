@@ -16,7 +16,7 @@ using Strings = std::vector<std::string>;
 // Returns the command's descriptor, or null after reporting that the protocol has no such command.
 const CommandSpec* find_row(ParseContext& context, const Value& name) {
   Strings commands;
-  for (const CommandSpec& row : context.spec->commands) {
+  for (const CommandSpec& row : context.spec->admin.commands) {
     commands.push_back(row.name);
     if (row.name == name.text) return &row;
   }

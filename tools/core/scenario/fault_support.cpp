@@ -10,7 +10,8 @@ namespace {
 // Returns false if the protocol implements no Byzantine behavior, and then reports an error at
 // `location`, unless that is null.
 bool accept_byzantine_fault(ParseContext& context, const YamlLocation* location) {
-  if (context.spec == nullptr || contains(context.spec->failpoints, sim::kMisbehaving)) return true;
+  if (context.spec == nullptr || contains(context.spec->vocabulary.failpoints, sim::kMisbehaving))
+    return true;
   if (location == nullptr) return false;
   context.document.error(
       codes::kNoChange, *location,

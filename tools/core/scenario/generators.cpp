@@ -97,7 +97,7 @@ bool read_generator_targets(ParseContext& context, const Value& value, sim::Rand
 void add_protocol_names(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                         sim::RandomFaults& generator) {
   const protocols::Settings settings = settings_with_optional_features(scenario, spec);
-  generator.messages = names_enabled_by(spec, settings, spec.messages);
+  generator.messages = names_enabled_by(spec, settings, spec.vocabulary.messages);
   if (generator.uses_triggers) generator.triggers = triggers_of(spec, settings);
 }
 
@@ -185,7 +185,7 @@ void read_each(ParseContext& context, const Value& item, std::size_t position) {
   if (!kinds || !times || !pairs || !lasts || context.spec == nullptr) return;
   const Strings failpoints = names_enabled_by(
       *context.spec, settings_with_optional_features(context.scenario, *context.spec),
-      context.spec->failpoints);
+      context.spec->vocabulary.failpoints);
   if (failpoints.empty()) {
     document.error(codes::kNoSuchFailpoint, item.location,
                    context.spec->name + " has no failpoints",

@@ -61,7 +61,7 @@ void read_nodes(ParseContext& context, const Fields& fields) {
   context.backend->read_nodes(context, fields);
   // A protocol that serves requests has an example graph, which replaces the section `services`.
   if (context.spec != nullptr && fields.find("nodes") != nullptr &&
-      contains(context.spec->workloads, kRequestWorkload)) {
+      contains(context.spec->clients.workloads, kRequestWorkload)) {
     context.backend = make_service_graph_backend(context.spec);
   }
   context.scenario.backend = context.backend;

@@ -84,8 +84,8 @@ std::string latency_check_text(const Check& check) {
 
 std::vector<Check> read_amplification_check(ParseContext& context, const Fields& fields,
                                             Check check) {
-  const bool has_messages = context.spec != nullptr && !context.spec->messages.empty();
-  const std::string example = has_messages ? context.spec->messages.front() : "all";
+  const bool has_messages = context.spec != nullptr && !context.spec->vocabulary.messages.empty();
+  const std::string example = has_messages ? context.spec->vocabulary.messages.front() : "all";
   if (const Value* message = fields.require("message", "message: " + example)) {
     check.load.message = read_message_type(context, *message).value_or("");
   }

@@ -45,15 +45,15 @@ Diagnostic& report_no_such_node(ParseContext& context, const YamlLocation& locat
 }
 
 std::vector<std::string> components_of(const ParseContext& context) {
-  if (context.spec == nullptr || !context.spec->components) return {};
+  if (context.spec == nullptr || !context.spec->vocabulary.components) return {};
   const Scenario& scenario = context.scenario;
-  std::vector<std::string> all = context.spec->components(scenario.settings);
+  std::vector<std::string> all = context.spec->vocabulary.components(scenario.settings);
   // A component must exist in every run, or a name that it qualifies would silently match nothing.
   for (const auto& [setting, values] : scenario.randomized_settings) {
     protocols::Settings settings = scenario.settings;
     for (const std::string& value : values) {
       settings[setting] = value;
-      const std::vector<std::string> declared = context.spec->components(settings);
+      const std::vector<std::string> declared = context.spec->vocabulary.components(settings);
       std::erase_if(all, [&](const std::string& name) { return !contains(declared, name); });
     }
   }
@@ -98,7 +98,7 @@ bool contains(const std::vector<std::string>& tokens, const std::string& token) 
 
 std::optional<std::string> read_message_type(ParseContext& context, const Value& value) {
   std::vector<std::string> types;
-  if (context.spec != nullptr) types = context.spec->messages;
+  if (context.spec != nullptr) types = context.spec->vocabulary.messages;
   if (!types.empty()) types.emplace_back("all");
   return read_declared_name(context, value, codes::kNoSuchMessage, "message", types);
 }
@@ -106,7 +106,7 @@ std::optional<std::string> read_message_type(ParseContext& context, const Value&
 std::optional<std::string> read_failpoint(ParseContext& context, const Value& value) {
   return read_declared_name(
       context, value, codes::kNoSuchFailpoint, "failpoint",
-      context.spec == nullptr ? std::vector<std::string>{} : context.spec->failpoints);
+      context.spec == nullptr ? std::vector<std::string>{} : context.spec->vocabulary.failpoints);
 }
 
 std::vector<std::string> ParseContext::client_names() const {
@@ -188,14 +188,14 @@ std::optional<std::vector<std::string>> read_node_names(ParseContext& context, c
 }
 
 std::vector<std::string> roles_of(const ParseContext& context) {
-  return context.spec != nullptr && context.spec->roles ? *context.spec->roles
-                                                        : common_role_names();
+  return context.spec != nullptr && context.spec->vocabulary.roles ? *context.spec->vocabulary.roles
+                                                                   : common_role_names();
 }
 
 std::optional<std::string> read_role(ParseContext& context, const Value& value) {
   const auto name = read_name(context.document, value, "a role");
-  if (!name || context.spec == nullptr || !context.spec->roles) return name;
-  const std::vector<std::string>& roles = *context.spec->roles;
+  if (!name || context.spec == nullptr || !context.spec->vocabulary.roles) return name;
+  const std::vector<std::string>& roles = *context.spec->vocabulary.roles;
   if (is_declared(context, roles, *name)) return name;
   report_unknown(context.document, codes::kNoSuchRole, value.location,
                  context.spec->name + " has no role", *name, roles,

@@ -52,8 +52,8 @@ bool has_check(const Scenario& scenario, Check::Kind kind) {
 bool changes_client_data(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                          const protocols::Command& command) {
   const auto declared =
-      std::ranges::find(spec.commands, command.name, &protocols::CommandSpec::name);
-  if (declared == spec.commands.end() || !declared->changes_data) return false;
+      std::ranges::find(spec.admin.commands, command.name, &protocols::CommandSpec::name);
+  if (declared == spec.admin.commands.end() || !declared->changes_data) return false;
   const auto key = command.args.find("key");
   return key == command.args.end() || may_be_client_key(scenario, key->second);
 }

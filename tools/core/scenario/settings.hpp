@@ -7,7 +7,7 @@ namespace ordeal::tools {
 
 /// Returns the scenario's settings, using a non-default value wherever a random choice or a
 /// software version can supply one. The result determines which rare messages and failpoints can
-/// occur (`ProtocolSpec::conditional_names`).
+/// occur (`ProtocolSpec::vocabulary.conditional_names`).
 protocols::Settings settings_with_optional_features(const Scenario& scenario,
                                                     const protocols::ProtocolSpec& spec);
 

@@ -124,20 +124,20 @@ class StepReader {
     const std::string token =
         is_transaction ? "transaction" : std::string(protocols::function_spec(operation).name);
     const bool is_supported =
-        std::ranges::any_of(context_.spec->workloads, [&](const std::string& workload) {
+        std::ranges::any_of(context_.spec->clients.workloads, [&](const std::string& workload) {
           const WorkloadSpec* row = find_workload(workload);
           return row != nullptr &&
                  (is_transaction ? !row->parts.empty() : issues_operation(*row, operation));
         });
-    if (is_supported && !contains(context_.spec->unsupported_functions, token)) return true;
+    if (is_supported && !contains(context_.spec->clients.unsupported_functions, token)) return true;
     const Workload& chosen = context_.scenario.workload;
     if (chosen.kind == kRequestWorkload && chosen.mix.contains(token)) return true;
     document_.error(
         codes::kUnsupportedOperation, value.location,
         context_.spec->name + " serves no " + token + ": none of its workloads uses that operation",
-        context_.spec->workloads.empty()
+        context_.spec->clients.workloads.empty()
             ? "it has no clients"
-            : "it serves the workloads " + comma_list(context_.spec->workloads));
+            : "it serves the workloads " + comma_list(context_.spec->clients.workloads));
     return false;
   }
 

@@ -21,11 +21,11 @@ void report_integer_protocol(ParseContext& context, const Value& value, const st
                          "the client of " + context.spec->name + " supports only integer values",
                          fix +
                              "; a protocol whose client supports other values declares it with "
-                             "ProtocolSpec::accepts_text_values");
+                             "ProtocolSpec::clients.accepts_text_values");
 }
 
 void check_step_values(ParseContext& context, const Step& step, const Value& item) {
-  const bool is_accepted = context.spec->accepts_text_values;
+  const bool is_accepted = context.spec->clients.accepts_text_values;
   if (!is_accepted && expects_text(step.result)) {
     report_integer_protocol(context, *item.find("result"), "expect an integer, without quotes");
   }
@@ -53,7 +53,8 @@ void check_text_values(ParseContext& context) {
   if (context.spec == nullptr || context.document.error_count() != 0) return;
   const Value& root = context.document.root();
   const Scenario& scenario = context.scenario;
-  if (scenario.workload.values == Workload::Values::text && !context.spec->accepts_text_values) {
+  if (scenario.workload.values == Workload::Values::text &&
+      !context.spec->clients.accepts_text_values) {
     report_integer_protocol(context, *root.find("workload")->find("values"), "remove \"values\"");
   }
   for (std::size_t i = 0; i < scenario.steps.size(); ++i) {

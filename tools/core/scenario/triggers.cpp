@@ -76,9 +76,10 @@ std::vector<sim::Trigger> triggers_of(const protocols::ProtocolSpec& spec,
   const auto add = [&](Kind kind, const std::vector<std::string>& names) {
     for (const std::string& name : names) triggers.push_back({kind, name, "", 1});
   };
-  const std::vector<std::string> messages = names_enabled_by(spec, settings, spec.messages);
-  add(Kind::failpoint, names_enabled_by(spec, settings, spec.failpoints));
-  if (spec.roles) add(Kind::role, *spec.roles);
+  const std::vector<std::string> messages =
+      names_enabled_by(spec, settings, spec.vocabulary.messages);
+  add(Kind::failpoint, names_enabled_by(spec, settings, spec.vocabulary.failpoints));
+  if (spec.vocabulary.roles) add(Kind::role, *spec.vocabulary.roles);
   add(Kind::sent, messages);
   add(Kind::delivered, messages);
   return triggers;

@@ -16,7 +16,7 @@ using Strings = std::vector<std::string>;
 
 bool is_unserved(const ParseContext& context, const std::string& part) {
   if (context.spec == nullptr) return false;
-  const Strings& unsupported = context.spec->unsupported_functions;
+  const Strings& unsupported = context.spec->clients.unsupported_functions;
   return std::find(unsupported.begin(), unsupported.end(), part) != unsupported.end();
 }
 
@@ -115,7 +115,7 @@ void check_kind(ParseContext& context, const Fields& fields, const WorkloadSpec&
     return;
   }
   if (context.spec == nullptr) return;
-  const Strings& served = context.spec->workloads;
+  const Strings& served = context.spec->clients.workloads;
   if (std::find(served.begin(), served.end(), row.name) != served.end()) return;
   context.document.error(
       codes::kUnsupportedOperation, kind != nullptr ? kind->location : fields.location_of("kind"),
@@ -127,8 +127,8 @@ void check_kind(ParseContext& context, const Fields& fields, const WorkloadSpec&
 }  // namespace
 
 void default_workload(ParseContext& context) {
-  if (context.spec == nullptr || context.spec->workloads.empty()) return;
-  const WorkloadSpec* row = find_workload(context.spec->workloads.front());
+  if (context.spec == nullptr || context.spec->clients.workloads.empty()) return;
+  const WorkloadSpec* row = find_workload(context.spec->clients.workloads.front());
   sim::require(row != nullptr, "a protocol's workloads must be registered");
   context.scenario.workload = make_default_workload(context, *row);
 }
@@ -139,7 +139,7 @@ void choose_workload_for_steps(ParseContext& context) {
   if (is_given || context.spec == nullptr || context.document.error_count() != 0) return;
   const Workload first = context.scenario.workload;
   const bool has_text = has_text_values(context.scenario);
-  for (const std::string& kind : context.spec->workloads) {
+  for (const std::string& kind : context.spec->clients.workloads) {
     Workload& workload = context.scenario.workload;
     const WorkloadSpec& row = *find_workload(kind);
     const bool is_supported = std::ranges::all_of(context.scenario.steps, [&](const Step& step) {

@@ -37,7 +37,7 @@ struct ValidatedScenario {
   /// Returns the failpoints that the scenario's nodes can reach without an operator command.
   std::vector<std::string> failpoints() const {
     return names_enabled_by(*spec, settings_with_optional_features(scenario, *spec),
-                            spec->failpoints);
+                            spec->vocabulary.failpoints);
   }
 };
 

@@ -34,7 +34,7 @@ struct Arrivals {
   std::vector<Burst> bursts;
   /// The limit on outstanding operations, if the scenario states one; see concurrency_of().
   std::optional<std::uint64_t> concurrency;
-  bool is_one_per_node = false;  ///< see ProtocolSpec::needs_node_per_client
+  bool is_one_per_node = false;  ///< see ProtocolSpec::clients.needs_node_per_client
 
   bool operator==(const Arrivals&) const = default;
 };

@@ -69,8 +69,8 @@ TEST_CASE("deleted keys stay deleted under any faults") {
       while (cluster.world.now() < sim::Time{4s}) {
         admin.sleep(admin.draw("pause", sim::Distribution::uniform(50ms, 500ms)));
         const char* const keys[] = {"x", "y", "cart"};
-        kStore.run_command(cluster.inside(), admin,
-                           {"delete", {{"key", keys[admin.draw_below("key", 3)]}}});
+        kStore.admin.run_command(cluster.inside(), admin,
+                                 {"delete", {{"key", keys[admin.draw_below("key", 3)]}}});
       }
     });
     cluster.run_with_faults(many_faults(), read_write_or_add, 4s, 14s);

@@ -79,7 +79,8 @@ sim::Node& Cluster::machine(const std::string& name) {
 
 void Cluster::operate(const protocols::Command& command) {
   sim::Node& admin = machine("operator");
-  admin.spawn("operate", [this, &admin, command] { spec_.run_command(cluster_, admin, command); });
+  admin.spawn("operate",
+              [this, &admin, command] { spec_.admin.run_command(cluster_, admin, command); });
 }
 
 protocols::Outcome Cluster::perform(int process, const protocols::Operation& operation) {

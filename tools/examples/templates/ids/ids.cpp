@@ -142,7 +142,7 @@ int main(int argc, char** argv) {
                                               nullptr, {"Register", "NextId", "Number"});
   spec.variants = {{"keep_count", "a new leader continues from its own count"},
                    {"random_number", "the registry draws a shard's number in apply()"}};
-  spec.components = [](const Settings&) { return kComponents; };
+  spec.vocabulary.components = [](const Settings&) { return kComponents; };
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Server>(groups_of(cluster), cluster.variant);
   };

@@ -242,10 +242,10 @@ Outcome perform(const protocols::Request& request) {
 
 int main(int argc, char** argv) {
   auto spec = simple_protocol<Server>("libraft", "canonical/raft", {"register"}, perform);
-  spec.unsupported_functions = {"cas", "delete"};
-  spec.messages = protocols::handled_messages<Server>();
-  spec.roles = {"follower", "candidate", "leader"};
-  spec.role_number = "term";
+  spec.clients.unsupported_functions = {"cas", "delete"};
+  spec.vocabulary.messages = protocols::handled_messages<Server>();
+  spec.vocabulary.roles = {"follower", "candidate", "leader"};
+  spec.vocabulary.role_number = "term";
   spec.properties = protocols::log_properties;
   return tools::run_cli(argc, argv, {spec});
 }

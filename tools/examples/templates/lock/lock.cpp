@@ -73,6 +73,6 @@ Outcome perform(const protocols::Request& request) {
 int main(int argc, char** argv) {
   protocols::ProtocolSpec spec =
       protocols::simple_protocol<LockService>("lock", "locks with leases", {"lock"}, &perform);
-  spec.unsupported_functions = {"write"};
+  spec.clients.unsupported_functions = {"write"};
   return tools::run_cli(argc, argv, {spec});
 }

@@ -62,8 +62,9 @@ Outcome perform(const protocols::Request& request) {
 int main(int argc, char** argv) {
   protocols::ProtocolSpec keeper = protocols::simple_protocol<Keeper>(
       "keeper", "a register that one machine keeps", {"register"}, &perform);
-  keeper.unsupported_functions = {"cas", "delete"};
-  keeper.messages = protocols::handled_messages<Keeper>();  // Faults are triggered at these.
+  keeper.clients.unsupported_functions = {"cas", "delete"};
+  keeper.vocabulary.messages =
+      protocols::handled_messages<Keeper>();  // Faults are triggered at these.
 #ifdef SERVER_ONLY  // the production program; see CMakeLists.txt
   return protocols::runtime::server_main(argc, argv, keeper);
 #else

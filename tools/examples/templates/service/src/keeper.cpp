@@ -54,8 +54,8 @@ Outcome perform(rsm::ServiceClient& store, const Operation& operation) {
 
 int main(int argc, char** argv) {
   auto spec = consensus::service<Store>("keeper", "a key-value store", {"register"}, &perform);
-  spec.unsupported_functions = {"delete"};
-  spec.accepts_text_values = true;
+  spec.clients.unsupported_functions = {"delete"};
+  spec.clients.accepts_text_values = true;
 #ifdef SERVER_ONLY  // the production program; see CMakeLists.txt
   return protocols::runtime::server_main(argc, argv, spec);
 #else
