@@ -203,7 +203,7 @@ TEST_CASE("in CI, progress is printed as plain lines by default") {
     ordeal::tools::Invocation call(*ordeal::tools::find_command("run"), catalog, env);
     if (flag) call.set(ordeal::tools::flag::kProgress, {*flag});
     ordeal::tools::RunFlags flags;
-    CHECK(!read_run_flags(call, flags));
+    CHECK(read_run_flags(call, flags).ok());
     return flags.progress;
   };
   CHECK(mode({}, std::nullopt) == ProgressMode::automatic);

@@ -57,7 +57,7 @@ TEST_CASE("a byte-driven run is saved as a scenario that reproduces it") {
     cluster.run(bytes_of(3, answers));
     const std::uint64_t digest = cluster.result()->digest;
     CHECK(digest != run_of(kEverything, 3).digest);
-    CHECK(cluster.save(file) == "");
+    CHECK(cluster.save(file).ok());
     CHECK(run_of(file, 3).digest == digest);
     cluster.run(bytes_of(3, answers));
     CHECK(cluster.result()->digest == digest);

@@ -44,9 +44,9 @@ TEST_CASE("built-in faults are distinguished from shell commands") {
   CHECK(!tools::ServerFault::is_named_by("./pause:6379"));
   for (const char* word : {"pause:", "pause:x", "kill:0", "kill:1,", "cut:7000",
                            "cut:7000=", "cut:=7000", "pause:70000"}) {
-    std::string error;
-    const tools::ServerFault fault(word, error);
-    CHECK_MESSAGE(error.find("takes ports such as") != std::string::npos, word);
+    const auto fault = tools::ServerFault::create(word);
+    REQUIRE(!fault.ok());
+    CHECK_MESSAGE(fault.error().message.find("takes ports such as") != std::string::npos, word);
   }
 }
 
@@ -66,10 +66,10 @@ TEST_CASE("pause returns only when the server has stopped") {
     while (true) std::this_thread::yield();
   }
   ::close(listener);
-  std::string error;
-  tools::LocalServer found(ntohs(address.sin_port), error);
-  CHECK(error == "");
-  for (int round = 0; round < 20 && error.empty(); ++round) {
+  auto result = tools::LocalServer::find(ntohs(address.sin_port));
+  REQUIRE(result.ok());
+  tools::LocalServer found = *std::move(result);
+  for (int round = 0; round < 20; ++round) {
     found.pause();
     CHECK(tools::all_threads_are(server, "T"));
     found.resume();

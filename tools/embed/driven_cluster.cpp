@@ -69,8 +69,8 @@ std::string DrivenCluster::text() const {
   return run_report({Style{}, *scenario_, *result_, record, {}, {}, ""});
 }
 
-std::string DrivenCluster::save(const std::string& file) {
-  if (!result_) return problem_.empty() ? "there was no run yet" : problem_;
+Status DrivenCluster::save(const std::string& file) {
+  if (!result_) return Error{ExitCode::usage, problem_.empty() ? "there was no run yet" : problem_};
   RunOptions listing = options();
   listing.list_decisions = true;
   listing.part = RunPart::trace;

@@ -4,7 +4,8 @@
 // bytes. C++ programs with their own protocols can use it directly:
 //
 //   static ordeal::tools::DrivenCluster cluster("scenarios/crashes.yaml", {mailbox_spec()});
-//   if (cluster.run(bytes) == ordeal::tools::RunVerdict::violation) cluster.save("found.yaml");
+//   if (cluster.run(bytes) == ordeal::tools::RunVerdict::violation)
+//   (void)cluster.save("found.yaml");
 
 #include <cstdint>
 #include <optional>
@@ -16,6 +17,7 @@
 #include "sim/core/stack_pool.hpp"
 #include "tools/core/run/run.hpp"
 #include "tools/core/scenario/scenario.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
@@ -33,9 +35,8 @@ class DrivenCluster {
   const std::optional<RunResult>& result() const { return result_; }
   /// Returns the report of the last run, or the scenario's load errors.
   std::string text() const;
-  /// Writes a scenario file that reproduces the last run. Returns an error message, or an empty
-  /// string on success.
-  std::string save(const std::string& file);
+  /// Writes a scenario file that reproduces the last run.
+  Status save(const std::string& file);
   /// Enables coverage counters; see `ordeal_count()`. `counters` must outlive this object.
   void set_coverage_counters(std::span<std::uint8_t> counters) { counters_ = counters; }
 

@@ -44,8 +44,9 @@ const char* ordeal_text(ordeal_cluster* cluster) {
 }
 
 int ordeal_save(ordeal_cluster* cluster, const char* file) {
-  cluster->problem = cluster->driven.save(file);
-  return cluster->problem.empty() ? 0 : -1;
+  const ordeal::tools::Status saved = cluster->driven.save(file);
+  cluster->problem = saved.ok() ? "" : saved.error().message;
+  return saved.ok() ? 0 : -1;
 }
 
 void ordeal_count(ordeal_cluster* cluster, uint8_t* counters, size_t size) {

@@ -34,33 +34,32 @@ class FuzzTargetReader {
         style_(style_for(env, flags.color, env.err_is_terminal)),
         argument_(flags.files.front()) {}
 
-  ValidatedScenarios read(const std::vector<std::string>& fault_kinds) {
-    if (!read_set_options() || !find_source()) return {{}, exit_};
-    std::optional<Scenario> scenario = load();
-    if (!scenario || !can_inject(fault_kinds)) return {{}, exit_};
-    const protocols::ProtocolSpec& spec = scenario->backend->spec();
-    FuzzTemplate base{std::move(*scenario), &spec, {}, fault_kinds};
+  Result<ValidatedScenario> read(const std::vector<std::string>& fault_kinds) {
+    ORDEAL_TRY(read_set_options());
+    ORDEAL_TRY(find_source());
+    Scenario scenario = ORDEAL_TRY(load());
+    ORDEAL_TRY(check_fault_kinds(fault_kinds));
+    const protocols::ProtocolSpec& spec = scenario.backend->spec();
+    FuzzTemplate base{std::move(scenario), &spec, {}, fault_kinds};
     if (const auto mismatch = find_mismatch(fuzz_spec_of(base), *base.spec)) {
-      env_.err << list_item_line(
-          "error: ", "the FuzzSpec of " + base.spec->name + " is invalid: " + *mismatch);
-      return {{}, ExitCode::invalid_file};
+      return Error{ExitCode::invalid_file,
+                   "the FuzzSpec  of " + base.spec->name + " is invalid: " + *mismatch};
     }
     for (const std::string& note : prepare_for_fuzzing(base, stated_keys())) warn(note);
-    if (!has_workload(base.scenario)) return {{}, exit_};
+    ORDEAL_TRY(check_workload(base.scenario));
     base.observed = observe_vocabulary(base, flags_.stall_limit(base.scenario));
     const auto fuzzer = std::make_shared<Fuzzer>(std::move(base), take_fuzz_overrides());
-    if (!are_flags_effective(*fuzzer)) return {{}, exit_};
+    ORDEAL_TRY(check_flag_effects(*fuzzer));
     ValidatedScenario validated{
         argument_, fuzzer->base().scenario, fuzzer->base().spec, {}, fuzzer};
     validated.scenario.hash = fuzzer->hash();
     validated.scenario.each_fault.reset();
-    return {{std::move(validated)}, ExitCode::ok};
+    return validated;
   }
 
  private:
-  bool reject(const UsageError& error) {
-    exit_ = report_usage_error(error, "", style_, env_);
-    return false;
+  static Error flag_error(const char* code, const std::string& message) {
+    return {ExitCode::usage, message, code};
   }
 
   void warn(const std::string& text) {
@@ -71,17 +70,17 @@ class FuzzTargetReader {
     return load_scenario_text(source_, text, specs_, sets, load_options(env_));
   }
 
-  bool read_set_options() {
-    if (const auto error = read_sets(flags_.sets, sets_)) return reject(*error);
+  Status read_set_options() {
+    sets_ = ORDEAL_TRY(read_sets(flags_.sets));
     for (const SetOption& set : sets_) {
       const std::string key = set.path.substr(0, set.path.find('.'));
       const bool expects_failure = key == "expect" && set.value != "pass";
       if (!expects_failure && key != "seeds" && key != "guards" && key != "randomness") continue;
-      return reject({"CLI007", "--set " + set.path +
-                                   " has no effect: fuzzing expects every seed to pass. Use "
-                                   "--seeds or --max-failures"});
+      return flag_error("CLI007", "--set " + set.path +
+                                      " has no effect: fuzzing expects every seed to pass. Use "
+                                      "--seeds or --max-failures");
     }
-    return true;
+    return {};
   }
 
   // Sets `text_` to the smallest scenario that `spec` accepts with the `--set` options.
@@ -107,18 +106,17 @@ class FuzzTargetReader {
     }
   }
 
-  bool find_source() {
+  Status find_source() {
     std::vector<std::string> names;
     for (const protocols::ProtocolEntry& entry : specs_) {
       names.emplace_back(entry.name);
       if (entry.name != argument_) continue;
       write_scenario_for(entry.get());
-      return true;
+      return {};
     }
-    exit_ = ExitCode::not_found;
-    const auto named = named_file(argument_, flags_.runs_dir, "scenario.yaml", env_);
-    if (!named) return false;
-    source_ = find_scenario(named->file, env_.shared).string();
+    const NamedFile named =
+        ORDEAL_TRY(named_file(argument_, flags_.runs_dir, "scenario.yaml", env_));
+    source_ = find_scenario(named.file, env_.shared).string();
     std::ifstream file(source_, std::ios::binary);
     if (!file || !std::filesystem::is_regular_file(source_)) {
       std::string meant = nearest_or_completion(argument_, names);
@@ -128,42 +126,42 @@ class FuzzTargetReader {
                                                 "file" +
                                                 did_you_mean(meant))
                << hanging("  protocols: ", comma_list(names));
-      return false;
+      return Error{ExitCode::not_found};
     }
     std::ostringstream text;
     text << file.rdbuf();
     text_ = text.str();
     is_file_ = true;
-    return true;
+    return {};
   }
 
-  std::optional<Scenario> load() {
+  Result<Scenario> load() {
     LoadedScenario loaded = parse(text_, sets_);
     for (const Diagnostic& diagnostic : loaded.diagnostics) {
-      // Prerequisites depend on the drawn settings; see are_flags_effective().
+      // Prerequisites depend on the drawn settings; see check_flag_effects().
       if (diagnostic.code == codes::kUnmetPrerequisite) continue;
       env_.err << for_terminal(style_, render(diagnostic, style_.color));
     }
-    if (!loaded.scenario) exit_ = ExitCode::invalid_file;
-    return std::move(loaded.scenario);
+    if (!loaded.scenario) return Error{ExitCode::invalid_file};
+    return *std::move(loaded.scenario);
   }
 
   // Lets the scenario parser decide whether the kinds exist and can act on these nodes.
-  bool can_inject(const std::vector<std::string>& kinds) {
-    if (kinds.empty()) return true;
+  Status check_fault_kinds(const std::vector<std::string>& kinds) {
+    if (kinds.empty()) return {};
     if (std::ranges::any_of(sets_,
                             [](const auto& set) { return set.path.starts_with("faults"); })) {
-      return reject({"CLI007", "--faults and --set faults exclude each other"});
+      return flag_error("CLI007", "--faults and --set faults exclude each other");
     }
     std::vector<SetOption> sets = sets_;
     sets.push_back({"faults", "[{every: 1ms, random: [" + comma_list(kinds) + "]}]"});
     const std::string place = "--set faults=" + sets.back().value;
     for (const Diagnostic& found : parse(text_, sets).diagnostics) {
       if (found.severity != Severity::error || found.location.file != place) continue;
-      return reject({"CLI006", "--faults: " + found.message + did_you_mean(found.suggestion) +
-                                   (found.suggestion.empty() ? "; " + found.help : "")});
+      return flag_error("CLI006", "--faults: " + found.message + did_you_mean(found.suggestion) +
+                                      (found.suggestion.empty() ? "; " + found.help : ""));
     }
-    return true;
+    return {};
   }
 
   StatedKeys stated_keys() const {
@@ -183,13 +181,14 @@ class FuzzTargetReader {
     return stated;
   }
 
-  bool has_workload(const Scenario& scenario) {
+  Status check_workload(const Scenario& scenario) {
     const Workload& workload = scenario.workload;
     const bool lacks_commands = workload.kind == kCommandsWorkload && !workload.is_script_only() &&
                                 user_commands(workload).empty();
-    if (!lacks_commands || scenario.clients.count == 0) return true;
-    return reject({"CLI007", argument_ + " has only a script, and fuzzing needs a workload. Add "
-                                         "`workload.commands`"});
+    if (!lacks_commands || scenario.clients.count == 0) return {};
+    return flag_error("CLI007", argument_ +
+                                    " has only a script, and fuzzing needs a workload. Add "
+                                    "`workload.commands`");
   }
 
   sim::Overrides take_fuzz_overrides() {
@@ -201,7 +200,7 @@ class FuzzTargetReader {
   }
 
   // Rejects invalid overrides, and warns about overrides, settings and variants without effect.
-  bool are_flags_effective(const Fuzzer& fuzzer) {
+  Status check_flag_effects(const Fuzzer& fuzzer) {
     const FuzzTemplate& base = fuzzer.base();
     std::set<std::string> unused;
     std::set<std::string> ineffective;
@@ -217,8 +216,8 @@ class FuzzTargetReader {
       if (fuzzer.overrides().empty() && ineffective.empty()) break;
       const FuzzDraw drawn = fuzzer.draw(seeds.first + i);
       for (const sim::BadOverride& bad : drawn.bad_overrides) {
-        return reject({"CLI009", "the override " + bad.name + '=' + bad.value +
-                                     " cannot be read: expected " + bad.expected});
+        return flag_error("CLI009", "the override " + bad.name + '=' + bad.value +
+                                        " cannot be read: expected " + bad.expected);
       }
       std::erase_if(unused, [&](const std::string& name) {
         return std::ranges::count(drawn.unused_overrides, name) == 0;
@@ -235,7 +234,7 @@ class FuzzTargetReader {
     for (const std::string& name : ineffective) {
       warn(name + " has no effect in " + where + ": they draw no configuration that enables it");
     }
-    return true;
+    return {};
   }
 
   RunFlags& flags_;
@@ -247,13 +246,14 @@ class FuzzTargetReader {
   std::string source_;  // the name of `text_` in messages
   std::string text_;
   bool is_file_ = false;
-  ExitCode exit_ = ExitCode::ok;
 };
 
 }  // namespace
 
-ValidatedScenarios read_fuzz_target(RunFlags& flags, const std::vector<std::string>& fault_kinds,
-                                    const protocols::ProtocolCatalog& specs, Environment& env) {
+Result<ValidatedScenario> read_fuzz_target(RunFlags& flags,
+                                           const std::vector<std::string>& fault_kinds,
+                                           const protocols::ProtocolCatalog& specs,
+                                           Environment& env) {
   return FuzzTargetReader(flags, specs, env).read(fault_kinds);
 }
 

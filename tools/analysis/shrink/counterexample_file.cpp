@@ -29,18 +29,22 @@ std::string failure_text(const RunRecord& record) {
                       : "violates " + FailureIdentity::of(record).check;
 }
 
-// Repeats the run and returns its record. Prints an error and returns nullopt if it is neither a
-// violation nor a crash.
-std::optional<RunRecord> failure_of(const ReferencedRun& run, const std::string& reference,
-                                    Environment& env) {
+Error interrupted_search(Environment& env) {
+  env.err << "interrupted before a counterexample was found\n";
+  return {interrupted_by(Watchdog::interrupted())};
+}
+
+// Repeats the run and returns its record. Fails if it is neither a violation nor a crash.
+Result<RunRecord> failure_of(const ReferencedRun& run, const std::string& reference,
+                             Environment& env) {
   sim::StackPool stacks(run.scenario.scenario.stack_size);
   FinishedRun failure = execute_run(run.scenario, {run.seed, {}, false, false}, stacks);
-  if (Watchdog::interrupted() != 0) return std::nullopt;
+  if (Watchdog::interrupted() != 0) return interrupted_search(env);
   if (is_shrinkable(failure.record)) return std::move(failure.record);
-  env.err << list_item_line("error[RUN002]: ", reference + " ends in " +
-                                                   run_verdict_text(failure.record.verdict) +
-                                                   ": there is no violation or crash to shrink");
-  return std::nullopt;
+  return Error{ExitCode::not_found,
+               reference + " ends in " + run_verdict_text(failure.record.verdict) +
+                   ": there is no violation or crash to shrink",
+               "RUN002"};
 }
 
 // Searches for a counterexample of `failure`, with progress on stderr. Calls `save` with each new
@@ -100,44 +104,29 @@ std::string counterexample_file_text(const ShrinkResult& counterexample,
                                               : resolved_text(scenario));
 }
 
-std::optional<CounterexampleFile> shrink_to_file(const ReferencedRun& run,
-                                                 const std::string& reference, std::string file,
-                                                 const RunFlags& flags, Environment& env,
-                                                 ExitCode& exit) {
-  const auto failure = failure_of(run, reference, env);
-  exit = ExitCode::not_found;
-  if (!failure && Watchdog::interrupted() == 0) return std::nullopt;
+Result<CounterexampleFile> shrink_to_file(const ReferencedRun& run, const std::string& reference,
+                                          std::string file, const RunFlags& flags,
+                                          Environment& env) {
+  const RunRecord failure = ORDEAL_TRY(failure_of(run, reference, env));
   if (file.empty()) file = counterexample_path(run);
   const protocols::ProtocolSpec& spec = *run.scenario.spec;
-  std::string problem;
+  Status saved;
   const auto save = [&](ShrinkResult stored) {
     if (stored.scenario.traits().has_link_safe_paths) {
       relocate(stored.scenario, std::filesystem::path(file).parent_path());
     }
-    problem = write_file_atomically(file, counterexample_file_text(stored, spec));
+    saved = write_file_atomically(file, counterexample_file_text(stored, spec));
   };
-  std::optional<ShrinkResult> counterexample;
-  if (failure) {
-    counterexample =
-        shrink_with_progress(run, *failure, read_counterexample_file(file, spec), flags, env, save);
+  std::optional<ShrinkResult> counterexample =
+      shrink_with_progress(run, failure, read_counterexample_file(file, spec), flags, env, save);
+  if (!counterexample && Watchdog::interrupted() != 0) return interrupted_search(env);
+  if (!counterexample) {
+    return Error{ExitCode::inconclusive, "no smaller run was found that " + failure_text(failure),
+                 "RUN003"};
   }
-  const int signal = Watchdog::interrupted();
-  if (counterexample) save(*counterexample);
-  if (!counterexample && signal != 0) {
-    env.err << "interrupted before a counterexample was found\n";
-    exit = interrupted_by(signal);
-  } else if (!counterexample) {
-    env.err << list_item_line("error[RUN003]: ",
-                              "no smaller run was found that " + failure_text(*failure));
-    exit = ExitCode::inconclusive;
-  } else if (!problem.empty()) {
-    env.err << list_item_line("error: ", problem);
-    exit = ExitCode::output_lost;
-  } else {
-    exit = signal != 0 ? interrupted_by(signal) : ExitCode::ok;
-    return CounterexampleFile{std::move(file), *std::move(counterexample)};
-  }
-  return std::nullopt;
+  save(*counterexample);
+  ORDEAL_TRY(saved);
+  return CounterexampleFile{std::move(file), *std::move(counterexample)};
 }
 
 bool is_quickly_shrinkable(const RunRecord& record) {

@@ -9,7 +9,7 @@
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/session/run_config.hpp"
 #include "tools/core/store/run_folder.hpp"
-#include "tools/core/support/exit_code.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
@@ -47,12 +47,10 @@ struct CounterexampleFile {
 /// Implements `sim shrink`. `reference` names the run in messages, e.g. "raft@17".
 /// Shrinks `run` with `flags.jobs` processes, shows `flags.progress`, and writes the counterexample
 /// to `file`. If `file` is empty, writes to counterexample_path(). An existing file is the starting
-/// point of the search, and each improvement is written immediately. Sets `exit`. After an
-/// interrupt, returns the best result so far. If there is none or it cannot be written, prints the
-/// reason and returns nullopt.
-std::optional<CounterexampleFile> shrink_to_file(const ReferencedRun& run,
-                                                 const std::string& reference, std::string file,
-                                                 const RunFlags& flags, Environment& env,
-                                                 ExitCode& exit);
+/// point of the search, and each improvement is written immediately. After an interrupt,
+/// returns the best result so far, if there is one.
+Result<CounterexampleFile> shrink_to_file(const ReferencedRun& run, const std::string& reference,
+                                          std::string file, const RunFlags& flags,
+                                          Environment& env);
 
 }  // namespace ordeal::tools

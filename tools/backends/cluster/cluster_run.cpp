@@ -45,9 +45,10 @@ class LocalCluster {
       throw sim::real::SetupError(sim::real::kOnlySimulated, spec.name + " has auxiliary nodes");
     }
     for (auto& peer : config_.peers) ports_.push_back(reserve_port(peer.address));
-    const std::string problem =
+    const Status written =
         write_file_atomically(options.folder / "peers", peers_text(config_.peers));
-    if (!problem.empty()) throw sim::real::SetupError(sim::real::kBadDataDirectory, problem);
+    if (!written.ok())
+      throw sim::real::SetupError(sim::real::kBadDataDirectory, written.error().message);
     proxy_spec_.properties = nullptr;
     proxy_spec_.boot = [this](const protocols::Cluster& version, sim::NodeId) {
       return sim::runs<ServerProcess>(ServerProcess::Options{command_of(version), options_.folder,

@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "protocols/api/operation.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
@@ -61,9 +62,8 @@ struct DriverSpec {
   std::string_view name;                      ///< e.g. "PostgreSQL"
   std::span<const std::string_view> schemes;  ///< URL schemes, e.g. "postgres"
   std::span<const std::string_view> isolations;
-  /// Returns why the driver is unavailable and what to install, or an empty string if it is
-  /// available.
-  std::string (*unavailable_reason)();
+  /// Loads the driver's client library. The error says what to install.
+  Status (*load)();
   std::unique_ptr<Driver> (*make)(const DriverContext& context);
   bool accepts_text_values = false;  ///< Whether a register can hold values other than integers.
 };

@@ -49,7 +49,7 @@ bool run_driver_program(const std::vector<std::string>& arguments, std::istream&
   if (spec == nullptr || !parse_unsigned(arguments[3], home)) {
     return fail("usage: sim --driver WORKLOAD ISOLATION PROCESS HOME URL...");
   }
-  if (const std::string reason = spec->unavailable_reason(); !reason.empty()) return fail(reason);
+  if (const Status loaded = spec->load(); !loaded.ok()) return fail(loaded.error().message);
   std::signal(SIGPIPE, SIG_IGN);
   const std::string& workload = arguments[0];
   std::string isolation = arguments[1] == "default" ? "" : arguments[1];

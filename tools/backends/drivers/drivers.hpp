@@ -5,14 +5,15 @@
 #include <string>
 
 #include "tools/backends/drivers/driver.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
 std::unique_ptr<Driver> make_postgres(const DriverContext& context);
-std::string postgres_unavailable_reason();
+Status load_postgres();
 
 std::unique_ptr<Driver> make_mariadb(const DriverContext& context);
-std::string mariadb_unavailable_reason();
+Status load_mariadb();
 
 std::unique_ptr<Driver> make_redis(const DriverContext& context);
 

@@ -163,10 +163,9 @@ std::unique_ptr<Driver> make_mariadb(const DriverContext& context) {
   return make_sql_driver(context, kMariadb);
 }
 
-std::string mariadb_unavailable_reason() {
-  return libmariadb().library.is_loaded()
-             ? ""
-             : "MariaDB's client library is missing: apt install libmariadb3";
+Status load_mariadb() {
+  if (libmariadb().library.is_loaded()) return {};
+  return usage_error("CLI006", "MariaDB's client library is missing: apt install libmariadb3");
 }
 
 }  // namespace ordeal::tools
@@ -177,10 +176,10 @@ namespace ordeal::tools {
 
 std::unique_ptr<Driver> make_mariadb(const DriverContext& /*place*/) { return nullptr; }
 
-std::string mariadb_unavailable_reason() {
-  return "this sim was built without MariaDB's client library: apt install libmariadb-dev, and "
-         "build "
-         "again";
+Status load_mariadb() {
+  return usage_error("CLI006",
+                     "this sim was built without MariaDB's client library: apt install "
+                     "libmariadb-dev, and build again");
 }
 
 }  // namespace ordeal::tools

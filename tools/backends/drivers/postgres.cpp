@@ -160,9 +160,9 @@ std::unique_ptr<Driver> make_postgres(const DriverContext& context) {
   return make_sql_driver(context, kPostgres);
 }
 
-std::string postgres_unavailable_reason() {
-  return libpq().library.is_loaded() ? ""
-                                     : "PostgreSQL's client library is missing: apt install libpq5";
+Status load_postgres() {
+  if (libpq().library.is_loaded()) return {};
+  return usage_error("CLI006", "PostgreSQL's client library is missing: apt install libpq5");
 }
 
 }  // namespace ordeal::tools
@@ -173,9 +173,10 @@ namespace ordeal::tools {
 
 std::unique_ptr<Driver> make_postgres(const DriverContext& /*place*/) { return nullptr; }
 
-std::string postgres_unavailable_reason() {
-  return "this sim was built without PostgreSQL's client library: apt install libpq-dev, and build "
-         "again";
+Status load_postgres() {
+  return usage_error("CLI006",
+                     "this sim was built without PostgreSQL's client library: apt install "
+                     "libpq-dev, and build again");
 }
 
 }  // namespace ordeal::tools

@@ -54,10 +54,11 @@ class RedisDriver final : public Driver {
     const bool reads = is_read_only(operation);
     const RedisRequest request =
         redis_request(operation, context_.workload, context_.deduplicates && !reads ? id : "");
-    std::string why;
-    std::string address = owners_[request.hash_tag];
-    if (address.empty()) address = address_for(!reads || context_.workload == "set", why);
-    Outcome outcome = address.empty() ? Outcome::failed(why) : send(operation, request, address);
+    const std::string owner = owners_[request.hash_tag];
+    const Result<std::string> address =
+        owner.empty() ? address_for(!reads || context_.workload == "set") : owner;
+    Outcome outcome = address.ok() ? send(operation, request, *address)
+                                   : Outcome::failed(address.error().message);
     if (reads && outcome.type == OutcomeType::info) outcome.type = OutcomeType::fail;
     if (outcome.type != OutcomeType::ok && !outcome.is_refusal) {  // there may have been a failover
       nodes_.clear();
@@ -77,9 +78,9 @@ class RedisDriver final : public Driver {
   Outcome send(const Operation& operation, const RedisRequest& request, std::string address) {
     bool is_asking = false;
     for (int redirects = 0; redirects <= kRedirectsMax; ++redirects) {
-      std::string why;
-      const Node* node = node_at(address, why);
-      if (node == nullptr) return Outcome::failed(why);
+      Node* node = &nodes_[address];
+      const Status connected = connect(address, *node);
+      if (!connected.ok()) return Outcome::failed(connected.error().message);
       std::vector<Command> commands = request.commands;
       if (is_asking) commands.insert(commands.begin(), Command{"ASKING"});
       const std::vector<RedisReply> replies = node->link->execute(commands);
@@ -101,26 +102,24 @@ class RedisDriver final : public Driver {
     return did_nothing(reply) ? Outcome::failed(reply.text) : Outcome::in_doubt(reply.text);
   }
 
-  // Returns the home address, or the next one that is reachable and suitable; empty if none is.
-  std::string address_for(bool writes, std::string& why) {
+  // Returns the home address, or the next one that is reachable and suitable.
+  Result<std::string> address_for(bool writes) {
+    Status last;
     const std::size_t count = context_.addresses->size();
     for (std::size_t i = 0; i < count; ++i) {
       std::string address = (*context_.addresses)[(context_.preferred_address + i) % count];
-      const Node* node = node_at(address, why);
-      if (node == nullptr) continue;
-      if (!writes || node->accepts_writes) return address;
-      if (why.empty()) why = node->link->node() + " is read-only";
+      Node& node = nodes_[address];
+      const Status connected = connect(address, node);
+      if (connected.ok() && (!writes || node.accepts_writes)) return address;
+      if (!connected.ok()) last = connected;
+      if (last.ok()) last = Error{ExitCode::inconclusive, node.link->node() + " is read-only"};
     }
-    return "";
+    return last.error();
   }
 
-  // Connects if necessary. Returns null and sets `why` if that fails.
-  const Node* node_at(const std::string& address, std::string& why) {
-    Node& node = nodes_[address];
-    return node.link != nullptr || connect(address, node, why) ? &node : nullptr;
-  }
-
-  bool connect(const std::string& text, Node& node, std::string& why) const {
+  // Connects `node` to the address `text`, unless it is connected.
+  Status connect(const std::string& text, Node& node) const {
+    if (node.link != nullptr) return {};
     const StoreAddress address = read_store_address(text);
     const std::string host = address.host.empty() ? "127.0.0.1" : address.host;
     auto link = open(host, address.port == 0 ? kRedisPort : address.port, address);
@@ -131,8 +130,8 @@ class RedisDriver final : public Driver {
           !address.name.empty() || known.empty() ? address.name : known[0].text;
       const RedisReply master = link->execute({"SENTINEL", "GET-MASTER-ADDR-BY-NAME", name});
       if (master.elements.size() != 2) {
-        why = link->node() + " does not monitor the master \"" + name + '"';
-        return false;
+        return Error{ExitCode::inconclusive,
+                     link->node() + " does not monitor the master \"" + name + '"'};
       }
       link = open(master.elements[0].text, std::stoi(master.elements[1].text), address);
       role = link->execute({"ROLE"});
@@ -140,13 +139,10 @@ class RedisDriver final : public Driver {
       RedisReply selected = link->execute({"SELECT", address.name});
       if (selected.is_error()) role = std::move(selected);
     }
-    if (role.is_error()) {
-      why = role.text;
-      return false;
-    }
+    if (role.is_error()) return Error{ExitCode::inconclusive, role.text};
     node.accepts_writes = discover_cluster(*link, text) || !is_called(role, "slave");
     node.link = std::move(link);
-    return true;
+    return {};
   }
 
   // Adds the other members of the node's cluster to the shared addresses, so that clients go on

@@ -14,9 +14,9 @@ constexpr std::string_view kWorkloads[] = {"set", "register",   "list-append", "
                                            "log", "unique-ids", "bank"};
 
 constexpr DriverSpec kDrivers[] = {
-    {"PostgreSQL", kPostgresSchemes, kIsolations, &postgres_unavailable_reason, &make_postgres},
-    {"MariaDB and MySQL", kMariadbSchemes, kIsolations, &mariadb_unavailable_reason, &make_mariadb},
-    {"Redis", kRedisSchemes, {}, [] { return std::string(); }, &make_redis, true},
+    {"PostgreSQL", kPostgresSchemes, kIsolations, &load_postgres, &make_postgres},
+    {"MariaDB and MySQL", kMariadbSchemes, kIsolations, &load_mariadb, &make_mariadb},
+    {"Redis", kRedisSchemes, {}, [] { return Status(); }, &make_redis, true},
 };
 
 }  // namespace

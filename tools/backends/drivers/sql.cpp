@@ -24,12 +24,12 @@ class SqlDriver final : public Driver {
     // Sets are read only at the end, to find lost writes. Read them from a writable node, so that
     // replica lag is not mistaken for loss.
     const bool writes = !is_read_only(operation) || context_.workload == "set";
-    std::string why;
-    Node* node = node_for(writes, why);
-    if (node == nullptr) {
+    const Result<Node*> found = node_for(writes);
+    if (!found.ok()) {
       for (Node& each : nodes_) each.link.reset();  // a standby may have been promoted
-      return Outcome::failed(why);
+      return Outcome::failed(found.error().message);
     }
+    Node* node = *found;
     Outcome outcome = run_at(*node, operation, id);
     outcome.served_by = node->link->node();
     if (!node->link->is_usable()) node->link.reset();
@@ -44,31 +44,32 @@ class SqlDriver final : public Driver {
   };
 
   // Returns the first reachable node, starting from `preferred_address`, that accepts writes if
-  // `writes` is true. Returns null and sets `why` if there is none.
-  Node* node_for(bool writes, std::string& why) {
+  // `writes` is true.
+  Result<Node*> node_for(bool writes) {
+    Status last;
     for (std::size_t i = 0; i < nodes_.size(); ++i) {
       const std::size_t index = (context_.preferred_address + i) % nodes_.size();
       Node& node = nodes_[index];
-      if (node.link == nullptr && !connect((*context_.addresses)[index], node, why)) continue;
-      if (!writes || node.accepts_writes) return &node;
-      if (why.empty()) why = node.link->node() + " is read-only";
+      const Status connected = node.link ? Status() : connect((*context_.addresses)[index], node);
+      if (connected.ok() && (!writes || node.accepts_writes)) return &node;
+      if (!connected.ok()) last = connected;
+      if (last.ok()) last = Error{ExitCode::inconclusive, node.link->node() + " is read-only"};
     }
-    return nullptr;
+    return last.error();
   }
 
-  bool connect(const std::string& address, Node& node, std::string& why) {
+  Status connect(const std::string& address, Node& node) {
     node.link = dialect_.connect(address, *context_.waiting);
     const SqlResult copy = node.link->execute(dialect_.read_only_query);
     if (copy.end != End::done) {
-      why = copy.error;
       node.link.reset();
-      return false;
+      return Error{ExitCode::inconclusive, copy.error};
     }
     node.accepts_writes = copy.values != std::vector<std::string>{"1"};
     if (node.accepts_writes) {  // ignore errors: another client may be creating the tables
       for (const char* table : sql_tables()) node.link->execute(table);
     }
-    return true;
+    return {};
   }
 
   // Begins a transaction and sets the isolation level for it alone. A pooler may run the next

@@ -69,7 +69,10 @@ UnavailablePeriod ClientPool::longest_outage() const {
 // Starts the client's program or driver unless it is running. Returns false if that fails.
 bool ClientPool::start(std::size_t index) {
   Client& client = clients_[index];
-  if (client.system == nullptr) client.system = start_(index, client.starts++, error_);
+  if (client.system != nullptr) return true;
+  auto started = start_(index, client.starts++);
+  if (!started.ok()) status_ = started.error();
+  if (started.ok()) client.system = *std::move(started);
   return client.system != nullptr;
 }
 
@@ -177,7 +180,8 @@ void ClientPool::supervise(std::size_t index, OperationSource* operation_source)
   if (client.pending && client.system == nullptr) {  // it waits to retry
     if (now < client.backoff_until_ns) return;
     if (!start(index))
-      return complete_operation(index, Outcome::in_doubt(error_), operation_source);
+      return complete_operation(index, Outcome::in_doubt(status_.error().message),
+                                operation_source);
     client.since_ns = now;
     client.system->invoke(*client.pending);
   } else if (client.pending) {

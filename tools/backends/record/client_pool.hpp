@@ -14,6 +14,7 @@
 #include "tools/backends/record/live_history.hpp"
 #include "tools/backends/record/operation_source.hpp"
 #include "tools/backends/record/system_client.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
@@ -67,8 +68,8 @@ class ClientPool {
   const std::string& latest_writer() const { return latest_writer_; }
   /// Returns the wall-clock time since construction.
   std::int64_t now_ns() const;
-  /// Returns the reason why a client could not be started, or an empty string.
-  const std::string& error() const { return error_; }
+  /// Returns the latest error in starting a client.
+  const Status& status() const { return status_; }
 
  private:
   struct Client {
@@ -110,7 +111,7 @@ class ClientPool {
   std::int64_t latest_ok_ns_ = 0;
   std::string latest_writer_;
   UnavailablePeriod outage_;
-  std::string error_;
+  Status status_;
 };
 
 }  // namespace ordeal::tools

@@ -26,18 +26,15 @@ std::vector<pid_t>& killed_programs() {
 
 }  // namespace
 
-pid_t start_process(const std::vector<std::string>& command, int in, int out, int err,
-                    std::string& error) {
+Result<pid_t> start_process(const std::vector<std::string>& command, int in, int out, int err) {
   // With SIGPIPE still ignored, `client | head` would never end.
   const pid_t pid = start_subprocess({.argv = command,
                                       .stdio = {in, out, err},
                                       .group = ProcessGroup::new_group,
                                       .default_signals = {SIGPIPE, SIGINT, SIGTERM}});
-  if (pid < 0) {
-    error = command.front() + ": " + std::strerror(errno);
-  } else {
-    log_info("started process ", pid, ": ", command_for_log(command));
-  }
+  if (pid < 0) return Error{ExitCode::inconclusive, command.front() + ": " + std::strerror(errno)};
+
+  log_info("started process ", pid, ": ", command_for_log(command));
   return pid;
 }
 
@@ -45,22 +42,22 @@ void reap_killed_clients() {
   std::erase_if(killed_programs(), [](pid_t pid) { return ::waitpid(pid, nullptr, WNOHANG) != 0; });
 }
 
-ClientProgram::ClientProgram(const std::vector<std::string>& command, int stderr_fd,
-                             std::string& error) {
+Status ClientProcess::start(const std::vector<std::string>& command, int stderr_fd) {
   std::optional<Pipe> requests = open_pipe();
   std::optional<Pipe> responses = open_pipe();
   if (!requests || !responses) {
-    error = "too many open files: use fewer clients or raise ulimit -n";
-    return;
+    return Error{ExitCode::inconclusive,
+                 "too many open files: use fewer clients or raise ulimit -n"};
   }
-  pid_ = start_process(command, requests->read_end.number(), responses->write_end.number(),
-                       stderr_fd, error);
+  pid_ = ORDEAL_TRY(start_process(command, requests->read_end.number(),
+                                  responses->write_end.number(), stderr_fd));
   to_ = std::move(requests->write_end);
   from_ = std::move(responses->read_end);
   ::fcntl(from_.number(), F_SETFL, O_NONBLOCK);
+  return {};
 }
 
-ClientProgram::~ClientProgram() {
+ClientProcess::~ClientProcess() {
   if (pid_ > 0) {
     ::kill(-pid_, SIGKILL);
     killed_programs().push_back(pid_);
@@ -68,7 +65,7 @@ ClientProgram::~ClientProgram() {
 }
 
 // This does not block: a request is smaller than the pipe buffer, and at most one is outstanding.
-bool ClientProgram::send_line(std::string_view line) {
+bool ClientProcess::send_line(std::string_view line) {
   while (!line.empty()) {
     const ssize_t written = ::write(to_.number(), line.data(), line.size());
     if (written < 0 && errno == EINTR) continue;
@@ -78,7 +75,7 @@ bool ClientProgram::send_line(std::string_view line) {
   return true;
 }
 
-std::optional<std::string> ClientProgram::read_line() {
+std::optional<std::string> ClientProcess::read_line() {
   std::array<char, 65536> buffer;  // NOLINT: filled by read()
   while (true) {
     const ssize_t size = ::read(from_.number(), buffer.data(), buffer.size());

@@ -10,22 +10,22 @@
 #include <vector>
 
 #include "tools/core/support/descriptor.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
 /// A running program in its own process group, connected by pipes. Its descendants are killed with
 /// it.
-class ClientProgram {
+class ClientProcess {
  public:
-  /// Starts `command`, with stderr redirected to the descriptor `stderr_fd`. On failure, sets
-  /// `error`, and `is_running()` returns false.
-  ClientProgram(const std::vector<std::string>& command, int stderr_fd, std::string& error);
-  ClientProgram(const ClientProgram&) = delete;
-  ClientProgram& operator=(const ClientProgram&) = delete;
+  ClientProcess() = default;
+  ClientProcess(const ClientProcess&) = delete;
+  ClientProcess& operator=(const ClientProcess&) = delete;
   /// Kills the process group without waiting; `reap_killed_clients()` reaps the process later.
-  ~ClientProgram();
+  ~ClientProcess();
 
-  bool is_running() const { return pid_ > 0; }
+  /// Starts `command`, with stderr redirected to the descriptor `stderr_fd`. Call this first, once.
+  Status start(const std::vector<std::string>& command, int stderr_fd);
   /// Returns a descriptor that becomes readable when the program writes output or exits.
   int output() const { return from_.number(); }
 
@@ -47,9 +47,8 @@ class ClientProgram {
 };
 
 /// Starts a process in a new process group with the given stdin, stdout and stderr. Returns its
-/// PID, or -1 with the reason in `error`.
-pid_t start_process(const std::vector<std::string>& command, int in, int out, int err,
-                    std::string& error);
+/// PID.
+Result<pid_t> start_process(const std::vector<std::string>& command, int in, int out, int err);
 
 /// Reaps killed client processes that have exited. Does not block.
 void reap_killed_clients();

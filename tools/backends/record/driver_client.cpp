@@ -97,8 +97,7 @@ ClientFactory driver_client_factory(const DriverPlan& plan, const std::string& k
   const DriverSpec* row = find_driver(plan.addresses.front());
   const auto addresses = std::make_shared<std::vector<std::string>>(plan.addresses);
   return [=, pools = std::make_shared<DriverFibers>()](
-             std::size_t client, std::size_t incarnation,
-             std::string& /*error*/) -> std::unique_ptr<SystemClient> {
+             std::size_t client, std::size_t incarnation) -> std::unique_ptr<SystemClient> {
     // A client that is restarted after getting no response moves to the next address.
     const std::size_t home = (client + incarnation) % addresses->size();
     const StoreAddress address = read_store_address((*addresses)[home]);  // without the password

@@ -28,9 +28,10 @@ constexpr const char* kNotHealed = "the fault was not healed";
 void BackgroundCommand::start(const std::string& command) {
   const Descriptor nothing(::open("/dev/null", O_RDONLY | O_CLOEXEC));
   command_ = command;
-  pid_ = start_process({"sh", "-c", command}, nothing.number(), output_.file(), output_.file(),
-                       state_.error);
-  state_.kind = pid_ > 0 ? Step::running : Step::failed;
+  const Result<pid_t> pid =
+      start_process({"sh", "-c", command}, nothing.number(), output_.file(), output_.file());
+  if (pid.ok()) pid_ = *pid;
+  state_ = pid.ok() ? StepState{Step::running} : StepState{Step::failed, pid.error().message};
 }
 
 StepState BackgroundCommand::poll() {

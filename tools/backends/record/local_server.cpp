@@ -38,20 +38,20 @@ std::string within(std::chrono::seconds timeout) {
 
 }  // namespace
 
-LocalServer::LocalServer(int port, std::string& error)
-    : port_(port), sockets_(listening_sockets(port)) {
+Result<LocalServer> LocalServer::find(int port) {
+  LocalServer server;
+  server.port_ = port;
+  server.sockets_ = listening_sockets(port);
   const std::string place = "port " + std::to_string(port) + " of this machine";
-  if (sockets_.empty()) {
-    error = "no process is listening on " + place;
-    return;
-  }
-  const pid_t owner = owner_of(sockets_);
+  if (server.sockets_.empty()) return usage_error("CLI006", "no process is listening on " + place);
+  const pid_t owner = owner_of(server.sockets_);
   if (owner == 0 || ::kill(owner, 0) != 0) {
-    error = "the process at " + place + " belongs to another user: run sim as that user or as root";
-    return;
+    return usage_error("CLI006", "the process at " + place +
+                                     " belongs to another user: run sim as that user or as root");
   }
-  processes_ = process_tree(owner);
-  image_ = ProcessImage(owner);
+  server.processes_ = process_tree(owner);
+  server.image_ = ProcessImage(owner);
+  return server;
 }
 
 std::string LocalServer::name() const {

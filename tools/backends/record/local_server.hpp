@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "tools/backends/record/local_process.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
@@ -28,9 +29,8 @@ struct StepState {
 
 class LocalServer {
  public:
-  /// Finds the server that listens on `port`. Sets `error` if there is none that this process may
-  /// signal; no other method may be called in that case.
-  LocalServer(int port, std::string& error);
+  /// Finds the server that listens on `port`. Fails if there is none that this process may signal.
+  static Result<LocalServer> find(int port);
 
   /// Returns a description such as "redis-server at port 6379".
   std::string name() const;
@@ -64,12 +64,13 @@ class LocalServer {
  private:
   using Clock = std::chrono::steady_clock;
 
+  LocalServer() = default;
   bool signal_all(int signal);
   bool is_gone() const;
   StepState verify_directory(pid_t pid);
   std::string output_since_start() const;
 
-  int port_;
+  int port_ = 0;
   ProcessImage image_;
   std::set<std::string> sockets_;
   std::vector<pid_t> processes_;  // the server first

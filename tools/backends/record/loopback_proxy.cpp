@@ -62,7 +62,7 @@ void serve_link(int client, int to) {
 
 }  // namespace
 
-LoopbackProxy::LoopbackProxy(int from, int to, std::string& error) {
+Status LoopbackProxy::start(int from, int to) {
   const int listening_socket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
   listener_ = Descriptor(listening_socket);
   const int on = 1;
@@ -70,12 +70,13 @@ LoopbackProxy::LoopbackProxy(int from, int to, std::string& error) {
   const sockaddr_in place = loopback(from);
   if (::bind(listening_socket, reinterpret_cast<const sockaddr*>(&place), sizeof place) != 0 ||
       ::listen(listening_socket, SOMAXCONN) != 0) {
-    error = "cannot listen at port " + std::to_string(from) + ": " + std::strerror(errno);
-  } else {
-    process_ = ::fork();
-    if (process_ < 0)
-      error = std::string("cannot start a process for the link: ") + std::strerror(errno);
+    return usage_error(
+        "CLI006", "cannot listen at port " + std::to_string(from) + ": " + std::strerror(errno));
   }
+  process_ = ::fork();
+  if (process_ < 0)
+    return usage_error("CLI006",
+                       std::string("cannot start a process for the link: ") + std::strerror(errno));
   if (process_ == 0) {
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);
     ::setpgid(0, 0);
@@ -88,6 +89,7 @@ LoopbackProxy::LoopbackProxy(int from, int to, std::string& error) {
       if (client >= 0) std::thread(serve_link, client, to).detach();
     }
   }
+  return {};
 }
 
 LoopbackProxy::~LoopbackProxy() {

@@ -7,18 +7,20 @@
 #include <string>
 
 #include "tools/core/support/descriptor.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
 /// The proxy runs in a child process, which dies with this process.
 class LoopbackProxy {
  public:
-  /// Forwards connections from port `from` to port `to` on 127.0.0.1. Sets `error` if the proxy
-  /// cannot be started.
-  LoopbackProxy(int from, int to, std::string& error);
+  LoopbackProxy() = default;
   LoopbackProxy(const LoopbackProxy&) = delete;
   LoopbackProxy& operator=(const LoopbackProxy&) = delete;
   ~LoopbackProxy();
+
+  /// Forwards connections from port `from` to port `to` on 127.0.0.1. Call this first, once.
+  Status start(int from, int to);
 
   /// Stops forwarding. After this returns, no data gets through and neither endpoint is notified.
   /// Data that is sent is delayed until `heal_fault()`, as with TCP retransmission.

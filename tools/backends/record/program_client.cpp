@@ -35,8 +35,8 @@ std::optional<Outcome> ProgramClient::poll_outcome(const PendingOperation* pendi
 ClientFactory program_client_factory(std::vector<std::string> command, bool sends_ids,
                                      int stderr_fd, MalformedResponses& malformed_responses) {
   return [command = std::move(command), sends_ids, stderr_fd, &malformed_responses](
-             std::size_t client, std::size_t /*incarnation*/,
-             std::string& error) -> std::unique_ptr<SystemClient> {
+             std::size_t client,
+             std::size_t /*incarnation*/) -> Result<std::unique_ptr<SystemClient>> {
     constexpr std::string_view kNumber = "{client}";
     std::vector<std::string> words = command;
     for (std::string& word : words) {
@@ -44,10 +44,9 @@ ClientFactory program_client_factory(std::vector<std::string> command, bool send
         word.replace(at, kNumber.size(), std::to_string(client + 1));
       }
     }
-    auto started =
-        std::make_unique<ProgramClient>(words, sends_ids, stderr_fd, malformed_responses, error);
-    if (!error.empty()) return nullptr;
-    return started;
+    auto started = std::make_unique<ProgramClient>(sends_ids, malformed_responses);
+    ORDEAL_TRY(started->program().start(words, stderr_fd));
+    return {std::move(started)};
   };
 }
 

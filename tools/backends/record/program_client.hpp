@@ -23,20 +23,18 @@ class MalformedResponses {
 
 class ProgramClient final : public SystemClient {
  public:
-  /// Starts the program; see `ClientProgram` for the arguments.
   /// REQUIRES: `malformed_responses` outlives this object.
-  ProgramClient(const std::vector<std::string>& command, bool sends_ids, int stderr_fd,
-                MalformedResponses& malformed_responses, std::string& error)
-      : program_(command, stderr_fd, error),
-        sends_ids_(sends_ids),
-        malformed_responses_(malformed_responses) {}
+  ProgramClient(bool sends_ids, MalformedResponses& malformed_responses)
+      : sends_ids_(sends_ids), malformed_responses_(malformed_responses) {}
+
+  ClientProcess& program() { return program_; }
 
   void invoke(const PendingOperation& pending) override;
   pollfd poll_target() const override { return {program_.output(), POLLIN, 0}; }
   std::optional<protocols::Outcome> poll_outcome(const PendingOperation* pending) override;
 
  private:
-  ClientProgram program_;
+  ClientProcess program_;
   bool sends_ids_;
   MalformedResponses& malformed_responses_;
 };

@@ -71,7 +71,8 @@ class Recorder {
   }
 
   Recording run() {
-    if (set_up() && begin()) {
+    recording_.status = begin();
+    if (recording_.status.ok()) {
       do_work();
       recording_.outage = clients_.longest_outage();
       drain_pending();
@@ -79,7 +80,8 @@ class Recorder {
       if (fault_) report_fault();
     }
     history_.flush();
-    if (!history_.is_written()) recording_.error = "cannot write " + plan_.file;
+    if (!history_.is_written())
+      recording_.status = Error{ExitCode::inconclusive, "cannot write " + plan_.file};
     recording_.history = reading_.finish();
     recording_.operations = history_.operation_count();
     recording_.retried = clients_.retried_count();
@@ -104,21 +106,22 @@ class Recorder {
   }
 
   bool should_continue() const {
-    return StopSignal::first() == 0 && clients_.error().empty() && is_worth_waiting();
+    return StopSignal::first() == 0 && clients_.status().ok() && is_worth_waiting();
   }
 
-  bool set_up() {
+  Status set_up() {
     Setup setup(*generator_, plan_.clients);
     while (should_continue() && (!setup.is_over() || clients_.is_any_client_busy())) turn(&setup);
-    recording_.error = clients_.error();
-    if (recording_.error.empty() && (!setup.has_succeeded() || !should_continue())) {
-      recording_.error = "cannot set up the workload: is the system up, and does the client work?";
-    }
-    return recording_.error.empty();
+    ORDEAL_TRY(clients_.status());
+    if (setup.has_succeeded() && should_continue()) return {};
+    return Error{ExitCode::inconclusive,
+                 "cannot set up the workload: is the system up, and does the client work?"};
   }
 
-  // Works until every client has had a response, or a few clients take much longer than the rest.
-  bool begin() {
+  // Sets up the workload. Then works until every client has had a response, or a few clients take
+  // much longer than the rest.
+  Status begin() {
+    ORDEAL_TRY(set_up());
     std::int64_t end = clients_.now_ns() + kBeginMax.count();
     while (should_continue() &&
            (clients_.responded_count() < plan_.clients || clients_.ok_count() == 0) &&
@@ -128,11 +131,9 @@ class Recorder {
       if (is_first && clients_.ok_count() > 0) end = clients_.now_ns() + kOthersMax.count();
     }
     clients_.calibrate_startup_time();
-    recording_.error = clients_.error();
-    if (should_continue() && clients_.ok_count() == 0) {
-      recording_.error = "no operation succeeded: is the system up, and does the client work?";
-    }
-    return recording_.error.empty();
+    if (!should_continue() || clients_.ok_count() > 0) return clients_.status();
+    return Error{ExitCode::inconclusive,
+                 "no operation succeeded: is the system up, and does the client work?"};
   }
 
   void do_work() {
@@ -186,7 +187,7 @@ class Recorder {
     recording_.fault_failures = fault_->failures();
     recording_.is_server_lost = fault_->is_server_lost();
     if (fault_->is_history_tainted()) {
-      recording_.error = recording_.fault_failures.back();
+      recording_.status = Error{ExitCode::inconclusive, recording_.fault_failures.back()};
       recording_.fault_failures.clear();
     }
     if (!fault_->failures().empty() || StopSignal::first() != 0) return;

@@ -23,6 +23,7 @@
 #include "tools/backends/record/driver_client.hpp"
 #include "tools/backends/record/fault_injector.hpp"
 #include "tools/backends/record/growing_file.hpp"
+#include "tools/core/support/result.hpp"
 #include "tools/core/workload/workload_spec.hpp"
 
 namespace ordeal::tools {
@@ -54,7 +55,7 @@ struct RecordingPlan {
 };
 
 struct Recording {
-  std::string error;  ///< set if the recording failed and is unusable
+  Status status;  ///< after an error, the recording is unusable
   std::uint64_t operations = 0;
   checkers::HistoryFile history;  ///< the file's parsed contents
   UnavailablePeriod outage;       ///< longest outage before the final reads

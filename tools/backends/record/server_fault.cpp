@@ -36,34 +36,37 @@ bool ServerFault::is_named_by(std::string_view text) {
   return text.find(':') != std::string_view::npos && kind_in(text) != std::end(kKinds);
 }
 
-ServerFault::ServerFault(std::string_view text, std::string& error, int signal)
-    : kind_(*kind_in(text)), signal_(signal) {
-  std::istringstream list(std::string(text.substr(kind_.name.size() + 1)) + ',');
+Result<std::shared_ptr<ServerFault>> ServerFault::create(std::string_view text, int signal) {
+  std::shared_ptr<ServerFault> fault(new ServerFault(*kind_in(text), signal));
+  ORDEAL_TRY(fault->connect(text.substr(text.find(':') + 1)));
+  return fault;
+}
+
+Status ServerFault::connect(std::string_view ports) {
+  std::istringstream list(std::string(ports) + ',');
   const bool is_cut = kind_.action == Action::cut;
   for (std::string endpoint; std::getline(list, endpoint, ',');) {
     const std::size_t equals = is_cut ? std::min(endpoint.find('='), endpoint.size()) : 0;
     const Link link{is_cut ? port_in(endpoint.substr(0, equals)) : 1,
                     port_in(endpoint.substr(is_cut ? std::min(equals + 1, endpoint.size()) : 0))};
     if (link.from == 0 || link.to == 0) {
-      error = std::string(kind_.name) + ": takes " +
-              (is_cut ? "ports such as 7000=6379" : "ports such as 6379") + ", not \"" + endpoint +
-              '"';
-      return;
+      return usage_error("CLI006", std::string(kind_.name) + ": takes " +
+                                       (is_cut ? "ports such as 7000=6379" : "ports such as 6379") +
+                                       ", not \"" + endpoint + '"');
     }
     links_.push_back(link);
   }
-  if (!is_cut) {  // it is enough that one of the servers is up
-    for (const Link& endpoint : links_) {
-      error.clear();
-      const LocalServer server(endpoint.to, error);
-      if (error.empty()) return;
-    }
-    return;
-  }
   for (const Link& link : links_) {
-    proxies_.push_back(std::make_unique<LoopbackProxy>(link.from, link.to, error));
-    if (!error.empty()) return;
+    if (is_cut) {
+      ORDEAL_TRY(
+          proxies_.emplace_back(std::make_unique<LoopbackProxy>())->start(link.from, link.to));
+      continue;
+    }
+    const Result<LocalServer> server = LocalServer::find(link.to);
+    if (server.ok()) break;  // it is enough that one of the servers is up
+    if (&link == &links_.back()) return server.error();
   }
+  return {};
 }
 
 bool ServerFault::stops_server() const {
@@ -72,9 +75,8 @@ bool ServerFault::stops_server() const {
 
 bool ServerFault::needs_heal() const {
   return stops_server() && std::ranges::any_of(links_, [&](const Link& endpoint) {
-           std::string error;
-           const LocalServer server(endpoint.to, error);
-           return error.empty() && !server.can_start();
+           const Result<LocalServer> server = LocalServer::find(endpoint.to);
+           return server.ok() && !server->can_start();
          });
 }
 
@@ -90,10 +92,12 @@ std::string ServerFault::begin(std::string_view writer) {
   });
   if (wrote != links_.end()) std::rotate(links_.begin(), wrote, wrote + 1);
   for (auto endpoint = links_.begin(); endpoint != links_.end(); ++endpoint) {
-    std::string error;
-    LocalServer server(endpoint->to, error);
-    begin_state_ = {StepState::Kind::failed, error};
-    if (!error.empty()) continue;
+    Result<LocalServer> found = LocalServer::find(endpoint->to);
+    if (!found.ok()) {
+      begin_state_ = {StepState::Kind::failed, found.error().message};
+      continue;
+    }
+    LocalServer& server = target_process_.emplace(*std::move(found));
     std::rotate(links_.begin(), endpoint, endpoint + 1);
     if (kind_.action == Action::shut_down) {
       server.shut_down(signal_);
@@ -101,7 +105,6 @@ std::string ServerFault::begin(std::string_view writer) {
     } else {
       begin_state_ = kind_.action == Action::pause ? server.pause() : server.kill();
     }
-    target_process_ = std::move(server);
     return std::string(kind_.name) + ' ' + target_process_->name();
   }
   return std::string(kind_.name);

@@ -17,6 +17,7 @@
 
 #include "tools/backends/record/local_server.hpp"
 #include "tools/backends/record/loopback_proxy.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
@@ -33,11 +34,11 @@ class ServerFault {
  public:
   /// Returns true if `text` has one of the forms above, rather than being a shell command.
   static bool is_named_by(std::string_view text);
-  /// Parses `text`, and sets `error` if its ports are malformed or unusable. For `cut`, connections
+  /// Parses `text`, and fails if its ports are malformed or unusable. For `cut`, connections
   /// are forwarded until this object is destroyed. `signal` is the signal for a clean shutdown; see
   /// LocalServer::shut_down().
   /// REQUIRES: is_named_by(text).
-  ServerFault(std::string_view text, std::string& error, int signal = 0);
+  static Result<std::shared_ptr<ServerFault>> create(std::string_view text, int signal = 0);
 
   /// Returns true if the fault makes the server exit, so that it must be restarted.
   bool stops_server() const;
@@ -68,6 +69,9 @@ class ServerFault {
     int from = 0;
     int to = 0;
   };
+
+  ServerFault(const ServerFaultKind& kind, int signal) : kind_(kind), signal_(signal) {}
+  Status connect(std::string_view ports);
 
   const ServerFaultKind& kind_;
   int signal_;

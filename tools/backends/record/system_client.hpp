@@ -10,6 +10,7 @@
 
 #include "protocols/api/operation.hpp"
 #include "tools/backends/record/live_history.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
@@ -31,8 +32,8 @@ class SystemClient {
 };
 
 /// Creates a client. `client` is its 0-based index, and `incarnation` is the number of times it has
-/// been restarted. Returns null and sets `error` on failure.
-using ClientFactory = std::function<std::unique_ptr<SystemClient>(
-    std::size_t client, std::size_t incarnation, std::string& error)>;
+/// been restarted.
+using ClientFactory = std::function<Result<std::unique_ptr<SystemClient>>(std::size_t client,
+                                                                          std::size_t incarnation)>;
 
 }  // namespace ordeal::tools

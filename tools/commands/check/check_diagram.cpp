@@ -5,31 +5,31 @@
 #include "tools/analysis/html/history_report.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/numbers.hpp"
-#include "tools/core/support/usage_error.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
-std::optional<UsageError> validate_diagram_path(const std::string& path,
-                                                const std::vector<CheckInput>& inputs, bool many) {
+Status validate_diagram_path(const std::string& path, const std::vector<CheckInput>& inputs,
+                             bool many) {
   if (many) {
-    return UsageError{"CLI005", "--diagram draws one history; " +
-                                    (inputs.size() == 1 ? std::string("a folder was named")
-                                                        : grouped(inputs.size()) + " were named")};
+    return usage_error("CLI005", "--diagram draws one history; " +
+                                     (inputs.size() == 1 ? std::string("a folder was named")
+                                                         : grouped(inputs.size()) + " were named"));
   }
   if (path.empty() || path == "-") {
-    return UsageError{"CLI006", "--diagram takes the name of a file, such as diagram.html"};
+    return usage_error("CLI006", "--diagram takes the name of a file, such as diagram.html");
   }
   std::error_code ignored;
   std::vector<std::string> read = inputs.front().logs;
   read.push_back(inputs.front().name);
   for (const std::string& name : read) {
     if (!std::filesystem::equivalent(path, name, ignored)) continue;
-    return UsageError{"CLI006", "--diagram would overwrite the history " + path};
+    return usage_error("CLI006", "--diagram would overwrite the history " + path);
   }
-  return std::nullopt;
+  return {};
 }
 
-WrittenDiagram write_diagram(const CheckedFile& file, const std::string& path) {
+Result<std::string> write_diagram(const CheckedFile& file, const std::string& path) {
   HistoryDiagramInput diagram{file.name, file.format, {}};
   for (std::size_t i = 0; i < file.reports.size(); ++i) {
     const checkers::Certification* certification = nullptr;
@@ -41,14 +41,11 @@ WrittenDiagram write_diagram(const CheckedFile& file, const std::string& path) {
     diagram.verdicts.push_back({*file.history, file.reports[i], certification, file.faults});
   }
   DiagramSize size;
-  WrittenDiagram written;
-  written.error = write_file_atomically(path, history_report_html(diagram, size));
-  written.line =
-      "  diagram  " + path + "   " +
-      (size.drawn == size.all ? counted(size.all, "operation")
-                              : grouped(size.drawn) + " of " + counted(size.all, "operation")) +
-      '\n';
-  return written;
+  ORDEAL_TRY(write_file_atomically(path, history_report_html(diagram, size)));
+  return "  diagram  " + path + "   " +
+         (size.drawn == size.all ? counted(size.all, "operation")
+                                 : grouped(size.drawn) + " of " + counted(size.all, "operation")) +
+         '\n';
 }
 
 }  // namespace ordeal::tools

@@ -21,8 +21,7 @@ Args format_names() {
   return names;
 }
 
-std::optional<UsageError> check_names(const CheckRequest& request,
-                                      const std::optional<std::string>& chosen_model) {
+Status check_names(const CheckRequest& request, const std::optional<std::string>& chosen_model) {
   Args known;
   Args models;
   for (const checkers::CheckerAlias& alias : checkers::checker_aliases()) {
@@ -40,32 +39,32 @@ std::optional<UsageError> check_names(const CheckRequest& request,
   }
   for (const std::string& name : request.checkers) {
     if (checkers::find_checker(name) != nullptr) continue;
-    if (auto error = check_choice("--checker", name, known)) return error;
+    ORDEAL_TRY(check_choice("--checker", name, known));
   }
   if (chosen_model) {
     const checkers::ModelSpec* row = checkers::find_model(*chosen_model);
     const bool is_alias = row != nullptr && std::ranges::find(models, row->name) != models.end();
     if (!is_alias && !models.empty()) {
-      if (auto error = check_choice("--model", *chosen_model, models)) return error;
+      ORDEAL_TRY(check_choice("--model", *chosen_model, models));
     }
     // The models of this checker are orders of updates, not data types.
     const bool is_order = std::ranges::count(request.checkers, "eventual-consistency") != 0;
     if (!request.initial.empty() && !is_order && !accepts_initial_values(*chosen_model)) {
-      return UsageError{"CLI006", "--initial is for registers and counters; a " + *chosen_model +
-                                      " begins empty (a mutex free)"};
+      return usage_error("CLI006", "--initial is for registers and counters; a " + *chosen_model +
+                                       " begins empty (a mutex free)");
     }
   }
-  return std::nullopt;
+  return {};
 }
 
-std::optional<UsageError> read_input_format(const Invocation& call, CheckRequest& request) {
+Status read_input_format(const Invocation& call, CheckRequest& request) {
   const auto format = call.value(flag::kInputFormat);
   request.format = format.value_or("");
-  if (!format || checkers::is_history_format(*format)) return std::nullopt;
+  if (!format || checkers::is_history_format(*format)) return {};
   return check_choice(flag::kInputFormat.name, *format, format_names());
 }
 
-std::optional<UsageError> read_switches(const Invocation& call, CheckRequest& request) {
+Status read_switches(const Invocation& call, CheckRequest& request) {
   for (const Flag& flag :
        {flag::kFail, flag::kFailedCas, flag::kNilRead, flag::kNegativeBalance, flag::kFailedAdds,
         flag::kDuplicates, flag::kUnseenMessages, flag::kSessions, flag::kWfrKeys,
@@ -74,14 +73,12 @@ std::optional<UsageError> read_switches(const Invocation& call, CheckRequest& re
     if (!meaning) continue;
     const std::string_view name = flag.name.substr(2);
     const auto meanings = checkers::switch_values(name);
-    if (auto error = check_choice(flag.name, *meaning, Args(meanings.begin(), meanings.end())))
-      return error;
+    ORDEAL_TRY(check_choice(flag.name, *meaning, Args(meanings.begin(), meanings.end())));
     request.switches.emplace_back(name, *meaning);
   }
   request.info = call.value(flag::kInfo).value_or(request.info);
-  if (request.info != "never-happened" || call.value(flag::kFail) != "in-doubt")
-    return std::nullopt;
-  return UsageError{"CLI007", "--info never-happened and --fail in-doubt exclude each other"};
+  if (request.info != "never-happened" || call.value(flag::kFail) != "in-doubt") return {};
+  return usage_error("CLI007", "--info never-happened and --fail in-doubt exclude each other");
 }
 
 // Parses a size such as 50M, 50MB or 50MiB. Returns nullopt if `text` is malformed.
@@ -97,69 +94,61 @@ std::optional<std::uint64_t> parse_bytes(std::string text) {
   return parse_count(text);
 }
 
-std::optional<UsageError> read_budgets(const Invocation& call, CheckRequest& request) {
+Status read_budgets(const Invocation& call, CheckRequest& request) {
   if (const auto text = call.value(flag::kBudget)) {
     const auto steps = parse_count(*text);
     if (!steps || *steps == 0) {
-      return UsageError{"CLI006", "--budget takes a number of steps such as 200M, not \"" + *text +
-                                      "\"; for a timeout, use --time"};
+      return usage_error("CLI006", "--budget takes a number of steps such as 200M, not \"" + *text +
+                                       "\"; for a timeout, use --time");
     }
     request.options.steps_max = *steps;
     request.scales_budget = false;
   }
   if (const auto text = call.value(flag::kMemory)) {
     const auto bytes = parse_bytes(*text);
-    if (!bytes || *bytes == 0) {
-      return UsageError{
-          "CLI006", "--memory takes a number of bytes such as 1G or 512MiB, not \"" + *text + '"'};
-    }
+    if (!bytes || *bytes == 0)
+      return bad_value("--memory", "a number of bytes such as 1G or 512MiB", *text);
     request.options.memory_max = *bytes;
   }
   request.follows = call.has(flag::kFollow);
   if (const auto text = call.value(flag::kJobs)) {
     std::uint64_t jobs = 0;
-    if (!parse_unsigned(*text, jobs) || jobs == 0 || jobs > 1024) {
-      return UsageError{"CLI006",
-                        "-j takes a number of threads from 1 to 1024, not \"" + *text + '"'};
-    }
+    if (!parse_unsigned(*text, jobs) || jobs == 0 || jobs > 1024)
+      return bad_value("-j", "a number of threads from 1 to 1024", *text);
     request.jobs = jobs;
   }
   if (const auto text = call.value(flag::kTime)) {
     sim::Duration span{};
     const bool is_span = sim::parse_duration(*text, span) || sim::parse_duration(*text + 's', span);
-    if (!is_span || span <= sim::Duration{}) {
-      return UsageError{"CLI006",
-                        "--time takes seconds, or a span such as 500ms, not \"" + *text + '"'};
-    }
+    if (!is_span || span <= sim::Duration{})
+      return bad_value("--time", "seconds, or a span such as 500ms", *text);
     request.time = span;
   }
-  return std::nullopt;
+  return {};
 }
 
-std::optional<UsageError> read_quota(const Invocation& call, checkers::Quota& quota) {
+Status read_quota(const Invocation& call, checkers::Quota& quota) {
   using Given = std::tuple<std::string, std::optional<std::string>, std::int64_t&>;
   constexpr std::int64_t kMax = checkers::Quota::kPermitsMax;
   for (const auto& [name, text, count] :
        {Given{"--permits", call.value(flag::kPermits), quota.permits},
         Given{"--burst", call.value(flag::kBurst), quota.burst}}) {
     if (!text || (parse_integer(*text, count) && count > 0 && count <= kMax)) continue;
-    return UsageError{"CLI006", name + " takes a number from 1 to " + std::to_string(kMax) +
-                                    ", not \"" + *text + '"'};
+    return bad_value(name, "a number from 1 to " + std::to_string(kMax), *text);
   }
   for (const auto& [name, text, span_ns] :
        {Given{"--lease", call.value(flag::kLease), quota.lease_ns},
         Given{"--window", call.value(flag::kWindow), quota.window_ns}}) {
     sim::Duration span{};
     if (text && (!sim::parse_duration(*text, span) || span <= sim::Duration{})) {
-      return UsageError{
-          "CLI006", name + " takes a positive duration such as 1s or 500ms, not \"" + *text + '"'};
+      return bad_value(name, "a positive duration such as 1s or 500ms", *text);
     }
     span_ns = span.count();
   }
-  return std::nullopt;
+  return {};
 }
 
-std::optional<UsageError> read_function_names(const Invocation& call, CheckRequest& request) {
+Status read_function_names(const Invocation& call, CheckRequest& request) {
   const auto without_colon = [](const std::string& name) {
     return name.substr(name.starts_with(':') ? 1 : 0);
   };
@@ -167,15 +156,13 @@ std::optional<UsageError> read_function_names(const Invocation& call, CheckReque
     const std::size_t sign = std::min(token.rfind('='), token.size());
     const std::string theirs = without_colon(token.substr(0, sign));
     const std::string ours = without_colon(token.substr(std::min(sign + 1, token.size())));
-    if (theirs.empty() || ours.empty()) {
-      return UsageError{
-          "CLI006", "--function takes THEIRS=OURS, such as put-member=add, not \"" + token + '"'};
-    }
+    if (theirs.empty() || ours.empty())
+      return bad_value("--function", "THEIRS=OURS, such as put-member=add", token);
     if (!request.functions.emplace(theirs, ours).second) {
-      return UsageError{"CLI007", "--function is given twice for " + theirs};
+      return usage_error("CLI007", "--function is given twice for " + theirs);
     }
   }
-  return std::nullopt;
+  return {};
 }
 
 // Adds those of `flags` that are given to the flags that only some checkers read.
@@ -188,21 +175,21 @@ void add_checker_flags(const Invocation& call, std::initializer_list<Flag> flags
 
 // Rejects a flag that no named checker reads. Without --checker, that is known only after the files
 // are read.
-std::optional<UsageError> check_flag_effects(const CheckRequest& request) {
+Status check_flag_effects(const CheckRequest& request) {
   FlagEffects effects;
   for (const std::string& name : request.checkers) effects.add_checker(name, request.options.model);
-  return effects.error(request);
+  return effects.check(request);
 }
 
 }  // namespace
 
-std::optional<UsageError> read_semantic_flags(const Invocation& call, CheckRequest& request) {
+Status read_semantic_flags(const Invocation& call, CheckRequest& request) {
   request.checkers = call.values(flag::kChecker);
   request.options.model = call.value(flag::kModel).value_or("");
   request.initial = call.values(flag::kInitial);
   request.missing = call.value(flag::kMissing);
-  if (auto error = check_names(request, call.value(flag::kModel))) return error;
-  if (auto error = read_switches(call, request)) return error;
+  ORDEAL_TRY(check_names(request, call.value(flag::kModel)));
+  ORDEAL_TRY(read_switches(call, request));
   const auto total = call.value(flag::kTotal);
   if (total && !parse_integer(*total, request.options.total.emplace()))
     return bad_value("--total", "a number", *total);
@@ -211,12 +198,12 @@ std::optional<UsageError> read_semantic_flags(const Invocation& call, CheckReque
   return check_flag_effects(request);
 }
 
-std::optional<UsageError> read_check_flags(const Invocation& call, CheckRequest& request) {
+Status read_check_flags(const Invocation& call, CheckRequest& request) {
   request.verify = call.has(flag::kVerify);
-  if (auto error = read_input_format(call, request)) return error;
-  if (auto error = read_quota(call, request.options.quota)) return error;
-  if (auto error = read_function_names(call, request)) return error;
-  if (auto error = read_budgets(call, request)) return error;
+  ORDEAL_TRY(read_input_format(call, request));
+  ORDEAL_TRY(read_quota(call, request.options.quota));
+  ORDEAL_TRY(read_function_names(call, request));
+  ORDEAL_TRY(read_budgets(call, request));
   add_checker_flags(
       call,
       {flag::kBudget, flag::kMemory, flag::kPermits, flag::kLease, flag::kWindow, flag::kBurst},

@@ -40,12 +40,10 @@ void CheckSession::show(const CheckedFile& file) {
 
 void CheckSession::draw(const CheckedFile& file, const std::string& path) {
   if (file.outcome != Outcome::evaluated) return;
-  const WrittenDiagram written = write_diagram(file, path);
-  if (!written.error.empty()) {
-    is_output_lost_ = true;
-    return print_error(written.error);
-  }
-  if (!json_) env_.out << for_terminal(style_, '\n' + written.line);
+  const Result<std::string> line = write_diagram(file, path);
+  is_output_lost_ |= !line.ok();
+  if (!line.ok()) return print_error(line.error().message);
+  if (!json_) env_.out << for_terminal(style_, '\n' + *line);
 }
 
 ExitCode CheckSession::finish() {

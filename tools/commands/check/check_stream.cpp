@@ -133,7 +133,7 @@ class StreamCheck {
 
   CheckedFile result_of_pipe(const checkers::HistoryFile& read) {
     if (bytes_.is_stopped()) return result_of_violation();
-    if (read.history && observer_.obstacle().empty() && bytes_.error().empty() &&
+    if (read.history && observer_.obstacle().empty() && bytes_.status().ok() &&
         (bytes_.received() > kRecheckedBytesMax || !bytes_.can_replay()) && is_format_confirmed()) {
       if (observer_.violation() != nullptr && !observer_.depends_on_initial_value())
         return result_of_violation();
@@ -149,7 +149,7 @@ class StreamCheck {
     bytes_.stop_copying();
     LiveStream stream(bytes_, true);
     checkers::HistoryFile whole = checkers::read_history(stream, request_.format);
-    if (!bytes_.error().empty()) return unreadable(bytes_.error());
+    if (!bytes_.status().ok()) return unreadable(bytes_.status().error().message);
     return check_read_file(input_, request_, std::move(whole));
   }
 
@@ -157,7 +157,7 @@ class StreamCheck {
     constexpr const char* kAdvice =
         ". Check the complete history without --follow, which works for every input";
     if (observer_.violation() != nullptr) return result_of_violation();
-    if (!bytes_.error().empty()) return unreadable(bytes_.error());
+    if (!bytes_.status().ok()) return unreadable(bytes_.status().error().message);
     if (format_ != nullptr && !format_->is_streamable) {
       return unreadable("--follow needs a log of invocations and completions, and the format " +
                         std::string(format_->name) + " is not one" + kAdvice);

@@ -12,90 +12,72 @@
 namespace ordeal::tools {
 namespace {
 
-// Replaces run references in `files`, such as "@last", with the paths of their history files.
-// If a reference has no saved run, prints an error, sets `exit` and returns false.
-bool name_histories(const Invocation& call, Args& files, ExitCode& exit) {
-  Environment& env = call.env;
+// Returns the history file of a run reference such as "@last", and any other argument unchanged.
+Result<std::string> history_file_of(const std::string& argument, const Invocation& call) {
   const auto runs_dir = call.value(flag::kRunsDir);
-  exit = ExitCode::not_found;
-  for (std::string& token : files) {
-    const auto named = named_file(token, runs_folder(runs_dir, env), "history.jsonl", env);
-    if (!named) return false;
-    if (!named->seed) {
-      token = named->file;
-      continue;
-    }
-    const auto run = referenced_run(token, runs_dir, call.color(), call.specs, env,
-                                    exit);  // the reference is FILE@SEED
-    if (!run) return false;
-    if (!run->stored) {
-      const std::string command =
-          sim_command("run " + shell_quote(named->file) + " --seed " + std::to_string(run->seed));
-      const Style style = style_for(env, "auto", env.err_is_terminal);
-      env.err << list_item_line(style.painted(Tint::bad, "error[RUN001]:") + ' ',
-                                "no run of " + token + " is kept; " + command + " creates one");
-      exit = ExitCode::not_found;
-      return false;
-    }
-    token = run->stored->history_file().string();
-  }
-  return true;
+  const NamedFile named =
+      ORDEAL_TRY(named_file(argument, runs_folder(runs_dir, call.env), "history.jsonl", call.env));
+  if (!named.seed) return named.file;
+  const ReferencedRun run =
+      ORDEAL_TRY(referenced_run(argument, runs_dir, call.color(), call.specs, call.env));
+  if (run.stored) return run.stored->history_file().string();
+  const std::string command =
+      sim_command("run " + shell_quote(named.file) + " --seed " + std::to_string(run.seed));
+  return Error{ExitCode::not_found,
+               "no run of " + argument + " is kept; " + command + " creates one", "RUN001"};
 }
 
-std::optional<UsageError> follow_error(const CheckRequest& request,
-                                       const std::vector<CheckInput>& inputs, bool many) {
-  if (!request.follows) return std::nullopt;
+Status check_follow(const CheckRequest& request, const std::vector<CheckInput>& inputs, bool many) {
+  if (!request.follows) return {};
   if (many || !inputs.front().logs.empty() || inputs.front().is_jepsen_run) {
-    return UsageError{"CLI007", "--follow takes exactly one file, or - for stdin"};
+    return usage_error("CLI007", "--follow takes exactly one file, or - for stdin");
   }
   const std::optional<std::string> flag = flag_against_streaming(request);
-  if (!flag) return std::nullopt;
-  return UsageError{"CLI007",
-                    "--follow checks the linearizability of registers as operations arrive, but " +
-                        *flag + " needs the complete history. Remove one of the two"};
+  if (!flag) return {};
+  return usage_error("CLI007",
+                     "--follow checks the linearizability of registers as operations arrive, but " +
+                         *flag + " needs the complete history. Remove one of the two");
 }
 
-ExitCode check_and_report(const std::vector<CheckInput>& inputs, bool many,
-                          const CheckRequest& request, const Invocation& call) {
+Result<ExitCode> check_and_report(const std::vector<CheckInput>& inputs, bool many,
+                                  const CheckRequest& request, const Invocation& call) {
   CheckSession session(call, many);
   FlagEffects effects;
   int signal = 0;
   check_files(inputs, request, call.env, [&](const CheckedFile& file) {
     effects.add_file(file, request);
-    if (!many && effects.error(request)) return;
+    if (!many && !effects.check(request).ok()) return;
     signal = file.signal;
     session.show(file);
     if (const auto path = call.value(flag::kDiagram)) session.draw(file, *path);
   });
-  if (const auto error = many ? std::nullopt : effects.error(request)) {
-    return call.reject(*error);
-  }
+  if (!many) ORDEAL_TRY(effects.check(request));
   ExitCode exit = session.finish();
   if (signal != 0 && exit != ExitCode::violation) exit = interrupted_by(signal);
   // With several files, whether a flag had an effect is known only after the last file.
-  const auto error = effects.error(request);
-  if (!error) return exit;
-  const ExitCode usage = call.reject(*error);
+  const Status flags = effects.check(request);
+  if (flags.ok()) return exit;
+  const ExitCode usage = call.report(flags.error());
   return exit == ExitCode::violation ? exit : usage;
 }
 
 }  // namespace
 
-ExitCode cmd_check(const Invocation& call) {
+Result<ExitCode> cmd_check(const Invocation& call) {
   CheckRequest request;
   request.jobs = static_cast<std::size_t>(processor_count());
-  if (const auto error = read_check_flags(call, request)) return call.reject(*error);
+  ORDEAL_TRY(read_check_flags(call, request));
   Args files = call.positionals;
-  if (ExitCode exit = ExitCode::ok; !name_histories(call, files, exit)) return exit;
+  for (std::string& file : files) file = ORDEAL_TRY(history_file_of(file, call));
   const std::vector<CheckInput> inputs = check_inputs(files, request.format);
   const bool many = inputs.size() != 1 || inputs.front().is_discovered;
   if (const auto path = call.value(flag::kDiagram)) {
-    if (const auto error = validate_diagram_path(*path, inputs, many)) return call.reject(*error);
+    ORDEAL_TRY(validate_diagram_path(*path, inputs, many));
     request.diagram = true;
   }
   if (!many) request.model_bounds.emplace();
   if (call.has(flag::kClassify)) request.model_bounds = checkers::kUnboundedModelLimits;
-  if (const auto error = follow_error(request, inputs, many)) return call.reject(*error);
+  ORDEAL_TRY(check_follow(request, inputs, many));
   return check_and_report(inputs, many, request, call);
 }
 

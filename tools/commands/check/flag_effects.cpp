@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "tools/core/support/parse_integer.hpp"
-#include "tools/core/support/usage_error.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
@@ -40,7 +40,7 @@ void FlagEffects::add_initial_keys(const CheckedFile& file) {
     initial_keys_[pool.text(key)] |= !absent.contains(key);
 }
 
-std::optional<UsageError> FlagEffects::initial_error(const CheckRequest& request) const {
+Status FlagEffects::check_initial(const CheckRequest& request) const {
   const bool has_counter = std::ranges::any_of(checkers_, [](const auto& used) {
     return used.first == "counter" || used.second == "counter";
   });
@@ -49,22 +49,23 @@ std::optional<UsageError> FlagEffects::initial_error(const CheckRequest& request
     std::int64_t number = 0;
     if (!has_counter || argument == "unknown" || value == "nil" || parse_integer(value, number))
       continue;
-    return UsageError{"CLI006", "--initial " + argument + ": a counter starts at a 64-bit integer"};
+    return usage_error("CLI006",
+                       "--initial " + argument + ": a counter starts at a 64-bit integer");
   }
   for (const auto& [key, is_used] : initial_keys_) {
     if (is_used) continue;
-    return UsageError{"CLI007", "--initial has no effect: no operation has the key " + key +
-                                    ". Write a key as the file does: x, :x, 1 or '\"1\"'"};
+    return usage_error("CLI007", "--initial has no effect: no operation has the key " + key +
+                                     ". Write a key as the file does: x, :x, 1 or '\"1\"'");
   }
-  return std::nullopt;
+  return {};
 }
 
-std::optional<UsageError> FlagEffects::error(const CheckRequest& request) const {
+Status FlagEffects::check(const CheckRequest& request) const {
   for (const auto& [theirs, ours] : request.functions) {
     if (!has_history_ || renamed_functions_.contains(theirs)) continue;
-    return UsageError{"CLI007",
-                      "--function has no effect: no operation is called \"" + theirs +
-                          "\". Write the name used in the file first, then the checker's"};
+    return usage_error("CLI007",
+                       "--function has no effect: no operation is called \"" + theirs +
+                           "\". Write the name used in the file first, then the checker's");
   }
   for (const std::string& flag : request.checker_flags) {
     const auto reads = [&](const auto& used) {
@@ -78,10 +79,10 @@ std::optional<UsageError> FlagEffects::error(const CheckRequest& request) const 
           std::exchange(separator, " or ") + name + (model.empty() ? "" : " (model " + model + ')');
     }
     const checkers::CheckerSpec& first = *checkers::find_checker(checkers_.begin()->first);
-    return UsageError{"CLI007", text + "; " + where_option_applies(first, flag) +
-                                    ". Remove the flag, or choose one of these"};
+    return usage_error("CLI007", text + "; " + where_option_applies(first, flag) +
+                                     ". Remove the flag, or choose one of these");
   }
-  return initial_error(request);
+  return check_initial(request);
 }
 
 }  // namespace ordeal::tools

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "tools/commands/check/check_files.hpp"
-#include "tools/core/support/usage_error.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
@@ -21,14 +21,14 @@ class FlagEffects {
   /// Adds the checkers that gave a verdict on the file, and the functions that were renamed in it.
   void add_file(const CheckedFile& file, const CheckRequest& request);
 
-  /// Returns an error for the first flag that has no effect, or nullopt if there is none. Flags
-  /// that configure checkers are examined only after a checker has been added, and --function only
-  /// after a history has been added.
-  std::optional<UsageError> error(const CheckRequest& request) const;
+  /// Returns an error for the first flag that has no effect. Flags that configure checkers are
+  /// examined only after a checker has been added, and --function only after a history has been
+  /// added.
+  Status check(const CheckRequest& request) const;
 
  private:
   void add_initial_keys(const CheckedFile& file);
-  std::optional<UsageError> initial_error(const CheckRequest& request) const;
+  Status check_initial(const CheckRequest& request) const;
 
   std::set<std::pair<std::string, std::string>> checkers_;  // name and model
   std::set<std::string> renamed_functions_;

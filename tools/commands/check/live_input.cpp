@@ -48,19 +48,20 @@ std::size_t LiveInput::read(std::uint64_t offset, std::vector<char>& buffer, boo
   const std::size_t count =
       is_regular_ ? read_at(descriptor_, start_ + offset, buffer.data(), size)
                   : read_at(spool_.number(), offset - head_.size(), buffer.data(), size);
-  if (count == 0) error_ = "cannot read the input a second time";
+  if (count == 0) status_ = Error{ExitCode::invalid_file, "cannot read the input a second time"};
   return count;
 }
 
 std::size_t LiveInput::receive(std::vector<char>& buffer) {
-  while (!has_ended_ && !is_stopped_ && error_.empty()) {
+  while (!has_ended_ && !is_stopped_ && status_.ok()) {
     is_stopped_ = poll_ && !poll_();
     pollfd request{descriptor_, POLLIN, 0};
     if (is_stopped_ || ::poll(&request, 1, kPollIntervalMs) <= 0) continue;
     const ssize_t count = ::read(descriptor_, buffer.data(), buffer.size());
     if (count < 0) {
       if (errno == EINTR || errno == EAGAIN) continue;
-      error_ = "cannot read it: " + std::generic_category().message(errno);
+      status_ = Error{ExitCode::invalid_file,
+                      "cannot read it: " + std::generic_category().message(errno)};
     } else if (!followed_.empty() && !is_intact(count == 0)) {
       break;
     } else if (count > 0) {
@@ -86,13 +87,17 @@ bool LiveInput::is_intact(bool is_at_end) {
   struct stat opened = {};
   struct stat named = {};
   if (tail != tail_) {
-    error_ = "the file was truncated or rewritten while it was followed; start the check again";
+    status_ =
+        Error{ExitCode::invalid_file,
+              "the file was truncated or rewritten while it was followed; start the check again"};
   } else if (is_at_end && ::fstat(descriptor_, &opened) == 0 &&
              static_cast<std::uint64_t>(opened.st_size) == start_ + received_ &&
              (::stat(followed_.c_str(), &named) != 0 || named.st_ino != opened.st_ino)) {
-    error_ = "the file was removed or replaced while it was followed; start the check again";
+    status_ =
+        Error{ExitCode::invalid_file,
+              "the file was removed or replaced while it was followed; start the check again"};
   }
-  return error_.empty();
+  return status_.ok();
 }
 
 void LiveInput::copy(std::string_view bytes) {

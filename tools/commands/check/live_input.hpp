@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "tools/core/support/descriptor.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
@@ -33,10 +34,10 @@ class LiveInput {
 
   std::uint64_t received() const { return received_; }
   /// Returns false if the copy of a pipe is incomplete.
-  bool can_replay() const { return is_regular_ ? error_.empty() : copied_ == received_; }
+  bool can_replay() const { return is_regular_ ? status_.ok() : copied_ == received_; }
   bool is_stopped() const { return is_stopped_; }
-  /// Explains why the input ended early, such as a followed file being truncated. Otherwise empty.
-  const std::string& error() const { return error_; }
+  /// Explains why the input ended early, such as a followed file being truncated.
+  const Status& status() const { return status_; }
 
  private:
   std::size_t receive(std::vector<char>& buffer);
@@ -52,7 +53,7 @@ class LiveInput {
   std::string tail_;  ///< the last bytes of a followed file, to notice that it was rewritten
   bool has_ended_ = false;
   bool is_stopped_ = false;
-  std::string error_;
+  Status status_;
 
   bool is_copying_ = true;
   std::uint64_t copied_ = 0;

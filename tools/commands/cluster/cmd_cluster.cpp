@@ -25,14 +25,14 @@ struct ClusterFlags {
   sim::Duration start_timeout = kDefaultStartTimeout;
 };
 
-std::optional<UsageError> read_cluster_flags(const Invocation& call, ClusterFlags& flags) {
+Status read_cluster_flags(const Invocation& call, ClusterFlags& flags) {
   const auto text = call.value(flag::kStartTimeout);
   if (text && (!sim::parse_duration(*text, flags.start_timeout) ||
                flags.start_timeout <= sim::Duration{})) {
     return bad_value("--start-timeout", "a positive duration such as 1s or 500ms", *text);
   }
   flags.run.keep = read_keep(call);
-  if (auto error = read_output_format(call, flags.run.format)) return error;
+  ORDEAL_TRY(read_output_format(call, flags.run.format));
   return read_seeds(call, call.value(flag::kSeed), flags.run);
 }
 
@@ -67,11 +67,11 @@ std::string cluster_report(const Scenario& scenario, const RunResult& result, Ru
 // Saves the history of a run that is kept, and returns the lines that point to its files.
 std::vector<NextCommand> keep_cluster_run(const std::filesystem::path& folder,
                                           const RunResult& result) {
-  const std::string problem = write_file_atomically(folder / "history.jsonl", [&](auto& out) {
+  const Status written = write_file_atomically(folder / "history.jsonl", [&](auto& out) {
     checkers::write_jsonl(result.history, out);
-    return std::string();
+    return Status();
   });
-  return {{"history", problem.empty() ? (folder / "history.jsonl").string() : problem},
+  return {{"history", written.ok() ? (folder / "history.jsonl").string() : written.error().message},
           {"files", folder.string()}};
 }
 
@@ -152,10 +152,9 @@ ExitCode run_cluster_seeds(const ValidatedScenario& validated, const ClusterFlag
 
 }  // namespace
 
-ExitCode cmd_cluster(const Invocation& call) {
+Result<ExitCode> cmd_cluster(const Invocation& call) {
   ClusterFlags flags;
-  if (const auto error = read_cluster_flags(call, flags))
-    return report_usage_error(*error, "", call.err_style(), call.env);
+  ORDEAL_TRY(read_cluster_flags(call, flags));
   return with_real_scenario(call, [&](const ValidatedScenario& validated) {
     Json records = Json::array();
     const ExitCode exit = run_cluster_seeds(validated, flags, call, records);

@@ -156,27 +156,25 @@ ExitCode run_client(const ValidatedScenario& validated, const Invocation& call) 
 
 }  // namespace
 
-ExitCode with_real_scenario(const Invocation& call,
-                            const std::function<ExitCode(const ValidatedScenario&)>& run) {
+Result<ExitCode> with_real_scenario(const Invocation& call,
+                                    const std::function<ExitCode(const ValidatedScenario&)>& run) {
   const std::string& name = call.positionals[0];
-  const Args& sets = call.values(flag::kSet);
-  const protocols::ProtocolCatalog& specs = call.specs;
   Environment& env = call.env;
-  const auto named = named_scenarios({name}, runs_folder({}, env), env);
-  if (!named) return ExitCode::not_found;
+  const NamedScenarios named = ORDEAL_TRY(named_scenarios({name}, runs_folder({}, env), env));
   try {
-    if (named->files.size() != 1)
+    if (named.files.size() != 1)
       throw runtime::SetupError(sim::real::kBadFlag, name + " is a folder; name one scenario");
     const ValidatedScenarios read =
-        read_scenarios({named->files[0].file}, sets, specs, env, "auto", "nothing was run");
-    return read.exit == ExitCode::ok ? run(read.scenarios.front()) : read.exit;
+        ORDEAL_TRY(read_scenarios({named.files[0].file}, call.values(flag::kSet), call.specs, env,
+                                  "auto", "nothing was run"));
+    return run(read.front());
   } catch (const runtime::SetupError& error) {
     env.err << list_item_line("", error.what());
     return static_cast<ExitCode>(error.exit_code);
   }
 }
 
-ExitCode cmd_serve(const Invocation& call) {
+Result<ExitCode> cmd_serve(const Invocation& call) {
   return with_real_scenario(call, [&](const ValidatedScenario& validated) {
     const std::string node = required_value(call, flag::kNode);
     runtime::ServerOptions options{node, required_value(call, flag::kData)};
@@ -190,7 +188,7 @@ ExitCode cmd_serve(const Invocation& call) {
   });
 }
 
-ExitCode cmd_client(const Invocation& call) {
+Result<ExitCode> cmd_client(const Invocation& call) {
   return with_real_scenario(call,
                             [&](const auto& validated) { return run_client(validated, call); });
 }

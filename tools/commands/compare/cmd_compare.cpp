@@ -27,14 +27,12 @@ struct Side {
   const Scenario& scenario() const { return referenced.scenario.scenario; }
 };
 
-std::optional<Side> side_of(const std::string& reference, const Args& sets, const Invocation& call,
-                            ExitCode& exit) {
-  const auto run = referenced_run(reference, call.value(flag::kRunsDir), call.color(), call.specs,
-                                  call.env, exit, sets);
-  if (!run) return std::nullopt;
+Result<Side> side_of(const std::string& reference, const Args& sets, const Invocation& call) {
+  const ReferencedRun run = ORDEAL_TRY(referenced_run(reference, call.value(flag::kRunsDir),
+                                                      call.color(), call.specs, call.env, sets));
   std::string name = shell_quote(reference);
   for (const std::string& set : sets) name += " --set " + shell_quote(set);
-  return Side{name, *run};
+  return Side{name, run};
 }
 
 using Sides = std::array<Side, 2>;
@@ -65,13 +63,6 @@ std::string report_of(const Sides& sides, const std::array<MeasuredRun, 2>& runs
                        "", "");
 }
 
-ExitCode write_comparison(const std::string& file, const std::string& html, Environment& env) {
-  const std::string problem = write_file_atomically(file, html);
-  if (problem.empty()) return ExitCode::ok;
-  env.err << list_item_line("error: ", problem);
-  return ExitCode::output_lost;
-}
-
 std::string runs_document(const Sides& sides, const std::array<MeasuredRun, 2>& runs, Json json,
                           const std::optional<Divergence>& divergence) {
   json["a"] = {{"name", sides[0].name}, {"run", to_json(runs[0].run.record)}};
@@ -89,7 +80,7 @@ Json verdict_counts_json(const SweepSummary& summary) {
   return counts;
 }
 
-ExitCode compare_runs(const Sides& sides, const RunFlags& flags, Environment& env) {
+Result<ExitCode> compare_runs(const Sides& sides, const RunFlags& flags, Environment& env) {
   const auto run = [](const Side& side) {
     sim::StackPool stacks(side.scenario().stack_size);
     return measure(side.referenced.scenario, side.referenced.seed, stacks);
@@ -122,7 +113,8 @@ ExitCode compare_runs(const Sides& sides, const RunFlags& flags, Environment& en
   }
   if (!flags.diagram) return ExitCode::ok;
   const Style plain{.color = false, .unicode = true};
-  return write_comparison(*flags.diagram, report_of(sides, runs, before(plain), after), env);
+  ORDEAL_TRY(write_file_atomically(*flags.diagram, report_of(sides, runs, before(plain), after)));
+  return ExitCode::ok;
 }
 
 ExitCode compare_seeds(const Sides& sides, const RunFlags& flags, Environment& env) {
@@ -171,7 +163,7 @@ std::vector<std::string> varied_values(const std::string& text) {
 }
 
 // Loads all scenarios before it runs any, so that a wrong value is reported at once.
-ExitCode compare_values(const Invocation& call, const RunFlags& flags) {
+Result<ExitCode> compare_values(const Invocation& call, const RunFlags& flags) {
   Environment& env = call.env;
   SetOption varied;
   read_set_option(*call.value(flag::kVary), varied);
@@ -180,10 +172,8 @@ ExitCode compare_values(const Invocation& call, const RunFlags& flags) {
   for (const std::string& value : values) {
     Args sets = call.values(flag::kSet);
     sets.push_back(varied.path + '=' + value);
-    ExitCode exit = ExitCode::ok;
-    std::optional<Side> side = side_of(call.positionals.front(), sets, call, exit);
-    if (!side) return exit;
-    sides.push_back(*std::move(side));
+    Side side = ORDEAL_TRY(side_of(call.positionals.front(), sets, call));
+    sides.push_back(std::move(side));
   }
   Watchdog::clear_interrupt();
   const Watchdog watch(&exit_on_stall);
@@ -205,52 +195,50 @@ ExitCode compare_values(const Invocation& call, const RunFlags& flags) {
                   : for_terminal(style, parameter_sweep_text(sweep)))
           << std::flush;
   if (!flags.diagram) return ExitCode::ok;
-  return write_comparison(*flags.diagram, parameter_sweep_html(sweep), env);
+  ORDEAL_TRY(write_file_atomically(*flags.diagram, parameter_sweep_html(sweep)));
+  return ExitCode::ok;
 }
 
-std::optional<UsageError> contradiction_in_sweep(const Invocation& call) {
+Status check_sweep_flags(const Invocation& call) {
   if (call.positionals.size() != 1)
-    return UsageError{"CLI007", "--vary compares one scenario with itself"};
+    return usage_error("CLI007", "--vary compares one scenario with itself");
   SetOption varied;
   const bool is_set = read_set_option(*call.value(flag::kVary), varied);
   const std::vector<std::string> values = varied_values(varied.value);
-  if (is_set && values.size() > 1 && std::ranges::count(values, "") == 0) return std::nullopt;
-  return UsageError{"CLI006",
-                    "--vary needs a key and at least two values, such as network.loss=0%,5%"};
+  if (is_set && values.size() > 1 && std::ranges::count(values, "") == 0) return {};
+  return usage_error("CLI006",
+                     "--vary needs a key and at least two values, such as network.loss=0%,5%");
 }
 
-std::optional<UsageError> contradiction_in(const Invocation& call) {
-  if (call.has(flag::kVary)) return contradiction_in_sweep(call);
+Status check_compare_flags(const Invocation& call) {
+  if (call.has(flag::kVary)) return check_sweep_flags(call);
   if (call.positionals.size() == 1 && !call.has(flag::kSet)) {
-    return UsageError{"CLI008",
-                      "nothing to compare it with: name another run, or change a key with --set"};
+    return usage_error("CLI008",
+                       "nothing to compare it with: name another run, or change a key with --set");
   }
   if (call.has(flag::kSeeds) && call.has(flag::kOutput)) {
-    return UsageError{"CLI007", "--output shows two runs, and --seeds asks for many"};
+    return usage_error("CLI007", "--output shows two runs, and --seeds asks for many");
   }
-  return std::nullopt;
+  return {};
 }
 
 }  // namespace
 
-ExitCode cmd_compare(const Invocation& call) {
+Result<ExitCode> cmd_compare(const Invocation& call) {
   Environment& env = call.env;
   RunFlags flags;
   flags.diagram = call.value(flag::kOutput);
   if (call.has(flag::kJson)) flags.format = Format::json;
-  if (const auto error = read_seeds(call, std::nullopt, flags)) return call.reject(*error);
-  if (const auto error = read_search_flags(call, flags)) return call.reject(*error);
-  if (const auto error = contradiction_in(call)) return call.reject(*error);
+  ORDEAL_TRY(read_seeds(call, std::nullopt, flags));
+  ORDEAL_TRY(read_search_flags(call, flags));
+  ORDEAL_TRY(check_compare_flags(call));
   if (call.has(flag::kVary)) return compare_values(call, flags);
-  ExitCode exit = ExitCode::ok;
-  const auto a = side_of(call.positionals.front(), {}, call, exit);
-  if (!a) return exit;
-  const auto b = side_of(call.positionals.back(), call.values(flag::kSet), call, exit);
-  if (!b) return exit;
+  const Side a = ORDEAL_TRY(side_of(call.positionals.front(), {}, call));
+  const Side b = ORDEAL_TRY(side_of(call.positionals.back(), call.values(flag::kSet), call));
   Watchdog::clear_interrupt();
   const Watchdog watch(&exit_on_stall);
-  return call.has(flag::kSeeds) ? compare_seeds({*a, *b}, flags, env)
-                                : compare_runs({*a, *b}, flags, env);
+  if (call.has(flag::kSeeds)) return compare_seeds({a, b}, flags, env);
+  return compare_runs({a, b}, flags, env);
 }
 
 }  // namespace ordeal::tools

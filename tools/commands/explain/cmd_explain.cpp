@@ -132,27 +132,23 @@ Json explain_json(const CounterexampleFile& found,
 
 }  // namespace
 
-ExitCode cmd_explain(const Invocation& call) {
+Result<ExitCode> cmd_explain(const Invocation& call) {
   RunFlags flags;
-  if (const auto error = read_search_flags(call, flags)) return call.reject(*error);
-  ExitCode exit = ExitCode::ok;
-  const auto run = read_reference(call, exit);
-  if (!run) return exit;
+  ORDEAL_TRY(read_search_flags(call, flags));
+  const ReferencedRun run = ORDEAL_TRY(read_reference(call));
   Watchdog::clear_interrupt();
   const Watchdog watch(&exit_on_stall);
-  const auto found = shrink_to_file(*run, call.positionals[0], "", flags, call.env, exit);
-  if (!found) return exit;
+  const CounterexampleFile found =
+      ORDEAL_TRY(shrink_to_file(run, call.positionals[0], "", flags, call.env));
   std::optional<FailureExplanation> explanation;
-  if (exit == ExitCode::ok) explanation.emplace(explain_failure(*found, *run, flags.jobs));
-  if (const int signal = Watchdog::interrupted()) {
-    exit = interrupted_by(signal);
-    explanation.reset();
-  }
+  if (!Watchdog::interrupted()) explanation.emplace(explain_failure(found, run, flags.jobs));
+  const int signal = Watchdog::interrupted();
+  if (signal != 0) explanation.reset();
   const Style style = call.out_style();
   call.env.out << (call.has(flag::kJson)
-                       ? json_document("sim-explain", explain_json(*found, explanation))
-                       : for_terminal(style, explain_text(style, *found, explanation)));
-  return exit;
+                       ? json_document("sim-explain", explain_json(found, explanation))
+                       : for_terminal(style, explain_text(style, found, explanation)));
+  return interrupted_by(signal);
 }
 
 }  // namespace ordeal::tools

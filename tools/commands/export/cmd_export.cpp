@@ -17,63 +17,54 @@ Args names_of_formats() {
   return names;
 }
 
-// Sets `found` to the format whose name uniquely starts with the `--format` argument, or returns a
-// usage error.
-std::optional<UsageError> find_format(const std::optional<std::string>& name,
-                                      const ExportFormat*& found) {
+// Returns the only format whose name starts with the `--format` argument.
+Result<const ExportFormat*> find_format(const std::optional<std::string>& name) {
   if (!name) {
-    return UsageError{"CLI008",
-                      "--format is missing: the formats are " + comma_list(names_of_formats())};
+    return usage_error("CLI008",
+                       "--format is missing: the formats are " + comma_list(names_of_formats()));
   }
-  std::size_t count = 0;
+  std::vector<const ExportFormat*> found;
   for (const ExportFormat& format : export_formats()) {
-    if (!format.name.starts_with(*name)) continue;
-    found = &format;
-    ++count;
+    if (format.name.starts_with(*name)) found.push_back(&format);
   }
-  if (count == 1) return std::nullopt;
-  return check_choice("--format", *name, names_of_formats());
+  if (found.size() != 1) ORDEAL_TRY(check_choice("--format", *name, names_of_formats()));
+  return found.front();
 }
 
 }  // namespace
 
-ExitCode cmd_export(const Invocation& call) {
+Result<ExitCode> cmd_export(const Invocation& call) {
   Environment& env = call.env;
-  const ExportFormat* format = nullptr;
-  if (const auto error = find_format(call.value(flag::kFormat), format)) return call.reject(*error);
-  ExitCode exit = ExitCode::ok;
-  const auto run = read_reference(call, exit);
-  if (!run) return exit;
+  const ExportFormat* format = ORDEAL_TRY(find_format(call.value(flag::kFormat)));
+  const ReferencedRun run = ORDEAL_TRY(read_reference(call));
   Watchdog::clear_interrupt();
   const Watchdog watch(&exit_on_stall);
-  const ValidatedScenario& validated = run->scenario;
+  const ValidatedScenario& validated = run.scenario;
   sim::StackPool stacks(validated.scenario.stack_size);
-  const ExecuteOptions requested{run->seed, {}, false, false};
+  const ExecuteOptions requested{run.seed, {}, false, false};
   // A run whose events are observed keeps its history, however long it is.
   const RunResult result = execute_run(validated, requested, stacks, [](auto&&...) {}).result;
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
   if (format->needs_clients && result.history.operations().empty()) {
-    return call.reject({"CLI006", "--format " + std::string(format->name) +
-                                      " exports client operations, and this run has none"});
+    return usage_error("CLI006", "--format " + std::string(format->name) +
+                                     " exports client operations, and this run has none");
   }
-  warn_if_digest_differs(*run, result.digest, env);
-  const auto write = [&](std::ostream& out) -> std::string {
+  warn_if_digest_differs(run, result.digest, env);
+  const auto write = [&](std::ostream& out) -> Status {
     const auto replay_events = [&](const OnEvent& on_event) {
       retrace(validated, requested, result, on_event, stacks);
     };
     format->write({validated.scenario, result, replay_events}, out);
-    return Watchdog::interrupted() ? "interrupted" : "";
+    if (const int signal = Watchdog::interrupted()) return Error{interrupted_by(signal)};
+    return {};
   };
   const auto write_escaped = [&](std::ostream& file) {
     EscapingStream out(file);  // as on stdout
     return write(out);
   };
   const auto file = call.value(flag::kOutput);
-  const std::string problem = file ? write_file_atomically(*file, write_escaped) : write(env.out);
-  if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
-  if (problem.empty()) return ExitCode::ok;
-  env.err << list_item_line("error: ", problem);
-  return ExitCode::output_lost;
+  ORDEAL_TRY(file ? write_file_atomically(*file, write_escaped) : write(env.out));
+  return interrupted_by(Watchdog::interrupted());
 }
 
 }  // namespace ordeal::tools

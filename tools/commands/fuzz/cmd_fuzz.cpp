@@ -8,22 +8,22 @@
 namespace ordeal::tools {
 namespace {
 
-std::optional<UsageError> read_fuzz_flags(Invocation call, RunFlags& flags) {
-  if (auto error = read_seeds(call, call.value(flag::kSeed), flags)) return error;
+Status read_fuzz_flags(Invocation call, RunFlags& flags) {
+  ORDEAL_TRY(read_seeds(call, call.value(flag::kSeed), flags));
   if (!flags.seeds) call.set_default(flag::kFor, "60s");
-  if (auto error = read_run_flags(call, flags)) return error;
+  ORDEAL_TRY(read_run_flags(call, flags));
   const bool prints = call.has(flag::kPrint);
   const bool is_one = flags.seeds && seed_count(flags.seeds->range) == 1;
   if ((prints || flags.decisions) && !is_one) {
-    return UsageError{"CLI007", std::string(prints ? "--print" : "--decisions") +
-                                    " shows one run: choose it with --seed N"};
+    return usage_error("CLI007", std::string(prints ? "--print" : "--decisions") +
+                                     " shows one run: choose it with --seed N");
   }
   if (prints && flags.format != Format::human) {
-    return UsageError{"CLI007", "--print and --json exclude each other"};
+    return usage_error("CLI007", "--print and --json exclude each other");
   }
   const auto faults = call.value(flag::kFaults);
-  if (!faults || faults->find_first_not_of(", ") != std::string::npos) return std::nullopt;
-  return UsageError{"CLI006", "--faults takes kinds such as crash,partition"};
+  if (!faults || faults->find_first_not_of(", ") != std::string::npos) return {};
+  return usage_error("CLI006", "--faults takes kinds such as crash,partition");
 }
 
 Args split_at_commas(const std::string& list) {
@@ -35,19 +35,19 @@ Args split_at_commas(const std::string& list) {
 
 }  // namespace
 
-ExitCode cmd_fuzz(const Invocation& call) {
+Result<ExitCode> cmd_fuzz(const Invocation& call) {
   RunFlags flags;
-  if (const auto error = read_fuzz_flags(call, flags)) return call.reject(*error);
+  ORDEAL_TRY(read_fuzz_flags(call, flags));
   const Args faults = split_at_commas(call.value(flag::kFaults).value_or(""));
-  ValidatedScenarios target = read_fuzz_target(flags, faults, call.specs, call.env);
-  if (target.exit != ExitCode::ok) return target.exit;
+  ValidatedScenarios target(1);
+  target[0] = ORDEAL_TRY(read_fuzz_target(flags, faults, call.specs, call.env));
   if (call.has(flag::kPrint)) {
     const std::uint64_t seed = flags.seeds->range.first;
-    const Scenario drawn = target.scenarios.front().for_seed(seed).scenario;
+    const Scenario drawn = target.front().for_seed(seed).scenario;
     call.env.out << single_run_scenario(drawn, seed, flags.overrides).resolved;
     return ExitCode::ok;
   }
-  return run_scenarios(call, flags, target.scenarios, {});
+  return run_scenarios(call, flags, target, {});
 }
 
 }  // namespace ordeal::tools

@@ -29,36 +29,23 @@ std::string today() {
 }
 
 // Returns the minimal counterexample that `sim shrink` saved in the run's directory, or else the
-// run's own scenario with its seed. Empty, with `exit` set, if the saved file is invalid.
-std::optional<ValidatedScenario> smallest_of(const ReferencedRun& run, const Invocation& call,
-                                             ExitCode& exit) {
+// run's own scenario with its seed.
+Result<ValidatedScenario> smallest_of(const ReferencedRun& run, const Invocation& call) {
   ValidatedScenario validated = run.scenario;
   validated.scenario.seeds = {run.seed, run.seed};
   const std::filesystem::path counterexample =
       run.stored ? run.stored->folder / kCounterexampleFile : std::filesystem::path();
   std::error_code ignored;
   if (counterexample.empty() || !std::filesystem::exists(counterexample, ignored)) return validated;
-  const ValidatedScenarios read = read_scenarios({counterexample.string()}, {}, call.specs,
-                                                 call.env, call.color(), "nothing was kept");
-  exit = read.exit;
-  return read.scenarios.empty() ? std::nullopt : std::optional(read.scenarios.front());
-}
-
-ExitCode report_nothing_failed(const std::string& reference, Environment& env) {
-  const Style style = style_for(env, "auto", env.err_is_terminal);
-  env.err << list_item_line(style.painted(Tint::bad, "error[RUN002]:") + ' ',
-                            reference + " does not fail: there is nothing to keep");
-  return ExitCode::usage;
+  const ValidatedScenarios read = ORDEAL_TRY(read_scenarios(
+      {counterexample.string()}, {}, call.specs, call.env, call.color(), "nothing was kept"));
+  return read.front();
 }
 
 ExitCode print_outcome(const SavedRegression& kept, const Scenario& regression,
                        const Invocation& call) {
   Environment& env = call.env;
   const Style style = call.out_style();
-  if (!kept.error.empty()) {
-    env.err << list_item_line(style.painted(Tint::bad, "error:") + ' ', kept.error);
-    return ExitCode::output_lost;
-  }
   if (call.has(flag::kJson)) {
     env.out << json_document("sim-keep", {{"file", kept.file.string()},
                                           {"already_kept", kept.already_existed},
@@ -75,29 +62,30 @@ ExitCode print_outcome(const SavedRegression& kept, const Scenario& regression,
 
 }  // namespace
 
-ExitCode cmd_keep(const Invocation& call) {
-  ExitCode exit = ExitCode::ok;
-  const auto run = read_reference(call, exit);
-  if (!run) return exit;
-  auto validated = smallest_of(*run, call, exit);
-  if (!validated) return exit;
+Result<ExitCode> cmd_keep(const Invocation& call) {
+  const ReferencedRun run = ORDEAL_TRY(read_reference(call));
+  ValidatedScenario validated = ORDEAL_TRY(smallest_of(run, call));
   Watchdog::clear_interrupt();
   const Watchdog watch(&exit_on_stall);
-  sim::StackPool stacks(validated->scenario.stack_size);
+  sim::StackPool stacks(validated.scenario.stack_size);
   const RunFirstSeed run_first = [&](const Scenario& scenario) {
-    validated->scenario = scenario;
-    return execute_run(*validated, {scenario.seeds.first, {}, false, false}, stacks).result;
+    validated.scenario = scenario;
+    return execute_run(validated, {scenario.seeds.first, {}, false, false}, stacks).result;
   };
-  const Scenario failing = validated->scenario;
+  const Scenario failing = validated.scenario;
   std::optional<Scenario> regression;
   run_rehearsed(failing, [&] { regression = new_regression(failing, run_first); });
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
-  if (!regression) return report_nothing_failed(call.positionals[0], call.env);
+  if (!regression) {
+    return Error{ExitCode::usage, call.positionals[0] + " does not fail: there is nothing to keep",
+                 "RUN002"};
+  }
   const std::string since = "Kept " + today() + " with sim " + sim_version() + ", of " +
-                            run->scenario.scenario.name + '@' + std::to_string(run->seed) + '.';
+                            run.scenario.scenario.name + '@' + std::to_string(run.seed) + '.';
   const std::string folder = call.value(flag::kOutput).value_or("regressions");
-  return print_outcome(save_regression(folder, *regression, since, *validated->spec), *regression,
-                       call);
+  const SavedRegression kept =
+      ORDEAL_TRY(save_regression(folder, *regression, since, *validated.spec));
+  return print_outcome(kept, *regression, call);
 }
 
 }  // namespace ordeal::tools

@@ -55,8 +55,9 @@ std::string comment(const std::string& text) {
 
 }  // namespace
 
-SavedRegression save_regression(const fs::path& folder, Scenario regression,
-                                const std::string& since, const protocols::ProtocolSpec& spec) {
+Result<SavedRegression> save_regression(const fs::path& folder, Scenario regression,
+                                        const std::string& since,
+                                        const protocols::ProtocolSpec& spec) {
   SavedRegression kept;
   kept.file = same_run_in(folder, regression, spec);
   kept.already_existed = !kept.file.empty();
@@ -68,7 +69,7 @@ SavedRegression save_regression(const fs::path& folder, Scenario regression,
   relocate(regression, folder);
   const std::string head = comment(std::exchange(regression.about, "")) + comment(since) +
                            comment("Run it: " + sim_command("run " + shell_quote(kept.file)));
-  kept.error = write_file_atomically(kept.file, head + brief_text(regression, spec));
+  ORDEAL_TRY(write_file_atomically(kept.file, head + brief_text(regression, spec)));
   return kept;
 }
 

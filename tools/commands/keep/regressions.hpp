@@ -8,6 +8,7 @@
 
 #include "protocols/api/protocol_spec.hpp"
 #include "tools/core/scenario/scenario.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
@@ -15,14 +16,14 @@ namespace ordeal::tools {
 struct SavedRegression {
   std::filesystem::path file;
   bool already_existed = false;  ///< `file` already contained the same run
-  std::string error;             ///< empty on success
 };
 
 /// Writes `regression` to `folder`, creating the directory if necessary. The file is named after
 /// the scenario, with a numeric suffix if that name is taken. Nothing is written if the same run is
 /// already stored. `since` says when and where the failure was seen, and is written as a comment.
 /// REQUIRES: `regression.guards` is set, and the scenario uses the protocol `spec`.
-SavedRegression save_regression(const std::filesystem::path& folder, Scenario regression,
-                                const std::string& since, const protocols::ProtocolSpec& spec);
+Result<SavedRegression> save_regression(const std::filesystem::path& folder, Scenario regression,
+                                        const std::string& since,
+                                        const protocols::ProtocolSpec& spec);
 
 }  // namespace ordeal::tools

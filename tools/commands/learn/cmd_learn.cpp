@@ -51,7 +51,7 @@ class Lesson {
     return ExitCode::ok;
   }
 
-  ExitCode study(const Exercise& exercise) {
+  Result<ExitCode> study(const Exercise& exercise) {
     std::error_code ignored;
     const bool is_inside = fs::current_path(ignored).filename() == exercise.name();
     const fs::path folder =
@@ -68,24 +68,17 @@ class Lesson {
   }
 
  private:
-  ExitCode error(ExitCode exit, const std::string& problem) {
-    return report_course_error(env_, exit, problem);
-  }
   ExitCode print(const std::string& text, ExitCode exit = ExitCode::ok) {
     env_.out << text;
     return exit;
   }
   void warn(const std::string& text) { env_.err << list_item_line("warning: ", text); }
 
-  ExitCode begin(const Exercise& exercise, const fs::path& folder) {
-    if (exercise.kind == "program") {
-      if (const auto problem = choose_code(exercise)) return error(ExitCode::not_found, *problem);
-    }
+  Result<ExitCode> begin(const Exercise& exercise, const fs::path& folder) {
+    if (exercise.kind == "program") ORDEAL_TRY(choose_code(exercise));
     FolderDraft draft(folder);
     const std::string file = add_handout(draft, exercise, context_);
-    if (!draft.publish()) {
-      return error(ExitCode::output_lost, folder.string() + "/ was not created: " + draft.error());
-    }
+    ORDEAL_TRY(draft.publish());
     if (is_json_) return print(handout_document(exercise, folder, file));
     env_.out << "made " << folder.string() << "/: read README.md there, work in " << file
              << ", and run " << command_for(exercise) << " again\n";
@@ -95,9 +88,8 @@ class Lesson {
     return ExitCode::ok;
   }
 
-  // Selects the student's earlier program or else the starter code. Returns the problem if neither
-  // is available.
-  std::optional<std::string> choose_code(const Exercise& exercise) {
+  // Selects the student's earlier program or else the starter code. Fails if neither is available.
+  Status choose_code(const Exercise& exercise) {
     std::optional<fs::path> earlier = call_.value(flag::kReuse);
     if (!earlier && !call_.has(flag::kStarter) && exercise.continues != 0) {
       earlier = workspace_ / course_.find(exercise.continues)->name();
@@ -105,49 +97,50 @@ class Lesson {
     if (const auto own = earlier ? find_submission(*earlier, context_.language) : std::nullopt) {
       context_.language = own->language->name;
       context_.carried_from = earlier;
-      return std::nullopt;
+      return {};
     }
     if (call_.has(flag::kReuse))
-      return "there is no program to start with in " + *call_.value(flag::kReuse);
+      return Error{ExitCode::not_found,
+                   "there is no program to start with in " + *call_.value(flag::kReuse)};
     context_.language = call_.value(flag::kLanguage).value_or(course_languages().front().name);
     std::vector<std::string> available;
     for (const CourseLanguage& language : course_languages()) {
       if (fs::exists(language.starter_of(exercise))) available.push_back(language.name);
     }
-    if (std::ranges::count(available, context_.language) != 0) return std::nullopt;
+    if (std::ranges::count(available, context_.language) != 0) return {};
     const std::string own_code = "start with a program of your own: --reuse DIR";
     if (!available.empty()) {
-      return "this exercise has no starter code in " + context_.language + "; choose " +
-             alternatives_text(available) + ", or " + own_code;
+      return Error{ExitCode::not_found, "this exercise has no starter code in " +
+                                            context_.language + "; choose " +
+                                            alternatives_text(available) + ", or " + own_code};
     }
-    return "the starter code of this exercise is a solution of exercise " +
-           std::to_string(exercise.continues) + ", so only the package " + kSolutionsPackage +
-           " has it. Solve that exercise in this folder first, use your teacher's handout, or " +
-           own_code;
+    return Error{
+        ExitCode::not_found,
+        "the starter code of this exercise is a solution of exercise " +
+            std::to_string(exercise.continues) + ", so only the package " + kSolutionsPackage +
+            " has it. Solve that exercise in this folder first, use your teacher's handout, or " +
+            own_code};
   }
 
-  // Returns the checker for the student's own folder, or null after an error.
-  SubmissionChecker open(const Exercise& exercise, const fs::path& folder) {
+  // Returns the checker for the student's own folder.
+  Result<SubmissionChecker> open(const Exercise& exercise, const fs::path& folder) {
     const ExerciseKind& kind = *find_exercise_kind(exercise.kind);
     if (const auto problem = misplacement(folder, kind.files)) {
       return fail_every_check(*problem, "");
     }
     const auto program =
         exercise.kind == "program" ? find_submission(folder, context_.language) : std::nullopt;
-    if (program && !prepare_program(exercise, *program)) return nullptr;
+    if (program) ORDEAL_TRY(prepare_program(exercise, *program));
     return kind.open(exercise, folder, context_);
   }
 
   // Makes the conditions the same as in grading, or warns of the difference.
-  bool prepare_program(const Exercise& exercise, const Submission& program) {
+  Status prepare_program(const Exercise& exercise, const Submission& program) {
     const CourseLanguage& language = *program.language;
-    if (!language.find_tool()) {
-      error(ExitCode::not_found, missing_tool_text(language));
-      return false;
-    }
+    ORDEAL_TRY(language.find_tool());
     const fs::path own_library = program.folder / language.library;
     const std::string library = read_file_or_empty(language.library_of(exercise));
-    if (!fs::exists(own_library)) write_file_atomically(own_library, library);
+    if (!fs::exists(own_library)) (void)write_file_atomically(own_library, library);
     if (read_file_or_empty(own_library) != library) {
       warn(own_library.string() +
            " differs from the library that the grader supplies; delete it "
@@ -157,16 +150,15 @@ class Lesson {
     const std::string& obstacle = sim::process::tracing_obstacle();
     context_.is_traced = obstacle.empty();
     if (!context_.is_traced) warn(lockstep_warning(obstacle));
-    return true;
+    return {};
   }
 
   // Runs the exercise's checks in order and stops at the first failure.
-  ExitCode check(const Exercise& exercise, const fs::path& folder) {
+  Result<ExitCode> check(const Exercise& exercise, const fs::path& folder) {
     if (!is_json_)
       env_.out << exercise.number() << ". " << style_.painted(Tint::strong, exercise.title)
                << "\n\n";
-    const SubmissionChecker evaluate = open(exercise, folder);
-    if (!evaluate) return ExitCode::not_found;
+    const SubmissionChecker evaluate = ORDEAL_TRY(open(exercise, folder));
     std::vector<ExerciseCheckResult> results;
     std::size_t passed = 0;
     for (const ExerciseCheck& each : exercise.checks) {
@@ -250,22 +242,22 @@ class Lesson {
     const std::string before = read_file_or_empty(file);
     parse_unsigned(before.substr(0, before.find('\n')), given);
     given = std::min<std::uint64_t>(given + 1, check.hints.size());
-    write_file_atomically(file.string(), std::to_string(given) + '\n');
+    (void)write_file_atomically(file.string(), std::to_string(given) + '\n');
     return {check.hints.begin(), check.hints.begin() + static_cast<std::ptrdiff_t>(given)};
   }
 
   // Runs all checks and prints the grade. The submission is untrusted.
-  ExitCode grade(const Exercise& exercise, const fs::path& folder) {
+  Result<ExitCode> grade(const Exercise& exercise, const fs::path& folder) {
     std::error_code ignored;
     if (!fs::exists(folder, ignored)) {
-      return error(ExitCode::not_found, "there is no folder " + folder.string());
+      return Error{ExitCode::not_found, "there is no folder " + folder.string()};
     }
     const std::string form = *call_.value(flag::kGrade);
     if (!grade_text(form, exercise, {})) {
-      return error(ExitCode::usage, "--grade is plain, junit or gradescope");
+      return Error{ExitCode::usage, "--grade is plain, junit or gradescope"};
     }
     const CommandOutput output =
-        grade_submission(exercise, folder, form, context_, call_.value(flag::kSalt));
+        ORDEAL_TRY(grade_submission(exercise, folder, form, context_, call_.value(flag::kSalt)));
     env_.out << output.text;
     return output.exit;
   }
@@ -279,42 +271,36 @@ class Lesson {
   CourseContext context_;
 };
 
-// Reports the first invalid flag, and returns `ok` if there is none.
-ExitCode validate_learn_flags(const Invocation& call) {
-  Environment& env = call.env;
-  if (call.has(flag::kSalt) && !accept_salt(env, *call.value(flag::kSalt)))
-    return ExitCode::not_found;
+Status validate_learn_flags(const Invocation& call) {
+  if (call.has(flag::kSalt)) ORDEAL_TRY(check_salt(*call.value(flag::kSalt)));
   if (call.has(flag::kSalt) && !call.has(flag::kGrade)) {
-    return report_course_error(env, ExitCode::usage, "--salt has no effect without --grade");
+    return Error{ExitCode::usage, "--salt has no effect without --grade"};
   }
   if (call.has(flag::kReuse) && call.has(flag::kStarter)) {
-    return report_course_error(env, ExitCode::usage, "give either --reuse or --starter");
+    return Error{ExitCode::usage, "give either --reuse or --starter"};
   }
   const auto language = call.value(flag::kLanguage);
   if (language && find_course_language(*language) == nullptr) {
-    return report_course_error(env, ExitCode::usage,
-                               "--language is python, cpp or go, not " + *language);
+    return Error{ExitCode::usage, "--language is python, cpp or go, not " + *language};
   }
   if (const auto text = call.value(flag::kSeeds)) {
     const std::optional<SeedRange> seeds = parse_seeds(*text);
     if (!seeds || (seeds->last == 0 && text->find('.') == std::string::npos)) {
-      return call.reject({"CLI006", "--seeds takes a range such as 1..200, not \"" + *text + '"'});
+      return bad_value("--seeds", "a range such as 1..200", *text);
     }
   }
   if (call.has(flag::kGrade) && call.has(flag::kJson)) {
-    return call.reject(
-        {"CLI007", "--grade and --json exclude each other: --grade gradescope prints JSON"});
+    return usage_error("CLI007",
+                       "--grade and --json exclude each other: --grade gradescope prints JSON");
   }
-  return ExitCode::ok;
+  return {};
 }
 
 }  // namespace
 
-ExitCode cmd_learn(const Invocation& call) {
-  Environment& env = call.env;
-  const Course course = read_course(env);
-  if (course.exit != ExitCode::ok) return course.exit;
-  if (const ExitCode exit = validate_learn_flags(call); exit != ExitCode::ok) return exit;
+Result<ExitCode> cmd_learn(const Invocation& call) {
+  const Course course = ORDEAL_TRY(read_course(call.env));
+  ORDEAL_TRY(validate_learn_flags(call));
   Watchdog::clear_interrupt();
   // Disable the wall-clock stall limit. Submissions have their own limits, which do not depend on
   // machine load.
@@ -323,11 +309,11 @@ ExitCode cmd_learn(const Invocation& call) {
   if (call.positionals.empty()) return lesson.list();
   std::uint64_t number = 0;
   if (!parse_unsigned(call.positionals.front(), number)) {
-    return call.reject(
-        {"CLI006", "expected an exercise number, not \"" + call.positionals.front() + "\""});
+    return usage_error("CLI006",
+                       "expected an exercise number, not \"" + call.positionals.front() + "\"");
   }
-  const Exercise* exercise = course.find(number);
-  return exercise != nullptr ? lesson.study(*exercise) : report_unknown_exercise(env, number);
+  const Exercise* exercise = ORDEAL_TRY(course.get(number));
+  return lesson.study(*exercise);
 }
 
 }  // namespace ordeal::tools

@@ -53,15 +53,13 @@ LintCount lint_all(const NamedScenarios& named, const std::vector<SetOption>& se
 
 }  // namespace
 
-ExitCode cmd_lint(const Invocation& call) {
+Result<ExitCode> cmd_lint(const Invocation& call) {
   const protocols::ProtocolCatalog& specs = call.specs;
   Environment& env = call.env;
-  std::vector<SetOption> sets;
-  if (const auto error = read_sets(call.values(flag::kSet), sets)) return call.reject(*error);
-  const auto named =
-      named_scenarios(call.positionals, runs_folder(call.value(flag::kRunsDir), env), env);
-  if (!named) return ExitCode::not_found;
-  const LintCount count = lint_all(*named, sets, specs, env);
+  const std::vector<SetOption> sets = ORDEAL_TRY(read_sets(call.values(flag::kSet)));
+  const NamedScenarios named = ORDEAL_TRY(
+      named_scenarios(call.positionals, runs_folder(call.value(flag::kRunsDir), env), env));
+  const LintCount count = lint_all(named, sets, specs, env);
   if (call.has(flag::kJson)) {
     Json diagnostics = Json::array();
     for (const Diagnostic& each : count.all) diagnostics.push_back(diagnostic_json(each));

@@ -30,12 +30,12 @@ ListEntries lattice_entries() {
 }
 
 // Prints the lattice, one model, or the difference between two. Models may be given by aliases.
-ExitCode list_lattice(Invocation call) {
+Result<ExitCode> list_lattice(Invocation call) {
   const ListEntries entries = lattice_entries();
   Args& names = call.positionals;
   for (std::string& name : std::span(names).subspan(1)) {
     name = std::string(checkers::registered_name(name));
-    if (const auto error = check_entry("lattice", name, entries)) return call.reject(*error);
+    ORDEAL_TRY(check_entry("lattice", name, entries));
   }
   if (names.size() < 3) return print_entries(call, entries);
   const Style style = style_for(call.env, "never", false);
@@ -46,33 +46,30 @@ ExitCode list_lattice(Invocation call) {
   return ExitCode::ok;
 }
 
-ExitCode list_runs(const Invocation& call) {
+Result<ExitCode> list_runs(const Invocation& call) {
   Environment& env = call.env;
   const std::string runs = runs_folder(call.value(flag::kRunsDir), env);
   const std::string scenario = call.positionals.size() == 2 ? call.positionals[1] : "";
   try {
     const Json campaign = read_campaign(runs, scenario);
     if (campaign["sweeps"].empty()) {
-      env.err << list_item_line(
-          "error: ", "no run" + (scenario.empty() ? "" : " of " + scenario) + " is recorded in " +
-                         runs +
-                         "; `sim run` and `sim fuzz` record theirs, except with --keep none");
-      return ExitCode::not_found;
+      return Error{ExitCode::not_found,
+                   "no run" + (scenario.empty() ? "" : " of " + scenario) + " is recorded in " +
+                       runs + "; `sim run` and `sim fuzz` record theirs, except with --keep none"};
     }
     env.out << (call.has(flag::kJson)
                     ? json_document("sim-campaign", campaign)
                     : for_terminal(style_for(env, "never", false), campaign_text(campaign)));
   } catch (const SqliteError& error) {
-    env.err << list_item_line("error: ",
-                              "cannot read the campaign in " + runs + ": " + error.what());
-    return ExitCode::invalid_file;
+    return Error{ExitCode::invalid_file,
+                 "cannot read the campaign in " + runs + ": " + error.what()};
   }
   return ExitCode::ok;
 }
 
 }  // namespace
 
-ExitCode cmd_list(const Invocation& call) {
+Result<ExitCode> cmd_list(const Invocation& call) {
   if (call.positionals[0] == "runs") return list_runs(call);
   if (call.positionals[0] == "lattice") return list_lattice(call);
   return print_entries(call, entries_of(checkers::history_formats()));

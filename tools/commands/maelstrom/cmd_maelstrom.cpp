@@ -9,14 +9,14 @@
 namespace ordeal::tools {
 namespace {
 
-std::optional<UsageError> objection(const Invocation& call) {
+Status check_maelstrom_arguments(const Invocation& call) {
   if (call.positionals.front() != "test") {
-    return UsageError{"CLI005",
-                      "maelstrom supports only \"test\", not \"" + call.positionals.front() + '"'};
+    return usage_error("CLI005",
+                       "maelstrom supports only \"test\", not \"" + call.positionals.front() + '"');
   }
   if (!call.has(flag::kBin))
-    return UsageError{"CLI008", "--bin FILE is missing: the program that the nodes run"};
-  return std::nullopt;
+    return usage_error("CLI008", "--bin FILE is missing: the program that the nodes run");
+  return {};
 }
 
 // Returns the arguments with which `sim run` runs the converted scenario in `file`.
@@ -32,21 +32,17 @@ Args run_arguments(const Invocation& call, const std::string& file, const std::s
 
 }  // namespace
 
-ExitCode cmd_maelstrom(const Invocation& call) {
+Result<ExitCode> cmd_maelstrom(const Invocation& call) {
   Environment& env = call.env;
-  if (const auto error = objection(call)) return call.reject(*error);
-  std::string problem;
-  const std::string scenario = scenario_of(call, problem);
-  if (!problem.empty()) return call.reject({"CLI006", problem});
+  ORDEAL_TRY(check_maelstrom_arguments(call));
+  const std::string scenario = ORDEAL_TRY(scenario_of(call));
   const std::filesystem::path runs = runs_folder(call.value(flag::kRunsDir), env);
   const std::filesystem::path file =
       runs / "maelstrom" / (call.value(flag::kWorkload).value_or("lin-kv") + ".yaml");
   std::error_code ignored;  // the write below reports a clearer error
   std::filesystem::create_directories(file.parent_path(), ignored);
-  if (const std::string failed = write_file_atomically(file, scenario); !failed.empty()) {
-    env.err << "error[SIM002]: " << failed << '\n';
-    return ExitCode::output_lost;
-  }
+  const Status written = write_file_atomically(file, scenario);
+  if (!written.ok()) return Error{written.error().exit, written.error().message, "SIM002"};
   return run_command(*find_command("run"), run_arguments(call, file, runs), call.specs, env);
 }
 

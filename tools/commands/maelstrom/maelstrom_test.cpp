@@ -16,7 +16,9 @@ namespace {
 // Parses argument values and records the first error.
 class MaelstromArgs {
  public:
-  MaelstromArgs(const Invocation& call, std::string& problem) : call_(call), problem_(problem) {}
+  explicit MaelstromArgs(const Invocation& call) : call_(call) {}
+
+  const Status& status() const { return status_; }
 
   double number(const Flag& flag, double default_value) {
     return call_.has(flag) ? parse_number(flag, *call_.value(flag)) : default_value;
@@ -37,17 +39,18 @@ class MaelstromArgs {
     return static_cast<std::int64_t>(value);
   }
   void refuse(const Flag& flag, const std::string& wanted, const std::string& word) {
-    if (problem_.empty()) problem_ = bad_value(flag.name, wanted, word).text;
+    if (status_.ok()) status_ = bad_value(flag.name, wanted, word);
   }
   // Refuses a flag that is given although the condition under which it has an effect is not met.
   void require(const Flag& flag, bool is_met, const std::string& condition) {
-    if (!call_.has(flag) || is_met || !problem_.empty()) return;
-    problem_ = std::string(flag.name) + " has no effect without " + condition + "; remove it";
+    if (!call_.has(flag) || is_met || !status_.ok()) return;
+    status_ = usage_error(
+        "CLI006", std::string(flag.name) + " has no effect without " + condition + "; remove it");
   }
 
  private:
   const Invocation& call_;
-  std::string& problem_;
+  Status status_;
 };
 
 std::vector<std::string> split_at_commas(const std::string& text) {
@@ -172,8 +175,8 @@ std::string workload_text_of(const Invocation& call, const ExecWorkload& workloa
 
 }  // namespace
 
-std::string scenario_of(const Invocation& call, std::string& problem) {
-  MaelstromArgs args(call, problem);
+Result<std::string> scenario_of(const Invocation& call) {
+  MaelstromArgs args(call);
   const std::string name = call.value(flag::kWorkload).value_or("lin-kv");
   const ExecWorkload* workload = find_exec_workload(name);
   if (workload == nullptr) {
@@ -181,8 +184,7 @@ std::string scenario_of(const Invocation& call, std::string& problem) {
     for (const ExecWorkload& each : exec_workloads()) {
       known += (known.empty() ? "" : ", ") + std::string(each.maelstrom);
     }
-    args.refuse(flag::kWorkload, "one of " + known, name);
-    return "";
+    return bad_value(flag::kWorkload.name, "one of " + known, name);
   }
   refuse_flags_without_effect(call, *workload, args);
   Args command = call.positionals;
@@ -201,6 +203,7 @@ std::string scenario_of(const Invocation& call, std::string& problem) {
   text += "time: {run: " + milliseconds_text(time) + ", recover: 20s}\n";
   text += faults_text_of(call, nodes.size(), time, args);
   text += checks_text_of(call, *workload, args);
+  ORDEAL_TRY(args.status());
   return text;
 }
 

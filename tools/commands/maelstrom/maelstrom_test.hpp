@@ -4,12 +4,12 @@
 #include <string>
 
 #include "tools/core/cli/invocation.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
-/// Returns the scenario as YAML. If an argument is invalid, sets `problem` to an error message, and
-/// the result must not be used.
+/// Returns the scenario as YAML, or an error for the first invalid argument.
 /// REQUIRES: --bin is given.
-std::string scenario_of(const Invocation& call, std::string& problem);
+Result<std::string> scenario_of(const Invocation& call);
 
 }  // namespace ordeal::tools

@@ -112,34 +112,35 @@ void copy_protocol(const fs::path& shared, const std::string& protocol_name,
                  "#else\n  return ordeal::tools::run_cli(argc, argv, {spec});\n#endif\n}\n");
 }
 
-std::optional<UsageError> check(const Invocation& call, const fs::path& shared) {
+Status check(const Invocation& call, const fs::path& shared) {
   const auto from = call.value(flag::kFrom);
   const auto template_name = call.value(flag::kTemplate);
   const std::string& name = call.positionals.front();
   if (!is_name(name)) {
-    return UsageError{"CLI006", '"' + name +
-                                    "\" is not a valid project name: use lowercase letters, digits "
-                                    "and underscores, and start with a letter"};
+    return usage_error("CLI006",
+                       '"' + name +
+                           "\" is not a valid project name: use lowercase letters, digits "
+                           "and underscores, and start with a letter");
   }
   const std::string language = call.value(flag::kLanguage).value_or("cpp");
   if (language != "cpp" && (language != "python" || from)) {
-    return UsageError{"CLI006", from ? "protocols to copy are written in C++"
-                                     : "--language takes cpp or python, not \"" + language + '"'};
+    return usage_error("CLI006", from ? "protocols to copy are written in C++"
+                                      : "--language takes cpp or python, not \"" + language + '"');
   }
   if (template_name && template_name != "node" && template_name != "service") {
-    return UsageError{"CLI006", "--template takes node or service, not \"" + *template_name + '"'};
+    return usage_error("CLI006", "--template takes node or service, not \"" + *template_name + '"');
   }
   if (template_name && (from || language != "cpp")) {
-    return UsageError{"CLI007", std::string("--template has no effect with ") +
-                                    (from ? "--from" : "--language python") +
-                                    ": remove one of them"};
+    return usage_error("CLI007", std::string("--template has no effect with ") +
+                                     (from ? "--from" : "--language python") +
+                                     ": remove one of them");
   }
   const auto folders = protocol_folders(shared);
-  if (!from || folders.contains(*from)) return std::nullopt;
+  if (!from || folders.contains(*from)) return {};
   std::vector<std::string> known;
   for (const auto& [protocol, folder] : folders) known.push_back(protocol);
-  return UsageError{"CLI006", "sim has no protocol \"" + *from + "\" to copy" +
-                                  did_you_mean(nearest_or_completion(*from, known))};
+  return usage_error("CLI006", "sim has no protocol \"" + *from + "\" to copy" +
+                                   did_you_mean(nearest_or_completion(*from, known)));
 }
 
 void print_next_steps(const fs::path& shared, const std::string& name, bool is_python,
@@ -158,21 +159,17 @@ void print_next_steps(const fs::path& shared, const std::string& name, bool is_p
 
 }  // namespace
 
-ExitCode cmd_new(const Invocation& call) {
+Result<ExitCode> cmd_new(const Invocation& call) {
   Environment& env = call.env;
-  const std::string error = call.err_style().painted(Tint::bad, "error:") + ' ';
   const fs::path shared = find_shared(env, "templates/keeper").parent_path().parent_path();
-  if (shared.empty()) {
-    env.err << error << "the project template is not installed\n";
-    return ExitCode::not_found;
-  }
-  if (const auto wrong = check(call, shared)) return call.reject(*wrong);
+  if (shared.empty()) return Error{ExitCode::not_found, "the project template is not installed"};
+  ORDEAL_TRY(check(call, shared));
   const std::string& name = call.positionals.front();
   FolderDraft draft{fs::path(name)};
   std::error_code ignored;
   if (fs::exists(name, ignored)) draft.fail("it already exists");
   const bool is_python = call.value(flag::kLanguage) == "python";
-  if (draft.error().empty()) {
+  if (draft.status().ok()) {
     if (const auto from = call.value(flag::kFrom)) {
       copy_protocol(shared, *from, name, draft);
     } else if (call.value(flag::kTemplate) == "service") {
@@ -182,10 +179,7 @@ ExitCode cmd_new(const Invocation& call) {
     }
     copy_into(draft, shared / "actions", ".github/actions", {});
   }
-  if (!draft.error().empty() || !draft.publish()) {
-    env.err << list_item_line(error, name + "/ was not created: " + draft.error());
-    return ExitCode::output_lost;
-  }
+  ORDEAL_TRY(draft.publish());
   print_next_steps(shared, name, is_python, env);
   return ExitCode::ok;
 }

@@ -30,33 +30,27 @@ void show_in_browser(const std::string& file, const Environment& env) {
 
 }  // namespace
 
-ExitCode cmd_open(const Invocation& call) {
+Result<ExitCode> cmd_open(const Invocation& call) {
   Environment& env = call.env;
   RunFlags flags;
-  if (const auto error = read_jobs(call, flags)) return call.reject(*error);
-  ExitCode exit = ExitCode::ok;
-  const auto run = read_reference(call, exit);
-  if (!run) return exit;
+  ORDEAL_TRY(read_jobs(call, flags));
+  const ReferencedRun run = ORDEAL_TRY(read_reference(call));
   Watchdog::clear_interrupt();
   const Watchdog watch(&exit_on_stall);
-  const std::string file = call.value(flag::kOutput).value_or(default_report_path(*run));
+  const std::string file = call.value(flag::kOutput).value_or(default_report_path(run));
   const std::optional<Scenario> shrunk =
-      read_counterexample_file(counterexample_path(*run), *run->scenario.spec);
+      read_counterexample_file(counterexample_path(run), *run.scenario.spec);
   const std::optional<std::string> diagram =
-      file.ends_with(".svg") ? svg_report_of(run->scenario, run->seed, shrunk, flags.jobs)
-                             : html_report_of(run->scenario, run->seed, shrunk, flags.jobs);
+      file.ends_with(".svg") ? svg_report_of(run.scenario, run.seed, shrunk, flags.jobs)
+                             : html_report_of(run.scenario, run.seed, shrunk, flags.jobs);
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
   if (!diagram) {
-    env.err << list_item_line(
-        "error: ", "an SVG diagram explains a violation or a crash, and seed " +
-                       std::to_string(run->seed) +
-                       " has neither; choose a failing seed, or an --output that ends in .html");
-    return ExitCode::usage;
+    return Error{ExitCode::usage,
+                 "an SVG  diagram explains a violation or a crash, and seed " +
+                     std::to_string(run.seed) +
+                     " has neither; choose a failing seed, or an --output that ends in .html"};
   }
-  if (const std::string problem = write_file_atomically(file, *diagram); !problem.empty()) {
-    env.err << list_item_line("error: ", problem);
-    return ExitCode::output_lost;
-  }
+  ORDEAL_TRY(write_file_atomically(file, *diagram));
   env.out << (call.has(flag::kJson) ? json_document("sim-open", {{"file", file}}) : file + '\n')
           << std::flush;
   show_in_browser(file, env);

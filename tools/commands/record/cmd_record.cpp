@@ -107,7 +107,7 @@ class RecordSession {
         style_(call.out_style()),
         err_style_(call.err_style()) {}
 
-  ExitCode run() {
+  Result<ExitCode> run() {
     std::error_code error;
     if (call_.has(flag::kOutput)) {
       std::filesystem::create_directories(request_.folder, error);
@@ -115,14 +115,13 @@ class RecordSession {
       create_new_folder(request_.folder, error);
     }
     if (error) {
-      print_error("cannot create the folder " + request_.folder + ": " + error.message());
-      return ExitCode::output_lost;
+      return Error{ExitCode::output_lost,
+                   "cannot create the folder " + request_.folder + ": " + error.message()};
     }
     for (std::size_t i = 0; i < request_.hold_texts.size(); ++i) {
       const std::string file = request_.plan_of(i).file;
       if (!std::filesystem::exists(file, error)) continue;
-      print_error(file + " already exists: choose another folder with --output");
-      return ExitCode::usage;
+      return Error{ExitCode::usage, file + " already exists: choose another folder with --output"};
     }
     ExitCode exit = request_.hold_texts.size() == 1 ? record_once() : record_each();
     const bool has_no_violation = exit == ExitCode::ok || exit == ExitCode::inconclusive;
@@ -225,8 +224,8 @@ class RecordSession {
   }
 
   void draw(const CheckedFile& file) {
-    const WrittenDiagram written = write_diagram(file, *diagram_);
-    if (!written.error.empty()) print_error(written.error);
+    const Result<std::string> line = write_diagram(file, *diagram_);
+    if (!line.ok()) call_.report(line.error());
   }
 
   // Makes one recording. Prints an error and returns false if there is no usable history to check.
@@ -251,15 +250,16 @@ class RecordSession {
       std::filesystem::remove(plan.file, ignored);
       std::filesystem::remove(request_.folder, ignored);
     }
-    return latest_.error.empty();
+    return latest_.status.ok();
   }
 
   // Prints the recording's errors and warnings to stderr.
   void print_outcome(const Recording& recording) {
-    if (!recording.error.empty()) print_error(recording.error);
-    for (const std::string& failure : recording.fault_failures) print_error(failure);
+    if (!recording.status.ok()) call_.report(recording.status.error());
+    for (const std::string& failure : recording.fault_failures)
+      call_.report({ExitCode::inconclusive, failure});
     for (const std::string& warning : recording.warnings) warn(warning);
-    if (request_.plan.retries > 0 && recording.retried == 0 && recording.error.empty()) {
+    if (request_.plan.retries > 0 && recording.retried == 0 && recording.status.ok()) {
       warn("--retries had no effect: no operation was indeterminate");
     }
     if (recording.missing > 0) {
@@ -274,13 +274,10 @@ class RecordSession {
     for (const auto& [line, count] : recording.malformed_responses) {
       warn("clients answered " + counted(count, "time") + ": " + line);
     }
-    if (recording.error.empty() && recording.malformed_responses.empty()) return;
+    if (recording.status.ok() && recording.malformed_responses.empty()) return;
     for (const std::string& line : recording.stderr_lines) env_.err << "  stderr: " << line << '\n';
   }
 
-  void print_error(const std::string& text) {
-    env_.err << list_item_line(err_style_.painted(Tint::bad, "error:") + ' ', text);
-  }
   void warn(const std::string& text) { env_.err << list_item_line("warning: ", text); }
 
   const Invocation& call_;
@@ -296,9 +293,9 @@ class RecordSession {
 
 }  // namespace
 
-ExitCode cmd_record(const Invocation& call) {
+Result<ExitCode> cmd_record(const Invocation& call) {
   RecordRequest request;
-  if (const auto error = read_record_flags(call, request)) return call.reject(*error);
+  ORDEAL_TRY(read_record_flags(call, request));
   return RecordSession(call, std::move(request)).run();
 }
 

@@ -43,7 +43,7 @@ int read_shutdown_signal(Document& document, const Value& value) {
 }
 
 // Reads the syntax of scenarios: {at: 5s, crash: [6379, 6380], for: 1s}.
-std::optional<UsageError> read_fault_map(FaultFlags& flags) {
+Status read_fault_map(FaultFlags& flags) {
   Document document(SourceText("--fault", flags.fault), {});
   if (!document.has_tree()) return first_error_in("--fault", document);
   const auto kinds = server_fault_kinds();
@@ -52,8 +52,8 @@ std::optional<UsageError> read_fault_map(FaultFlags& flags) {
   if (kind == kinds.end()) {
     Args names;
     for (const ServerFaultKind& each : kinds) names.emplace_back(each.name);
-    return UsageError{"CLI006",
-                      "--fault: a fault of a real server has one of: " + comma_list(names)};
+    return usage_error("CLI006",
+                       "--fault: a fault of a real server has one of: " + comma_list(names));
   }
   const std::string name(kind->name), old_key(kind->old_duration_key);
   const bool has_old_key = document.root().find(old_key) && !document.root().find("for");
@@ -69,91 +69,84 @@ std::optional<UsageError> read_fault_map(FaultFlags& flags) {
        {std::tuple{std::string("at"), "--at", &flags.at}, {duration_key, "--hold", &flags.hold}}) {
     const Value* value = fields.find(key);
     if (value == nullptr) continue;
-    if (*text) return UsageError{"CLI007", "--fault has \"" + key + "\" already: remove " + flag};
+    if (*text) return usage_error("CLI007", "--fault has \"" + key + "\" already: remove " + flag);
     *text = comma_separated(*value);
   }
   return first_error_in("--fault", document);
 }
 
-std::optional<UsageError> read_server_fault(const FaultFlags& flags, FaultPlan& plan) {
-  std::string error;
-  plan.server = std::make_shared<ServerFault>(flags.fault, error, flags.signal);
-  if (error.empty() && plan.heal_command.empty() && plan.server->needs_heal()) {
-    error = "cannot determine how that server was started: pass --heal COMMAND to restart it";
-  }
-  if (error.empty()) return std::nullopt;
-  return UsageError{"CLI006", error};
+Status read_server_fault(const FaultFlags& flags, FaultPlan& plan) {
+  plan.server = ORDEAL_TRY(ServerFault::create(flags.fault, flags.signal));
+  if (!plan.heal_command.empty() || !plan.server->needs_heal()) return {};
+  return usage_error(
+      "CLI006", "cannot determine how that server was started: pass --heal COMMAND to restart it");
 }
 
-std::optional<UsageError> read_holds(const FaultFlags& flags, RecordRequest& request) {
+Status read_holds(const FaultFlags& flags, RecordRequest& request) {
   request.hold_texts.clear();
-  auto error = read_duration_list("--hold", flags.hold.value_or("1s,3s,6s,12s"), request.hold_texts,
-                                  request.hold_durations);
-  if (error || std::set(request.hold_texts.begin(), request.hold_texts.end()).size() ==
-                   request.hold_texts.size()) {
-    return error;
-  }
-  return UsageError{"CLI006",
-                    "--hold names a time twice, and each recording is named after its time"};
+  ORDEAL_TRY(read_duration_list("--hold", flags.hold.value_or("1s,3s,6s,12s"), request.hold_texts,
+                                request.hold_durations));
+  const Args& texts = request.hold_texts;
+  if (std::set(texts.begin(), texts.end()).size() == texts.size()) return {};
+  return usage_error("CLI006",
+                     "--hold names a time twice, and each recording is named after its time");
 }
 
 }  // namespace
 
-std::optional<UsageError> read_duration_flag(const char* flag, const std::string& token,
-                                             sim::Duration& span) {
-  if (sim::parse_duration(token, span) && span > sim::Duration{}) return std::nullopt;
-  return UsageError{"CLI006",
-                    std::string(flag) + " takes a time such as 500ms or 10s, not \"" + token + '"'};
+Status read_duration_flag(const char* flag, const std::string& token, sim::Duration& span) {
+  if (sim::parse_duration(token, span) && span > sim::Duration{}) return {};
+  return bad_value(flag, "a time such as 500ms or 10s", token);
 }
 
-std::optional<UsageError> read_duration_list(const char* flag, const std::string& list, Args& args,
-                                             std::vector<sim::Duration>& durations) {
+Status read_duration_list(const char* flag, const std::string& list, Args& args,
+                          std::vector<sim::Duration>& durations) {
   std::istringstream stream(list + ',');
   for (std::string token; std::getline(stream, token, ',');) {
     durations.emplace_back();
-    if (auto error = read_duration_flag(flag, token, durations.back())) return error;
+    ORDEAL_TRY(read_duration_flag(flag, token, durations.back()));
     args.push_back(token);
   }
-  return std::nullopt;
+  return {};
 }
 
-std::optional<UsageError> first_error_in(const char* flag, const Document& document) {
-  if (document.diagnostics().empty()) return std::nullopt;
+Status first_error_in(const char* flag, const Document& document) {
+  if (document.diagnostics().empty()) return {};
   const Diagnostic& first = document.diagnostics().front();
-  return UsageError{"CLI006", std::string(flag) + ": " + first.message +
-                                  (first.help.empty() ? "" : "; " + first.help)};
+  return usage_error("CLI006", std::string(flag) + ": " + first.message +
+                                   (first.help.empty() ? "" : "; " + first.help));
 }
 
-std::optional<UsageError> read_record_fault(const Invocation& call, RecordRequest& request) {
+Status read_record_fault(const Invocation& call, RecordRequest& request) {
   const auto fault = call.value(flag::kFault), heal = call.value(flag::kHeal);
   const auto at = call.value(flag::kAt), hold = call.value(flag::kHold);
   request.hold_texts = {""};
   if (!fault) {
-    if (heal) return UsageError{"CLI008", "--heal requires --fault"};
-    if (!at && !hold) return std::nullopt;
-    return UsageError{"CLI008",
-                      std::string(at ? "--at" : "--hold") + " has no effect without --fault"};
+    if (heal) return usage_error("CLI008", "--heal requires --fault");
+    if (!at && !hold) return {};
+    return usage_error("CLI008",
+                       std::string(at ? "--at" : "--hold") + " has no effect without --fault");
   }
   if (fault->empty() || heal == "") {
-    return UsageError{"CLI006", "--fault and --heal cannot be empty"};
+    return usage_error("CLI006", "--fault and --heal cannot be empty");
   }
   FaultFlags flags{*fault, at, hold};
   if (is_fault_map(flags.fault)) {
-    if (auto error = read_fault_map(flags)) return error;
+    ORDEAL_TRY(read_fault_map(flags));
   }
   FaultPlan& plan = request.plan.fault.emplace();
   plan.heal_command = heal.value_or("");
   if (flags.at != "0s") {
-    if (auto error = read_duration_flag("--at", flags.at.value_or("2s"), plan.at)) return error;
+    ORDEAL_TRY(read_duration_flag("--at", flags.at.value_or("2s"), plan.at));
   }
   if (ServerFault::is_named_by(flags.fault)) {
-    if (auto error = read_holds(flags, request)) return error;
+    ORDEAL_TRY(read_holds(flags, request));
     return read_server_fault(flags, plan);
   }
   plan.command = flags.fault;
   if (heal) return read_holds(flags, request);
-  if (!hold) return std::nullopt;
-  return UsageError{"CLI008", "--hold requires --heal when the fault is a shell command"};
+  if (!hold) return {};
+  return usage_error("CLI008", "--hold requires --heal when the fault is a shell command");
 }
 
 }  // namespace ordeal::tools

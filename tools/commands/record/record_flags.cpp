@@ -37,9 +37,10 @@ std::string default_folder() {
   return {text, size};
 }
 
-// Sets `row` to the driver shared by all `stores`. Returns an error if they need different drivers
-// or the driver is unknown or unavailable.
-std::optional<UsageError> find_one_driver(const Args& stores, const DriverSpec*& row) {
+// Returns the driver shared by all `stores`. Fails if they need different drivers or the driver is
+// unknown or unavailable.
+Result<const DriverSpec*> find_one_driver(const Args& stores) {
+  const DriverSpec* row = nullptr;
   for (const std::string& store : stores) {
     const DriverSpec* store_driver = find_driver(store);
     if (store_driver == nullptr) {
@@ -47,63 +48,59 @@ std::optional<UsageError> find_one_driver(const Args& stores, const DriverSpec*&
       for (const DriverSpec& each : driver_table()) {
         known += std::string(each.schemes.front()) + "://, ";
       }
-      return UsageError{"CLI006", "no driver for " + store + "; there are " + known +
-                                      "and for any other system -- COMMAND"};
+      return usage_error("CLI006", "no driver for " + store + "; there are " + known +
+                                       "and for any other system -- COMMAND");
     }
     if (row != nullptr && row != store_driver) {
-      return UsageError{"CLI006",
-                        "all stores must be of the same kind: " + stores.front() + " and " + store};
+      return usage_error(
+          "CLI006", "all stores must be of the same kind: " + stores.front() + " and " + store);
     }
     row = store_driver;
   }
-  const std::string unavailable_reason = row->unavailable_reason();
-  if (unavailable_reason.empty()) return std::nullopt;
-  return UsageError{"CLI006", unavailable_reason};
+  ORDEAL_TRY(row->load());
+  return row;
 }
 
-std::optional<UsageError> read_stores(const Invocation& call, const std::string& workload,
-                                      DriverPlan& plan) {
-  const DriverSpec* row = nullptr;
-  if (auto error = find_one_driver(call.positionals, row)) return error;
+Status read_stores(const Invocation& call, const std::string& workload, DriverPlan& plan) {
+  const DriverSpec* row = ORDEAL_TRY(find_one_driver(call.positionals));
   const auto known = driver_workloads();
   if (std::ranges::find(known, workload) == known.end()) {
-    return UsageError{"CLI006", "the built-in drivers do not have the workload " + workload +
-                                    ": it needs a client program, -- COMMAND"};
+    return usage_error("CLI006", "the built-in drivers do not have the workload " + workload +
+                                     ": it needs a client program, -- COMMAND");
   }
   if (const auto isolation = call.value(flag::kIsolation)) {
     const Args levels(row->isolations.begin(), row->isolations.end());
     if (levels.empty()) {
-      return UsageError{"CLI006", std::string(row->name) + " has no isolation levels"};
+      return usage_error("CLI006", std::string(row->name) + " has no isolation levels");
     }
-    if (auto error = check_choice("--isolation", *isolation, levels)) return error;
+    ORDEAL_TRY(check_choice("--isolation", *isolation, levels));
     plan.isolation = *isolation;
     std::ranges::replace(plan.isolation, '-', ' ');
   }
   plan.addresses = call.positionals;
   plan.workload = workload;
-  return std::nullopt;
+  return {};
 }
 
 // Selects the system under test: either the named stores or the user's own client command.
-std::optional<UsageError> read_system(const Invocation& call, const std::string& workload,
-                                      RecordingPlan& plan) {
+Status read_system(const Invocation& call, const std::string& workload, RecordingPlan& plan) {
   plan.command = call.program;
   if (call.positionals.empty() && call.program.empty()) {
-    return UsageError{
+    return usage_error(
         "CLI008",
         "nothing to record: give a store such as postgres://localhost/test, or -- COMMAND, "
-        "which starts a client"};
+        "which starts a client");
   }
   if (call.program.empty()) return read_stores(call, workload, plan.stores);
   if (!call.positionals.empty()) {
-    return UsageError{"CLI008", "give either stores or -- COMMAND, not both"};
+    return usage_error("CLI008", "give either stores or -- COMMAND, not both");
   }
-  if (!call.has(flag::kIsolation)) return std::nullopt;
-  return UsageError{"CLI008", "--isolation is for stores; a COMMAND sets its own isolation level"};
+  if (!call.has(flag::kIsolation)) return {};
+  return usage_error("CLI008", "--isolation is for stores; a COMMAND sets its own isolation level");
 }
 
 // Reads a rate as scenarios have it. A bare number means operations per second.
-std::optional<UsageError> read_client_rate(const std::string& text, Workload& workload) {
+Status read_client_rate(const std::string& text, Workload& workload) {
   Document document(SourceText("--client-rate", "{}"), {});
   Value value;
   value.kind = Value::Kind::scalar;
@@ -112,44 +109,34 @@ std::optional<UsageError> read_client_rate(const std::string& text, Workload& wo
   return first_error_in("--client-rate", document);
 }
 
-std::optional<UsageError> read_up_to_1000(const char* flag, const std::string& text,
-                                          std::uint64_t least, std::uint64_t& number) {
-  if (parse_unsigned(text, number) && number >= least && number <= 1000) return std::nullopt;
-  return UsageError{"CLI006", std::string(flag) + " takes a number from " + std::to_string(least) +
-                                  " to 1000, not \"" + text + '"'};
+Status read_up_to_1000(const char* flag, const std::string& text, std::uint64_t least,
+                       std::uint64_t& number) {
+  if (parse_unsigned(text, number) && number >= least && number <= 1000) return {};
+  return bad_value(flag, "a number from " + std::to_string(least) + " to 1000", text);
 }
 
-std::optional<UsageError> read_client_flags(const Invocation& call, RecordRequest& request) {
+Status read_client_flags(const Invocation& call, RecordRequest& request) {
   RecordingPlan& plan = request.plan;
   std::uint64_t clients = 0;
   std::uint64_t retries = 0;
-  if (auto error =
-          read_up_to_1000("--clients", call.value(flag::kClients).value_or("10"), 1, clients))
-    return error;
-  if (auto error =
-          read_up_to_1000("--retries", call.value(flag::kRetries).value_or("0"), 0, retries))
-    return error;
+  ORDEAL_TRY(read_up_to_1000("--clients", call.value(flag::kClients).value_or("10"), 1, clients));
+  ORDEAL_TRY(read_up_to_1000("--retries", call.value(flag::kRetries).value_or("0"), 0, retries));
   plan.clients = clients;
   plan.retries = static_cast<int>(retries);
   plan.stores.deduplicates = retries > 0;
-  if (auto error =
-          read_client_rate(call.value(flag::kClientRate).value_or("unlimited"), plan.workload))
-    return error;
-  if (auto error = read_duration_flag("--for", call.value(flag::kFor).value_or("10s"), plan.length))
-    return error;
+  ORDEAL_TRY(read_client_rate(call.value(flag::kClientRate).value_or("unlimited"), plan.workload));
+  ORDEAL_TRY(read_duration_flag("--for", call.value(flag::kFor).value_or("10s"), plan.length));
   const auto least = call.value(flag::kMinOperations);
-  if (least && !parse_unsigned(*least, plan.min_operations)) {
-    return UsageError{"CLI006", "--min-operations takes a number, not \"" + *least + '"'};
-  }
+  if (least && !parse_unsigned(*least, plan.min_operations))
+    return bad_value("--min-operations", "a number", *least);
   const char* with_fault = clients > 1 ? "1s,10s" : "1s";
   const std::string client_timeout =
       call.value(flag::kTimeout).value_or(call.has(flag::kFault) ? with_fault : "5s");
-  if (auto error = read_duration_list("--timeout", client_timeout, request.timeout_texts,
-                                      plan.client_timeout))
-    return error;
-  if (plan.client_timeout.size() <= clients) return std::nullopt;
-  return UsageError{"CLI007",
-                    "--timeout has more timeouts than there are clients: raise --clients"};
+  ORDEAL_TRY(
+      read_duration_list("--timeout", client_timeout, request.timeout_texts, plan.client_timeout));
+  if (plan.client_timeout.size() <= clients) return {};
+  return usage_error("CLI007",
+                     "--timeout has more timeouts than there are clients: raise --clients");
 }
 
 bool uses_checker(const Args& names, std::string_view checker) {
@@ -159,7 +146,7 @@ bool uses_checker(const Args& names, std::string_view checker) {
 }
 
 // The defaults are stricter than those for a foreign history, because we know the workload.
-std::optional<UsageError> read_recording_checks(Invocation call, RecordRequest& request) {
+Status read_recording_checks(Invocation call, RecordRequest& request) {
   const Workload& workload = request.plan.workload;
   call.set_default(flag::kChecker, std::string(find_workload(workload.kind)->checkers.front()));
   const Args& names = call.values(flag::kChecker);
@@ -171,7 +158,7 @@ std::optional<UsageError> read_recording_checks(Invocation call, RecordRequest& 
   if (uses_checker(names, "kafka")) call.set_default(flag::kUnseenMessages, "forbidden");
   if (call.has(flag::kFailedCas) &&
       !(workload.mix.contains("cas") && workload.percent("cas") > 0)) {
-    return UsageError{"CLI007", "--failed-cas has no effect without --workload cas-register"};
+    return usage_error("CLI007", "--failed-cas has no effect without --workload cas-register");
   }
   request.plan.stores.failed_cas_is_evidence = call.value(flag::kFailedCas) == "value-differed";
   request.plan.marks_final_reads =
@@ -182,34 +169,33 @@ std::optional<UsageError> read_recording_checks(Invocation call, RecordRequest& 
 
 // The final reads of sets, queues and logs end as soon as they have found all elements. For other
 // workloads it is unknown when replicas have converged, and wait before the final reads.
-std::optional<UsageError> read_settle(const Invocation& call, RecordingPlan& plan) {
+Status read_settle(const Invocation& call, RecordingPlan& plan) {
   const std::string& kind = plan.workload.kind;
   plan.settle = kDefaultSettle;
   if (call.has(flag::kSettle)) {
     if (find_workload(kind)->make(plan.workload, 1)->final_reads().empty()) {
-      return UsageError{"CLI007", "--settle has no effect: " + kind + " has no final reads"};
+      return usage_error("CLI007", "--settle has no effect: " + kind + " has no final reads");
     }
-    if (auto error = read_duration_flag("--settle", *call.value(flag::kSettle), plan.settle))
-      return error;
+    ORDEAL_TRY(read_duration_flag("--settle", *call.value(flag::kSettle), plan.settle));
   }
   const bool has_elements = kind == "set" || kind == "queue" || kind == "log";
   if (plan.marks_final_reads || (call.has(flag::kSettle) && !has_elements))
     plan.quiet_period = plan.settle;
-  return std::nullopt;
+  return {};
 }
 
 }  // namespace
 
-std::optional<UsageError> read_record_flags(const Invocation& call, RecordRequest& request) {
+Status read_record_flags(const Invocation& call, RecordRequest& request) {
   const std::string workload = call.value(flag::kWorkload).value_or("set");
   request.plan.workload = workload_to_record(workload);
-  if (auto error = read_system(call, request.plan.workload.kind, request.plan)) return error;
-  if (auto error = read_client_flags(call, request)) return error;
-  if (auto error = read_recording_checks(call, request)) return error;
-  if (auto error = read_settle(call, request.plan)) return error;
-  if (auto error = read_record_fault(call, request)) return error;
+  ORDEAL_TRY(read_system(call, request.plan.workload.kind, request.plan));
+  ORDEAL_TRY(read_client_flags(call, request));
+  ORDEAL_TRY(read_recording_checks(call, request));
+  ORDEAL_TRY(read_settle(call, request.plan));
+  ORDEAL_TRY(read_record_fault(call, request));
   request.folder = call.value(flag::kOutput).value_or(default_folder());
-  return std::nullopt;
+  return {};
 }
 
 RecordingPlan RecordRequest::plan_of(std::size_t index) const {

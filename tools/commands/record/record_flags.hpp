@@ -7,6 +7,7 @@
 
 #include "tools/backends/record/recorder.hpp"
 #include "tools/commands/check/check_flags.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
@@ -25,7 +26,7 @@ struct RecordRequest {
   RecordingPlan plan_of(std::size_t index) const;
 };
 
-/// Validates the flags and fills `request`. Returns the first error, if any.
-std::optional<UsageError> read_record_flags(const Invocation& call, RecordRequest& request);
+/// Validates the flags and fills `request`.
+Status read_record_flags(const Invocation& call, RecordRequest& request);
 
 }  // namespace ordeal::tools

@@ -135,22 +135,20 @@ ExitCode print_outcome(const Comparison& comparison, const ValidatedScenario& va
 }
 
 // Implements --gdb. This program calls it twice: to start gdb, and again as gdb's child.
-ExitCode debug(const ReferencedRun& run, const Invocation& call) {
+Result<ExitCode> debug(const ReferencedRun& run, const Invocation& call) {
   Environment& env = call.env;
-  const auto refuse = [&](const std::string& code, const std::string& why) {
-    env.err << list_item_line("error[" + code + "]: ", why);
-    return ExitCode::usage;
-  };
   const ValidatedScenario& validated = run.scenario;
   if (std::uint64_t slice = 0;
       parse_unsigned(env.variable(kBreakSliceVariable).value_or(""), slice)) {
     run_under_debugger(validated, run.seed, slice, env);
     return ExitCode::ok;
   }
-  if (call.has(flag::kJson)) return refuse("CLI007", "--gdb and --json exclude each other");
+  if (call.has(flag::kJson))
+    return Error{ExitCode::usage, "--gdb and --json exclude each other", "CLI007"};
   if (validated.scenario.traits().runs_processes) {
-    return refuse("CLI007",
-                  "--gdb debugs code in this process, but these nodes are external programs");
+    return Error{ExitCode::usage,
+                 "--gdb debugs code in this process, but these nodes are external programs",
+                 "CLI007"};
   }
   std::uint64_t slice = 0;
   {
@@ -158,7 +156,8 @@ ExitCode debug(const ReferencedRun& run, const Invocation& call) {
     sim::StackPool stacks(validated.scenario.stack_size);
     const RunResult result = execute_run(validated, {run.seed, {}, false, false}, stacks).result;
     if (!has_failed(result)) {
-      return refuse("RUN002", call.positionals[0] + " does not fail: there is no event to stop at");
+      return Error{ExitCode::usage,
+                   call.positionals[0] + " does not fail: there is no event to stop at", "RUN002"};
     }
     slice = failing_slice(validated, result);
   }
@@ -166,24 +165,21 @@ ExitCode debug(const ReferencedRun& run, const Invocation& call) {
   Args arguments = call.arguments;
   arguments.insert(arguments.begin(), "replay");
   exec_debugger(arguments, slice);
-  env.err << list_item_line("error: ", std::string("cannot start gdb: ") + std::strerror(errno) +
-                                           "; install it with `apt-get install gdb`");
-  return ExitCode::not_found;
+  return Error{ExitCode::not_found, std::string("cannot start gdb: ") + std::strerror(errno) +
+                                        "; install it with `apt-get install gdb`"};
 }
 
 }  // namespace
 
-ExitCode cmd_replay(const Invocation& call) {
-  ExitCode exit = ExitCode::ok;
-  const auto run = read_reference(call, exit);
-  if (!run) return exit;
+Result<ExitCode> cmd_replay(const Invocation& call) {
+  const ReferencedRun run = ORDEAL_TRY(read_reference(call));
   Watchdog::clear_interrupt();
-  if (call.has(flag::kGdb)) return debug(*run, call);
+  if (call.has(flag::kGdb)) return debug(run, call);
   const Watchdog watch(&exit_on_stall);
   const Comparison comparison =
-      run->stored ? compare_with_stored(run->scenario, *run->stored) : compare_two_runs(*run);
+      run.stored ? compare_with_stored(run.scenario, *run.stored) : compare_two_runs(run);
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
-  return print_outcome(comparison, run->scenario, call);
+  return print_outcome(comparison, run.scenario, call);
 }
 
 }  // namespace ordeal::tools

@@ -5,7 +5,7 @@
 
 namespace ordeal::tools {
 
-ExitCode cmd_schema(const Invocation& call) {
+Result<ExitCode> cmd_schema(const Invocation& call) {
   call.env.out << scenario_schema(call.specs).dump(1, ' ', false, Json::error_handler_t::replace)
                << '\n';
   return ExitCode::ok;

@@ -27,22 +27,20 @@ std::string text_of(const CounterexampleFile& found, const std::string& referenc
 
 }  // namespace
 
-ExitCode cmd_shrink(const Invocation& call) {
+Result<ExitCode> cmd_shrink(const Invocation& call) {
   RunFlags flags;
-  if (const auto error = read_search_flags(call, flags)) return call.reject(*error);
-  ExitCode exit = ExitCode::ok;
-  const auto run = read_reference(call, exit);
-  if (!run) return exit;
+  ORDEAL_TRY(read_search_flags(call, flags));
+  const ReferencedRun run = ORDEAL_TRY(read_reference(call));
   Watchdog::clear_interrupt();
   const Watchdog watch(&exit_on_stall);
   const std::string& reference = call.positionals[0];
   const std::string file = call.value(flag::kOutput).value_or("");
-  const auto found = shrink_to_file(*run, reference, file, flags, call.env, exit);
-  if (!found) return exit;
+  const CounterexampleFile found =
+      ORDEAL_TRY(shrink_to_file(run, reference, file, flags, call.env));
   call.env.out << (call.has(flag::kJson)
-                       ? json_document("sim-shrink", counterexample_json(*found))
-                       : for_terminal(call.out_style(), text_of(*found, reference)));
-  return exit;
+                       ? json_document("sim-shrink", counterexample_json(found))
+                       : for_terminal(call.out_style(), text_of(found, reference)));
+  return interrupted_by(Watchdog::interrupted());
 }
 
 }  // namespace ordeal::tools

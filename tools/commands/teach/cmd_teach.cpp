@@ -72,18 +72,16 @@ class Staff {
   Staff(const Invocation& call, const Course& course)
       : call_(call), env_(call.env), course_(course) {}
 
-  ExitCode make_course(const fs::path& place) {
+  Result<ExitCode> make_course(const fs::path& place) {
     const auto due = read_date(call_.value(flag::kDue).value_or(""));
-    if (!due) return error(ExitCode::usage, "--due takes the first due date, such as 2027-01-18");
+    if (!due) return Error{ExitCode::usage, "--due takes the first due date, such as 2027-01-18"};
     FolderDraft draft(place);
     const std::vector<int> without_handout = add_course(draft, course_, *due, {call_.specs, env_});
     std::string numbers;
     for (const int number : without_handout) {
       numbers += (numbers.empty() ? "" : ", ") + std::to_string(number);
     }
-    if (!draft.publish()) {
-      return error(ExitCode::output_lost, place.string() + "/ was not created: " + draft.error());
-    }
+    ORDEAL_TRY(draft.publish());
     if (!numbers.empty()) warn_of_missing_package("there are no handouts for exercises " + numbers);
     const std::size_t count = course_.exercises.size();
     return print(
@@ -93,13 +91,13 @@ class Staff {
         {{"folder", place.string()}, {"exercises", count}, {"without_handout", without_handout}});
   }
 
-  ExitCode release(const fs::path& place) {
+  Result<ExitCode> release(const fs::path& place) {
     const std::string date = *call_.value(flag::kRelease);
     const auto day = date == "today" ? local_date() : read_date(date);
     if (!day)
-      return error(ExitCode::usage, "--release takes `today` or a date, such as 2027-03-02");
+      return Error{ExitCode::usage, "--release takes `today` or a date, such as 2027-03-02"};
     std::vector<HeldHandout> handouts;
-    const ExitCode exit = release_handouts(place, *day, handouts, env_);
+    const Status released = release_handouts(place, *day, handouts);
     std::string text;
     Json list = Json::array();
     for (const HeldHandout& held : handouts) {
@@ -108,25 +106,25 @@ class Staff {
       list.push_back({{"name", held.name}, {"date", held.date}, {"released", held.is_released}});
     }
     print(text, "sim-release", {{"handouts", list}});
-    return exit;
+    ORDEAL_TRY(released);
+    return ExitCode::ok;
   }
 
-  ExitCode grade(std::uint64_t number, fs::path handed_in, int jobs) {
+  Result<ExitCode> grade(std::uint64_t number, fs::path handed_in, int jobs) {
     const std::vector<fs::path> folders = submissions_in(handed_in);
     if (folders.empty()) {
-      return error(ExitCode::not_found, "there are no folders in " + handed_in.string());
+      return Error{ExitCode::not_found, "there are no folders in " + handed_in.string()};
     }
-    const Exercise* exercise = course_.find(number);
-    if (exercise == nullptr) return report_unknown_exercise(env_, number);
-    if (salt_ && !accept_salt(env_, *salt_)) return ExitCode::not_found;
+    const Exercise* exercise = ORDEAL_TRY(course_.get(number));
+    if (salt_) ORDEAL_TRY(check_salt(*salt_));
     if (!course_.has_solutions()) warn_of_missing_package("the report suggests no likely mistakes");
     if (!handed_in.has_filename()) handed_in = handed_in.parent_path();
     return grade(*exercise, folders, handed_in.string() + "-grades", jobs);
   }
 
  private:
-  ExitCode grade(const Exercise& exercise, const std::vector<fs::path>& folders,
-                 const fs::path& place, int jobs) {
+  Result<ExitCode> grade(const Exercise& exercise, const std::vector<fs::path>& folders,
+                         const fs::path& place, int jobs) {
     std::string command = "timeout --kill-after=5 1800 prlimit --as=8589934592 " +
                           shell_quote(fs::read_symlink("/proc/self/exe").string()) + " learn " +
                           std::to_string(exercise.number()) + " --grade gradescope ";
@@ -139,9 +137,7 @@ class Staff {
     const std::string report = class_report(exercise, grades);
     draft.write("grades.csv", grade_table(exercise, grades));
     draft.write("report.txt", report);
-    if (!draft.replace()) {
-      return error(ExitCode::output_lost, place.string() + "/ was not created: " + draft.error());
-    }
+    ORDEAL_TRY(draft.replace());
     Json list = Json::array();
     for (const Grade& each : grades) {
       list.push_back({{"name", each.name}, {"points", each.points}, {"failed", each.failed}});
@@ -173,10 +169,6 @@ class Staff {
                                                 kSolutionsPackage + " is not installed");
   }
 
-  ExitCode error(ExitCode exit, const std::string& problem) {
-    return report_course_error(env_, exit, problem);
-  }
-
   const Invocation& call_;
   const std::optional<std::string> salt_ = call_.value(flag::kSalt);
   Environment& env_;
@@ -185,28 +177,27 @@ class Staff {
 
 }  // namespace
 
-ExitCode cmd_teach(const Invocation& call) {
+Result<ExitCode> cmd_teach(const Invocation& call) {
   const Args& positionals = call.positionals;
   const bool is_grading = positionals.size() == 2;
   const bool has_due = call.has(flag::kDue), has_release = call.has(flag::kRelease);
   const bool has_grading_flag = call.has(flag::kSalt) || call.has(flag::kJobs);
   if (is_grading ? has_due || has_release : has_grading_flag || (has_due && has_release)) {
-    return report_course_error(call.env, ExitCode::usage,
-                               "use one of: FOLDER --due DATE, FOLDER --release DATE, "
-                               "N FOLDER [--salt FILE] [-j N]");
+    return Error{ExitCode::usage,
+                 "use one of: FOLDER --due DATE, FOLDER --release DATE, "
+                 "N FOLDER [--salt FILE] [-j N]"};
   }
-  const Course course = read_course(call.env);
-  if (course.exit != ExitCode::ok) return course.exit;
+  const Course course = ORDEAL_TRY(read_course(call.env));
   Staff staff(call, course);
   if (has_release) return staff.release(positionals.front());
   if (!is_grading) return staff.make_course(positionals.front());
   std::uint64_t number = 0;
   if (!parse_unsigned(positionals.front(), number)) {
-    return call.reject(
-        {"CLI006", "expected an exercise number, not \"" + positionals.front() + "\""});
+    return usage_error("CLI006",
+                       "expected an exercise number, not \"" + positionals.front() + "\"");
   }
   RunFlags flags;
-  if (const auto error = read_jobs(call, flags)) return call.reject(*error);
+  ORDEAL_TRY(read_jobs(call, flags));
   return staff.grade(number, positionals.back(), flags.jobs);
 }
 

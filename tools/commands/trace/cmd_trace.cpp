@@ -46,7 +46,7 @@ bool read_pair(const std::string& text, const std::string& separator, std::uint6
          read_number(text.substr(at + separator.size()), second);
 }
 
-std::optional<UsageError> read_kinds(const Invocation& call, TraceViewOptions& requested) {
+Status read_kinds(const Invocation& call, TraceViewOptions& requested) {
   std::vector<std::string> known;
   for (std::size_t i = 0; i <= static_cast<std::size_t>(sim::EventKind::step); ++i) {
     known.emplace_back(sim::kind_text(static_cast<sim::EventKind>(i)));
@@ -55,16 +55,16 @@ std::optional<UsageError> read_kinds(const Invocation& call, TraceViewOptions& r
     const auto found = std::find(known.begin(), known.end(), token);
     if (found == known.end()) {
       const std::string meant = nearest_or_completion(token, known);
-      return UsageError{"CLI006", "--only: unknown event kind \"" + token + '"' +
-                                      (meant.empty() ? "; the kinds are " + comma_list(known)
-                                                     : did_you_mean(meant))};
+      return usage_error("CLI006", "--only: unknown event kind \"" + token + '"' +
+                                       (meant.empty() ? "; the kinds are " + comma_list(known)
+                                                      : did_you_mean(meant)));
     }
     requested.kinds.push_back(static_cast<sim::EventKind>(found - known.begin()));
   }
-  return std::nullopt;
+  return {};
 }
 
-std::optional<UsageError> read_instant(const Invocation& call, const Flag& flag, sim::Time& time) {
+Status read_instant(const Invocation& call, const Flag& flag, sim::Time& time) {
   const auto text = call.value(flag);
   sim::Duration since{};
   if (text && !sim::parse_duration(*text, since)) {
@@ -72,10 +72,10 @@ std::optional<UsageError> read_instant(const Invocation& call, const Flag& flag,
                      *text);
   }
   if (text) time = sim::Time{} + since;
-  return std::nullopt;
+  return {};
 }
 
-std::optional<UsageError> read_event_numbers(const Invocation& call, TraceViewOptions& requested) {
+Status read_event_numbers(const Invocation& call, TraceViewOptions& requested) {
   const auto wrong = [&](const Flag& flag, const std::string& example) {
     return bad_value(flag.name, "event numbers, as in " + std::string(flag.name) + ' ' + example,
                      *call.value(flag));
@@ -91,68 +91,68 @@ std::optional<UsageError> read_event_numbers(const Invocation& call, TraceViewOp
     auto& [first, second] = requested.between.emplace();
     if (!read_pair(*text, ",", first, second)) return wrong(flag::kBetween, "12,40");
     if (call.value(flag::kFormat) == "jsonl") {
-      return UsageError{"CLI007", "--between has no answer in JSON lines: use --json"};
+      return usage_error("CLI007", "--between has no answer in JSON lines: use --json");
     }
   }
   const auto history = call.value(flag::kHistory);
-  if (!history || read_number(*history, requested.history.emplace())) return std::nullopt;
+  if (!history || read_number(*history, requested.history.emplace())) return {};
   return wrong(flag::kHistory, "40");
 }
 
-std::optional<UsageError> conflict_with_at(const Invocation& call, Format format) {
-  if (!call.has(flag::kAt)) return std::nullopt;
+Status conflict_with_at(const Invocation& call, Format format) {
+  if (!call.has(flag::kAt)) return {};
   if (format != Format::human) {
-    return UsageError{"CLI007",
-                      "--json and --format print only events and cannot be used with --at"};
+    return usage_error("CLI007",
+                       "--json and --format print only events and cannot be used with --at");
   }
   for (const Flag& other : {flag::kBetween, flag::kCausal, flag::kEvents, flag::kHistory,
                             flag::kOnly, flag::kSince, flag::kUntil}) {
     if (!call.has(other)) continue;
-    return UsageError{"CLI007",
-                      "--at prints states instead of events, so it cannot be used with --between, "
-                      "--causal, --events, --history, --only, --since and --until"};
+    return usage_error("CLI007",
+                       "--at prints states instead of events, so it cannot be used with --between, "
+                       "--causal, --events, --history, --only, --since and --until");
   }
-  return std::nullopt;
+  return {};
 }
 
-std::optional<UsageError> read_view_options(const Invocation& call, TraceViewOptions& requested,
-                                            sim::Time& at) {
-  if (auto error = read_instant(call, flag::kAt, at)) return error;
-  if (auto error = read_instant(call, flag::kSince, requested.from)) return error;
-  if (auto error = read_instant(call, flag::kUntil, requested.to)) return error;
-  if (auto error = read_output_format(call, requested.format)) return error;
-  if (auto error = conflict_with_at(call, requested.format)) return error;
+Status read_view_options(const Invocation& call, TraceViewOptions& requested, sim::Time& at) {
+  ORDEAL_TRY(read_instant(call, flag::kAt, at));
+  ORDEAL_TRY(read_instant(call, flag::kSince, requested.from));
+  ORDEAL_TRY(read_instant(call, flag::kUntil, requested.to));
+  ORDEAL_TRY(read_output_format(call, requested.format));
+  ORDEAL_TRY(conflict_with_at(call, requested.format));
   requested.is_causal = call.has(flag::kCausal);
   requested.nodes = split(call.values(flag::kNode));
-  if (auto error = read_kinds(call, requested)) return error;
+  ORDEAL_TRY(read_kinds(call, requested));
   return read_event_numbers(call, requested);
 }
 
-// Returns an error message if `requested` refers to a node or event that the run does not have, or
-// an empty string otherwise.
-std::string missing_in(const RunResult& result, const TraceViewOptions& requested) {
+// Fails if `requested` refers to a node or event that the run does not have.
+Status check_references(const RunResult& result, const TraceViewOptions& requested) {
   const std::uint64_t count = result.events.size();
   const auto is_none = [&](std::uint64_t event) { return event > count; };
   for (const std::string& name : requested.nodes) {
     const auto& names = result.node_names;
     if (std::find(names.begin(), names.end(), name) == names.end()) {
-      return "the run has no node " + name;
+      return usage_error("CLI006", "the run has no node " + name);
     }
   }
   const bool is_beyond = (requested.history && is_none(*requested.history)) ||
                          (requested.between && (is_none(requested.between->first) ||
                                                 is_none(requested.between->second)));
-  return is_beyond ? "the run has only " + counted(count, "event") : "";
+  if (!is_beyond) return {};
+  return usage_error("CLI006", "the run has only " + counted(count, "event"));
 }
 
-ExitCode show_nodes(const ReferencedRun& run, sim::Time at, const std::vector<std::string>& only,
-                    sim::StackPool& stacks, const Invocation& call) {
+Result<ExitCode> show_nodes(const ReferencedRun& run, sim::Time at,
+                            const std::vector<std::string>& only, sim::StackPool& stacks,
+                            const Invocation& call) {
   Environment& env = call.env;
   const std::vector<std::string>& servers = run.scenario.scenario.nodes;
   for (const std::string& name : only) {
     if (std::ranges::count(servers, name) > 0) continue;
-    return call.reject(
-        {"CLI006", "--at shows the states of " + comma_list(servers) + ", but not of " + name});
+    return usage_error("CLI006",
+                       "--at shows the states of " + comma_list(servers) + ", but not of " + name);
   }
   RunOptions options;
   options.seed = run.seed;
@@ -176,33 +176,29 @@ ExitCode show_nodes(const ReferencedRun& run, sim::Time at, const std::vector<st
 
 }  // namespace
 
-ExitCode cmd_trace(const Invocation& call) {
+Result<ExitCode> cmd_trace(const Invocation& call) {
   Environment& env = call.env;
   TraceViewOptions requested;
   sim::Time at{};
-  if (const auto error = read_view_options(call, requested, at)) return call.reject(*error);
-  ExitCode exit = ExitCode::ok;
-  const auto run = read_reference(call, exit);
-  if (!run) return exit;
+  ORDEAL_TRY(read_view_options(call, requested, at));
+  const ReferencedRun run = ORDEAL_TRY(read_reference(call));
   Watchdog::clear_interrupt();
   const Watchdog watch(&exit_on_stall);
-  sim::StackPool stacks(run->scenario.scenario.stack_size);
-  if (call.has(flag::kAt)) return show_nodes(*run, at, requested.nodes, stacks, call);
+  sim::StackPool stacks(run.scenario.scenario.stack_size);
+  if (call.has(flag::kAt)) return show_nodes(run, at, requested.nodes, stacks, call);
   // Print each event on a single line when the output goes to a program, unless a screen width was
   // specified.
   requested.no_wrap = !env.out_is_terminal && terminal().columns == Terminal{}.columns;
-  const FinishedRun finished = execute_run(run->scenario, {run->seed, {}, true, false}, stacks);
+  const FinishedRun finished = execute_run(run.scenario, {run.seed, {}, true, false}, stacks);
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
-  warn_if_digest_differs(*run, finished.result.digest, env);
-  if (const std::string missing = missing_in(finished.result, requested); !missing.empty()) {
-    return call.reject({"CLI006", missing});
-  }
+  warn_if_digest_differs(run, finished.result.digest, env);
+  ORDEAL_TRY(check_references(finished.result, requested));
   if (requested.format != Format::human) {
     env.out << trace_text(finished.result, requested) << std::flush;
     return ExitCode::ok;
   }
   const Style style = call.out_style();
-  env.out << for_terminal(style, header_text(style, run->scenario.scenario, finished.record) +
+  env.out << for_terminal(style, header_text(style, run.scenario.scenario, finished.record) +
                                      trace_text(finished.result, requested))
           << std::flush;
   return ExitCode::ok;

@@ -7,18 +7,17 @@
 
 namespace ordeal::tools {
 
-ExitCode cmd_ui(const Invocation& call) {
+Result<ExitCode> cmd_ui(const Invocation& call) {
   const protocols::ProtocolCatalog& specs = call.specs;
   Environment& env = call.env;
   std::uint64_t port = 0;
   if (!parse_unsigned(call.value(flag::kPort).value_or("0"), port) || port > 65535) {
-    return call.reject({"CLI006", "--port takes a number up to 65535"});
+    return usage_error("CLI006", "--port takes a number up to 65535");
   }
   const ValidatedScenarios base =
-      read_scenarios(call.positionals, {}, specs, env, "auto", "nothing is served");
-  if (base.exit != ExitCode::ok) return base.exit;
+      ORDEAL_TRY(read_scenarios(call.positionals, {}, specs, env, "auto", "nothing is served"));
   const WebApp app(runs_folder(call.value(flag::kRunsDir), env), specs, load_options(env),
-                   base.scenarios.empty() ? std::nullopt : std::optional(base.scenarios.front()));
+                   base.empty() ? std::nullopt : std::optional(base.front()));
   const auto announce = [&](std::uint16_t chosen) {
     const std::string url = "http://127.0.0.1:" + std::to_string(chosen) + '/' + app.token() + '/';
     env.out << url << '\n' << std::flush;
@@ -29,10 +28,10 @@ ExitCode cmd_ui(const Invocation& call) {
                [&](const HttpRequest& request) { return app.handle(request); });
   } catch (const std::runtime_error& error) {
     const std::string reason = error.what();
-    return report_usage_error(
-        {"CLI006", "cannot listen on port " + std::to_string(port) + ": " +
-                       reason.substr(0, reason.find(" [")) + "; choose another with --port"},
-        "", call.err_style(), env);
+    return Error{ExitCode::usage,
+                 "cannot listen on port " + std::to_string(port) + ": " +
+                     reason.substr(0, reason.find(" [")) + "; choose another with --port",
+                 "CLI006"};
   }
   return ExitCode::ok;
 }

@@ -178,9 +178,9 @@ std::filesystem::path Playground::save(const Json& request,
   sets.push_back({"scenario", name});
   const std::filesystem::path file = folder / (name + ".yaml");
   std::filesystem::create_directories(folder);
-  const std::string problem = write_file_atomically(
+  const Status written = write_file_atomically(
       file, "# Recorded in the playground of `sim ui`.\n" + load(request, sets).scenario.resolved);
-  if (!problem.empty()) throw std::runtime_error(problem);
+  if (!written.ok()) throw std::runtime_error(written.error().message);
   return file;
 }
 

@@ -22,15 +22,14 @@
 namespace ordeal::tools {
 namespace {
 
-ExitCode reject_with_usage(const UsageError& error, std::string_view usage, Environment& env) {
-  return report_usage_error(error, sim_command(usage), style_for(env, "auto", env.err_is_terminal),
-                            env);
+ExitCode reject_with_usage(const Error& error, std::string_view usage, Environment& env) {
+  env.err << error_text(error, style_for(env, "auto", env.err_is_terminal), sim_command(usage));
+  return error.exit;
 }
 
 ExitCode unknown_verb(const std::string& token, Environment& env) {
-  if (const auto error = unicode_dash_error({token})) {
-    return reject_with_usage(*error, "COMMAND ...", env);
-  }
+  const Status dashes = reject_unicode_dashes({token});
+  if (!dashes.ok()) return reject_with_usage(dashes.error(), "COMMAND ...", env);
   Args verbs;
   for (const Subcommand* command : commands()) verbs.emplace_back(command->name);
   const std::string all = comma_list(verbs);
@@ -38,9 +37,9 @@ ExitCode unknown_verb(const std::string& token, Environment& env) {
   const std::string meant = nearest_or_completion(token, verbs);
   const bool is_flag = token.starts_with("-");
   return reject_with_usage(
-      {is_flag ? "CLI001" : "CLI002",
-       (is_flag ? "unknown flag \"" : "unknown command \"") + token + '"' +
-           (meant.empty() ? "; the commands are " + all : did_you_mean(meant))},
+      usage_error(is_flag ? "CLI001" : "CLI002",
+                  (is_flag ? "unknown flag \"" : "unknown command \"") + token + '"' +
+                      (meant.empty() ? "; the commands are " + all : did_you_mean(meant))),
       "COMMAND ...", env);
 }
 
@@ -57,16 +56,16 @@ ExitCode explain_code(const std::string& token, Environment& env) {
   const std::string meant = nearest_or_completion(wanted, known);
   const std::string advice = meant.empty() ? "; see " + sim_command("list codes") : "";
   return reject_with_usage(
-      {"CLI006", "there is no code \"" + token + '"' + did_you_mean(meant) + advice}, kHelpUsage,
-      env);
+      usage_error("CLI006", "there is no code \"" + token + '"' + did_you_mean(meant) + advice),
+      kHelpUsage, env);
 }
 
 // Implements `sim help`, `sim help COMMAND` and `sim help CODE`. Only codes contain digits.
 ExitCode help(const Args& arguments, Environment& env) {
   if (arguments.empty()) return print_plain(full_help(env), env);
   if (arguments.size() > 1) {
-    return reject_with_usage({"CLI005", "unexpected argument \"" + arguments[1] + '"'}, kHelpUsage,
-                             env);
+    return reject_with_usage(usage_error("CLI005", "unexpected argument \"" + arguments[1] + '"'),
+                             kHelpUsage, env);
   }
   const std::string& topic = arguments[0];
   if (const Subcommand* command = find_command(topic)) {

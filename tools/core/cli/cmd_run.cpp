@@ -15,14 +15,14 @@
 namespace ordeal::tools {
 namespace {
 
-ValidatedScenarios read_named(const std::vector<NamedFile>& named, const RunFlags& flags,
-                              const protocols::ProtocolCatalog& specs, Environment& env) {
+Result<ValidatedScenarios> read_named(const std::vector<NamedFile>& named, const RunFlags& flags,
+                                      const protocols::ProtocolCatalog& specs, Environment& env) {
   Args files;
   for (const NamedFile& each : named) files.push_back(each.file);
   ValidatedScenarios validated =
-      read_scenarios(files, flags.sets, specs, env, flags.color, "nothing was run");
-  for (std::size_t i = 0; i < validated.scenarios.size(); ++i) {
-    if (named[i].seed) validated.scenarios[i].scenario.seeds = {*named[i].seed, *named[i].seed};
+      ORDEAL_TRY(read_scenarios(files, flags.sets, specs, env, flags.color, "nothing was run"));
+  for (std::size_t i = 0; i < validated.size(); ++i) {
+    if (named[i].seed) validated[i].scenario.seeds = {*named[i].seed, *named[i].seed};
   }
   return validated;
 }
@@ -32,18 +32,16 @@ bool has_search_budget(const Check& check) {
          reads_option(*checkers::find_checker(check.name), "", "budget");
 }
 
-// Returns false, and prints an error, if --budget is given and no check of any scenario reads it.
-bool is_budget_used(const RunFlags& flags, const std::vector<ValidatedScenario>& scenarios,
-                    Environment& env) {
+// Fails if --budget is given and no check of any scenario reads it.
+Status check_budget_is_used(const RunFlags& flags, const ValidatedScenarios& scenarios) {
   const auto searches = [](const ValidatedScenario& validated) {
     return std::ranges::any_of(validated.scenario.checks, has_search_budget);
   };
-  if (!flags.budget || std::ranges::any_of(scenarios, searches)) return true;
-  report_usage_error({"CLI007",
-                      "--budget has no effect: it applies to checkers that search, such as "
-                      "linearizable and serializable. Remove the flag"},
-                     "", style_for(env, "auto", env.err_is_terminal), env);
-  return false;
+  if (!flags.budget || std::ranges::any_of(scenarios, searches)) return {};
+  return Error{ExitCode::usage,
+               "--budget has no effect: it applies to checkers that search, such as "
+               "linearizable and serializable. Remove the flag",
+               "CLI007"};
 }
 
 void apply_checker_flags(const RunFlags& flags, std::vector<ValidatedScenario>& scenarios) {
@@ -113,12 +111,12 @@ void run_share(RunSession& session, const ValidatedScenario& validated, const Se
   run_all_seeds(session, validated, *share);
 }
 
-std::optional<UsageError> read_checker_flags(const Invocation& call, RunFlags& flags) {
+Status read_checker_flags(const Invocation& call, RunFlags& flags) {
   flags.verify = call.has(flag::kVerify);
   flags.classify = call.has(flag::kClassify);
   const auto budget = call.value(flag::kBudget);
   if (budget) flags.budget = parse_count(*budget);
-  if (!budget || flags.budget.value_or(0) > 0) return std::nullopt;
+  if (!budget || flags.budget.value_or(0) > 0) return {};
   return bad_value("--budget", "a number of steps such as 200M", *budget);
 }
 
@@ -133,18 +131,16 @@ void load_verifier() { checkers::has_reference_model(checkers::History(), "regis
 
 }  // namespace
 
-ExitCode run_scenarios(const Invocation& call, const RunFlags& flags,
-                       std::vector<ValidatedScenario>& scenarios, const Args& empty_folders) {
+Result<ExitCode> run_scenarios(const Invocation& call, const RunFlags& flags,
+                               std::vector<ValidatedScenario>& scenarios,
+                               const Args& empty_folders) {
   Environment& env = call.env;
-  if (!is_budget_used(flags, scenarios, env)) return ExitCode::usage;
+  ORDEAL_TRY(check_budget_is_used(flags, scenarios));
   apply_checker_flags(flags, scenarios);
   if (flags.verify) load_verifier();
   RunSession session(flags, whole_command_line(call), env);
   for (const std::string& folder : empty_folders) session.report_empty(folder);
-  if (const std::string problem = session.find_results(); !problem.empty()) {
-    env.err << list_item_line("error: ", problem);
-    return ExitCode::invalid_file;
-  }
+  for (const std::string& results : flags.results) ORDEAL_TRY(session.shard_results().add(results));
   Watchdog::clear_interrupt();
   const Watchdog watch(&report_fatal_run, &show_progress_line, stall_timeout_for(flags, scenarios));
   TimeShares shares(flags, scenarios);
@@ -174,27 +170,25 @@ ExitCode run_scenarios(const Invocation& call, const RunFlags& flags,
   return session.finish();
 }
 
-ExitCode cmd_run(const Invocation& call) {
+Result<ExitCode> cmd_run(const Invocation& call) {
   RunFlags flags;
-  if (const auto error = read_run_flags(call, flags)) return call.reject(*error);
-  if (const auto error = read_checker_flags(call, flags)) return call.reject(*error);
-  const auto named = named_scenarios(flags.files, flags.runs_dir, call.env);
-  if (!named) return ExitCode::not_found;
-  ValidatedScenarios validated = read_named(named->files, flags, call.specs, call.env);
-  if (validated.exit != ExitCode::ok) return validated.exit;
-  for (const ValidatedScenario& each : validated.scenarios) {
+  ORDEAL_TRY(read_run_flags(call, flags));
+  ORDEAL_TRY(read_checker_flags(call, flags));
+  const NamedScenarios named = ORDEAL_TRY(named_scenarios(flags.files, flags.runs_dir, call.env));
+  ValidatedScenarios validated = ORDEAL_TRY(read_named(named.files, flags, call.specs, call.env));
+  for (const ValidatedScenario& each : validated) {
     const SeedRange range = flags.seeds_for(each.scenario).range;
     if (!flags.decisions || range.first == range.last) continue;
-    return call.reject({"CLI007", "--decisions lists one run: choose it with --seed N"});
+    return usage_error("CLI007", "--decisions lists one run: choose it with --seed N");
   }
   const auto is_sweep = [&](const ValidatedScenario& each) {
     return !flags.replays(each.scenario) && seed_count(flags.seeds_for(each.scenario).range) > 1;
   };
-  if (call.has(flag::kMaxFailures) && std::ranges::none_of(validated.scenarios, is_sweep)) {
-    return call.reject(
-        {"CLI007", "--max-failures has no effect on single runs: add --seeds or --for"});
+  if (call.has(flag::kMaxFailures) && std::ranges::none_of(validated, is_sweep)) {
+    return usage_error("CLI007",
+                       "--max-failures has no effect on single runs: add --seeds or --for");
   }
-  return run_scenarios(call, flags, validated.scenarios, named->empty_folders);
+  return run_scenarios(call, flags, validated, named.empty_folders);
 }
 
 }  // namespace ordeal::tools

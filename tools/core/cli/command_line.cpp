@@ -34,7 +34,7 @@ const Dash* leading_dash(std::string_view text) {
   return dash == kDashes.end() ? nullptr : &*dash;
 }
 
-UsageError unknown_flag(const std::string& argument, const std::vector<FlagUse>& uses) {
+Error unknown_flag(const std::string& argument, const std::vector<FlagUse>& uses) {
   const std::string name = argument.substr(0, argument.find('='));
   Args known;
   std::string meant;
@@ -44,34 +44,35 @@ UsageError unknown_flag(const std::string& argument, const std::vector<FlagUse>&
     known.emplace_back(use.flag->name);
   }
   if (meant.empty()) meant = nearest_or_completion(name, known);
-  return {"CLI001", "unknown flag \"" + name + '"' + did_you_mean(meant)};
+  return usage_error("CLI001", "unknown flag \"" + name + '"' + did_you_mean(meant));
 }
 
-UsageError unexpected_argument(const std::string& argument) {
-  return {"CLI005", "unexpected argument \"" + argument + '"'};
+Error unexpected_argument(const std::string& argument) {
+  return usage_error("CLI005", "unexpected argument \"" + argument + '"');
 }
 
-std::optional<UsageError> leftover_error(const Args& leftovers, const std::vector<FlagUse>& uses) {
+Status reject_leftovers(const Args& leftovers, const std::vector<FlagUse>& uses) {
   for (const std::string& left : leftovers) {
     if (left == "--") continue;  // "--" only marks the end of the flags
     if (left.starts_with("-") && left.size() > 1) return unknown_flag(left, uses);
     return unexpected_argument(left);
   }
-  return std::nullopt;
+  return {};
 }
 
 // `message` is CLI11's, which begins with the flag's name and a colon.
-UsageError missing_value(const std::string& message, const std::vector<FlagUse>& uses) {
+Error missing_value(const std::string& message, const std::vector<FlagUse>& uses) {
   const std::string name = message.substr(0, message.find(':'));
   for (const FlagUse& use : uses) {
     if (use.flag->name != name && use.flag->short_name != name) continue;
-    return {"CLI004", name + " needs a value: " + name + ' ' + std::string(use.flag->value)};
+    return usage_error("CLI004",
+                       name + " needs a value: " + name + ' ' + std::string(use.flag->value));
   }
-  return {"CLI004", message};
+  return usage_error("CLI004", message);
 }
 
 // Stores the flags and positionals in `call`. Each further type of variable costs compile time.
-std::optional<UsageError> parse_with_cli11(const Args& arguments, Invocation& call) {
+Status parse_with_cli11(const Args& arguments, Invocation& call) {
   const std::vector<FlagUse> uses = flags_of(call.command);
   std::vector<Args> values(uses.size());
   std::vector<int> counts(uses.size());
@@ -95,26 +96,26 @@ std::optional<UsageError> parse_with_cli11(const Args& arguments, Invocation& ca
   } catch (const CLI::ArgumentMismatch& mismatch) {
     return missing_value(mismatch.what(), uses);
   } catch (const CLI::ParseError& error) {
-    return UsageError{"CLI006", error.what()};
+    return usage_error("CLI006", error.what());
   }
   constexpr int kCountMax = 2;  // `--verbose=N` sets the count, and only -vv differs from -v.
   for (std::size_t i = 0; i < uses.size(); ++i) {
     for (int n = 0; n < std::min(counts[i], kCountMax); ++n) values[i].emplace_back();
     call.set(*uses[i].flag, std::move(values[i]));
   }
-  return leftover_error(app.remaining(), uses);
+  return reject_leftovers(app.remaining(), uses);
 }
 
 // Compares the parsed arguments with the subcommand's declaration.
-std::optional<UsageError> declaration_error(const Invocation& call) {
+Status check_declaration(const Invocation& call) {
   for (const FlagUse& use : call.command.flags) {
     if (use.is_repeatable || use.flag->value.empty() || call.values(*use.flag).size() < 2) continue;
-    return UsageError{"CLI007", std::string(use.flag->name) + " is given twice"};
+    return usage_error("CLI007", std::string(use.flag->name) + " is given twice");
   }
-  if (call.has(flag::kShortHelp) || call.has(flag::kHelp)) return std::nullopt;
+  if (call.has(flag::kShortHelp) || call.has(flag::kHelp)) return {};
   const Positionals& declared = call.command.positionals;
   if (call.positionals.size() < declared.min_count) {
-    return UsageError{"CLI008", "missing argument: " + std::string(declared.name)};
+    return usage_error("CLI008", "missing argument: " + std::string(declared.name));
   }
   if (call.positionals.size() > declared.max_count) {
     return unexpected_argument(call.positionals[declared.max_count]);
@@ -122,27 +123,37 @@ std::optional<UsageError> declaration_error(const Invocation& call) {
   for (const FlagUse& use : call.command.flags) {
     if (use.choices.empty()) continue;
     for (const std::string& word : call.values(*use.flag)) {
-      if (auto error = check_choice(use.flag->name, word, words_of(use.choices))) return error;
+      ORDEAL_TRY(check_choice(use.flag->name, word, words_of(use.choices)));
     }
   }
-  return std::nullopt;
+  return {};
 }
 
-std::optional<UsageError> parse_arguments(Args arguments, Invocation& call) {
+Result<ExitCode> parse_and_run(Args arguments, Invocation& call) {
   call.arguments = arguments;
   const auto dashes = std::find(arguments.begin(), arguments.end(), "--");
   if (call.command.takes_program && dashes != arguments.end()) {
     call.program.assign(dashes + 1, arguments.end());
     arguments.erase(dashes, arguments.end());
   }
-  if (auto error = unicode_dash_error(arguments)) return error;
-  if (auto error = parse_with_cli11(arguments, call)) return error;
-  return declaration_error(call);
+  ORDEAL_TRY(reject_unicode_dashes(arguments));
+  ORDEAL_TRY(parse_with_cli11(arguments, call));
+  ORDEAL_TRY(check_declaration(call));
+  if (call.has(flag::kVerbose)) {
+    set_log_level(call.values(flag::kVerbose).size() == 1 ? LogLevel::kInfo : LogLevel::kDebug);
+    log_info("sim ", sim_version(), ", ", compiler_text(), ", ", build_text());
+  }
+  if (call.has(flag::kHelp)) return print_plain(command_help(call.command), call.env);
+  if (call.has(flag::kShortHelp)) return print_plain(short_command_help(call.command), call.env);
+  for (const FlagUse& use : call.command.flags) {
+    if (use.flag->name == flag::kNoExec.name) call.env.no_exec = call.has(flag::kNoExec);
+  }
+  return call.command.run(call);
 }
 
 }  // namespace
 
-std::optional<UsageError> unicode_dash_error(const Args& arguments) {
+Status reject_unicode_dashes(const Args& arguments) {
   for (const std::string& argument : arguments) {
     if (argument == "--") break;
     std::string_view rest = argument;
@@ -157,26 +168,17 @@ std::optional<UsageError> unicode_dash_error(const Args& arguments) {
       rest.remove_prefix(dash == nullptr ? 1 : dash->bytes.size());
     }
     const std::string meant = (rest.size() == 1 ? "-" : "--") + std::string(rest);
-    return UsageError{"CLI003", '"' + argument + "\" starts with " + std::string(first->name) +
-                                    did_you_mean(meant)};
+    return usage_error("CLI003", '"' + argument + "\" starts with " + std::string(first->name) +
+                                     did_you_mean(meant));
   }
-  return std::nullopt;
+  return {};
 }
 
 ExitCode run_command(const Subcommand& command, const Args& arguments,
                      const protocols::ProtocolCatalog& specs, Environment& env) {
   Invocation call(command, specs, env);
-  if (const auto error = parse_arguments(arguments, call)) return call.reject(*error);
-  if (call.has(flag::kVerbose)) {
-    set_log_level(call.values(flag::kVerbose).size() == 1 ? LogLevel::kInfo : LogLevel::kDebug);
-    log_info("sim ", sim_version(), ", ", compiler_text(), ", ", build_text());
-  }
-  if (call.has(flag::kHelp)) return print_plain(command_help(command), env);
-  if (call.has(flag::kShortHelp)) return print_plain(short_command_help(command), env);
-  for (const FlagUse& use : command.flags) {
-    if (use.flag->name == flag::kNoExec.name) env.no_exec = call.has(flag::kNoExec);
-  }
-  return command.run(call);
+  const Result<ExitCode> exit = parse_and_run(arguments, call);
+  return exit.ok() ? *exit : call.report(exit.error());
 }
 
 }  // namespace ordeal::tools

@@ -5,16 +5,18 @@
 #include <optional>
 
 #include "tools/core/cli/invocation.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
 /// Runs `command` with the `arguments` that follow its name. Prints the help or a usage error
-/// instead if the arguments ask for it or are invalid, and then loads no module.
+/// instead if the arguments ask for it or are invalid, and then loads no module. Prints an error
+/// that the command returns.
 ExitCode run_command(const Subcommand& command, const Args& arguments,
                      const protocols::ProtocolCatalog& specs, Environment& env);
 
 /// Returns error CLI003 if an argument starts with a Unicode dash that resembles '-'. Arguments
 /// after "--" are ignored.
-std::optional<UsageError> unicode_dash_error(const Args& arguments);
+Status reject_unicode_dashes(const Args& arguments);
 
 }  // namespace ordeal::tools

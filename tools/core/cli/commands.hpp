@@ -8,6 +8,7 @@
 
 #include "tools/core/cli/invocation.hpp"
 #include "tools/core/report/listing.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
@@ -27,32 +28,32 @@ CommandGroup reference_commands();
 
 // The entry points of the subcommands. `run` is in the core; `serve` and `client` are in
 // tools/commands/cluster; each other is in the folder of its name in tools/commands.
-ExitCode cmd_check(const Invocation& call);
-ExitCode cmd_client(const Invocation& call);
-ExitCode cmd_cluster(const Invocation& call);
-ExitCode cmd_compare(const Invocation& call);
-ExitCode cmd_explain(const Invocation& call);
-ExitCode cmd_export(const Invocation& call);
-ExitCode cmd_fuzz(const Invocation& call);
-ExitCode cmd_keep(const Invocation& call);
-ExitCode cmd_learn(const Invocation& call);
-ExitCode cmd_lint(const Invocation& call);
-ExitCode cmd_maelstrom(const Invocation& call);
-ExitCode cmd_new(const Invocation& call);
-ExitCode cmd_open(const Invocation& call);
-ExitCode cmd_record(const Invocation& call);
-ExitCode cmd_replay(const Invocation& call);
-ExitCode cmd_run(const Invocation& call);
-ExitCode cmd_schema(const Invocation& call);
-ExitCode cmd_serve(const Invocation& call);
-ExitCode cmd_shrink(const Invocation& call);
-ExitCode cmd_teach(const Invocation& call);
-ExitCode cmd_trace(const Invocation& call);
-ExitCode cmd_ui(const Invocation& call);
+Result<ExitCode> cmd_check(const Invocation& call);
+Result<ExitCode> cmd_client(const Invocation& call);
+Result<ExitCode> cmd_cluster(const Invocation& call);
+Result<ExitCode> cmd_compare(const Invocation& call);
+Result<ExitCode> cmd_explain(const Invocation& call);
+Result<ExitCode> cmd_export(const Invocation& call);
+Result<ExitCode> cmd_fuzz(const Invocation& call);
+Result<ExitCode> cmd_keep(const Invocation& call);
+Result<ExitCode> cmd_learn(const Invocation& call);
+Result<ExitCode> cmd_lint(const Invocation& call);
+Result<ExitCode> cmd_maelstrom(const Invocation& call);
+Result<ExitCode> cmd_new(const Invocation& call);
+Result<ExitCode> cmd_open(const Invocation& call);
+Result<ExitCode> cmd_record(const Invocation& call);
+Result<ExitCode> cmd_replay(const Invocation& call);
+Result<ExitCode> cmd_run(const Invocation& call);
+Result<ExitCode> cmd_schema(const Invocation& call);
+Result<ExitCode> cmd_serve(const Invocation& call);
+Result<ExitCode> cmd_shrink(const Invocation& call);
+Result<ExitCode> cmd_teach(const Invocation& call);
+Result<ExitCode> cmd_trace(const Invocation& call);
+Result<ExitCode> cmd_ui(const Invocation& call);
 
 /// Prints the topics of `sim list` that the core does not have: lattice, formats and runs.
 /// REQUIRES: list_topic() has validated the positionals.
-ExitCode cmd_list(const Invocation& call);
+Result<ExitCode> cmd_list(const Invocation& call);
 
 /// Returns the entry of `sim list protocols NAME`, with variants, settings and names for scripts.
 ListEntry protocol_details(const protocols::ProtocolSpec& spec);

@@ -117,16 +117,11 @@ Args completions(const Args& words, const protocols::ProtocolCatalog& specs,
   return completer.found();
 }
 
-ExitCode print_completion_script(const Invocation& call) {
+Result<ExitCode> print_completion_script(const Invocation& call) {
   const std::string& shell = call.positionals[0];
-  if (const auto error = check_choice("completion", shell, {"bash", "zsh"})) {
-    return call.reject(*error);
-  }
+  ORDEAL_TRY(check_choice("completion", shell, {"bash", "zsh"}));
   const std::filesystem::path script = find_shared(call.env, "completion." + shell);
-  if (script.empty()) {
-    call.env.err << "error: the completion script is not installed\n";
-    return ExitCode::not_found;
-  }
+  if (script.empty()) return Error{ExitCode::not_found, "the completion script is not installed"};
   call.env.out << read_file_or_empty(script);
   // The script registers only the name `sim`, but this may be `./dev sim` or a user's program.
   const std::string program = terminal().program.substr(0, terminal().program.rfind(" sim"));

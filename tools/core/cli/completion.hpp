@@ -3,6 +3,7 @@
 // tools/package/, only pass the words to `sim --complete`. Completion loads no module.
 
 #include "tools/core/cli/invocation.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
@@ -15,6 +16,6 @@ Args completions(const Args& words, const protocols::ProtocolCatalog& specs,
                  const Environment& env);
 
 /// The entry point of `sim completion`.
-ExitCode print_completion_script(const Invocation& call);
+Result<ExitCode> print_completion_script(const Invocation& call);
 
 }  // namespace ordeal::tools

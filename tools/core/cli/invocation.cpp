@@ -44,9 +44,9 @@ std::string Invocation::color() const {
   return "auto";
 }
 
-ExitCode Invocation::reject(const UsageError& error) const {
-  const Style style = tools::style_for(env, "auto", env.err_is_terminal);
-  return report_usage_error(error, usage_of(command), style, env);
+ExitCode Invocation::report(const Error& error) const {
+  env.err << error_text(error, err_style(), usage_of(command));
+  return error.exit;
 }
 
 std::vector<FlagUse> flags_of(const Subcommand& command) {
@@ -68,22 +68,21 @@ Args words_of(std::string_view list) {
   return words;
 }
 
-UsageError bad_value(std::string_view flag_name, const std::string& wanted,
-                     const std::string& word) {
-  return {"CLI006", std::string(flag_name) + " takes " + wanted + ", not \"" + word + '"'};
+Error bad_value(std::string_view flag_name, const std::string& wanted, const std::string& word) {
+  return usage_error("CLI006",
+                     std::string(flag_name) + " takes " + wanted + ", not \"" + word + '"');
 }
 
-std::optional<UsageError> check_choice(std::string_view flag_name, const std::string& word,
-                                       const Args& choices) {
-  if (std::find(choices.begin(), choices.end(), word) != choices.end()) return std::nullopt;
+Status check_choice(std::string_view flag_name, const std::string& word, const Args& choices) {
+  if (std::find(choices.begin(), choices.end(), word) != choices.end()) return {};
   const std::string question = did_you_mean(nearest_or_completion(word, choices));
   constexpr std::size_t kListedMax = 6;  // a longer list does not help with a typo
   if (!question.empty() && choices.size() > kListedMax) {
-    return UsageError{"CLI006",
-                      std::string(flag_name) + " does not accept \"" + word + '"' + question};
+    return usage_error("CLI006",
+                       std::string(flag_name) + " does not accept \"" + word + '"' + question);
   }
-  UsageError error = bad_value(flag_name, "one of " + comma_list(choices), word);
-  error.text += question;
+  Error error = bad_value(flag_name, "one of " + comma_list(choices), word);
+  error.message += question;
   return error;
 }
 

@@ -11,7 +11,7 @@
 #include "protocols/api/catalog.hpp"
 #include "tools/core/cli/subcommand.hpp"
 #include "tools/core/support/environment.hpp"
-#include "tools/core/support/usage_error.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
@@ -46,8 +46,9 @@ class Invocation {
   Style out_style() const { return style_for(env.out_is_terminal); }
   Style err_style() const { return style_for(env.err_is_terminal); }
 
-  /// Prints `error` and the subcommand's synopsis, and returns `ExitCode::usage`.
-  ExitCode reject(const UsageError& error) const;
+  /// Prints `error` to stderr, and returns its exit code. For a command that goes on after an
+  /// error.
+  ExitCode report(const Error& error) const;
 
   const Subcommand& command;
   const protocols::ProtocolCatalog& specs;
@@ -73,12 +74,10 @@ std::string usage_of(const Subcommand& command);
 /// Splits the choices or suggestions of a flag at the spaces.
 Args words_of(std::string_view list);
 
-/// Returns nullopt if `word` is in `choices`, or else error CLI006 with a spelling suggestion.
-std::optional<UsageError> check_choice(std::string_view flag_name, const std::string& word,
-                                       const Args& choices);
+/// Returns error CLI006, with a spelling suggestion, unless `word` is in `choices`.
+Status check_choice(std::string_view flag_name, const std::string& word, const Args& choices);
 
 /// Returns error CLI006: `flag_name` takes `wanted`, not `word`.
-UsageError bad_value(std::string_view flag_name, const std::string& wanted,
-                     const std::string& word);
+Error bad_value(std::string_view flag_name, const std::string& wanted, const std::string& word);
 
 }  // namespace ordeal::tools

@@ -149,21 +149,21 @@ ExitCode print_listing(const Invocation& call, const ListEntries& entries) {
   return ExitCode::ok;
 }
 
-ExitCode list_scenarios(const Invocation& call) {
+Result<ExitCode> list_scenarios(const Invocation& call) {
   const std::string folder = call.positionals.size() == 2 ? call.positionals[1] : "";
   const ListEntries entries = scenarios_in(folder, call.env.shared);
   if (!entries.empty()) return print_listing(call, entries);
-  call.env.err << call.err_style().painted(Tint::bad, "error:") << " there is no scenario in "
-               << (folder.empty() ? "scenarios" : folder) << ", and none came with sim\n";
-  return ExitCode::not_found;
+  return Error{ExitCode::not_found, "there is no scenario in " +
+                                        (folder.empty() ? "scenarios" : folder) +
+                                        ", and none came with sim"};
 }
 
-ExitCode list_protocols(const Invocation& call) {
+Result<ExitCode> list_protocols(const Invocation& call) {
   const Catalog specs = with_backends(call.specs);
   const ListEntries entries = entries_of(specs);
   if (call.positionals.size() == 2) {
     const std::string& name = call.positionals[1];
-    if (const auto error = check_entry("protocols", name, entries)) return call.reject(*error);
+    ORDEAL_TRY(check_entry("protocols", name, entries));
     return print_listing(call, {protocol_details(*protocols::find_protocol(specs, name))});
   }
   print_listing(call, entries);
@@ -173,23 +173,23 @@ ExitCode list_protocols(const Invocation& call) {
 }
 
 // Returns an error if the requested list does not exist or has no use for an argument.
-std::optional<UsageError> list_error(const Invocation& call) {
+Status check_list_arguments(const Invocation& call) {
   const std::string& topic = call.positionals[0];
   if (find_topic(topic) == nullptr) {
     const std::string meant = nearest_or_completion(topic, list_topics());
-    return UsageError{"CLI006", "there is no list of \"" + topic + '"' + did_you_mean(meant)};
+    return usage_error("CLI006", "there is no list of \"" + topic + '"' + did_you_mean(meant));
   }
   if (call.has(flag::kRunsDir) && topic != "runs") {
-    return UsageError{"CLI007", "--runs-dir has an effect only on `list runs`"};
+    return usage_error("CLI007", "--runs-dir has an effect only on `list runs`");
   }
-  if (call.positionals.size() < 3 || topic == "lattice") return std::nullopt;
-  return UsageError{"CLI005", "unexpected argument \"" + call.positionals[2] + '"'};
+  if (call.positionals.size() < 3 || topic == "lattice") return {};
+  return usage_error("CLI005", "unexpected argument \"" + call.positionals[2] + '"');
 }
 
 }  // namespace
 
-ExitCode list_topic(const Invocation& call) {
-  if (const auto error = list_error(call)) return call.reject(*error);
+Result<ExitCode> list_topic(const Invocation& call) {
+  ORDEAL_TRY(check_list_arguments(call));
   const Topic& topic = *find_topic(call.positionals[0]);
   if (topic.name == "scenarios") return list_scenarios(call);
   if (topic.name == "protocols") return list_protocols(call);
@@ -216,20 +216,19 @@ Args names_in_topic(std::string_view topic, const Catalog& specs, const Environm
   return names;
 }
 
-std::optional<UsageError> check_entry(const std::string& topic, const std::string& name,
-                                      const ListEntries& entries) {
+Status check_entry(const std::string& topic, const std::string& name, const ListEntries& entries) {
   const Args names = names_of(entries);
-  if (std::find(names.begin(), names.end(), name) != names.end()) return std::nullopt;
-  return UsageError{"CLI006", "there is no \"" + name + "\" among the " + topic +
-                                  did_you_mean(nearest_or_completion(name, names))};
+  if (std::find(names.begin(), names.end(), name) != names.end()) return {};
+  return usage_error("CLI006", "there is no \"" + name + "\" among the " + topic +
+                                   did_you_mean(nearest_or_completion(name, names)));
 }
 
-ExitCode print_entries(const Invocation& call, const ListEntries& entries) {
+Result<ExitCode> print_entries(const Invocation& call, const ListEntries& entries) {
   if (call.positionals.size() == 1) return print_listing(call, entries);
   for (const ListEntry& entry : entries) {
     if (entry.name == call.positionals[1]) return print_listing(call, {entry});
   }
-  return call.reject(*check_entry(call.positionals[0], call.positionals[1], entries));
+  return check_entry(call.positionals[0], call.positionals[1], entries).error();
 }
 
 }  // namespace ordeal::tools

@@ -7,11 +7,12 @@
 
 #include "tools/core/cli/invocation.hpp"
 #include "tools/core/report/listing.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
 /// The entry point of `sim list`. Passes the topics that the core does not have to cmd_list().
-ExitCode list_topic(const Invocation& call);
+Result<ExitCode> list_topic(const Invocation& call);
 
 /// Returns the names of all topics.
 Args list_topics();
@@ -22,10 +23,9 @@ Args names_in_topic(std::string_view topic, const protocols::ProtocolCatalog& sp
                     const Environment& env);
 
 /// Returns error CLI006 unless one of the `entries` of `topic` is called `name`.
-std::optional<UsageError> check_entry(const std::string& topic, const std::string& name,
-                                      const ListEntries& entries);
+Status check_entry(const std::string& topic, const std::string& name, const ListEntries& entries);
 
 /// Prints the `entries` of the call's topic, or only the one that its second positional names.
-ExitCode print_entries(const Invocation& call, const ListEntries& entries);
+Result<ExitCode> print_entries(const Invocation& call, const ListEntries& entries);
 
 }  // namespace ordeal::tools

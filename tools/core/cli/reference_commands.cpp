@@ -8,7 +8,7 @@
 namespace ordeal::tools {
 namespace {
 
-ExitCode print_version(const Invocation& call) {
+Result<ExitCode> print_version(const Invocation& call) {
   call.env.out << (call.has(flag::kJson) ? version_json()
                                          : "sim " + sim_version() + "  (" + compiler_text() + ", " +
                                                build_text() + ")\n");

@@ -6,14 +6,12 @@
 namespace ordeal::tools {
 namespace {
 
-using Problem = std::optional<UsageError>;
-
-Problem read_time(const Invocation& call, RunFlags& flags) {
+Status read_time(const Invocation& call, RunFlags& flags) {
   const auto text = call.value(flag::kFor);
-  if (!text) return std::nullopt;
+  if (!text) return {};
   if (call.has(flag::kSeed)) {
-    return UsageError{"CLI007",
-                      "--seed and --for exclude each other: use --seeds A..B to begin at A"};
+    return usage_error("CLI007",
+                       "--seed and --for exclude each other: use --seeds A..B to begin at A");
   }
   sim::Duration time{};
   const bool is_read = sim::parse_duration(*text, time) || sim::parse_duration(*text + 's', time);
@@ -24,17 +22,17 @@ Problem read_time(const Invocation& call, RunFlags& flags) {
   if (time > std::chrono::years(100)) return bad_value("--for", "at most 100 years", *text);
   flags.time = time;
   flags.daily_seeds = seeds_of_day(std::chrono::system_clock::now());
-  return std::nullopt;
+  return {};
 }
 
-Problem read_shard(const Invocation& call, RunFlags& flags) {
+Status read_shard(const Invocation& call, RunFlags& flags) {
   flags.results = call.values(flag::kResults);
   const auto text = call.value(flag::kShard);
-  if (!text) return std::nullopt;
+  if (!text) return {};
   for (const auto& [name, is_given] : {std::pair("--results", !flags.results.empty()),
                                        std::pair("--junit", call.has(flag::kJunit))}) {
     if (!is_given) continue;
-    return UsageError{"CLI007", std::string("--shard and ") + name + " exclude each other"};
+    return usage_error("CLI007", std::string("--shard and ") + name + " exclude each other");
   }
   const std::size_t slash = text->find('/');
   Shard shard;
@@ -45,10 +43,10 @@ Problem read_shard(const Invocation& call, RunFlags& flags) {
     return bad_value("--shard", "a part such as 2/8, the second of eight", *text);
   }
   flags.shard = shard;
-  return std::nullopt;
+  return {};
 }
 
-Problem read_overrides(const Invocation& call, RunFlags& flags) {
+Status read_overrides(const Invocation& call, RunFlags& flags) {
   for (const std::string& text : call.values(flag::kOverride)) {
     const std::size_t equals = text.find('=');
     if (equals == std::string::npos || !is_decision_name(text.substr(0, equals))) {
@@ -56,10 +54,10 @@ Problem read_overrides(const Invocation& call, RunFlags& flags) {
     }
     flags.overrides[text.substr(0, equals)] = text.substr(equals + 1);
   }
-  return std::nullopt;
+  return {};
 }
 
-Problem read_limits(const Invocation& call, RunFlags& flags) {
+Status read_limits(const Invocation& call, RunFlags& flags) {
   const auto failures = call.value(flag::kMaxFailures);
   if (failures && (!parse_unsigned(*failures, flags.failures_max) || flags.failures_max == 0)) {
     return bad_value("--max-failures", "a positive number", *failures);
@@ -71,15 +69,14 @@ Problem read_limits(const Invocation& call, RunFlags& flags) {
     }
     flags.stall_seconds = static_cast<int>(seconds);
   }
-  return std::nullopt;
+  return {};
 }
 
 }  // namespace
 
-Problem read_seeds(const Invocation& call, const std::optional<std::string>& seed,
-                   RunFlags& flags) {
+Status read_seeds(const Invocation& call, const std::optional<std::string>& seed, RunFlags& flags) {
   if (seed && call.has(flag::kSeeds)) {
-    return UsageError{"CLI007", "--seed and --seeds exclude each other"};
+    return usage_error("CLI007", "--seed and --seeds exclude each other");
   }
   struct Source {
     const char* name;
@@ -101,15 +98,15 @@ Problem read_seeds(const Invocation& call, const std::optional<std::string>& see
           *source.word);
     }
     flags.seeds = SeedChoice{*range, source.name};
-    return std::nullopt;
+    return {};
   }
-  return std::nullopt;
+  return {};
 }
 
-Problem read_jobs(const Invocation& call, RunFlags& flags) {
+Status read_jobs(const Invocation& call, RunFlags& flags) {
   flags.jobs = processor_count();
   const bool by_flag = call.has(flag::kJobs);
-  if (!by_flag && !call.env.has("SIM_JOBS")) return std::nullopt;
+  if (!by_flag && !call.env.has("SIM_JOBS")) return {};
   const std::string word = by_flag ? *call.value(flag::kJobs) : *call.env.variable("SIM_JOBS");
   flags.jobs_source = by_flag ? "-j" : "SIM_JOBS";
   std::uint64_t number = 0;
@@ -117,16 +114,16 @@ Problem read_jobs(const Invocation& call, RunFlags& flags) {
     return bad_value(flags.jobs_source, "a number of processes from 1 to 1024", word);
   }
   flags.jobs = static_cast<int>(number);
-  return std::nullopt;
+  return {};
 }
 
-Problem read_output_format(const Invocation& call, Format& format) {
+Status read_output_format(const Invocation& call, Format& format) {
   constexpr Format kMeanings[] = {Format::human, Format::json, Format::jsonl};
   if (call.has(flag::kJson)) format = Format::json;
   if (const auto choice = call.choice(flag::kFormat)) format = kMeanings[*choice];
-  if (!call.has(flag::kJson) || format == Format::json) return std::nullopt;
-  return UsageError{"CLI007",
-                    "--json and --format " + *call.value(flag::kFormat) + " exclude each other"};
+  if (!call.has(flag::kJson) || format == Format::json) return {};
+  return usage_error("CLI007",
+                     "--json and --format " + *call.value(flag::kFormat) + " exclude each other");
 }
 
 Keep read_keep(const Invocation& call) {
@@ -135,7 +132,7 @@ Keep read_keep(const Invocation& call) {
   return choice ? kMeanings[*choice] : Keep::default_value;
 }
 
-Problem read_search_flags(const Invocation& call, RunFlags& flags) {
+Status read_search_flags(const Invocation& call, RunFlags& flags) {
   const Environment& env = call.env;
   if (const auto folder = call.value(flag::kRunsDir)) {
     flags.runs_dir = *folder;
@@ -154,7 +151,7 @@ Problem read_search_flags(const Invocation& call, RunFlags& flags) {
   return read_jobs(call, flags);
 }
 
-Problem read_run_flags(const Invocation& call, RunFlags& flags) {
+Status read_run_flags(const Invocation& call, RunFlags& flags) {
   flags.files = call.positionals;
   flags.sets = call.values(flag::kSet);
   flags.decisions = call.has(flag::kDecisions);
@@ -162,12 +159,12 @@ Problem read_run_flags(const Invocation& call, RunFlags& flags) {
   flags.diagram = call.value(flag::kDiagram);
   flags.quiet = call.has(flag::kQuiet);
   flags.keep = read_keep(call);
-  if (auto problem = read_seeds(call, call.value(flag::kSeed), flags)) return problem;
-  if (auto problem = read_time(call, flags)) return problem;
-  if (auto problem = read_shard(call, flags)) return problem;
-  if (auto problem = read_search_flags(call, flags)) return problem;
-  if (auto problem = read_overrides(call, flags)) return problem;
-  if (auto problem = read_output_format(call, flags.format)) return problem;
+  ORDEAL_TRY(read_seeds(call, call.value(flag::kSeed), flags));
+  ORDEAL_TRY(read_time(call, flags));
+  ORDEAL_TRY(read_shard(call, flags));
+  ORDEAL_TRY(read_search_flags(call, flags));
+  ORDEAL_TRY(read_overrides(call, flags));
+  ORDEAL_TRY(read_output_format(call, flags.format));
   if (flags.shard) {
     flags.format = Format::jsonl;
     flags.keep = Keep::none;  // the merging invocation reruns and saves runs

@@ -10,23 +10,22 @@
 #include "tools/core/cli/invocation.hpp"
 #include "tools/core/scenario/scenario.hpp"
 #include "tools/core/session/run_config.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
-// Each of these functions stores some flags of `call` in its last argument, and returns the first
-// error.
+// Each of these functions stores some flags of `call` in its last argument.
 
 /// Reads all flags that `sim run` and `sim fuzz` share.
-std::optional<UsageError> read_run_flags(const Invocation& call, RunFlags& flags);
+Status read_run_flags(const Invocation& call, RunFlags& flags);
 /// Reads --jobs, --progress, --runs-dir and --color.
-std::optional<UsageError> read_search_flags(const Invocation& call, RunFlags& flags);
+Status read_search_flags(const Invocation& call, RunFlags& flags);
 /// Reads --jobs.
-std::optional<UsageError> read_jobs(const Invocation& call, RunFlags& flags);
+Status read_jobs(const Invocation& call, RunFlags& flags);
 /// Reads --seeds, or else `seed`, which is the value of --seed if the command has that flag.
-std::optional<UsageError> read_seeds(const Invocation& call, const std::optional<std::string>& seed,
-                                     RunFlags& flags);
+Status read_seeds(const Invocation& call, const std::optional<std::string>& seed, RunFlags& flags);
 /// Reads --json and --format.
-std::optional<UsageError> read_output_format(const Invocation& call, Format& format);
+Status read_output_format(const Invocation& call, Format& format);
 /// Returns the value of --keep.
 Keep read_keep(const Invocation& call);
 

@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "tools/core/cli/flags.hpp"
-#include "tools/core/support/exit_code.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
@@ -33,7 +33,8 @@ struct Positionals {
 struct Subcommand {
   std::string_view name = {};
   /// The entry point, which is called after the arguments have been parsed without an error.
-  ExitCode (*run)(const Invocation& call) = nullptr;
+  /// run_command() prints an error that it returns.
+  Result<ExitCode> (*run)(const Invocation& call) = nullptr;
   std::string_view summary = {};  ///< one line for `sim help`
   std::string_view about = {};    ///< the first paragraph of its own help
   std::string_view usage = {};    ///< the synopsis after its name, such as "SCENARIO... [flags]"

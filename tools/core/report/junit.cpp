@@ -7,8 +7,6 @@
 namespace ordeal::tools {
 namespace {
 
-using Status = TestCase::Status;
-
 std::string decimal_seconds(std::int64_t nanoseconds) {
   const std::string thousandths = std::to_string(1000 + nanoseconds / 1'000'000 % 1000);
   return std::to_string(nanoseconds / 1'000'000'000) + '.' + thousandths.substr(1);
@@ -17,9 +15,10 @@ std::string decimal_seconds(std::int64_t nanoseconds) {
 // Fills in both the text and the attributes: GitLab shows only the text, while other viewers show
 // the attributes first.
 std::string verdict_element(const TestCase& test) {
-  if (test.status == Status::passed) return {};
-  if (test.status == Status::skipped) return "<skipped>stopped before this scenario ran</skipped>";
-  const std::string element = test.status == Status::failed ? "failure" : "error";
+  if (test.status == TestCase::Status::passed) return {};
+  if (test.status == TestCase::Status::skipped)
+    return "<skipped>stopped before this scenario ran</skipped>";
+  const std::string element = test.status == TestCase::Status::failed ? "failure" : "error";
   const SweepSummary::Kind& first = test.failures.front().kind;
   return '<' + element + attribute("message", first.title) + attribute("type", first.label()) +
          '>' + escaped(test.report_text) + "</" + element + '>';
@@ -50,7 +49,7 @@ std::string testcase_element(const TestCase& test) {
 }  // namespace
 
 std::string junit_xml(const TestCases& cases) {
-  const auto with = [&](Status status) {
+  const auto with = [&](TestCase::Status status) {
     return std::ranges::count(cases, status, &TestCase::status);
   };
   std::int64_t wall_ns = 0;
@@ -61,9 +60,11 @@ std::string junit_xml(const TestCases& cases) {
   }
   return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n<testsuite" +
          attribute("name", "sim run") + attribute("tests", std::ssize(cases)) +
-         attribute("failures", with(Status::failed)) + attribute("errors", with(Status::error)) +
-         attribute("skipped", with(Status::skipped)) + attribute("time", decimal_seconds(wall_ns)) +
-         ">\n" + elements + "</testsuite>\n</testsuites>\n";
+         attribute("failures", with(TestCase::Status::failed)) +
+         attribute("errors", with(TestCase::Status::error)) +
+         attribute("skipped", with(TestCase::Status::skipped)) +
+         attribute("time", decimal_seconds(wall_ns)) + ">\n" + elements +
+         "</testsuite>\n</testsuites>\n";
 }
 
 }  // namespace ordeal::tools

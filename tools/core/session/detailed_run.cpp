@@ -10,8 +10,8 @@
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/modules.hpp"
 #include "tools/core/support/numbers.hpp"
+#include "tools/core/support/result.hpp"
 #include "tools/core/support/suggest.hpp"
-#include "tools/core/support/usage_error.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -46,12 +46,12 @@ void write_folder(RunSession& session, RunFolder& folder, const ValidatedScenari
                   const RunRecord& record, const checkers::History* history,
                   const std::string& report_text, bool is_newest) {
   const std::filesystem::path announced = folder.path();
-  folder.keep({record, history, session.arguments(), validated.file,
-               for_terminal(session.style(), report_text) + last_line_of(record)},
-              is_newest);
-  if (!folder.error().empty()) {
-    session.warn(folder.error() + "; the verdict is not affected");
-  } else if (folder.path() != announced) {
+  const Status kept =
+      folder.keep({record, history, session.arguments(), validated.file,
+                   for_terminal(session.style(), report_text) + last_line_of(record)},
+                  is_newest);
+  session.warn_if_failed(kept);
+  if (kept.ok() && folder.path() != announced) {
     session.warn("the run is kept in " + folder.path().string() + ": another run now occupies " +
                  announced.string());
   }
@@ -194,7 +194,7 @@ std::string DetailedRun::report_text(const Style& style,
                                      const std::vector<FaultAttribution>& attributions) const {
   std::vector<NextCommand> commands;
   if (!passed()) {
-    const bool is_kept = folder_ && folder_->error().empty();
+    const bool is_kept = folder_ && folder_->status().ok();
     if (is_kept) {
       commands.push_back({"diagram", session_.saved_run_command("open", folder_->reference())});
       commands.push_back({"replay", session_.saved_run_command("replay", folder_->reference())});
@@ -232,9 +232,7 @@ void DetailedRun::draw(const std::string& report_text, bool is_shown) {
   const std::string diagram = analysis().html_report(
       session_.rerun_command(validated_, {requested_.seed, requested_.seed}), report_text);
   if (folder_) folder_->add_file(kHtmlReportFile, diagram);
-  if (!is_wanted) return;
-  const std::string problem = write_file_atomically(*session_.flags().diagram, diagram);
-  session_.report_diagram(problem);
+  if (is_wanted) session_.report_diagram(write_file_atomically(*session_.flags().diagram, diagram));
 }
 
 void DetailedRun::print_outcome(bool is_shown) {
@@ -297,11 +295,13 @@ bool accept_overrides(RunSession& session, const ValidatedScenario& validated,
       style_for(session.env(), session.flags().color, session.env().err_is_terminal);
   for (const RunRecord::BadOverride& bad : record.bad_overrides) {
     const bool by_flag = session.flags().overrides.count(bad.name) != 0;
-    report_usage_error({"CLI009", "the override " + bad.name + '=' + bad.value +
-                                      (by_flag ? "" : " of " + validated.file) +
-                                      " cannot be read: expected " + bad.expected},
-                       "", style, session.env());
-    session.end_with(by_flag ? ExitCode::usage : ExitCode::invalid_file);
+    const Error error{by_flag ? ExitCode::usage : ExitCode::invalid_file,
+                      "the override " + bad.name + '=' + bad.value +
+                          (by_flag ? "" : " of " + validated.file) + " cannot be read: expected " +
+                          bad.expected,
+                      "CLI009"};
+    session.env().err << error_text(error, style);
+    session.end_with(error.exit);
   }
   return false;
 }

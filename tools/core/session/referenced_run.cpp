@@ -12,10 +12,6 @@ namespace ordeal::tools {
 
 namespace {
 
-void report_no_run(const std::string& problem, const Style& style, Environment& env) {
-  env.err << list_item_line(style.painted(Tint::bad, "error[RUN001]:") + ' ', problem);
-}
-
 // Prints a note if several saved runs share the name. The name resolves to the first, so that the
 // commands in that run's report remain valid.
 void report_ambiguous_reference(const std::string& text, const RunReference& reference,
@@ -40,39 +36,33 @@ std::string runs_folder(const std::optional<std::string>& flag, const Environmen
   return env.has("SIM_RUNS_DIR") ? *env.variable("SIM_RUNS_DIR") : "runs";
 }
 
-std::optional<NamedFile> named_file(const std::string& argument, const std::string& runs,
-                                    const std::string& file_name, Environment& env) {
+Result<NamedFile> named_file(const std::string& argument, const std::string& runs,
+                             const std::string& file_name, Environment& env) {
   std::error_code ignored;
   const bool is_there = std::filesystem::exists(argument, ignored);
   const bool is_run =
       std::filesystem::exists(std::filesystem::path(argument) / "run.json", ignored);
   if (!is_run && (is_there || argument.find('@') == std::string::npos))
     return NamedFile{argument, {}};
-  std::string problem;
-  const auto reference = find_reference(argument, runs, env.shared, problem);
-  if (!reference) {
-    report_no_run(problem, style_for(env, "auto", env.err_is_terminal), env);
-    return std::nullopt;
-  }
-  report_ambiguous_reference(argument, *reference, env);
-  if (reference->folder.empty()) return NamedFile{reference->scenario_file, reference->seed};
-  return NamedFile{(reference->folder / file_name).string(), {}};
+  const RunReference reference = ORDEAL_TRY(find_reference(argument, runs, env.shared));
+  report_ambiguous_reference(argument, reference, env);
+  if (reference.folder.empty()) return NamedFile{reference.scenario_file, reference.seed};
+  return NamedFile{(reference.folder / file_name).string(), {}};
 }
 
-std::optional<NamedScenarios> named_scenarios(const std::vector<std::string>& arguments,
-                                              const std::string& runs, Environment& env) {
+Result<NamedScenarios> named_scenarios(const std::vector<std::string>& arguments,
+                                       const std::string& runs, Environment& env) {
   NamedScenarios named;
   for (const std::string& argument : arguments) {
-    const auto file = named_file(argument, runs, "scenario.yaml", env);
-    if (!file) return std::nullopt;
+    const NamedFile file = ORDEAL_TRY(named_file(argument, runs, "scenario.yaml", env));
     std::error_code ignored;
-    if (!std::filesystem::is_directory(file->file, ignored)) {
-      named.files.push_back(*file);
+    if (!std::filesystem::is_directory(file.file, ignored)) {
+      named.files.push_back(file);
       continue;
     }
-    const std::vector<std::filesystem::path> below = list_scenario_files(file->file);
+    const std::vector<std::filesystem::path> below = list_scenario_files(file.file);
     for (const std::filesystem::path& path : below) named.files.push_back({path.string(), {}});
-    if (below.empty()) named.empty_folders.push_back(file->file);
+    if (below.empty()) named.empty_folders.push_back(file.file);
   }
   return named;
 }
@@ -81,38 +71,28 @@ std::string empty_folder_text(const std::string& folder) {
   return "there is no scenario below " + folder + (folder.ends_with('/') ? "" : "/");
 }
 
-std::optional<ReferencedRun> referenced_run(const std::string& text,
-                                            const std::optional<std::string>& runs_dir,
-                                            const std::string& color,
-                                            const protocols::ProtocolCatalog& specs,
-                                            Environment& env, ExitCode& exit,
-                                            const std::vector<std::string>& sets) {
+Result<ReferencedRun> referenced_run(const std::string& text,
+                                     const std::optional<std::string>& runs_dir,
+                                     const std::string& color,
+                                     const protocols::ProtocolCatalog& specs, Environment& env,
+                                     const std::vector<std::string>& sets) {
   const std::filesystem::path runs = runs_folder(runs_dir, env);
-  std::string problem;
   ReferencedRun run;
-  const auto reference = find_reference(text, runs, env.shared, problem);
-  std::string file = reference ? reference->scenario_file : "";
-  if (reference && !reference->folder.empty()) {
-    run.stored = read_run(reference->folder, problem);
-    if (run.stored) file = run.stored->scenario_yaml().string();
-  }
-  if (!reference || (!reference->folder.empty() && !run.stored)) {
-    report_no_run(problem, style_for(env, color, env.err_is_terminal), env);
-    exit = reference ? ExitCode::invalid_file : ExitCode::not_found;
-    return std::nullopt;
-  }
-  report_ambiguous_reference(text, *reference, env);
+  const RunReference reference = ORDEAL_TRY(find_reference(text, runs, env.shared));
+  if (!reference.folder.empty()) run.stored = ORDEAL_TRY(read_run(reference.folder));
+  const std::string file =
+      run.stored ? run.stored->scenario_yaml().string() : reference.scenario_file;
+  report_ambiguous_reference(text, reference, env);
   const ValidatedScenarios validated =
-      read_scenarios({file}, sets, specs, env, color, "nothing was run");
-  exit = validated.exit;
-  if (validated.exit != ExitCode::ok) return std::nullopt;
-  run.scenario = validated.scenarios.front();
+      ORDEAL_TRY(read_scenarios({file}, sets, specs, env, color, "nothing was run"));
+  run.scenario = validated.front();
   const Scenario& scenario = run.scenario.scenario;
-  run.seed = reference->seed.value_or(scenario.seeds.first);
+  run.seed = reference.seed.value_or(scenario.seeds.first);
   if (run.stored && sets.empty()) return run;
   const std::filesystem::path folder =
       run_folder(runs, single_run_scenario(scenario, run.seed, {}));
-  run.stored = read_run(folder, problem);
+  const Result<StoredRun> stored = read_run(folder);
+  run.stored = stored.ok() ? std::optional(*stored) : std::nullopt;
   run.differs_from_saved =
       !run.stored && std::filesystem::exists(folder.parent_path() / std::to_string(run.seed));
   return run;

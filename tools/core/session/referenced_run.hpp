@@ -8,6 +8,7 @@
 
 #include "tools/core/session/validated_scenario.hpp"
 #include "tools/core/store/run_folder.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
@@ -22,14 +23,12 @@ struct ReferencedRun {
 
 /// Resolves `text`, which is a name and seed ("raft-partition@17"), a run directory, "@last", or a
 /// scenario file with an optional seed (default: the scenario's first seed). `sets` changes
-/// scenario keys, as `--set` does. On failure, prints an error to `env.err`, sets `exit` and
-/// returns nullopt.
-std::optional<ReferencedRun> referenced_run(const std::string& text,
-                                            const std::optional<std::string>& runs_dir,
-                                            const std::string& color,
-                                            const protocols::ProtocolCatalog& specs,
-                                            Environment& env, ExitCode& exit,
-                                            const std::vector<std::string>& sets = {});
+/// scenario keys, as `--set` does.
+Result<ReferencedRun> referenced_run(const std::string& text,
+                                     const std::optional<std::string>& runs_dir,
+                                     const std::string& color,
+                                     const protocols::ProtocolCatalog& specs, Environment& env,
+                                     const std::vector<std::string>& sets = {});
 
 /// Prints a warning to `env.err` if `digest`, from a rerun, differs from the saved run's digest.
 void warn_if_digest_differs(const ReferencedRun& run, std::uint64_t digest, Environment& env);
@@ -45,10 +44,9 @@ struct NamedFile {
 
 /// Resolves an argument of a subcommand that takes files. "@last", "raft@17" and a run directory
 /// resolve to the file `file_name` in that run's directory; an argument that is not a reference is
-/// returned unchanged. If the run does not exist, prints an error to `env.err` and returns
-/// nullopt.
-std::optional<NamedFile> named_file(const std::string& argument, const std::string& runs,
-                                    const std::string& file_name, Environment& env);
+/// returned unchanged. Returns error RUN001 if the run does not exist.
+Result<NamedFile> named_file(const std::string& argument, const std::string& runs,
+                             const std::string& file_name, Environment& env);
 
 /// The scenario files named on a command line.
 struct NamedScenarios {
@@ -58,8 +56,8 @@ struct NamedScenarios {
 
 /// Applies `named_file()` to each argument. A directory expands to all scenarios under it, sorted
 /// by path.
-std::optional<NamedScenarios> named_scenarios(const std::vector<std::string>& arguments,
-                                              const std::string& runs, Environment& env);
+Result<NamedScenarios> named_scenarios(const std::vector<std::string>& arguments,
+                                       const std::string& runs, Environment& env);
 
 /// Returns a message such as "there is no scenario below regressions/".
 std::string empty_folder_text(const std::string& folder);

@@ -269,8 +269,9 @@ class SweepRunner {
     if (summary_.run() == 0) return;
     const std::uint64_t seed = seeds_.range.first + summary_.run() - 1;
     const std::string& runs = session_.flags().runs_dir;
-    update_latest_link(runs, run_folder(runs, single_run_scenario(scenario_of(seed).scenario, seed,
-                                                                  session_.flags().overrides)));
+    const Scenario run =
+        single_run_scenario(scenario_of(seed).scenario, seed, session_.flags().overrides);
+    (void)update_latest_link(runs, run_folder(runs, run));
   }
 
   // Prints the report of the first failure and saves the first few failures of each kind.

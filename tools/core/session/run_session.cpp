@@ -53,10 +53,15 @@ void RunSession::warn(const std::string& text) {
   env_.err << list_item_line(style.painted(Tint::doubt, "warning:") + ' ', text);
 }
 
-void RunSession::report_diagram(const std::string& problem) {
+void RunSession::warn_if_failed(const Status& status) {
+  if (!status.ok()) warn(status.error().message + "; the verdict is not affected");
+}
+
+void RunSession::report_diagram(const Status& written) {
   has_diagram_ = true;
-  if (!problem.empty()) return warn(problem + "; the verdict is not affected");
-  if (is_human()) env_.out << command_lines("  diagram  ", *flags_.diagram) << std::flush;
+  warn_if_failed(written);
+  if (written.ok() && is_human())
+    env_.out << command_lines("  diagram  ", *flags_.diagram) << std::flush;
 }
 
 std::string RunSession::overrides_text() const {
@@ -65,13 +70,6 @@ std::string RunSession::overrides_text() const {
     text += (text.empty() ? "" : " ") + name + '=' + value;
   }
   return text;
-}
-
-std::string RunSession::find_results() {
-  for (const std::string& place : flags_.results) {
-    if (std::string problem = shard_results_.add(place); !problem.empty()) return problem;
-  }
-  return "";
 }
 
 std::vector<std::uint64_t> RunSession::timed_results(const Scenario& scenario) const {
@@ -162,11 +160,11 @@ void RunSession::skip(const ValidatedScenario& validated, std::uint64_t runs) {
 
 void RunSession::close(const ValidatedScenario& validated, const SweepSummary& summary) {
   if (database_) database_->end_sweep();
-  using Status = TestCase::Status;
-  Status status = summary.has_violation() ? Status::failed : Status::error;
-  if (summary.failed() == 0 && is_interrupted()) status = Status::skipped;
+  using enum TestCase::Status;
+  TestCase::Status status = summary.has_violation() ? failed : error;
+  if (summary.failed() == 0 && is_interrupted()) status = skipped;
   if (summary.failed() + summary.skipped() + summary.stale() == 0 && !summary.has_inconclusive())
-    status = Status::passed;
+    status = passed;
   TestCase& test = add_case(validated, status);
   test.seeds = summary.run();
   test.checks = summary.checks();
@@ -210,7 +208,7 @@ void RunSession::commit() {
   shard_writer_.flush();
   if (!database_) return;
   database_->commit();
-  if (!database_->error().empty()) warn(database_->error() + "; the verdict is not affected");
+  warn_if_failed(database_->status());
 }
 
 void RunSession::report_cases() {
@@ -218,11 +216,9 @@ void RunSession::report_cases() {
     std::error_code ignored;  // the write below reports a clearer error
     std::filesystem::create_directories(std::filesystem::path(*flags_.junit).parent_path(),
                                         ignored);
-    const std::string problem = write_file_atomically(*flags_.junit, junit_xml(cases_));
-    if (!problem.empty()) {
-      warn(problem);
-      if (exit_ == ExitCode::ok) exit_ = ExitCode::output_lost;
-    }
+    const Status written = write_file_atomically(*flags_.junit, junit_xml(cases_));
+    if (!written.ok()) warn(written.error().message);
+    if (!written.ok() && exit_ == ExitCode::ok) exit_ = written.error().exit;
   }
   if (!env_.has("GITHUB_ACTIONS")) return;
   env_.err << github_annotations(cases_) << std::flush;

@@ -19,7 +19,7 @@
 #include "tools/core/store/results_db.hpp"
 #include "tools/core/store/shard_results.hpp"
 #include "tools/core/support/environment.hpp"
-#include "tools/core/support/exit_code.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
@@ -42,9 +42,10 @@ class RunSession {
   void explain(const std::string& report_text);
   /// Appends `lines` to the current scenario's warnings for JUnit output. Prints nothing.
   void record_warnings(const std::string& lines) { warnings_ += lines; }
-  /// Reports the outcome of writing the `--diagram` file. `problem` is empty on success. An error
-  /// is printed as a warning and does not change the verdict.
-  void report_diagram(const std::string& problem);
+  /// Reports the outcome of writing the `--diagram` file; see warn_if_failed().
+  void report_diagram(const Status& written);
+  /// Warns about the error, if any, of something that does not change the verdict.
+  void warn_if_failed(const Status& status);
   /// Prints a warning to stderr, suppressing duplicates.
   void warn(const std::string& text);
   /// Returns the command that reruns `seeds` with this session's settings, e.g. "sim run FILE
@@ -54,9 +55,6 @@ class RunSession {
   std::string saved_run_command(const std::string& verb, const std::string& reference) const;
 
   // Results from other machines
-  /// Registers the files and directories given with `--results`. Returns an error message, or an
-  /// empty string on success.
-  std::string find_results();
   ShardResults& shard_results() { return shard_results_; }
   /// Returns the seeds of `scenario` that shards have run with `--for`, in ascending order. Empty
   /// if this command specifies the seeds itself.

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "tools/core/session/fuzzing.hpp"
-#include "tools/core/support/usage_error.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
@@ -14,27 +14,25 @@ ValidatedScenario ValidatedScenario::for_seed(std::uint64_t seed) const {
 
 bool ValidatedScenario::draws_faults() const { return fuzzer && varies_faults(*fuzzer); }
 
-std::optional<UsageError> read_sets(const std::vector<std::string>& sets,
-                                    std::vector<SetOption>& options) {
+Result<std::vector<SetOption>> read_sets(const std::vector<std::string>& sets) {
+  std::vector<SetOption> options;
   for (const std::string& set : sets) {
     if (read_set_option(set, options.emplace_back())) continue;
-    return UsageError{"CLI006",
-                      "--set takes PATH=VALUE such as network.loss=5%, not \"" + set + '"'};
+    return Error{ExitCode::usage,
+                 "--set takes PATH=VALUE such as network.loss=5%, not \"" + set + '"', "CLI006"};
   }
-  return std::nullopt;
+  return options;
 }
 
-ValidatedScenarios read_scenarios(const std::vector<std::string>& files,
-                                  const std::vector<std::string>& sets,
-                                  const protocols::ProtocolCatalog& specs, Environment& env,
-                                  const std::string& color, const std::string& consequence) {
+Result<ValidatedScenarios> read_scenarios(const std::vector<std::string>& files,
+                                          const std::vector<std::string>& sets,
+                                          const protocols::ProtocolCatalog& specs, Environment& env,
+                                          const std::string& color,
+                                          const std::string& consequence) {
   ValidatedScenarios validated;
   const Style style = style_for(env, color, env.err_is_terminal);
-  std::vector<SetOption> options;
-  if (const auto error = read_sets(sets, options)) {
-    validated.exit = report_usage_error(*error, "", style, env);
-    return validated;
-  }
+  const std::vector<SetOption> options = ORDEAL_TRY(read_sets(sets));
+  ExitCode exit = ExitCode::ok;
   std::vector<Diagnostic> all;
   std::size_t left_out = 0;
   for (const std::string& file : files) {
@@ -46,18 +44,17 @@ ValidatedScenarios read_scenarios(const std::vector<std::string>& files,
     left_out += loaded.omitted_count;
     if (loaded.scenario) {
       const protocols::ProtocolSpec* spec = &loaded.scenario->backend->spec();
-      validated.scenarios.push_back({file, std::move(*loaded.scenario), spec});
-    } else if (validated.exit == ExitCode::ok) {
-      validated.exit = loaded.is_unreadable ? ExitCode::not_found : ExitCode::invalid_file;
+      validated.push_back({file, std::move(*loaded.scenario), spec});
+    } else if (exit == ExitCode::ok) {
+      exit = loaded.is_unreadable ? ExitCode::not_found : ExitCode::invalid_file;
     }
   }
   if (!all.empty()) {
     env.err << summary_text(all, left_out);
-    if (validated.exit != ExitCode::ok)
-      env.err << style.dash().insert(0, 1, ' ') << ' ' << consequence;
+    if (exit != ExitCode::ok) env.err << style.dash().insert(0, 1, ' ') << ' ' << consequence;
     env.err << '\n';
   }
-  if (validated.exit != ExitCode::ok) validated.scenarios.clear();
+  if (exit != ExitCode::ok) return Error{exit};
   return validated;
 }
 

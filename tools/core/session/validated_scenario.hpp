@@ -13,8 +13,7 @@
 #include "tools/core/scenario/scenario.hpp"
 #include "tools/core/scenario/settings.hpp"
 #include "tools/core/support/environment.hpp"
-#include "tools/core/support/exit_code.hpp"
-#include "tools/core/support/usage_error.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
@@ -41,15 +40,10 @@ struct ValidatedScenario {
   }
 };
 
-struct ValidatedScenarios {
-  std::vector<ValidatedScenario> scenarios;  ///< empty unless all are valid
-  /// Otherwise `invalid_file`, `not_found`, or `usage` for a malformed `--set`.
-  ExitCode exit = ExitCode::ok;
-};
+using ValidatedScenarios = std::vector<ValidatedScenario>;
 
-/// Parses the PATH=VALUE argument of each `--set` into `options`. Returns nullopt on success.
-std::optional<UsageError> read_sets(const std::vector<std::string>& sets,
-                                    std::vector<SetOption>& options);
+/// Parses the PATH=VALUE argument of each `--set`.
+Result<std::vector<SetOption>> read_sets(const std::vector<std::string>& sets);
 
 /// Returns the options for loading a scenario that the user has named. They reflect --no-exec.
 inline LoadOptions load_options(const Environment& env) {
@@ -58,9 +52,9 @@ inline LoadOptions load_options(const Environment& env) {
 
 /// Loads all `files` and prints their errors and warnings to `env.err`, followed by a count. If
 /// there was an error, the count line ends with `consequence`, e.g. "nothing was run".
-ValidatedScenarios read_scenarios(const std::vector<std::string>& files,
-                                  const std::vector<std::string>& sets,
-                                  const protocols::ProtocolCatalog& specs, Environment& env,
-                                  const std::string& color, const std::string& consequence);
+Result<ValidatedScenarios> read_scenarios(const std::vector<std::string>& files,
+                                          const std::vector<std::string>& sets,
+                                          const protocols::ProtocolCatalog& specs, Environment& env,
+                                          const std::string& color, const std::string& consequence);
 
 }  // namespace ordeal::tools

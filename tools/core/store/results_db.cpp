@@ -43,11 +43,11 @@ ResultsDatabase::ResultsDatabase(const std::filesystem::path& file) {
   try {
     database_.emplace(file, Sqlite::Mode::create);
   } catch (const SqliteError& error) {
-    error_ = "cannot open " + file.string() + ": " + error.what();
+    status_ = Error{ExitCode::output_lost, "cannot open " + file.string() + ": " + error.what()};
     return;
   }
   attempt([&] { database_->execute("PRAGMA journal_mode=WAL"); });
-  error_.clear();  // Another process may be enabling WAL mode concurrently, with the same effect.
+  status_ = {};  // Another process may be enabling WAL mode concurrently, with the same effect.
   attempt([&] {
     database_->execute("PRAGMA synchronous=NORMAL");
     for (const char* table : kSchema) database_->execute(table);
@@ -58,9 +58,9 @@ ResultsDatabase::~ResultsDatabase() { commit(); }
 
 void ResultsDatabase::attempt(const std::function<void()>& work) {
   try {
-    if (error_.empty()) work();
+    if (status_.ok()) work();
   } catch (const SqliteError& error) {
-    error_ = std::string("campaign.sqlite: ") + error.what();
+    status_ = Error{ExitCode::output_lost, std::string("campaign.sqlite: ") + error.what()};
   }
 }
 

@@ -15,6 +15,7 @@
 
 #include "tools/core/run/run_record.hpp"
 #include "tools/core/store/sqlite.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
@@ -30,7 +31,7 @@ struct SweepOrigin {
 
 class ResultsDatabase {
  public:
-  /// Opens or creates the database. Any failure, now or later, is stored in error() and disables
+  /// Opens or creates the database. Any failure, now or later, is kept in status() and disables
   /// further writes; no exception is thrown.
   explicit ResultsDatabase(const std::filesystem::path& file);
   ResultsDatabase(const ResultsDatabase&) = delete;
@@ -50,8 +51,8 @@ class ResultsDatabase {
   /// Commits and marks the current sweep, if any, as finished.
   void end_sweep();
 
-  /// Returns the first error message, or an empty string if nothing has failed.
-  const std::string& error() const { return error_; }
+  /// Returns the first error of any operation.
+  const Status& status() const { return status_; }
 
  private:
   using Row = std::vector<Sqlite::Parameter>;
@@ -81,7 +82,7 @@ class ResultsDatabase {
   std::vector<Row> runs_;
   std::vector<Row> examples_;
   std::chrono::steady_clock::time_point committed_at_;
-  std::string error_;
+  Status status_;
 };
 
 /// Returns the wall time in milliseconds since the Unix epoch.

@@ -103,9 +103,8 @@ fs::path run_folder(const fs::path& runs, const Scenario& run) {
   const fs::path folder = scenario_folder(runs, run.name) / std::to_string(run.seeds.first);
   std::error_code ignored;
   if (!fs::exists(folder, ignored)) return folder;
-  std::string problem;
-  const std::optional<StoredRun> there = read_run(folder, problem);
-  if (there && there->scenario_hash == run.hash) return folder;
+  const Result<StoredRun> there = read_run(folder);
+  if (there.ok() && there->scenario_hash == run.hash) return folder;
   return folder.string() + '-' + short_digest(run.hash);
 }
 
@@ -137,7 +136,7 @@ bool RunFolder::finish_events(std::uint64_t digest, bool was_cut_short) {
   return false;
 }
 
-void RunFolder::keep(const RunToSave& run, bool is_newest) {
+Status RunFolder::keep(const RunToSave& run, bool is_newest) {
   Scenario stored = scenario_;
   if (stored.traits().has_link_safe_paths) relocate(stored, path());
   draft_.write("scenario.yaml", resolved_text(stored));
@@ -145,32 +144,29 @@ void RunFolder::keep(const RunToSave& run, bool is_newest) {
   if (run.history != nullptr) write_history(run, draft_);
   if (run_folder(runs_, scenario_) == path()) preserve_added_files(draft_);
   draft_.write("run.json", pretty(manifest_of(scenario_, run, draft_)));
-  while (error().empty() && !draft_.publish()) {
+  for (;;) {
+    bool is_published = ORDEAL_TRY(draft_.try_publish());
+    if (is_published) break;
     // The destination is occupied, either by this same run or by one that another process has
     // stored since the name was chosen.
     const fs::path free = run_folder(runs_, scenario_);
-    if (free != path()) {
-      draft_.move_to(free);
-    } else if (draft_.replace()) {
-      break;
-    }
+    if (free == path()) is_published = ORDEAL_TRY(draft_.try_replace());
+    if (is_published) break;
+    draft_.move_to(free);
   }
-  if (!error().empty() || !is_newest) return;
-  const std::string problem = update_latest_link(runs_, path());
-  if (!problem.empty()) draft_.fail(problem);
+  return is_newest ? update_latest_link(runs_, path()) : Status();
 }
 
-std::string update_latest_link(const fs::path& runs, const fs::path& folder) {
+Status update_latest_link(const fs::path& runs, const fs::path& folder) {
   return replace_symlink(runs / kLatestLink, folder.lexically_relative(runs));
 }
 
-std::optional<StoredRun> read_run(const fs::path& folder, std::string& problem) {
-  std::ifstream in(folder / "run.json", std::ios::binary);
-  if (!in) {
-    problem = "there is no " + (folder / "run.json").string();
-    return std::nullopt;
-  }
+Result<StoredRun> read_run(const fs::path& folder) {
+  const std::string file = folder / "run.json";
+  std::ifstream in(file, std::ios::binary);
+  if (!in) return Error{ExitCode::invalid_file, "there is no " + file, "RUN001"};
   const Json json = Json::parse(in, nullptr, false);
+  std::string problem = "its digests are not 16 hexadecimal digits";
   StoredRun stored;
   stored.folder = folder;
   try {
@@ -187,12 +183,10 @@ std::optional<StoredRun> read_run(const fs::path& folder, std::string& problem) 
         parse_digest(json.at("scenario_hash"), stored.scenario_hash)) {
       return stored;
     }
-    problem = "its digests are not 16 hexadecimal digits";
   } catch (const Json::exception& error) {
     problem = error.what();
   }
-  problem = (folder / "run.json").string() + " is not a run manifest: " + problem;
-  return std::nullopt;
+  return Error{ExitCode::invalid_file, file + " is not a run manifest: " + problem, "RUN001"};
 }
 
 }  // namespace ordeal::tools

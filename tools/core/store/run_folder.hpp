@@ -26,6 +26,7 @@
 #include "tools/core/run/run_record.hpp"
 #include "tools/core/store/events_file.hpp"
 #include "tools/core/support/folder_draft.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
@@ -56,7 +57,7 @@ struct RunToSave {
 /// Writes the directory of one run.
 class RunFolder {
  public:
-  /// Starts a draft directory under `runs`. Check error() for failure.
+  /// Starts a draft directory under `runs`. A failure is reported by status() and keep().
   RunFolder(std::filesystem::path runs, const Scenario& scenario, std::uint64_t seed,
             const sim::Overrides& overrides);
 
@@ -80,10 +81,10 @@ class RunFolder {
   /// Writes the remaining files, moves the folder into place and, if `is_newest`, points
   /// runs/latest at it. An existing folder is replaced only on success. If the same run was saved
   /// before, its minimal.yaml and any files that the user added are preserved.
-  void keep(const RunToSave& run, bool is_newest);
+  Status keep(const RunToSave& run, bool is_newest);
 
-  /// Returns the first error message, or an empty string if nothing has failed.
-  const std::string& error() const { return draft_.error(); }
+  /// Returns the first error in writing the draft.
+  const Status& status() const { return draft_.status(); }
 
  private:
   const std::filesystem::path runs_;
@@ -105,10 +106,8 @@ std::filesystem::path scenario_folder(const std::filesystem::path& runs, const s
 /// REQUIRES: `run` was returned by single_run_scenario().
 std::filesystem::path run_folder(const std::filesystem::path& runs, const Scenario& run);
 
-/// Points runs/latest at `folder`, a run directory under `runs`. Returns an error message, or an
-/// empty string on success.
-std::string update_latest_link(const std::filesystem::path& runs,
-                               const std::filesystem::path& folder);
+/// Points runs/latest at `folder`, a run directory under `runs`.
+Status update_latest_link(const std::filesystem::path& runs, const std::filesystem::path& folder);
 
 /// The contents of a stored run's manifest.
 struct StoredRun {
@@ -129,8 +128,7 @@ struct StoredRun {
   std::filesystem::path events_file() const { return folder / "events.jsonl"; }
 };
 
-/// Reads `folder`/run.json. If it is missing or invalid, returns nullopt and stores the reason in
-/// `problem`.
-std::optional<StoredRun> read_run(const std::filesystem::path& folder, std::string& problem);
+/// Reads `folder`/run.json. Returns error RUN001 if it is missing or invalid.
+Result<StoredRun> read_run(const std::filesystem::path& folder);
 
 }  // namespace ordeal::tools

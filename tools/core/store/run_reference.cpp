@@ -90,30 +90,24 @@ fs::path stored_run(const fs::path& runs, std::string name, const std::string& t
 
 }  // namespace
 
-std::optional<RunReference> find_reference(const std::string& text, const fs::path& runs,
-                                           const std::vector<std::string>& shared,
-                                           std::string& problem) {
-  if (text.empty()) {
-    problem = "the name of a run is empty; a run is named SCENARIO@SEED, or @last";
-    return std::nullopt;
-  }
+Result<RunReference> find_reference(const std::string& text, const fs::path& runs,
+                                    const std::vector<std::string>& shared) {
+  const auto no_run = [](const std::string& message) {
+    return Error{ExitCode::not_found, message, "RUN001"};
+  };
+  if (text.empty())
+    return no_run("the name of a run is empty; a run is named SCENARIO@SEED, or @last");
   if (text == "@last") {
     if (is_run(runs / kLatestLink)) return RunReference{runs / kLatestLink, "", {}};
-    problem = "no run is kept in " + runs.string() + " yet";
-    return std::nullopt;
+    return no_run("no run is kept in " + runs.string() + " yet");
   }
   if (is_run(text)) return RunReference{text, "", {}};
   if (!find_scenario(text, shared).empty()) return RunReference{{}, text, {}};
   const std::size_t at = text.rfind('@');
-  if (at == std::string::npos) {
-    problem = no_reference(text, runs);
-    return std::nullopt;
-  }
+  if (at == std::string::npos) return no_run(no_reference(text, runs));
   const std::string name = text.substr(0, at);
-  if (name.empty()) {
-    problem = text + " names no scenario; a run is named SCENARIO@SEED, or @last";
-    return std::nullopt;
-  }
+  if (name.empty())
+    return no_run(text + " names no scenario; a run is named SCENARIO@SEED, or @last");
   // The part after '@' is the directory name: the seed, plus a hash if several runs share that seed
   // (raft@17-5be0c1d2).
   const std::string tail = text.substr(at + 1);
@@ -122,13 +116,9 @@ std::optional<RunReference> find_reference(const std::string& text, const fs::pa
   if (const fs::path folder = stored_run(runs, name, tail, is_seed); !folder.empty()) {
     return RunReference{folder, "", {}, count_matching_runs(folder)};
   }
-  if (!is_seed) {
-    problem = "the text after the @ in " + text + " is not a seed";
-    return std::nullopt;
-  }
+  if (!is_seed) return no_run("the text after the @ in " + text + " is not a seed");
   if (!find_scenario(name, shared).empty()) return RunReference{{}, name, seed};
-  problem = not_kept(name, seed, runs, shared);
-  return std::nullopt;
+  return no_run(not_kept(name, seed, runs, shared));
 }
 
 }  // namespace ordeal::tools

@@ -8,6 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "tools/core/support/result.hpp"
+
 namespace ordeal::tools {
 
 /// A resolved reference: either a stored run or a scenario file to run.
@@ -20,10 +22,8 @@ struct RunReference {
 
 /// Resolves `text` to a run stored below `runs` or, failing that, to a scenario under any name
 /// that find_scenario() accepts with the folders `shared`.
-/// Returns nullopt and sets `problem` if it names neither.
-std::optional<RunReference> find_reference(const std::string& text,
-                                           const std::filesystem::path& runs,
-                                           const std::vector<std::string>& shared,
-                                           std::string& problem);
+/// Returns error RUN001 if it names neither.
+Result<RunReference> find_reference(const std::string& text, const std::filesystem::path& runs,
+                                    const std::vector<std::string>& shared);
 
 }  // namespace ordeal::tools

@@ -97,25 +97,23 @@ void ShardWriter::flush() {
   block_.clear();
 }
 
-std::string ShardResults::add(const fs::path& place) {
+Status ShardResults::add(const fs::path& place) {
   std::error_code error;
   if (!fs::is_directory(place, error)) return add_file(place);
   std::vector<fs::path> files;
   for (const auto& entry : fs::recursive_directory_iterator(place, error)) {
     if (entry.path().extension() == ".jsonl") files.push_back(entry.path());
   }
-  if (error) return place.string() + ": " + error.message();
-  if (files.empty()) return place.string() + " has no .jsonl file";
+  if (error) return Error{ExitCode::invalid_file, place.string() + ": " + error.message()};
+  if (files.empty()) return Error{ExitCode::invalid_file, place.string() + " has no .jsonl file"};
   std::ranges::sort(files);
-  for (const fs::path& file : files) {
-    if (std::string problem = add_file(file); !problem.empty()) return problem;
-  }
-  return "";
+  for (const fs::path& file : files) ORDEAL_TRY(add_file(file));
+  return {};
 }
 
-std::string ShardResults::add_file(const fs::path& file) {
+Status ShardResults::add_file(const fs::path& file) {
   std::ifstream in(file, std::ios::binary);
-  if (!in) return "cannot read " + file.string();
+  if (!in) return Error{ExitCode::invalid_file, "cannot read " + file.string()};
   files_.push_back(file);
   std::uint64_t begin = 0;
   std::uint64_t number = 1;
@@ -124,11 +122,11 @@ std::string ShardResults::add_file(const fs::path& file) {
     try {
       add_line(Json::parse(text), {files_.size() - 1, begin, {}, false});
     } catch (const Json::exception&) {
-      return file.string() + ':' + std::to_string(number) +
-             ": expected a run, as `sim run --shard` prints it";
+      return Error{ExitCode::invalid_file, file.string() + ':' + std::to_string(number) +
+                                               ": expected a run, as `sim run --shard` prints it"};
     }
   }
-  return "";
+  return {};
 }
 
 // A line that overlaps an earlier one is ignored, because its sums would count runs twice.

@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "tools/core/run/run_record.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
@@ -55,8 +56,8 @@ class ShardWriter {
 class ShardResults {
  public:
   /// Indexes a file of results, or all *.jsonl files under a directory. A truncated last line is
-  /// ignored. Returns an error message, or an empty string on success.
-  std::string add(const std::filesystem::path& file_or_folder);
+  /// ignored.
+  Status add(const std::filesystem::path& file_or_folder);
 
   /// Returns true if any indexed run has this origin.
   bool has(const RunOrigin& origin) const { return runs_.contains(origin); }
@@ -75,7 +76,7 @@ class ShardResults {
     bool is_timed = false;
   };
 
-  std::string add_file(const std::filesystem::path& file);
+  Status add_file(const std::filesystem::path& file);
   void add_line(const Json& json, Line line);
 
   std::vector<std::filesystem::path> files_;

@@ -14,47 +14,47 @@ namespace ordeal::tools {
 namespace {
 
 namespace fs = std::filesystem;
-using Write = std::function<std::string(std::ostream&)>;
+using Write = std::function<Status(std::ostream&)>;
 
-// Writes `path` directly. Returns an error message, or an empty string on success.
-std::string write_contents(const fs::path& path, const std::string& lead, const Write& write) {
+Error write_error(const fs::path& path, const std::string& reason) {
+  return {ExitCode::output_lost, "cannot write " + path.string() + ": " + reason};
+}
+
+// Writes `path` directly. An error refers to the file as `name`.
+Status write_contents(const fs::path& path, const fs::path& name, const Write& write) {
   errno = 0;
   std::ofstream out(path, std::ios::binary | std::ios::trunc);
-  if (std::string problem = out ? write(out) : ""; !problem.empty()) return problem;
+  if (out) ORDEAL_TRY(write(out));
   out.close();
   if (out) return {};
-  return lead + (errno == 0 ? "it cannot be written" : std::strerror(errno));
+  return write_error(name, errno == 0 ? "it cannot be written" : std::strerror(errno));
 }
 
 }  // namespace
 
-std::string write_file_atomically(const fs::path& path, const std::string& contents) {
+Status write_file_atomically(const fs::path& path, const std::string& contents) {
   return write_file_atomically(path, [&](std::ostream& out) {
     out << contents;
-    return std::string();
+    return Status();
   });
 }
 
-std::string write_file_atomically(const fs::path& path, const Write& write) {
-  const std::string lead = "cannot write " + path.string() + ": ";
+Status write_file_atomically(const fs::path& path, const Write& write) {
   log_info("writing ", path.string());
   std::error_code error;
   fs::path target = fs::canonical(path, error);
   if (error) target = path;
   const fs::file_status status = fs::status(target, error);
-  if (fs::is_directory(status)) return lead + "it is a folder";
-  if (fs::exists(status) && !fs::is_regular_file(status)) {
-    return write_contents(target, lead, write);
-  }
+  if (fs::is_directory(status)) return write_error(path, "it is a folder");
+  if (fs::exists(status) && !fs::is_regular_file(status))
+    return write_contents(target, path, write);
   const fs::path draft = target.parent_path() / ("." + target.filename().string() + ".draft-" +
                                                  std::to_string(::getpid()));
-  std::string failure = write_contents(draft, lead, write);
-  if (failure.empty()) {
-    fs::rename(draft, target, error);
-    if (error) failure = lead + error.message();
-  }
-  if (!failure.empty()) fs::remove(draft, error);
-  return failure;
+  Status written = write_contents(draft, path, write);
+  if (written.ok()) fs::rename(draft, target, error);
+  if (written.ok() && error) written = write_error(path, error.message());
+  if (!written.ok()) fs::remove(draft, error);
+  return written;
 }
 
 std::string read_file_or_empty(const std::filesystem::path& path) {

@@ -43,8 +43,9 @@ constexpr ExitCode worse(ExitCode a, ExitCode b) {
   return weight(a) < weight(b) ? b : a;
 }
 
-/// Returns the exit code for a signal reported by `Watchdog::interrupted()`.
+/// Returns the exit code for a signal reported by `Watchdog::interrupted()`, and `ok` for 0.
 constexpr ExitCode interrupted_by(int signal) {
+  if (signal == 0) return ExitCode::ok;
   if (signal == SIGPIPE) return ExitCode::broken_pipe;
   return signal == SIGINT ? ExitCode::interrupted : ExitCode::terminated;
 }

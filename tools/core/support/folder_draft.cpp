@@ -39,7 +39,7 @@ FolderDraft::~FolderDraft() {
 }
 
 void FolderDraft::fail(const std::string& reason) {
-  if (error_.empty()) error_ = reason;
+  if (status_.ok()) status_ = Error{ExitCode::output_lost, reason};
 }
 
 void FolderDraft::write(const std::string& name, const std::string& contents) {
@@ -60,19 +60,26 @@ std::vector<std::pair<std::string, std::uintmax_t>> FolderDraft::files() const {
   return found;
 }
 
-bool FolderDraft::publish() {
-  if (!error_.empty()) return false;
+Result<bool> FolderDraft::try_publish() {
+  ORDEAL_TRY(status_);
   std::error_code error;
   fs::rename(draft_, destination_, error);  // fails if the destination is not empty
   std::error_code ignored;
   if (error && !fs::exists(destination_, ignored)) {
     fail("cannot put " + destination_.string() + " in its place: " + error.message());
   }
-  published_ = !error;
-  return published_;
+  ORDEAL_TRY(status_);
+  return published_ = !error;
 }
 
-bool FolderDraft::replace() {
+Status FolderDraft::naming_destination(const Result<bool>& published) const {
+  if (published.ok() && *published) return {};
+  return Error{ExitCode::output_lost,
+               destination_.string() + "/ was not created: " +
+                   (published.ok() ? "it already exists" : published.error().message)};
+}
+
+Result<bool> FolderDraft::try_replace() {
   std::error_code ignored;
   if (::renameat2(AT_FDCWD, draft_.c_str(), AT_FDCWD, destination_.c_str(), RENAME_EXCHANGE) == 0) {
     published_ = true;
@@ -85,18 +92,20 @@ bool FolderDraft::replace() {
   if (error && error != std::errc::no_such_file_or_directory) {
     fail("cannot remove the old contents of " + destination_.string() + ": " + error.message());
   }
-  const bool does_exist = publish();
+  const Result<bool> does_exist = try_publish();
   fs::remove_all(aside, ignored);
   return does_exist;
 }
 
-std::string replace_symlink(const fs::path& link, const fs::path& target) {
+Status replace_symlink(const fs::path& link, const fs::path& target) {
   const fs::path fresh = link.string() + draft_suffix();
   std::error_code error;
   fs::remove(fresh, error);
   fs::create_symlink(target, fresh, error);
   if (!error) fs::rename(fresh, link, error);
-  return error ? "cannot point " + link.string() + " at the run: " + error.message() : "";
+  if (!error) return {};
+  return Error{ExitCode::output_lost,
+               "cannot point " + link.string() + " at the run: " + error.message()};
 }
 
 }  // namespace ordeal::tools

@@ -13,15 +13,14 @@ std::string empty_answers(const Exercise& exercise, const std::string& help) {
 Answers::Answers(const std::filesystem::path& folder)
     : document_(SourceText(kAnswersFile, read_file_or_empty(folder / kAnswersFile)), {}) {}
 
-const Value* Answers::answer_to(const std::string& check, std::string& problem) const {
+Result<const Value*> Answers::answer_to(const std::string& check) const {
   if (!document_.diagnostics().empty()) {
-    problem = document_.diagnostics().front().message + " (" + kAnswersFile + ')';
-    return nullptr;
+    return Error{ExitCode::violation,
+                 document_.diagnostics().front().message + " (" + kAnswersFile + ')'};
   }
   const Value* answer = document_.has_tree() ? document_.root().find(check) : nullptr;
   if (answer != nullptr && answer->kind != Value::Kind::null) return answer;
-  problem = "answers.yaml has no answer to \"" + check + "\" yet";
-  return nullptr;
+  return Error{ExitCode::violation, "answers.yaml has no answer to \"" + check + "\" yet"};
 }
 
 }  // namespace ordeal::tools

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "tools/core/scenario/document.hpp"
+#include "tools/core/support/result.hpp"
 #include "tools/course/learn/exercise.hpp"
 
 namespace ordeal::tools {
@@ -21,9 +22,9 @@ class Answers {
   /// Reads answers.yaml from `folder`. Errors are reported later, by `answer_to()`.
   explicit Answers(const std::filesystem::path& folder);
 
-  /// Returns the answer to `check`. If it is missing or the file is malformed, returns null and
-  /// sets `problem` to a message for the student.
-  const Value* answer_to(const std::string& check, std::string& problem) const;
+  /// Returns the answer to `check`. If it is missing or the file is malformed, returns an
+  /// error for the student.
+  Result<const Value*> answer_to(const std::string& check) const;
 
  private:
   Document document_;

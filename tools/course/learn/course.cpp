@@ -18,51 +18,41 @@ bool Course::has_solutions() const {
   });
 }
 
-Course read_course(Environment& env) {
+Result<Course> read_course(Environment& env) {
   Course course;
   for (const auto& folder : exercise_folders(find_shared(env, "exercises"))) {
     std::vector<Diagnostic> diagnostics;
     auto exercise = read_exercise(folder, diagnostics);
     for (const Diagnostic& diagnostic : diagnostics) env.err << render(diagnostic, false);
-    if (!exercise) return {{}, ExitCode::invalid_file};
+    if (!exercise) return Error{ExitCode::invalid_file};
     course.exercises.push_back(*std::move(exercise));
   }
   if (course.exercises.empty()) {
-    return {{},
-            report_course_error(env, ExitCode::not_found, "no exercises came with this program")};
+    return Error{ExitCode::not_found, "no exercises came with this program"};
   }
   std::ranges::sort(course.exercises, {},
                     [](const Exercise& each) { return std::pair(each.week, each.number()); });
   for (const Exercise& exercise : course.exercises) {
     const Exercise* earlier = course.find(exercise.continues);
     if (exercise.continues == 0 || (earlier != nullptr && earlier < &exercise)) continue;
-    return {{},
-            report_course_error(env, ExitCode::invalid_file,
-                                (exercise.folder / "exercise.yaml").string() +
-                                    ": \"continues\" must be the number of an earlier exercise")};
+    return Error{ExitCode::invalid_file,
+                 (exercise.folder / "exercise.yaml").string() +
+                     ": \"continues\" must be the number of an earlier exercise"};
   }
   return course;
 }
 
-ExitCode report_course_error(Environment& env, ExitCode exit, const std::string& problem) {
-  const Style style = style_for(env, "auto", env.err_is_terminal);
-  env.err << list_item_line(style.painted(Tint::bad, "error:") + ' ', problem);
-  return exit;
+Result<const Exercise*> Course::get(std::uint64_t number) const {
+  if (const Exercise* exercise = find(number)) return exercise;
+  return Error{ExitCode::not_found, "there is no exercise " + std::to_string(number) + "; " +
+                                        sim_command("learn") + " lists them"};
 }
 
-ExitCode report_unknown_exercise(Environment& env, std::uint64_t number) {
-  return report_course_error(env, ExitCode::not_found,
-                             "there is no exercise " + std::to_string(number) + "; " +
-                                 sim_command("learn") + " lists them");
-}
-
-bool accept_salt(Environment& env, const std::filesystem::path& salt) {
+Status check_salt(const std::filesystem::path& salt) {
   std::error_code error;
-  if (std::filesystem::file_size(salt, error) > 0 && !error) return true;
-  report_course_error(
-      env, ExitCode::not_found,
-      "there is no salt in " + salt.string() + ": the file must contain some random text");
-  return false;
+  if (std::filesystem::file_size(salt, error) > 0 && !error) return {};
+  return Error{ExitCode::not_found,
+               "there is no salt in " + salt.string() + ": the file must contain some random text"};
 }
 
 }  // namespace ordeal::tools

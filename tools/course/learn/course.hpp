@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "tools/core/support/environment.hpp"
-#include "tools/core/support/exit_code.hpp"
+#include "tools/core/support/result.hpp"
 #include "tools/course/learn/exercise.hpp"
 
 namespace ordeal::tools {
@@ -18,22 +18,19 @@ inline constexpr const char* kSolutionsPackage = "ordeal-solutions";
 
 struct Course {
   std::vector<Exercise> exercises;  ///< in the order of teaching: by week, then by number
-  ExitCode exit = ExitCode::ok;     ///< otherwise `not_found` or `invalid_file`
 
   /// Returns the exercise with this number, or null.
   const Exercise* find(std::uint64_t number) const;
+  /// Returns the exercise with this number, or an error for the user.
+  Result<const Exercise*> get(std::uint64_t number) const;
   /// Returns true if the solutions are installed.
   bool has_solutions() const;
 };
 
-/// Loads all exercises, and prints any errors to `env.err`.
-Course read_course(Environment& env);
+/// Loads all exercises, and prints their diagnostics to `env.err`.
+Result<Course> read_course(Environment& env);
 
-/// Prints "error: " and `problem` to `env.err`, and returns `exit`.
-ExitCode report_course_error(Environment& env, ExitCode exit, const std::string& problem);
-/// Reports that no exercise has this number, and returns `not_found`.
-ExitCode report_unknown_exercise(Environment& env, std::uint64_t number);
-/// Returns true if `salt` is a file that is not empty. Otherwise reports an error.
-bool accept_salt(Environment& env, const std::filesystem::path& salt);
+/// Fails unless `salt` is a file that is not empty.
+Status check_salt(const std::filesystem::path& salt);
 
 }  // namespace ordeal::tools

@@ -30,7 +30,8 @@ void add_handout_folder(FolderDraft& draft, const std::string& name, const Exerc
                         const CourseContext& course_context) {
   FolderDraft handout(draft.file(name));
   add_handout(handout, exercise, course_context);
-  if (!handout.publish()) draft.fail(handout.error());
+  if (const Result<bool> published = handout.try_publish(); !published.ok())
+    draft.fail(published.error().message);
 }
 
 // Adds a handout to `parent` for each language that has starter code. Returns false if none has.
@@ -111,13 +112,13 @@ std::vector<int> add_course(FolderDraft& draft, const Course& course, std::chron
   return without_starter;
 }
 
-ExitCode release_handouts(const fs::path& folder, std::chrono::sys_days today,
-                          std::vector<HeldHandout>& handouts, Environment& env) {
+Status release_handouts(const fs::path& folder, std::chrono::sys_days today,
+                        std::vector<HeldHandout>& handouts) {
   const std::string file = folder / kReleasesFile;
   std::ifstream schedule(file);
   if (!schedule) {
-    return report_course_error(env, ExitCode::not_found,
-                               "there is no " + file + "; create the course with --due first");
+    return Error{ExitCode::not_found,
+                 "there is no " + file + "; create the course with --due first"};
   }
   int line_number = 0;
   for (std::string line; std::getline(schedule, line);) {
@@ -128,21 +129,20 @@ ExitCode release_handouts(const fs::path& folder, std::chrono::sys_days today,
     const auto day = read_date(date);
     const fs::path held = folder / kHeldHandouts / name, released = folder / kHandouts / name;
     if (!day || name.empty() || !(fs::exists(held) || fs::exists(released))) {
-      return report_course_error(env, ExitCode::invalid_file,
-                                 file + ':' + std::to_string(line_number) +
-                                     ": expected a date and a folder of " + kHeldHandouts +
-                                     ", such as \"2027-03-02 08_raft_log\"");
+      return Error{ExitCode::invalid_file,
+                   file + ':' + std::to_string(line_number) + ": expected a date and a folder of " +
+                       kHeldHandouts + ", such as \"2027-03-02 08_raft_log\""};
     }
     if (!fs::exists(held)) continue;
     std::error_code error;
     if (*day <= today) fs::rename(held, released, error);
     if (error) {
-      return report_course_error(env, ExitCode::output_lost,
-                                 "cannot create " + released.string() + ": " + error.message());
+      return Error{ExitCode::output_lost,
+                   "cannot create " + released.string() + ": " + error.message()};
     }
     handouts.push_back({name, date, *day <= today});
   }
-  return ExitCode::ok;
+  return {};
 }
 
 }  // namespace ordeal::tools

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "tools/core/support/result.hpp"
 #include "tools/course/learn/course.hpp"
 #include "tools/course/learn/kinds.hpp"
 
@@ -33,8 +34,8 @@ struct HeldHandout {
 };
 
 /// Moves the held handouts of the course in `folder` whose release date is at most `today` to
-/// handouts/. Appends each handout that was held to `handouts`, and prints errors to `env.err`.
-ExitCode release_handouts(const std::filesystem::path& folder, std::chrono::sys_days today,
-                          std::vector<HeldHandout>& handouts, Environment& env);
+/// handouts/. Appends each handout that was held to `handouts`, even if a later one fails.
+Status release_handouts(const std::filesystem::path& folder, std::chrono::sys_days today,
+                        std::vector<HeldHandout>& handouts);
 
 }  // namespace ordeal::tools

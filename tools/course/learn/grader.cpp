@@ -62,29 +62,25 @@ CommandOutput grade_traced(const Exercise& exercise, const Submission& submissio
   });
 }
 
-CommandOutput grade_program(const Exercise& exercise, const Submission& submission,
-                            const std::string& form, CourseContext course_context,
-                            const std::optional<fs::path>& salt) {
+Result<CommandOutput> grade_program(const Exercise& exercise, const Submission& submission,
+                                    const std::string& form, CourseContext course_context,
+                                    const std::optional<fs::path>& salt) {
   Environment& env = course_context.env;
-  const auto tool = submission.language->find_tool();
-  if (!tool) {
-    return {report_course_error(env, ExitCode::not_found, missing_tool_text(*submission.language)),
-            ""};
-  }
+  const fs::path tool = ORDEAL_TRY(submission.language->find_tool());
   // The parent directory may contain other students' submissions.
   std::vector<fs::path> hidden = {exercise.folder.parent_path(), salt.value_or(""),
                                   fs::canonical(submission.folder).parent_path()};
   hidden.insert(hidden.end(), env.shared.begin(), env.shared.end());
-  Sandbox sandbox(*tool, hidden);
+  Sandbox sandbox(tool, hidden);
   course_context.sandbox = &sandbox;
   try {
     return grade_traced(exercise, submission, form, course_context);
   } catch (const ConfinementError& error) {
     env.err << hanging("warning: ", lockstep_warning(error.what()));
   }
-  if (const std::string obstacle = sandbox.use_bubblewrap(); !obstacle.empty()) {
-    env.err << hanging("warning: ",
-                       "submissions run with limits, but without a sandbox: " + obstacle);
+  if (const Status wrapped = sandbox.use_bubblewrap(); !wrapped.ok()) {
+    env.err << hanging("warning: ", "submissions run with limits, but without a sandbox: " +
+                                        wrapped.error().message);
   }
   course_context.is_traced = false;
   const NodeFolder scratch(fs::temp_directory_path());  // /dev/shm often forbids execution
@@ -109,9 +105,9 @@ std::string lockstep_warning(const std::string& obstacle) {
          obstacle;
 }
 
-CommandOutput grade_submission(const Exercise& exercise, const fs::path& folder,
-                               const std::string& form, CourseContext course_context,
-                               const std::optional<fs::path>& salt) {
+Result<CommandOutput> grade_submission(const Exercise& exercise, const fs::path& folder,
+                                       const std::string& form, CourseContext course_context,
+                                       const std::optional<fs::path>& salt) {
   if (const auto problem = submission_problem(exercise, folder)) {
     return run_all_checks(exercise, fail_every_check(*problem, ""), form);
   }

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 
+#include "tools/core/support/result.hpp"
 #include "tools/course/learn/confinement.hpp"
 #include "tools/course/learn/kinds.hpp"
 
@@ -21,9 +22,10 @@ std::string lockstep_warning(const std::string& obstacle);
 
 /// Runs all checks and returns the grade in `form`, which must be valid for grade_text(), with the
 /// exit code `ok` for full marks and `violation` otherwise. Any other exit code means that there is
-/// no grade. Warnings and errors go to the context's `env.err`.
-CommandOutput grade_submission(const Exercise& exercise, const std::filesystem::path& folder,
-                               const std::string& form, CourseContext course_context,
-                               const std::optional<std::filesystem::path>& salt);
+/// no grade. Warnings go to the context's `env.err`.
+Result<CommandOutput> grade_submission(const Exercise& exercise,
+                                       const std::filesystem::path& folder, const std::string& form,
+                                       CourseContext course_context,
+                                       const std::optional<std::filesystem::path>& salt);
 
 }  // namespace ordeal::tools

@@ -15,11 +15,17 @@ const ExerciseKind* find_exercise_kind(std::string_view name) {
   return found == kinds.end() ? nullptr : &*found;
 }
 
+ExerciseCheckResult result_of(const ExerciseCheck& check, const Status& status) {
+  ExerciseCheckResult part;
+  part.check = &check;
+  part.is_passed = status.ok();
+  if (!status.ok()) part.title = status.error().message;
+  return part;
+}
+
 SubmissionChecker fail_every_check(const std::string& title, const std::string& details) {
   return [title, details](const ExerciseCheck& check) {
-    ExerciseCheckResult part;
-    part.check = &check;
-    part.title = title;
+    ExerciseCheckResult part = result_of(check, Error{ExitCode::violation, title});
     part.details = details;
     return part;
   };
@@ -39,20 +45,24 @@ ValidatedScenario read_check(const Exercise& exercise, const ExerciseCheck& chec
   RunFlags flags;
   flags.files = {(exercise.folder / check.file).string()};
   flags.sets = sets;
-  const auto plain = [&] {
-    return read_scenarios(flags.files, all, course_context.specs, course_context.env, "auto",
-                          "it is ours");
+  const auto required = [&](auto loaded) {
+    if (loaded.ok()) return *std::move(loaded);
+    course_context.env.err << error_text(loaded.error(), Style{});
+    throw std::logic_error("the exercise " + exercise.name());
   };
-  ValidatedScenarios ready =
-      check.fuzz_seeds == 0
-          ? plain()
-          : read_fuzz_target(flags, check.fault_kinds, course_context.specs, course_context.env);
-  if (ready.scenarios.empty()) throw std::logic_error("the exercise " + exercise.name());
-  ValidatedScenario scenario = std::move(ready.scenarios.front());
+  const auto plain = [&] {
+    return required(read_scenarios(flags.files, all, course_context.specs, course_context.env,
+                                   "auto", "it is ours"))
+        .front();
+  };
+  ValidatedScenario scenario =
+      check.fuzz_seeds == 0 ? plain()
+                            : required(read_fuzz_target(flags, check.fault_kinds,
+                                                        course_context.specs, course_context.env));
   if (check.fuzz_seeds != 0) {
     // A plain load parses the range of `--seeds`, which `sim fuzz` does not accept as a key.
-    scenario.scenario.seeds = course_context.seeds ? plain().scenarios.at(0).scenario.seeds
-                                                   : SeedRange{1, check.fuzz_seeds};
+    scenario.scenario.seeds =
+        course_context.seeds ? plain().scenario.seeds : SeedRange{1, check.fuzz_seeds};
   }
   const auto offset = course_context.seed_offsets.find(check.name);
   if (offset == course_context.seed_offsets.end()) return scenario;

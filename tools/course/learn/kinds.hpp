@@ -14,6 +14,7 @@
 #include "protocols/api/protocol_spec.hpp"
 #include "tools/core/support/environment.hpp"
 #include "tools/core/support/folder_draft.hpp"
+#include "tools/core/support/result.hpp"
 #include "tools/course/learn/check_result.hpp"
 #include "tools/course/learn/exercise.hpp"
 #include "tools/course/learn/sandbox.hpp"
@@ -37,6 +38,9 @@ struct CourseContext {
 
 /// Evaluates one check against a submission.
 using SubmissionChecker = std::function<ExerciseCheckResult(const ExerciseCheck&)>;
+
+/// Returns the result of a check that performs no run and ends with `status`.
+ExerciseCheckResult result_of(const ExerciseCheck& check, const Status& status);
 
 /// Returns a SubmissionChecker that fails every check with this title and explanation.
 SubmissionChecker fail_every_check(const std::string& title, const std::string& details);

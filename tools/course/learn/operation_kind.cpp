@@ -67,79 +67,63 @@ std::string begin_operation(FolderDraft& draft, const Exercise& exercise, const 
   return kAnswersFile;
 }
 
-// Parses a one-based operation number. Returns nullopt and sets `problem` if it is invalid.
-std::optional<OperationId> read_number(const Value& value, const checkers::History& history,
-                                       std::string& problem) {
+// Parses a one-based operation number.
+Result<OperationId> read_number(const Value& value, const checkers::History& history) {
   std::uint64_t number = 0;
   if (parse_unsigned(value.text, number) && number >= 1 && number <= history.operations().size()) {
     return static_cast<OperationId>(number - 1);
   }
-  problem = "the operations are numbered 1 to " + std::to_string(history.operations().size()) +
-            ", and \"" + value.text + "\" is not one of them";
-  return std::nullopt;
+  return Error{ExitCode::violation, "the operations are numbered 1 to " +
+                                        std::to_string(history.operations().size()) + ", and \"" +
+                                        value.text + "\" is not one of them"};
 }
 
-// Verifies the student's order as a linearizability certificate. Returns an error message, or an
-// empty string if the order is valid.
-std::string problem_with_order(const QuestionHistory& question, const Value& order) {
+// Verifies the student's order as a linearizability certificate.
+Status check_order(const QuestionHistory& question, const Value& order) {
   checkers::Certificate certificate;
   certificate.orders.resize(question.history.key_count());
-  std::string problem;
   for (const Value& item : order.items) {
-    const auto id = read_number(item, question.history, problem);
-    if (!id) return problem;
-    const checkers::KeyId key = question.history.operation(*id).key;
-    certificate.orders[static_cast<std::size_t>(key)].push_back(*id);
+    const OperationId id = ORDEAL_TRY(read_number(item, question.history));
+    const checkers::KeyId key = question.history.operation(id).key;
+    certificate.orders[static_cast<std::size_t>(key)].push_back(id);
   }
   const std::string model = check_linearizable(question.history, question.options).model;
   const checkers::Verification verification = checkers::verify_linearizability(
       question.history,
       {"linearizable", model, question.options.semantics, checkers::Verdict::valid}, certificate);
-  if (verification.outcome == checkers::Verification::Outcome::verified) return "";
-  return "that order is not valid: " + verification.why;
+  if (verification.outcome == checkers::Verification::Outcome::verified) return {};
+  return Error{ExitCode::violation, "that order is not valid: " + verification.why};
 }
 
-// Checks that the history is not linearizable, but becomes so without the marked operation. Returns
-// an error message, or an empty string if so.
-std::string problem_with_impossible(const QuestionHistory& question, const Value& impossible) {
-  std::string problem;
-  const auto marked = read_number(impossible, question.history, problem);
-  if (!marked) return problem;
+// Checks that the history is not linearizable, but becomes so without the marked operation.
+Status check_impossible(const QuestionHistory& question, const Value& impossible) {
+  const OperationId marked = ORDEAL_TRY(read_number(impossible, question.history));
   const auto is_valid = [&](const checkers::History& history) {
     return check_linearizable(history, question.options).verdict == checkers::Verdict::valid;
   };
-  if (is_valid(question.history)) return "the history has a valid order";
+  if (is_valid(question.history))
+    return Error{ExitCode::violation, "the history has a valid order"};
   std::vector<OperationId> others(question.history.operations().size());
   std::iota(others.begin(), others.end(), OperationId{0});
-  std::erase(others, *marked);
-  return is_valid(question.history.select(others))
-             ? ""
-             : "without operation " + impossible.text + " the others are still impossible";
+  std::erase(others, marked);
+  if (is_valid(question.history.select(others))) return {};
+  return Error{ExitCode::violation,
+               "without operation " + impossible.text + " the others are still impossible"};
 }
 
-ExerciseCheckResult check_answer(const Answers& answers, const Exercise& exercise,
-                                 const ExerciseCheck& check) {
-  ExerciseCheckResult part;
-  part.check = &check;
-  const Value* answer = answers.answer_to(check.name, part.title);
-  if (answer == nullptr) return part;
+Status check_answer(const Answers& answers, const Exercise& exercise, const ExerciseCheck& check) {
+  const Value* answer = ORDEAL_TRY(answers.answer_to(check.name));
   const QuestionHistory question = read_question_history(exercise, check);
-  if (const Value* order = answer->find("order")) {
-    part.title = problem_with_order(question, *order);
-  } else if (const Value* impossible = answer->find("impossible")) {
-    part.title = problem_with_impossible(question, *impossible);
-  } else {
-    part.title = "an answer is {impossible: 3} or {order: [2, 1, 3]}";
-  }
-  part.is_passed = part.title.empty();
-  return part;
+  if (const Value* order = answer->find("order")) return check_order(question, *order);
+  if (const Value* marked = answer->find("impossible")) return check_impossible(question, *marked);
+  return Error{ExitCode::violation, "an answer is {impossible: 3} or {order: [2, 1, 3]}"};
 }
 
 SubmissionChecker open_operation(const Exercise& exercise, const std::filesystem::path& folder,
                                  const CourseContext&) {
   const auto answers = std::make_shared<const Answers>(folder);
   return [answers, &exercise](const ExerciseCheck& check) {
-    return check_answer(*answers, exercise, check);
+    return result_of(check, check_answer(*answers, exercise, check));
   };
 }
 

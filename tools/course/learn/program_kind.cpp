@@ -54,8 +54,8 @@ SubmissionChecker open_program(const Exercise& exercise, const fs::path& folder,
   if (!submission) return fail_every_check("there is no program in " + course_context.language, "");
   submission->sandbox = course_context.sandbox;
   submission->is_traced = course_context.is_traced;
-  const std::string error_message = build(*submission);
-  if (!error_message.empty()) return fail_every_check("it does not compile", error_message);
+  const Status built = build(*submission);
+  if (!built.ok()) return fail_every_check("it does not compile", built.error().message);
   return [&exercise, &course_context, submission = *submission,
           unmet = std::string()](const ExerciseCheck& check) mutable {
     if (!unmet.empty()) {

@@ -36,7 +36,7 @@ fs::path find_workspace(const std::vector<Exercise>& exercises) {
 }
 
 void record_progress(const fs::path& folder, std::size_t passed) {
-  write_file_atomically(folder / kProgressFile, std::to_string(passed) + '\n');
+  (void)write_file_atomically(folder / kProgressFile, std::to_string(passed) + '\n');
 }
 
 std::string progress_text(const Exercise& exercise, const fs::path& workspace) {

@@ -45,10 +45,11 @@ std::string begin_rule(FolderDraft& draft, const Exercise& exercise,
 // not compared.
 ExerciseCheckResult check_rule(const Answers& answers, const Exercise& exercise,
                                const CourseContext& course_context, const ExerciseCheck& check) {
+  const Result<const Value*> given = answers.answer_to(check.name);
+  if (!given.ok()) return result_of(check, given.error());
+  const Value* answer = *given;
   ExerciseCheckResult part;
   part.check = &check;
-  const Value* answer = answers.answer_to(check.name, part.title);
-  if (answer == nullptr) return part;
   const ValidatedScenario target = read_check(exercise, check, {}, course_context);
   std::vector<std::string> names;
   for (const protocols::VariantSpec& row : target.spec->variants) names.push_back(row.name);

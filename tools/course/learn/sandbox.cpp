@@ -120,14 +120,17 @@ Sandbox::Sandbox(const fs::path& tool, std::vector<fs::path> hidden) : tool_(ins
   }
 }
 
-std::string Sandbox::use_bubblewrap() {
-  if (!run_in_shell("command -v bwrap").succeeded) return "bubblewrap is not installed";
+Status Sandbox::use_bubblewrap() {
+  if (!run_in_shell("command -v bwrap").succeeded)
+    return Error{ExitCode::not_found, "bubblewrap is not installed"};
   has_bubblewrap_ = true;
   std::string trial = "cd /tmp && ";
   for (const std::string& word : wrap_command({"env"}, "/usr")) trial += shell_quote(word) + ' ';
   const ShellResult run = run_in_shell(trial + "2>&1 >/dev/null");
   has_bubblewrap_ = run.succeeded;
-  return run.succeeded ? "" : "bubblewrap fails: " + run.output.substr(0, run.output.find('\n'));
+  if (run.succeeded) return {};
+  return Error{ExitCode::not_found,
+               "bubblewrap fails: " + run.output.substr(0, run.output.find('\n'))};
 }
 
 fs::path Sandbox::mounted_folder(const fs::path& folder) const {

@@ -8,6 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "tools/core/support/result.hpp"
+
 namespace ordeal::tools {
 
 /// The path of the submission inside either sandbox.
@@ -33,9 +35,8 @@ class Sandbox {
   const std::filesystem::path& tool() const { return tool_; }
   const std::vector<SandboxMount>& mounts() const { return mounts_; }
 
-  /// Makes wrap_command() use bubblewrap if it works on this machine. Returns the reason why it
-  /// does not, or an empty string.
-  std::string use_bubblewrap();
+  /// Makes wrap_command() use bubblewrap if it works on this machine, and fails otherwise.
+  Status use_bubblewrap();
 
   /// Returns `command` wrapped so that it has limited resources and inherits no environment
   /// variable except PATH. The submission in `folder` is readable at mounted_folder(). Bubblewrap

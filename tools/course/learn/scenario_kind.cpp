@@ -69,18 +69,17 @@ class ScenarioChecker {
   }
 
  private:
-  // Returns the exercise's scenario combined with the student's environment. Returns nullopt and
-  // sets `problem` if their protocols or workload kinds differ.
-  std::optional<ValidatedScenario> scenario_of(const ExerciseCheck& check, std::string& problem) {
+  // Returns the exercise's scenario combined with the student's environment. Fails if their
+  // protocols or workload kinds differ.
+  Result<ValidatedScenario> scenario_of(const ExerciseCheck& check) {
     std::vector<std::string> sets;
     if (!check.variant.empty()) sets.push_back("nodes.variant=" + check.variant);
     ValidatedScenario ready = read_check(exercise_, check, sets, course_context_);
     const Scenario& ours = ready.scenario;
     const Scenario& submitted = *submitted_.scenario;
     if (submitted.protocol != ours.protocol || submitted.workload.kind != ours.workload.kind) {
-      problem =
-          "it has to run " + ours.protocol + ", with a workload of the kind " + ours.workload.kind;
-      return std::nullopt;
+      return Error{ExitCode::violation, "it has to run " + ours.protocol +
+                                            ", with a workload of the kind " + ours.workload.kind};
     }
     copy_environment(submitted, ready.scenario);
     copy_settings(submitted, ready.scenario);
@@ -97,11 +96,9 @@ class ScenarioChecker {
   }
 
   ExerciseCheckResult check_correct_protocol(const ExerciseCheck& check) {
-    ExerciseCheckResult part;
-    part.check = &check;
-    const auto ready = scenario_of(check, part.title);
-    if (!ready) return part;
-    part = run_check(*ready, check);
+    const auto ready = scenario_of(check);
+    if (!ready.ok()) return result_of(check, ready.error());
+    ExerciseCheckResult part = run_check(*ready, check);
     if (part.failed_seed) {
       part.next = {{"again", again("--seed " + std::to_string(*part.failed_seed))}};
     }
@@ -111,8 +108,8 @@ class ScenarioChecker {
   ExerciseCheckResult check_variant(const ExerciseCheck& check) {
     ExerciseCheckResult part;
     part.check = &check;
-    const auto ready = scenario_of(check, part.title);
-    if (!ready) return part;
+    const auto ready = scenario_of(check);
+    if (!ready.ok()) return result_of(check, ready.error());
     sim::StackPool stacks(ready->scenario.stack_size);
     const SeedRange seeds = ready->scenario.seeds;
     while (part.runs < seed_count(seeds) && !part.is_passed) {

@@ -59,9 +59,11 @@ fs::path CourseLanguage::library_of(const Exercise& exercise) const {
   return exercise.folder.parent_path().parent_path() / "templates" / name / library;
 }
 
-std::optional<fs::path> CourseLanguage::find_tool() const {
+Result<fs::path> CourseLanguage::find_tool() const {
   const fs::path found = find_program(tool, search_path().text);
-  return found.is_absolute() ? std::optional(found) : std::nullopt;
+  if (found.is_absolute()) return found;
+  return Error{ExitCode::not_found,
+               file + " needs the program " + tool + ", which is not on PATH; install it"};
 }
 
 std::span<const CourseLanguage> course_languages() {
@@ -90,19 +92,17 @@ const CourseLanguage* find_course_language(std::string_view name) {
   return found == course_languages().end() ? nullptr : &*found;
 }
 
-std::string missing_tool_text(const CourseLanguage& language) {
-  return language.file + " needs the program " + language.tool +
-         ", which is not on PATH; install it";
-}
-
 std::vector<std::string> Submission::sets() const {
   const fs::path here = sandbox == nullptr ? fs::absolute(folder) : sandbox->mounted_folder(folder);
   std::vector<std::string> words;
   for (const std::string& word : language->command) {
     if (word != language->tool) {
       words.push_back((here / word).lexically_normal());
+    } else if (sandbox != nullptr) {
+      words.push_back(sandbox->tool());
     } else {
-      words.push_back(sandbox != nullptr ? sandbox->tool() : language->find_tool().value_or(word));
+      const Result<fs::path> tool = language->find_tool();
+      words.push_back(tool.ok() ? tool->string() : word);
     }
   }
   if (sandbox != nullptr && !is_traced) words = sandbox->wrap_command(words, folder);
@@ -128,8 +128,8 @@ std::optional<Submission> find_submission(const fs::path& folder, std::string_vi
   return std::nullopt;
 }
 
-std::string build(const Submission& submission) {
-  if (submission.language->build.empty()) return "";
+Status build(const Submission& submission) {
+  if (submission.language->build.empty()) return {};
   const fs::path program = submission.folder / kOutput;
   const fs::path dependencies = submission.folder / kDependencyFile;
   const std::string rule = dependency_rule(submission);
@@ -137,16 +137,18 @@ std::string build(const Submission& submission) {
   if (read_file_or_empty(dependencies) == rule) {
     // A source that was saved again without a change must not make the program look stale.
     fs::last_write_time(program, fs::file_time_type::clock::now(), error);
-    if (!error) return "";
+    if (!error) return {};
   }
   const NodeFolder made;
   const ShellResult run = compile(submission, made.path());
-  if (!run.succeeded) return run.output + '(' + submission.language->build + ')';
+  if (!run.succeeded)
+    return Error{ExitCode::violation, run.output + '(' + submission.language->build + ')'};
   fs::remove(program, error);
   fs::copy_file(made.path() / kOutput, program, error);
   if (!error) fs::permissions(program, fs::perms{0755}, error);
   if (!error) return write_file_atomically(dependencies, rule);
-  return "the program cannot be put into " + submission.folder.string() + ": " + error.message();
+  return Error{ExitCode::output_lost, "the program cannot be put into " +
+                                          submission.folder.string() + ": " + error.message()};
 }
 
 }  // namespace ordeal::tools

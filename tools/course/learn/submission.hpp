@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "tools/core/support/result.hpp"
 #include "tools/course/learn/exercise.hpp"
 #include "tools/course/learn/sandbox.hpp"
 
@@ -28,16 +29,13 @@ struct CourseLanguage {
   std::filesystem::path starter_of(const Exercise& exercise) const;
   /// Returns the path of the node library that belongs to `exercise`.
   std::filesystem::path library_of(const Exercise& exercise) const;
-  /// Returns the absolute path of the tool, found as for a scenario, or nullopt if it is missing.
-  std::optional<std::filesystem::path> find_tool() const;
+  /// Returns the absolute path of the tool, found as for a scenario, or an error if it is missing.
+  Result<std::filesystem::path> find_tool() const;
 };
 
 std::span<const CourseLanguage> course_languages();
 /// Returns the language called `name`, or null.
 const CourseLanguage* find_course_language(std::string_view name);
-
-/// Returns the error message for a language whose tool is not installed.
-std::string missing_tool_text(const CourseLanguage& language);
 
 struct Submission {
   std::filesystem::path folder;
@@ -57,7 +55,7 @@ std::optional<Submission> find_submission(const std::filesystem::path& folder,
                                           std::string_view language);
 
 /// Compiles the submission if its language requires it and its sources have changed since the last
-/// build. Returns the compiler's output or another error message, or an empty string on success.
-std::string build(const Submission& submission);
+/// build. The error has the compiler's output, if any.
+Status build(const Submission& submission);
 
 }  // namespace ordeal::tools
