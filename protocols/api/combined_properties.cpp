@@ -64,8 +64,8 @@ std::vector<Diagnostic> CombinedProperties::diagnostics() const {
   return all;
 }
 
-std::vector<std::string> CombinedProperties::warnings() const {
-  std::vector<std::string> all;
+std::vector<Warning> CombinedProperties::warnings() const {
+  std::vector<Warning> all;
   for (const Part& part : parts_)
     std::ranges::move(part.properties->warnings(), std::back_inserter(all));
   return all;

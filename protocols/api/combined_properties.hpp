@@ -24,7 +24,7 @@ class CombinedProperties final : public Properties {
   void before_final_reads() override;
   bool had_time_to_converge() const override;
   std::vector<Diagnostic> diagnostics() const override;
-  std::vector<std::string> warnings() const override;
+  std::vector<Warning> warnings() const override;
   sim::Duration extend_run() override;
   /// The result is valid until the next call.
   const std::vector<Property>& all() const override;

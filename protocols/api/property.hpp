@@ -43,6 +43,14 @@ struct Diagnostic {
   std::vector<std::string> lines;  ///< E.g. "n2 holds x and y for n1.4, in doubt since 1.2 s".
 };
 
+/// A caveat to the verdict of a run.
+struct Warning {
+  std::string code;  ///< E.g. "EVD012"; may be empty.
+  std::string text;
+
+  bool operator==(const Warning&) const = default;
+};
+
 /// The extent to which a run is determined by its scenario, seed and overrides.
 enum class Determinism : std::uint8_t {
   full,          ///< Fully deterministic, on every machine.
@@ -83,8 +91,8 @@ class Properties {
   virtual bool had_time_to_converge() const { return true; }
   /// Returns additional diagnostics after the run. Most protocols have none.
   virtual std::vector<Diagnostic> diagnostics() const { return {}; }
-  /// Returns warnings that may affect the verdict, each starting with its code and a colon.
-  virtual std::vector<std::string> warnings() const { return {}; }
+  /// Returns warnings that may affect the verdict.
+  virtual std::vector<Warning> warnings() const { return {}; }
   /// Called at the end of the run. To run a check that takes simulated time, returns how much
   /// longer to run, and is then called again. Returns zero to end the run.
   virtual sim::Duration extend_run() { return {}; }

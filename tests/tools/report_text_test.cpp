@@ -159,7 +159,7 @@ TEST_CASE("a warning counts once per seed and is reported only if most seeds giv
   scenario.name = "s";
   SweepSummary tally(scenario, 1, 3);
   RunRecord warned = record(1, RunVerdict::pass, true, "");
-  warned.warnings = {"EVD001: no reads", "EVD001: no writes", "EVD003: nothing"};
+  warned.warnings = {{"EVD001", "no reads"}, {"EVD001", "no writes"}, {"EVD003", "nothing"}};
   tally.add(warned);
   tally.add(record(2, RunVerdict::pass, true, ""));
   CHECK(!contains(tally.text(Style{}, 1, false), "warning"));
@@ -240,10 +240,12 @@ TEST_CASE("a record round-trips through JSON") {
                     {"n"},
                     {"o"}}};
   before.faults = {{"1", "crash", "crash n1", 10, 20}, {"2", "pause", "pause n2", 11, -1, true}};
-  before.warnings = {"EVD001: w"};
+  before.warnings = {{"EVD001", "w: x"}, {"", "no code: y"}};
   before.unused_overrides = {"a/b"};
   before.bad_overrides = {{"c", "d", "e"}};
   const Json json = to_json(before);
+  CHECK(json["warnings"] == Json::array({"EVD001: w: x", "no code: y"}));
+  CHECK(record_from_json(json).warnings == before.warnings);
   const RunRecord after = record_from_json(json);
   CHECK(to_json(after) == json);
   CHECK(after.checks[0].witness[0].node == "n1");

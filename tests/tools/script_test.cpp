@@ -297,7 +297,7 @@ TEST_CASE("a step waits until the workload's operation of its client is over") {
 }
 
 TEST_CASE("a hold or drop that matches no message is reported with its position") {
-  using Warnings = std::vector<std::string>;
+  using Warnings = std::vector<protocols::Warning>;
   const RunResult idle =
       run("  - {perform: read x}\n"
           "  - {hold: Done, to: c2, id: ended}\n"
@@ -316,10 +316,10 @@ TEST_CASE("a hold or drop that matches no message is reported with its position"
   CHECK(idle.verdict == RunVerdict::pass);
   const std::string idle_gate = " had no effect: no matching message arrived while it was active";
   CHECK(idle.warnings ==
-        Warnings{"EVD004: test.yaml: fault 1 {drop: Do, nth: all}" + idle_gate,
-                 "EVD004: test.yaml:9:5: {hold: Done, to: c2, nth: all}" + idle_gate,
-                 "EVD004: test.yaml:10:5: {hold: Do, from: c2, nth: all}" + idle_gate,
-                 "EVD004: test.yaml:11:5: {drop: Done, to: c1, nth: 2}" + idle_gate});
+        Warnings{{"EVD004", "test.yaml: fault 1 {drop: Do, nth: all}" + idle_gate},
+                 {"EVD004", "test.yaml:9:5: {hold: Done, to: c2, nth: all}" + idle_gate},
+                 {"EVD004", "test.yaml:10:5: {hold: Do, from: c2, nth: all}" + idle_gate},
+                 {"EVD004", "test.yaml:11:5: {drop: Done, to: c1, nth: 2}" + idle_gate}});
   const RunResult busy =
       run("  - {hold: Done, to: c2}\n"
           "  - {begin: read x, client: c2}\n"

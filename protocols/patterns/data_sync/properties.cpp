@@ -222,22 +222,24 @@ std::vector<Diagnostic> SyncProperties::diagnostics() const {
   return {lag};
 }
 
-std::vector<std::string> SyncProperties::warnings() const {
-  std::vector<std::string> warnings;
+std::vector<Warning> SyncProperties::warnings() const {
+  std::vector<Warning> warnings;
   if (!recovered_at_ && healed_at_ == world_.now() && !commits_.empty())
-    warnings.emplace_back("EVD012: views-converge was not checked, because time.recover is 0s");
+    warnings.push_back({"EVD012", "views-converge was not checked, because time.recover is 0s"});
   // Each of the following depends on several settings, which a Prerequisite cannot express.
   if (options_.session_tokens && options_.reads == Reads::database &&
       options_.sync != Sync::event_sourcing)
-    warnings.emplace_back("SEM420: session_tokens has no effect on reads from the source of truth");
+    warnings.push_back(
+        {"SEM420", "session_tokens has no effect on reads from the source of truth"});
   if (options_.has_log()) return warnings;
   if (options_.batch_max != Options().batch_max ||
       options_.snapshot_every != Options().snapshot_every)
-    warnings.emplace_back("SEM420: batch_max and snapshot_every have no effect without the broker");
+    warnings.push_back(
+        {"SEM420", "batch_max and snapshot_every have no effect without the broker"});
   const Rules& rules = options_.rules;
   if (!rules.ack_awaits_flush || !rules.offset_stored_with_rows ||
       (!rules.view_checks_version && options_.second_write == SecondWrite::unversioned))
-    warnings.emplace_back("SEM420: the variant has no effect with this value of second_write");
+    warnings.push_back({"SEM420", "the variant has no effect with this value of second_write"});
   return warnings;
 }
 

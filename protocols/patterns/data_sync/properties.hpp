@@ -40,7 +40,7 @@ class SyncProperties final : public WorldProperties {
   void check_liveness() override;
   bool had_time_to_converge() const override;
   std::vector<Diagnostic> diagnostics() const override;
-  std::vector<std::string> warnings() const override;
+  std::vector<Warning> warnings() const override;
 
  private:
   struct Commit {

@@ -56,7 +56,7 @@ bool varies_faults(const Fuzzer& fuzzer) { return !fuzzer.base().is_fixed("fault
 void describe_draw(const ValidatedScenario& drawn, bool lists_decisions, RunResult& result) {
   if (drawn.draws_faults()) {
     std::erase_if(result.warnings,
-                  [](const auto& text) { return text.starts_with(kNoEffectCode); });
+                  [](const auto& warning) { return warning.code == kNoEffectCode; });
   }
   if (result.verdict != RunVerdict::pass) {
     result.findings.push_back(drawn_configuration(drawn.scenario, *drawn.spec));

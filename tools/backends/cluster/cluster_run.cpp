@@ -88,9 +88,9 @@ class LocalCluster {
   // consistency, but it can cause one of availability or latency.
   void account_for_stall(RunResult& result) const {
     if (longest_stall_ < kStall) return;
-    result.warnings.push_back(kNotAppliedCode + (": the clients were suspended or starved for " +
-                                                 sim::seconds_text(longest_stall_) +
-                                                 ", so checks of timing prove nothing"));
+    result.warnings.push_back({kNotAppliedCode, "the clients were suspended or starved for " +
+                                                    sim::seconds_text(longest_stall_) +
+                                                    ", so checks of timing prove nothing"});
     if (result.verdict != RunVerdict::violation) return;
     result.verdict = result.failure ? RunVerdict::broken : RunVerdict::inconclusive;
     for (CheckResult& check : result.checks) {

@@ -114,7 +114,7 @@ void read_addresses(const std::string& path, const protocols::ProtocolSpec& spec
   }
 }
 
-std::vector<std::string> restrict_to_real_processes(Scenario& scenario) {
+std::vector<protocols::Warning> restrict_to_real_processes(Scenario& scenario) {
   if (!scenario.steps.empty() || scenario.each_fault) {
     throw only_simulated(scenario,
                          "`steps` and `each` control the order of events, which only a simulation "
@@ -122,9 +122,9 @@ std::vector<std::string> restrict_to_real_processes(Scenario& scenario) {
   }
   if (scenario.clients.count > static_cast<int>(protocols::runtime::kClientsMax))
     throw only_simulated(scenario, "a real cluster has at most 1,000 clients");
-  std::vector<std::string> warnings;
+  std::vector<protocols::Warning> warnings;
   const auto warn_if = [&](bool holds, const std::string& text) {
-    if (holds) warnings.push_back(kNotAppliedCode + (": " + text));
+    if (holds) warnings.push_back({kNotAppliedCode, text});
   };
   std::set<std::string> kept;
   const std::set<std::string> removed = remove_simulated_faults(scenario, kept);

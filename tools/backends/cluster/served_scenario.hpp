@@ -26,7 +26,7 @@ void read_addresses(const std::string& path, const protocols::ProtocolSpec& spec
 /// Removes the faults and checks that need a simulator from `scenario`, and returns a warning for
 /// each part that is not applied. Throws SetupError if the scenario has a script, or if no check
 /// would remain.
-std::vector<std::string> restrict_to_real_processes(Scenario& scenario);
+std::vector<protocols::Warning> restrict_to_real_processes(Scenario& scenario);
 
 /// Records in `result` the checks and faults of `requested` that restrict_to_real_processes() has
 /// removed from `restricted`. The run is inconclusive if that was a named check, or all faults.

@@ -122,13 +122,14 @@ class ExecProperties final : public protocols::Properties {
 
   protocols::Determinism determinism() const override { return determinism_; }
 
-  std::vector<std::string> warnings() const override {
-    std::vector<std::string> warnings = unsupported_feature_warnings(cluster_.world);
+  std::vector<protocols::Warning> warnings() const override {
+    std::vector<protocols::Warning> warnings = unsupported_feature_warnings(cluster_.world);
     if (requests_tracing(cluster_.settings) && !is_traced(cluster_.settings)) {
       warnings.push_back(
-          "EVD013: the programs ran without the tracer, as with `time: watched`, so their own "
-          "timers, threads and random numbers are not repeatable: " +
-          sim::process::tracing_obstacle());
+          {"EVD013",
+           "the programs ran without the tracer, as with `time: watched`, so their own "
+           "timers, threads and random numbers are not repeatable: " +
+               sim::process::tracing_obstacle()});
     }
     if (auto stale = stale_program_warning(ExecState::of(cluster_)->command_line().front())) {
       warnings.push_back(*std::move(stale));

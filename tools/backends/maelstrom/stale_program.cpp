@@ -31,7 +31,7 @@ std::vector<std::string> prerequisites_in(const std::string& file) {
 
 }  // namespace
 
-std::optional<std::string> stale_program_warning(const fs::path& program) {
+std::optional<protocols::Warning> stale_program_warning(const fs::path& program) {
   std::error_code error;
   if (!fs::is_regular_file(program, error) || ::access(program.c_str(), X_OK) != 0) {
     return std::nullopt;
@@ -42,9 +42,9 @@ std::optional<std::string> stale_program_warning(const fs::path& program) {
   const fs::file_time_type built = fs::last_write_time(program, error);
   for (const std::string& source : sources) {
     if (fs::last_write_time(program.parent_path() / source, error) <= built || error) continue;
-    return "EVD025: " + name + " is older than " + source +
-           ", so this run may have tested old code; rebuild it (in an exercise, with `sim learn "
-           "N`)";
+    return protocols::Warning{"EVD025", name + " is older than " + source +
+                                            ", so this run may have tested old code; rebuild it "
+                                            "(in an exercise, with `sim learn N`)"};
   }
   return std::nullopt;
 }

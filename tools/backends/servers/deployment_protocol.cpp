@@ -83,11 +83,11 @@ class DeploymentProperties final : public protocols::Properties {
   protocols::Determinism determinism() const override {
     return protocols::Determinism::same_machine;
   }
-  std::vector<std::string> warnings() const override {
-    std::vector<std::string> warnings = unsupported_feature_warnings(world_);
+  std::vector<protocols::Warning> warnings() const override {
+    std::vector<protocols::Warning> warnings = unsupported_feature_warnings(world_);
     std::ranges::move(supervised_.warnings(), std::back_inserter(warnings));
     for (const auto& [name, error] : state_->command_errors) {
-      if (error) warnings.push_back("EVD027: no " + name + " command succeeded: " + *error);
+      if (error) warnings.push_back({"EVD027", "no " + name + " command succeeded: " + *error});
     }
     return warnings;
   }

@@ -156,7 +156,7 @@ void Launcher::add_executables(sim::World& world,
     diagnostics.back().lines.push_back(comma_list(nodes) + ": " + files);
 }
 
-std::vector<std::string> unsupported_feature_warnings(sim::World& world) {
+std::vector<protocols::Warning> unsupported_feature_warnings(sim::World& world) {
   std::map<std::string, std::string> users;  // By feature.
   for (std::uint32_t id = 0; id < world.node_count(); ++id) {
     const sim::process::Host* host = sim::process::Host::of(world.node({id}));
@@ -165,10 +165,10 @@ std::vector<std::string> unsupported_feature_warnings(sim::World& world) {
       users[feature] += (users[feature].empty() ? "" : ", ") + world.node({id}).name();
     }
   }
-  std::vector<std::string> warnings;
+  std::vector<protocols::Warning> warnings;
   for (const auto& [feature, nodes] : users) {
-    warnings.push_back("EVD020: not simulated, which may affect the verdict: " + feature +
-                       ", used on " + nodes);
+    warnings.push_back({"EVD020", "not simulated, which may affect the verdict: " + feature +
+                                      ", used on " + nodes});
   }
   return warnings;
 }

@@ -64,6 +64,6 @@ std::string relative_file(const std::filesystem::path& file, const std::filesyst
 
 /// Returns a warning for each feature of Linux that a traced program used and that is not
 /// simulated.
-std::vector<std::string> unsupported_feature_warnings(sim::World& world);
+std::vector<protocols::Warning> unsupported_feature_warnings(sim::World& world);
 
 }  // namespace ordeal::tools

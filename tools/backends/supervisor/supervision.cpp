@@ -26,9 +26,10 @@ void SupervisionCheck::on_lifecycle(sim::NodeId id) {
   const std::optional<sim::Time>& since = found->second.unready_since;
   if (world_.is_up(id) || found->second.has_failed) return;
   if (!since || world_.now() - *since < kReadyTimeout) return;
-  warnings_.push_back("EVD029: " + world_.node(id).name() + " was not ready from " +
-                      sim::seconds_text(since->time_since_epoch()) + " until it went down at " +
-                      sim::seconds_text(world_.now().time_since_epoch()));
+  warnings_.push_back({"EVD029", world_.node(id).name() + " was not ready from " +
+                                     sim::seconds_text(since->time_since_epoch()) +
+                                     " until it went down at " +
+                                     sim::seconds_text(world_.now().time_since_epoch())});
 }
 
 bool SupervisionCheck::has_any_failed() const {
@@ -95,15 +96,16 @@ std::optional<std::vector<UnreadyNode>> SupervisionCheck::unready_nodes() const 
 }
 
 void SupervisionCheck::warn_of(const UnreadyNode& node) {
-  warnings_.push_back("EVD029: " + node.description +
-                      "; the run ended too soon to decide, so increase time.recover");
+  warnings_.push_back(
+      {"EVD029",
+       node.description + "; the run ended too soon to decide, so increase time.recover"});
 }
 
-std::vector<std::string> SupervisionCheck::warnings() const {
-  std::vector<std::string> warnings = warnings_;
+std::vector<protocols::Warning> SupervisionCheck::warnings() const {
+  std::vector<protocols::Warning> warnings = warnings_;
   if (supervision_.disk_error_exits > 0) {
-    warnings.push_back("EVD028: disk errors excused " +
-                       counted(supervision_.disk_error_exits, "exit"));
+    warnings.push_back(
+        {"EVD028", "disk errors excused " + counted(supervision_.disk_error_exits, "exit")});
   }
   return warnings;
 }

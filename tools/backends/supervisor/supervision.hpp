@@ -72,7 +72,7 @@ class SupervisionCheck {
   void warn_of(const UnreadyNode& node);
 
   /// Returns the warnings about excused exits and undecided readiness.
-  std::vector<std::string> warnings() const;
+  std::vector<protocols::Warning> warnings() const;
   /// Appends the list of excused exits, unless it is empty.
   void add_diagnostics(std::vector<protocols::Diagnostic>& diagnostics) const;
 
@@ -90,7 +90,7 @@ class SupervisionCheck {
   sim::Time healed_at_{};
   sim::Time calm_since_{};  // The healing, or a later start or resumption of a node.
   std::optional<sim::Time> waiting_since_;  // The first call of extend_run().
-  std::vector<std::string> warnings_;
+  std::vector<protocols::Warning> warnings_;
 };
 
 }  // namespace ordeal::tools

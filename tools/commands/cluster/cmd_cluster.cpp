@@ -78,7 +78,7 @@ std::vector<NextCommand> keep_cluster_run(const std::filesystem::path& folder,
 // Runs and reports one seed. Returns its record, or nullopt if it was interrupted without a result.
 std::optional<RunRecord> run_cluster_seed(const ValidatedScenario& validated,
                                           const Scenario& scenario,
-                                          const std::vector<std::string>& warnings,
+                                          const std::vector<protocols::Warning>& warnings,
                                           const ClusterFlags& flags, std::uint64_t seed,
                                           int& signal, const Invocation& call) {
   Environment& env = call.env;
@@ -129,7 +129,7 @@ ExitCode run_cluster_seeds(const ValidatedScenario& validated, const ClusterFlag
   Environment& env = call.env;
   Scenario scenario = validated.scenario;
   cluster_config_of(scenario);  // rejects external programs first
-  const std::vector<std::string> warnings = restrict_to_real_processes(scenario);
+  const std::vector<protocols::Warning> warnings = restrict_to_real_processes(scenario);
   const std::optional<SeedChoice>& chosen = flags.run.seeds;
   SeedRange seeds = chosen ? chosen->range : scenario.seeds;
   if (!chosen && !scenario.expect.violation) seeds.last = seeds.first;

@@ -311,11 +311,8 @@ std::string not_evaluated_line(const Style& style, const std::vector<std::string
 
 std::string warnings_text(const Style& style, const RunRecord& record) {
   std::string out;
-  for (const std::string& warning : record.warnings) {
-    const std::size_t colon = warning.find(": ");
-    const bool has_code = colon != std::string::npos && warning.find(' ') > colon;
-    const std::string lead = has_code ? "warning[" + warning.substr(0, colon) + "]:" : "warning:";
-    const std::string text = has_code ? warning.substr(colon + 2) : warning;
+  for (const auto& [code, text] : record.warnings) {
+    const std::string lead = code.empty() ? "warning:" : "warning[" + code + "]:";
     out += hanging("  " + style.painted(Tint::doubt, lead) + ' ', text);
   }
   return out;

@@ -116,11 +116,10 @@ std::uint64_t SweepSummary::add(const RunRecord& record) {
   operations_ += record.operations;
   ok_ += record.ok;
   std::set<std::string> warned;  // A run may repeat a warning for several functions.
-  for (const std::string& warning : record.warnings) {
-    const std::string code = warning.substr(0, warning.find(':'));
-    if (!warned.insert(code).second) continue;
-    Warning& group = warnings_[code];
-    if (group.seeds++ == 0) group = {1, record.seed, warning};
+  for (const protocols::Warning& warning : record.warnings) {
+    if (!warned.insert(warning.code).second) continue;
+    WarningGroup& group = warnings_[warning.code];
+    if (group.seeds++ == 0) group = {1, record.seed, warning_text(warning)};
   }
   coverage_.add(record);
   if (record.determinism == protocols::Determinism::nondeterministic) ++nondeterministic_;

@@ -116,7 +116,7 @@ class SweepSummary {
   void add_confidence(const std::vector<std::string>& failpoints, Json& json) const;
 
  private:
-  struct Warning {
+  struct WarningGroup {
     std::uint64_t seeds = 0;
     std::uint64_t first_seed = 0;
     std::string text;
@@ -160,7 +160,7 @@ class SweepSummary {
   std::uint64_t impossible_ = 0;  // of those, combinations of `each` that cannot occur
   std::optional<std::uint64_t> first_set_aside_;
   std::vector<Kind> kinds_;
-  std::map<std::string, Warning> warnings_;  // Keyed by warning code.
+  std::map<std::string, WarningGroup> warnings_;  // Keyed by warning code.
 };
 
 }  // namespace ordeal::tools

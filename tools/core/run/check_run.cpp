@@ -123,7 +123,7 @@ std::optional<CheckResult> without_final_state(const Check& check, const checker
   if (!is_valid_so_far || result.recovery.has_final_reads) return std::nullopt;
   if (result.recovery.final_readers > 0) return unknown;
   // Without a recovery phase, the last reads of the workload are all that the scenario asks for.
-  result.warnings.push_back(unknown.code + ": " + unknown.title);
+  result.warnings.push_back({unknown.code, unknown.title});
   return std::nullopt;
 }
 
@@ -158,8 +158,8 @@ bool check_refusals(checkers::HistoryChecker& history_checker, const checkers::C
                     checkers::Report& report, RunResult& result) {
   checkers::Report stricter = history_checker.check(checker);
   if (stricter.exhausted) {
-    result.warnings.push_back(std::string(kUncheckedRefusalsCode) +
-                              ": refused cas operations were not checked: " + title_of(stricter));
+    result.warnings.push_back({std::string(kUncheckedRefusalsCode),
+                               "refused cas operations were not checked: " + title_of(stricter)});
     return false;
   }
   if (stricter.verdict == checkers::Verdict::invalid) explain_wrong_refusal(stricter);
@@ -181,7 +181,7 @@ void note_weak_evidence(const checkers::Report& report, CheckResult& outcome, Ru
     if (outcome.code.empty()) outcome.code = checkers::kTooLittleEvidence;
   }
   for (const checkers::Warning& warning : report.warnings) {
-    result.warnings.push_back(warning.code + ": " + warning.text);
+    result.warnings.push_back({warning.code, warning.text});
   }
 }
 
@@ -275,15 +275,16 @@ CheckResult check_limit(const Scenario& scenario, const Check& check, const RunR
 void note_long_run(RunResult& result) {
   if (result.streamed_report) {
     result.warnings.push_back(
-        std::string(kNoHistoryCode) + ": the history of " +
-        counted(result.operations, "operation") +
-        " was checked during the run and not kept; `sim export` regenerates it");
+        {std::string(kNoHistoryCode),
+         "the history of " + counted(result.operations, "operation") +
+             " was checked during the run and not kept; `sim export` regenerates it"});
   }
   if (!result.ended_by.empty()) {
     result.verdict = RunVerdict::inconclusive;  // at best: a part of a run cannot pass
     result.warnings.push_back(
-        std::string(kEndedEarlyCode) + ": the run was ended early after the violation of " +
-        result.ended_by + "; liveness, availability and the final state were not checked");
+        {std::string(kEndedEarlyCode),
+         "the run was ended early after the violation of " + result.ended_by +
+             "; liveness, availability and the final state were not checked"});
   }
 }
 

@@ -25,17 +25,18 @@ void collect_properties(protocols::Properties& properties, bool had_time_to_conv
 
 void warn_of_unhandled(const sim::World& world, RunResult& result) {
   for (const sim::World::UnhandledMessage& unhandled : world.unhandled()) {
-    result.warnings.push_back("EVD007: " + result.node_names[unhandled.node.value] + " got " +
-                              std::string(unhandled.message) +
-                              ", but its program has no handler for it: add it to sim::Handles");
+    result.warnings.push_back(
+        {"EVD007", result.node_names[unhandled.node.value] + " got " +
+                       std::string(unhandled.message) +
+                       ", but its program has no handler for it: add it to sim::Handles"});
   }
 }
 
 void warn_of_damage(const sim::World& world, RunResult& result) {
   for (const auto& [node, file] : world.damaged_files()) {
     if (file.response != sim::DamageResponse::stop) continue;
-    result.warnings.push_back("EVD008: " + result.node_names[node.value] +
-                              " refused to start, because " + file.text());
+    result.warnings.push_back(
+        {"EVD008", result.node_names[node.value] + " refused to start, because " + file.text()});
   }
 }
 

@@ -113,7 +113,7 @@ void report_spared_nodes(const Scenario& scenario, RunResult& result) {
       return add_inconclusive_reason(kNoFaultCode, explanation({kind.kind}), result);
     spared.push_back(kind.kind);
   }
-  if (!spared.empty()) result.warnings.push_back(kSparedNodesCode + (": " + explanation(spared)));
+  if (!spared.empty()) result.warnings.push_back({kSparedNodesCode, explanation(spared)});
 }
 
 void require_fault_effect(const Scenario& scenario, RunResult& result) {

@@ -225,8 +225,9 @@ std::vector<std::string> describe_ineffective(const Scenario& scenario,
   return sentences;
 }
 
-std::vector<std::string> no_effect_warnings(const Scenario& scenario,
-                                            std::vector<FaultEffect> effects, bool has_failed) {
+std::vector<protocols::Warning> no_effect_warnings(const Scenario& scenario,
+                                                   std::vector<FaultEffect> effects,
+                                                   bool has_failed) {
   std::set<std::string> working;
   for (const FaultEffect& effect : effects) {
     if (effect.count > 0 || effect.outcome == FaultOutcome::disabled) working.insert(effect.id);
@@ -237,8 +238,9 @@ std::vector<std::string> no_effect_warnings(const Scenario& scenario,
     const bool is_impossible = effect.outcome == too_few_nodes || effect.outcome == no_minority;
     return working.contains(effect.id) && !is_impossible;
   });
-  std::vector<std::string> warnings = describe_ineffective(scenario, effects);
-  for (std::string& warning : warnings) warning.insert(0, std::string(kNoEffectCode) + ": ");
+  std::vector<protocols::Warning> warnings;
+  for (std::string& sentence : describe_ineffective(scenario, effects))
+    warnings.push_back({std::string(kNoEffectCode), std::move(sentence)});
   return warnings;
 }
 

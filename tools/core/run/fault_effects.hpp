@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "protocols/api/property.hpp"
 #include "sim/faults/plan.hpp"
 #include "sim/faults/random_plan.hpp"
 #include "tools/core/scenario/scenario.hpp"
@@ -74,7 +75,8 @@ std::vector<std::string> describe_ineffective(const Scenario& scenario,
 /// Returns the kNoEffectCode warnings of a single run. There is no warning about a kind that an
 /// otherwise working generator did not inject by chance. If the run has failed, the warnings
 /// cover only `hold` and `drop` faults, which may explain why a script failed.
-std::vector<std::string> no_effect_warnings(const Scenario& scenario,
-                                            std::vector<FaultEffect> effects, bool has_failed);
+std::vector<protocols::Warning> no_effect_warnings(const Scenario& scenario,
+                                                   std::vector<FaultEffect> effects,
+                                                   bool has_failed);
 
 }  // namespace ordeal::tools

@@ -109,17 +109,17 @@ void explain_load(const Scenario& scenario, RunResult& result) {
   const std::optional<Arrivals>& arrivals = scenario.workload.arrivals;
   if (arrivals && !arrivals->concurrency && result.request_log.delayed != 0) {
     result.warnings.push_back(
-        "SLO010: " + counted(result.request_log.delayed, "request") +
-        " waited at the default limit of " +
-        counted(concurrency_of(scenario), "outstanding operation") +
-        ", so the servers saw less load than was offered; raise or confirm the limit with "
-        "workload.arrivals.concurrency");
+        {"SLO010",
+         counted(result.request_log.delayed, "request") + " waited at the default limit of " +
+             counted(concurrency_of(scenario), "outstanding operation") +
+             ", so the servers saw less load than was offered; raise or confirm the limit with "
+             "workload.arrivals.concurrency"});
   }
   bool has_timeline = false;
   for (const CheckResult& check : result.checks) {
     if (is_load_check(check.check, LoadLimit::Figure::amplification) && check.figure == 0) {
-      result.warnings.push_back("SLO011: `amplification` counted no message of type " +
-                                amplified_messages_text(check.check.load));
+      result.warnings.push_back({"SLO011", "`amplification` counted no message of type " +
+                                               amplified_messages_text(check.check.load)});
     }
     if (check.check.kind != Check::Kind::load || check.verdict != RunVerdict::violation) continue;
     if (std::exchange(has_timeline, true)) continue;

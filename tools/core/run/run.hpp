@@ -177,7 +177,7 @@ struct RunResult {
   protocols::Determinism determinism = protocols::Determinism::full;
   std::vector<protocols::NodeLog> logs;
   std::optional<sim::Failure> failure;  ///< set if the run is broken
-  std::vector<std::string> warnings;    ///< "EVD001: ...", unmet `sometimes` properties
+  std::vector<protocols::Warning> warnings;
 
   std::vector<std::string> node_names;
   std::vector<sim::TraceEvent> events;  ///< only with `keep_events`

@@ -130,7 +130,7 @@ struct RunRecord {
   Coverage coverage;                    ///< Empty except in `sim fuzz`.
   std::vector<protocols::Diagnostic> findings;
   std::vector<Metric> metrics;  ///< Only those of load_metrics(), unless events were analyzed.
-  std::vector<std::string> warnings;
+  std::vector<protocols::Warning> warnings;
   std::vector<std::string> unused_overrides;
   /// An override with an invalid value, and a description of the expected value.
   struct BadOverride {
@@ -161,6 +161,9 @@ void add_coverage(const RunRecord& record, RunRecord& total);
 
 /// Copies the model lists computed by `classify_histories()` from `result` into `record`.
 void add_model_bounds(const RunResult& result, RunRecord& record);
+
+/// Returns "CODE: text", the form of a warning in JSON and in the summary of a sweep.
+std::string warning_text(const protocols::Warning& warning);
 
 /// Returns the record as `--json` prints it.
 Json to_json(const RunRecord& record);

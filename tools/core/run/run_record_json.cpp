@@ -131,6 +131,13 @@ void read_checks_json(const Json& json, RunRecord& record) {
   }
 }
 
+// The inverse of warning_text(). A code has no spaces.
+protocols::Warning warning_from_json(const std::string& text) {
+  const std::size_t colon = text.find(": ");
+  if (colon == std::string::npos || text.find(' ') < colon) return {"", text};
+  return {text.substr(0, colon), text.substr(colon + 2)};
+}
+
 void read_lists(const Json& json, RunRecord& record) {
   for (const Json& line : json.at("faults")) {
     record.faults.push_back({line.at("id"), line.at("kind"), line.at("text"), line.at("began_ns"),
@@ -151,7 +158,7 @@ void read_lists(const Json& json, RunRecord& record) {
     record.metrics.push_back(
         {number.at("name"), static_cast<Unit>(unit - kUnits.begin()), number.at("value")});
   }
-  for (const Json& text : json.at("warnings")) record.warnings.push_back(text);
+  for (const Json& text : json.at("warnings")) record.warnings.push_back(warning_from_json(text));
   if (json.contains("unused_overrides")) {
     for (const Json& name : json["unused_overrides"]) record.unused_overrides.push_back(name);
   }
@@ -163,6 +170,10 @@ void read_lists(const Json& json, RunRecord& record) {
 }
 
 }  // namespace
+
+std::string warning_text(const protocols::Warning& warning) {
+  return warning.code.empty() ? warning.text : warning.code + ": " + warning.text;
+}
 
 Json tallies_json(const CheckTallies& tallies) {
   Json json = Json::object();
@@ -219,7 +230,8 @@ Json to_json(const RunRecord& record) {
                                {"unit", kUnits[static_cast<std::size_t>(number.unit)]},
                                {"value", number.value}});
   }
-  json["warnings"] = record.warnings;
+  json["warnings"] = Json::array();
+  for (const auto& warning : record.warnings) json["warnings"].push_back(warning_text(warning));
   if (!record.unused_overrides.empty()) json["unused_overrides"] = record.unused_overrides;
   for (const RunRecord::BadOverride& bad : record.bad_overrides) {
     json["bad_overrides"].push_back(

@@ -73,13 +73,15 @@ void DetailedRun::conclude(const RegressionResult& replay) {
   RunResult& result = run_.result;
   result.regression_status = replay.regression_status;
   if (replay.is_variation) {
-    result.warnings.push_back("the saved run passes after an edit, but this similar run fails");
+    result.warnings.push_back(
+        {"", "the saved run passes after an edit, but this similar run fails"});
   }
   if (const std::optional<RegressionGuard>& guards = validated_.scenario.guards) {
     const std::string changed = changed_binaries_text(guards->binaries, validated_.scenario);
     if (!changed.empty()) {
-      result.warnings.push_back("EVD022: changed since the failure was kept: " + changed +
-                                "; if that is intended, update or remove guards.binaries");
+      result.warnings.push_back(
+          {"EVD022", "changed since the failure was kept: " + changed +
+                         "; if that is intended, update or remove guards.binaries"});
     }
   }
   if (replay.regression_status != RegressionStatus::fails) {

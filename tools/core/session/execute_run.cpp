@@ -152,12 +152,12 @@ void check_exec_determinism(const ValidatedScenario& validated, const ExecuteOpt
   if (!divergence || run.result.failure)
     return;  // a program may die at a different point each time
   run.result.warnings.push_back(
-      std::string(kNondeterministicCode) +
-      ": the programs are nondeterministic: the same seed gave two different traces, so the "
-      "verdict "
-      "may differ next time. " +
-      *divergence +
-      " Seed random generators from SIM_SEED and the node's name, and do not read the real clock.");
+      {std::string(kNondeterministicCode),
+       "the programs are nondeterministic: the same seed gave two different traces, so the "
+       "verdict may differ next time. " +
+           *divergence +
+           " Seed random generators from SIM_SEED and the node's name, and do not read the real "
+           "clock."});
   run.record.warnings = run.result.warnings;
 }
 

@@ -18,10 +18,6 @@ RunOrigin origin_of(const Json& line) {
 
 constexpr std::size_t kBlockRunsMax = 256;
 
-std::string_view warning_code(std::string_view warning) {
-  return warning.substr(0, warning.find(':'));
-}
-
 Json block_json(const std::vector<RunRecord>& block) {
   RunRecord sums = block.front();
   sums.checks.clear();
@@ -31,8 +27,8 @@ Json block_json(const std::vector<RunRecord>& block) {
   for (const RunRecord& run : block) {
     if (&run != &block.front()) add_coverage(run, sums);
     std::vector<std::ptrdiff_t> warnings;
-    for (const std::string& warning : run.warnings) {
-      const auto first = std::ranges::find(sums.warnings, warning_code(warning), &warning_code);
+    for (const protocols::Warning& warning : run.warnings) {
+      const auto first = std::ranges::find(sums.warnings, warning.code, &protocols::Warning::code);
       warnings.push_back(first - sums.warnings.begin());
       if (first == sums.warnings.end()) sums.warnings.push_back(warning);
     }
@@ -62,7 +58,7 @@ std::vector<RunRecord> records_of(const Json& line) {
     record.operations = run.at(5);
     record.ok = run.at(6);
     record.warnings.clear();
-    for (const std::size_t index : run.at(7)) record.warnings.push_back(line["warnings"].at(index));
+    for (const std::size_t index : run.at(7)) record.warnings.push_back(sums.warnings.at(index));
   }
   return records;
 }

@@ -252,7 +252,7 @@ std::vector<std::string> ExecRaftProperties::holders(const std::string& group, s
   return nodes;
 }
 
-std::vector<std::string> ExecRaftProperties::warnings() const {
+std::vector<protocols::Warning> ExecRaftProperties::warnings() const {
   std::vector<std::string> missing = {"role", "term", "vote"};
   if (has_log_) missing.insert(missing.end(), {"log", "commit"});
   std::erase_if(missing, [&](const std::string& key) {
@@ -260,8 +260,9 @@ std::vector<std::string> ExecRaftProperties::warnings() const {
                                [&](const auto& each) { return each.second.keys.contains(key); });
   });
   if (missing.empty()) return {};
-  return {"EVD021: no node reported its " + comma_list(missing) +
-          ", so some of Raft's properties were checked on messages only; see node.watch"};
+  return {{"EVD021",
+           "no node reported its " + comma_list(missing) +
+               ", so some of Raft's properties were checked on messages only; see node.watch"}};
 }
 
 }  // namespace ordeal::tools

@@ -24,7 +24,7 @@ class ExecRaftProperties final : public protocols::WorldProperties {
   /// REQUIRES: `cluster` and `state` outlive this object.
   ExecRaftProperties(const protocols::Cluster& cluster, ExecState& state, bool has_log);
   /// Names the keys that were not reported, and whose checks were therefore skipped.
-  std::vector<std::string> warnings() const override;
+  std::vector<protocols::Warning> warnings() const override;
 
  private:
   /// An entry as it was first seen at its index and term, or first committed at its index.
