@@ -1,10 +1,8 @@
 #include "tools/analysis/explain/continuations.hpp"
 
 #include <fcntl.h>
-#include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/time.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -24,6 +22,7 @@
 #include "sim/core/stack_pool.hpp"
 #include "tools/analysis/explain/memory_snapshot.hpp"
 #include "tools/core/crash/sanitizer_hooks.hpp"
+#include "tools/core/support/forked_task.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -42,28 +41,12 @@ struct Task {
   std::span<ContinuationOutcome> outcomes;  // per instant and try; in shared memory
 };
 
-// Forks a child that runs `work` and exits; it is killed if the parent dies. Returns the child's
-// pid, or a negative value on failure.
-template <class Work>
-pid_t begin_process(const Work& work) {
-  const pid_t process = ::fork();
-  if (process != 0) return process;
-  ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-  try {
-    work();
-  } catch (...) {  // `outcomes` records the progress
-  }
-  ::_exit(0);
-}
-
 // Waits for `process`. Returns the signal number if it was interrupted, killed or timed out, in
 // which case the search should stop. Otherwise returns 0.
-int end_of(pid_t process) {
-  int status = 0;
-  while (::waitpid(process, &status, 0) < 0 && errno == EINTR) continue;
-  if (!WIFSIGNALED(status)) return 0;
+int end_of(ForkedTask process) {
+  const int signal = process.wait().signal;
   const std::array useless = {SIGINT, SIGTERM, SIGKILL, SIGPROF};
-  return std::ranges::count(useless, WTERMSIG(status)) > 0 ? WTERMSIG(status) : 0;
+  return std::ranges::count(useless, signal) > 0 ? signal : 0;
 }
 
 // Executes the run in a worker process, and performs that worker's share of the continuations from
@@ -130,9 +113,12 @@ class Continuer {
     const auto processes = static_cast<std::size_t>(task_.continuation_options.processes);
     for (std::size_t i = static_cast<std::size_t>(part_); i < outcomes.size(); i += processes) {
       if (outcomes[i] != ContinuationOutcome::untried) continue;
-      const auto go_on = [&] { try_seed(continuation_seed(instant, i), instant, outcomes[i]); };
+      const auto go_on = [&] {
+        try_seed(continuation_seed(instant, i), instant, outcomes[i]);
+        return 0;
+      };
       if (!is_saved) {
-        if (const int signal = end_of(begin_process(go_on)); signal != 0) ::raise(signal);
+        if (const int signal = end_of(ForkedTask(go_on)); signal != 0) ::raise(signal);
         continue;
       }
       go_on();
@@ -188,16 +174,19 @@ class Continuer {
 // Starts all worker processes and waits for them. Returns false if starting more would be
 // pointless, i.e. after a timeout or an interrupt.
 bool work_together(const Task& task) {
-  std::vector<pid_t> processes;
+  std::vector<ForkedTask> processes;
   for (int part = 0; part < task.continuation_options.processes; ++part) {
-    const pid_t process = begin_process([&] { Continuer(task, part).go(); });
-    if (process > 0) processes.push_back(process);
+    ForkedTask process([&] {
+      Continuer(task, part).go();
+      return 0;
+    });
+    if (process.is_started()) processes.push_back(std::move(process));
   }
   if (processes.empty()) {
     throw std::system_error(errno, std::generic_category(), "a process that continues a run");
   }
   bool goes_on = true;
-  for (const pid_t process : processes) goes_on = end_of(process) == 0 && goes_on;
+  for (ForkedTask& process : processes) goes_on = end_of(std::move(process)) == 0 && goes_on;
   return goes_on;
 }
 

@@ -3,7 +3,6 @@
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <poll.h>
-#include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -73,12 +72,7 @@ Status LoopbackProxy::start(int from, int to) {
     return usage_error(
         "CLI006", "cannot listen at port " + std::to_string(from) + ": " + std::strerror(errno));
   }
-  process_ = ::fork();
-  if (process_ < 0)
-    return usage_error("CLI006",
-                       std::string("cannot start a process for the link: ") + std::strerror(errno));
-  if (process_ == 0) {
-    ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+  process_ = ForkedTask([&]() -> int {
     ::setpgid(0, 0);
     ::signal(SIGPIPE, SIG_IGN);
     ::dup2(listening_socket, kProxyListener);
@@ -88,22 +82,19 @@ Status LoopbackProxy::start(int from, int to) {
       const int client = ::accept(kProxyListener, nullptr, nullptr);
       if (client >= 0) std::thread(serve_link, client, to).detach();
     }
-  }
-  return {};
-}
-
-LoopbackProxy::~LoopbackProxy() {
-  if (process_ <= 0) return;
-  ::kill(process_, SIGKILL);
-  ::waitpid(process_, nullptr, 0);
+  });
+  if (process_.is_started()) return {};
+  return usage_error("CLI006",
+                     std::string("cannot start a process for the link: ") + std::strerror(errno));
 }
 
 // Waits until the process has stopped. Its threads keep running until one of them handles the
 // signal, which can take a long time under load.
 void LoopbackProxy::cut() {
-  ::kill(process_, SIGSTOP);
+  process_.kill(SIGSTOP);
   siginfo_t stop{};
-  while (::waitid(P_PID, static_cast<id_t>(process_), &stop, WSTOPPED | WEXITED | WNOWAIT) != 0 &&
+  while (::waitid(P_PID, static_cast<id_t>(process_.pid()), &stop, WSTOPPED | WEXITED | WNOWAIT) !=
+             0 &&
          errno == EINTR) {
   }
 }
@@ -111,11 +102,11 @@ void LoopbackProxy::cut() {
 bool LoopbackProxy::is_in_use() const {
   pollfd waiting = {listener_.number(), POLLIN, 0};
   std::error_code ignored;
-  const std::filesystem::directory_iterator open("/proc/" + std::to_string(process_) + "/fd",
+  const std::filesystem::directory_iterator open("/proc/" + std::to_string(process_.pid()) + "/fd",
                                                  ignored);
   return ::poll(&waiting, 1, 0) > 0 || std::distance(begin(open), end(open)) > 1;
 }
 
-void LoopbackProxy::heal_fault() { ::kill(process_, SIGCONT); }
+void LoopbackProxy::heal_fault() { process_.kill(SIGCONT); }
 
 }  // namespace ordeal::tools

@@ -2,11 +2,10 @@
 // Provides a TCP proxy between two local ports, whose link can be cut to simulate a network
 // partition.
 
-#include <sys/types.h>
-
 #include <string>
 
 #include "tools/core/support/descriptor.hpp"
+#include "tools/core/support/forked_task.hpp"
 #include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
@@ -14,11 +13,6 @@ namespace ordeal::tools {
 /// The proxy runs in a child process, which dies with this process.
 class LoopbackProxy {
  public:
-  LoopbackProxy() = default;
-  LoopbackProxy(const LoopbackProxy&) = delete;
-  LoopbackProxy& operator=(const LoopbackProxy&) = delete;
-  ~LoopbackProxy();
-
   /// Forwards connections from port `from` to port `to` on 127.0.0.1. Call this first, once.
   Status start(int from, int to);
 
@@ -32,7 +26,7 @@ class LoopbackProxy {
 
  private:
   Descriptor listener_;
-  pid_t process_ = -1;
+  ForkedTask process_;
 };
 
 }  // namespace ordeal::tools

@@ -1,9 +1,7 @@
 #include "tools/commands/ui/web_app.hpp"
 
 #include <sys/mman.h>
-#include <sys/prctl.h>
 #include <sys/random.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -21,6 +19,7 @@
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/descriptor.hpp"
+#include "tools/core/support/forked_task.hpp"
 #include "tools/core/support/parse_integer.hpp"
 #include "tools/core/support/shell_quote.hpp"
 
@@ -62,8 +61,7 @@ bool is_loopback_host(const std::string& host) {
   return name == "127.0.0.1" || name == "localhost";
 }
 
-[[noreturn]] void run_child(const std::function<std::string()>& work, const std::string& output) {
-  ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+int run_child(const std::function<std::string()>& work, const std::string& output) {
   for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, SIG_DFL);
   ::alarm(kChildSecondsMax);
   int code = 0;
@@ -75,7 +73,7 @@ bool is_loopback_host(const std::string& host) {
     code = 1;
   }
   std::ofstream(output, std::ios::binary) << text;
-  ::_exit(code);
+  return code;
 }
 
 // Returns the result of `work`, which runs in a child process because the code under test may crash
@@ -83,18 +81,17 @@ bool is_loopback_host(const std::string& host) {
 std::string in_child_process(const std::function<std::string()>& work) {
   const Descriptor result(::memfd_create("result", MFD_CLOEXEC));
   const std::string path = "/proc/self/fd/" + std::to_string(result.number());
-  const pid_t child = result.number() < 0 ? -1 : ::fork();
-  if (child < 0) throw std::system_error(errno, std::generic_category(), "cannot start a process");
-  if (child == 0) run_child(work, path);
-  int status = 0;
-  while (::waitpid(child, &status, 0) < 0 && errno == EINTR) continue;
-  if (WIFSIGNALED(status)) {
-    throw std::runtime_error(
-        WTERMSIG(status) == SIGALRM
-            ? "the run did not finish within " + std::to_string(kChildSecondsMax) + " s"
-            : std::string("the run crashed: ") + ::strsignal(WTERMSIG(status)));
+  ForkedTask child = result ? ForkedTask([&] { return run_child(work, path); }) : ForkedTask();
+  if (!child.is_started())
+    throw std::system_error(errno, std::generic_category(), "cannot start a process");
+  const auto [signal, exit_code] = child.wait();
+  if (signal != 0) {
+    throw std::runtime_error(signal == SIGALRM
+                                 ? "the run did not finish within " +
+                                       std::to_string(kChildSecondsMax) + " s"
+                                 : std::string("the run crashed: ") + ::strsignal(signal));
   }
-  if (status != 0) throw std::runtime_error(read_file_or_empty(path));
+  if (exit_code != 0) throw std::runtime_error(read_file_or_empty(path));
   return read_file_or_empty(path);
 }
 

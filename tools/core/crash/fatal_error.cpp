@@ -1,7 +1,5 @@
 #include "tools/core/crash/fatal_error.hpp"
 
-#include <sys/wait.h>
-
 #include <csignal>
 #include <cstring>
 #include <filesystem>
@@ -57,9 +55,9 @@ void describe(const FatalError& error, std::string output, sim::Failure& failure
   failure.output = std::move(output);
 }
 
-std::string wait_status_text(int status) {
-  return WIFSIGNALED(status) ? "was killed by signal " + signal_text(WTERMSIG(status))
-                             : "ended with exit code " + std::to_string(WEXITSTATUS(status));
+std::string process_end_text(ProcessEnd end) {
+  return end.signal != 0 ? "was killed by signal " + signal_text(end.signal)
+                         : "ended with exit code " + std::to_string(end.exit_code);
 }
 
 }  // namespace ordeal::tools

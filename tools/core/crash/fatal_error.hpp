@@ -10,6 +10,7 @@
 
 #include "sim/core/backtrace.hpp"
 #include "sim/core/failure.hpp"
+#include "tools/core/support/forked_task.hpp"
 
 namespace ordeal::tools {
 
@@ -31,7 +32,7 @@ struct FatalError {
 /// REQUIRES: `error` comes from this process or from a fork of it.
 void describe(const FatalError& error, std::string output, sim::Failure& failure);
 
-/// Describes a wait status, e.g. "was killed by signal 9 (Killed)" or "ended with exit code 1".
-std::string wait_status_text(int status);
+/// Describes `end`, e.g. "was killed by signal 9 (Killed)" or "ended with exit code 1".
+std::string process_end_text(ProcessEnd end);
 
 }  // namespace ordeal::tools

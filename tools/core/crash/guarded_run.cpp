@@ -1,8 +1,6 @@
 #include "tools/core/crash/guarded_run.hpp"
 
 #include <sys/mman.h>
-#include <sys/prctl.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -21,6 +19,7 @@
 #include "tools/core/crash/output_capture.hpp"
 #include "tools/core/crash/symbolizer.hpp"
 #include "tools/core/crash/watchdog.hpp"
+#include "tools/core/support/forked_task.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -38,23 +37,18 @@ class Probe {
         ::mmap(nullptr, sizeof(Shared), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     if (memory == MAP_FAILED) throw std::bad_alloc();
     shared_ = new (memory) Shared;
-    flush_streams();
-    process_ = ::fork();
-    if (process_ < 0) throw std::system_error(errno, std::generic_category(), "a probe process");
-    if (process_ > 0) return;
-    ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-    self_ = this;
-    Watchdog::enter_probe([](const FatalError& error) { self_->publish(error); },
-                          wants_sanitizer_report);
-    run(scenario, spec, options);
+    process_ = ForkedTask([&]() -> int {
+      self_ = this;
+      Watchdog::enter_probe([](const FatalError& error) { self_->publish(error); },
+                            wants_sanitizer_report);
+      run(scenario, spec, options);
+    });
+    if (!process_.is_started())
+      throw std::system_error(errno, std::generic_category(), "a probe process");
   }
   Probe(const Probe&) = delete;
   Probe& operator=(const Probe&) = delete;
-  ~Probe() {
-    if (!status_) ::kill(process_, SIGKILL);
-    while (!status_ && ::waitpid(process_, nullptr, 0) < 0 && errno == EINTR) continue;
-    ::munmap(shared_, sizeof(Shared));
-  }
+  ~Probe() { ::munmap(shared_, sizeof(Shared)); }
 
   // Blocks until the probe has completed `slice`, and returns true. Returns false if the probe died
   // in it, or if the user interrupted.
@@ -69,8 +63,8 @@ class Probe {
       if (error->is_after_last_event) failure.fiber = "-";
       return;
     }
-    failure.kind = WIFSIGNALED(*status_) ? sim::FailureKind::signal : sim::FailureKind::exit;
-    failure.message = "the process " + wait_status_text(*status_);
+    failure.kind = process_.end()->signal != 0 ? sim::FailureKind::signal : sim::FailureKind::exit;
+    failure.message = "the process " + process_end_text(*process_.end());
     failure.output = output_.take();
   }
 
@@ -137,13 +131,12 @@ class Probe {
     for (useconds_t pause = 50; Watchdog::interrupted() == 0;
          pause = std::min(2 * pause, kPauseMax)) {
       // Sleep even if the probe is slightly ahead, because each read of its counter slows it down.
-      if (!status_) ::usleep(pause);
+      if (!process_.end()) ::usleep(pause);
       Watchdog::keep_alive();
-      int status = 0;
-      if (!status_ && ::waitpid(process_, &status, WNOHANG) != 0) status_ = status;
+      const bool has_ended = process_.poll().has_value();
       begun_ = shared_->has_finished ? UINT64_MAX : shared_->slices_begun.load();
       if (slice < begun_) return true;
-      if (status_) return false;
+      if (has_ended) return false;
     }
     return false;
   }
@@ -153,9 +146,8 @@ class Probe {
   std::size_t decisions_before_slice_ = 0;
   OutputCapture output_;
   Shared* shared_ = nullptr;
-  pid_t process_ = -1;
-  std::optional<int> status_;  // Set once the probe has ended.
-  std::uint64_t begun_ = 0;    // The last value read from Shared::slices_begun.
+  ForkedTask process_;
+  std::uint64_t begun_ = 0;  // The last value read from Shared::slices_begun.
 };
 
 // Collects the output of each node, with the simulated time at the start of each line.
@@ -261,22 +253,17 @@ bool is_probed(const Scenario& scenario) {
 
 // Returns true if a child process completes `work` without probes.
 bool survives_rehearsal(const std::function<void()>& work) {
-  flush_streams();
-  const pid_t process = ::fork();
-  if (process < 0) return false;
-  if (process == 0) {
-    ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+  ForkedTask process([&]() noexcept {
     Watchdog::enter_worker({});
     use_probes(false);
-    [&]() noexcept { work(); }();
-    ::_exit(kRehearsed);
-  }
-  int status = 0;
-  while (::waitpid(process, &status, WNOHANG) == 0) {
-    if (Watchdog::interrupted() != 0) ::kill(process, SIGKILL);
+    work();
+    return kRehearsed;
+  });
+  while (process.is_started() && !process.poll()) {
+    if (Watchdog::interrupted() != 0) process.kill(SIGKILL);
     ::usleep(1'000);
   }
-  return WIFEXITED(status) && WEXITSTATUS(status) == kRehearsed;
+  return process.wait().exit_code == kRehearsed;
 }
 
 RunResult with_stack(RunResult result) {

@@ -6,9 +6,10 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <iostream>
 #include <new>
 #include <system_error>
+
+#include "tools/core/support/forked_task.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -22,12 +23,6 @@ Descriptor duplicate(int descriptor) {
 }
 
 }  // namespace
-
-void flush_streams() {
-  std::cout.flush();
-  std::fflush(stdout);
-  std::fflush(stderr);
-}
 
 OutputCapture::OutputCapture()
     : file_(duplicate(Descriptor(::memfd_create("output", 0)).number())) {

@@ -13,10 +13,6 @@
 
 namespace ordeal::tools {
 
-/// Writes the buffers of standard output and standard error. Call this before fork(), or the child
-/// will write them a second time.
-void flush_streams();
-
 /// An in-memory file that can stand in for standard output and standard error. A forked process
 /// shares the file with its parent. At most one instance per process may be started at a time.
 class OutputCapture {

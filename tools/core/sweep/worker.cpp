@@ -2,7 +2,6 @@
 
 #include <fcntl.h>
 #include <sys/socket.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <array>
@@ -12,7 +11,6 @@
 #include <system_error>
 
 #include "tools/core/crash/guarded_run.hpp"
-#include "tools/core/crash/output_capture.hpp"
 #include "tools/core/crash/sanitizer_hooks.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/run/record_encoding.hpp"
@@ -42,7 +40,7 @@ bool receive_seed(int socket, std::uint64_t& seed) {
   return got == sizeof seed;
 }
 
-[[noreturn]] void work(const SweepOptions& seeds, int socket, bool probes_first) {
+int work(const SweepOptions& seeds, int socket, bool probes_first) {
   Watchdog::enter_worker(seeds.stall_seconds);
   use_probes(probes_first || seeds.probes);
   for (std::uint64_t seed = 0; receive_seed(socket, seed); use_probes(seeds.probes)) {
@@ -52,7 +50,7 @@ bool receive_seed(int socket, std::uint64_t& seed) {
     if (!send_all(socket, frame.data(), frame.size())) break;
   }
   write_coverage();
-  ::_exit(0);
+  return 0;
 }
 
 }  // namespace
@@ -67,33 +65,28 @@ void Worker::start(const SweepOptions& seeds, const std::vector<int>& foreign, b
   socket_ = Descriptor(ends[0]);
   errors_ = std::move(errors->read_end);
   const Descriptor workers_end(ends[1]);
-  flush_streams();
-  process_ = ::fork();
-  if (process_ < 0) throw std::system_error(errno, std::generic_category(), "a worker process");
-  if (process_ == 0) {
+  const auto child = [&] {
     for (const int descriptor : foreign) ::close(descriptor);
     socket_.close();
     errors_.close();
     ::dup2(errors->write_end.number(), STDERR_FILENO);
-    try {
-      work(seeds, workers_end.number(), probes_first);
-    } catch (...) {
-      ::_exit(70);
-    }
-  }
-  log_info("started worker ", process_);
+    return work(seeds, workers_end.number(), probes_first);
+  };
+  process_ = ForkedTask(child, /*dies_with_parent=*/false);
+  if (!process_.is_started())
+    throw std::system_error(errno, std::generic_category(), "a worker process");
+  log_info("started worker ", process_.pid());
   ::fcntl(errors_.number(), F_SETFL, O_NONBLOCK);
 }
 
 void Worker::terminate() {
   socket_.close();
   errors_.close();
-  if (process_ <= 0) return;
-  log_debug("stopping worker ", process_);
+  if (!process_.is_started() || process_.end()) return;
+  log_debug("stopping worker ", process_.pid());
   // With code coverage, the worker must finish its seed and write its counters.
-  if (!has_coverage()) ::kill(process_, SIGKILL);
-  while (::waitpid(process_, nullptr, 0) < 0 && errno == EINTR) continue;
-  process_ = -1;
+  if (!has_coverage()) process_.kill(SIGKILL);
+  process_.wait();
 }
 
 void Worker::assign(std::uint64_t seed) {
@@ -129,8 +122,8 @@ std::vector<RunRecord> Worker::receive() {
     if (received_.size() < sizeof size + size) break;
     const RunRecord& record = records.emplace_back(
         decode_record(std::string_view(received_).substr(sizeof size, size)).value());
-    log_debug("worker ", process_, " finished ", record.scenario, ", seed ", record.seed, ": ",
-              run_verdict_text(record.verdict));
+    log_debug("worker ", process_.pid(), " finished ", record.scenario, ", seed ", record.seed,
+              ": ", run_verdict_text(record.verdict));
     received_.erase(0, sizeof size + size);
     pending_.erase(pending_.begin());
   }
@@ -138,14 +131,12 @@ std::vector<RunRecord> Worker::receive() {
 }
 
 WorkerDeath Worker::cause_of_death() {
-  int status = 0;
-  while (::waitpid(process_, &status, 0) < 0 && errno == EINTR) continue;
-  process_ = -1;
+  const ProcessEnd end = process_.wait();
   forward_stderr();
   while (stderr_tail_.ends_with('\n')) stderr_tail_.pop_back();
   const std::string last = stderr_tail_.substr(stderr_tail_.rfind('\n') + 1);
-  return {wait_status_text(status) + (last.empty() ? "" : "; its last output: " + last),
-          WIFSIGNALED(status) && WTERMSIG(status) == SIGKILL};
+  return {process_end_text(end) + (last.empty() ? "" : "; its last output: " + last),
+          end.signal == SIGKILL};
 }
 
 }  // namespace ordeal::tools

@@ -3,14 +3,13 @@
 // parent sends 8-byte seeds, and the worker replies with a length and an encoded record for each. A
 // worker exits when its parent closes the socket or is gone.
 
-#include <sys/types.h>
-
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "tools/core/support/descriptor.hpp"
+#include "tools/core/support/forked_task.hpp"
 #include "tools/core/sweep/sweep.hpp"
 
 namespace ordeal::tools {
@@ -45,7 +44,7 @@ class Worker {
   int stderr_fd() const { return errors_.number(); }
 
  private:
-  pid_t process_ = -1;
+  ForkedTask process_;
   Descriptor socket_;
   Descriptor errors_;
   std::string stderr_tail_;  // tail of the worker's stderr, which is also forwarded
