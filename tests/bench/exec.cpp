@@ -66,7 +66,7 @@ double simulated_trips() {
   return static_cast<double>(run("sim: 1\nnodes: {count: 1, exec: " + command +
                                  "}\nclients: {count: 1}\nworkload: {kind: echo, operations: " +
                                  std::to_string(kTrips) + "}\ntime: {run: 1000s, recover: 0s}\n")
-                                 .operations_ok);
+                                 .clients.operations_ok);
 }
 
 bool broadcast() {

@@ -147,7 +147,7 @@ tools::RunResult run_of(const std::string& file, std::uint64_t seed, const std::
 // Computes each event's causal history directly, as one bit per event: the previous event of its
 // process, its cause, and their causal histories.
 std::vector<std::vector<bool>> histories_by_search(const tools::RunResult& result) {
-  const Events& events = result.events;
+  const Events& events = result.trace.events;
   std::vector<std::vector<bool>> before(events.size() + 1);
   std::vector<std::uint64_t> last(result.node_names.size(), 0);
   for (std::uint64_t i = 1; i <= events.size(); ++i) {
@@ -170,10 +170,10 @@ std::vector<std::vector<bool>> histories_by_search(const tools::RunResult& resul
 }
 
 void check_against_causes(const tools::RunResult& result) {
-  const Causality causality(result.events, result.node_names.size(), every_event);
+  const Causality causality(result.trace.events, result.node_names.size(), every_event);
   const auto before = histories_by_search(result);
   std::uint64_t different = 0;
-  for (std::uint64_t b = 1; b <= result.events.size(); ++b) {
+  for (std::uint64_t b = 1; b <= result.trace.events.size(); ++b) {
     if (!causality.is_counted(b)) continue;
     for (std::uint64_t a = 1; a < b; ++a) {
       if (!causality.is_counted(a)) continue;
@@ -184,7 +184,7 @@ void check_against_causes(const tools::RunResult& result) {
     }
   }
   CHECK(different == 0);
-  CHECK(result.events.size() > 100);
+  CHECK(result.trace.events.size() > 100);
 }
 
 TEST_CASE("happened-before by vector clocks matches the causes in any trace") {
@@ -208,16 +208,16 @@ TEST_CASE("happened-before by vector clocks matches the causes in any trace") {
 
 TEST_CASE("a causal path follows messages and process order") {
   const tools::RunResult result = run_of("scenarios/raft/quiet_cluster.yaml", 1, "500ms");
-  const Causality causality(result.events, result.node_names.size(), every_event);
-  const std::uint64_t last = result.events.size();
+  const Causality causality(result.trace.events, result.node_names.size(), every_event);
+  const std::uint64_t last = result.trace.events.size();
   std::uint64_t ways = 0;
   for (std::uint64_t first = 1; first < last; first += 7) {
     if (!causality.is_counted(first) || !causality.is_counted(last)) continue;
     const auto causal_path = causality.causal_path(first, last);
     CHECK(causal_path.empty() == !causality.happened_before(first, last));
     for (std::size_t i = 1; i < causal_path.size(); ++i) {
-      const sim::TraceEvent& before = result.events[causal_path[i - 1] - 1];
-      const sim::TraceEvent& after = result.events[causal_path[i] - 1];
+      const sim::TraceEvent& before = result.trace.events[causal_path[i - 1] - 1];
+      const sim::TraceEvent& after = result.trace.events[causal_path[i] - 1];
       CHECK((before.node == after.node || after.cause == causal_path[i - 1]));
       CHECK(causal_path[i - 1] < causal_path[i]);
     }

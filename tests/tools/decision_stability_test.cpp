@@ -56,7 +56,7 @@ RunResult run(const Scenario& scenario, std::uint64_t seed, const sim::Overrides
 
 std::map<std::string, std::string> values(const RunResult& result) {
   std::map<std::string, std::string> values;
-  for (const sim::DecisionRecord& decision : result.decisions) {
+  for (const sim::DecisionRecord& decision : result.choices.decisions) {
     const auto [place, fresh] = values.emplace(decision.name, decision.value);
     CHECK_MESSAGE((fresh || place->second == decision.value), decision.name);
   }
@@ -80,11 +80,11 @@ void check_same_values(const RunResult& one, const RunResult& other, const std::
 /// short.
 void check_same_prefix(const RunResult& one, const RunResult& other, sim::Time instant) {
   std::size_t i = 0;
-  while (i < one.events.size() && one.events[i].time < instant) ++i;
+  while (i < one.trace.events.size() && one.trace.events[i].time < instant) ++i;
   REQUIRE(i > 100);
-  REQUIRE(other.events.size() > i);
-  CHECK(one.events[i - 1].chain == other.events[i - 1].chain);
-  CHECK(other.events[i].time >= instant);
+  REQUIRE(other.trace.events.size() > i);
+  CHECK(one.trace.events[i - 1].chain == other.trace.events[i - 1].chain);
+  CHECK(other.trace.events[i].time >= instant);
 }
 
 TEST_CASE("disabling a fault by override preserves all other decisions and earlier events") {
@@ -92,7 +92,7 @@ TEST_CASE("disabling a fault by override preserves all other decisions and earli
     CAPTURE(seed);
     const RunResult with = run(small_raft(), seed);
     const RunResult without = run(small_raft(), seed, {{"faults/1/happens", "false"}});
-    CHECK(with.digest != without.digest);
+    CHECK(with.trace.digest != without.trace.digest);
     CHECK(without.faults.size() == with.faults.size() - 1);
     check_same_values(with, without, "faults/1/happens");
     check_same_prefix(with, without, sim::Time{} + 1500ms);
@@ -126,29 +126,29 @@ TEST_CASE("overriding one message's delay preserves all earlier events") {
   const RunResult before = run(small_raft(), 1);
   // Choose a message that is sent around the middle of the run.
   const sim::DecisionRecord* chosen = nullptr;
-  for (const sim::DecisionRecord& decision : before.decisions) {
+  for (const sim::DecisionRecord& decision : before.choices.decisions) {
     const bool is_delay = decision.name.rfind("net/n1>n2/", 0) == 0 &&
                           decision.name.find("/40/delay") != std::string::npos;
     if (is_delay) chosen = &decision;
   }
   REQUIRE(chosen != nullptr);
   const RunResult after = run(small_raft(), 1, {{chosen->name, "77ms"}});
-  CHECK(after.digest != before.digest);
-  CHECK(after.unused_overrides.empty());
+  CHECK(after.trace.digest != before.trace.digest);
+  CHECK(after.choices.unused_overrides.empty());
   check_same_values(before, after, chosen->name);
   std::size_t same = 0;
-  while (before.events[same].chain == after.events[same].chain) ++same;
+  while (before.trace.events[same].chain == after.trace.events[same].chain) ++same;
   CHECK(same > 100);
 }
 
 TEST_CASE("the same three arguments give the same trace") {
-  CHECK(run(small_raft(), 7).digest == run(small_raft(), 7).digest);
-  CHECK(run(small_raft(), 7).digest != run(small_raft(), 8).digest);
+  CHECK(run(small_raft(), 7).trace.digest == run(small_raft(), 7).trace.digest);
+  CHECK(run(small_raft(), 7).trace.digest != run(small_raft(), 8).trace.digest);
   RunOptions bare;
   bare.seed = 7;
   const RunResult quick =
       run_scenario(small_raft(), *protocols::find_protocol(protocols::registry(), "raft"), bare);
-  CHECK(quick.digest == run(small_raft(), 7).digest);
+  CHECK(quick.trace.digest == run(small_raft(), 7).trace.digest);
 }
 
 }  // namespace

@@ -38,11 +38,11 @@ RunResult run_of(const std::string& file, std::uint64_t seed) {
 TEST_CASE("eight bytes form a seed, and missing bytes are 0") {
   DrivenCluster cluster(kEverything, protocols::registry());
   CHECK(cluster.run(bytes_of(258, {})) == RunVerdict::pass);
-  CHECK(cluster.result()->digest == run_of(kEverything, 258).digest);
+  CHECK(cluster.result()->trace.digest == run_of(kEverything, 258).trace.digest);
   cluster.run(std::vector<std::uint8_t>{2, 1});
-  CHECK(cluster.result()->digest == run_of(kEverything, 258).digest);
+  CHECK(cluster.result()->trace.digest == run_of(kEverything, 258).trace.digest);
   cluster.run({});
-  CHECK(cluster.result()->digest == run_of(kEverything, 0).digest);
+  CHECK(cluster.result()->trace.digest == run_of(kEverything, 0).trace.digest);
 }
 
 TEST_CASE("a byte-driven run is saved as a scenario that reproduces it") {
@@ -55,12 +55,12 @@ TEST_CASE("a byte-driven run is saved as a scenario that reproduces it") {
     CAPTURE(count);
     answers.resize(count);
     cluster.run(bytes_of(3, answers));
-    const std::uint64_t digest = cluster.result()->digest;
-    CHECK(digest != run_of(kEverything, 3).digest);
+    const std::uint64_t digest = cluster.result()->trace.digest;
+    CHECK(digest != run_of(kEverything, 3).trace.digest);
     CHECK(cluster.save(file).ok());
-    CHECK(run_of(file, 3).digest == digest);
+    CHECK(run_of(file, 3).trace.digest == digest);
     cluster.run(bytes_of(3, answers));
-    CHECK(cluster.result()->digest == digest);
+    CHECK(cluster.result()->trace.digest == digest);
   }
   std::filesystem::remove(file);
 }

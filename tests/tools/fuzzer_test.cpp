@@ -26,8 +26,8 @@ void check_drawn_scenarios_load(const protocols::ProtocolSpec& spec, std::uint64
     RunOptions options;
     options.seed = seed;
     options.part = RunPart::trace;
-    CHECK(run_scenario(drawn, spec, options).digest ==
-          run_scenario(*loaded.scenario, spec, options).digest);
+    CHECK(run_scenario(drawn, spec, options).trace.digest ==
+          run_scenario(*loaded.scenario, spec, options).trace.digest);
   }
 }
 

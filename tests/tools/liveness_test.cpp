@@ -95,7 +95,7 @@ TEST_CASE("a healthy majority that serves no request violates liveness") {
   REQUIRE(check.outage.has_value());
   const sim::Time began = check.outage->began;
   WaitGraph waits(bad, 3, {began, began + seconds(1)});
-  for (const sim::TraceEvent& event : bad.events) waits.add(event);
+  for (const sim::TraceEvent& event : bad.trace.events) waits.add(event);
   const std::vector<std::string> lines = waits.diagnostic().lines;
   REQUIRE(!lines.empty());
   CHECK(lines.back().ends_with(
@@ -110,7 +110,7 @@ TEST_CASE("an outage is not a violation without a liveness guarantee") {
   CHECK(both.checks.front().verdict == RunVerdict::pass);
   CHECK(both.checks.front().summary.ends_with(" was outside the guarantee"));
   const RunResult one = run("run: primary_backup", "faults:\n  - {at: 2s, crash: n1, for: 4s}\n");
-  CHECK(one.nodes_needed.front().count == 3);
+  CHECK(one.cluster.nodes_needed.front().count == 3);
   CHECK(one.checks.front().verdict == RunVerdict::pass);
 }
 

@@ -73,7 +73,7 @@ TEST_CASE("a violated invariant ends the run, and checks that need its end give 
     options.keep_events = true;
     OngoingRun run(scenario, *protocols::find_protocol(protocols::registry(), "raft"), options);
     for (sim::Time now{}; now < sim::Time{100s}; now += 7s) run.advance_to(now);
-    CHECK(run.finish().digest == result.digest);
+    CHECK(run.finish().trace.digest == result.trace.digest);
   }
   SUBCASE("the shrinker starts from the part that was run") {
     CHECK(explicit_run(scenario, result, Recovery::unchanged).run_time == result.simulated);
@@ -98,16 +98,17 @@ TEST_CASE("a linearizability violation ends a long run, with or without its hist
   CHECK(kept.ended_by == "linearizable");
   CHECK(kept.verdict == RunVerdict::violation);
   CHECK(kept.simulated < 5min);
-  CHECK(kept.history.operations().size() == kept.operations);
+  CHECK(kept.history.operations().size() == kept.clients.operations);
 
   RunOptions options;
   options.history_max = 100;
   const RunResult streamed = long_run(scenario, options);
-  REQUIRE(streamed.streamed_report.has_value());
-  CHECK(streamed.digest == kept.digest);
+  REQUIRE(streamed.clients.streamed_report.has_value());
+  CHECK(streamed.trace.digest == kept.trace.digest);
   CHECK(streamed.verdict == RunVerdict::violation);
-  CHECK(streamed.history.operation(streamed.streamed_report->culprit.value()).completed_ns ==
-        kept.history.operation(kept.leading_check()->report->culprit.value()).completed_ns);
+  CHECK(
+      streamed.history.operation(streamed.clients.streamed_report->culprit.value()).completed_ns ==
+      kept.history.operation(kept.leading_check()->report->culprit.value()).completed_ns);
 }
 
 TEST_CASE("a long run passes without its history, which is kept if events are observed") {
@@ -121,7 +122,7 @@ TEST_CASE("a long run passes without its history, which is kept if events are ob
   CHECK(streamed.history.operations().empty());
   CHECK(check_named(streamed, "linearizable").summary == "1 key");
   options.on_event = [](std::uint64_t, const sim::TraceEvent&, sim::NodeNames) {};
-  CHECK(long_run(scenario, options).history.operations().size() == streamed.operations);
+  CHECK(long_run(scenario, options).history.operations().size() == streamed.clients.operations);
 }
 
 TEST_CASE("the elements that a set workload reads grow linearly with the run") {

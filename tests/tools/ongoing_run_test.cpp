@@ -65,17 +65,17 @@ const protocols::ProtocolSpec& raft() {
 TEST_CASE("a run continued without a new seed is identical to the original") {
   const Scenario scenario = raft_with_faults();
   const RunOptions options;
-  const std::uint64_t digest = run_scenario(scenario, raft(), options).digest;
+  const std::uint64_t digest = run_scenario(scenario, raft(), options).trace.digest;
   for (const sim::Duration since : {0ms, 1ms, 777ms, 2000ms, 4000ms, 4600ms, 9000ms}) {
     CAPTURE(since.count());
     OngoingRun same(scenario, raft(), options);
     same.advance_to(sim::Time{} + since);
     same.change_seed(options.seed);
-    CHECK(same.finish().digest == digest);
+    CHECK(same.finish().trace.digest == digest);
     OngoingRun other(scenario, raft(), options);
     other.advance_to(sim::Time{} + since);
     other.change_seed(options.seed + 1);
-    CHECK((other.finish().digest == digest) == (since > 5s));
+    CHECK((other.finish().trace.digest == digest) == (since > 5s));
   }
 }
 
@@ -106,7 +106,7 @@ TEST_CASE("a new seed changes only the faults that have not started") {
 TEST_CASE("restoring memory discards the continuation, and the run resumes from there") {
   const Scenario scenario = raft_with_faults();
   const RunOptions options;
-  const std::uint64_t digest = run_scenario(scenario, raft(), options).digest;
+  const std::uint64_t digest = run_scenario(scenario, raft(), options).trace.digest;
   const int wrong = result_elsewhere([&] {
     MemorySnapshot::prepare();
     MemorySnapshot memory;
@@ -117,11 +117,11 @@ TEST_CASE("restoring memory discards the continuation, and the run resumes from 
       if (!memory.save()) return sim::kAddressSanitized ? 0 : 100;
       for (std::uint64_t seed = 1; seed <= 20; ++seed) {
         run->change_seed(seed);
-        if ((run->finish().digest == digest) != (seed == options.seed)) ++others;
+        if ((run->finish().trace.digest == digest) != (seed == options.seed)) ++others;
         if (!memory.restore()) return 101;
       }
     }
-    return others + (run->finish().digest == digest ? 0 : 1);
+    return others + (run->finish().trace.digest == digest ? 0 : 1);
   });
   CHECK(wrong == 0);
 }

@@ -25,7 +25,7 @@ void add_run(const Scenario& scenario, const protocols::ProtocolSpec& spec, std:
   RunOptions options;
   options.seed = seed;
   options.keep_events = true;
-  for (const sim::TraceEvent& event : run_scenario(scenario, spec, options).events) {
+  for (const sim::TraceEvent& event : run_scenario(scenario, spec, options).trace.events) {
     if (event.kind == sim::EventKind::failpoint)
       seen.failpoints.emplace(sim::unqualified(event.label));
     if (event.kind == sim::EventKind::send) {

@@ -79,10 +79,10 @@ TEST_CASE("a run's metrics are exact") {
   scenario.recovery_time = 1s;
   CHECK(bucket_width_of(scenario) == 20ms);
   RunResult result;
-  result.has_requests = true;
+  result.clients.has_requests = true;
   result.simulated = 2s;
   result.history = ten_operations();
-  result.roles = {{{}, "n1", "leader"}, {{}, "n2", "leader"}, {{}, "n1", "follower"}};
+  result.cluster.roles = {{{}, "n1", "leader"}, {{}, "n2", "leader"}, {{}, "n1", "follower"}};
   EventCounts counts(bucket_width_of(scenario));
   for (int i = 0; i < 30; ++i) counts.add(message_at<Ping>(i * 1ms, sim::EventKind::send));
   const std::vector<Metric> numbers = metrics_of(scenario, result, counts);

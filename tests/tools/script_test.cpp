@@ -48,7 +48,7 @@ RunResult run(const std::string& steps, std::uint64_t seed = 1, const std::strin
 // Returns the relevant trace events as text, such as "deliver Do n1", "crash n1" or "step 3".
 std::vector<std::string> story(const RunResult& result) {
   std::vector<std::string> lines;
-  for (const sim::TraceEvent& event : result.events) {
+  for (const sim::TraceEvent& event : result.trace.events) {
     const std::string kind(sim::kind_text(event.kind));
     if (event.kind == sim::EventKind::step) lines.push_back(event.label.substr(0, 6));
     if (event.kind == sim::EventKind::crash || event.kind == sim::EventKind::failpoint) {
@@ -75,7 +75,7 @@ TEST_CASE("operations run in order, with the client and node that the step speci
             "  - {await: c2, result: any}\n",
             seed);
     CHECK(result.failure.has_value() == false);
-    CHECK(result.operations == 6);  // no operations beyond the script
+    CHECK(result.clients.operations == 6);  // no operations beyond the script
     CHECK(result.history.operations().size() == 6);
   }
 }
@@ -347,9 +347,9 @@ TEST_CASE("a violation found after a script diverged does not count") {
 
 TEST_CASE("clients run only the script unless the workload specifies an amount") {
   const std::string steps = "  - {perform: read x}\n  - {wait: 9s}\n";
-  CHECK(run(steps).operations == 1);
-  CHECK(run(steps, 1, "workload: {kind: set}\n").operations == 1);
-  CHECK(run(steps, 1, "workload: {kind: set, final_reads: one}\n").operations == 2);
+  CHECK(run(steps).clients.operations == 1);
+  CHECK(run(steps, 1, "workload: {kind: set}\n").clients.operations == 1);
+  CHECK(run(steps, 1, "workload: {kind: set, final_reads: one}\n").clients.operations == 2);
 }
 
 TEST_CASE("a scripted run is deterministic, and the effects of each step are traced to it") {
@@ -359,17 +359,17 @@ TEST_CASE("a scripted run is deterministic, and the effects of each step are tra
   const RunResult one = run(steps, 5);
   const RunResult other = run(steps, 5);
   CHECK_MESSAGE(!one.failure, one.failure->text());
-  CHECK(one.digest == other.digest);
-  for (const sim::TraceEvent& event : one.events) {
+  CHECK(one.trace.digest == other.trace.digest);
+  for (const sim::TraceEvent& event : one.trace.events) {
     if (event.kind != sim::EventKind::fault || event.label.find("hold") == std::string::npos)
       continue;
-    const sim::TraceEvent& cause = one.events.at(event.cause - 1);
+    const sim::TraceEvent& cause = one.trace.events.at(event.cause - 1);
     const bool by_step = cause.kind == sim::EventKind::step || cause.kind == sim::EventKind::fault;
     CHECK(by_step);
   }
-  for (const sim::TraceEvent& event : one.events) {
+  for (const sim::TraceEvent& event : one.trace.events) {
     if (event.kind != sim::EventKind::hold) continue;
-    CHECK(one.events.at(event.cause - 1).kind == sim::EventKind::send);
+    CHECK(one.trace.events.at(event.cause - 1).kind == sim::EventKind::send);
   }
 }
 

@@ -49,8 +49,8 @@ RunResult run(const Scenario& scenario, std::uint64_t seed = 1) {
   options.keep_events = true;
   RunResult result = run_scenario(scenario, store_test::spec(), options);
   REQUIRE_MESSAGE(!result.failure, result.failure->text());
-  CHECK(result.operations > 60);
-  CHECK(result.operations_ok > 50);
+  CHECK(result.clients.operations > 60);
+  CHECK(result.clients.operations_ok > 50);
   return result;
 }
 
@@ -289,7 +289,7 @@ TEST_CASE("final reads are marked when a scenario requires only eventual consist
 // Returns the operations invoked on `machine`, in order.
 std::vector<std::string> asked(const RunResult& result, const std::string& machine) {
   std::vector<std::string> texts;
-  for (const sim::TraceEvent& event : result.events) {
+  for (const sim::TraceEvent& event : result.trace.events) {
     if (!event.payload || !event.payload.holds<Invoked>()) continue;
     if (result.node_names[event.node.value] == machine) {
       texts.push_back(event.payload.get<Invoked>().operation);
@@ -403,8 +403,8 @@ TEST_CASE("with zero operations, the only request opens the bank") {
   options.seed = 3;
   Scenario quiet = scenario("bank, operations: 0, final_reads: none");
   const RunResult result = run_scenario(quiet, store_test::spec(), options);
-  CHECK(result.operations == 0);
-  CHECK(result.event_count < 15);
+  CHECK(result.clients.operations == 0);
+  CHECK(result.trace.event_count < 15);
 }
 
 }  // namespace

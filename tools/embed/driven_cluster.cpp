@@ -76,7 +76,7 @@ Status DrivenCluster::save(const std::string& file) {
   listing.part = RunPart::trace;
   const RunResult listed = run_scenario(*scenario_, *spec_, listing);
   sim::Overrides answered;
-  for (const sim::DecisionRecord& decision : listed.decisions) {
+  for (const sim::DecisionRecord& decision : listed.choices.decisions) {
     if (decision.overridden) answered.emplace(decision.name, decision.value);
   }
   return write_file_atomically(

@@ -59,8 +59,8 @@ std::string between(const RunResult& result, sim::Time begin, sim::Time end) {
     add(fault.began, fault.text);
     if (fault.ended) add(*fault.ended, fault.text + ": " + fault.heal_verb);
   }
-  for (const RoleChange& change : result.roles) {
-    add(change.time, change.node + " becomes " + role_text(change, result.role_number));
+  for (const RoleChange& change : result.cluster.roles) {
+    add(change.time, change.node + " becomes " + role_text(change, result.cluster.role_number));
   }
   std::ranges::stable_sort(lines, {}, &std::pair<sim::Time, std::string>::first);
   if (lines.size() > kLinesMax) lines.erase(lines.begin(), lines.end() - kLinesMax);

@@ -170,10 +170,10 @@ class OperationTraces {
   }
 
   std::string trace_id(const OperationTrace& trace) const {
-    return sim::digest_text(run_.result.digest) + span_id(trace.spans.front().event);
+    return sim::digest_text(run_.result.trace.digest) + span_id(trace.spans.front().event);
   }
   std::string span_id(std::uint64_t event) const {
-    return sim::digest_text(sim::fold(run_.result.digest, event));
+    return sim::digest_text(sim::fold(run_.result.trace.digest, event));
   }
 
   Json span_json(const OperationTrace& trace, const Span& span) const {

@@ -266,7 +266,7 @@ void write_perfetto(const ExportedRun& run, std::ostream& output) {
     file.name("process_name", events, names[i]);
     file.name("thread_name", events, "events");
     file.name("thread_name", state, "state");
-    machines.emplace_back(file, events, state, run.result.role_number,
+    machines.emplace_back(file, events, state, run.result.cluster.role_number,
                           run.scenario.workload.arrivals.has_value());
   }
   const std::size_t world = names.size() + 1;

@@ -21,8 +21,8 @@ bool add_timeline(const ValidatedScenario& validated, const ExecuteOptions& requ
   };
   auto timeline = validated.scenario.backend->timeline(run.result, replay);
   if (timeline && !timeline->lines.empty()) {
-    run.result.findings.insert(run.result.findings.begin(), *timeline);
-    run.record.findings = run.result.findings;
+    run.result.protocol.findings.insert(run.result.protocol.findings.begin(), *timeline);
+    run.record.findings = run.result.protocol.findings;
   }
   return timeline.has_value();
 }
@@ -37,7 +37,7 @@ void find_causes(const ValidatedScenario& validated, const ExecuteOptions& reque
   const CheckResult* leading = run.result.leading_check();
   const bool has_crashed = run.result.has_crashed();
   if (!has_crashed && (leading == nullptr || !leading->property)) return;
-  std::vector<sim::TraceEvent>& causes = run.result.causes;
+  std::vector<sim::TraceEvent>& causes = run.result.trace.causes;
   std::uint64_t wanted =
       has_crashed ? run.result.failure->event : leading->property->first_violation_event;
   while (wanted != 0 && causes.size() < kCausesMax && !Watchdog::interrupted()) {
@@ -83,8 +83,8 @@ void find_waits(const ValidatedScenario& validated, const ExecuteOptions& reques
   }
   protocols::Diagnostic diagnostic = waits.diagnostic();
   if (diagnostic.lines.empty()) return;
-  run.result.findings.push_back(std::move(diagnostic));
-  run.record.findings = run.result.findings;
+  run.result.protocol.findings.push_back(std::move(diagnostic));
+  run.record.findings = run.result.protocol.findings;
 }
 
 }  // namespace ordeal::tools

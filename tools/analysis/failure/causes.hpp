@@ -6,7 +6,7 @@
 namespace ordeal::tools {
 
 /// If a property or a crash determines the verdict, stores the chain of events that led to it in
-/// `run.result.causes`, for the report. For unmodified servers, whose events have no
+/// `run.result.trace.causes`, for the report. For unmodified servers, whose events have no
 /// such chains, adds their logs and connections to the diagnostics instead. May rerun the scenario.
 void find_causes(const ValidatedScenario& validated, const ExecuteOptions& requested,
                  FinishedRun& run, sim::StackPool& stacks);

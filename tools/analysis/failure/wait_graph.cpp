@@ -55,10 +55,10 @@ std::string WaitGraph::describe_link(sim::NodeId requester, sim::NodeId responde
 // Returns text such as ", leader of term 2,", or an empty string if the node has no role.
 std::string WaitGraph::role_of(sim::NodeId node) const {
   ByComponent roles;
-  for (const RoleChange& change : result_.roles) {
+  for (const RoleChange& change : result_.cluster.roles) {
     if (change.time > outage_.ended) break;
     if (change.node != result_.node_names[node.value]) continue;
-    roles[component_of_role(change.role)] = role_text(change, result_.role_number);
+    roles[component_of_role(change.role)] = role_text(change, result_.cluster.role_number);
   }
   return roles.empty() ? "" : ", " + join_components(roles, ", ") + ',';
 }

@@ -59,11 +59,12 @@ void describe_draw(const ValidatedScenario& drawn, bool lists_decisions, RunResu
                   [](const auto& warning) { return warning.code == kNoEffectCode; });
   }
   if (result.verdict != RunVerdict::pass) {
-    result.findings.push_back(drawn_configuration(drawn.scenario, *drawn.spec));
+    result.protocol.findings.push_back(drawn_configuration(drawn.scenario, *drawn.spec));
   }
   if (!lists_decisions) return;
   const auto decisions = drawn.fuzzer->draw(result.seed, true).decisions;
-  result.decisions.insert(result.decisions.begin(), decisions.begin(), decisions.end());
+  result.choices.decisions.insert(result.choices.decisions.begin(), decisions.begin(),
+                                  decisions.end());
 }
 
 std::string fuzzer_flags(const Fuzzer& fuzzer, sim::Overrides& overrides) {
@@ -92,7 +93,7 @@ Coverage reachable_by(const Fuzzer& fuzzer) {
 
 Coverage reached_in(const Fuzzer& fuzzer, const Scenario& scenario, const RunResult& result) {
   Coverage coverage;
-  for (const std::string& name : result.failpoints) {
+  for (const std::string& name : result.cluster.failpoints) {
     // A failpoint is covered if any component reaches it.
     const bool may_be_qualified = static_cast<bool>(fuzzer.base().spec->vocabulary.components);
     coverage[kFailpointsCategory][may_be_qualified ? std::string(sim::unqualified(name)) : name] =
@@ -104,7 +105,7 @@ Coverage reached_in(const Fuzzer& fuzzer, const Scenario& scenario, const RunRes
   for (const sim::FaultRecord& fault : result.faults) {
     if (fault.has_acted) coverage[kFaultsCategory][fault.kind] = true;
   }
-  for (const protocols::Property& property : result.properties) {
+  for (const protocols::Property& property : result.protocol.properties) {
     if (property.kind != protocols::PropertyKind::sometimes) continue;
     coverage[kPropertiesCategory][property.name] = property.checks != 0;
   }

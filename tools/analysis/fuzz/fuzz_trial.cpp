@@ -36,9 +36,11 @@ RunRecord trial_run(const Scenario& scenario, const protocols::ProtocolSpec& spe
   const auto plain = [&](const std::string& name) {
     return spec.vocabulary.components ? std::string(sim::unqualified(name)) : name;
   };
-  for (const std::string& name : result.failpoints) record.failpoints.push_back(plain(name));
+  for (const std::string& name : result.cluster.failpoints)
+    record.failpoints.push_back(plain(name));
   for (const std::string& type : types) record.coverage["messages"][plain(type)] = true;
-  for (const RoleChange& change : result.roles) record.coverage["roles"][plain(change.role)] = true;
+  for (const RoleChange& change : result.cluster.roles)
+    record.coverage["roles"][plain(change.role)] = true;
   return record;
 }
 

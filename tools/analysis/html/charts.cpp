@@ -60,7 +60,7 @@ std::vector<LatencySample> latency_samples(const ChartedRun& run) {
   std::vector<LatencySample> samples;
   if (run.scenario.workload.arrivals) {
     using State = LoggedRequest::State;
-    for (const LoggedRequest& request : run.result.request_log.requests) {
+    for (const LoggedRequest& request : run.result.clients.request_log.requests) {
       const std::size_t outcome = request.state == State::served   ? 0
                                   : request.state == State::failed ? 2
                                                                    : 1;
@@ -246,7 +246,7 @@ std::string Charts::load() const {
   std::vector<Layers> of_runs;
   for (const ChartedRun& run : runs_) {
     Layers& layers = of_runs.emplace_back();
-    for (const LoggedRequest& request : run.result.request_log.requests) {
+    for (const LoggedRequest& request : run.result.clients.request_log.requests) {
       const RequestFate fate = fate_of(request, deadline);
       ByPart& counts = layers[fate == RequestFate::good ? 0 : fate == RequestFate::late ? 1 : 2];
       const auto part =
@@ -291,7 +291,7 @@ std::string Charts::messages() const {
 std::string Charts::roles() const {
   std::map<std::string, std::int64_t> rows;
   for (const ChartedRun& run : runs_) {
-    for (const RoleChange& change : run.result.roles) rows[change.role] = 0;
+    for (const RoleChange& change : run.result.cluster.roles) rows[change.role] = 0;
   }
   std::vector<Tick> scale;
   for (auto& [role, row] : rows) {
@@ -302,7 +302,7 @@ std::string Charts::roles() const {
   std::vector<std::vector<Series>> of_runs;
   for (const ChartedRun& run : runs_) {
     std::set<ChartPoint> dots;
-    for (const RoleChange& change : run.result.roles) {
+    for (const RoleChange& change : run.result.cluster.roles) {
       dots.emplace(x_of(change.time.time_since_epoch().count()), rows[change.role]);
     }
     of_runs.push_back({{"role change", "dots first", dots_path(dots)}});
@@ -341,7 +341,7 @@ std::string charts_section(const std::vector<ChartedRun>& runs) {
     out += charts.latencies() + charts.operations();
   }
   if (any([](const auto& run) { return run.counts.messages() != 0; })) out += charts.messages();
-  if (any([](const auto& run) { return !run.result.roles.empty(); })) out += charts.roles();
+  if (any([](const auto& run) { return !run.result.cluster.roles.empty(); })) out += charts.roles();
   return out + table_of(runs) + "</section>\n";
 }
 

@@ -187,10 +187,11 @@ class CandidateSearch : FailedRunEvents {
     std::map<std::string, std::size_t> counts;
     std::set<std::string> holders;
     std::vector<std::string> kinds;
-    for (const RoleChange& change : result_.roles) {
+    for (const RoleChange& change : result_.cluster.roles) {
       if (holders.insert(change.holder()).second) continue;
       const std::string kind = kind_of(change);
-      if (kind != kind_of(result_.roles.front()) && counts[kind]++ == 0) kinds.push_back(kind);
+      if (kind != kind_of(result_.cluster.roles.front()) && counts[kind]++ == 0)
+        kinds.push_back(kind);
     }
     if (counts.contains("leader")) return "leader";
     std::ranges::reverse(kinds);
@@ -203,11 +204,12 @@ class CandidateSearch : FailedRunEvents {
     const std::string leading = leading_kind();
     std::map<std::string, ByComponent> held;   // By node.
     std::map<std::string, std::size_t> later;  // The number of later changes, by component.
-    for (auto change = result_.roles.rbegin(); change != result_.roles.rend(); ++change) {
+    for (auto change = result_.cluster.roles.rbegin(); change != result_.cluster.roles.rend();
+         ++change) {
       const auto position = run_.space_time.position_of(change->event);
       if (change->time > end_time_) continue;
       const std::string component = component_of_role(change->role);
-      const std::string role = role_text(*change, result_.role_number);
+      const std::string role = role_text(*change, result_.cluster.role_number);
       held[change->node].try_emplace(component, role);
       if (kind_of(*change) != leading || !position) continue;
       const bool is_initial = change->time < begin_;

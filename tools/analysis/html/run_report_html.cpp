@@ -130,7 +130,7 @@ std::string counterexample_section(const RunHtmlInput& run) {
 std::string logs_section(const RunResult& result) {
   constexpr std::size_t kBytesMax = 100'000;
   std::string out;
-  for (const protocols::NodeLog& log : result.logs) {
+  for (const protocols::NodeLog& log : result.protocol.logs) {
     if (log.text.empty()) continue;
     const std::string text =
         log.text.size() <= kBytesMax
@@ -191,7 +191,7 @@ std::string run_report_html(const RunHtmlInput& run) {
   }
   out += summary_section(run) + space_time_of(run) + checks_of(run.result) + "</section>\n";
   out += operations_of(run) + charts_section({{"", run.scenario, run.result, run.counts}});
-  if (!run.result.logs.empty()) out += logs_section(run.result);
+  if (!run.result.protocol.logs.empty()) out += logs_section(run.result);
   out += "<section><h2>Text report</h2>\n<pre class=\"reading\">" + escaped(run.report) +
          "</pre></section>\n<script type=\"application/json\" id=\"run\">" +
          run.space_time.data(run.scenario, run.spec, run.result) + "</script>\n";

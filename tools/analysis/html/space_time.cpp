@@ -59,7 +59,7 @@ sim::Duration usual_latency(const sim::Distribution& latency) {
 class Columns {
  public:
   Columns(const RunResult& result, std::int64_t from)
-      : names_{&result.node_names}, role_number_(result.role_number), last_(from) {}
+      : names_{&result.node_names}, role_number_(result.cluster.role_number), last_(from) {}
 
   void add(std::uint64_t index, const sim::TraceEvent& event, std::size_t cause, bool is_damaged) {
     number_.push_back(index - last_index_);

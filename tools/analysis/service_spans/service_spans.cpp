@@ -55,7 +55,7 @@ class ServiceSpans {
     return {{"key", key}, {"value", {{"intValue", std::to_string(number)}}}};
   }
   std::string id_text(services::SpanId id) const {
-    return sim::digest_text(sim::fold(run_.result.digest, id));
+    return sim::digest_text(sim::fold(run_.result.trace.digest, id));
   }
   std::string service_of(sim::NodeId node) const {
     const std::string& name = run_.result.node_names[node.value];
@@ -69,7 +69,7 @@ class ServiceSpans {
   Json& add_span(const sim::TraceEvent& event, const services::Span& span, SpanKind kind,
                  const std::string& name) {
     const char* status = services::status_text(span.status);
-    Json json = {{"traceId", sim::digest_text(run_.result.digest) + id_text(span.trace)},
+    Json json = {{"traceId", sim::digest_text(run_.result.trace.digest) + id_text(span.trace)},
                  {"spanId", id_text(span.id)}};
     if (span.parent != 0) json["parentSpanId"] = id_text(span.parent);
     json["startTimeUnixNano"] = unix_nanoseconds(event.time - span.elapsed);

@@ -16,7 +16,7 @@ bool is_of_a_plan(const std::string& decision) {
 std::vector<sim::PlannedFault> effective_faults(const Scenario& scenario, const RunResult& result) {
   std::vector<sim::PlannedFault> faults;
   std::map<std::string_view, const sim::PlannedFault*> plan;
-  for (const sim::PlannedFault& planned : result.plan) plan.emplace(planned.id, &planned);
+  for (const sim::PlannedFault& planned : result.choices.plan) plan.emplace(planned.id, &planned);
   for (const sim::FaultRecord& record : result.faults) {
     const auto planned = plan.find(record.id);
     if (planned == plan.end() || !record.affected_any_node) continue;
@@ -26,7 +26,7 @@ std::vector<sim::PlannedFault> effective_faults(const Scenario& scenario, const 
   }
   // A fault has no record if the code under test crashed as it began, for example in a destructor.
   if (!result.failure || result.failure->crash_slice == 0) return faults;
-  for (const sim::PlannedFault& planned : result.plan) {
+  for (const sim::PlannedFault& planned : result.choices.plan) {
     const bool is_due = !planned.at || *planned.at <= result.failure->time;
     const bool has_begun =
         std::ranges::count(result.faults, planned.id, &sim::FaultRecord::id) != 0;
@@ -45,8 +45,8 @@ Scenario with_effective_faults(Scenario scenario, const RunResult& result) {
 }
 
 Scenario with_operations_as_steps(Scenario scenario, const RunResult& result, Recovery recovery) {
-  if (!scenario.steps.empty() || result.requests.empty()) return scenario;
-  scenario.steps = result.requests;
+  if (!scenario.steps.empty() || result.choices.requests.empty()) return scenario;
+  scenario.steps = result.choices.requests;
   scenario.workload.operations_max = 0;
   if (recovery == Recovery::as_steps) {
     scenario.workload.final_reads = FinalReads::none;
@@ -54,8 +54,10 @@ Scenario with_operations_as_steps(Scenario scenario, const RunResult& result, Re
     scenario.run_time +=
         std::max(scenario.recovery_time, std::min(longest, result.simulated - scenario.run_time));
     set_recovery_time(scenario, {});
-  } else if (result.recovery.workload_end != sim::kEndOfTime) {  // It may have been prolonged.
-    scenario.run_time = std::max(scenario.run_time, result.recovery.workload_end - sim::Time{});
+  } else if (result.clients.recovery.workload_end !=
+             sim::kEndOfTime) {  // It may have been prolonged.
+    scenario.run_time =
+        std::max(scenario.run_time, result.clients.recovery.workload_end - sim::Time{});
   }
   std::erase_if(scenario.steps,
                 [&](const Step& step) { return *step.at >= sim::Time{} + scenario.run_time; });
@@ -68,7 +70,7 @@ Scenario explicit_run(const Scenario& scenario, const RunResult& result, Recover
   out.randomness = sim::Randomness::none;
   if (!result.ended_by.empty()) out.run_time = result.simulated;
   out.overrides.clear();
-  for (const sim::DecisionRecord& decision : result.decisions) {
+  for (const sim::DecisionRecord& decision : result.choices.decisions) {
     if (is_of_a_plan(decision.name)) continue;
     out.overrides[decision.name] = decision.value;
   }

@@ -114,7 +114,7 @@ FailureCause::FailureCause(Scenario run, const protocols::ProtocolSpec& spec,
 }
 
 void FailureCause::classify(const RunResult& result) {
-  for (const protocols::Property& property : result.properties) {
+  for (const protocols::Property& property : result.protocol.properties) {
     if (property.kind != protocols::PropertyKind::eventually) continue;
     liveness_checks_.insert(property.name);
     has_liveness_property_ = true;
@@ -198,7 +198,7 @@ RunRecord FailureCause::run_with_seeds(const Scenario& candidate, sim::StackPool
   Scenario seeded = candidate;
   seeded.randomness = sim::Randomness::drawn;
   bool has_choices = false;
-  for (const sim::DecisionRecord& decision : listed.decisions) {
+  for (const sim::DecisionRecord& decision : listed.choices.decisions) {
     if (decision.name.find("/random/") == std::string::npos) {
       seeded.overrides.emplace(decision.name, decision.value);
     } else if (!decision.overridden) {

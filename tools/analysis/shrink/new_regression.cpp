@@ -27,10 +27,11 @@ constexpr std::uint64_t kSlowFailuresDue = 5;
 // a follower. Returns an empty list if no node ever changed its role.
 std::vector<std::string> roles_of(const RunResult& result) {
   std::map<std::string, std::set<std::string>> of_node;
-  for (const RoleChange& change : result.roles) of_node[change.holder()].insert(change.role);
+  for (const RoleChange& change : result.cluster.roles)
+    of_node[change.holder()].insert(change.role);
   const auto has_several = [](const auto& one) { return one.second.size() > 1; };
   if (std::ranges::none_of(of_node, has_several)) return {};
-  return rarest_roles_first(result.roles);
+  return rarest_roles_first(result.cluster.roles);
 }
 
 // Returns the candidate trigger conditions that held in `result`. For each fault, these are that
@@ -69,7 +70,7 @@ Neighbours probe_neighbours(const Scenario& kept,
   for (std::uint64_t k = 1; k <= most && events < kEventsMax; ++k) {
     const Scenario near = regression_variation(kept, k);
     const RunResult result = run(near);
-    events += result.event_count;
+    events += result.trace.event_count;
     if (result.failure && crash_code(*result.failure) == kStallCode) events += kStallEvents;
     const bool fails = shows_failure(result, kept.guards->breaks) && has_failed(result);
     if (!fails && !describe_unmet_conditions(near, result).empty()) continue;

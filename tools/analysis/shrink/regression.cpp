@@ -18,7 +18,7 @@ namespace {
 
 // Returns true if any client was served. A rejection by the replicated object counts as a response.
 bool has_answered(const RunResult& result) {
-  return std::ranges::any_of(result.waits, &ClientWait::is_served);
+  return std::ranges::any_of(result.clients.waits, &ClientWait::is_served);
 }
 
 // Scales the start times and durations of faults and steps by `times / parts`. The run time is
@@ -90,7 +90,7 @@ RegressionResult replay_regression(const Scenario& regression, const RunFirstSee
       replay.scenario = near;
       return replay;
     }
-    is_answered = is_answered || !result.has_requests || has_answered(result);
+    is_answered = is_answered || !result.clients.has_requests || has_answered(result);
     const std::string missing = describe_unmet_conditions(near, result);
     if (replay.runs == 1) replay.missing = missing;
     if (missing.empty()) ++replay.reached;

@@ -103,7 +103,7 @@ class Search {
   std::vector<Step> operations_of(const Scenario& scenario) const {
     RunOptions options;
     options.list_decisions = true;
-    return run_guarded(scenario, runner_.spec(), options).requests;
+    return run_guarded(scenario, runner_.spec(), options).choices.requests;
   }
 
   void sweep(std::uint64_t most, const CandidateRunner::Make& make) {

@@ -93,7 +93,7 @@ Result<ExitCode> compare_runs(const Sides& sides, const RunFlags& flags, Environ
   const std::optional<Divergence> divergence = find_divergence(chained(0), chained(1));
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
   for (std::size_t i = 0; i < runs.size(); ++i) {
-    warn_if_digest_differs(sides[i].referenced, runs[i].run.result.digest, env);
+    warn_if_digest_differs(sides[i].referenced, runs[i].run.result.trace.digest, env);
   }
   const auto differences = differences_of(sides[0].scenario(), sides[1].scenario());
   const auto metrics = compare_metrics({runs[0].run.record.metrics}, {runs[1].run.record.metrics});

@@ -54,7 +54,8 @@ std::optional<ResumedRun> resume(const ReferencedRun& referenced, int jobs) {
   if (!result.has_crashed() && is_load_code(result.leading_check()->code)) return {};
   RunOptions options;
   options.seed = referenced.seed;
-  const std::uint64_t tries = kContinuedEvents / std::max<std::uint64_t>(result.event_count, 1);
+  const std::uint64_t tries =
+      kContinuedEvents / std::max<std::uint64_t>(result.trace.event_count, 1);
   ContinuationOptions continuations{static_cast<int>(std::clamp<std::uint64_t>(tries, 20, 100)),
                                     jobs, 10};
   if (result.has_crashed()) continuations.tries = 20;  // Each needs its own process.
@@ -117,7 +118,7 @@ Json explain_json(const CounterexampleFile& found,
   const RunResult& result = explanation->run.result;
   json["counterexample"]["run"] = to_json(explanation->run.record);
   json["causes"] = Json::array();
-  for (const sim::TraceEvent& event : result.causes) {
+  for (const sim::TraceEvent& event : result.trace.causes) {
     json["causes"].push_back({{"time_ns", event.time.time_since_epoch().count()},
                               {"event", sim::Trace::text(event, {&result.node_names})}});
   }

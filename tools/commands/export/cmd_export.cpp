@@ -49,7 +49,7 @@ Result<ExitCode> cmd_export(const Invocation& call) {
     return usage_error("CLI006", "--format " + std::string(format->name) +
                                      " exports client operations, and this run has none");
   }
-  warn_if_digest_differs(run, result.digest, env);
+  warn_if_digest_differs(run, result.trace.digest, env);
   const auto write = [&](std::ostream& out) -> Status {
     const auto replay_events = [&](const OnEvent& on_event) {
       retrace(validated, requested, result, on_event, stacks);

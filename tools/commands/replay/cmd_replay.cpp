@@ -30,7 +30,7 @@ struct Comparison {
   std::optional<EventDifference> difference;
   std::string remark;  // optional caveat about the comparison
 
-  bool is_identical() const { return stored_digest == now.result.digest && !difference; }
+  bool is_identical() const { return stored_digest == now.result.trace.digest && !difference; }
 };
 
 Comparison compare_with_stored(const ValidatedScenario& validated, const StoredRun& stored) {
@@ -54,7 +54,7 @@ Comparison compare_with_stored(const ValidatedScenario& validated, const StoredR
   if (stored.sim != sim_version()) {
     comparison.remark = "it was made by sim " + stored.sim + ", and this is " + sim_version();
     // Another version may word the labels of the same events differently.
-    if (stored.digest == comparison.now.result.digest) comparison.difference.reset();
+    if (stored.digest == comparison.now.result.trace.digest) comparison.difference.reset();
   }
   const std::string changed = changed_binaries_text(stored.binaries, validated.scenario);
   if (!changed.empty()) comparison.remark = "changed since the run was saved: " + changed;
@@ -84,11 +84,12 @@ std::string comparison_text(const Style& style, const Comparison& comparison) {
   std::string out;
   if (comparison.is_identical()) {
     out += "  " + style.painted(Tint::good, "identical trace") + "   " +
-           counted(now.event_count, "event") + "   digest " + sim::digest_text(now.digest) + '\n';
+           counted(now.trace.event_count, "event") + "   digest " +
+           sim::digest_text(now.trace.digest) + '\n';
   } else {
     out += "  " + style.painted(Tint::bad, "not the same trace") + "   digest " +
            sim::digest_text(comparison.stored_digest) + " was kept, " +
-           sim::digest_text(now.digest) + " came now\n";
+           sim::digest_text(now.trace.digest) + " came now\n";
     if (comparison.difference) {
       const auto side = [](const std::string& text) { return text.empty() ? "(no event)" : text; };
       out += "  the first event that differs is number " + grouped(comparison.difference->index) +

@@ -129,7 +129,7 @@ Status read_view_options(const Invocation& call, TraceViewOptions& requested, si
 
 // Fails if `requested` refers to a node or event that the run does not have.
 Status check_references(const RunResult& result, const TraceViewOptions& requested) {
-  const std::uint64_t count = result.events.size();
+  const std::uint64_t count = result.trace.events.size();
   const auto is_none = [&](std::uint64_t event) { return event > count; };
   for (const std::string& name : requested.nodes) {
     const auto& names = result.node_names;
@@ -191,7 +191,7 @@ Result<ExitCode> cmd_trace(const Invocation& call) {
   requested.no_wrap = !env.out_is_terminal && terminal().columns == Terminal{}.columns;
   const FinishedRun finished = execute_run(run.scenario, {run.seed, {}, true, false}, stacks);
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
-  warn_if_digest_differs(run, finished.result.digest, env);
+  warn_if_digest_differs(run, finished.result.trace.digest, env);
   ORDEAL_TRY(check_references(finished.result, requested));
   if (requested.format != Format::human) {
     env.out << trace_text(finished.result, requested) << std::flush;

@@ -30,7 +30,7 @@ class TraceFormatter {
   TraceFormatter(const RunResult& result, const TraceViewOptions& requested)
       : result_(result),
         requested_(requested),
-        causality_(result.events, result.node_names.size(),
+        causality_(result.trace.events, result.node_names.size(),
                    [&](const sim::TraceEvent& event) { return is_requested_kind(event.kind); }) {}
 
   std::string text() const {
@@ -46,7 +46,7 @@ class TraceFormatter {
     return requested_.kinds.empty() || has(requested_.kinds, kind);
   }
   bool is_shown(std::uint64_t index) const {
-    const sim::TraceEvent& event = result_.events[index - 1];
+    const sim::TraceEvent& event = result_.trace.events[index - 1];
     if (index < requested_.first || index > requested_.last || !is_requested_kind(event.kind))
       return false;
     if (event.time < requested_.from || event.time > requested_.to) return false;
@@ -66,12 +66,13 @@ class TraceFormatter {
   std::string events_text() const {
     std::string text;
     std::uint64_t shown = 0;
-    for (std::uint64_t index = 1; index <= result_.events.size(); ++index) {
+    for (std::uint64_t index = 1; index <= result_.trace.events.size(); ++index) {
       if (!is_shown(index)) continue;
       text += line(index);
       ++shown;
     }
-    return text + "  " + counted(shown, "event") + " of " + grouped(result_.events.size()) + '\n';
+    return text + "  " + counted(shown, "event") + " of " + grouped(result_.trace.events.size()) +
+           '\n';
   }
 
   // Returns the indices of the events to print as JSON.
@@ -84,7 +85,7 @@ class TraceFormatter {
     }
     std::vector<std::uint64_t> events;
     if (!requested_.history) {
-      events.resize(result_.events.size());
+      events.resize(result_.trace.events.size());
       std::iota(events.begin(), events.end(), 1);
     } else if (causality_.is_counted(*requested_.history)) {
       events = causality_.history(*requested_.history);
@@ -103,7 +104,7 @@ class TraceFormatter {
   }
 
   void add_json_event(std::string& text, std::uint64_t index) const {
-    add_event_line(text, index, result_.events[index - 1], {&result_.node_names, true});
+    add_event_line(text, index, result_.trace.events[index - 1], {&result_.node_names, true});
     if (!requested_.is_causal || !causality_.is_counted(index)) return;
     text.insert(text.size() - 1, ",\"lamport\":" + std::to_string(causality_.lamport(index)) +
                                      ",\"clock\":" + clock_text(causality_.clock(index)));
@@ -125,8 +126,7 @@ class TraceFormatter {
       checkers::add_json_text(head, name);
     }
     head += "],";
-    if (requested_.between)
-      head += std::string("\"relation\":\"") + relation_between() + "\",";
+    if (requested_.between) head += std::string("\"relation\":\"") + relation_between() + "\",";
     return head + "\"events\":[\n" + events + "]}\n";
   }
 
@@ -136,7 +136,8 @@ class TraceFormatter {
     std::string text = std::to_string(index);
     text = std::string(7 - std::min<std::size_t>(text.size(), 7), ' ') + text + "  ";
     if (requested_.is_causal) text += padded(clocks(index), clock_columns());
-    const std::string event = sim::Trace::text(result_.events[index - 1], {&result_.node_names});
+    const std::string event =
+        sim::Trace::text(result_.trace.events[index - 1], {&result_.node_names});
     return requested_.no_wrap ? text + event + '\n' : list_item_line(text, event);
   }
 
@@ -165,7 +166,7 @@ class TraceFormatter {
       if (!error_message.empty()) return text + error_message;
     }
     const auto number = [](std::uint64_t index) { return std::to_string(index); };
-    const std::uint32_t process = result_.events[first - 1].node.value;
+    const std::uint32_t process = result_.trace.events[first - 1].node.value;
     const std::string& name = result_.node_names[process];
     const std::string knows = number(second) + " knows of " +
                               counted(causality_.clock(second)[process], "event") + " of " + name +
@@ -187,10 +188,10 @@ class TraceFormatter {
     const std::vector<std::uint64_t> causal_path = causality_.causal_path(first, second);
     for (std::size_t i = 0; i < causal_path.size(); ++i) {
       const bool is_sent_on =
-          i + 1 < causal_path.size() &&
-          result_.events[causal_path[i] - 1].node != result_.events[causal_path[i + 1] - 1].node;
-      const bool has_arrived = i > 0 && result_.events[causal_path[i] - 1].node !=
-                                            result_.events[causal_path[i - 1] - 1].node;
+          i + 1 < causal_path.size() && result_.trace.events[causal_path[i] - 1].node !=
+                                            result_.trace.events[causal_path[i + 1] - 1].node;
+      const bool has_arrived = i > 0 && result_.trace.events[causal_path[i] - 1].node !=
+                                            result_.trace.events[causal_path[i - 1] - 1].node;
       const bool is_end = i == 0 || i + 1 == causal_path.size();
       if (is_end || is_sent_on || has_arrived) text += line(causal_path[i]);
     }

@@ -37,7 +37,7 @@ Json checks_so_far(const RunResult& result) {
     checks.push_back(
         {{"name", check.name}, {"kind", "history"}, {"violation", is_violated ? check.title : ""}});
   }
-  for (const protocols::Property& property : result.properties) {
+  for (const protocols::Property& property : result.protocol.properties) {
     if (property.kind == protocols::PropertyKind::eventually) continue;
     checks.push_back(
         {{"name", property.name},

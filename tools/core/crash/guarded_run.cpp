@@ -183,7 +183,7 @@ class NodeLogs {
     add(output_.take());
     for (auto& [node, text] : logs_) {
       const std::string name = node == sim::kNoNode ? "world" : result.node_names[node.value];
-      result.logs.push_back({name, std::move(text)});
+      result.protocol.logs.push_back({name, std::move(text)});
     }
   }
   void end_slices() { add(output_.take()); }
@@ -301,7 +301,7 @@ RunResult run_guarded(const Scenario& scenario, const protocols::ProtocolSpec& s
   };
   RunResult result = with_stack(run_until_crash(scenario, spec, options, is_safe, find_crash));
   if (result.failure && result.failure->crash_slice != 0)
-    probe.add_last_decisions(result.decisions);
+    probe.add_last_decisions(result.choices.decisions);
   return result;
 }
 

@@ -240,8 +240,8 @@ std::string crash_output_text(const RunResult& result) {
     });
     return listing("The sanitizer's report:", lines, kSanitizerLinesMax, 1);
   }
-  const auto log = std::ranges::find(result.logs, failure.node, &protocols::NodeLog::node);
-  const std::string& text = log != result.logs.end() ? log->text : failure.output;
+  const auto log = std::ranges::find(result.protocol.logs, failure.node, &protocols::NodeLog::node);
+  const std::string& text = log != result.protocol.logs.end() ? log->text : failure.output;
   return listing("Last output of " + failure.node + ':', lines_of(text), 0, kOutputLinesMax);
 }
 
@@ -355,7 +355,7 @@ std::string run_report(const RunReportInput& input) {
   const std::string certificates = certificates_text(input.result);
   out += input.record.verdict == RunVerdict::pass ? certificates : part(certificates);
   const std::size_t lines_max = input.scenario.traits().diagnostic_lines_max;
-  out += part(protocol_diagnostics_text(input.result.findings, lines_max));
+  out += part(protocol_diagnostics_text(input.result.protocol.findings, lines_max));
   const std::string warnings = warnings_text(input.style, input.record);
   const bool is_short = input.record.verdict == RunVerdict::pass;
   out += is_short ? warnings : part(warnings);

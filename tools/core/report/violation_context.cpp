@@ -203,15 +203,15 @@ std::string faults_text(const Style& style, const RunResult& result, const Windo
 
 std::string roles_text(const RunResult& result, const CheckResult& check, const Window& window,
                        std::size_t lines_max) {
-  if (result.roles.empty()) return {};
-  std::vector<std::size_t> relevant = relevant_roles(result.roles, window);
+  if (result.cluster.roles.empty()) return {};
+  std::vector<std::size_t> relevant = relevant_roles(result.cluster.roles, window);
   if (relevant.size() > lines_max) {
     relevant.erase(relevant.begin(), relevant.end() - static_cast<std::ptrdiff_t>(lines_max));
   }
   std::string out;
   for (const std::size_t i : relevant) {
-    const RoleChange& change = result.roles[i];
-    out += time_cell(change.time) + role_description(change, result.role_number) + '\n';
+    const RoleChange& change = result.cluster.roles[i];
+    out += time_cell(change.time) + role_description(change, result.cluster.role_number) + '\n';
   }
   if (check.report && check.report->culprit) {
     const checkers::Operation& culprit = result.history.operation(*check.report->culprit);
@@ -233,10 +233,10 @@ std::string event_summary_text(const Style& style, const RunResult& result, cons
     lines.emplace_back(at(operation.invoked_ns),
                        operation_description(style, result.history, operation));
   }
-  const std::string role = rarest_role(result.roles);
-  for (const RoleChange& change : result.roles) {
+  const std::string role = rarest_role(result.cluster.roles);
+  for (const RoleChange& change : result.cluster.roles) {
     if (sim::unqualified(change.role) == sim::unqualified(role))
-      lines.emplace_back(change.time, role_description(change, result.role_number));
+      lines.emplace_back(change.time, role_description(change, result.cluster.role_number));
   }
   std::erase_if(lines, [&](const auto& line) { return line.first > window.end; });
   std::ranges::stable_sort(lines, {}, &std::pair<sim::Time, std::string>::first);
@@ -268,8 +268,8 @@ std::string protocol_diagnostics_text(const std::vector<protocols::Diagnostic>& 
 }
 
 std::string causes_text(const RunResult& result) {
-  std::string out = result.causes.empty() ? "" : "  What led to it:\n";
-  for (auto event = result.causes.rbegin(); event != result.causes.rend(); ++event) {
+  std::string out = result.trace.causes.empty() ? "" : "  What led to it:\n";
+  for (auto event = result.trace.causes.rbegin(); event != result.trace.causes.rend(); ++event) {
     out += hanging("    ", sim::Trace::text(*event, {&result.node_names}));
   }
   return out;

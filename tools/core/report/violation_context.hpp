@@ -63,7 +63,7 @@ std::string protocol_diagnostics_text(const std::vector<protocols::Diagnostic>& 
                                       std::size_t lines_max);
 
 /// Returns the section "What led to it:", which shows the event that violated a property, preceded
-/// by its causes. Returns an empty string if `RunResult::causes` is empty.
+/// by its causes. Returns an empty string if `TraceResult::causes` is empty.
 std::string causes_text(const RunResult& result);
 
 }  // namespace ordeal::tools

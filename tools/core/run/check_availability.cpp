@@ -63,7 +63,7 @@ class RunWindow {
  public:
   explicit RunWindow(const RunResult& run) : run_(run) {
     part_.node_names = run.node_names;
-    part_.leader_condition = run.leader_condition;
+    part_.cluster.leader_condition = run.cluster.leader_condition;
   }
 
   // Returns a result with only the faults and roles that matter from `begin` until before `end`.
@@ -80,17 +80,19 @@ class RunWindow {
         part_.faults.push_back(fault);
       }
     }
-    for (; roles_seen_ < run_.roles.size() && run_.roles[roles_seen_].time < end; ++roles_seen_) {
-      part_.roles.push_back(run_.roles[roles_seen_]);
+    for (; roles_seen_ < run_.cluster.roles.size() && run_.cluster.roles[roles_seen_].time < end;
+         ++roles_seen_) {
+      part_.cluster.roles.push_back(run_.cluster.roles[roles_seen_]);
     }
     // Keep only the last change of each node or component up to `begin`.
     std::set<std::string> holders;
     const auto is_superseded = [&](const RoleChange& change) {
       return change.time <= begin && !holders.insert(change.holder()).second;
     };
-    part_.roles.erase(
-        part_.roles.begin(),
-        std::remove_if(part_.roles.rbegin(), part_.roles.rend(), is_superseded).base());
+    part_.cluster.roles.erase(
+        part_.cluster.roles.begin(),
+        std::remove_if(part_.cluster.roles.rbegin(), part_.cluster.roles.rend(), is_superseded)
+            .base());
     return part_;
   }
 
@@ -117,7 +119,7 @@ std::vector<sim::Time> recovery_times(const RunResult& result) {
   for (const sim::FaultRecord& fault : result.faults) {
     if (fault.ended) times.push_back(*fault.ended);
   }
-  for (const RoleChange& change : result.roles) times.push_back(change.time);
+  for (const RoleChange& change : result.cluster.roles) times.push_back(change.time);
   std::ranges::sort(times);
   return times;
 }
@@ -138,7 +140,7 @@ std::optional<LivenessViolation> find_liveness_violation(const std::vector<Outag
       const RunResult& part = window.move_to(begin, begin + within);
       std::vector<sim::NodeId> healthy =
           healthy_nodes(part.faults, machines, begin, begin + within);
-      if (!are_enough(healthy, result.nodes_needed)) continue;
+      if (!are_enough(healthy, result.cluster.nodes_needed)) continue;
       if (gray_failure_of_leader(part, begin, begin + within) != nullptr) continue;
       return {{{begin, outage.ended}, std::move(healthy)}};
     }
@@ -153,14 +155,14 @@ std::optional<LivenessViolation> find_liveness_violation(const std::vector<Outag
 std::vector<ClientWait> waits_split_at_final_reads(const RunResult& result) {
   sim::Time final_reads = sim::kEndOfTime;
   sim::Time workload_ended{};
-  for (const ClientWait& wait : result.waits) {
-    if (wait.began >= result.recovery.workload_end) {
+  for (const ClientWait& wait : result.clients.waits) {
+    if (wait.began >= result.clients.recovery.workload_end) {
       final_reads = std::min(final_reads, wait.began);
     } else {
       workload_ended = std::max(workload_ended, wait.ended);
     }
   }
-  std::vector<ClientWait> waits = result.waits;
+  std::vector<ClientWait> waits = result.clients.waits;
   if (final_reads != sim::kEndOfTime && workload_ended < final_reads) {
     waits.push_back({final_reads, final_reads, true});
   }
@@ -173,7 +175,7 @@ void check_liveness(const Scenario& scenario, sim::Duration within, const RunRes
   const sim::Time end = sim::Time{} + result.simulated;
   const Availability found = availability_of(waits_split_at_final_reads(result), end, within);
   std::vector<std::string> requirements;
-  for (const NodesNeeded& group : result.nodes_needed) {
+  for (const NodesNeeded& group : result.cluster.nodes_needed) {
     requirements.push_back(
         std::to_string(group.count) + " of " +
         counted(group.nodes.size(), group.kind + (group.kind.empty() ? "node" : " node")));
@@ -208,7 +210,7 @@ void check_liveness(const Scenario& scenario, sim::Duration within, const RunRes
 }  // namespace
 
 CheckResult check_progress(const Check& check, const RunResult& result) {
-  const RecoveryService& service = result.recovery;
+  const RecoveryService& service = result.clients.recovery;
   CheckResult outcome;
   outcome.check = check;
   outcome.name = check.name;
@@ -236,17 +238,17 @@ CheckResult check_availability(const Scenario& scenario, const Check& check,
   CheckResult outcome;
   outcome.check = check;
   outcome.name = "available";
-  if (result.waits.empty()) {
+  if (result.clients.waits.empty()) {
     outcome.verdict = RunVerdict::inconclusive;
     outcome.code = kNoEvidenceCode;
     outcome.title = "no client sent a request, so availability is unknown";
     return outcome;
   }
   const sim::Time end = sim::Time{} + std::min(scenario.run_time, result.simulated);
-  const Availability found = availability_of(result.waits, end, check.outage_at_most);
+  const Availability found = availability_of(result.clients.waits, end, check.outage_at_most);
   outcome.outage = found.longest();
-  outcome.evidence =
-      static_cast<std::uint64_t>(std::ranges::count_if(result.waits, &ClientWait::is_served));
+  outcome.evidence = static_cast<std::uint64_t>(
+      std::ranges::count_if(result.clients.waits, &ClientWait::is_served));
   // The share applies to all of time.run, so it is unknown if the run ended earlier.
   Check applicable = check;
   if (result.simulated < scenario.run_time) applicable.at_least_percent = 0;

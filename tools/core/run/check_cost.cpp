@@ -22,7 +22,7 @@ class CostMeter {
   CostMeter(CostMeasure measure, const Scenario& scenario, const RunResult& result)
       : result_(result), counts_bytes_(measure == CostMeasure::bytes) {
     if (measure == CostMeasure::latency) {
-      latencies_ = request_latencies(result.request_log.requests, scenario.clients.timeout);
+      latencies_ = request_latencies(result.clients.request_log.requests, scenario.clients.timeout);
     } else if (measure == CostMeasure::stable_latency) {
       latencies_ = stable_latencies(result.history);
     }
@@ -30,7 +30,7 @@ class CostMeter {
 
   // Returns true if the run has a sample from which to compute the figures.
   bool has_samples() const {
-    return result_.operations_ok > 0 && (!latencies_ || !latencies_->empty());
+    return result_.clients.operations_ok > 0 && (!latencies_ || !latencies_->empty());
   }
 
   // REQUIRES: has_samples(), as does figure_text().
@@ -52,12 +52,13 @@ class CostMeter {
   // Returns e.g. "servers exchanged 90 messages for 9 successful operations: gossip 60, ack 30".
   std::string traffic_text() const {
     std::vector<std::pair<std::int64_t, std::string>> types;
-    for (const auto& [type, volume] : result_.traffic) types.emplace_back(amount(volume), type);
+    for (const auto& [type, volume] : result_.cluster.traffic)
+      types.emplace_back(amount(volume), type);
     std::ranges::stable_sort(types, std::greater(), [](const auto& type) { return type.first; });
     std::string text =
         "servers exchanged " +
         counted(static_cast<std::uint64_t>(total()), counts_bytes_ ? "byte" : "message") + " for " +
-        counted(result_.operations_ok, "successful operation");
+        counted(result_.clients.operations_ok, "successful operation");
     for (std::size_t i = 0; i < std::min(types.size(), kMessageTypesShown); ++i) {
       text += (i == 0 ? ": " : ", ") + types[i].second + ' ' + volume_text(types[i].first);
     }
@@ -72,13 +73,13 @@ class CostMeter {
 
   std::int64_t total() const {
     std::int64_t sum = 0;
-    for (const auto& [type, volume] : result_.traffic) sum += amount(volume);
+    for (const auto& [type, volume] : result_.cluster.traffic) sum += amount(volume);
     return sum;
   }
 
   // Rounds up, so that a figure above its limit is never printed as equal to it.
   std::int64_t hundredths_per_operation() const {
-    const auto operations = static_cast<std::int64_t>(result_.operations_ok);
+    const auto operations = static_cast<std::int64_t>(result_.clients.operations_ok);
     return (total() * 100 + operations - 1) / operations;
   }
 
@@ -116,7 +117,7 @@ CheckResult check_cost(const Scenario& scenario, const Check& check, const RunRe
   const CostFigure& figure = cost_figure_of(check);
   const CostMeter meter(figure.measure, scenario, result);
   if (!meter.has_samples()) {
-    const std::string reason = result.operations_ok == 0
+    const std::string reason = result.clients.operations_ok == 0
                                    ? "no operation succeeded"
                                    : "no read succeeded after an element was added";
     return result_of_limit(check, kCostCode,

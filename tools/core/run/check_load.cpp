@@ -24,7 +24,7 @@ class LoadMeter {
         check_(check),
         limit_(check.load),
         result_(result),
-        requests_(result.request_log.select(limit_.function, limit_.accepts_degraded)),
+        requests_(result.clients.request_log.select(limit_.function, limit_.accepts_degraded)),
         from_(limit_.from.value_or(sim::Duration())),
         to_(std::min(limit_.to.value_or(scenario.run_time), scenario.run_time)),
         deadline_(limit_.deadline.value_or(scenario.clients.timeout)) {}
@@ -159,7 +159,7 @@ Measurement LoadMeter::amplification() const {
   const std::uint64_t started = counts.all() - counts.never_started;
   if (started == 0) return without_requests();
   const std::uint64_t messages =
-      result_.message_counts[static_cast<std::size_t>(&check_ - scenario_.checks.data())];
+      result_.cluster.message_counts[static_cast<std::size_t>(&check_ - scenario_.checks.data())];
   const auto figure = static_cast<std::int64_t>((messages * 100 + started - 1) / started);
   const std::string text = hundredths_text(figure), limit = sim::factor_text(check_.at_most);
   if (figure <= check_.at_most) {

@@ -77,7 +77,7 @@ bool needs_end_of_run(const Check& check, const checkers::Report& report) {
 // scenario chooses its last reads itself.
 bool lacks_final_state(const Scenario& scenario, const RunResult& result) {
   if (scenario.workload.final_reads == FinalReads::none) return result.failure.has_value();
-  return !result.recovery.has_final_reads || !result.had_time_to_converge;
+  return !result.clients.recovery.has_final_reads || !result.protocol.had_time_to_converge;
 }
 
 // Returns an inconclusive result that says why the final state is unknown.
@@ -93,8 +93,8 @@ CheckResult unknown_final_state(const Check& check, const Scenario& scenario,
     outcome.title += "the run was cut short";
     return outcome;
   }
-  outcome.title += result.recovery.has_final_reads ? "the cluster had no time to converge"
-                                                   : "the final reads did not succeed";
+  outcome.title += result.clients.recovery.has_final_reads ? "the cluster had no time to converge"
+                                                           : "the final reads did not succeed";
   outcome.title +=
       " within time.recover (" + sim::duration_text(longest_recovery(scenario)) + "); increase it";
   return outcome;
@@ -120,8 +120,8 @@ std::optional<CheckResult> without_final_state(const Check& check, const checker
   const CheckResult unknown = unknown_final_state(check, scenario, result);
   if (finds_only_missing_updates(report)) return unknown;
   const bool is_valid_so_far = report.verdict == checkers::Verdict::valid && !result.failure;
-  if (!is_valid_so_far || result.recovery.has_final_reads) return std::nullopt;
-  if (result.recovery.final_readers > 0) return unknown;
+  if (!is_valid_so_far || result.clients.recovery.has_final_reads) return std::nullopt;
+  if (result.clients.recovery.final_readers > 0) return unknown;
   // Without a recovery phase, the last reads of the workload are all that the scenario asks for.
   result.warnings.push_back({unknown.code, unknown.title});
   return std::nullopt;
@@ -171,7 +171,7 @@ bool check_refusals(checkers::HistoryChecker& history_checker, const checkers::C
 void note_weak_evidence(const checkers::Report& report, CheckResult& outcome, RunResult& result) {
   const bool lacks_reason = outcome.verdict == RunVerdict::inconclusive && outcome.title.empty();
   // If no operation succeeded, require_evidence() reports that once for the whole run.
-  if (result.operations_ok == 0) {
+  if (result.clients.operations_ok == 0) {
     if (lacks_reason) outcome.verdict = RunVerdict::pass;
     return;
   }
@@ -193,11 +193,11 @@ CheckResult run_checker(const Check& check, const Scenario& scenario, RunResult&
   sim::require(row != nullptr, "a scenario's checkers must be registered");
   checkers::HistoryChecker history_checker(result.history,
                                            check_options_of(check, scenario.workload));
-  checkers::Report report =
-      result.streamed_report ? *result.streamed_report : history_checker.check(*row);
+  checkers::Report report = result.clients.streamed_report ? *result.clients.streamed_report
+                                                           : history_checker.check(*row);
   // The refusals may be the only observations, without which the verdict is unknown.
-  const bool is_unrefuted =
-      !result.streamed_report && report.verdict != checkers::Verdict::invalid && !report.exhausted;
+  const bool is_unrefuted = !result.clients.streamed_report &&
+                            report.verdict != checkers::Verdict::invalid && !report.exhausted;
   const auto refusals =
       is_unrefuted ? with_refusals_as_evidence(scenario, check, result.history) : std::nullopt;
   std::optional<checkers::HistoryChecker> refusal_checker;
@@ -206,7 +206,7 @@ CheckResult run_checker(const Check& check, const Scenario& scenario, RunResult&
     if (!check_refusals(*refusal_checker, *row, report, result)) refusal_checker.reset();
   }
   if (auto unknown = without_final_state(check, report, scenario, result)) return *unknown;
-  outcome.evidence = result.operations_ok;
+  outcome.evidence = result.clients.operations_ok;
   outcome.verdict = run_verdict(report.verdict);
   outcome.code = report.code;
   outcome.title = title_of(report);
@@ -254,7 +254,7 @@ CheckResult check_property(const Check& check, const protocols::Property& proper
 
 // Adds a result for each property that `check` selects.
 void check_properties(const Check& check, bool ended_early, RunResult& result) {
-  for (const protocols::Property& property : result.properties) {
+  for (const protocols::Property& property : result.protocol.properties) {
     if (selects_property(check, property))
       result.checks.push_back(check_property(check, property, ended_early));
   }
@@ -267,16 +267,16 @@ CheckResult check_limit(const Scenario& scenario, const Check& check, const RunR
       (check.kind == Check::Kind::cost ? check_cost : check_load)(scenario, check, result);
   // These checks are inconclusive if they have no sample.
   if (outcome.verdict != RunVerdict::inconclusive)
-    outcome.evidence = result.request_log.requests.size();
+    outcome.evidence = result.clients.request_log.requests.size();
   return outcome;
 }
 
 // Records that the run discarded its history or was ended early.
 void note_long_run(RunResult& result) {
-  if (result.streamed_report) {
+  if (result.clients.streamed_report) {
     result.warnings.push_back(
         {std::string(kNoHistoryCode),
-         "the history of " + counted(result.operations, "operation") +
+         "the history of " + counted(result.clients.operations, "operation") +
              " was checked during the run and not kept; `sim export` regenerates it"});
   }
   if (!result.ended_by.empty()) {
@@ -307,7 +307,7 @@ void check_run(const Scenario& scenario, RunResult& result) {
         result.checks.push_back(check_limit(scenario, check, result));
         break;
       case Check::Kind::cost_report:
-        if (!result.failure) result.findings.push_back(cost_report(scenario, result));
+        if (!result.failure) result.protocol.findings.push_back(cost_report(scenario, result));
         break;
       case Check::Kind::properties:
       case Check::Kind::property:
@@ -331,7 +331,8 @@ void check_run(const Scenario& scenario, RunResult& result) {
 }
 
 void classify_histories(const Scenario& scenario, RunResult& result) {
-  if (result.streamed_report) return;  // a part of a history says nothing about other models
+  if (result.clients.streamed_report)
+    return;  // a part of a history says nothing about other models
   for (CheckResult& check : result.checks) {
     const bool is_violated = check.report && check.verdict == RunVerdict::violation;
     if (!check.report || (!is_violated && !check.check.classify)) continue;

@@ -3,23 +3,23 @@
 namespace ordeal::tools {
 
 void collect_workload(WorkloadDriver& workload, RunResult& result) {
-  result.operations = workload.operation_count();
-  result.operations_ok = workload.ok_count();
-  result.has_requests = workload.has_requests();
-  result.recovery = workload.recovery();
-  result.waits = workload.waits();
-  result.requests = workload.requests();
-  result.request_log = workload.take_request_log();
+  result.clients.operations = workload.operation_count();
+  result.clients.operations_ok = workload.ok_count();
+  result.clients.has_requests = workload.has_requests();
+  result.clients.recovery = workload.recovery();
+  result.clients.waits = workload.waits();
+  result.choices.requests = workload.requests();
+  result.clients.request_log = workload.take_request_log();
   result.history = workload.take_history();
 }
 
 void collect_properties(protocols::Properties& properties, bool had_time_to_converge,
                         RunResult& result) {
-  result.had_time_to_converge = had_time_to_converge;
-  result.properties = properties.all();
-  result.findings = properties.diagnostics();
+  result.protocol.had_time_to_converge = had_time_to_converge;
+  result.protocol.properties = properties.all();
+  result.protocol.findings = properties.diagnostics();
   result.determinism = properties.determinism();
-  result.logs = properties.logs();
+  result.protocol.logs = properties.logs();
   result.warnings = properties.warnings();
 }
 

@@ -17,9 +17,9 @@ bool has_nothing_succeeded(const Scenario& scenario, const RunResult& result) {
     return step.kind == StepKind::perform || step.kind == StepKind::begin;
   });
   const bool expects_requests =
-      result.has_requests || has_request_step || !scenario.workload.is_script_only();
+      result.clients.has_requests || has_request_step || !scenario.workload.is_script_only();
   return scenario.clients.count > 0 && expects_requests &&
-         result.operations_ok + result.operations_as_scripted == 0;
+         result.clients.operations_ok + result.clients.operations_as_scripted == 0;
 }
 
 std::string nothing_succeeded_text(std::uint64_t operations) {
@@ -52,7 +52,7 @@ void require_evaluated_checks(const Scenario& scenario, RunResult& result) {
 }
 
 void require_final_reads(RunResult& result) {
-  const RecoveryService& service = result.recovery;
+  const RecoveryService& service = result.clients.recovery;
   const auto explains_it = [](const CheckResult& check) {
     return check.code == kNoFinalStateCode || check.check.kind == Check::Kind::progress;
   };
@@ -68,7 +68,8 @@ void require_final_reads(RunResult& result) {
 
 // The loss of messages may end with the final reads, which alone say nothing about a lossy network.
 void require_service_under_loss(const Scenario& scenario, RunResult& result) {
-  if (!result.recovery.has_loss_ended_unserved || scenario.workload.is_script_only()) return;
+  if (!result.clients.recovery.has_loss_ended_unserved || scenario.workload.is_script_only())
+    return;
   add_inconclusive_reason(kNoEvidenceCode,
                           "no operation succeeded while messages were lost; lower network.loss",
                           result);
@@ -92,7 +93,7 @@ bool was_any_affected(const std::vector<sim::NodeId>& nodes, const RunResult& re
 // Reports the kinds of machine that random faults cannot reach. It matters most for the main kind,
 // which is the first.
 void report_spared_nodes(const Scenario& scenario, RunResult& result) {
-  std::vector<NodesNeeded> kinds = result.nodes_needed;
+  std::vector<NodesNeeded> kinds = result.cluster.nodes_needed;
   std::erase_if(kinds, [&](const NodesNeeded& kind) {
     return std::ranges::count(scenario.groups, kind.kind, &ProtocolGroup::kind) == 0;
   });
@@ -109,7 +110,8 @@ void report_spared_nodes(const Scenario& scenario, RunResult& result) {
       return spares(generator, kind.nodes.size());
     };
     if (!std::ranges::all_of(scenario.random_faults, is_spared)) continue;
-    if (kind.kind == result.nodes_needed.front().kind && !was_any_affected(kind.nodes, result))
+    if (kind.kind == result.cluster.nodes_needed.front().kind &&
+        !was_any_affected(kind.nodes, result))
       return add_inconclusive_reason(kNoFaultCode, explanation({kind.kind}), result);
     spared.push_back(kind.kind);
   }
@@ -141,8 +143,8 @@ void add_inconclusive_reason(const std::string& code, std::string title, RunResu
 
 void require_evidence(const Scenario& scenario, RunResult& result) {
   if (has_nothing_succeeded(scenario, result)) {
-    return add_inconclusive_reason(kNoEvidenceCode, nothing_succeeded_text(result.operations),
-                                   result);
+    return add_inconclusive_reason(kNoEvidenceCode,
+                                   nothing_succeeded_text(result.clients.operations), result);
   }
   const bool has_failed = result.failure || std::ranges::count(result.checks, RunVerdict::violation,
                                                                &CheckResult::verdict) != 0;

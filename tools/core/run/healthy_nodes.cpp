@@ -46,7 +46,7 @@ bool affects_node(const sim::FaultRecord& fault, sim::NodeId node, std::size_t m
 bool has_role_between(const RunResult& result, const std::string& node,
                       const std::vector<std::string>& roles, sim::Time begin, sim::Time end) {
   std::set<std::string> holders;
-  for (const RoleChange& change : result.roles) {
+  for (const RoleChange& change : result.cluster.roles) {
     if (change.node != node) continue;
     if (change.time >= end || (!holders.empty() && change.time > begin)) break;
     const auto matches = [&](const auto& role) { return sim::matches_name(role, change.role); };
@@ -94,16 +94,16 @@ const sim::FaultRecord* gray_failure_of_leader(const RunResult& result, sim::Tim
                                                sim::Time end) {
   const std::size_t machines = result.node_names.size();
   for (const sim::FaultRecord& fault : result.faults) {
-    const bool is_flapping = !result.leader_condition.tolerates_flapping && fault.ended &&
+    const bool is_flapping = !result.cluster.leader_condition.tolerates_flapping && fault.ended &&
                              begin < *fault.ended && *fault.ended < end;
     const sim::Time from = std::max(begin, fault.began);
     const sim::Time until = is_flapping ? end : std::min(end, fault.ended.value_or(end));
-    if (from >= until || !(is_flapping || is_gray_failure(fault, result.leader_condition)))
+    if (from >= until || !(is_flapping || is_gray_failure(fault, result.cluster.leader_condition)))
       continue;
     for (std::size_t node = 0; node < machines; ++node) {
       if (affects_node(fault, id_of(node), machines) &&
-          has_role_between(result, result.node_names[node], result.leader_condition.roles, from,
-                           until)) {
+          has_role_between(result, result.node_names[node], result.cluster.leader_condition.roles,
+                           from, until)) {
         return &fault;
       }
     }

@@ -66,7 +66,7 @@ protocols::Diagnostic load_timeline(const Scenario& scenario, const Check& check
 void add_request_metrics(const Scenario& scenario, const RunResult& result,
                          std::vector<Metric>& metrics) {
   const sim::Duration span = std::min(scenario.run_time, result.simulated);
-  const auto requests = arrived_between(result.request_log.requests, {}, span);
+  const auto requests = arrived_between(result.clients.request_log.requests, {}, span);
   if (requests.empty()) return;
   const RequestCounts counts = count_requests(requests, goodput_deadline(scenario));
   metrics.push_back(
@@ -107,10 +107,11 @@ bool is_load_check(const Check& check, LoadLimit::Figure figure) {
 
 void explain_load(const Scenario& scenario, RunResult& result) {
   const std::optional<Arrivals>& arrivals = scenario.workload.arrivals;
-  if (arrivals && !arrivals->concurrency && result.request_log.delayed != 0) {
+  if (arrivals && !arrivals->concurrency && result.clients.request_log.delayed != 0) {
     result.warnings.push_back(
         {"SLO010",
-         counted(result.request_log.delayed, "request") + " waited at the default limit of " +
+         counted(result.clients.request_log.delayed, "request") +
+             " waited at the default limit of " +
              counted(concurrency_of(scenario), "outstanding operation") +
              ", so the servers saw less load than was offered; raise or confirm the limit with "
              "workload.arrivals.concurrency"});
@@ -123,8 +124,9 @@ void explain_load(const Scenario& scenario, RunResult& result) {
     }
     if (check.check.kind != Check::Kind::load || check.verdict != RunVerdict::violation) continue;
     if (std::exchange(has_timeline, true)) continue;
-    result.findings.insert(result.findings.begin(),
-                           load_timeline(scenario, check.check, result.request_log));
+    result.protocol.findings.insert(
+        result.protocol.findings.begin(),
+        load_timeline(scenario, check.check, result.clients.request_log));
   }
 }
 

@@ -18,7 +18,7 @@ const sim::FaultRecord* find_record(const RunResult& result, const std::string& 
 std::map<std::string, RoleChange> roles_at(const RunResult& result,
                                            const sim::FaultRecord& record) {
   std::map<std::string, RoleChange> roles;
-  for (const RoleChange& change : result.roles) {
+  for (const RoleChange& change : result.cluster.roles) {
     if (change.event < record.began_event) roles[change.holder()] = change;
   }
   return roles;
@@ -56,7 +56,7 @@ std::string describe_unmet(const FailureCondition& condition, const RunResult& r
     case FailureCondition::Kind::fault:
       return describe_unmet_fault(condition, result);
     case FailureCondition::Kind::failpoint:
-      return std::ranges::any_of(result.failpoints,
+      return std::ranges::any_of(result.cluster.failpoints,
                                  [&](const std::string& reached) {
                                    return sim::matches_name(condition.name, reached);
                                  })
@@ -64,8 +64,8 @@ std::string describe_unmet(const FailureCondition& condition, const RunResult& r
                  : "no node reached the failpoint " + condition.name;
     case FailureCondition::Kind::property: {
       const auto found =
-          std::ranges::find(result.properties, condition.name, &protocols::Property::name);
-      const bool was_checked = found != result.properties.end() && found->checks > 0;
+          std::ranges::find(result.protocol.properties, condition.name, &protocols::Property::name);
+      const bool was_checked = found != result.protocol.properties.end() && found->checks > 0;
       return was_checked ? "" : condition.name + " was never satisfied or exercised";
     }
   }

@@ -110,22 +110,22 @@ class OngoingRun::Run {
     process_new_events();
     RunResult result;
     result.seed = options_.seed;
-    result.digest = world_.trace().digest();
-    result.prefix_digest = prefix_digest_.value_or(result.digest);
-    result.event_count = world_.trace().count();
+    result.trace.digest = world_.trace().digest();
+    result.trace.prefix_digest = prefix_digest_.value_or(result.trace.digest);
+    result.trace.event_count = world_.trace().count();
     result.simulated = world_.now().time_since_epoch();
     result.ended_by = ended_by_;
     if (workload_) add_workload(result);
-    if (script_) result.operations_as_scripted = script_->stated_count();
+    if (script_) result.clients.operations_as_scripted = script_->stated_count();
     faults_->update_effects();
     result.faults = faults_->records();
     result.fault_effects = fault_effects(scenario_, *faults_, generators_->skipped(), world_.now());
-    result.roles = std::move(roles_);
-    result.traffic = std::move(traffic_);
-    result.failpoints.insert(world_.failpoints().begin(), world_.failpoints().end());
-    result.role_number = role_number_;
-    result.nodes_needed = nodes_needed_;
-    result.leader_condition = leader_condition_;
+    result.cluster.roles = std::move(roles_);
+    result.cluster.traffic = std::move(traffic_);
+    result.cluster.failpoints.insert(world_.failpoints().begin(), world_.failpoints().end());
+    result.cluster.role_number = role_number_;
+    result.cluster.nodes_needed = nodes_needed_;
+    result.cluster.leader_condition = leader_condition_;
     check_final_state();
     if (properties_) collect_properties(*properties_, *had_time_to_converge_, result);
     result.failure = world_.failure();
@@ -133,18 +133,18 @@ class OngoingRun::Run {
     result.node_names = node_names_;
     warn_of_unhandled(world_, result);
     warn_of_damage(world_, result);
-    result.events = std::move(events_);
-    result.decisions = world_.decisions().records();
-    result.plan = std::move(plan_);
-    result.unused_overrides = world_.decisions().unused();
-    result.bad_overrides = world_.decisions().bad();
+    result.trace.events = std::move(events_);
+    result.choices.decisions = world_.decisions().records();
+    result.choices.plan = std::move(plan_);
+    result.choices.unused_overrides = world_.decisions().unused();
+    result.choices.bad_overrides = world_.decisions().bad();
     return result;
   }
 
   void add_workload(RunResult& result) {
     const bool is_discarded = workload_->history().discards_operations();
     collect_workload(*workload_, result);
-    result.message_counts = message_counts_;
+    result.cluster.message_counts = message_counts_;
     if (is_discarded) streamed_->finish(result);
   }
 

@@ -68,9 +68,9 @@ struct RunOptions {
   std::uint64_t seed = 1;
   sim::Overrides overrides;                   ///< take precedence over the scenario's overrides
   std::span<const std::uint8_t> input_bytes;  ///< see sim::Decisions::use_input_bytes()
-  bool keep_events = false;                   ///< fill RunResult::events
+  bool keep_events = false;                   ///< fill TraceResult::events
   OnEvent on_event;                           ///< called for every event during the run
-  bool list_decisions = false;                ///< fill RunResult::decisions, plan and requests
+  bool list_decisions = false;                ///< fill ChoiceResult::decisions, plan and requests
   /// A long run discards its history after this many operations, if a streaming check can replace
   /// it (see streamed_check.hpp) and none of the three outputs above is requested.
   std::uint64_t history_max = 250'000;
@@ -138,56 +138,79 @@ struct MessageVolume {
 };
 using Traffic = std::map<std::string, MessageVolume, std::less<>>;
 
-/// Everything recorded during a run, with the check results and the verdict.
-struct RunResult {
-  std::uint64_t seed = 0;
-  RunVerdict verdict = RunVerdict::pass;
-  RegressionStatus regression_status = RegressionStatus::none;  ///< set when replaying a regression
+/// The trace of a run.
+struct TraceResult {
   std::uint64_t digest = 0;
   std::uint64_t prefix_digest = 0;  ///< digest after the first quarter of the run
   std::uint64_t event_count = 0;
-  sim::Duration simulated{};
-  /// The check whose violation ended the run early (see early_end.hpp), or empty if none did.
-  std::string ended_by;
+  std::vector<sim::TraceEvent> events;  ///< only with `keep_events`
+  std::vector<sim::TraceEvent> causes;  ///< of a property violation, most recent event first
+};
 
-  checkers::History history;
-  /// The report of the `linearizable` check if the run discarded its history. `history` then holds
-  /// only the operations near a violation, and `waits` is complete only for an `available` check.
-  std::optional<checkers::Report> streamed_report;
+/// The requests of the clients, and the service that they received.
+struct ClientResult {
   std::uint64_t operations = 0;
   std::uint64_t operations_ok = 0;
   std::uint64_t operations_as_scripted = 0;  ///< ended with the result stated in the script
   bool has_requests = false;                 ///< true if any client issued a request
   RecoveryService recovery;
-  bool had_time_to_converge = true;  ///< see Properties::had_time_to_converge()
   std::vector<ClientWait> waits;
+  RequestLog request_log;  ///< only with open-loop load, a load check or `cost`
+  /// The report of the `linearizable` check if the run discarded its history. The history then has
+  /// only the operations near a violation, and `waits` is complete only for an `available` check.
+  std::optional<checkers::Report> streamed_report;
+};
+
+/// The behavior of the servers as the simulator sees it, and their requirements for serving.
+struct ClusterResult {
+  std::vector<RoleChange> roles;
+  std::string role_number;                    ///< name of a role's number, e.g. "term"
+  std::set<std::string> failpoints;           ///< failpoints that were reached
   Traffic traffic;                            ///< only if the scenario has a `cost` check
-  RequestLog request_log;                     ///< only with open-loop load, a load check or `cost`
   std::vector<std::uint64_t> message_counts;  ///< for each `amplification` check, at its index
   std::vector<NodesNeeded> nodes_needed;      ///< one entry for each kind of machine
   protocols::LeaderCondition leader_condition;
-  std::vector<sim::FaultRecord> faults;
-  std::vector<FaultEffect> fault_effects;  ///< of every requested fault, begun or not
-  std::vector<RoleChange> roles;
-  std::set<std::string> failpoints;  ///< failpoints that were reached
-  std::vector<CheckResult> checks;
-  std::vector<protocols::Property> properties;  ///< all properties, even unchecked ones
-  std::vector<protocols::Diagnostic> findings;  ///< diagnostics from the protocol
-  std::string role_number;                      ///< name of a role's number, e.g. "term"
-  protocols::Determinism determinism = protocols::Determinism::full;
-  std::vector<protocols::NodeLog> logs;
-  std::optional<sim::Failure> failure;  ///< set if the run is broken
-  std::vector<protocols::Warning> warnings;
+};
 
-  std::vector<std::string> node_names;
-  std::vector<sim::TraceEvent> events;  ///< only with `keep_events`
-  /// causal chain of a property violation, most recent event first
-  std::vector<sim::TraceEvent> causes;
+/// The results of the protocol's own protocols::Properties.
+struct ProtocolResult {
+  std::vector<protocols::Property> properties;  ///< all properties, even unchecked ones
+  std::vector<protocols::Diagnostic> findings;
+  std::vector<protocols::NodeLog> logs;
+  bool had_time_to_converge = true;
+};
+
+/// The random choices of a run, and the overrides that did not apply to any.
+struct ChoiceResult {
   std::vector<sim::DecisionRecord> decisions;  ///< only with `list_decisions`
   std::vector<sim::PlannedFault> plan;         ///< likewise; includes random faults
   std::vector<Step> requests;                  ///< likewise; the workload's requests
   std::vector<std::string> unused_overrides;
   std::vector<sim::BadOverride> bad_overrides;
+};
+
+/// Everything recorded during a run, with the check results and the verdict.
+struct RunResult {
+  std::uint64_t seed = 0;
+  RunVerdict verdict = RunVerdict::pass;
+  RegressionStatus regression_status = RegressionStatus::none;  ///< set when replaying a regression
+  std::vector<CheckResult> checks;
+  std::optional<sim::Failure> failure;  ///< set if the run is broken
+  std::vector<protocols::Warning> warnings;
+  protocols::Determinism determinism = protocols::Determinism::full;
+  sim::Duration simulated{};
+  /// The check whose violation ended the run early (see early_end.hpp), or empty if none did.
+  std::string ended_by;
+
+  std::vector<std::string> node_names;
+  checkers::History history;
+  std::vector<sim::FaultRecord> faults;
+  std::vector<FaultEffect> fault_effects;  ///< of every requested fault, begun or not
+  TraceResult trace;
+  ClientResult clients;
+  ClusterResult cluster;
+  ProtocolResult protocol;
+  ChoiceResult choices;
 
   /// Returns the check that determines the verdict: the first violated check, else the first broken
   /// one, else the first inconclusive one. Returns null if all checks passed.

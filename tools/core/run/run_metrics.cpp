@@ -104,20 +104,20 @@ std::int64_t quantile(const std::vector<std::int64_t>& in_order, std::size_t per
 std::vector<Metric> metrics_of(const Scenario& scenario, const RunResult& result,
                                const EventCounts& counts) {
   std::vector<Metric> metrics = load_metrics(scenario, result);
-  if (result.has_requests) {
+  if (result.clients.has_requests) {
     if (metrics.empty()) {
       add_operations(metrics, scenario, result);
       add_latencies(metrics, result.history);
     }
     const sim::Time end = sim::Time{} + std::min(scenario.run_time, result.simulated);
-    const Availability found = availability_of(result.waits, end);
+    const Availability found = availability_of(result.clients.waits, end);
     const std::optional<Outage> longest = found.longest();
     metrics.push_back(
         {"longest outage", Unit::nanoseconds, longest ? longest->length().count() : 0});
   }
   add_messages(metrics, result, counts);
   std::map<std::string, std::uint64_t> taken;
-  for (const RoleChange& change : result.roles) ++taken[change.role];
+  for (const RoleChange& change : result.cluster.roles) ++taken[change.role];
   for (const auto& [role, times] : taken) add_count(metrics, "became " + role, times);
   add_count(metrics, "disk syncs", counts.syncs());
   return metrics;

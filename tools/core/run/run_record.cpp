@@ -95,11 +95,11 @@ RunRecord record_of(const Scenario& scenario, const RunResult& result) {
   if (result.failure && result.verdict == RunVerdict::inconclusive)
     add_spin(*result.failure, record);
   record.determinism = result.determinism;
-  record.digest = result.digest;
-  record.events = result.event_count;
+  record.digest = result.trace.digest;
+  record.events = result.trace.event_count;
   record.simulated_ns = result.simulated.count();
-  record.operations = result.operations;
-  record.ok = result.operations_ok;
+  record.operations = result.clients.operations;
+  record.ok = result.clients.operations_ok;
   for (const CheckResult& check : result.checks)
     record.checks.push_back(line_of(check, result.history));
   record.tallies = tallies_of(record.checks);
@@ -109,13 +109,11 @@ RunRecord record_of(const Scenario& scenario, const RunResult& result) {
     record.faults.back().has_acted = fault.has_acted;
   }
   record.fault_effects = result.fault_effects;
-  record.failpoints.assign(result.failpoints.begin(), result.failpoints.end());
-  record.findings = result.findings;
+  record.failpoints.assign(result.cluster.failpoints.begin(), result.cluster.failpoints.end());
+  record.findings = result.protocol.findings;
   record.warnings = result.warnings;
-  record.unused_overrides = result.unused_overrides;
-  for (const sim::BadOverride& bad : result.bad_overrides) {
-    record.bad_overrides.push_back({bad.name, bad.value, bad.expected});
-  }
+  record.unused_overrides = result.choices.unused_overrides;
+  record.bad_overrides = result.choices.bad_overrides;
   return record;
 }
 

@@ -132,13 +132,7 @@ struct RunRecord {
   std::vector<Metric> metrics;  ///< Only those of load_metrics(), unless events were analyzed.
   std::vector<protocols::Warning> warnings;
   std::vector<std::string> unused_overrides;
-  /// An override with an invalid value, and a description of the expected value.
-  struct BadOverride {
-    std::string name;
-    std::string value;
-    std::string expected;
-  };
-  std::vector<BadOverride> bad_overrides;
+  std::vector<sim::BadOverride> bad_overrides;
 };
 
 /// Returns the tallies of the one run that has these `checks`.

@@ -233,7 +233,7 @@ Json to_json(const RunRecord& record) {
   json["warnings"] = Json::array();
   for (const auto& warning : record.warnings) json["warnings"].push_back(warning_text(warning));
   if (!record.unused_overrides.empty()) json["unused_overrides"] = record.unused_overrides;
-  for (const RunRecord::BadOverride& bad : record.bad_overrides) {
+  for (const sim::BadOverride& bad : record.bad_overrides) {
     json["bad_overrides"].push_back(
         {{"name", bad.name}, {"value", bad.value}, {"expected", bad.expected}});
   }

@@ -69,7 +69,7 @@ bool StreamedCheck::can_replace_history() const {
 
 void StreamedCheck::finish(RunResult& result) {
   if (catch_up()) result.history = stream_.violation()->history;
-  result.streamed_report = stream_.finish();
+  result.clients.streamed_report = stream_.finish();
 }
 
 }  // namespace ordeal::tools

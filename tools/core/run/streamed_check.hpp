@@ -30,7 +30,8 @@ class StreamedCheck {
   std::optional<Violation> catch_up();
   /// Returns true if this check can reach a verdict and no other checker needs the history.
   bool can_replace_history() const;
-  /// Sets `result.streamed_report`, and `result.history` to the operations that it refers to.
+  /// Sets `result.clients.streamed_report`, and `result.history` to the operations that it refers
+  /// to.
   void finish(RunResult& result);
 
  private:

@@ -128,10 +128,10 @@ void DetailedRun::rerun(bool keeps_events) {
       validated_.scenario.traits().has_slow_runs && record().verdict != RunVerdict::pass;
   const bool is_same = passed() && !is_slow_failure
                            ? is_repeatable(validated_, requested_, run_.result, stacks_)
-                           : trace_again(keeps_events) == run_.result.digest;
+                           : trace_again(keeps_events) == run_.result.trace.digest;
   if (is_same || Watchdog::interrupted()) return;
   mark_nondeterministic(validated_, requested_, run_, stacks_);
-  if (keeps_events) run_.record.digest = run_.result.digest = trace_again(true);
+  if (keeps_events) run_.record.digest = run_.result.trace.digest = trace_again(true);
 }
 
 void DetailedRun::confirm_failure() {
@@ -139,7 +139,7 @@ void DetailedRun::confirm_failure() {
   const bool depends_on_machine =
       validated_.scenario.determinism() == protocols::Determinism::same_machine;
   if (!depends_on_machine || !has_failed || record().code == kNondeterministicCode) return;
-  if (trace_again(false) == run_.result.digest || Watchdog::interrupted()) return;
+  if (trace_again(false) == run_.result.trace.digest || Watchdog::interrupted()) return;
   mark_nondeterministic(validated_, requested_, run_, stacks_);
 }
 
@@ -161,7 +161,7 @@ void DetailedRun::examine(ExamineOptions examine_options) {
   check_determinism();
   if (!examine_options.reruns) confirm_failure();
   if (examine_options.reruns) {
-    rerun(examine_options.saves && run_.result.event_count <= kKeptEventsMax);
+    rerun(examine_options.saves && run_.result.trace.event_count <= kKeptEventsMax);
     if (record().verdict != RunVerdict::pass) analysis().explain();
   }
   classify_histories(validated_, run_);
@@ -253,14 +253,15 @@ void DetailedRun::print_outcome(bool is_shown) {
   if (is_shown) session_.explain(plain);
   draw(plain, is_shown);
   if (!folder_) return;
-  for (const protocols::NodeLog& log : run_.result.logs) {
+  for (const protocols::NodeLog& log : run_.result.protocol.logs) {
     if (!log.text.empty()) folder_->add_file(log.node + ".log", log.text);
   }
-  const checkers::History* history = run_.result.streamed_report ? nullptr : &run_.result.history;
+  const checkers::History* history =
+      run_.result.clients.streamed_report ? nullptr : &run_.result.history;
   write_folder(session_, *folder_, validated_, run_.record, history, plain, is_shown);
-  if (!passed() && run_.result.event_count > kKeptEventsMax) {
+  if (!passed() && run_.result.trace.event_count > kKeptEventsMax) {
     session_.warn("seed " + std::to_string(requested_.seed) + " had " +
-                  grouped(run_.result.event_count) + " events, more than are kept; " +
+                  grouped(run_.result.trace.event_count) + " events, more than are kept; " +
                   sim_command("trace") + " regenerates them");
   }
 }
@@ -295,7 +296,7 @@ bool accept_overrides(RunSession& session, const ValidatedScenario& validated,
   if (record.bad_overrides.empty()) return true;
   const Style style =
       style_for(session.env(), session.flags().color, session.env().err_is_terminal);
-  for (const RunRecord::BadOverride& bad : record.bad_overrides) {
+  for (const sim::BadOverride& bad : record.bad_overrides) {
     const bool by_flag = session.flags().overrides.count(bad.name) != 0;
     const Error error{by_flag ? ExitCode::usage : ExitCode::invalid_file,
                       "the override " + bad.name + '=' + bad.value +
@@ -315,7 +316,7 @@ void warn_about_unused_overrides(RunSession& session, const ValidatedScenario& v
   std::vector<std::string> asked;
   const FinishedRun listed =
       execute_run(validated, {seed, session.flags().overrides, false, true}, stacks);
-  for (const sim::DecisionRecord& decision : listed.result.decisions)
+  for (const sim::DecisionRecord& decision : listed.result.choices.decisions)
     asked.push_back(decision.name);
   for (const std::string& name : unused) {
     const std::string meant = nearest_or_completion(name, asked);

@@ -45,7 +45,7 @@ std::fstream scratch_file() {
 std::string difference_text(const ValidatedScenario& validated, const ExecuteOptions& requested,
                             const RunResult& result, sim::StackPool& stacks) {
   constexpr std::uint64_t kEventsMax = 4'000'000;  // more would fill the disk
-  if (result.event_count > kEventsMax)
+  if (result.trace.event_count > kEventsMax)
     return "The divergence was not located: the run has too many events.";
   std::fstream file = scratch_file();
   if (!file.is_open()) return "The divergence was not located: $TMPDIR is not writable.";
@@ -68,7 +68,7 @@ std::uint64_t repetitions_of(const Scenario& scenario, const RunResult& result) 
   constexpr std::uint64_t kBudgetEvents = 2'000;
   constexpr std::uint64_t kEventsPerLaunch = 100;  // the cost of starting a program
   if (result.failure) return 1;
-  const std::uint64_t cost = result.event_count + kEventsPerLaunch * scenario.nodes.size();
+  const std::uint64_t cost = result.trace.event_count + kEventsPerLaunch * scenario.nodes.size();
   return std::max<std::uint64_t>(kBudgetEvents / cost, 1);
 }
 
@@ -80,13 +80,14 @@ std::optional<std::string> first_divergence(const ValidatedScenario& validated,
   std::optional<std::string> found;
   const auto compare = [&](std::uint64_t index, const sim::TraceEvent& event,
                            sim::NodeNames names) {
-    if (found || index > result.events.size()) return;
-    const sim::TraceEvent& original = result.events[index - 1];
+    if (found || index > result.trace.events.size()) return;
+    const sim::TraceEvent& original = result.trace.events[index - 1];
     if (original.chain == event.chain) return;
     found = "Event " + std::to_string(index) + " was `" + sim::Trace::text(original, names) +
             "` in one run and `" + sim::Trace::text(event, names) + "` in the other.";
   };
-  if (retrace(validated, requested, result, compare, stacks) == result.digest) return std::nullopt;
+  if (retrace(validated, requested, result, compare, stacks) == result.trace.digest)
+    return std::nullopt;
   return found.value_or("One run has more events than the other.");
 }
 
@@ -117,25 +118,25 @@ std::uint64_t retrace(const ValidatedScenario& validated, const ExecuteOptions& 
   options.on_event = on_event;
   options.part = RunPart::trace;
   options.on_world = on_world;
-  return rerun_guarded(validated.scenario, *validated.spec, options, result.failure).digest;
+  return rerun_guarded(validated.scenario, *validated.spec, options, result.failure).trace.digest;
 }
 
 std::uint64_t replay_stored_events(const RunResult& result, const OnEvent& on_event) {
-  for (std::size_t i = 0; i < result.events.size(); ++i) {
-    if (on_event) on_event(i + 1, result.events[i], {&result.node_names});
+  for (std::size_t i = 0; i < result.trace.events.size(); ++i) {
+    if (on_event) on_event(i + 1, result.trace.events[i], {&result.node_names});
   }
-  return result.digest;
+  return result.trace.digest;
 }
 
 bool is_repeatable(const ValidatedScenario& validated, const ExecuteOptions& requested,
                    const RunResult& result, sim::StackPool& stacks) {
   constexpr std::uint64_t kRepeatedEventsMax = 10'000'000;  // a few seconds
   const bool is_slow =
-      validated.scenario.traits().runs_processes || result.event_count > kRepeatedEventsMax;
+      validated.scenario.traits().runs_processes || result.trace.event_count > kRepeatedEventsMax;
   RunOptions options = options_of(requested, stacks);
   options.part = is_slow ? RunPart::beginning : RunPart::trace;
-  return rerun_guarded(validated.scenario, *validated.spec, options, result.failure).digest ==
-         (is_slow ? result.prefix_digest : result.digest);
+  return rerun_guarded(validated.scenario, *validated.spec, options, result.failure).trace.digest ==
+         (is_slow ? result.trace.prefix_digest : result.trace.digest);
 }
 
 void check_exec_determinism(const ValidatedScenario& validated, const ExecuteOptions& requested,

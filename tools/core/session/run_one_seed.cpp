@@ -9,7 +9,7 @@ namespace {
 
 void list_decisions(RunSession& session, const RunResult& result) {
   std::string list;
-  for (const sim::DecisionRecord& decision : result.decisions) {
+  for (const sim::DecisionRecord& decision : result.choices.decisions) {
     list += decision.name + " = " + decision.value;
     list += decision.overridden ? " (overridden)\n" : "\n";
   }
@@ -18,7 +18,7 @@ void list_decisions(RunSession& session, const RunResult& result) {
 
 Json decisions_json(const RunResult& result) {
   Json list = Json::array();
-  for (const sim::DecisionRecord& decision : result.decisions) {
+  for (const sim::DecisionRecord& decision : result.choices.decisions) {
     list.push_back(
         {{"name", decision.name}, {"value", decision.value}, {"overridden", decision.overridden}});
   }

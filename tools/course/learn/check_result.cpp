@@ -37,7 +37,7 @@ void describe_failure(const FinishedRun& run, const std::string& file, ExerciseC
     part.title = run.record.failure_name;  // omit fiber details
     part.details = lines_behind_first(failure->message);
   }
-  for (const protocols::Diagnostic& diagnostic : run.result.findings) {
+  for (const protocols::Diagnostic& diagnostic : run.result.protocol.findings) {
     if (diagnostic.title != kUnhandledMessagesTitle) continue;
     for (const std::string& line : diagnostic.lines) {
       part.details += (part.details.empty() ? "" : "\n") + line;
@@ -57,7 +57,7 @@ bool is_allowed_by_script(const Scenario& scenario, const FinishedRun& run) {
            check.code == checkers::kTooLittleEvidence;
   };
   return scenario.workload.is_script_only() && run.record.verdict == RunVerdict::inconclusive &&
-         !run.result.failure && run.result.operations_ok > 0 &&
+         !run.result.failure && run.result.clients.operations_ok > 0 &&
          std::ranges::all_of(run.result.checks, is_excused);
 }
 
