@@ -86,7 +86,7 @@ CheckResult available(const std::string& more, const std::string& wanted) {
   const std::string text = "sim: 1\nnodes: {count: 3, run: raft}\ntime: {run: 20s, recover: 0s}\n" +
                            more + "check: [{available: {" + wanted + "}}]\n";
   const LoadedScenario loaded = load_scenario_text("test.yaml", text, protocols::registry());
-  for (const Diagnostic& one : loaded.diagnostics) MESSAGE(render(one, false));
+  for (const Diagnostic& diagnostic : loaded.diagnostics) MESSAGE(render(diagnostic, false));
   REQUIRE(loaded.scenario.has_value());
   const RunResult result = run_scenario(*loaded.scenario, protocols::registry().front(), {});
   REQUIRE(result.checks.size() == 1);

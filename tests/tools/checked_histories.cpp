@@ -39,10 +39,10 @@ std::string Evaluated::html(const std::string& file) const {
 Evaluated evaluate(History history, std::string_view checker, CheckOptions options,
                    bool certified) {
   options.keep_order = true;
-  const CheckerSpec* row =
+  const CheckerSpec* checker_spec =
       checker.empty() ? first_matching_checker(history) : find_checker(checker);
   Evaluated evaluated{std::move(history), {}, {}};
-  evaluated.report = row->check(evaluated.history, options);
+  evaluated.report = checker_spec->check(evaluated.history, options);
   if (certified) evaluated.certification = certify(evaluated.history, options, evaluated.report);
   return evaluated;
 }

@@ -38,10 +38,10 @@ Result interrupted(const TestDirectory& directory, const std::vector<std::string
 TEST_CASE("a run that misses its required coverage exits 2, unless there is a violation") {
   TestDirectory directory;
   const std::string file = directory.scenario("calm", "", "check: [invariant: full-shelf]\n");
-  const Result one = directory.sim({"run", file});
-  CHECK(one.exit == 2);
-  CHECK(contains(one.out, "full-shelf never came true in this run"));
-  CHECK(last_line(one.out) == "0 passed, 1 failed");
+  const Result single = directory.sim({"run", file});
+  CHECK(single.exit == 2);
+  CHECK(contains(single.out, "full-shelf never came true in this run"));
+  CHECK(last_line(single.out) == "0 passed, 1 failed");
   CHECK(directory.sim({"run", file, "--seeds", "1..3", "-j", "1"}).exit == 2);
   CHECK(directory.sim({"run", file, directory.scenario("plain")}).exit == 2);
   CHECK(directory.sim({"run", file, directory.scenario("wrong", "wrong_claim")}).exit == 1);
@@ -60,13 +60,13 @@ TEST_CASE("a run's budget applies to its checkers; too small a budget gives no v
 }
 
 TEST_CASE("exit codes: one table") {
-  struct Row {
+  struct ExitCase {
     std::string variant, more;
     std::vector<std::string> words;
     int exit;
     std::string counts;
   };
-  const std::vector<Row> rows = {
+  const std::vector<ExitCase> cases = {
       {"", "", {}, 0, "1 passed, 0 failed"},
       {"", "seeds: 1..5\n", {}, 0, "5 passed, 0 failed"},
       {"", "expect: violation\n", {}, 1, "0 passed, 1 failed"},
@@ -86,18 +86,18 @@ TEST_CASE("exit codes: one table") {
       {"", "", {"--override", "faults/9/happens=false"}, 0, "1 passed, 0 failed"},
   };
   int number = 0;
-  for (const Row& row : rows) {
+  for (const ExitCase& exit_case : cases) {
     TestDirectory directory;
-    std::vector<std::string> words = {
-        "run", directory.scenario("s" + std::to_string(++number), row.variant, row.more)};
-    words.insert(words.end(), row.words.begin(), row.words.end());
+    std::vector<std::string> words = {"run", directory.scenario("s" + std::to_string(++number),
+                                                                exit_case.variant, exit_case.more)};
+    words.insert(words.end(), exit_case.words.begin(), exit_case.words.end());
     const Result result = directory.sim(words);
-    CAPTURE(row.variant);
-    CAPTURE(row.more);
+    CAPTURE(exit_case.variant);
+    CAPTURE(exit_case.more);
     CAPTURE(result.out);
     CAPTURE(result.err);
-    CHECK(result.exit == row.exit);
-    CHECK(last_line(result.out) == row.counts);
+    CHECK(result.exit == exit_case.exit);
+    CHECK(last_line(result.out) == exit_case.counts);
   }
 }
 

@@ -53,14 +53,14 @@ struct Refused {
   std::string says;
 };
 
-void check_refused(const TestDirectory& directory, const std::vector<Refused>& rows) {
-  for (const Refused& row : rows) {
-    const Result result = directory.sim(row.words);
-    CAPTURE(row.says);
+void check_refused(const TestDirectory& directory, const std::vector<Refused>& cases) {
+  for (const Refused& refused : cases) {
+    const Result result = directory.sim(refused.words);
+    CAPTURE(refused.says);
     CAPTURE(result.err);
     CHECK(result.exit == 64);
     CHECK(result.out.empty());
-    CHECK(contains(result.err, row.says));
+    CHECK(contains(result.err, refused.says));
   }
   CHECK(!directory.has("runs"));
 }
@@ -68,7 +68,7 @@ void check_refused(const TestDirectory& directory, const std::vector<Refused>& r
 TEST_CASE("every bad command line of sim run is rejected with a code and a message") {
   TestDirectory directory;
   const std::string good = directory.scenario("good");
-  const std::vector<Refused> rows = {
+  const std::vector<Refused> cases = {
       {{"run"}, "error[CLI008]: missing argument: SCENARIO"},
       {{"run", good, "--sed", "7"},
        "error[CLI001]: unknown flag \"--sed\"; did you mean \"--seed\"?"},
@@ -107,13 +107,13 @@ TEST_CASE("every bad command line of sim run is rejected with a code and a messa
       {{"run", good, "--set", "name"}, "error[CLI006]: --set takes PATH=VALUE"},
       {{"run", good, "--seeds", "1..3", "--decisions"}, "error[CLI007]: --decisions lists one run"},
   };
-  check_refused(directory, rows);
+  check_refused(directory, cases);
 }
 
 TEST_CASE("bad command lines of other commands are rejected too") {
   const TestDirectory directory;
   const std::string good = "good.yaml";
-  const std::vector<Refused> rows = {
+  const std::vector<Refused> cases = {
       {{"runn"}, "error[CLI002]: unknown command \"runn\"; did you mean \"run\"?"},
       {{"banana"}, "error[CLI002]: unknown command \"banana\"; the commands are run, fuzz"},
       {{"sweep"}, "error[CLI002]: unknown command \"sweep\"; did you mean \"run\"?"},
@@ -141,7 +141,7 @@ TEST_CASE("bad command lines of other commands are rejected too") {
       {{"check", good, "--input-format", "toml"}, "error[CLI006]: --input-format takes one of"},
       {{"version", "now"}, "error[CLI005]: unexpected argument \"now\""},
   };
-  check_refused(directory, rows);
+  check_refused(directory, cases);
 }
 
 TEST_CASE("precedence is flags, then environment, then scenario, then default") {
@@ -155,10 +155,9 @@ TEST_CASE("precedence is flags, then environment, then scenario, then default") 
     return directory.sim(words, variables).err;
   };
   const int count = ordeal::tools::processor_count();
-  const std::string default_value = std::to_string(count) +
-                                    (count == 1 ? " process" : " processes") +
-                                    " (default), runs in runs (default)";
-  CHECK(contains(settings({plain}, {}), "seed 1 (default), " + default_value));
+  const std::string defaults = std::to_string(count) + (count == 1 ? " process" : " processes") +
+                               " (default), runs in runs (default)";
+  CHECK(contains(settings({plain}, {}), "seed 1 (default), " + defaults));
   CHECK(contains(settings({many}, {}), "seeds 3..4 (the scenario)"));
   CHECK(contains(settings({many}, {{"SIM_SEEDS", "5..6"}}), "seeds 5..6 (SIM_SEEDS)"));
   CHECK(contains(settings({many, "--seeds", "3"}, {}), "seeds 1..3 (--seeds)"));
@@ -174,7 +173,7 @@ TEST_CASE("precedence is flags, then environment, then scenario, then default") 
   CHECK(
       contains(settings({many}, {{"SIM_SEED", "7"}, {"SIM_SEEDS", "5..6"}}), "seed 7 (SIM_SEED)"));
   CHECK(contains(settings({many}, {{"SIM_SEED", ""}, {"SIM_JOBS", ""}, {"SIM_RUNS_DIR", ""}}),
-                 "seeds 3..4 (the scenario), " + default_value));
+                 "seeds 3..4 (the scenario), " + defaults));
   CHECK(contains(settings({plain, "-j", "1024", "--stall", "86400"}, {}), "1024 processes (-j)"));
   CHECK(directory.sim({"run", plain}, {{"SIM_SEED", "x"}}).exit == 64);
   CHECK(directory.sim({"run", plain}, {{"SIM_SEED", "1..2"}}).exit == 64);
@@ -323,8 +322,9 @@ TEST_CASE("version and lists need no folder; a missing one is exit 66") {
   CHECK(contains(directory.sim({"list", "checkers"}).out, "linearizable"));
   CHECK(contains(directory.sim({"list", "models"}).out, "register"));
   CHECK(contains(directory.sim({"list", "codes"}).out, "LIN001"));
-  const std::string one = directory.sim({"list", "codes", "LIN001"}).out;
-  CHECK(one == "LIN001  stale read: a read returned a value that had already been overwritten\n");
+  const std::string single = directory.sim({"list", "codes", "LIN001"}).out;
+  CHECK(single ==
+        "LIN001  stale read: a read returned a value that had already been overwritten\n");
   for (const char* code : {"EVD001", "EVD002", "EVD003", "EVD004", "EVD005"}) {
     CHECK_MESSAGE(directory.sim({"list", "codes", code}).exit == 0, code);
   }

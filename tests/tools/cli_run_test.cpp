@@ -107,9 +107,9 @@ TEST_CASE("the JSON of a violation has its witness and the faults that it needed
   const auto is_stale = [](const Json& run) { return run["verdict"] == "violation"; };
   const auto found = std::ranges::find_if(many["runs"], is_stale);
   REQUIRE(found != many["runs"].end());
-  const Result one =
+  const Result single =
       directory.sim({"run", "deposed.yaml", "--seed", (*found)["seed"].dump(), "--json"});
-  const Json run = Json::parse(one.out)["runs"][0];
+  const Json run = Json::parse(single.out)["runs"][0];
   CAPTURE(run.dump(2));
   CHECK(run["violated"] == "linearizable");
   CHECK(run["line"] == 11);
@@ -194,11 +194,11 @@ TEST_CASE("a folder without scenarios is reported and does not pass") {
 TEST_CASE("sweep results do not depend on the number of processes") {
   TestDirectory directory;
   const std::string file = directory.scenario("same", "stale", "seeds: 1..40\n");
-  const Result one = directory.sim({"run", file});
+  const Result single = directory.sim({"run", file});
   const Result three = directory.sim({"run", file, "-j", "3"});
-  CHECK(one.exit == 1);
+  CHECK(single.exit == 1);
   CHECK(three.exit == 1);
-  CHECK(text_without_times(three.out) == text_without_times(one.out));
+  CHECK(text_without_times(three.out) == text_without_times(single.out));
   const Json first = Json::parse(directory.sim({"run", file, "--json"}).out);
   const Json second = Json::parse(directory.sim({"run", file, "--json", "-j", "2"}).out);
   CHECK(without_times(second) == without_times(first));

@@ -44,9 +44,9 @@ std::vector<Words> all_sorts_of_commands(TestDirectory& directory) {
     all.push_back({std::string(command->name), "--help"});
     all.push_back({std::string(command->name), "-h"});
   }
-  for (const char* what : {"protocols", "workloads", "faults", "steps", "checkers", "models",
-                           "lattice", "formats", "codes"}) {
-    all.push_back({"list", what});
+  for (const char* topic : {"protocols", "workloads", "faults", "steps", "checkers", "models",
+                            "lattice", "formats", "codes"}) {
+    all.push_back({"list", topic});
   }
   return all;
 }

@@ -33,9 +33,9 @@ TEST_CASE("a trace has every event of the saved run and can be filtered") {
   CHECK(events_of(twice) == events_of(sends));
   const Result few = directory.sim({"trace", "plain@5", "--events", "3..7"});
   CHECK(contains(few.out, "5 events of "));
-  const Result one = directory.sim({"trace", "plain@5", "--node", "n1", "--only", "send"});
-  CHECK(contains(one.out, "n1 > c1"));
-  CHECK(!contains(one.out, "c1 > n1"));
+  const Result filtered = directory.sim({"trace", "plain@5", "--node", "n1", "--only", "send"});
+  CHECK(contains(filtered.out, "n1 > c1"));
+  CHECK(!contains(filtered.out, "c1 > n1"));
   // A run that was not saved is executed on demand.
   CHECK(directory.sim({"trace", "plain.yaml@5"}).out.substr(0, 20) == all.out.substr(0, 20));
 }

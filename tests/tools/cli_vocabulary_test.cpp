@@ -60,10 +60,10 @@ TEST_CASE("reading a flag that the command does not declare is a bug") {
 
 TEST_CASE("a renamed flag is rejected with its new name") {
   const TestDirectory directory;
-  for (const char* row :
+  for (const char* line :
        {"export --to --format", "keep --to --output", "trace --from --since", "trace --to --until",
         "learn --from --reuse", "check --format --input-format", "record --rate --client-rate"}) {
-    const cli::Args words = cli::words_of(row);
+    const cli::Args words = cli::words_of(line);
     const Result result = directory.sim({words[0], words[1] + "=x"});
     CHECK(result.exit == 64);
     CHECK_MESSAGE(contains(result.err, "did you mean \"" + words[2] + "\"?"), result.err);
@@ -150,22 +150,23 @@ TEST_CASE("commands, flags, choices, names and paths are completed") {
   TestDirectory directory;
   std::filesystem::create_directory("my_folder");
   directory.write("my_folder/a.yaml", "");
-  const std::pair<cli::Args, std::string> rows[] = {{{"re"}, "record\nreplay\n"},
-                                                    {{"help", "LIN001"}, "LIN001\n"},
-                                                    {{"run", "--see"}, "--seed\n--seeds\n"},
-                                                    {{"run", "--keep", ""}, "all\nfail\nnone\n"},
-                                                    {{"run", "--color", "=", "n"}, "never\n"},
-                                                    {{"run", "--seed", "my"}, ""},
-                                                    {{"run", "--seed", "1", "my"}, "my_folder/\n"},
-                                                    {{"run", "my_folder/"}, "my_folder/a.yaml\n"},
-                                                    {{"replay", "@"}, "@last\n"},
-                                                    {{"replay", "@last", "@"}, ""},
-                                                    {{"fuzz", "she"}, "shelf\n"},
-                                                    {{"check", "--fail", "in"}, "in-doubt\n"},
-                                                    {{"list", "mod"}, "models\n"},
-                                                    {{"list", "protocols", "she"}, "shelf\n"},
-                                                    {{"nonsense", ""}, ""}};
-  for (auto [words, expected] : rows) {
+  const std::pair<cli::Args, std::string> completions[] = {
+      {{"re"}, "record\nreplay\n"},
+      {{"help", "LIN001"}, "LIN001\n"},
+      {{"run", "--see"}, "--seed\n--seeds\n"},
+      {{"run", "--keep", ""}, "all\nfail\nnone\n"},
+      {{"run", "--color", "=", "n"}, "never\n"},
+      {{"run", "--seed", "my"}, ""},
+      {{"run", "--seed", "1", "my"}, "my_folder/\n"},
+      {{"run", "my_folder/"}, "my_folder/a.yaml\n"},
+      {{"replay", "@"}, "@last\n"},
+      {{"replay", "@last", "@"}, ""},
+      {{"fuzz", "she"}, "shelf\n"},
+      {{"check", "--fail", "in"}, "in-doubt\n"},
+      {{"list", "mod"}, "models\n"},
+      {{"list", "protocols", "she"}, "shelf\n"},
+      {{"nonsense", ""}, ""}};
+  for (auto [words, expected] : completions) {
     words.insert(words.begin(), "--complete");
     CHECK(directory.sim(words).out == expected);
   }

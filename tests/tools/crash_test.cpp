@@ -102,12 +102,12 @@ TEST_CASE("broken runs name node, fiber, event and seed") {
 TEST_CASE("an infinite loop is detected in single runs, sweeps and workers") {
   TestDirectory directory;
   const std::string file = directory.scenario("spins", "spins");
-  const Result one = directory.sim_in_subprocess({"run", file, "--stall", "1"});
-  CHECK(one.exit == 3);
-  CHECK(contains(one.out, "error[CRS007]: livelock: the code under test ran for 1 s"));
-  CHECK(contains(one.out, "node   n1"));
-  CHECK(contains(one.out, "seed   1"));
-  CHECK(last_line(one.out) == "0 passed, 1 failed");
+  const Result single = directory.sim_in_subprocess({"run", file, "--stall", "1"});
+  CHECK(single.exit == 3);
+  CHECK(contains(single.out, "error[CRS007]: livelock: the code under test ran for 1 s"));
+  CHECK(contains(single.out, "node   n1"));
+  CHECK(contains(single.out, "seed   1"));
+  CHECK(last_line(single.out) == "0 passed, 1 failed");
   const Result many = directory.sim_in_subprocess({"run", file, "--stall", "1", "--seeds", "1..3"});
   CHECK(many.exit == 3);
   CHECK(last_line(many.out) == "0 passed, 3 failed");
@@ -145,13 +145,13 @@ TEST_CASE("code that would crash the process is reported as a broken run") {
     const char* const words = way.second;
     CAPTURE(variant);
     const std::string file = directory.scenario(variant, variant);
-    const Result one = directory.sim_in_subprocess({"run", file, "--seed", "4"});
-    CAPTURE(one.out + one.err);
-    CHECK(one.exit == 3);
-    CHECK(contains(one.out, words));
-    CHECK(contains(one.out, "node   n1"));
-    CHECK(contains(one.out, "seed   4"));
-    CHECK(last_line(one.out) == "0 passed, 1 failed");
+    const Result single = directory.sim_in_subprocess({"run", file, "--seed", "4"});
+    CAPTURE(single.out + single.err);
+    CHECK(single.exit == 3);
+    CHECK(contains(single.out, words));
+    CHECK(contains(single.out, "node   n1"));
+    CHECK(contains(single.out, "seed   4"));
+    CHECK(last_line(single.out) == "0 passed, 1 failed");
     CHECK(contains(directory.read("runs/latest/scenario.yaml"), "\nseeds: 4..4\n"));
     CHECK(contains(directory.read("runs/latest/report.txt"), words));
     for (const char* jobs : {"1", "3"}) {

@@ -18,12 +18,12 @@ namespace {
 using namespace std::chrono_literals;
 
 sim::PlannedFault fault(const std::string& id, sim::Duration at, sim::Duration lasts,
-                        std::shared_ptr<const sim::Fault> what) {
+                        std::shared_ptr<const sim::Fault> injected) {
   sim::PlannedFault planned;
   planned.id = id;
   planned.at = sim::Time{} + at;
   planned.lasts = lasts;
-  planned.fault = std::move(what);
+  planned.fault = std::move(injected);
   return planned;
 }
 
@@ -64,8 +64,8 @@ std::map<std::string, std::string> values(const RunResult& result) {
 }
 
 /// Checks that every decision made in both runs, except `but`, has the same value.
-void check_same_values(const RunResult& one, const RunResult& other, const std::string& but) {
-  const std::map<std::string, std::string> ours = values(one);
+void check_same_values(const RunResult& original, const RunResult& other, const std::string& but) {
+  const std::map<std::string, std::string> ours = values(original);
   std::size_t shared = 0;
   for (const auto& decision : values(other)) {
     const auto found = ours.find(decision.first);
@@ -78,12 +78,12 @@ void check_same_values(const RunResult& one, const RunResult& other, const std::
 
 /// Checks that the traces are identical before `instant` and that this prefix is not trivially
 /// short.
-void check_same_prefix(const RunResult& one, const RunResult& other, sim::Time instant) {
+void check_same_prefix(const RunResult& original, const RunResult& other, sim::Time instant) {
   std::size_t i = 0;
-  while (i < one.trace.events.size() && one.trace.events[i].time < instant) ++i;
+  while (i < original.trace.events.size() && original.trace.events[i].time < instant) ++i;
   REQUIRE(i > 100);
   REQUIRE(other.trace.events.size() > i);
-  CHECK(one.trace.events[i - 1].chain == other.trace.events[i - 1].chain);
+  CHECK(original.trace.events[i - 1].chain == other.trace.events[i - 1].chain);
   CHECK(other.trace.events[i].time >= instant);
 }
 

@@ -73,17 +73,17 @@ void check_places(const Evaluated& evaluated, const DiagramLayout& layout) {
     for (const std::string& line : a.label) {
       CHECK(static_cast<int>(display_width(line)) * 7 <= a.end - a.begin);
     }
-    const Operation& one = evaluated.history.operation(a.id);
-    CHECK(a.is_open == one.is_info());
+    const Operation& first_operation = evaluated.history.operation(a.id);
+    CHECK(a.is_open == first_operation.is_info());
     if (a.is_open) CHECK(a.end == layout.width);
     for (const Bar& b : layout.bars) {
       const Operation& other = evaluated.history.operation(b.id);
       if (a.id == b.id) continue;
-      CHECK((a.lane == b.lane) == (one.process == other.process));
+      CHECK((a.lane == b.lane) == (first_operation.process == other.process));
       if (a.lane == b.lane) CHECK((a.end < b.begin || b.end < a.begin));
-      if (one.effect_before() < other.invoke_event) CHECK(a.end < b.begin);
-      const bool both =
-          one.invoke_event < other.effect_before() && other.invoke_event < one.effect_before();
+      if (first_operation.effect_before() < other.invoke_event) CHECK(a.end < b.begin);
+      const bool both = first_operation.invoke_event < other.effect_before() &&
+                        other.invoke_event < first_operation.effect_before();
       if (both) CHECK((a.begin < b.end && b.begin < a.end));
     }
   }
@@ -233,13 +233,13 @@ TEST_CASE("no version order: the cases are shown side by side with every step's 
   CHECK(evaluated.certification.verification.outcome == Verification::Outcome::verified);
   const DiagramLayout layout = layout_of(evaluated);
   REQUIRE(layout.arrows.size() > 8);
-  for (const Arrow& one : layout.arrows) {
-    CHECK(one.label_x >= one.label_half);
-    CHECK(one.label_x + one.label_half <= layout.width);
+  for (const Arrow& arrow : layout.arrows) {
+    CHECK(arrow.label_x >= arrow.label_half);
+    CHECK(arrow.label_x + arrow.label_half <= layout.width);
     for (const Arrow& other : layout.arrows) {
-      const bool may_touch = &one == &other || std::abs(one.label_y - other.label_y) >= 20;
-      const int apart = std::abs(one.label_x - other.label_x);
-      CHECK((may_touch || apart >= one.label_half + other.label_half));
+      const bool may_touch = &arrow == &other || std::abs(arrow.label_y - other.label_y) >= 20;
+      const int apart = std::abs(arrow.label_x - other.label_x);
+      CHECK((may_touch || apart >= arrow.label_half + other.label_half));
     }
   }
 }

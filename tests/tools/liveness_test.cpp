@@ -69,7 +69,7 @@ RunResult run(const std::string& cluster, const std::string& more) {
                            "}\ntime: {run: 8s, recover: 1s}\nworkload: {rate: 20/s}\n" + more +
                            "check: [{available: {served_within: 1500ms}}]\n";
   const LoadedScenario loaded = load_scenario_text("test.yaml", text, protocols::registry());
-  for (const Diagnostic& one : loaded.diagnostics) MESSAGE(render(one, false));
+  for (const Diagnostic& diagnostic : loaded.diagnostics) MESSAGE(render(diagnostic, false));
   REQUIRE(loaded.scenario.has_value());
   RunOptions options;
   options.keep_events = true;
@@ -109,9 +109,10 @@ TEST_CASE("an outage is not a violation without a liveness guarantee") {
   const RunResult both = run("run: raft", faults);
   CHECK(both.checks.front().verdict == RunVerdict::pass);
   CHECK(both.checks.front().summary.ends_with(" was outside the guarantee"));
-  const RunResult one = run("run: primary_backup", "faults:\n  - {at: 2s, crash: n1, for: 4s}\n");
-  CHECK(one.cluster.nodes_needed.front().count == 3);
-  CHECK(one.checks.front().verdict == RunVerdict::pass);
+  const RunResult crashed =
+      run("run: primary_backup", "faults:\n  - {at: 2s, crash: n1, for: 4s}\n");
+  CHECK(crashed.cluster.nodes_needed.front().count == 3);
+  CHECK(crashed.checks.front().verdict == RunVerdict::pass);
 }
 
 }  // namespace

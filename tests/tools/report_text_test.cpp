@@ -96,10 +96,10 @@ TEST_CASE("a tally groups failures by check or property, not by seed") {
   scenario.name = "s";
   SweepSummary tally(scenario, 1, 6);
   const auto add = [&](std::uint64_t seed, const std::string& broke) {
-    RunRecord one = record(seed, RunVerdict::violation, false, "PRP001");
-    one.failure_name = broke;
-    one.line = 20;
-    return tally.add(one);
+    RunRecord sample = record(seed, RunVerdict::violation, false, "PRP001");
+    sample.failure_name = broke;
+    sample.line = 20;
+    return tally.add(sample);
   };
   CHECK(add(1, "election-safety") == 1);
   CHECK(add(2, "log-matching") == 1);
@@ -117,9 +117,9 @@ TEST_CASE("messages that differ for each seed do not flood the report") {
   Scenario scenario;
   SweepSummary tally(scenario, 1, 1000);
   for (std::uint64_t seed = 1; seed <= 1000; ++seed) {
-    RunRecord one = record(seed, RunVerdict::broken, false, "");
-    one.failure_name = "uncaught exception: at " + std::to_string(seed);
-    tally.add(one);
+    RunRecord sample = record(seed, RunVerdict::broken, false, "");
+    sample.failure_name = "uncaught exception: at " + std::to_string(seed);
+    tally.add(sample);
   }
   CHECK(tally.kinds().size() == 20);
   CHECK(tally.failed() == 1000);
@@ -174,13 +174,13 @@ TEST_CASE("a warning counts once per seed and is reported only if most seeds giv
 TEST_CASE("a count of one operation is singular") {
   Scenario scenario;
   scenario.name = "s";
-  RunRecord one = record(1, RunVerdict::pass, true, "");
-  one.events = 1;
-  one.operations = 1;
-  one.ok = 1;
-  CHECK(contains(header_text(Style{}, scenario, one), "   1 op (100.0% ok)"));
+  RunRecord sample = record(1, RunVerdict::pass, true, "");
+  sample.events = 1;
+  sample.operations = 1;
+  sample.ok = 1;
+  CHECK(contains(header_text(Style{}, scenario, sample), "   1 op (100.0% ok)"));
   SweepSummary tally(scenario, 1, 1);
-  tally.add(one);
+  tally.add(sample);
   CHECK(contains(tally.text(Style{}, 1, false), "   1 op (100.0% ok)"));
 }
 

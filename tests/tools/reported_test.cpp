@@ -13,7 +13,7 @@
 namespace cli_test {
 namespace {
 
-struct Row {
+struct Reported {
   std::string file;
   std::vector<std::string> flags;
   int exit = 0;
@@ -22,23 +22,23 @@ struct Row {
 };
 
 Result outcome(const TestDirectory& directory, const std::string& verb, const std::string& root,
-               const Row& row) {
-  std::vector<std::string> words = {verb, root + "/tests/tools/reported/" + row.file};
-  words.insert(words.end(), row.flags.begin(), row.flags.end());
+               const Reported& reported) {
+  std::vector<std::string> words = {verb, root + "/tests/tools/reported/" + reported.file};
+  words.insert(words.end(), reported.flags.begin(), reported.flags.end());
   return directory.sim(words);
 }
 
-void check_all(const std::string& verb, const std::vector<Row>& rows) {
+void check_all(const std::string& verb, const std::vector<Reported>& cases) {
   const std::string root = std::filesystem::current_path().string();
   const TestDirectory directory(ordeal::protocols::registry());
-  for (const Row& row : rows) {
-    const Result result = outcome(directory, verb, root, row);
+  for (const Reported& reported : cases) {
+    const Result result = outcome(directory, verb, root, reported);
     const std::string said = result.out + result.err;
-    CAPTURE(row.file);
+    CAPTURE(reported.file);
     CAPTURE(said);
-    CHECK(result.exit == row.exit);
-    CHECK(contains(said, row.says));
-    if (!row.says_not.empty()) CHECK(!contains(said, row.says_not));
+    CHECK(result.exit == reported.exit);
+    CHECK(contains(said, reported.says));
+    if (!reported.says_not.empty()) CHECK(!contains(said, reported.says_not));
   }
 }
 
@@ -108,8 +108,8 @@ TEST_CASE("reported scenarios have the expected outcome") {
 TEST_CASE("a saved failure that was reported fails by itself") {
   const std::string root = std::filesystem::current_path().string();
   const TestDirectory directory(ordeal::protocols::registry());
-  const Row row = {"kept_run_passes.yaml", {"--seed", "5"}, 1, ""};
-  CHECK(outcome(directory, "run", root, row).exit == 1);
+  const Reported reported = {"kept_run_passes.yaml", {"--seed", "5"}, 1, ""};
+  CHECK(outcome(directory, "run", root, reported).exit == 1);
   const Result again = directory.sim({"run", "runs/kept_run_passes/5/scenario.yaml"});
   CHECK(again.exit == 1);
   CHECK(contains(again.out, "seed 5  VIOLATION"));

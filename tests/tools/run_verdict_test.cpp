@@ -19,7 +19,7 @@ struct Evaluated {
 Evaluated evaluated(const std::string& text, std::uint64_t seed = 1) {
   const LoadedScenario loaded =
       load_scenario_text("test.yaml", "sim: 1\n" + text, protocols::registry());
-  for (const Diagnostic& one : loaded.diagnostics) MESSAGE(render(one, false));
+  for (const Diagnostic& diagnostic : loaded.diagnostics) MESSAGE(render(diagnostic, false));
   REQUIRE(loaded.scenario.has_value());
   RunOptions options;
   options.seed = seed;

@@ -93,9 +93,9 @@ TEST_CASE("a file with errors does not load; a file with warnings does") {
   for (const fs::path& path : bad_files()) {
     CAPTURE(path.string());
     const LoadedScenario loaded = load_bad_file(path);
-    const bool has_error =
-        std::any_of(loaded.diagnostics.begin(), loaded.diagnostics.end(),
-                    [](const Diagnostic& one) { return one.severity == Severity::error; });
+    const bool has_error = std::any_of(
+        loaded.diagnostics.begin(), loaded.diagnostics.end(),
+        [](const Diagnostic& diagnostic) { return diagnostic.severity == Severity::error; });
     CHECK(loaded.scenario.has_value() == !has_error);
     CHECK(has_error == !path.filename().string().starts_with("warn_"));
   }
@@ -104,14 +104,14 @@ TEST_CASE("a file with errors does not load; a file with warnings does") {
 TEST_CASE("every diagnostic code has an example file and is in the table") {
   std::set<std::string> shown;
   for (const fs::path& path : bad_files()) {
-    for (const Diagnostic& one : load_bad_file(path).diagnostics) {
-      shown.insert(one.code);
+    for (const Diagnostic& diagnostic : load_bad_file(path).diagnostics) {
+      shown.insert(diagnostic.code);
     }
   }
   std::set<std::string> known;
-  for (const ScenarioCodeSpec& row : scenario_codes()) {
-    known.insert(std::string(row.code));
-    CHECK_FALSE(row.description.empty());
+  for (const ScenarioCodeSpec& code_spec : scenario_codes()) {
+    known.insert(std::string(code_spec.code));
+    CHECK_FALSE(code_spec.description.empty());
   }
   CHECK(known.size() == scenario_codes().size());
   // These two codes do not concern a file's contents; see scenario_load.cpp.
@@ -136,15 +136,15 @@ TEST_CASE("diagnostics are sorted by position and limited to twenty per file") {
 
 TEST_CASE("carets align with the offending text") {
   for (const fs::path& path : bad_files()) {
-    for (const Diagnostic& one : load_bad_file(path).diagnostics) {
-      if (one.location.line == 0 || one.source_line.empty()) continue;
+    for (const Diagnostic& diagnostic : load_bad_file(path).diagnostics) {
+      if (diagnostic.location.line == 0 || diagnostic.source_line.empty()) continue;
       CAPTURE(path.string());
-      CAPTURE(one.message);
-      const std::string page = render(one, false);
+      CAPTURE(diagnostic.message);
+      const std::string page = render(diagnostic, false);
       const std::size_t caret = page.find('^');
       REQUIRE(caret != std::string::npos);
-      CHECK(page.find("--> " + path.string() + ":" + std::to_string(one.location.line) + ":" +
-                      std::to_string(one.location.column)) != std::string::npos);
+      CHECK(page.find("--> " + path.string() + ":" + std::to_string(diagnostic.location.line) +
+                      ":" + std::to_string(diagnostic.location.column)) != std::string::npos);
     }
   }
 }
@@ -161,7 +161,8 @@ TEST_CASE("no truncation or changed byte crashes the loader") {
       changed[length] = "{}[]:-,#&*!|>'\"%@`\t\n\0~9z\xff"[length % 26];
       const LoadedScenario other = load_bad_text("changed.yaml", changed);
       CHECK((other.scenario.has_value() || !other.diagnostics.empty()));
-      for (const Diagnostic& one : other.diagnostics) CHECK_FALSE(render(one, true).empty());
+      for (const Diagnostic& diagnostic : other.diagnostics)
+        CHECK_FALSE(render(diagnostic, true).empty());
     }
   }
 }

@@ -109,16 +109,16 @@ TEST_CASE("faults are named by their position or their explicit id") {
 TEST_CASE("the examples of the fault table are good") {
   auto with_byzantine = specs();
   with_byzantine.front().vocabulary.failpoints.emplace_back("misbehaving");
-  for (const sim::FaultSpec& row : sim::fault_table()) {
-    CAPTURE(row.kind);
+  for (const sim::FaultSpec& fault_spec : sim::fault_table()) {
+    CAPTURE(fault_spec.kind);
     const std::string text = "sim: 1\nnodes: {count: 5, run: raft}\nfaults: [{at: 1s, " +
-                             std::string(row.example) + "}]\n";
+                             std::string(fault_spec.example) + "}]\n";
     const LoadedScenario result = load_scenario_text("example.yaml", text, with_byzantine);
     CHECK(diagnostics_text(result) == "");
     REQUIRE(result.scenario.has_value());
-    CHECK(result.scenario->faults.at(0).fault->kind() == row.kind);
+    CHECK(result.scenario->faults.at(0).fault->kind() == fault_spec.kind);
     // A bit flip is permanent. All other faults have a duration.
-    CHECK(result.scenario->faults.at(0).lasts.has_value() == (row.kind != "bit_flip"));
+    CHECK(result.scenario->faults.at(0).lasts.has_value() == (fault_spec.kind != "bit_flip"));
   }
 }
 
@@ -184,9 +184,9 @@ TEST_CASE("a file that is larger or nested deeper than scenarios are is refused 
     const LoadedScenario result = load_scenario_text("big.yaml", text, specs());
     REQUIRE_FALSE(result.diagnostics.empty());
     CHECK_FALSE(result.scenario.has_value());
-    const Diagnostic& one = result.diagnostics.front();
-    return std::string(one.code) + ' ' + std::to_string(one.location.line) + ':' +
-           std::to_string(one.location.column);
+    const Diagnostic& diagnostic = result.diagnostics.front();
+    return std::string(diagnostic.code) + ' ' + std::to_string(diagnostic.location.line) + ':' +
+           std::to_string(diagnostic.location.column);
   };
   const std::string begin = "sim: 1\nnodes: {count: 3, run: raft}\n";
   CHECK(first_diagnostic(begin + "faults: " + std::string(200'000, '[')) == "YAML113 3:73");
@@ -223,10 +223,10 @@ TEST_CASE("every scenario key appears in the reference") {
     wrong += std::string(part) + ": {zzz: 1}\n";
   }
   std::size_t parts = 0;
-  for (const Diagnostic& one : load_scenario_text("all.yaml", wrong, specs()).diagnostics) {
-    if (!one.help.starts_with("keys of ")) continue;
+  for (const Diagnostic& diagnostic : load_scenario_text("all.yaml", wrong, specs()).diagnostics) {
+    if (!diagnostic.help.starts_with("keys of ")) continue;
     ++parts;
-    const auto diagnostics_text = keys_in_help(one.help);
+    const auto diagnostics_text = keys_in_help(diagnostic.help);
     const std::string& owner = diagnostics_text.first;
     for (const std::string& key : diagnostics_text.second) {
       if (owner == "workload" && key == "keys") continue;  // specific to a workload kind
@@ -265,8 +265,8 @@ TEST_CASE("a missing file or a folder is not a scenario") {
 
 TEST_CASE("colour changes nothing but colour") {
   const LoadedScenario wrong = load_scenario_text("w.yaml", "sim: 1\nnodse: 3\n", specs());
-  for (const Diagnostic& one : wrong.diagnostics) {
-    std::string colored = render(one, true);
+  for (const Diagnostic& diagnostic : wrong.diagnostics) {
+    std::string colored = render(diagnostic, true);
     CHECK(colored.find("\x1b[") != std::string::npos);
     std::string plain;
     for (std::size_t i = 0; i < colored.size(); ++i) {
@@ -276,7 +276,7 @@ TEST_CASE("colour changes nothing but colour") {
         plain += colored[i];
       }
     }
-    CHECK(plain == render(one, false));
+    CHECK(plain == render(diagnostic, false));
   }
 }
 

@@ -88,14 +88,14 @@ TEST_CASE("a resolved scenario loads again to the same scenario") {
 }
 
 TEST_CASE("a scenario's hash depends on its content, not its formatting") {
-  const Scenario one = loaded("sim: 1\nnodes: {count: 3, run: raft}\ntime: {run: 30s}\n");
+  const Scenario original = loaded("sim: 1\nnodes: {count: 3, run: raft}\ntime: {run: 30s}\n");
   const Scenario two = loaded(
       "# a comment\nnodes:\n  run: 'builtin:raft'\n  ids:\n    - n1\n    - n2\n    - \"n3\"\nsim: "
       "1\n"
       "time: {run: 30000ms}\n");
-  CHECK(one.hash == two.hash);
-  CHECK(one.hash != loaded(kMinimal + "time: {run: 31s}\n").hash);
-  CHECK(one.hash != loaded(kMinimal + "seeds: 1..2\n").hash);
+  CHECK(original.hash == two.hash);
+  CHECK(original.hash != loaded(kMinimal + "time: {run: 31s}\n").hash);
+  CHECK(original.hash != loaded(kMinimal + "seeds: 1..2\n").hash);
 }
 
 TEST_CASE("line breaks of Windows and a byte order mark do not matter") {

@@ -37,7 +37,7 @@ RunResult run(const std::string& steps, std::uint64_t seed = 1, const std::strin
       "time: {run: 10s, recover: 1s}\n" +
       more + "steps:\n" + steps;
   const LoadedScenario loaded = load_scenario_text("test.yaml", text, {spec()});
-  for (const Diagnostic& one : loaded.diagnostics) MESSAGE(render(one, false));
+  for (const Diagnostic& diagnostic : loaded.diagnostics) MESSAGE(render(diagnostic, false));
   REQUIRE(loaded.scenario.has_value());
   RunOptions options;
   options.seed = seed;
@@ -356,20 +356,20 @@ TEST_CASE("a scripted run is deterministic, and the effects of each step are tra
   const std::string steps =
       "  - {hold: Do, to: n1}\n  - {begin: write x = 1, client: c1}\n  - {until: {held: Do}}\n"
       "  - {end: s1}\n  - {await: c1}\n";
-  const RunResult one = run(steps, 5);
+  const RunResult original = run(steps, 5);
   const RunResult other = run(steps, 5);
-  CHECK_MESSAGE(!one.failure, one.failure->text());
-  CHECK(one.trace.digest == other.trace.digest);
-  for (const sim::TraceEvent& event : one.trace.events) {
+  CHECK_MESSAGE(!original.failure, original.failure->text());
+  CHECK(original.trace.digest == other.trace.digest);
+  for (const sim::TraceEvent& event : original.trace.events) {
     if (event.kind != sim::EventKind::fault || event.label.find("hold") == std::string::npos)
       continue;
-    const sim::TraceEvent& cause = one.trace.events.at(event.cause - 1);
+    const sim::TraceEvent& cause = original.trace.events.at(event.cause - 1);
     const bool by_step = cause.kind == sim::EventKind::step || cause.kind == sim::EventKind::fault;
     CHECK(by_step);
   }
-  for (const sim::TraceEvent& event : one.trace.events) {
+  for (const sim::TraceEvent& event : original.trace.events) {
     if (event.kind != sim::EventKind::hold) continue;
-    CHECK(one.trace.events.at(event.cause - 1).kind == sim::EventKind::send);
+    CHECK(original.trace.events.at(event.cause - 1).kind == sim::EventKind::send);
   }
 }
 

@@ -115,7 +115,7 @@ TEST_CASE("shrinking leaves a protocol the time and randomness that it needs, wi
             "  - {at: 6s, crash: n2, for: 1s}\n" +
             rest,
         {spec});
-    for (const Diagnostic& one : read.diagnostics) MESSAGE(render(one, false));
+    for (const Diagnostic& diagnostic : read.diagnostics) MESSAGE(render(diagnostic, false));
     REQUIRE(read.scenario.has_value());
     const RunRecord failure = first_seed_record(*read.scenario, spec);
     REQUIRE(failure.verdict == RunVerdict::violation);

@@ -23,7 +23,7 @@ namespace {
 
 Scenario loaded(const std::string& text) {
   const LoadedScenario read = load_scenario_text("test.yaml", text, protocols::registry());
-  for (const Diagnostic& one : read.diagnostics) MESSAGE(render(one, false));
+  for (const Diagnostic& diagnostic : read.diagnostics) MESSAGE(render(diagnostic, false));
   REQUIRE(read.scenario.has_value());
   return *read.scenario;
 }
@@ -122,10 +122,10 @@ TEST_CASE("the message type in a violation survives shrinking") {
 
 TEST_CASE("shrinking gives the same result with one process or two") {
   const Failing failing = first_failure("scenarios/raft/vote_without_log_check.yaml");
-  const ShrinkResult one = shrunk(failing, 1);
+  const ShrinkResult serial = shrunk(failing, 1);
   const ShrinkResult two = shrunk(failing, 2);
-  CHECK(resolved_text(one.scenario) == resolved_text(two.scenario));
-  CHECK(one.runs == two.runs);
+  CHECK(resolved_text(serial.scenario) == resolved_text(two.scenario));
+  CHECK(serial.runs == two.runs);
 }
 
 TEST_CASE("a known counterexample is reused and confirmed quickly") {
@@ -162,10 +162,10 @@ TEST_CASE("a run saved as a script makes the same requests at the same times") {
   const RunResult again = run_scenario(written, protocol_of(scenario), options);
   REQUIRE(again.history.operations().size() == result.history.operations().size());
   for (std::size_t i = 0; i < result.history.operations().size(); ++i) {
-    const checkers::Operation& one = result.history.operations()[i];
+    const checkers::Operation& operation = result.history.operations()[i];
     const checkers::Operation& other = again.history.operations()[i];
-    CHECK(one.invoked_ns == other.invoked_ns);
-    CHECK(one.completed_ns == other.completed_ns);
+    CHECK(operation.invoked_ns == other.invoked_ns);
+    CHECK(operation.completed_ns == other.completed_ns);
   }
   REQUIRE(again.faults.size() == 1);
   CHECK(again.faults[0].text == result.faults.at(0).text);

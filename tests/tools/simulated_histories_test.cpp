@@ -79,9 +79,10 @@ void find_planted(const Source& source, const Small& small, std::uint64_t seeds)
   }
 }
 
-std::string replaced(std::string text, const std::string& what, const std::string& by) {
-  for (auto at = text.find(what); at != std::string::npos; at = text.find(what, at + by.size())) {
-    text.replace(at, what.size(), by);
+std::string replaced(std::string text, const std::string& old_text, const std::string& by) {
+  for (auto at = text.find(old_text); at != std::string::npos;
+       at = text.find(old_text, at + by.size())) {
+    text.replace(at, old_text.size(), by);
   }
   return text;
 }
@@ -126,11 +127,12 @@ std::uint64_t seeds_of_each() { return std::min<std::uint64_t>(runs_of_each() / 
 TEST_CASE("the smallest history of each anomaly is found by name in a simulated one") {
   using checkers::testing::Canonical;
   const auto find_all = [](std::span<const Canonical> all, History (*read)(const std::string&)) {
-    for (const Canonical& one : all) {
-      if (one.code == std::string("CNT004")) continue;   // appears only in the final reads
-      if (one.checker == std::string("saga")) continue;  // no workload records such histories
-      find_planted(source_for(one.checker, one.model, one.code),
-                   {one.checker, one.model, one.code, read(one.history)}, seeds_of_each());
+    for (const Canonical& canonical : all) {
+      if (canonical.code == std::string("CNT004")) continue;   // appears only in the final reads
+      if (canonical.checker == std::string("saga")) continue;  // no workload records such histories
+      find_planted(source_for(canonical.checker, canonical.model, canonical.code),
+                   {canonical.checker, canonical.model, canonical.code, read(canonical.history)},
+                   seeds_of_each());
     }
   };
   find_all(checkers::testing::canonical_objects(), &checkers::testing::one_by_one);
@@ -142,16 +144,17 @@ TEST_CASE("the smallest transactions of each anomaly are found by name among sim
   using checkers::testing::transactions_of;
   for (const Source& source : sources()) {
     if (source.workload == "list-append") {
-      for (const auto& one : checkers::testing::canonical_lists()) {
-        find_planted(
-            source,
-            {one.weakest.front(), "", one.anomaly, transactions_of(on_other_keys(one.history))},
-            seeds_of_each());
+      for (const auto& canonical : checkers::testing::canonical_lists()) {
+        find_planted(source,
+                     {canonical.weakest.front(), "", canonical.anomaly,
+                      transactions_of(on_other_keys(canonical.history))},
+                     seeds_of_each());
       }
     } else if (source.workload == "rw-register") {
-      for (const auto& one : checkers::testing::canonical_registers()) {
+      for (const auto& canonical : checkers::testing::canonical_registers()) {
         find_planted(source,
-                     {one.violated, "", one.anomaly, transactions_of(on_other_keys(one.history))},
+                     {canonical.violated, "", canonical.anomaly,
+                      transactions_of(on_other_keys(canonical.history))},
                      seeds_of_each());
       }
     }

@@ -29,7 +29,8 @@ const Operation* replaced_before(const History& good, const Operation& late) {
 }
 
 Mutated stale_register(const History& good, Splitmix& rng) {
-  if (any_operation(good, [](const Operation& one) { return one.function == Function::cas; }))
+  if (any_operation(good,
+                    [](const Operation& operation) { return operation.function == Function::cas; }))
     return {};
   const auto read = random_operation(good, rng, [&](const Operation& operation) {
     return is_ok_read(operation) && replaced_before(good, operation) != nullptr;

@@ -226,8 +226,8 @@ bool send_or_poll(User& user, bool only_polls) {
   const Value log = Value::integer(3);
   if (!only_polls && user.random_below(2) == 0) {
     const std::int64_t message = user.new_value();
-    const auto send = [&](Value what) {
-      return user.list({user.list({user.word("send"), log, what})});
+    const auto send = [&](Value request) {
+      return user.list({user.list({user.word("send"), log, request})});
     };
     user.perform(
         "send", "", send(Value::integer(message)),

@@ -101,7 +101,7 @@ TEST_CASE("a clock is reported with its reading and its rate") {
   sim::World world({});
   sim::Node& node = world.add_node("n1");
   SpaceTime space_time({sim::Time{} + 1s, 0});
-  world.watch_clocks([&](const sim::Node& one) { space_time.add_clock(world.now(), one); });
+  world.watch_clocks([&](const sim::Node& watched) { space_time.add_clock(world.now(), watched); });
   world.run_for(1s);
   world.step_wall(node.id(), 5s);
   world.set_drift(node.id(), 200);

@@ -7,9 +7,9 @@ namespace ordeal::tools {
 
 void count_event_pairs(sim::World& world, std::span<std::uint8_t> counters) {
   if (counters.empty()) return;
-  const auto count = [counters, last = std::make_shared<std::uint64_t>(0)](std::string_view what,
-                                                                           const sim::Node& node) {
-    const std::uint64_t now = sim::fold(sim::hash_bytes(what), sim::hash_bytes(node.role()));
+  const auto count = [counters, last = std::make_shared<std::uint64_t>(0)](
+                         std::string_view event_name, const sim::Node& node) {
+    const std::uint64_t now = sim::fold(sim::hash_bytes(event_name), sim::hash_bytes(node.role()));
     std::uint8_t& counter = counters[sim::below(sim::fold(*last, now), counters.size())];
     if (counter < 255) ++counter;
     *last = now;

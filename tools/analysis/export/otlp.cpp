@@ -105,7 +105,7 @@ class OperationTraces {
     const std::string& operation = event.payload.get<Invoked>().operation;
     Span span{index, {}, event.node.value, event.time, event.time, {}};
     span.members = {{"name", operation.substr(0, operation.find(' '))},
-                    {"kind", kClient},
+                    {"kind", SpanKind::client},
                     {"attributes", Json::array({attribute("operation", operation)})}};
     const std::int64_t client =
         is_open_loop_ ? event.payload.get<Invoked>().process : event.node.value;
@@ -120,7 +120,7 @@ class OperationTraces {
     std::vector<Span>& spans = open_.at(sender.client).spans;
     Span span{index, sender.span, event.node.value, event.time, event.time, {}};
     span.members = {{"name", event.payload.type().name},
-                    {"kind", kServer},
+                    {"kind", SpanKind::server},
                     {"attributes",
                      {attribute("message", event.payload.text(names)),
                       attribute("from", names.of(event.peer))}}};

@@ -13,7 +13,7 @@
 
 namespace ordeal::tools::otlp {
 
-enum SpanKind { kInternal = 1, kServer = 2, kClient = 3 };  // Values defined by OTLP.
+enum class SpanKind { internal = 1, server = 2, client = 3 };  // Values defined by OTLP.
 inline constexpr int kStatusError = 2;
 
 inline std::string unix_nanoseconds(sim::Time time) {

@@ -69,8 +69,8 @@ class TraceFile {
     output_ << more << '}';
     is_first_ = false;
   }
-  void name(const char* what, Track track, std::string_view name) {
-    add('M', track, {}, what, ",\"args\":{\"name\":" + in_quotes(name) + '}');
+  void name(const char* metadata, Track track, std::string_view name) {
+    add('M', track, {}, metadata, ",\"args\":{\"name\":" + in_quotes(name) + '}');
   }
   /// Writes one end of a message's flow arrow, which binds to the latest slice on `track`.
   void arrow(char phase, Track track, sim::Time time, std::uint64_t sending) {

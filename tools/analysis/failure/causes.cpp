@@ -21,8 +21,8 @@ bool add_timeline(const ValidatedScenario& validated, const ExecuteOptions& requ
   };
   auto timeline = validated.scenario.backend->timeline(run.result, replay);
   if (timeline && !timeline->lines.empty()) {
-    run.result.protocol.findings.insert(run.result.protocol.findings.begin(), *timeline);
-    run.record.findings = run.result.protocol.findings;
+    run.result.protocol.diagnostics.insert(run.result.protocol.diagnostics.begin(), *timeline);
+    run.record.diagnostics = run.result.protocol.diagnostics;
   }
   return timeline.has_value();
 }
@@ -83,8 +83,8 @@ void find_waits(const ValidatedScenario& validated, const ExecuteOptions& reques
   }
   protocols::Diagnostic diagnostic = waits.diagnostic();
   if (diagnostic.lines.empty()) return;
-  run.result.protocol.findings.push_back(std::move(diagnostic));
-  run.record.findings = run.result.protocol.findings;
+  run.result.protocol.diagnostics.push_back(std::move(diagnostic));
+  run.record.diagnostics = run.result.protocol.diagnostics;
 }
 
 }  // namespace ordeal::tools

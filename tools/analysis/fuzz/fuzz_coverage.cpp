@@ -59,7 +59,7 @@ void describe_draw(const ValidatedScenario& drawn, bool lists_decisions, RunResu
                   [](const auto& warning) { return warning.code == kNoEffectCode; });
   }
   if (result.verdict != RunVerdict::pass) {
-    result.protocol.findings.push_back(drawn_configuration(drawn.scenario, *drawn.spec));
+    result.protocol.diagnostics.push_back(drawn_configuration(drawn.scenario, *drawn.spec));
   }
   if (!lists_decisions) return;
   const auto decisions = drawn.fuzzer->draw(result.seed, true).decisions;

@@ -164,7 +164,7 @@ class ScenarioDraw {
     const protocols::FuzzWorkload& workload = *fitting[choose_.index("workload", kinds)];
     workload_ = &workload;
     if (workload.kind != scenario_.workload.kind) {
-      const auto old = std::exchange(scenario_.workload, Workload::default_value(workload.kind));
+      const auto old = std::exchange(scenario_.workload, Workload::with_defaults(workload.kind));
       scenario_.workload.operations_per_minute = old.operations_per_minute;
       scenario_.workload.arrivals = old.arrivals;
       is_mix_valid_ = false;

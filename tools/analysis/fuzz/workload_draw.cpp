@@ -24,14 +24,14 @@ void draw_rate(const Chooser& choose, Scenario& scenario) {
 
 void draw_mix(const Chooser& choose, const FuzzTemplate& base,
               const std::vector<std::string>& left_out, bool is_mix_valid, Scenario& scenario) {
-  const WorkloadSpec& row = *find_workload(scenario.workload.kind);
+  const WorkloadSpec& workload_spec = *find_workload(scenario.workload.kind);
   std::map<std::string, int>& mix = scenario.workload.mix;
   if (is_mix_valid && left_out.empty() && choose.chance("keeps_mix", 25)) return;
   // A client may not implement an operation that its scenario leaves out.
   const bool adds_operations = base.spec->fuzz != nullptr && !base.is_fixed("check");
   std::map<std::string, int> weights;
   int total = 0;
-  for (const MixSpec& part : row.mix) {
+  for (const MixSpec& part : workload_spec.mix) {
     const std::string name(part.name);
     if (contains(base.spec->clients.unsupported_functions, name)) continue;
     if (adds_operations ? contains(left_out, name) : mix[name] == 0) continue;
@@ -51,11 +51,11 @@ void draw_mix(const Chooser& choose, const FuzzTemplate& base,
 void draw_workload(const Chooser& choose, const FuzzTemplate& base,
                    const protocols::FuzzWorkload& declared, bool is_mix_valid, Scenario& scenario) {
   if (scenario.clients.count == 0) return;
-  const WorkloadSpec& row = *find_workload(scenario.workload.kind);
+  const WorkloadSpec& workload_spec = *find_workload(scenario.workload.kind);
   if (!base.is_fixed("workload.rate") && !scenario.workload.arrivals) draw_rate(choose, scenario);
   if (!base.is_fixed("workload.mix"))
     draw_mix(choose / "mix", base, declared.without, is_mix_valid, scenario);
-  for (const WorkloadParameterSpec& parameter : row.numbers) {
+  for (const WorkloadParameterSpec& parameter : workload_spec.numbers) {
     const std::string name(parameter.name);
     std::int64_t& value = scenario.workload.numbers[name];
     if (declared.numbers.contains(name)) {

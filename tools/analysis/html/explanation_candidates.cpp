@@ -67,19 +67,19 @@ class CandidateSearch : FailedRunEvents {
           summary.needed.value_or(false) ? kCause : kCause + (faults.size() - 1 - i) / 2 * 2;
       const bool has_ended = fault.ended && *fault.ended <= end_time_ && *fault.ended > fault.began;
       const std::string verb = fault.heal_verb.empty() ? "ended" : fault.heal_verb;
-      const std::string what = in_milliseconds(fault.text);
-      SequenceRow row{.kind = Kind::fault, .time = fault.began, .label = what};
+      const std::string description = in_milliseconds(fault.text);
+      SequenceRow row{.kind = Kind::fault, .time = fault.began, .label = description};
       row.interval = ++intervals_;
       if (fault.ended != fault.began) row.interval_lanes = fault.victims.nodes;
       out_.rows.push_back({row, position(fault.began_event, fault.began), rank,
-                           "Fault at " + seconds(fault.began) + ": " + what +
+                           "Fault at " + seconds(fault.began) + ": " + description +
                                (has_ended ? ", " + verb + " at " + seconds(*fault.ended) : "") +
                                '.'});
       begin_ = std::min(begin_, fault.began);
       if (!has_ended) continue;
       out_.rows.push_back({{.kind = Kind::heal,
                             .time = *fault.ended,
-                            .label = verb + ": " + what,
+                            .label = verb + ": " + description,
                             .interval = row.interval},
                            position(fault.ended_event, *fault.ended),
                            rank});
@@ -126,7 +126,7 @@ class CandidateSearch : FailedRunEvents {
     if (first) client = event(*first).node;
     const auto named = references_.names.find(id);
     const std::string title = named == references_.names.end() ? "" : named->second + ": ";
-    const std::string what =
+    const std::string description =
         title + (is_transaction(operation)
                      ? micro_operations_text(Style{}, result_.history, operation)
                      : function);
@@ -134,12 +134,12 @@ class CandidateSearch : FailedRunEvents {
     const bool is_value = outcome.starts_with(Style{}.right_arrow());
     const std::string result = !has_ended ? ", still pending" : (is_value ? " " : ", ") + outcome;
     const std::string sentence = process + (title.empty() ? ": " : " runs ") +
-                                 shortened(what + result, 140) +
+                                 shortened(description + result, 140) +
                                  (server.empty() || !has_ended ? "" : " (" + server + ')') + '.';
     begin_ = std::min(begin_, began);
 
     RowCandidate call{{Kind::operation, began, client}, first.value_or(last_until(began)), rank};
-    call.row.label = what;
+    call.row.label = description;
     call.row.interval = ++intervals_;
     call.row.interval_lanes = {client};
     if (first) merge_request(call);
@@ -150,7 +150,7 @@ class CandidateSearch : FailedRunEvents {
     const auto last = client_event(client, ended, true);
     RowCandidate reply{
         {Kind::operation, ended, client}, last.value_or(last_until(ended)), rank, sentence};
-    reply.row.label = title.empty() ? shortened(what, 28) + result : title + outcome;
+    reply.row.label = title.empty() ? shortened(description, 28) + result : title + outcome;
     reply.row.interval = call.row.interval;
     reply.row.is_culprit = rank == kCulprit;
     if (last) {
@@ -384,19 +384,20 @@ class CandidateSearch : FailedRunEvents {
   void add_message(std::size_t position, std::size_t rank) {
     const sim::TraceEvent& end = event(position);
     const auto sent = cause_of(position);
-    const std::string what = text(end.payload || !sent ? end : event(*sent));
-    SequenceRow row{Kind::message, end.time, end.peer, end.node, what, end.kind == Event::drop};
+    const std::string description = text(end.payload || !sent ? end : event(*sent));
+    SequenceRow row{Kind::message, end.time,    end.peer,
+                    end.node,      description, end.kind == Event::drop};
     row.time = std::min(row.time, end_time_);
     std::string fate = " arrives.";
     if (row.is_lost) {
       fate = " is lost.";
     } else if (delay_of(position) > slow_) {
-      row.label = "sent at " + seconds(event(*sent).time) + ": " + what;
+      row.label = "sent at " + seconds(event(*sent).time) + ": " + description;
       fate = " arrives after " + sim::seconds_text(delay_of(position)) + '.';
     }
     out_.rows.push_back(
         {row, position, rank,
-         shortened(what, 60) + " from " + name(end.peer) + " to " + name(end.node) + fate});
+         shortened(description, 60) + " from " + name(end.peer) + " to " + name(end.node) + fate});
   }
 
   ReasonReferences references_;

@@ -60,8 +60,9 @@ class Section {
  private:
   std::string verdict() const { return std::string(checkers::verdict_name(report_.verdict)); }
   bool has(Part part) const {
-    return std::ranges::any_of(selection_.operations,
-                               [&](const DrawnOperation& one) { return one.part == part; });
+    return std::ranges::any_of(selection_.operations, [&](const DrawnOperation& selected) {
+      return selected.part == part;
+    });
   }
   std::size_t count(Part part) const {
     return static_cast<std::size_t>(
@@ -160,8 +161,8 @@ class Section {
 
   std::string omitted() const {
     std::vector<std::string> parts;
-    const auto add = [&](std::uint64_t number, const std::string& what) {
-      if (number > 0) parts.push_back(grouped(number) + what);
+    const auto add = [&](std::uint64_t number, const std::string& noun) {
+      if (number > 0) parts.push_back(grouped(number) + noun);
     };
     add(selection_.other_keys, " of other keys");
     add(selection_.before, " that began before");

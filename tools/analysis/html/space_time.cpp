@@ -144,13 +144,13 @@ Json operations_of(const Scenario& scenario, const RunResult& result, std::int64
     }
     const auto lane = std::ranges::find(result.node_names, machine);
     if (lane == result.node_names.end()) continue;
-    const std::string what = is_transaction(operation)
-                                 ? micro_operations_text(Style{}, result.history, operation)
-                                 : cells[3];
+    const std::string request = is_transaction(operation)
+                                    ? micro_operations_text(Style{}, result.history, operation)
+                                    : cells[3];
     all.push_back({{"lane", lane - result.node_names.begin()},
                    {"from", operation.invoked_ns},
                    {"to", is_open ? Json() : Json(operation.completed_ns)},
-                   {"text", what + ' ' + cells[4]},
+                   {"text", request + ' ' + cells[4]},
                    {"culprit", std::ranges::find(culprits, id) != culprits.end()}});
   }
   return all;

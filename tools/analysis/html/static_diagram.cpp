@@ -35,9 +35,9 @@ class StaticDiagram {
     times_.insert(focus_event_.time);
     std::set<sim::NodeId> lanes;
     if (focus_event_.node != sim::kNoNode) lanes.insert(focus_event_.node);
-    for (const SpaceTime::Arrow& one : arrows_) {
-      times_.insert({one.sent, one.ended});
-      lanes.insert({one.from, one.to});
+    for (const SpaceTime::Arrow& message : arrows_) {
+      times_.insert({message.sent, message.ended});
+      lanes.insert({message.from, message.to});
     }
     const auto is_client = [&](sim::NodeId lane) { return lane.value >= nodes; };
     lanes_.assign(lanes.begin(), lanes.end());
@@ -60,7 +60,7 @@ class StaticDiagram {
       out += stroke("lane", kNamesWide, y_of(lane), wide, y_of(lane));
     }
     std::vector<Label> labels;
-    for (const SpaceTime::Arrow& one : arrows_) out += arrow(one, labels);
+    for (const SpaceTime::Arrow& message : arrows_) out += arrow(message, labels);
     return out + moment(tall) + "</svg>\n";
   }
 
@@ -79,33 +79,33 @@ class StaticDiagram {
                static_cast<int>(std::distance(lanes_.begin(), std::ranges::find(lanes_, lane)));
   }
 
-  std::string arrow(const SpaceTime::Arrow& one, std::vector<Label>& labels) const {
-    const int x = x_of(one.sent), y = y_of(one.from);
-    int end_x = x_of(one.ended), end_y = y_of(one.to);
-    if (!one.is_lost) {
-      return stroke("message", x, y, end_x, end_y) + label(one, x, y, end_x, end_y, labels);
+  std::string arrow(const SpaceTime::Arrow& message, std::vector<Label>& labels) const {
+    const int x = x_of(message.sent), y = y_of(message.from);
+    int end_x = x_of(message.ended), end_y = y_of(message.to);
+    if (!message.is_lost) {
+      return stroke("message", x, y, end_x, end_y) + label(message, x, y, end_x, end_y, labels);
     }
     end_x = x + (end_x - x) * 3 / 4;  // A dropped message stops short of its target.
     end_y = y + (end_y - y) * 3 / 4;
     return stroke("lost", x, y, end_x, end_y) +
            stroke("lost", end_x - 4, end_y - 4, end_x + 4, end_y + 4) +
            stroke("lost", end_x + 4, end_y - 4, end_x - 4, end_y + 4) +
-           label(one, x, y, end_x, end_y, labels);
+           label(message, x, y, end_x, end_y, labels);
   }
   // Labels an arrow with its message type at a free position. Returns an empty string if there is
   // none.
-  static std::string label(const SpaceTime::Arrow& one, int x, int y, int end_x, int end_y,
+  static std::string label(const SpaceTime::Arrow& message, int x, int y, int end_x, int end_y,
                            std::vector<Label>& labels) {
     for (const int part : {50, 25, 75}) {
       const Label own{x + (end_x - x) * part / 100 + 6, y + (end_y - y) * part / 100,
-                      8 * static_cast<int>(one.type.size())};
+                      8 * static_cast<int>(message.type.size())};
       const bool is_taken = std::ranges::any_of(labels, [&](const Label& other) {
         return std::abs(other.y - own.y) < 12 && other.x < own.x + own.wide &&
                own.x < other.x + other.wide;
       });
       if (is_taken) continue;
       labels.push_back(own);
-      return caption(one.is_lost ? "type lost-type" : "type", own.x, own.y, one.type);
+      return caption(message.is_lost ? "type lost-type" : "type", own.x, own.y, message.type);
     }
     return "";
   }

@@ -224,10 +224,10 @@ class Drawing {
 
   std::string badges_of(const Bar& bar) const {
     std::string out;
-    for (const Badge& one : bar.badges) {
-      out += "<a" + attribute("href", why(one.reason)) +
-             attribute("aria-label", "reason " + std::to_string(one.reason)) + '>' +
-             badge(one.reason, one.x, bar.top - kBadgeUp) + "</a>\n";
+    for (const Badge& bar_badge : bar.badges) {
+      out += "<a" + attribute("href", why(bar_badge.reason)) +
+             attribute("aria-label", "reason " + std::to_string(bar_badge.reason)) + '>' +
+             badge(bar_badge.reason, bar_badge.x, bar.top - kBadgeUp) + "</a>\n";
     }
     return out;
   }

@@ -35,7 +35,7 @@ DrawnOrder drawn_order(const CheckedHistory& evaluated, const Selection& selecti
     drawn.is_commit_order = evaluated.certification->certificate.is_commit_order;
   }
   std::vector<bool> is_drawn(evaluated.history.operations().size());
-  for (const DrawnOperation& one : selection.operations) is_drawn[one.id] = true;
+  for (const DrawnOperation& selected : selection.operations) is_drawn[selected.id] = true;
   for (const auto order : orders) {
     const auto first = drawn.positions.size();
     std::vector<OperationId> seen;  // Drawn operations, in order of first appearance.

@@ -28,18 +28,18 @@ class ServiceSpans {
     if (event.kind != sim::EventKind::emit) return;
     if (event.payload.holds<services::Responded>()) {
       const auto& response = event.payload.get<services::Responded>();
-      Json& attributes = add_span(event, response.span, kServer, service_of(event.node));
+      Json& attributes = add_span(event, response.span, SpanKind::server, service_of(event.node));
       attributes.push_back(integer_attribute("queue.wait_ns", response.queued.count()));
       if (response.is_cache_hit) attributes.push_back(attribute("cache", "hit"));
     } else if (event.payload.holds<services::AttemptEnded>()) {
       const auto& attempt = event.payload.get<services::AttemptEnded>();
       const std::string& callee = graph_.services[edges_[attempt.edge]->callee].name;
-      Json& attributes = add_span(event, attempt.span, kClient, "call " + callee);
+      Json& attributes = add_span(event, attempt.span, SpanKind::client, "call " + callee);
       attributes.push_back(attribute("peer.service", callee));
       attributes.push_back(integer_attribute("attempt", attempt.attempt));
     } else if (event.payload.holds<services::RequestEnded>()) {
       const auto& request = event.payload.get<services::RequestEnded>();
-      add_span(event, request.span, kInternal, edges_[request.edge]->name);
+      add_span(event, request.span, SpanKind::internal, edges_[request.edge]->name);
       write(pending_.extract(request.span.trace).mapped());
     }
   }

@@ -70,19 +70,19 @@ bool CandidateRunner::is_plausible(const Scenario& candidate) {
   if (!cause_.has_lost_randomness(candidate)) return true;
   sim::StackPool stacks(candidate.stack_size);
   bool reproduces = false;
-  SweepOptions one = sweep_of(1);
-  one.run = [&](std::uint64_t number) {
+  SweepOptions single = sweep_of(1);
+  single.run = [&](std::uint64_t number) {
     RunRecord record = cause_.run_with_seeds(candidate, stacks);
     record.seed = number;
     return record;
   };
-  one.take = [&](const RunRecord& record) {
+  single.take = [&](const RunRecord& record) {
     events_ += record.events;
     reproduces = cause_.identity().is_reproduced_by(record);
     return true;
   };
-  one.tick = [](std::uint64_t) { return true; };
-  run_sweep(one);
+  single.tick = [](std::uint64_t) { return true; };
+  run_sweep(single);
   return reproduces;
 }
 

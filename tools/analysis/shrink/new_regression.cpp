@@ -29,7 +29,7 @@ std::vector<std::string> roles_of(const RunResult& result) {
   std::map<std::string, std::set<std::string>> of_node;
   for (const RoleChange& change : result.cluster.roles)
     of_node[change.holder()].insert(change.role);
-  const auto has_several = [](const auto& one) { return one.second.size() > 1; };
+  const auto has_several = [](const auto& entry) { return entry.second.size() > 1; };
   if (std::ranges::none_of(of_node, has_several)) return {};
   return rarest_roles_first(result.cluster.roles);
 }
@@ -39,8 +39,8 @@ std::vector<std::string> roles_of(const RunResult& result) {
 std::vector<FailureCondition> failure_conditions_of(const Scenario& scenario,
                                                     const RunResult& result) {
   std::vector<FailureCondition> all;
-  const auto add = [&](FailureCondition one) {
-    if (describe_unmet(one, result).empty()) all.push_back(std::move(one));
+  const auto add = [&](FailureCondition condition) {
+    if (describe_unmet(condition, result).empty()) all.push_back(std::move(condition));
   };
   std::vector<std::string> nodes = scenario.nodes;
   nodes.insert(nodes.begin(), "");  // any node
@@ -117,9 +117,9 @@ std::vector<FailureCondition> choose(const std::vector<FailureCondition>& all,
     take(*informative);
   }
   std::set<std::string> faults;
-  for (const FailureCondition& one : all) faults.insert(one.name);
+  for (const FailureCondition& condition : all) faults.insert(condition.name);
   if (faults.size() > kFaultsMax) return reached;
-  for (const FailureCondition& one : reached) faults.erase(one.name);
+  for (const FailureCondition& condition : reached) faults.erase(condition.name);
   for (std::size_t i = 0; i < all.size(); ++i) {
     const bool is_needed = count_with(i, neighbours.failed) == neighbours.failed.size();
     if (all[i].node.empty() && is_needed && faults.erase(all[i].name) != 0) take(i);
@@ -129,10 +129,10 @@ std::vector<FailureCondition> choose(const std::vector<FailureCondition>& all,
 
 // Builds a name such as "raft_stale_read" from the protocol and the failure description up to its
 // first colon.
-std::string name_of(const std::string& protocol, const std::string& what) {
+std::string name_of(const std::string& protocol, const std::string& violation) {
   std::string name = protocol;
   bool is_word = false;
-  for (const char c : what.substr(0, what.find(':'))) {
+  for (const char c : violation.substr(0, violation.find(':'))) {
     const bool was_word = is_word;
     is_word = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
     if (is_word && !was_word) name += '_';

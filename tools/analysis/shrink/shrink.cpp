@@ -236,8 +236,8 @@ std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::Protoco
   expecting.settings = draw_settings(run, decisions);  // fixed across all seeds tried
   expecting.randomized_settings.clear();
   if (failure.crash) expecting.expect = {};
-  std::string& what = expecting.expect.violation_name;
-  if (!what.empty() && what != property.code) what = property.check;
+  std::string& expected_name = expecting.expect.violation_name;
+  if (!expected_name.empty() && expected_name != property.code) expected_name = property.check;
   if (!is_load_code(property.code)) {
     std::erase_if(expecting.checks,
                   [](const Check& check) { return check.kind == Check::Kind::load; });

@@ -210,9 +210,10 @@ class ScenarioSimplifier {
   }
 
   void drop_settings() {
-    for (const protocols::SettingSpec& row : spec_.settings) {
+    for (const protocols::SettingSpec& setting : spec_.settings) {
       add([&](Scenario& changed) {
-        return std::exchange(changed.settings[row.name], row.default_value) != row.default_value;
+        return std::exchange(changed.settings[setting.name], setting.default_value) !=
+               setting.default_value;
       });
     }
     sim::NetworkOptions usual;
@@ -229,7 +230,7 @@ class ScenarioSimplifier {
       add([](Scenario& changed) { return changed.workload.operations_max = 0, true; });
       return;
     }
-    Workload usual = Workload::default_value(scenario_.workload.kind);
+    Workload usual = Workload::with_defaults(scenario_.workload.kind);
     usual.operations_max = 0;
     usual.mix = scenario_.workload.mix;
     usual.final_reads = scenario_.workload.final_reads;

@@ -25,10 +25,10 @@ std::span<const DriverSpec> driver_table() { return kDrivers; }
 
 const DriverSpec* find_driver(std::string_view address) {
   const std::string_view scheme = address.substr(0, address.find("://"));
-  const auto row = std::ranges::find_if(kDrivers, [&](const DriverSpec& each) {
+  const auto driver = std::ranges::find_if(kDrivers, [&](const DriverSpec& each) {
     return std::ranges::find(each.schemes, scheme) != each.schemes.end();
   });
-  return row == std::end(kDrivers) ? nullptr : row;
+  return driver == std::end(kDrivers) ? nullptr : driver;
 }
 
 bool is_read_only(const protocols::Operation& operation) {

@@ -104,11 +104,11 @@ void ExecProgram::take_line(const std::string& line) {
   if (has_type) return send(line, message);
   const std::string wanted = R"({"src": ")" + node_.name() +
                              R"(", "dest": "c1", "body": {"type": "...", "in_reply_to": 1}})";
-  const std::string what = message.is_discarded() ? "that is not JSON"
-                           : is_message           ? "whose body has no \"type\""
-                                                  : "that is not a message";
+  const std::string defect = message.is_discarded() ? "that is not JSON"
+                             : is_message           ? "whose body has no \"type\""
+                                                    : "that is not a message";
   fail(NodeError::not_json,
-       node_.name() + " wrote a line to its standard output " + what + " (line " +
+       node_.name() + " wrote a line to its standard output " + defect + " (line " +
            std::to_string(session_.lines_read) + ")",
        {excerpt(line), "expected: " + wanted,
         "Standard output is the network. Logs go to standard error."});

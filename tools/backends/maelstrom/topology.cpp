@@ -7,10 +7,10 @@
 namespace ordeal::tools {
 namespace {
 
-bool are_neighbours(const std::string& shape, std::size_t one, std::size_t other,
+bool are_neighbours(const std::string& shape, std::size_t node, std::size_t other,
                     std::size_t width) {
-  const std::size_t low = std::min(one, other);
-  const std::size_t high = std::max(one, other);
+  const std::size_t low = std::min(node, other);
+  const std::size_t high = std::max(node, other);
   if (shape == "line") return high - low == 1;
   if (shape == "grid") {
     return high - low == width || (high - low == 1 && high / width == low / width);

@@ -51,11 +51,12 @@ sim::Payload transmit_json(sim::Wire& wire, const sim::Payload& box) {
 // behavior depends on which names it holds.
 const sim::PayloadType& wire_type(const std::string& name) {
   static std::map<std::string, sim::PayloadType> types;
-  const auto [row, is_new] = types.try_emplace(name);
+  const auto [entry, is_new] = types.try_emplace(name);
   if (is_new) {
-    row->second = sim::payload_type_named<WireMessage>(row->first, &add_wire_text, &transmit_json);
+    entry->second =
+        sim::payload_type_named<WireMessage>(entry->first, &add_wire_text, &transmit_json);
   }
-  return row->second;
+  return entry->second;
 }
 
 }  // namespace

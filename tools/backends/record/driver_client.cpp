@@ -25,14 +25,14 @@ struct DriverFibers {
 
 class DriverClient final : public SystemClient, SocketWait {
  public:
-  DriverClient(std::shared_ptr<DriverFibers> pools, const DriverSpec& row, DriverContext place,
+  DriverClient(std::shared_ptr<DriverFibers> pools, const DriverSpec& spec, DriverContext place,
                std::string key_suffix, bool failed_cas_is_evidence, int stderr_fd)
       : pools_(std::move(pools)),
         key_suffix_(std::move(key_suffix)),
         failed_cas_is_evidence_(failed_cas_is_evidence),
         stderr_fd_(stderr_fd) {
     place.waiting = this;
-    driver_ = row.make(place);
+    driver_ = spec.make(place);
   }
   DriverClient(const DriverClient&) = delete;
   DriverClient& operator=(const DriverClient&) = delete;
@@ -94,18 +94,18 @@ class DriverClient final : public SystemClient, SocketWait {
 
 ClientFactory driver_client_factory(const DriverPlan& plan, const std::string& key_suffix,
                                     int stderr_fd) {
-  const DriverSpec* row = find_driver(plan.addresses.front());
+  const DriverSpec* spec = find_driver(plan.addresses.front());
   const auto addresses = std::make_shared<std::vector<std::string>>(plan.addresses);
   return [=, pools = std::make_shared<DriverFibers>()](
              std::size_t client, std::size_t incarnation) -> std::unique_ptr<SystemClient> {
     // A client that is restarted after getting no response moves to the next address.
     const std::size_t home = (client + incarnation) % addresses->size();
     const StoreAddress address = read_store_address((*addresses)[home]);  // without the password
-    log_at(incarnation == 0 ? LogLevel::kInfo : LogLevel::kDebug, "client ", client, " uses the ",
-           row->name, " driver with ", address.host,
+    log_at(incarnation == 0 ? LogLevel::info : LogLevel::debug, "client ", client, " uses the ",
+           spec->name, " driver with ", address.host,
            address.port == 0 ? "" : ':' + std::to_string(address.port));
     const DriverContext place{addresses, home, plan.workload, plan.isolation, plan.deduplicates};
-    return std::make_unique<DriverClient>(pools, *row, place, key_suffix,
+    return std::make_unique<DriverClient>(pools, *spec, place, key_suffix,
                                           plan.failed_cas_is_evidence, stderr_fd);
   };
 }

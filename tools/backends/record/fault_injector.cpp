@@ -137,8 +137,8 @@ void FaultInjector::watch_server() {
   if (state.kind == Step::failed || state.kind == Step::tainted) fail(kNotHealed, state);
 }
 
-void FaultInjector::fail(const std::string& what, const StepState& state) {
-  failures_.push_back(what + ": " + state.error);
+void FaultInjector::fail(const std::string& summary, const StepState& state) {
+  failures_.push_back(summary + ": " + state.error);
   is_server_lost_ = std::exchange(is_watching_server_, false);
   is_history_tainted_ = state.kind == Step::tainted;
 }

@@ -77,7 +77,7 @@ class FaultInjector {
   void heal(std::int64_t now_ns);
   void await_recovery(std::int64_t now_ns);
   void watch_server();
-  void fail(const std::string& what, const StepState& state);
+  void fail(const std::string& summary, const StepState& state);
 
   FaultPlan plan_;
   LiveHistory& history_;

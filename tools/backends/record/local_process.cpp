@@ -75,9 +75,9 @@ std::string program_name(pid_t pid) {
   return name;
 }
 
-bool is_same_file(const fs::path& one, const fs::path& other) {
+bool is_same_file(const fs::path& path, const fs::path& other) {
   std::error_code ignored;
-  return fs::equivalent(one, other, ignored);
+  return fs::equivalent(path, other, ignored);
 }
 
 // The arguments that could be relative paths, including the values in "--flag=value".

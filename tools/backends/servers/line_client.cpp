@@ -23,7 +23,7 @@ class LineClient final : public protocols::Client {
         changed_(machine),
         arguments_(state_->deployment().client.command) {
     const std::string& kind = state_->workload();
-    workload_ = Workload::default_value(kind);
+    workload_ = Workload::with_defaults(kind);
     encoder_ = find_workload(kind)->make(workload_, 1);
     const Arguments& urls = state_->deployment().client.urls;
     if (urls.empty()) return;

@@ -139,20 +139,21 @@ std::string Launcher::text_of(const sim::process::Executable& executable) const 
 
 void Launcher::add_executables(sim::World& world,
                                std::vector<protocols::Diagnostic>& diagnostics) const {
-  using Row = std::pair<std::string, std::vector<std::string>>;  // Files, and the nodes' names.
-  std::vector<Row> rows;
+  using FileGroup =
+      std::pair<std::string, std::vector<std::string>>;  // Files, and the nodes' names.
+  std::vector<FileGroup> groups;
   for (std::uint32_t id = 0; id < world.node_count(); ++id) {
     const sim::process::Host* traced = sim::process::Host::of(world.node({id}));
     if (traced == nullptr || traced->executables().empty()) continue;
     std::vector<std::string> texts;
     for (const auto& executable : traced->executables()) texts.push_back(text_of(executable));
-    auto row = std::ranges::find(rows, comma_list(texts), &Row::first);
-    if (row == rows.end()) row = rows.insert(row, Row{comma_list(texts), {}});
-    row->second.push_back(world.node({id}).name());
+    auto group = std::ranges::find(groups, comma_list(texts), &FileGroup::first);
+    if (group == groups.end()) group = groups.insert(group, FileGroup{comma_list(texts), {}});
+    group->second.push_back(world.node({id}).name());
   }
-  if (rows.empty()) return;
+  if (groups.empty()) return;
   diagnostics.push_back({"Binaries that ran", {}});
-  for (const auto& [files, nodes] : rows)
+  for (const auto& [files, nodes] : groups)
     diagnostics.back().lines.push_back(comma_list(nodes) + ": " + files);
 }
 

@@ -151,7 +151,9 @@ bool needs_guessed_total(const checkers::HistoryChecker& history_checker,
 // A single id cannot be a duplicate. A simulated run does not need a second one, because it has
 // properties too, but a history has nothing else.
 bool has_single_id(const checkers::History& history, checkers::Report& report) {
-  const auto has_id = [](const checkers::Operation& one) { return !one.output.is_nil(); };
+  const auto has_id = [](const checkers::Operation& operation) {
+    return !operation.output.is_nil();
+  };
   if (report.checker != "unique-ids" || std::ranges::count_if(history.operations(), has_id) > 1)
     return false;
   report.warnings.push_back({std::string(checkers::kTooLittleEvidence),

@@ -96,23 +96,23 @@ checkers::Certification certify_in_time(checkers::HistoryChecker& history_checke
 void run_checkers(CheckedFile& file, const CheckRequest& request,
                   const checkers::CheckerSpec* fitting, checkers::CheckOptions options) {
   checkers::HistoryChecker history_checker(*file.history, std::move(options));
-  std::vector<const checkers::CheckerSpec*> rows;
-  for (const std::string& name : request.checkers) rows.push_back(checkers::find_checker(name));
-  if (rows.empty()) rows.push_back(fitting);
-  for (const checkers::CheckerSpec* row : rows) {
-    if (row != nullptr) {
-      log_info("checking ", file.history->operations().size(), " operations with ", row->name);
+  std::vector<const checkers::CheckerSpec*> chosen;
+  for (const std::string& name : request.checkers) chosen.push_back(checkers::find_checker(name));
+  if (chosen.empty()) chosen.push_back(fitting);
+  for (const checkers::CheckerSpec* checker : chosen) {
+    if (checker != nullptr) {
+      log_info("checking ", file.history->operations().size(), " operations with ", checker->name);
     }
-    file.reports.push_back(row == nullptr ? no_checker_fits(*file.history)
-                                          : history_checker.check(*row));
+    file.reports.push_back(checker == nullptr ? no_checker_fits(*file.history)
+                                              : history_checker.check(*checker));
     suggest_function_flags(*file.history, file.reports.back());
-    if (row != nullptr && !request.missing)
-      suggest_missing_value(history_checker, *row, file.reports.back());
-    if (row != nullptr && file.format != "jsonl")
-      warn_about_assumptions(history_checker, *row, file.reports.back());
+    if (checker != nullptr && !request.missing)
+      suggest_missing_value(history_checker, *checker, file.reports.back());
+    if (checker != nullptr && file.format != "jsonl")
+      warn_about_assumptions(history_checker, *checker, file.reports.back());
     if (file.format == "operations") warn_about_missing_times(history_checker, file.reports.back());
-    const bool is_guess =
-        row != nullptr && downgrade_guessed_verdict(history_checker, *row, file.reports.back());
+    const bool is_guess = checker != nullptr &&
+                          downgrade_guessed_verdict(history_checker, *checker, file.reports.back());
     record_info(request.info, file.reports.back());
     if (request.verify) {
       file.certifications.push_back(certify_in_time(history_checker, file.reports.back()));
@@ -177,7 +177,7 @@ void record_info(const std::string& info, checkers::Report& report) {
   if (!report.refusal.empty()) return;
   auto& switches = report.switches;
   const auto fail =
-      std::ranges::find_if(switches, [](const auto& row) { return row.first == "fail"; });
+      std::ranges::find_if(switches, [](const auto& entry) { return entry.first == "fail"; });
   switches.insert(fail == switches.end() ? fail : fail + 1, {"info", info});
 }
 

@@ -16,8 +16,8 @@ namespace {
 
 Args format_names() {
   Args names;
-  for (const checkers::HistoryFormat& row : checkers::history_formats())
-    names.emplace_back(row.name);
+  for (const checkers::HistoryFormat& format : checkers::history_formats())
+    names.emplace_back(format.name);
   return names;
 }
 
@@ -27,13 +27,13 @@ Status check_names(const CheckRequest& request, const std::optional<std::string>
   for (const checkers::CheckerAlias& alias : checkers::checker_aliases()) {
     known.emplace_back(alias.name);
   }
-  for (const checkers::CheckerSpec& row : checkers::checkers()) {
-    known.emplace_back(row.name);
+  for (const checkers::CheckerSpec& checker : checkers::checkers()) {
+    known.emplace_back(checker.name);
     const bool is_requested = std::ranges::any_of(request.checkers, [&](const std::string& name) {
-      return checkers::find_checker(name) == &row;
+      return checkers::find_checker(name) == &checker;
     });
     if (!request.checkers.empty() && !is_requested) continue;
-    for (const std::string_view model : row.models()) {
+    for (const std::string_view model : checker.models()) {
       if (std::ranges::find(models, model) == models.end()) models.emplace_back(model);
     }
   }
@@ -42,8 +42,9 @@ Status check_names(const CheckRequest& request, const std::optional<std::string>
     ORDEAL_TRY(check_choice("--checker", name, known));
   }
   if (chosen_model) {
-    const checkers::ModelSpec* row = checkers::find_model(*chosen_model);
-    const bool is_alias = row != nullptr && std::ranges::find(models, row->name) != models.end();
+    const checkers::ModelSpec* model_spec = checkers::find_model(*chosen_model);
+    const bool is_alias =
+        model_spec != nullptr && std::ranges::find(models, model_spec->name) != models.end();
     if (!is_alias && !models.empty()) {
       ORDEAL_TRY(check_choice("--model", *chosen_model, models));
     }

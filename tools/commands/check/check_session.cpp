@@ -49,14 +49,14 @@ void CheckSession::draw(const CheckedFile& file, const std::string& path) {
 ExitCode CheckSession::finish() {
   if (counts_.total_files() == 0) print_error("no history was found in the given paths");
   if (json_) {
-    const bool one = !has_many_files_ && checks_.size() == 1;
-    if (one || !checks_.empty() || !unreadable_.empty() || has_many_files_) {
-      const Json document = one ? checks_[0]
-                                : Json{{"format", "sim-checks"},
-                                       {"version", 1},
-                                       {"checks", checks_},
-                                       {"unreadable", unreadable_},
-                                       {"counts", counts_.line()}};
+    const bool is_single = !has_many_files_ && checks_.size() == 1;
+    if (is_single || !checks_.empty() || !unreadable_.empty() || has_many_files_) {
+      const Json document = is_single ? checks_[0]
+                                      : Json{{"format", "sim-checks"},
+                                             {"version", 1},
+                                             {"checks", checks_},
+                                             {"unreadable", unreadable_},
+                                             {"counts", counts_.line()}};
       env_.out << document.dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
     }
   } else if (has_many_files_ || !counts_.has_unread()) {
@@ -73,11 +73,11 @@ ExitCode CheckSession::exit() const {
 
 void CheckSession::report_unreadable(const CheckedFile& file) {
   const bool is_absent = file.outcome == Outcome::absent;
-  Json row = {{"file", file.name}, {"error", is_absent ? "cannot read it" : file.error.message}};
-  if (file.error.line > 0) row["line"] = file.error.line;
-  if (file.error.column > 0) row["column"] = file.error.column;
-  if (file.error.byte) row["byte"] = *file.error.byte;
-  unreadable_.push_back(std::move(row));
+  Json entry = {{"file", file.name}, {"error", is_absent ? "cannot read it" : file.error.message}};
+  if (file.error.line > 0) entry["line"] = file.error.line;
+  if (file.error.column > 0) entry["column"] = file.error.column;
+  if (file.error.byte) entry["byte"] = *file.error.byte;
+  unreadable_.push_back(std::move(entry));
   if (is_absent) return print_error("cannot read " + file.name);
   print_error(file.name + (file.error.line == 0 ? ": " : ":") + file.error.text());
 }

@@ -17,10 +17,10 @@ namespace {
 // Lists the supported consistency models, each with the weaker models that it directly implies.
 ListEntries lattice_entries() {
   ListEntries entries;
-  for (const checkers::LatticeSpec& row : checkers::lattice()) {
-    ListEntry entry{std::string(row.name), std::string(row.about)};
+  for (const checkers::LatticeSpec& model : checkers::lattice()) {
+    ListEntry entry{std::string(model.name), std::string(model.about)};
     std::string implied;
-    for (const std::string_view weaker : row.implies) {
+    for (const std::string_view weaker : model.implies) {
       implied += (implied.empty() ? "" : ", ") + std::string(weaker);
     }
     if (!implied.empty()) entry.parts.push_back({"implies", implied});

@@ -19,9 +19,9 @@ std::string reads_and_writes(std::size_t count) {
 
 // Returns the history size up to which histories that separate the two models were searched
 // exhaustively.
-std::size_t enumerated(std::string_view one, std::string_view other) {
-  if (is_level(one) != is_level(other)) return checkers::kEnumeratedOfBoth;
-  return is_level(one) ? checkers::kEnumeratedTransactions : checkers::kEnumeratedOperations;
+std::size_t enumerated(std::string_view first, std::string_view second) {
+  if (is_level(first) != is_level(second)) return checkers::kEnumeratedOfBoth;
+  return is_level(first) ? checkers::kEnumeratedTransactions : checkers::kEnumeratedOperations;
 }
 
 std::string nothing_lost(std::string_view from, std::string_view to) {
@@ -64,10 +64,10 @@ std::string way_text(const Style& style, std::string_view from, std::string_view
 }
 
 // Returns a caveat if only one of the models is transactional, and otherwise an empty string.
-std::string common_ground(std::string_view one, std::string_view other) {
-  if (is_level(one) == is_level(other)) return "";
-  const std::string level(is_level(one) ? one : other);
-  const std::string alone(is_level(one) ? other : one);
+std::string common_ground(std::string_view first, std::string_view second) {
+  if (is_level(first) == is_level(second)) return "";
+  const std::string level(is_level(first) ? first : second);
+  const std::string alone(is_level(first) ? second : first);
   return hanging("", level + " applies to transactions, " + alone +
                          " to single operations. They are compared on histories with one operation "
                          "per transaction.") +

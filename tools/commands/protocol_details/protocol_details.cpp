@@ -11,10 +11,11 @@ namespace {
 // Lists a protocol's settings with their defaults and allowed values.
 ListEntry settings_of(const protocols::ProtocolSpec& spec) {
   ListEntry settings{"settings", "the keys of nodes.settings, with their defaults"};
-  for (const protocols::SettingSpec& row : spec.settings) {
-    const bool is_choice = !row.choices.empty();
-    settings.parts.push_back({row.name + ": " + row.default_value,
-                              row.about + (is_choice ? " (" + comma_list(row.choices) + ")" : "")});
+  for (const protocols::SettingSpec& setting : spec.settings) {
+    const bool is_choice = !setting.choices.empty();
+    settings.parts.push_back(
+        {setting.name + ": " + setting.default_value,
+         setting.about + (is_choice ? " (" + comma_list(setting.choices) + ")" : "")});
   }
   return settings;
 }
@@ -49,7 +50,8 @@ void add_structure(const protocols::ProtocolSpec& spec, ListEntry& entry) {
   }
   if (!spec.vocabulary.components) return;
   protocols::Settings defaults;
-  for (const protocols::SettingSpec& row : spec.settings) defaults[row.name] = row.default_value;
+  for (const protocols::SettingSpec& setting : spec.settings)
+    defaults[setting.name] = setting.default_value;
   const std::vector<std::string> components = spec.vocabulary.components(defaults);
   if (!components.empty()) entry.parts.push_back({"components", comma_list(components)});
 }

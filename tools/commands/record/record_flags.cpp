@@ -17,7 +17,7 @@ constexpr sim::Duration kDefaultSettle = std::chrono::seconds(15);
 // The simulator's workload of that name. Its register is called cas-register here, so that a client
 // program need not implement cas. Whole sets are read only at the end, because they grow.
 Workload workload_to_record(const std::string& kind) {
-  Workload workload = Workload::default_value(kind == "cas-register" ? "register" : kind);
+  Workload workload = Workload::with_defaults(kind == "cas-register" ? "register" : kind);
   if (kind == "register") {
     workload.mix["write"] += workload.mix["cas"];
     workload.mix["cas"] = 0;
@@ -40,7 +40,7 @@ std::string default_folder() {
 // Returns the driver shared by all `stores`. Fails if they need different drivers or the driver is
 // unknown or unavailable.
 Result<const DriverSpec*> find_one_driver(const Args& stores) {
-  const DriverSpec* row = nullptr;
+  const DriverSpec* driver = nullptr;
   for (const std::string& store : stores) {
     const DriverSpec* store_driver = find_driver(store);
     if (store_driver == nullptr) {
@@ -51,27 +51,27 @@ Result<const DriverSpec*> find_one_driver(const Args& stores) {
       return usage_error("CLI006", "no driver for " + store + "; there are " + known +
                                        "and for any other system -- COMMAND");
     }
-    if (row != nullptr && row != store_driver) {
+    if (driver != nullptr && driver != store_driver) {
       return usage_error(
           "CLI006", "all stores must be of the same kind: " + stores.front() + " and " + store);
     }
-    row = store_driver;
+    driver = store_driver;
   }
-  ORDEAL_TRY(row->load());
-  return row;
+  ORDEAL_TRY(driver->load());
+  return driver;
 }
 
 Status read_stores(const Invocation& call, const std::string& workload, DriverPlan& plan) {
-  const DriverSpec* row = ORDEAL_TRY(find_one_driver(call.positionals));
+  const DriverSpec* driver = ORDEAL_TRY(find_one_driver(call.positionals));
   const auto known = driver_workloads();
   if (std::ranges::find(known, workload) == known.end()) {
     return usage_error("CLI006", "the built-in drivers do not have the workload " + workload +
                                      ": it needs a client program, -- COMMAND");
   }
   if (const auto isolation = call.value(flag::kIsolation)) {
-    const Args levels(row->isolations.begin(), row->isolations.end());
+    const Args levels(driver->isolations.begin(), driver->isolations.end());
     if (levels.empty()) {
-      return usage_error("CLI006", std::string(row->name) + " has no isolation levels");
+      return usage_error("CLI006", std::string(driver->name) + " has no isolation levels");
     }
     ORDEAL_TRY(check_choice("--isolation", *isolation, levels));
     plan.isolation = *isolation;

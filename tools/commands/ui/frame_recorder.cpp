@@ -118,11 +118,11 @@ class FrameRecorder {
   }
 
   void end_operation(const sim::TraceEvent& event) {
-    const auto latest =
-        std::find_if(operations_.rbegin(), operations_.rend(), [&](const ClientOperation& one) {
-          return one.invoked.payload.get<Invoked>().process ==
-                 event.payload.get<Completed>().process;
-        });
+    const auto latest = std::find_if(operations_.rbegin(), operations_.rend(),
+                                     [&](const ClientOperation& operation) {
+                                       return operation.invoked.payload.get<Invoked>().process ==
+                                              event.payload.get<Completed>().process;
+                                     });
     if (latest != operations_.rend()) latest->completed = event;
   }
 
@@ -188,7 +188,8 @@ Json FrameRecorder::to_json(const std::vector<std::string>& node_names) const {
   for (const auto& [key, change] : initial_) changes.push_back(change_json(change, names));
   for (const Change& change : changes_) changes.push_back(change_json(change, names));
   for (const auto& [index, message] : messages_) messages.push_back(message_json(message, names));
-  for (const ClientOperation& one : operations_) operations.push_back(operation_json(one, names));
+  for (const ClientOperation& operation : operations_)
+    operations.push_back(operation_json(operation, names));
   for (const sim::TraceEvent& event : events_) {
     const bool is_role = event.kind == sim::EventKind::role;
     events.push_back({{"at", frame_time(event.time)},

@@ -125,7 +125,7 @@ int run_cli(const std::vector<std::string>& arguments, const protocols::Protocol
                   unescaped.shared,
                   unescaped.terminal};
   terminal() = env.terminal;
-  set_log_level(LogLevel::kOff);
+  set_log_level(LogLevel::off);
   try {
     const ExitCode exit = dispatch(arguments, specs, env);
     env.out << std::flush;

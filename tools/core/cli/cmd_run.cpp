@@ -154,7 +154,7 @@ Result<ExitCode> run_scenarios(const Invocation& call, const RunFlags& flags,
       session.skip(validated, is_search || flags.time ? 1 : seed_count(seeds.range));
       continue;
     }
-    if (is_logged(LogLevel::kInfo)) report_settings(flags, validated, seeds, env);
+    if (is_logged(LogLevel::info)) report_settings(flags, validated, seeds, env);
     const ProgressLine live(env, flags.progress, is_one ? &validated.scenario : nullptr);
     if (flags.shard) {
       run_share(session, validated, seeds);

@@ -140,7 +140,7 @@ Result<ExitCode> parse_and_run(Args arguments, Invocation& call) {
   ORDEAL_TRY(parse_with_cli11(arguments, call));
   ORDEAL_TRY(check_declaration(call));
   if (call.has(flag::kVerbose)) {
-    set_log_level(call.values(flag::kVerbose).size() == 1 ? LogLevel::kInfo : LogLevel::kDebug);
+    set_log_level(call.values(flag::kVerbose).size() == 1 ? LogLevel::info : LogLevel::debug);
     log_info("sim ", sim_version(), ", ", compiler_text(), ", ", build_text());
   }
   if (call.has(flag::kHelp)) return print_plain(command_help(call.command), call.env);

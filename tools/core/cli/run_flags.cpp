@@ -81,7 +81,7 @@ Status read_seeds(const Invocation& call, const std::optional<std::string>& seed
   struct Source {
     const char* name;
     std::optional<std::string> word;
-    bool one;
+    bool is_single;
   };
   for (const Source& source :
        {Source{"--seed", seed, true}, Source{"--seeds", call.value(flag::kSeeds), false},
@@ -90,11 +90,11 @@ Status read_seeds(const Invocation& call, const std::optional<std::string>& seed
     if (!source.word || (source.name[0] == 'S' && source.word->empty())) continue;
     auto range = parse_seeds(*source.word);
     const bool is_number = source.word->find('.') == std::string::npos;
-    if (range && !source.one && is_number) range->first = 1;  // "--seeds 20" means 1..20
-    if (!range || range->first > range->last || (source.one && !is_number)) {
+    if (range && !source.is_single && is_number) range->first = 1;  // "--seeds 20" means 1..20
+    if (!range || range->first > range->last || (source.is_single && !is_number)) {
       return bad_value(
           source.name,
-          source.one ? "a whole number such as 17" : "a range such as 1..200, or a count",
+          source.is_single ? "a whole number such as 17" : "a range such as 1..200, or a count",
           *source.word);
     }
     flags.seeds = SeedChoice{*range, source.name};
@@ -129,7 +129,7 @@ Status read_output_format(const Invocation& call, Format& format) {
 Keep read_keep(const Invocation& call) {
   constexpr Keep kMeanings[] = {Keep::fail, Keep::all, Keep::none};
   const auto choice = call.choice(flag::kKeep);
-  return choice ? kMeanings[*choice] : Keep::default_value;
+  return choice ? kMeanings[*choice] : Keep::automatic;
 }
 
 Status read_search_flags(const Invocation& call, RunFlags& flags) {

@@ -355,7 +355,7 @@ std::string run_report(const RunReportInput& input) {
   const std::string certificates = certificates_text(input.result);
   out += input.record.verdict == RunVerdict::pass ? certificates : part(certificates);
   const std::size_t lines_max = input.scenario.traits().diagnostic_lines_max;
-  out += part(protocol_diagnostics_text(input.result.protocol.findings, lines_max));
+  out += part(protocol_diagnostics_text(input.result.protocol.diagnostics, lines_max));
   const std::string warnings = warnings_text(input.style, input.record);
   const bool is_short = input.record.verdict == RunVerdict::pass;
   out += is_short ? warnings : part(warnings);

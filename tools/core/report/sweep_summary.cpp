@@ -33,9 +33,9 @@ bool is_of_kind(const RunRecord& record, const SweepSummary::Kind& kind) {
   return kind.code == record.code && kind.broke == record.failure_name;
 }
 
-std::string listed(const std::string& what, const std::vector<std::string>& names) {
+std::string listed(const std::string& heading, const std::vector<std::string>& names) {
   std::string text;
-  for (const std::string& name : names) text += (text.empty() ? what + ": " : ", ") + name;
+  for (const std::string& name : names) text += (text.empty() ? heading + ": " : ", ") + name;
   return text;
 }
 

@@ -26,8 +26,10 @@ std::string time_cell(sim::Time time) {
 const std::string kTimeIndent(14, ' ');  // Same width as a time cell.
 
 std::string heal_verb_of(const std::string& kind) {
-  const sim::FaultSpec* row = sim::find_fault(kind);
-  return row == nullptr || row->heal_verb.empty() ? "ended" : std::string(row->heal_verb);
+  const sim::FaultSpec* fault_spec = sim::find_fault(kind);
+  return fault_spec == nullptr || fault_spec->heal_verb.empty()
+             ? "ended"
+             : std::string(fault_spec->heal_verb);
 }
 
 std::string fault_description(const sim::FaultRecord& fault) {
@@ -78,10 +80,10 @@ std::string rarest_role(const std::vector<RoleChange>& roles) {
 // Returns a description such as "c1  write x = 3, in doubt" or "c2  read x → 3, 0.596 s".
 std::string operation_description(const Style& style, const checkers::History& history,
                                   const checkers::Operation& operation) {
-  const auto& [client, invoked, returned, what, outcome, server] =
+  const auto& [client, invoked, returned, request, outcome, server] =
       operation_cells(style, history, operation);
   const bool is_answer = outcome.starts_with(style.right_arrow());
-  std::string text = client + "  " + what + (is_answer ? " " : ", ") + outcome;
+  std::string text = client + "  " + request + (is_answer ? " " : ", ") + outcome;
   const bool in_doubt = operation.is_info() || operation.is_pending();
   return in_doubt ? text : text + (is_answer ? ", " : " ") + returned;
 }

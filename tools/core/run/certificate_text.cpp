@@ -18,7 +18,8 @@ std::string proof_text(const checkers::Certificate& certificate) {
   }
   if (!certificate.cases.empty()) {
     const auto cycles = std::ranges::count_if(
-        certificate.cases, [](const checkers::CertifiedCase& one) { return !one.cycle.empty(); });
+        certificate.cases,
+        [](const checkers::CertifiedCase& certified) { return !certified.cycle.empty(); });
     return "a cycle of transactions in each of " +
            counted(static_cast<std::uint64_t>(cycles), "case");
   }
@@ -67,9 +68,10 @@ Json cycle_json(const std::vector<checkers::DependencyStep>& cycle) {
 // Each entry is either a cycle or a case split on which of two transactions came first.
 Json cases_json(const std::vector<checkers::CertifiedCase>& cases) {
   Json all = Json::array();
-  for (const checkers::CertifiedCase& one : cases) {
-    all.push_back(one.cycle.empty() ? Json{{"first", one.first}, {"or", one.second}}
-                                    : Json{{"steps", cycle_json(one.cycle)}});
+  for (const checkers::CertifiedCase& certified : cases) {
+    all.push_back(certified.cycle.empty()
+                      ? Json{{"first", certified.first}, {"or", certified.second}}
+                      : Json{{"steps", cycle_json(certified.cycle)}});
   }
   return all;
 }

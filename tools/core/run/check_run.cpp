@@ -189,12 +189,12 @@ CheckResult run_checker(const Check& check, const Scenario& scenario, RunResult&
   CheckResult outcome;
   outcome.check = check;
   outcome.name = check.name;
-  const checkers::CheckerSpec* row = checkers::find_checker(check.name);
-  sim::require(row != nullptr, "a scenario's checkers must be registered");
+  const checkers::CheckerSpec* checker = checkers::find_checker(check.name);
+  sim::require(checker != nullptr, "a scenario's checkers must be registered");
   checkers::HistoryChecker history_checker(result.history,
                                            check_options_of(check, scenario.workload));
   checkers::Report report = result.clients.streamed_report ? *result.clients.streamed_report
-                                                           : history_checker.check(*row);
+                                                           : history_checker.check(*checker);
   // The refusals may be the only observations, without which the verdict is unknown.
   const bool is_unrefuted = !result.clients.streamed_report &&
                             report.verdict != checkers::Verdict::invalid && !report.exhausted;
@@ -203,7 +203,7 @@ CheckResult run_checker(const Check& check, const Scenario& scenario, RunResult&
   std::optional<checkers::HistoryChecker> refusal_checker;
   if (refusals) {
     refusal_checker.emplace(refusals->history, refusals->options);
-    if (!check_refusals(*refusal_checker, *row, report, result)) refusal_checker.reset();
+    if (!check_refusals(*refusal_checker, *checker, report, result)) refusal_checker.reset();
   }
   if (auto unknown = without_final_state(check, report, scenario, result)) return *unknown;
   outcome.evidence = result.clients.operations_ok;
@@ -307,7 +307,7 @@ void check_run(const Scenario& scenario, RunResult& result) {
         result.checks.push_back(check_limit(scenario, check, result));
         break;
       case Check::Kind::cost_report:
-        if (!result.failure) result.protocol.findings.push_back(cost_report(scenario, result));
+        if (!result.failure) result.protocol.diagnostics.push_back(cost_report(scenario, result));
         break;
       case Check::Kind::properties:
       case Check::Kind::property:

@@ -17,7 +17,7 @@ void collect_properties(protocols::Properties& properties, bool had_time_to_conv
                         RunResult& result) {
   result.protocol.had_time_to_converge = had_time_to_converge;
   result.protocol.properties = properties.all();
-  result.protocol.findings = properties.diagnostics();
+  result.protocol.diagnostics = properties.diagnostics();
   result.determinism = properties.determinism();
   result.protocol.logs = properties.logs();
   result.warnings = properties.warnings();

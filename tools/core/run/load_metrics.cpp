@@ -124,8 +124,8 @@ void explain_load(const Scenario& scenario, RunResult& result) {
     }
     if (check.check.kind != Check::Kind::load || check.verdict != RunVerdict::violation) continue;
     if (std::exchange(has_timeline, true)) continue;
-    result.protocol.findings.insert(
-        result.protocol.findings.begin(),
+    result.protocol.diagnostics.insert(
+        result.protocol.diagnostics.begin(),
         load_timeline(scenario, check.check, result.clients.request_log));
   }
 }

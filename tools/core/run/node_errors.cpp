@@ -93,9 +93,9 @@ std::span<const NodeErrorSpec> node_error_table() { return kNodeErrors; }
 std::string node_error_text(NodeError error_kind, const std::string& title,
                             const std::vector<std::string>& details,
                             const std::vector<std::string>& command) {
-  const NodeErrorSpec& row =
+  const NodeErrorSpec& spec =
       *std::ranges::find(kNodeErrors, error_kind, &NodeErrorSpec::error_kind);
-  std::string text = std::string(row.code) + ": " + title;
+  std::string text = std::string(spec.code) + ": " + title;
   for (const std::string& line : details) text += "\n  " + line;
   return text + fixes(error_kind, command);
 }

@@ -175,7 +175,7 @@ struct ClusterResult {
 /// The results of the protocol's own protocols::Properties.
 struct ProtocolResult {
   std::vector<protocols::Property> properties;  ///< all properties, even unchecked ones
-  std::vector<protocols::Diagnostic> findings;
+  std::vector<protocols::Diagnostic> diagnostics;
   std::vector<protocols::NodeLog> logs;
   bool had_time_to_converge = true;
 };

@@ -110,7 +110,7 @@ RunRecord record_of(const Scenario& scenario, const RunResult& result) {
   }
   record.fault_effects = result.fault_effects;
   record.failpoints.assign(result.cluster.failpoints.begin(), result.cluster.failpoints.end());
-  record.findings = result.protocol.findings;
+  record.diagnostics = result.protocol.diagnostics;
   record.warnings = result.warnings;
   record.unused_overrides = result.choices.unused_overrides;
   record.bad_overrides = result.choices.bad_overrides;
@@ -155,7 +155,7 @@ CheckTallies tallies_of(const std::vector<RunRecord::CheckSummary>& checks) {
   for (const RunRecord::CheckSummary& check : checks) {
     if (check.evaluation.empty()) continue;
     CheckTally& tally = tallies[check.name];
-    const auto is = [&](Evaluation one) { return check.evaluation == evaluation_text(one); };
+    const auto is = [&](Evaluation wanted) { return check.evaluation == evaluation_text(wanted); };
     tally.held |= is(Evaluation::held);
     tally.violated |= is(Evaluation::violated);
     tally.not_evaluated |= is(Evaluation::not_evaluated);

@@ -128,7 +128,7 @@ struct RunRecord {
   std::vector<FaultEffect> fault_effects;
   std::vector<std::string> failpoints;  ///< Failpoints that were reached.
   Coverage coverage;                    ///< Empty except in `sim fuzz`.
-  std::vector<protocols::Diagnostic> findings;
+  std::vector<protocols::Diagnostic> diagnostics;
   std::vector<Metric> metrics;  ///< Only those of load_metrics(), unless events were analyzed.
   std::vector<protocols::Warning> warnings;
   std::vector<std::string> unused_overrides;

@@ -149,8 +149,8 @@ void read_lists(const Json& json, RunRecord& record) {
   record.failpoints = json.value("failpoints", std::vector<std::string>());
   if (json.contains("coverage")) record.coverage = json["coverage"].get<Coverage>();
   if (json.contains("diagnostics")) {
-    for (const Json& finding : json["diagnostics"]) {
-      record.findings.push_back({finding.at("title"), finding.at("lines")});
+    for (const Json& diagnostic : json["diagnostics"]) {
+      record.diagnostics.push_back({diagnostic.at("title"), diagnostic.at("lines")});
     }
   }
   for (const Json& number : json.value("numbers", Json::array())) {
@@ -222,8 +222,8 @@ Json to_json(const RunRecord& record) {
   add_faults_json(record, json);
   if (!record.failpoints.empty()) json["failpoints"] = record.failpoints;
   if (!record.coverage.empty()) json["coverage"] = record.coverage;
-  for (const protocols::Diagnostic& finding : record.findings) {
-    json["diagnostics"].push_back({{"title", finding.title}, {"lines", finding.lines}});
+  for (const protocols::Diagnostic& diagnostic : record.diagnostics) {
+    json["diagnostics"].push_back({{"title", diagnostic.title}, {"lines", diagnostic.lines}});
   }
   for (const Metric& number : record.metrics) {
     json["numbers"].push_back({{"name", number.name},

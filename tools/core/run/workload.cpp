@@ -49,18 +49,19 @@ WorkloadDriver::WorkloadDriver(const protocols::Cluster& cluster,
       has_text_values_(has_text_values(scenario)),
       is_logging_requests_(measures_load(scenario) || measures_cost(scenario)),
       pools_(static_cast<std::size_t>(scenario.clients.count)) {
-  const WorkloadSpec* row = find_workload(scenario.workload.kind);
-  sim::require(row != nullptr, "a scenario's workload must be registered");
+  const WorkloadSpec* workload_spec = find_workload(scenario.workload.kind);
+  sim::require(workload_spec != nullptr, "a scenario's workload must be registered");
   if (scenario.workload.arrivals) {
     concurrency_ = concurrency_of(scenario);
     processes_per_client_ = (concurrency_ + client_count() - 1) / client_count();
   }
-  generator_ = row->make(scenario.workload, client_count() * processes_per_client_);
+  generator_ = workload_spec->make(scenario.workload, client_count() * processes_per_client_);
   // Intern custom function names in the order of the mix, so that their ids do not depend on the
   // seed.
-  if (std::ranges::find(row->functions, protocols::Function::other) != row->functions.end()) {
-    for (const MixSpec& part : row->mix) history_.function(part.name);
-    if (row->mix.empty()) {  // the scenario declares the names
+  if (std::ranges::find(workload_spec->functions, protocols::Function::other) !=
+      workload_spec->functions.end()) {
+    for (const MixSpec& part : workload_spec->mix) history_.function(part.name);
+    if (workload_spec->mix.empty()) {  // the scenario declares the names
       for (const auto& [name, percent] : scenario.workload.mix) history_.function(name);
     }
   }

@@ -179,7 +179,7 @@ struct Scenario {
     sim::Duration wall_offset{};
   };
   std::vector<ClockSetting> clocks;
-  Workload workload = Workload::default_value("register");
+  Workload workload = Workload::with_defaults("register");
   /// faults and new operations stop at this time
   sim::Duration run_time = std::chrono::seconds(30);
   /// The shortest recovery phase. It follows `run_time`: faults are healed, and pending operations

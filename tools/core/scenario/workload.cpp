@@ -23,7 +23,7 @@ bool is_unserved(const ParseContext& context, const std::string& part) {
 // Returns the workload with its defaults. If the protocol does not support an operation, its share
 // of the mix goes to the preceding operation.
 Workload make_default_workload(const ParseContext& context, const WorkloadSpec& row) {
-  Workload workload = Workload::default_value(row.name);
+  Workload workload = Workload::with_defaults(row.name);
   std::string before;
   for (const MixSpec& part : row.mix) {
     const std::string name(part.name);

@@ -16,9 +16,9 @@ constexpr int kBarColumns = 10;
 
 }  // namespace
 
-Progress::Progress(Environment& env, ProgressMode mode, bool color, std::string what,
+Progress::Progress(Environment& env, ProgressMode mode, bool color, std::string label,
                    std::uint64_t planned, std::optional<Clock::time_point> until)
-    : env_(env), mode_(mode), what_(std::move(what)), planned_(planned), until_(until) {
+    : env_(env), mode_(mode), label_(std::move(label)), planned_(planned), until_(until) {
   style_ = style_for(env, color ? "always" : "never", env.err_is_terminal);
   if (mode_ == ProgressMode::automatic) {
     const bool can_rewrite = env.err_is_terminal && env.variable("TERM").value_or("") != "dumb";
@@ -52,7 +52,7 @@ std::string Progress::line(std::uint64_t finished, std::uint64_t failures,
   const std::string left =
       left_ns > kLeftMaxNs ? "decades" : wall_text(static_cast<std::int64_t>(left_ns));
   const std::string of_all = until_ ? "" : '/' + grouped(planned_);
-  return what_ + "  " + grouped(finished) + of_all + " seeds " + bar + "  " +
+  return label_ + "  " + grouped(finished) + of_all + " seeds " + bar + "  " +
          rate_text(finished, wall_ns) + "/s  " + simulated_text(simulated_ns) + " simulated  " +
          counted(failures, "failure") + "  " + left + " left";
 }
@@ -76,8 +76,9 @@ void Progress::update(std::uint64_t finished, std::uint64_t failures, std::int64
   tenths_printed_ = tenths;
   printed_at_ = now;
   if (mode_ == ProgressMode::json) {
-    env_.err << "{\"event\":\"progress\",\"scenario\":\"" << what_ << "\",\"finished\":" << finished
-             << ",\"planned\":" << planned_ << ",\"failures\":" << failures << "}" << std::endl;
+    env_.err << "{\"event\":\"progress\",\"scenario\":\"" << label_
+             << "\",\"finished\":" << finished << ",\"planned\":" << planned_
+             << ",\"failures\":" << failures << "}" << std::endl;
   } else {
     env_.err << line(finished, failures, simulated_ns) << std::endl;
   }
@@ -93,7 +94,7 @@ void Progress::update_search(std::uint64_t runs, std::uint64_t spent, const std:
   printed_at_ = now;
   best_printed_ = best;
   const std::uint64_t percent = std::min(spent, planned_) * 100 / planned_;
-  const std::string text = what_ + "  " + counted(runs, "run") + "  " + std::to_string(percent) +
+  const std::string text = label_ + "  " + counted(runs, "run") + "  " + std::to_string(percent) +
                            "% of the budget" + (best.empty() ? "" : "  best so far: " + best);
   if (mode_ == ProgressMode::json) {
     env_.err << R"({"event":"progress","runs":)" << runs << R"(,"budget_percent":)" << percent

@@ -17,9 +17,10 @@ class Progress {
  public:
   using Clock = std::chrono::steady_clock;
 
-  /// `what` labels the line, `planned` is the number of seeds, and `until` is the deadline, if any.
-  Progress(Environment& env, ProgressMode mode, bool color, std::string what, std::uint64_t planned,
-           std::optional<Clock::time_point> until);
+  /// `label` begins the line, `planned` is the number of seeds, and `until` is the deadline, if
+  /// any.
+  Progress(Environment& env, ProgressMode mode, bool color, std::string label,
+           std::uint64_t planned, std::optional<Clock::time_point> until);
 
   /// Prints the progress if an update is due. The arguments are running totals.
   void update(std::uint64_t finished, std::uint64_t failures, std::int64_t simulated_ns);
@@ -38,7 +39,7 @@ class Progress {
   Environment& env_;
   ProgressMode mode_;
   Style style_;
-  std::string what_;
+  std::string label_;
   std::uint64_t planned_;
   std::optional<Clock::time_point> until_;
   Clock::time_point begin_ = Clock::now();

@@ -14,8 +14,8 @@
 namespace ordeal::tools {
 
 enum class Format : std::uint8_t { human, json, jsonl };
-/// Selects which runs are saved. `default_value` saves single runs and the failures of a sweep.
-enum class Keep : std::uint8_t { default_value, fail, all, none };
+/// Selects which runs are saved. `automatic` saves single runs and the failures of a sweep.
+enum class Keep : std::uint8_t { automatic, fail, all, none };
 enum class ProgressMode : std::uint8_t { automatic, bar, plain, json, none };
 
 /// A seed range and the source that specified it.
@@ -50,7 +50,7 @@ struct RunFlags {
   std::optional<std::string> diagram;  ///< output path for the reported run's diagram
   std::string runs_dir = "runs";
   std::string runs_dir_source = "default";
-  Keep keep = Keep::default_value;
+  Keep keep = Keep::automatic;
   int jobs = 1;  ///< defaults to the number of processors
   std::string jobs_source = "default";
   bool quiet = false;

@@ -26,7 +26,7 @@ Json decisions_json(const RunResult& result) {
 }
 
 bool is_kept(Keep keep, bool passed) {
-  return keep == Keep::default_value || keep == Keep::all || (keep == Keep::fail && !passed);
+  return keep == Keep::automatic || keep == Keep::all || (keep == Keep::fail && !passed);
 }
 
 }  // namespace

@@ -6,20 +6,20 @@
 namespace ordeal::tools {
 namespace {
 
-LogLevel log_level = LogLevel::kOff;
+LogLevel log_level = LogLevel::off;
 
 }  // namespace
 
 void set_log_level(LogLevel level) {
   log_level = level;
-  if (level != LogLevel::kOff) sim::real::open_log();  // before a worker redirects standard error
+  if (level != LogLevel::off) sim::real::open_log();  // before a worker redirects standard error
 }
 
 bool is_logged(LogLevel level) { return level <= log_level; }
 
 void write_log(LogLevel level, const std::string& message) {
   using sim::real::Severity;
-  sim::real::write_log(level == LogLevel::kDebug ? Severity::debug : Severity::info,
+  sim::real::write_log(level == LogLevel::debug ? Severity::debug : Severity::info,
                        Escaper().escape(without_line_feeds(message)));
 }
 

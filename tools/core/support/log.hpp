@@ -9,9 +9,9 @@
 namespace ordeal::tools {
 
 enum class LogLevel {
-  kOff,    ///< the default
-  kInfo,   ///< `-v`: steps that happen a few times per command
-  kDebug,  ///< `-vv`: also steps that happen for each seed, file or connection
+  off,    ///< the default
+  info,   ///< `-v`: steps that happen a few times per command
+  debug,  ///< `-vv`: also steps that happen for each seed, file or connection
 };
 
 /// Sets the most detailed level that is printed. Processes forked later inherit it.
@@ -40,12 +40,12 @@ void log_at(LogLevel level, const Parts&... parts) {
 
 template <class... Parts>
 void log_info(const Parts&... parts) {
-  log_at(LogLevel::kInfo, parts...);
+  log_at(LogLevel::info, parts...);
 }
 
 template <class... Parts>
 void log_debug(const Parts&... parts) {
-  log_at(LogLevel::kDebug, parts...);
+  log_at(LogLevel::debug, parts...);
 }
 
 }  // namespace ordeal::tools

@@ -58,11 +58,11 @@ std::string erase_line() { return std::string(verbatim_marker()) + '\r' + contro
 // Advances the state by one character. Returns true if it is the last one of a command prefix.
 bool Escaper::completes_command(char32_t code) {
   const bool completes =
-      (code == U':' && line_ == Line::kAfterColon) || (code == U'[' && hashes_ == 2);
+      (code == U':' && line_ == Line::after_colon) || (code == U'[' && hashes_ == 2);
   if (code == U'\n') {
-    line_ = Line::kBlank;
-  } else if (line_ != Line::kBlank || !is_unicode_space(code)) {
-    line_ = line_ == Line::kBlank && code == U':' ? Line::kAfterColon : Line::kText;
+    line_ = Line::blank;
+  } else if (line_ != Line::blank || !is_unicode_space(code)) {
+    line_ = line_ == Line::blank && code == U':' ? Line::after_colon : Line::text;
   }
   if (code == U'#') {
     hashes_ = hashes_ == 0 ? 1 : 2;
@@ -81,7 +81,7 @@ std::string Escaper::escape(std::string_view piece) {
     if (rest[0] == '\x1b' && !marker.empty() && rest.size() > marker.size() &&
         rest.starts_with(marker)) {
       out += rest[marker.size()];
-      line_ = Line::kText;
+      line_ = Line::text;
       rest.remove_prefix(marker.size() + 1);
       continue;
     }

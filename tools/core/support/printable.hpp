@@ -44,11 +44,11 @@ class Escaper {
   std::string escape(std::string_view piece);
 
  private:
-  enum class Line { kBlank, kAfterColon, kText };
+  enum class Line { blank, after_colon, text };
   bool completes_command(char32_t code);
 
   std::string incomplete_;
-  Line line_ = Line::kBlank;
+  Line line_ = Line::blank;
   int hashes_ = 0;  // 1 after "#"; 2 after "##" and any letters
 };
 

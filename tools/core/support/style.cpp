@@ -186,8 +186,8 @@ std::string for_terminal(const Style& style, std::string page) {
       rest.remove_prefix(1);
       continue;
     }
-    const auto sign = std::find_if(kInAscii.begin(), kInAscii.end(), [&](const auto& row) {
-      return rest.substr(0, row.first.size()) == row.first;
+    const auto sign = std::find_if(kInAscii.begin(), kInAscii.end(), [&](const auto& entry) {
+      return rest.substr(0, entry.first.size()) == entry.first;
     });
     std::size_t size = 1;
     while (size < rest.size() && continues(rest[size])) ++size;

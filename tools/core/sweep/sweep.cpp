@@ -184,18 +184,18 @@ SweepEnd run_sweep(const SweepOptions& seeds) { return WorkerPool(seeds).go(); }
 
 std::optional<RunRecord> run_alone(const SweepOptions& seeds, std::uint64_t seed) {
   std::optional<RunRecord> result;
-  SweepOptions one;
-  one.first = one.last = seed;
-  one.stall_seconds = seeds.stall_seconds;
-  one.probes = true;
-  one.run = seeds.run;
-  one.died = seeds.died;
-  one.take = [&](const RunRecord& record) {
+  SweepOptions single;
+  single.first = single.last = seed;
+  single.stall_seconds = seeds.stall_seconds;
+  single.probes = true;
+  single.run = seeds.run;
+  single.died = seeds.died;
+  single.take = [&](const RunRecord& record) {
     result = record;
     return true;
   };
-  one.tick = [](std::uint64_t) { return Watchdog::interrupted() == 0; };
-  run_sweep(one);
+  single.tick = [](std::uint64_t) { return Watchdog::interrupted() == 0; };
+  run_sweep(single);
   return result;
 }
 

@@ -60,10 +60,11 @@ bool is_skewed(const KeyDistribution& distribution, std::uint64_t count) {
 }  // namespace
 
 bool has_skewed_keys(const Workload& workload) {
-  return !workload.is_script_only() && std::ranges::any_of(workload.numbers, [&](const auto& one) {
-    return (one.first == "keys" || one.first == "accounts") &&
-           is_skewed(workload.key_distribution, static_cast<std::uint64_t>(one.second));
-  });
+  return !workload.is_script_only() &&
+         std::ranges::any_of(workload.numbers, [&](const auto& number) {
+           return (number.first == "keys" || number.first == "accounts") &&
+                  is_skewed(workload.key_distribution, static_cast<std::uint64_t>(number.second));
+         });
 }
 
 KeyChooser::KeyChooser(const Workload& workload, std::uint64_t count) : count_(count) {

@@ -256,7 +256,7 @@ bool issues_operation(const WorkloadSpec& spec, const protocols::Operation& oper
          });
 }
 
-Workload Workload::default_value(std::string_view kind) {
+Workload Workload::with_defaults(std::string_view kind) {
   const WorkloadSpec* spec = find_workload(kind);
   sim::require(spec != nullptr, "a workload must be registered");
   Workload workload;

@@ -59,7 +59,7 @@ struct Workload {
 
   /// Returns the default configuration of workload `kind`.
   /// REQUIRES: `kind` is registered.
-  static Workload default_value(std::string_view kind);
+  static Workload with_defaults(std::string_view kind);
   bool operator==(const Workload&) const = default;
   bool is_script_only() const { return operations_max == 0; }
   std::int64_t number(const std::string& name) const { return numbers.at(name); }

@@ -37,7 +37,7 @@ void describe_failure(const FinishedRun& run, const std::string& file, ExerciseC
     part.title = run.record.failure_name;  // omit fiber details
     part.details = lines_behind_first(failure->message);
   }
-  for (const protocols::Diagnostic& diagnostic : run.result.protocol.findings) {
+  for (const protocols::Diagnostic& diagnostic : run.result.protocol.diagnostics) {
     if (diagnostic.title != kUnhandledMessagesTitle) continue;
     for (const std::string& line : diagnostic.lines) {
       part.details += (part.details.empty() ? "" : "\n") + line;

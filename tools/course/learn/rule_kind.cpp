@@ -52,7 +52,7 @@ ExerciseCheckResult check_rule(const Answers& answers, const Exercise& exercise,
   part.check = &check;
   const ValidatedScenario target = read_check(exercise, check, {}, course_context);
   std::vector<std::string> names;
-  for (const protocols::VariantSpec& row : target.spec->variants) names.push_back(row.name);
+  for (const protocols::VariantSpec& variant : target.spec->variants) names.push_back(variant.name);
   if (std::ranges::find(names, answer->text) == names.end()) {
     part.title = "no rule of " + target.scenario.protocol + " is called \"" + answer->text + '"';
     part.details = "valid names: " + comma_list(names);

@@ -89,9 +89,9 @@ class ScenarioChecker {
   // Copies the protocol settings that the student changed from their defaults. The others keep the
   // exercise's values.
   void copy_settings(const Scenario& submitted, Scenario& ours) const {
-    for (const protocols::SettingSpec& row : ours.backend->spec().settings) {
-      const std::string& value = submitted.settings.at(row.name);
-      if (value != row.default_value) ours.settings[row.name] = value;
+    for (const protocols::SettingSpec& setting : ours.backend->spec().settings) {
+      const std::string& value = submitted.settings.at(setting.name);
+      if (value != setting.default_value) ours.settings[setting.name] = value;
     }
   }
 
