@@ -37,6 +37,10 @@ std::int64_t modified_ns(const fs::path& file) {
   return status.st_mtim.tv_sec * 1'000'000'000 + status.st_mtim.tv_nsec;
 }
 
+// Names the program that builds a module. Its arguments are "module", the module's name, and a text
+// to print if there is work to do. `./dev` sets it.
+constexpr const char* kBuilderVariable = "SIM_BUILD_MODULE";
+
 void build_module(const std::string& module);
 
 // The state of this program when it started.

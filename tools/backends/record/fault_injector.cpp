@@ -13,7 +13,7 @@
 namespace ordeal::tools {
 namespace {
 
-using Step = StepState::Kind;
+using FaultStep = StepState::Kind;
 
 // A command that runs for longer is assumed to have taken effect and to stay in the foreground.
 constexpr sim::Duration kFaultCommandTimeout = std::chrono::seconds(10);
@@ -31,13 +31,14 @@ void BackgroundCommand::start(const std::string& command) {
   const Result<pid_t> pid =
       start_process({"sh", "-c", command}, nothing.number(), output_.file(), output_.file());
   if (pid.ok()) pid_ = *pid;
-  state_ = pid.ok() ? StepState{Step::running} : StepState{Step::failed, pid.error().message};
+  state_ =
+      pid.ok() ? StepState{FaultStep::running} : StepState{FaultStep::failed, pid.error().message};
 }
 
 StepState BackgroundCommand::poll() {
   int status = 0;
-  if (state_.kind != Step::running || ::waitpid(pid_, &status, WNOHANG) == 0) return state_;
-  state_.kind = status == 0 ? Step::done : Step::failed;
+  if (state_.kind != FaultStep::running || ::waitpid(pid_, &status, WNOHANG) == 0) return state_;
+  state_.kind = status == 0 ? FaultStep::done : FaultStep::failed;
   if (status != 0) {
     state_.error = '`' + command_ + "` " + exit_text(status) + quoted_output(output_.latest());
   }
@@ -94,8 +95,8 @@ void FaultInjector::inject(std::int64_t now_ns, std::string_view writer) {
 // A fault that failed may have acted in part, so it is healed all the same, but at once.
 void FaultInjector::await_effect(std::int64_t now_ns) {
   const StepState state = plan_.server ? plan_.server->poll_begin() : command_.poll();
-  if (state.kind == Step::running && (plan_.server || now_ns < *due_ns_)) return;
-  if (state.kind == Step::failed) fail(kNoEffect, state);
+  if (state.kind == FaultStep::running && (plan_.server || now_ns < *due_ns_)) return;
+  if (state.kind == FaultStep::failed) fail(kNoEffect, state);
   due_ns_ = now_ns + (failures_.empty() && plan_.hold ? plan_.hold->count() : 0);
   phase_ = plan_.hold ? Phase::holding : Phase::over;
 }
@@ -105,7 +106,7 @@ void FaultInjector::heal(std::int64_t now_ns) {
   heal_text_ = plan_.heal_command;
   if (plan_.server) {
     const std::string why = plan_.server->why_ineffective();
-    if (!why.empty()) fail(kNoEffect, {Step::failed, why});
+    if (!why.empty()) fail(kNoEffect, {FaultStep::failed, why});
     heal_text_ = plan_.server->end(has_command ? std::nullopt : std::optional(log_folder_));
     is_watching_server_ = plan_.server->stops_server() && !heal_text_.empty();
   }
@@ -121,26 +122,27 @@ void FaultInjector::await_recovery(std::int64_t now_ns) {
   StepState state = heal_command_.poll();
   if (is_watching_server_) {
     StepState server = plan_.server->poll_end();
-    if (server.kind != Step::running || state.kind != Step::failed) state = std::move(server);
-  } else if (state.kind == Step::running && now_ns >= *due_ns_) {
-    state.kind = Step::done;
+    if (server.kind != FaultStep::running || state.kind != FaultStep::failed)
+      state = std::move(server);
+  } else if (state.kind == FaultStep::running && now_ns >= *due_ns_) {
+    state.kind = FaultStep::done;
   }
-  if (state.kind == Step::running) return;
+  if (state.kind == FaultStep::running) return;
   phase_ = Phase::over;
-  if (state.kind != Step::done) return fail(kNotHealed, state);
+  if (state.kind != FaultStep::done) return fail(kNotHealed, state);
   if (!heal_text_.empty()) history_.record_fault(now_ns, heal_text_, true);
 }
 
 void FaultInjector::watch_server() {
   if (!is_watching_server_) return;
   const StepState state = plan_.server->poll_end();
-  if (state.kind == Step::failed || state.kind == Step::tainted) fail(kNotHealed, state);
+  if (state.kind == FaultStep::failed || state.kind == FaultStep::tainted) fail(kNotHealed, state);
 }
 
 void FaultInjector::fail(const std::string& summary, const StepState& state) {
   failures_.push_back(summary + ": " + state.error);
   is_server_lost_ = std::exchange(is_watching_server_, false);
-  is_history_tainted_ = state.kind == Step::tainted;
+  is_history_tainted_ = state.kind == FaultStep::tainted;
 }
 
 }  // namespace ordeal::tools

@@ -80,8 +80,9 @@ class TraceFormatter {
     if (requested_.between) {
       const auto [first, second] =
           std::minmax(requested_.between->first, requested_.between->second);
-      return is_between_ordered() ? causality_.causal_path(first, second)
-                                  : std::vector{first, second};
+      const bool is_ordered = causality_.is_counted(first) && causality_.is_counted(second) &&
+                              causality_.happened_before(first, second);
+      return is_ordered ? causality_.causal_path(first, second) : std::vector{first, second};
     }
     std::vector<std::uint64_t> events;
     if (!requested_.history) {
