@@ -37,10 +37,6 @@ std::int64_t modified_ns(const fs::path& file) {
   return status.st_mtim.tv_sec * 1'000'000'000 + status.st_mtim.tv_nsec;
 }
 
-// Names the program that builds a module. Its arguments are "module", the module's name, and a text
-// to print if there is work to do. `./dev` sets it.
-constexpr const char* kBuilderVariable = "SIM_BUILD_MODULE";
-
 void build_module(const std::string& module);
 
 // The state of this program when it started.
@@ -99,7 +95,7 @@ int run_builder(const char* builder, const std::string& module) {
 
 // Brings the module up to date if there is a builder. Ends the process if that fails.
 void build_module(const std::string& module) {
-  const char* builder = std::getenv(kBuilderVariable);
+  const char* builder = std::getenv(tools::kModuleBuilderVariable);
   if (builder == nullptr) return;
   std::cout.flush();
   sigset_t alarm, before;  // A build is not a stall, so the watchdog's alarm must wait.

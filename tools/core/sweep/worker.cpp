@@ -1,4 +1,6 @@
 #include "tools/core/sweep/worker.hpp"
+#include "tools/core/support/exit_code.hpp"
+#include "tools/core/support/modules.hpp"
 
 #include <fcntl.h>
 #include <sys/socket.h>
@@ -17,6 +19,8 @@
 #include "tools/core/support/log.hpp"
 #include "tools/core/support/printable.hpp"
 #include "tools/core/support/subprocess.hpp"
+#include "tools/core/support/exit_code.hpp"
+#include "tools/core/support/modules.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -133,6 +137,9 @@ std::vector<RunRecord> Worker::receive() {
 WorkerDeath Worker::cause_of_death() {
   const ProcessEnd end = process_.wait();
   forward_stderr();
+  // The loader of modules has explained its failure, which is not that of the code under test.
+  constexpr int kUnavailable = static_cast<int>(ExitCode::unavailable);
+  if (build_complete_program != nullptr && end.exit_code == kUnavailable) ::_exit(kUnavailable);
   while (stderr_tail_.ends_with('\n')) stderr_tail_.pop_back();
   const std::string last = stderr_tail_.substr(stderr_tail_.rfind('\n') + 1);
   return {process_end_text(end) + (last.empty() ? "" : "; its last output: " + last),
