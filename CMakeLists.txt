@@ -153,7 +153,7 @@ ordeal_command(new)
 ordeal_command(open NEEDS commands/reference analysis/failure)
 ordeal_command(record NEEDS commands/check backends/record)
 ordeal_command(replay NEEDS commands/reference analysis/shrink)
-ordeal_command(schema)
+ordeal_command(schema ENTRY tools::scenario_keys_markdown/0)
 ordeal_command(teach NEEDS commands/learn)  # It starts `sim learn` for each submission.
 ordeal_command(trace NEEDS commands/reference analysis/export)
 ordeal_command(ui NEEDS analysis/campaign analysis/failure)

@@ -76,6 +76,7 @@ nav:
       - protocols/rolling_upgrades.md
   - Reference:
       - reference/scenario.md
+      - reference/scenario_keys.md
       - Command line: reference/sim.md
       - reference/load.md
       - reference/operations.md

@@ -20,7 +20,7 @@ inline tools::Scenario checked_raft(int nodes, sim::Duration run_time) {
   tools::Check linearizable;
   linearizable.name = "linearizable";
   tools::Check properties;
-  properties.kind = tools::Check::Kind::properties;
+  properties.kind = tools::AllPropertiesCheck{};
   scenario.checks = {linearizable, properties};
   return scenario;
 }

@@ -3,9 +3,6 @@
 
 #include <doctest/doctest.h>
 
-#include <cstdlib>
-#include <fstream>
-#include <iterator>
 #include <nlohmann/json.hpp>
 #include <string>
 
@@ -14,15 +11,12 @@
 namespace cli_test {
 namespace {
 
-TEST_CASE("the atlas document matches the output of sim --reference atlas") {
-  const std::filesystem::path file = std::filesystem::current_path() / "docs/reference/atlas.md";
+TEST_CASE("sim --reference atlas prints the page with the histories of sim list lattice") {
   const TestDirectory directory;
   const Result page = directory.sim({"--reference", "atlas"});
-  if (std::getenv("ORDEAL_ACCEPT") != nullptr) std::ofstream(file) << page.out;
-  std::ifstream in(file);
-  const std::string written{std::istreambuf_iterator<char>(in), {}};
-  CHECK_MESSAGE(written == page.out,
-                "write it anew with: sim --reference atlas >docs/reference/atlas.md");
+  CHECK(page.exit == 0);
+  CHECK(page.out.starts_with("# Atlas of consistency models\n"));
+  CHECK(contains(page.out, "echo '[rx0 wy2] | [ry0 wx4]' | sim check - --checker serializable"));
 }
 
 TEST_CASE("two models: the smallest history that the new one allows, and how to try it") {

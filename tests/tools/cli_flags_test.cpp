@@ -304,14 +304,21 @@ TEST_CASE("seed and step counts are parsed") {
   CHECK(!parse_count("M"));
 }
 
-TEST_CASE("the reference page matches the output of sim --reference") {
-  const std::filesystem::path file = std::filesystem::current_path() / "docs/reference/sim.md";
-  const TestDirectory directory;
-  const Result page = directory.sim({"--reference"});
-  if (std::getenv("ORDEAL_ACCEPT") != nullptr) std::ofstream(file) << page.out;
-  std::ifstream in(file);
-  const std::string written{std::istreambuf_iterator<char>(in), {}};
-  CHECK_MESSAGE(written == page.out, "write it anew with: sim --reference >docs/reference/sim.md");
+TEST_CASE("sim --reference prints a section for each command") {
+  const Result page = TestDirectory().sim({"--reference"});
+  CHECK(page.exit == 0);
+  CHECK(contains(page.out, "\n## sim run\n"));
+}
+
+TEST_CASE("sim --reference keys prints the type, default and description of each key") {
+  const Result page = TestDirectory().sim({"--reference", "keys"});
+  CHECK(page.exit == 0);
+  CHECK(contains(page.out, "| `pairs` | boolean | `false` | whether to run pairs"));
+  CHECK(contains(page.out, "| `in_flight` | `lost` or `arrives` | `lost` |"));
+  CHECK(contains(page.out, "| `every` | duration range | required |"));
+  CHECK(contains(page.out, "\n## `workload.arrivals.bursts`\n"));
+  CHECK(contains(page.out, "\n## `nodes.GROUP.recovery`\n"));
+  CHECK(contains(page.out, "\n## `services.NAME.calls.NAME`\n"));
 }
 
 TEST_CASE("version and lists need no folder; a missing one is exit 66") {

@@ -86,7 +86,7 @@ Scenario scenario_of(const std::string& variant = "") {
   scenario.run_time = 4s;
   scenario.recovery_time = 0s;
   Check check;
-  check.kind = Check::Kind::properties;
+  check.kind = AllPropertiesCheck{};
   scenario.checks = {check};
   return scenario;
 }

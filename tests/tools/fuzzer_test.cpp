@@ -49,10 +49,10 @@ TEST_CASE("every draw checks progress, and the history if its responses carry da
       INFO(drawn.resolved);
       const bool fills_disk =
           drawn.settings.contains("log_max") && drawn.settings.at("log_max") == "61";
-      CHECK(has_check(drawn, Check::Kind::progress) != fills_disk);
+      CHECK(has_check<ProgressCheck>(drawn) != fills_disk);
       CHECK(longest_recovery(drawn) == kRecoveryTimeMax);
       const bool has_data = !find_workload(drawn.workload.kind)->checkers.empty();
-      CHECK(has_check(drawn, Check::Kind::checker) == has_data);
+      CHECK(has_check<HistoryCheck>(drawn) == has_data);
     }
   }
 }
@@ -71,7 +71,7 @@ TEST_CASE("a damaged node restarts, and clients that never resend are not timed 
     }
     if (drawn.clients.retries || drawn.network.loss.is_never()) continue;
     ++lossy;
-    CHECK_FALSE(has_check(drawn, Check::Kind::available));
+    CHECK_FALSE(has_check<AvailabilityCheck>(drawn));
   }
   CHECK(damaged > 0);
   CHECK(lossy > 0);

@@ -40,7 +40,7 @@ Scenario raft_with_faults() {
   faults.lasts_max = 600ms;
   scenario.random_faults = {faults};
   Check check;
-  check.kind = Check::Kind::properties;
+  check.kind = AllPropertiesCheck{};
   scenario.checks = {check};
   return scenario;
 }

@@ -33,7 +33,7 @@ TEST_CASE("a minimal scenario gets every default") {
   CHECK(scenario.run_time == seconds(30));
   REQUIRE(scenario.checks.size() == 2);
   CHECK(scenario.checks[0].name == "linearizable");
-  CHECK(scenario.checks[1].kind == Check::Kind::properties);
+  CHECK(scenario.checks[1].is<AllPropertiesCheck>());
   CHECK_FALSE(scenario.expect.violation);
   CHECK(scenario.seeds.first == 1);
   CHECK(scenario.seeds.last == 1);
@@ -75,11 +75,11 @@ TEST_CASE("every scenario key is parsed") {
   CHECK(scenario.run_time == seconds(60));
   CHECK(scenario.recovery_time == milliseconds(1500));
   CHECK(scenario.checks.size() == 4);
-  CHECK(scenario.checks[0].budget == 5'000'000);
-  CHECK(scenario.checks[0].model == "cas-register");
+  CHECK(std::get<HistoryCheck>(scenario.checks[0].kind).budget == 5'000'000);
+  CHECK(scenario.checks[0].model() == "cas-register");
   CHECK(scenario.checks[0].location.line == 42);
   CHECK(scenario.checks[0].location.column == 5);
-  CHECK(scenario.checks[3].at_least_percent == 90);
+  CHECK(std::get<AvailabilityCheck>(scenario.checks[3].kind).at_least_percent == 90);
   CHECK(scenario.expect.violation_name == "LIN001");
   CHECK(scenario.seeds.last == 200);
   CHECK(scenario.overrides.at("net/a>b/AppendEntries/17/delay") == "30ms");

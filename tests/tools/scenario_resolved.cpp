@@ -72,11 +72,16 @@ TEST_CASE("a resolved scenario loads again to the same scenario") {
     }
     REQUIRE(second.checks.size() == first.checks.size());
     for (std::size_t i = 0; i < first.checks.size(); ++i) {
-      CHECK(second.checks[i].kind == first.checks[i].kind);
-      CHECK(second.checks[i].name == first.checks[i].name);
-      CHECK(second.checks[i].model == first.checks[i].model);
-      CHECK(second.checks[i].budget == first.checks[i].budget);
-      CHECK(second.checks[i].at_least_percent == first.checks[i].at_least_percent);
+      const Check &before = first.checks[i], &after = second.checks[i];
+      REQUIRE(after.kind.index() == before.kind.index());
+      CHECK(after.name == before.name);
+      if (const auto* history = before.get_if<HistoryCheck>()) {
+        CHECK(after.model() == history->model);
+        CHECK(after.get_if<HistoryCheck>()->budget == history->budget);
+      }
+      if (const auto* available = before.get_if<AvailabilityCheck>()) {
+        CHECK(after.get_if<AvailabilityCheck>()->at_least_percent == available->at_least_percent);
+      }
     }
     CHECK(second.expect.violation == first.expect.violation);
     CHECK(second.expect.violation_name == first.expect.violation_name);

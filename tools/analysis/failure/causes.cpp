@@ -64,8 +64,9 @@ void find_waits(const ValidatedScenario& validated, const ExecuteOptions& reques
   if (leading == nullptr || leading->verdict != RunVerdict::violation) return;
   std::optional<Outage> span = leading->outage;
   // Exclude the end of the outage, so that the events that ended it are not reported as its cause.
-  if (span && leading->check.served_within) {
-    span->ended = std::min(span->ended, span->began + *leading->check.served_within);
+  const auto* available = leading->check.get_if<AvailabilityCheck>();
+  if (span && available != nullptr && available->served_within) {
+    span->ended = std::min(span->ended, span->began + *available->served_within);
   }
   const auto& property = leading->property;
   if (property && property->kind == protocols::PropertyKind::eventually) {

@@ -83,8 +83,7 @@ void draw_client_count(const Chooser& choose, const Scenario& base, Scenario& sc
 void remove_unsound_liveness_check(Scenario& scenario) {
   const bool resends = !scenario.traits().has_pinned_clients && scenario.clients.retries;
   if (resends || scenario.network.loss.is_never()) return;
-  std::erase_if(scenario.checks,
-                [](const Check& check) { return check.kind == Check::Kind::available; });
+  std::erase_if(scenario.checks, [](const Check& check) { return check.is<AvailabilityCheck>(); });
 }
 
 }  // namespace ordeal::tools

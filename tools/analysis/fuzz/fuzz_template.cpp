@@ -149,7 +149,7 @@ void fix_guarantee(FuzzTemplate& base) {
   if (base.spec->fuzz == nullptr) return;
   const FuzzSpec fuzz = fuzz_spec_of(base);
   for (const Check& check : base.scenario.checks) {
-    if (check.kind != Check::Kind::checker) continue;
+    if (!check.is<HistoryCheck>()) continue;
     const auto is_declared = [&](const protocols::FuzzWorkload& workload) {
       return workload.kind == base.scenario.workload.kind && workload.checker == check.name;
     };
@@ -192,9 +192,9 @@ Names remove_scripted_parts(FuzzTemplate& base) {
 }
 
 bool is_performance_limit(const Check& check) {
-  if (check.kind == Check::Kind::available)
-    return check.outage_at_most || check.at_least_percent > 0;
-  return check.kind == Check::Kind::cost || check.kind == Check::Kind::load;
+  if (const auto* available = check.get_if<AvailabilityCheck>())
+    return available->outage_at_most || available->at_least_percent > 0;
+  return check.is<CostCheck>() || check.load() != nullptr;
 }
 
 // A limit on outages, cost or latency is stated for one cluster under one load, so only the faults
@@ -239,14 +239,12 @@ Names prepare_for_fuzzing(FuzzTemplate& base, const StatedKeys& stated) {
   });
   if (stated.is_file || keeps_checks || sets_parameter) base.fixed.emplace_back("workload.kind");
   const bool has_clients = scenario.clients.count > 0;
-  if (has_clients && !base.is_fixed("check") && !has_check(scenario, Check::Kind::progress) &&
+  if (has_clients && !base.is_fixed("check") && !has_check<ProgressCheck>(scenario) &&
       !(base.is_fixed("time.recover") && scenario.recovery_time == sim::Duration::zero())) {
-    Check& progress = scenario.checks.emplace_back();
-    progress.kind = Check::Kind::progress;
-    progress.name = "progress";
+    scenario.checks.emplace_back("progress", ProgressCheck{});
   }
   if (keeps_checks) {
-    if (has_clients && !has_check(scenario, Check::Kind::checker) &&
+    if (has_clients && !has_check<HistoryCheck>(scenario) &&
         !find_workload(scenario.workload.kind)->checkers.empty()) {
       warnings.emplace_back("the scenario's `check` has no checker, so fuzzing checks no history");
     }

@@ -172,13 +172,10 @@ class ScenarioDraw {
     if (base_.is_fixed("check")) return true;
     remove_checkers();
     if (workload.checker.empty()) return true;
-    Check check;
-    check.name = workload.checker;
-    check.model = workload.model;
-    check.location = {scenario_.location.file, 0, 0};
+    const Check check(workload.checker, HistoryCheck{workload.model}, {scenario_.location.file});
     scenario_.checks.insert(scenario_.checks.begin(), check);
     // If there is a winning write, every client must see the same one.
-    const bool has_winner = check.model == "process-order" || check.model == "real-time";
+    const bool has_winner = workload.model == "process-order" || workload.model == "real-time";
     if (has_winner && !base_.is_fixed("workload.final_reads"))
       scenario_.workload.final_reads = FinalReads::all;
     return true;
@@ -187,9 +184,10 @@ class ScenarioDraw {
   // A history with many timeouts can take a checker as long as a thousand other runs.
   void limit_searches() {
     for (Check& check : scenario_.checks) {
-      if (check.kind != Check::Kind::checker || check.budget != 0 || is_external_) continue;
+      auto* options = check.get_if<HistoryCheck>();
+      if (options == nullptr || options->budget != 0 || is_external_) continue;
       if (reads_option(*checkers::find_checker(check.name), "", "budget"))
-        check.budget = kSearchSteps;
+        options->budget = kSearchSteps;
     }
   }
 
@@ -199,8 +197,8 @@ class ScenarioDraw {
     const std::size_t nodes = main_nodes(scenario_).size();
     // If the protocol promises no service with these settings, only the user's own check remains.
     if (spec_.min_healthy_nodes && spec_.min_healthy_nodes(scenario_.settings, nodes) > nodes) {
-      std::erase_if(scenario_.checks, [](auto& check) {
-        return check.kind == Check::Kind::progress && check.location.file.empty();
+      std::erase_if(scenario_.checks, [](const Check& check) {
+        return check.is<ProgressCheck>() && check.location.file.empty();
       });
       return;
     }
@@ -208,14 +206,12 @@ class ScenarioDraw {
     if (base_.is_fixed("network") || base_.is_fixed("disk") || has_zones) return;
     if (!fuzz_.served_within || *fuzz_.served_within >= scenario_.run_time) return;
     if (base_.is_fixed("check") || !scenario_.steps.empty() || scenario_.clients.count == 0) return;
-    Check& check = scenario_.checks.emplace_back();
-    check.kind = Check::Kind::available;
-    check.name = "available";
-    check.served_within = fuzz_.served_within;
+    scenario_.checks.emplace_back("available",
+                                  AvailabilityCheck{.served_within = fuzz_.served_within});
   }
 
   void remove_checkers() {
-    std::erase_if(scenario_.checks, [](auto& check) { return check.kind == Check::Kind::checker; });
+    std::erase_if(scenario_.checks, [](const Check& check) { return check.is<HistoryCheck>(); });
   }
 
   const protocols::CommandSpec& spec_of(const protocols::FuzzCommand& command) const {

@@ -93,7 +93,7 @@ Scenario without_faults(Scenario scenario) {
 void set_recovery_time(Scenario& scenario, sim::Duration recovery_time) {
   scenario.recovery_time = scenario.recovery_time_max = recovery_time;
   if (recovery_time != sim::Duration::zero()) return;
-  std::erase_if(scenario.checks, [](auto& check) { return check.kind == Check::Kind::progress; });
+  std::erase_if(scenario.checks, [](const Check& check) { return check.is<ProgressCheck>(); });
 }
 
 }  // namespace ordeal::tools

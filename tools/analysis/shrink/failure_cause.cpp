@@ -50,7 +50,8 @@ bool has_lost_jitter(const sim::Distribution& now, const sim::Distribution& befo
 Scenario fault_free_control(const Scenario& scenario) {
   Scenario control = without_faults(scenario);
   for (Check& check : control.checks) {
-    if (check.served_within) *check.served_within /= 2;
+    auto* available = check.get_if<AvailabilityCheck>();
+    if (available != nullptr && available->served_within) *available->served_within /= 2;
   }
   return control;
 }
@@ -120,12 +121,14 @@ void FailureCause::classify(const RunResult& result) {
     has_liveness_property_ = true;
   }
   for (const CheckResult& check : result.checks) {
-    if (relies_on_final_reads(check.check) || check.check.kind == Check::Kind::progress)
+    if (relies_on_final_reads(check.check) || check.check.is<ProgressCheck>())
       liveness_checks_.insert(check.name);
   }
   const std::string& code = identity_.code;
   const bool is_figure = code == kOutageCode || code == kCostCode || is_load_code(code);
-  const auto limits_share = [](const Check& check) { return check.at_least_percent > 0; };
+  const auto limits_share = [](const Check& check) {
+    return check.is<AvailabilityCheck>() && check.get_if<AvailabilityCheck>()->at_least_percent > 0;
+  };
   needs_workload_ = is_figure || code == kLivenessCode || code == kNoProgressCode;
   needs_run_time_ =
       code == kOutageCode ? std::ranges::any_of(original_.checks, limits_share) : is_figure;
@@ -222,8 +225,8 @@ Scenario FailureCause::completed(Scenario counterexample, const RunRecord& recor
   if (kind_ != Kind::safety) return counterexample;
   std::vector<Check> kept;
   for (const Check& check : counterexample.checks) {
-    if (check.kind == Check::Kind::available || liveness_checks_.contains(check.name)) continue;
-    if (check.kind != Check::Kind::properties || !has_liveness_property_) {
+    if (check.is<AvailabilityCheck>() || liveness_checks_.contains(check.name)) continue;
+    if (!check.is<AllPropertiesCheck>() || !has_liveness_property_) {
       kept.push_back(check);
       continue;
     }
@@ -234,7 +237,7 @@ Scenario FailureCause::completed(Scenario counterexample, const RunRecord& recor
         continue;
       }
       kept.push_back(check);
-      kept.back().kind = Check::Kind::property;
+      kept.back().kind = PropertyCheck{};
       kept.back().name = violated.name;
     }
   }

@@ -164,9 +164,9 @@ Scenario guard_against(const RunResult& failure, const Scenario& run) {
   out.about = broken.property ? broken.title : broken.name + ": " + broken.title;
   out.checks = {broken.check};
   if (run.traits().checks_all_properties) {
-    if (!broken.property) out.checks.emplace_back().kind = Check::Kind::properties;
+    if (!broken.property) out.checks.emplace_back().kind = AllPropertiesCheck{};
   } else if (broken.property) {
-    out.checks.front().kind = Check::Kind::property;
+    out.checks.front().kind = PropertyCheck{};
     out.checks.front().name = broken.name;
   }
   return out;

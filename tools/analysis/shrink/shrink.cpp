@@ -239,8 +239,7 @@ std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::Protoco
   std::string& what = expecting.expect.violation_name;
   if (!what.empty() && what != property.code) what = property.check;
   if (!is_load_code(property.code)) {
-    std::erase_if(expecting.checks,
-                  [](const Check& check) { return check.kind == Check::Kind::load; });
+    std::erase_if(expecting.checks, [](const Check& check) { return check.load() != nullptr; });
   }
   CandidateRunner::Limits limits = options.limits;
   if (run.traits().has_slow_runs) limits.runs_max = std::min(limits.runs_max, kServerShrinkRunsMax);

@@ -93,7 +93,7 @@ class LocalCluster {
     if (result.verdict != RunVerdict::violation) return;
     result.verdict = result.failure ? RunVerdict::broken : RunVerdict::inconclusive;
     for (CheckResult& check : result.checks) {
-      if (check.verdict == RunVerdict::violation && check.check.kind != Check::Kind::checker)
+      if (check.verdict == RunVerdict::violation && !check.check.is<HistoryCheck>())
         check.verdict = RunVerdict::inconclusive;
       result.verdict = std::max(result.verdict, check.verdict);
     }

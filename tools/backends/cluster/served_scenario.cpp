@@ -48,9 +48,8 @@ std::set<std::string> remove_simulated_faults(Scenario& scenario, std::set<std::
 }
 
 bool needs_only_clients(const Check& check) {
-  if (check.kind == Check::Kind::load) return check.load.figure != LoadLimit::Figure::amplification;
-  return check.kind == Check::Kind::checker || check.kind == Check::Kind::available ||
-         check.kind == Check::Kind::progress;
+  if (check.load() != nullptr) return !check.is<AmplificationCheck>();
+  return check.is<HistoryCheck>() || check.is<AvailabilityCheck>() || check.is<ProgressCheck>();
 }
 
 // REQUIRES: only the checks that satisfy needs_only_clients() remain.
@@ -58,10 +57,10 @@ bool expects_removed_check(const Scenario& scenario) {
   const std::string& name = scenario.expect.violation_name;
   const auto can_report_it = [&](const Check& check) {
     if (name == check.name) return true;
-    if (check.kind == Check::Kind::available) return name == kOutageCode || name == kLivenessCode;
-    if (check.kind == Check::Kind::progress) return name == kNoProgressCode;
-    if (check.kind == Check::Kind::load)
-      return name == load_check_of(check).code || check.name.starts_with(name);
+    if (check.is<AvailabilityCheck>()) return name == kOutageCode || name == kLivenessCode;
+    if (check.is<ProgressCheck>()) return name == kNoProgressCode;
+    if (check.load() != nullptr)
+      return name == check_spec_of(check).load_code || check.name.starts_with(name);
     return std::ranges::count(checkers::violation_codes(), name, &checkers::CodeSpec::code) > 0;
   };
   return !name.empty() && std::ranges::none_of(scenario.checks, can_report_it);
@@ -166,11 +165,11 @@ void account_for_omissions(const Scenario& requested, const Scenario& restricted
                             result);
   }
   for (const Check& check : requested.checks) {
-    if (needs_only_clients(check) || check.kind == Check::Kind::cost_report) continue;
+    if (needs_only_clients(check) || check.is<CostReport>()) continue;
     CheckResult& omitted = result.checks.emplace_back();
     omitted.check = check;
     omitted.name = check.name;
-    if (check.kind == Check::Kind::properties) continue;
+    if (check.is<AllPropertiesCheck>()) continue;
     omitted.verdict = RunVerdict::inconclusive;
     omitted.code = kNotEvaluatedCode;
     omitted.title = "only the simulator can check it; remove it with --set check=...";

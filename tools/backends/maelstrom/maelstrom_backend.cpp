@@ -12,7 +12,7 @@
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/protocol_backend.hpp"
-#include "tools/core/scenario/values.hpp"
+#include "tools/core/support/json.hpp"
 #include "tools/course/checks/program_properties.hpp"
 
 namespace ordeal::tools {
@@ -35,15 +35,10 @@ std::string resolve_argument(const Document& document, const std::string& token)
 
 // Returns an empty list after reporting an error.
 std::vector<std::string> read_command_line(Document& document, const Value& value) {
-  if (value.is_reported) return {};
-  if (!value.is_list() || value.items.empty()) {
-    document.error(value.is_list() ? codes::kNoValue : codes::kWrongShape, value.location,
-                   "\"exec\" is a program and its arguments, as a list",
-                   "for example [python3, echo.py]");
-    return {};
-  }
   std::vector<std::string> command;
-  for (const Value& item : value.items) {
+  for (const Value& item :
+       list_items(document, value, "\"exec\" is a program and its arguments, as a list",
+                  "for example [python3, echo.py]")) {
     const auto token = read_text(document, item, "an argument of the command");
     if (!token) return {};
     command.push_back(resolve_argument(document, *token));
@@ -122,9 +117,13 @@ class MaelstromBackend final : public ProtocolBackend {
                .simulation_only_reason = kExternalProgramsReason};
   }
 
-  KeySet keys(KeyScope scope) const override {
-    if (scope == KeyScope::version) return ScenarioKeys::nodes().only({kExec});
-    return ProtocolBackend::keys(scope);
+  KeySet version_program_keys(NodeVersion& version) override {
+    KeySpec exec = *node_map_keys(defaults<Strings>(), defaults<std::uint64_t>()).find(kExec);
+    exec.codec.read = [this, &version](const Input& in) {
+      commands_[version.name] = read_command_line(in.document, in.value);
+    };
+    exec.codec.print = [this, &version] { return command_text(version.name); };
+    return {exec};
   }
 
   void finish_environment(ParseContext& context, const Fields& fields) override {
@@ -156,9 +155,8 @@ class MaelstromBackend final : public ProtocolBackend {
     if (context.spec == nullptr) return;
     Scenario& scenario = context.scenario;
     load_selected_properties(scenario);
-    if (has_reported_properties(scenario.settings) &&
-        !has_check(scenario, Check::Kind::properties)) {
-      scenario.checks.emplace_back().kind = Check::Kind::properties;
+    if (has_reported_properties(scenario.settings) && !has_check<AllPropertiesCheck>(scenario)) {
+      scenario.checks.emplace_back().kind = AllPropertiesCheck{};
     }
   }
 
@@ -196,22 +194,11 @@ class MaelstromBackend final : public ProtocolBackend {
     context.scenario.protocol = kExec;
   }
 
-  void read_version_program(ParseContext& context, const Fields& fields,
-                            NodeVersion& version) override {
-    if (const Value* command = fields.find(kExec)) {
-      commands_[version.name] = read_command_line(context.document, *command);
-    }
-  }
+  std::string program_text(const Scenario&) const override { return "exec: " + command_text(""); }
 
-  std::string program_text(const Scenario&) const override { return command_text(""); }
-
-  std::string version_program_text(const NodeVersion& version) const override {
-    return commands_.contains(version.name) ? command_text(version.name) : "";
-  }
-
-  // A JSON array is valid YAML.
+  // A JSON array is valid YAML. Returns an empty string if `version` has no command of its own.
   std::string command_text(const std::string& version) const {
-    return "exec: " + compact_json(Json(commands_.at(version)));
+    return commands_.contains(version) ? compact_json(Json(commands_.at(version))) : "";
   }
 
   ExecCommands commands_;

@@ -1,74 +1,308 @@
-// Declares the keys of a group of unmodified servers, and of their client program.
+// Declares the keys of a group of unmodified servers, and of their client program. Only the keys
+// that the scenario states are printed. Their values are printed as JSON, which is valid YAML.
+// For names and durations, as::quoted() yields the same text.
+
+#include <algorithm>
+#include <filesystem>
+#include <nlohmann/json.hpp>
 
 #include "tools/backends/servers/deployment_parser.hpp"
-#include "tools/core/scenario/value_types.hpp"
+#include "tools/backends/servers/log_pattern.hpp"
+#include "tools/backends/supervisor/launcher.hpp"
+#include "tools/core/scenario/codes.hpp"
+#include "tools/core/support/json.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-// The arguments of a server's command, or other texts with placeholders.
-ValueType arguments_type() {
-  return types::named("arguments", [] { return types::list(types::scalar()); });
+// Returns the value with its placeholders expanded. Reports an unknown placeholder.
+std::string expanded_value(const Input& in) {
+  std::vector<NodeGroup> groups;
+  for (const std::string& node : in.context.scenario.nodes) {
+    for (const auto& [name, nodes] : in.context.groups) {
+      if (nodes.front() != node) continue;
+      groups.emplace_back().name = name;
+      groups.back().nodes = nodes;
+    }
+  }
+  try {
+    return expand_placeholders(in.value.text, groups, {"node"});
+  } catch (const std::invalid_argument& error) {
+    const std::string& group = groups.front().name;
+    in.error(codes::kBadName, std::string("unknown placeholder ") + error.what(),
+             "there are {name}, {address}, {index}, {" + group + ".addresses}, {" + group +
+                 ".names}, {" + group + ".address}, {" + group + ".each:TEXT} and {" + group +
+                 ".lines:TEXT}; for literal braces, write {" + error.what() + '}');
+    return "text";
+  }
 }
 
-KeySpec variables_key() {
-  return {"env", types::dictionary(types::scalar()), "the program's environment variables"};
+std::string read_template(const Input& in) {
+  const Value& value = in.value;
+  const bool is_empty = value.is_scalar() && value.is_quoted && value.text.empty();
+  if (value.is_map() && value.keys.size() == 1 && value.items[0].kind == Value::Kind::null) {
+    in.error(codes::kWrongShape, "YAML reads an unquoted placeholder as a map",
+             "write \"{" + value.keys[0].text + "}\"");
+  } else if (is_empty || require_scalar(in.document, value, "this value")) {
+    expanded_value(in);
+  }
+  return value.text;
+}
+
+Arguments read_templates(const Input& in) {
+  Arguments items;
+  for (const Value& item : list_items(in.document, in.value, "expected a list that is not empty",
+                                      "for example [redis-server, --port, \"6379\"]")) {
+    items.push_back(read_template(in.of_part(item)));
+  }
+  return items;
+}
+
+Arguments read_server_command(const Input& in) {
+  Arguments arguments = read_templates(in);
+  const auto folder = std::filesystem::path(in.document.source().name()).parent_path();
+  for (std::string& argument : arguments) {
+    // The result does not depend on how the scenario's own path is spelled.
+    const std::filesystem::path path = argument;
+    std::error_code ignored;
+    if (path.is_relative() && std::filesystem::is_regular_file(folder / path, ignored)) {
+      argument = relative_file(folder / path, ".");
+    }
+  }
+  return arguments;
+}
+
+Arguments read_urls(const Input& in) {
+  return in.value.is_list() ? read_templates(in) : Arguments{read_template(in)};
+}
+
+std::string read_log_pattern(const Input& in) {
+  if (!require_scalar(in.document, in.value, "a regular expression")) return "";
+  try {
+    const LogPattern compiled(expanded_value(in));
+  } catch (const std::invalid_argument& error) {
+    in.error(codes::kWrongShape, std::string("invalid regular expression: ") + error.what(),
+             "the syntax is that of grep -E");
+  }
+  return in.value.text;
+}
+
+template <class T>
+Codec json_codec(Codec type, T& field, T (*parse)(const Input&)) {
+  return std::move(type).with([&field, parse](const Input& in) { field = parse(in); },
+                              [&field] { return compact_json(Json(field)); });
+}
+
+Codec arguments_type() { return as::list(Form::scalar).named("arguments"); }
+Codec command_codec(Arguments& arguments) {
+  return json_codec(arguments_type(), arguments, read_server_command);
+}
+Codec template_codec(std::string& text) { return json_codec(Form::scalar, text, read_template); }
+Codec pattern_codec(std::string& text) { return json_codec(Form::text, text, read_log_pattern); }
+
+Codec delay_codec(Field<sim::Duration> delay) {
+  return as::quoted(as::duration(delay, std::chrono::milliseconds(1)));
+}
+
+std::string json_member(const std::string& object, const std::string& name,
+                        const std::string& value) {
+  return (object.empty() ? "" : ",") + compact_json(Json(name)) + ':' + value;
+}
+
+// Like as::map(), but prints a JSON object. `subject` names the map in messages.
+template <class T>
+Codec object_codec(T& object, KeySet (*keys)(T&), const char* subject,
+                   as::MapReader read = nullptr) {
+  Codec codec = as::map(object, keys, read);
+  codec.read = [read_map = codec.read, subject](const Input& in) {
+    read_map({in.context, in.document, in.value, subject});
+  };
+  codec.print = [&object, keys] {
+    std::string text;
+    for (const auto& [name, value] : keys(object).entries()) text += json_member(text, name, value);
+    return '{' + text + '}';
+  };
+  return codec;
+}
+
+// `check_key` validates each key of the dictionary.
+template <class T>
+Codec listed_codec(ListedMap<T>& map, Codec (*item)(T&), void (*check_key)(const Input&)) {
+  const auto read = [=, &map](const Input& in) {
+    for (const auto& [name, value] :
+         map_entries(in.document, in.value, "expected a map", "for example {KEY: VALUE}")) {
+      check_key(in.of_part(name));
+      item(map[name.text]).read(in.of_part(*value));
+      map.order.push_back(name.text);
+    }
+  };
+  return as::dictionary(item(defaults<T>())).with(read, [=, &map] {
+    std::string text;
+    for (const std::string& name : map.order)
+      text += json_member(text, name, item(map.at(name)).print());
+    return '{' + text + '}';
+  });
+}
+
+void check_key_name(const Input& in) { read_name(in.document, in.value, "this key"); }
+void check_key_template(const Input& in) { expanded_value(in); }
+
+void check_file_path(const Input& in) {
+  const std::filesystem::path path = std::filesystem::path(in.value.text).lexically_normal();
+  if (!path.is_relative() || !path.has_filename() || *path.begin() == ".." || path == ".") {
+    in.error(codes::kBadName, "a file's path must stay in the node's folder",
+             "for example conf/server.conf");
+  }
+  expanded_value(in);
+}
+
+KeySet only_stated(KeySet keys, const StatedKeySet& stated) {
+  for (KeySpec& spec : keys.keys()) spec.is_printed = stated.contains(spec.name);
+  return keys;
+}
+
+KeySet probe_keys(Probe& probe) {
+  return {key("log", pattern_codec(probe.log),
+              "the node logs a line that matches this regular expression")
+              .printed_if(!probe.log.empty()),
+          key("port", as::count(probe.port, 1, 65535), "the node listens on this port")
+              .called("a port")
+              .printed_if(probe.port != 0),
+          key("command", command_codec(probe.command), "this command succeeds on the node")
+              .printed_if(!probe.command.empty())};
+}
+
+void read_probe(ParseContext& context, const Fields& fields) {
+  fields.read(context);
+  if (fields.value().keys.size() == 1) return;
+  context.document.error(codes::kExclusiveKeys, fields.location(),
+                         "a condition has exactly one key",
+                         "{log: PATTERN}, {port: 6379} or {command: [PROGRAM, ...]}");
+}
+
+Codec probe_codec(Probe& probe) {
+  Codec codec = object_codec(probe, probe_keys, "a condition", read_probe);
+  codec.form = Form::single_key;
+  return codec;
+}
+
+Codec role_codec(Probe& probe) {
+  Codec codec = probe_codec(probe);
+  codec.keys = [&probe] { return probe_keys(probe).only({"log", "command"}); };
+  codec.read = [&probe](const Input& in) {
+    if (const Value* port = in.value.find("port")) {
+      in.of_part(*port).error(codes::kUnknownKey, "a port cannot show a role",
+                              "use {log: PATTERN} or {command: [PROGRAM, ...]}");
+    }
+    probe_codec(probe).read(in);
+  };
+  return codec;
+}
+
+KeySet server_version_keys(Arguments& command) {
+  return {key("command", command_codec(command), "the program and arguments of this version")
+              .required("{command: [new/server]}")};
+}
+
+Codec server_version_codec(Arguments& command) {
+  return object_codec(command, server_version_keys, "a version");
+}
+
+KeySet server_recovery_keys(RecoveryOptions& options) {
+  return only_stated(
+      {key("state", command_codec(options.state), "a command that prints the server's state")
+           .required("recovery: {state: [PROGRAM, ...]}"),
+       key("after", delay_codec(options.after),
+           "the time between the end of the run and the comparison"),
+       key("within", delay_codec(options.within),
+           "the time that the nodes get to converge and to recover"),
+       key("hold_back", template_codec(options.hold_back),
+           "a node that is paused until `after` has passed"),
+       key("restart", as::boolean(options.restarts), "whether the check includes a clean restart")
+           .called("this value")},
+      options.stated);
+}
+
+Codec server_recovery_codec(RecoveryOptions& options) {
+  Codec codec = object_codec(options, server_recovery_keys, "\"recovery\"");
+  codec.read = [&options, read = codec.read](const Input& in) {
+    options.stated = stated_keys(in.value);
+    read(in);
+  };
+  return codec;
+}
+
+KeySpec variables_key(ListedMap<std::string>& variables) {
+  return key("env", listed_codec(variables, template_codec, check_key_template),
+             "the program's environment variables");
+}
+
+// REQUIRES: it is parsed after the name of the group.
+Codec group_size_codec(NodeGroup& group) {
+  const auto read = [&group](const Input& in) {
+    group.nodes.resize(
+        read_count(in.document, in.value, "the number of nodes", 1, 100).value_or(1));
+    for (std::size_t i = 0; i < group.nodes.size(); ++i)
+      group.nodes[i] = group.name + std::to_string(i + 1);
+  };
+  return as::count({}, 1, 100).with(read, [&group] { return std::to_string(group.nodes.size()); });
 }
 
 }  // namespace
 
-KeySet server_group_keys() {
-  std::vector<std::string> signals;
+StatedKeySet stated_keys(const Value& map) {
+  StatedKeySet stated;
+  for (const Key& given : map.keys) stated.insert(given.text);
+  return stated;
+}
+
+KeySet server_group_keys(NodeGroup& group) {
+  const char* example = "{name: db, count: 3, command: [server, \"{address}\"]}";
+  Strings signals;
   for (const auto& entry : stop_signals()) signals.push_back(entry.first);
-  KeySet keys = {
-      {"name", types::name(), "the name of the group", kRequiredKey},
-      {"count", types::count(1, 100), "the number of nodes in the group"},
-      {"command", arguments_type(), "the server's program and arguments", kRequiredKey},
-      {"setup", arguments_type(), "a command that runs before the first start on an empty disk"},
-      variables_key(),
-      {"files", types::dictionary(types::scalar()), "the contents of files, by their path"},
-      {"ready", types::single_key(server_condition_keys()),
-       "the condition under which the server counts as started"},
-      {"after", types::text(), "an earlier group that must be ready before this one starts"},
-      {"roles",
-       types::dictionary(types::single_key(server_condition_keys().only({"log", "command"}))),
-       "the condition under which a node has each role"},
-      {"failpoints", types::dictionary(types::text()), "the log pattern of each failpoint"},
-      {"versions", types::dictionary(types::map(server_version_keys())),
-       "other commands, for `restart_as`"},
-      {"restart", types::duration(), "allows the server to exit, and restarts it after this delay"},
-      {"stop_signal", types::choice(signals), "the signal of the fault `shutdown`"},
-      {"packages", arguments_type(), "the Debian packages that the scenario needs"},
-      {"recovery", types::map(server_recovery_keys()),
-       "checks that replicas agree and survive a restart"}};
-  keys.add_all(ScenarioKeys::placement());
-  return keys;
+  KeySet keys = {key("name", as::quoted(as::name(group.name)), "the name of the group")
+                     .called("the name of a group")
+                     .required(example),
+                 key("count", group_size_codec(group), "the number of nodes in the group"),
+                 key("command", command_codec(group.command), "the server's program and arguments")
+                     .required(example),
+                 key("setup", command_codec(group.setup),
+                     "a command that runs before the first start on an empty disk"),
+                 variables_key(group.environment),
+                 key("files", listed_codec(group.files, template_codec, check_file_path),
+                     "the contents of files, by their path"),
+                 key("ready", as::optional(group.ready, probe_codec),
+                     "the condition under which the server counts as started"),
+                 key("after", template_codec(group.after).typed(Form::text),
+                     "an earlier group that must be ready before this one starts"),
+                 key("roles", listed_codec(group.roles, role_codec, check_key_name),
+                     "the condition under which a node has each role"),
+                 key("failpoints", listed_codec(group.failpoints, pattern_codec, check_key_name),
+                     "the log pattern of each failpoint"),
+                 key("versions", listed_codec(group.versions, server_version_codec, check_key_name),
+                     "other commands, for `restart_as`"),
+                 key("restart", delay_codec(group.restart),
+                     "allows the server to exit, and restarts it after this delay"),
+                 key("stop_signal", as::quoted(as::choice(group.stop_signal, signals)),
+                     "the signal of the fault `shutdown`"),
+                 key("packages", json_codec(arguments_type(), group.packages, read_templates),
+                     "the Debian packages that the scenario needs"),
+                 key("recovery", as::optional(group.recovery, server_recovery_codec),
+                     "checks that replicas agree and survive a restart")};
+  keys.add_all(domain_list_keys());
+  return only_stated(std::move(keys), group.stated);
 }
 
-KeySet server_condition_keys() {
-  return {{"log", types::text(), "the node logs a line that matches this regular expression"},
-          {"port", types::count(1, 65535), "the node listens on this port"},
-          {"command", arguments_type(), "this command succeeds on the node"}};
-}
-
-KeySet server_version_keys() {
-  return {{"command", arguments_type(), "the program and arguments of this version", kRequiredKey}};
-}
-
-KeySet server_recovery_keys() {
-  return {{"state", arguments_type(), "a command that prints the server's state", kRequiredKey},
-          {"after", types::duration(), "the time between the end of the run and the comparison"},
-          {"within", types::duration(), "the time that the nodes get to converge and to recover"},
-          {"hold_back", types::scalar(), "a node that is paused until `after` has passed"},
-          {"restart", types::boolean(), "whether the check includes a clean restart"}};
-}
-
-KeySet client_program_keys() {
-  return {{"command", arguments_type(), "for unmodified servers: the client program"},
-          {"connect", types::one_or_list(types::scalar()),
-           "for unmodified servers: the URLs for a built-in driver"},
-          {"isolation", types::scalar(), "the isolation level of a built-in SQL driver"},
-          variables_key()};
+KeySet client_program_keys(ClientProgram& client) {
+  return only_stated(
+      {key("command", command_codec(client.command), "for unmodified servers: the client program"),
+       key("connect",
+           json_codec(as::any_of({Form::scalar, as::list(Form::scalar)}), client.urls, read_urls),
+           "for unmodified servers: the URLs for a built-in driver"),
+       key("isolation", template_codec(client.isolation),
+           "the isolation level of a built-in SQL driver"),
+       variables_key(client.environment)},
+      client.stated);
 }
 
 }  // namespace ordeal::tools

@@ -8,19 +8,17 @@
 namespace ordeal::tools {
 
 // deployment_keys.cpp
-KeySet server_group_keys();
-KeySet server_condition_keys();
-KeySet server_version_keys();
-KeySet server_recovery_keys();
+/// Returns the keys of `map`.
+StatedKeySet stated_keys(const Value& map);
+KeySet server_group_keys(NodeGroup& group);
 /// The keys of `clients` that describe the client program.
-KeySet client_program_keys();
+KeySet client_program_keys(ClientProgram& client);
 
 // deployment_parser.cpp
 /// Parses the list `nodes`, and adds the nodes to the scenario. Returns no groups after an error.
 std::vector<NodeGroup> read_node_groups(ParseContext& context, const Value& nodes);
-/// Parses the client program in `clients`. Returns nullopt if there are no clients.
-std::optional<ClientProgram> read_client_program(ParseContext& context, const Fields& clients,
-                                                 const std::vector<NodeGroup>& groups);
+/// Parses the keys of `clients`, which are bound to `client`. Leaves it empty without clients.
+void read_client_program(ParseContext& context, const Fields& clients, ClientProgram& client);
 
 // deployment_checks.cpp
 /// Reports a recovery check that could not run, and a built-in driver that cannot do what the

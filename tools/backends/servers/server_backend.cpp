@@ -3,7 +3,6 @@
 #include "tools/backends/servers/deployment_parser.hpp"
 #include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/backends/servers/deployment_state.hpp"
-#include "tools/backends/servers/deployment_text.hpp"
 #include "tools/backends/servers/program_files.hpp"
 #include "tools/backends/servers/server_timeline.hpp"
 #include "tools/core/scenario/backends.hpp"
@@ -36,9 +35,13 @@ class ServerBackend final : public NodeBackend {
                .simulation_only_reason = kExternalProgramsReason};
   }
 
-  KeySet keys(KeyScope scope) const override {
-    if (scope == KeyScope::node_group) return server_group_keys();
-    return scope == KeyScope::clients ? client_program_keys() : KeySet();
+  KeySet node_keys() const override { return server_group_keys(defaults<NodeGroup>()); }
+  KeySet version_program_keys(NodeVersion&) override { return {}; }
+
+  KeySet client_keys(Scenario& scenario) override {
+    KeySet keys = {client_timeout_key(scenario.clients)};
+    keys.add_all(client_program_keys(deployment_.client));
+    return keys;
   }
 
   void read_nodes(ParseContext& context, const Fields& fields) override {
@@ -50,9 +53,7 @@ class ServerBackend final : public NodeBackend {
   }
 
   void read_clients(ParseContext& context, const Fields& fields) override {
-    if (context.spec == nullptr) return;
-    deployment_.client =
-        read_client_program(context, fields, deployment_.groups).value_or(ClientProgram{});
+    if (context.spec != nullptr) read_client_program(context, fields, deployment_.client);
   }
 
   void finish_script(ParseContext& context, const Fields& fields) override {
@@ -62,25 +63,18 @@ class ServerBackend final : public NodeBackend {
   // A server's crash must fail the run even if the scenario lists only checkers.
   void finish_checks(ParseContext& context, const Fields&) override {
     Scenario& scenario = context.scenario;
-    if (has_check(scenario, Check::Kind::properties)) return;
-    std::erase_if(scenario.checks,
-                  [](const Check& check) { return check.kind == Check::Kind::property; });
-    scenario.checks.emplace_back().kind = Check::Kind::properties;
+    if (has_check<AllPropertiesCheck>(scenario)) return;
+    std::erase_if(scenario.checks, [](const Check& check) { return check.is<PropertyCheck>(); });
+    scenario.checks.emplace_back().kind = AllPropertiesCheck{};
   }
 
   std::string nodes_text(const Scenario& scenario) const override {
     std::string text = "nodes:\n";
     for (const NodeGroup& group : deployment_.groups) {
-      text += "  - " + node_group_text(group, "\n    ") +
+      text += "  - " + server_group_keys(for_printing(group)).text("\n    ") +
               placement_keys(scenario, group.nodes, "\n    ") + '\n';
     }
     return text;
-  }
-
-  std::string clients_text(const Scenario& scenario) const override {
-    const std::string program = client_program_text(deployment_.client);
-    return ", timeout: " + sim::duration_text(scenario.clients.timeout) +
-           (program.empty() ? "" : ", " + program);
   }
 
   std::shared_ptr<const NodeBackend> relocated(const std::filesystem::path& folder) const override {

@@ -1,64 +1,119 @@
 #include "tools/backends/service_graph/graph_key_sets.hpp"
 
-#include "tools/core/scenario/scenario_keys.hpp"
-#include "tools/core/scenario/value_types.hpp"
+#include "tools/core/scenario/codes.hpp"
 
 namespace ordeal::tools {
 namespace {
 
 using protocols::services::GraphKey;
 
-ValueType graph_value_type(const GraphKey& key) {
-  using enum GraphKey::Type;
-  switch (key.type) {
+// A factor has the syntax of a duration's number.
+Codec graph_factor_codec(std::uint64_t minimum, std::uint64_t maximum) {
+  return as::decimal(minimum, maximum).with([=](const Input& in) {
+    using std::chrono::milliseconds;
+    if (!require_scalar(in.document, in.value, in.subject)) return;
+    sim::Duration number{};
+    if (sim::parse_duration(in.value.text + "ms", number) && number >= milliseconds(minimum) &&
+        number <= milliseconds(maximum)) {
+      return;
+    }
+    in.error(codes::kOutOfBounds, in.subject + " cannot be " + in.value.text,
+             "a number from " + std::to_string(minimum) + " to " + std::to_string(maximum) +
+                 ", such as 1.6");
+  });
+}
+
+void check_request_classes(const Input& in) {
+  for (const Value& item :
+       list_items(in.document, in.value, in.subject + " is a list of request classes",
+                  "for example [page, purchase]")) {
+    is_declared_in(in.document, item, "requests");
+  }
+}
+
+KeySet graph_item_keys(const GraphKey& spec) {
+  if (spec.name != "services") return graph_key_set(spec.add_item(""));
+  return service_key_set(spec.add_item(""), defaults<Strings>(), defaults<std::uint64_t>());
+}
+
+Codec graph_codec(const GraphKey& spec) {
+  const auto minimum = static_cast<std::uint64_t>(spec.minimum);
+  const auto maximum = static_cast<std::uint64_t>(spec.maximum);
+  switch (spec.type) {
+    using enum GraphKey::Type;
     case count:
-      return types::count(static_cast<std::uint64_t>(key.minimum),
-                          static_cast<std::uint64_t>(key.maximum));
+      return as::count({}, minimum, maximum);
     case fraction:
+      return as::probability({});
     case percent:
-      return types::fraction();
+      return as::percent({});
     case factor:
-      return types::decimal(static_cast<double>(key.minimum), static_cast<double>(key.maximum));
+      return graph_factor_codec(minimum, maximum);
     case rate:
-      return types::rate();
+      return as::rate({});
     case duration:
-      return types::duration();
+      return as::duration({}, sim::Duration(spec.minimum));
     case distribution:
-      return ScenarioKeys::distribution_type();
+      return as::distribution({});
     case flag:
-      return types::boolean();
+      return as::boolean({});
     case choice:
-      return types::choice(key.choices);
+      return as::choice({}, spec.choices);
     case service:
-      return types::name();
+      return {Form::name,
+              [](const Input& in) { is_declared_in(in.document, in.value, "services"); }};
     case classes:
-      return types::list(types::name());
+      return as::list(Form::name).with(check_request_classes);
     case section:
-      return types::any_of(
-          {types::map(graph_key_set(key.keys, false)), types::choice({"on", "off"})});
+      return as::any_of(
+          {as::map([spec] { return graph_key_set(spec.keys); }), as::choice({}, {"on", "off"})});
     case dictionary:
       break;
   }
-  return types::dictionary(types::any_of(
-      {types::map(graph_key_set(key.add_item(""), key.name == "services")), types::null()}));
+  return as::dictionary(
+      as::any_of({as::map([spec] { return graph_item_keys(spec); }), Form::null}));
 }
 
 }  // namespace
 
-KeySet graph_key_set(const std::vector<GraphKey>& keys, bool is_service) {
+KeySet graph_key_set(const std::vector<GraphKey>& keys) {
   KeySet set;
-  if (is_service) {
-    set.add({"replicas", types::count(1, kNodesMax), "the number of its nodes; default: 1"});
-    set.add_all(ScenarioKeys::protocol_group().only({"ids", "zones", "racks"}).keys());
-  }
-  for (const GraphKey& key : keys) {
-    const std::string initial(key.default_value);
-    const ValueType type = graph_value_type(key);
-    set.add({std::string(key.name),
-             initial == "unlimited" ? types::any_of({type, types::choice({initial})}) : type,
-             std::string(key.about) + (initial.empty() ? "" : "; default: " + initial)});
+  for (const GraphKey& spec : keys) {
+    const std::string initial(spec.default_value);
+    Codec codec = graph_codec(spec);
+    if (initial == "unlimited") {
+      codec =
+          as::any_of({codec, as::choice({}, {initial})}).with([read = codec.read](const Input& in) {
+            if (in.value.text != "unlimited") read(in);
+          });
+    }
+    set.add(key(spec.name, codec,
+                std::string(spec.about) + (initial.empty() ? "" : "; default: " + initial)));
   }
   return set;
+}
+
+KeySet service_key_set(const std::vector<GraphKey>& keys, Strings& ids, std::uint64_t& replicas) {
+  KeySet set = {
+      key("replicas", as::count(replicas, 1, kNodesMax), "the number of its nodes; default: 1"),
+      node_ids_key(ids)};
+  set.add_all(domain_list_keys());
+  set.add_all(graph_key_set(keys));
+  return set;
+}
+
+bool is_declared_in(Document& document, const Value& name, const std::string& section) {
+  if (!require_scalar(document, name, "a name")) return false;
+  const bool is_service = section == "services";
+  Strings known = is_service ? Strings() : request_classes(document);
+  if (is_service) {
+    for (const Key& service : document.root().find(section)->keys) known.push_back(service.text);
+  }
+  if (contains(known, name.text)) return true;
+  report_unknown(document, is_service ? codes::kNoSuchNode : codes::kUnsupportedOperation,
+                 name.location, is_service ? "there is no service" : "there is no request class",
+                 name.text, known, "the names in \"" + section + "\": " + comma_list(known));
+  return false;
 }
 
 }  // namespace ordeal::tools

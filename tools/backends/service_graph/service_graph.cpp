@@ -12,9 +12,9 @@
 #include "tools/backends/service_graph/graph_key_sets.hpp"
 #include "tools/core/scenario/backends.hpp"
 #include "tools/core/scenario/codes.hpp"
+#include "tools/core/scenario/load_checks.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/protocol_backend.hpp"
-#include "tools/core/scenario/values.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -23,14 +23,6 @@ namespace services = protocols::services;
 using services::GraphKey;
 
 constexpr const char* kGraphExample = "services: {api: {calls: {db: {retries: 2}}}, db: {}}";
-
-// Returns the names in `section`, which is "services" or "requests".
-std::vector<std::string> names_in(const Document& document, const std::string& section) {
-  if (section == "requests") return request_classes(document);
-  std::vector<std::string> names;
-  for (const Key& key : document.root().find(section)->keys) names.push_back(key.text);
-  return names;
-}
 
 // Returns true if the scenario's clients call a graph, which may be the protocol's example graph.
 bool sends_graph_requests(const Scenario& scenario) {
@@ -56,15 +48,17 @@ class GraphReader {
  public:
   explicit GraphReader(ParseContext& context) : context_(context), document_(context.document) {}
 
-  void read(const GraphKey& key, const Value& value, const std::string& path) {
-    if (value.is_reported) return;
-    if (key.type == GraphKey::Type::dictionary) return read_dictionary(key, value, path);
+  // Parses the value of `key`, which is in `fields` and has the full name `path`.
+  void read(const Fields& fields, const GraphKey& key, const std::string& path) {
+    const Value* value = fields.find(key.name);
+    if (value == nullptr || value->is_reported) return;
+    if (key.type == GraphKey::Type::dictionary) return read_dictionary(key, *value, path);
     if (key.type != GraphKey::Type::section) {
-      if (key.default_value != "unlimited" || value.text != "unlimited") validate(key, value);
-      return copy(value, path);
+      fields.read(context_, key.name);
+      return copy(*value, path);
     }
-    if (value.text == "off") return;
-    read_map(key.keys, value.text == "on" ? empty_map(value) : value, path, false);
+    if (value->text == "off") return;
+    read_map(key.keys, value->text == "on" ? empty_map(*value) : *value, path, false);
   }
 
  private:
@@ -75,14 +69,22 @@ class GraphReader {
 
   void read_map(const std::vector<GraphKey>& keys, const Value& value, const std::string& path,
                 bool is_service) {
-    const Fields fields(document_, value, '"' + path + '"', graph_key_set(keys, is_service));
+    Strings ids;
+    std::uint64_t replicas = 1;
+    const Fields fields(document_, value, '"' + path + '"',
+                        is_service ? service_key_set(keys, ids, replicas) : graph_key_set(keys));
     services::set_entry(context_.scenario.settings, path);
-    if (is_service) read_replicas(fields, path.substr(path.find('.') + 1));
-    for (const GraphKey& key : keys) {
-      if (const Value* given = fields.find(key.name)) {
-        read(key, *given, path + '.' + std::string(key.name));
-      }
+    if (is_service) {
+      const std::string name = path.substr(path.find('.') + 1);
+      fields.reject_both("replicas", "ids");
+      fields.read(context_, "replicas");
+      fields.read(context_, "ids");
+      if (ids.empty()) ids = default_node_names(name, replicas);
+      read_placements(context_, fields, {ids});
+      context_.scenario.nodes.insert(context_.scenario.nodes.end(), ids.begin(), ids.end());
+      context_.scenario.groups.push_back({name, name, ids});
     }
+    for (const GraphKey& key : keys) read(fields, key, path + '.' + std::string(key.name));
   }
 
   void read_dictionary(const GraphKey& key, const Value& value, const std::string& path) {
@@ -94,17 +96,13 @@ class GraphReader {
                           (path == "requests" ? "requests: {page: {retries: 2}}" : kGraphExample));
       return;
     }
-    for (std::size_t i = 0; i < value.keys.size(); ++i) {
-      Value name;
-      name.kind = Value::Kind::scalar;
-      name.text = value.keys[i].text;
-      name.location = value.keys[i].location;
+    for (const auto& [name, item] : map_entries(document_, value, "", "")) {
       const char* referenced = key.name == "calls" ? "services" : "requests";
-      if (!(is_section ? is_new_name(name, path) : is_declared_in(name, referenced))) continue;
+      if (!(is_section ? is_new_name(name, path) : is_declared_in(document_, name, referenced)))
+        continue;
       if (path == "requests" && name.location.set >= 0 && value.keys[0].location.set < 0)
         warn_about_added_class(name, value);
-      const Value& item = value.items[i];
-      read_map(key.add_item(name.text), item.kind == Value::Kind::null ? empty_map(item) : item,
+      read_map(key.add_item(name.text), item->kind == Value::Kind::null ? empty_map(*item) : *item,
                path + '.' + name.text, path == "services");
     }
   }
@@ -130,67 +128,6 @@ class GraphReader {
         has_dot ? "a dot separates the parts of a --set path; use '_' or '-'"
                 : "c1, c2, ... are the clients, and roles such as primary are reserved");
     return false;
-  }
-
-  bool is_declared_in(const Value& name, const std::string& section) {
-    if (!require_scalar(document_, name, "a name")) return false;
-    const std::vector<std::string> known = names_in(document_, section);
-    if (contains(known, name.text)) return true;
-    const bool is_service = section == "services";
-    report_unknown(document_, is_service ? codes::kNoSuchNode : codes::kUnsupportedOperation,
-                   name.location, is_service ? "there is no service" : "there is no request class",
-                   name.text, known, "the names in \"" + section + "\": " + comma_list(known));
-    return false;
-  }
-
-  void read_replicas(const Fields& fields, const std::string& name) {
-    fields.reject_both("replicas", "ids");
-    std::vector<std::string> nodes = default_node_names(name, fields.count("replicas").value_or(1));
-    if (const Value* ids = fields.find("ids"))
-      nodes = read_node_ids(context_, *ids).value_or(nodes);
-    read_placements(context_, fields, {nodes});
-    Scenario& scenario = context_.scenario;
-    scenario.nodes.insert(scenario.nodes.end(), nodes.begin(), nodes.end());
-    scenario.groups.push_back({name, name, nodes});
-  }
-
-  void validate(const GraphKey& key, const Value& value) {
-    using enum GraphKey::Type;
-    const std::string subject = '"' + std::string(key.name) + '"';
-    if (key.type == count) {
-      read_count(document_, value, subject, static_cast<std::uint64_t>(key.minimum),
-                 static_cast<std::uint64_t>(key.maximum));
-    }
-    if (key.type == fraction) read_fraction(document_, value);
-    if (key.type == percent) read_percent(document_, value);
-    if (key.type == factor) validate_factor(key, value, subject);
-    if (key.type == rate) read_rate(document_, value);
-    if (key.type == duration) read_duration(document_, value, sim::Duration(key.minimum));
-    if (key.type == distribution) read_distribution(document_, value);
-    if (key.type == flag) read_bool(document_, value, subject);
-    if (key.type == choice) read_choice(document_, value, subject, key.choices);
-    if (key.type == service) is_declared_in(value, "services");
-    if (key.type != classes) return;
-    if (!value.is_list() || value.items.empty()) {
-      document_.error(codes::kWrongShape, value.location, subject + " is a list of request classes",
-                      "for example [page, purchase]");
-      return;
-    }
-    for (const Value& item : value.items) is_declared_in(item, "requests");
-  }
-
-  // A factor has the syntax of a duration's number.
-  void validate_factor(const GraphKey& key, const Value& value, const std::string& subject) {
-    using std::chrono::milliseconds;
-    if (!require_scalar(document_, value, subject)) return;
-    sim::Duration number{};
-    if (sim::parse_duration(value.text + "ms", number) && number >= milliseconds(key.minimum) &&
-        number <= milliseconds(key.maximum)) {
-      return;
-    }
-    document_.error(codes::kOutOfBounds, value.location, subject + " cannot be " + value.text,
-                    "a number from " + std::to_string(key.minimum) + " to " +
-                        std::to_string(key.maximum) + ", such as 1.6");
   }
 
   void copy(const Value& value, const std::string& path) {
@@ -268,8 +205,7 @@ void read_service_graph(ParseContext& context, const Fields& fields) {
   context.scenario.protocol = context.spec->name;
   services::Graph unused;
   for (const GraphKey& key : graph_keys(unused)) {
-    const Value* value = fields.find(key.name);
-    if (value != nullptr) GraphReader(context).read(key, *value, std::string(key.name));
+    GraphReader(context).read(fields, key, std::string(key.name));
   }
   if (document.error_count() != errors) return;
   context.nodes_are_known = true;
@@ -317,14 +253,13 @@ void configure_request_workload(ParseContext& context, const Fields& fields) {
 void check_service_levels(ParseContext& context, const Fields& fields) {
   const Scenario& scenario = context.scenario;
   if (!has_service_graph(scenario) || !scenario.steps.empty()) return;
-  const bool has_level = std::ranges::count(scenario.checks, Check::Kind::load, &Check::kind) != 0;
   if (scenario.workload.arrivals && fields.find("check") == nullptr) {
     context.document.warning(codes::kMisleadingLoad, fields.location_of("workload"),
                              "no service level is checked, so even an outage passes",
                              "for example check: [{goodput: {at_least: 99%, within: 500ms}}]");
   }
   const Value* workload = fields.find("workload");
-  if (has_level && workload != nullptr && workload->find("rate") != nullptr) {
+  if (has_load_check(scenario) && workload != nullptr && workload->find("rate") != nullptr) {
     context.document.warning(
         codes::kMisleadingLoad, workload->find("rate")->location,
         "`rate` is a closed loop: clients send less when the system is slow, which hides overload",
@@ -352,10 +287,15 @@ class ServiceGraphBackend final : public ProtocolBackend {
  public:
   explicit ServiceGraphBackend(const protocols::ProtocolSpec* selected) { spec_ = selected; }
 
-  KeySet keys(KeyScope scope) const override {
-    if (scope != KeyScope::scenario) return ProtocolBackend::keys(scope);
-    services::Graph unused;
-    return graph_key_set(graph_keys(unused), false);
+  KeySet node_keys() const override {
+    static services::Graph unused;  // The keys add items to it.
+    return graph_key_set(graph_keys(unused));
+  }
+
+  KeySet client_keys(Scenario& scenario) override {
+    KeySet keys = ProtocolBackend::client_keys(scenario);
+    for (KeySpec& spec : keys.keys()) spec.is_printed = !sends_graph_requests(scenario);
+    return keys;
   }
 
   void read_nodes(ParseContext& context, const Fields& fields) override {
@@ -378,10 +318,6 @@ class ServiceGraphBackend final : public ProtocolBackend {
   std::string nodes_text(const Scenario& scenario) const override {
     return has_service_graph(scenario) ? service_graph_text(scenario)
                                        : ProtocolBackend::nodes_text(scenario);
-  }
-
-  std::string clients_text(const Scenario& scenario) const override {
-    return sends_graph_requests(scenario) ? "" : ProtocolBackend::clients_text(scenario);
   }
 };
 

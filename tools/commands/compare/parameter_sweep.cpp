@@ -49,7 +49,7 @@ std::vector<std::string> main_metric_names(const Scenario& scenario) {
   std::vector<std::string> names = {"offered per second", "goodput per second", "latency, mean",
                                     "latency, 99%"};
   for (const Check& check : scenario.checks) {
-    if (check.kind == Check::Kind::load) names.push_back(load_metric_name(check));
+    if (check.load() != nullptr) names.push_back(load_metric_name(check));
   }
   return names;
 }

@@ -1,5 +1,5 @@
 #pragma once
-// Generates the JSON Schema of scenario files from the declarations in scenario_keys.hpp.
+// Generates the JSON Schema of scenario files from the declarations in parsers.hpp.
 
 #include <vector>
 

@@ -32,7 +32,7 @@ std::size_t default_node_count(const protocols::ProtocolSpec& spec) {
 Json checks_so_far(const RunResult& result) {
   Json checks = Json::array();
   for (const CheckResult& check : result.checks) {
-    if (check.check.kind != Check::Kind::checker) continue;
+    if (!check.check.is<HistoryCheck>()) continue;
     const bool is_violated = check.verdict == RunVerdict::violation;
     checks.push_back(
         {{"name", check.name}, {"kind", "history"}, {"violation", is_violated ? check.title : ""}});

@@ -92,8 +92,10 @@ ExitCode dispatch(const Args& arguments, const protocols::ProtocolCatalog& specs
     return run_command(*command, rest, specs, env);
   if (verb == "help" || (verb == "--help" && rest.empty())) return help(rest, env);
   if (verb == "--version" && rest.empty()) return dispatch({"version"}, specs, env);
-  if (verb == "--reference" && (rest.empty() || rest == Args{"atlas"})) {
-    env.out << (rest.empty() ? reference_markdown() : atlas_markdown());
+  if (verb == "--reference" && (rest.empty() || rest == Args{"atlas"} || rest == Args{"keys"})) {
+    env.out << (rest.empty()        ? reference_markdown()
+                : rest[0] == "keys" ? scenario_keys_markdown()
+                                    : atlas_markdown());
     return ExitCode::ok;
   }
   if (verb == kCompleteFlag) {

@@ -28,7 +28,7 @@ ValidatedScenarios read_named(const std::vector<NamedFile>& named, const RunFlag
 }
 
 bool has_search_budget(const Check& check) {
-  return check.kind == Check::Kind::checker &&
+  return check.is<HistoryCheck>() &&
          reads_option(*checkers::find_checker(check.name), "", "budget");
 }
 
@@ -49,9 +49,11 @@ bool is_budget_used(const RunFlags& flags, const std::vector<ValidatedScenario>&
 void apply_checker_flags(const RunFlags& flags, std::vector<ValidatedScenario>& scenarios) {
   for (ValidatedScenario& validated : scenarios) {
     for (Check& check : validated.scenario.checks) {
-      if (flags.budget && has_search_budget(check)) check.budget = *flags.budget;
-      check.verify = flags.verify;
-      check.classify = flags.classify;
+      auto* options = check.get_if<HistoryCheck>();
+      if (options == nullptr) continue;
+      if (flags.budget && has_search_budget(check)) options->budget = *flags.budget;
+      options->verify = flags.verify;
+      options->classify = flags.classify;
     }
   }
 }

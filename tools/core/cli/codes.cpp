@@ -108,9 +108,9 @@ constexpr CodeFamily kFamilies[] = {
     {"NODE RPC", "An external program did not behave as the simulator requires.",
      "how_to/external_programs.md"},
     {"CLI", "The command line is invalid. Each command prints its flags with --help.",
-     "reference/sim.md"},
+     "tutorial/first_run.md"},
     {"SIM", "The program itself failed, so this says nothing about the code under test.",
-     "reference/sim.md"},
+     "how_to/ci.md"},
     {"YAML SEM",
      "This is an error or a warning about a scenario file. The command `lint` reports all of them "
      "without running the scenario.",

@@ -57,8 +57,11 @@ ExitCode cmd_list(const Invocation& call);
 /// Returns the entry of `sim list protocols NAME`, with variants, settings and names for scripts.
 ListEntry protocol_details(const protocols::ProtocolSpec& spec);
 
-/// Returns the Markdown text of docs/reference/atlas.md, which gives for each pair of consistency
+/// Returns the Markdown text of reference/atlas.md, which gives for each pair of consistency
 /// models the smallest history that only one of them allows. Resets `terminal()` to its defaults.
 std::string atlas_markdown();
+
+/// Returns the Markdown text of the page reference/scenario_keys.md, with a table for each map.
+std::string scenario_keys_markdown();
 
 }  // namespace ordeal::tools

@@ -105,8 +105,7 @@ std::string code_help(const CodeText& code, const Environment& env) {
 
 std::string reference_markdown() {
   terminal() = {};  // make the text independent of the caller's terminal
-  std::string page =
-      "# The command `sim`\n\nWritten by `sim --reference`; a test compares the two.\n";
+  std::string page = "# The command `sim`\n\nWritten by `sim --reference`.\n";
   for (const Subcommand* command : commands()) {
     page += "\n## sim " + std::string(command->name) + "\n\n```text\n" + command_help(*command) +
             "```\n";

@@ -19,7 +19,7 @@ std::string short_command_help(const Subcommand& command);
 std::string command_help(const Subcommand& command);
 /// Returns the text of `sim help CODE`.
 std::string code_help(const CodeText& code, const Environment& env);
-/// Returns the Markdown text of docs/reference/sim.md. Resets `terminal()` to its defaults.
+/// Returns the Markdown text of reference/sim.md. Resets `terminal()` to its defaults.
 std::string reference_markdown();
 
 /// Prints `text`, which has no colors, to stdout in the locale's characters. Returns `ok`.

@@ -164,7 +164,7 @@ std::string model_bounds_text(const RunResult& result) {
   const CheckResult* leading = result.leading_check();
   for (const CheckResult& check : result.checks) {
     const bool is_explained = &check == leading && check.verdict == RunVerdict::violation;
-    if (!check.report || (!is_explained && !check.check.classify)) continue;
+    if (!check.report || (!is_explained && !check.check.get_if<HistoryCheck>()->classify)) continue;
     const std::string bounds = lattice_text(*check.report);
     if (std::ranges::find(bounds_texts, bounds) == bounds_texts.end())
       bounds_texts.push_back(bounds);

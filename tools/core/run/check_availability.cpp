@@ -22,7 +22,7 @@ std::string instant_text(sim::Time instant) {
 
 // Checks the uptime share and the longest outage against their limits. Returns a description of the
 // violation, or fills in `summary` and returns an empty string.
-std::string describe_slow_recovery(const Check& check, const Availability& found,
+std::string describe_slow_recovery(const AvailabilityCheck& check, const Availability& found,
                                    std::string& summary) {
   const std::uint64_t served = microseconds(found.measured - found.down);
   const std::uint64_t measured = microseconds(found.measured);
@@ -243,19 +243,19 @@ CheckResult check_availability(const Scenario& scenario, const Check& check,
     return outcome;
   }
   const sim::Time end = sim::Time{} + std::min(scenario.run_time, result.simulated);
-  const Availability found = availability_of(result.waits, end, check.outage_at_most);
+  AvailabilityCheck limits = std::get<AvailabilityCheck>(check.kind);
+  const Availability found = availability_of(result.waits, end, limits.outage_at_most);
   outcome.outage = found.longest();
   outcome.evidence =
       static_cast<std::uint64_t>(std::ranges::count_if(result.waits, &ClientWait::is_served));
   // The share applies to all of time.run, so it is unknown if the run ended earlier.
-  Check applicable = check;
-  if (result.simulated < scenario.run_time) applicable.at_least_percent = 0;
-  outcome.title = describe_slow_recovery(applicable, found, outcome.summary);
+  if (result.simulated < scenario.run_time) limits.at_least_percent = 0;
+  outcome.title = describe_slow_recovery(limits, found, outcome.summary);
   if (!outcome.title.empty()) {
     outcome.verdict = RunVerdict::violation;
     outcome.code = kOutageCode;
-  } else if (check.served_within) {
-    check_liveness(scenario, *check.served_within, result, outcome);
+  } else if (limits.served_within) {
+    check_liveness(scenario, *limits.served_within, result, outcome);
   }
   return outcome;
 }

@@ -122,8 +122,12 @@ CheckResult check_cost(const Scenario& scenario, const Check& check, const RunRe
     return result_of_limit(check, kCostCode,
                            Measurement::unknown(reason + ", so " + check.name + " is unknown"));
   }
-  const std::string text = meter.figure_text(figure), limit = meter.limit_text(check.at_most);
-  if (!meter.exceeds(figure, check.at_most)) {
+  const auto& cost = std::get<CostCheck>(check.kind);
+  const std::int64_t at_most = figure.measure == CostMeasure::messages ? cost.messages_per_op
+                               : figure.measure == CostMeasure::bytes  ? cost.bytes_per_op
+                                                                       : cost.latency.count();
+  const std::string text = meter.figure_text(figure), limit = meter.limit_text(at_most);
+  if (!meter.exceeds(figure, at_most)) {
     return result_of_limit(check, kCostCode, {RunVerdict::pass, text + " <= " + limit});
   }
   return result_of_limit(

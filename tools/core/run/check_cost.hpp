@@ -30,7 +30,7 @@ void count_traffic(const sim::TraceEvent& event, std::size_t server_count, Traff
 
 /// Compares one figure of a finished run with its limit. The result is inconclusive if the run has
 /// no sample for the figure.
-/// REQUIRES: `check` has kind `cost`, and `result` comes from a run of `scenario`.
+/// REQUIRES: `check` is a CostCheck, and `result` comes from a run of `scenario`.
 CheckResult check_cost(const Scenario& scenario, const Check& check, const RunResult& result);
 
 /// Returns all figures of a finished run as a section of its report.

@@ -1,7 +1,6 @@
 #include "tools/core/run/check_load.hpp"
 
 #include <algorithm>
-#include <array>
 
 #include "sim/core/qualified_name.hpp"
 #include "sim/faults/fault_text.hpp"
@@ -16,13 +15,21 @@ namespace {
 
 using LoggedRequests = std::span<const LoggedRequest>;
 
+// Returns the goodput that `check` requires, which is zero if its kind requires none.
+GoodputTarget target_of(const Check& check) {
+  if (const auto* recovery = check.get_if<RecoveryTimeCheck>()) return recovery->goodput;
+  return check.is<GoodputCheck>() ? check.get_if<GoodputCheck>()->at_least : GoodputTarget{};
+}
+
 // Measures the figure of one check on the requests that it selects.
 class LoadMeter {
  public:
   LoadMeter(const Scenario& scenario, const Check& check, const RunResult& result)
       : scenario_(scenario),
         check_(check),
-        limit_(check.load),
+        limit_(*check.load()),
+        target_(target_of(check)),
+        recovery_(check.get_if<RecoveryTimeCheck>()),
         result_(result),
         requests_(result.request_log.select(limit_.function, limit_.accepts_degraded)),
         from_(limit_.from.value_or(sim::Duration())),
@@ -30,8 +37,8 @@ class LoadMeter {
         deadline_(limit_.deadline.value_or(scenario.clients.timeout)) {}
 
   Measurement goodput() const;
-  Measurement latency() const;
-  Measurement amplification() const;
+  Measurement latency(sim::Duration at_most) const;
+  Measurement amplification(const AmplificationCheck& check) const;
   Measurement recovery() const;
 
  private:
@@ -61,7 +68,9 @@ class LoadMeter {
 
   const Scenario& scenario_;
   const Check& check_;
-  const LoadLimit& limit_;
+  const LoadCheck& limit_;
+  const GoodputTarget target_;
+  const RecoveryTimeCheck* recovery_;  // Null for the other kinds.
   const RunResult& result_;
   const std::vector<LoggedRequest> requests_;
   const sim::Duration from_;
@@ -77,12 +86,14 @@ sim::Duration LoadMeter::decided_end() const {
 }
 
 bool LoadMeter::meets_target(const RequestCounts& counts, sim::Duration span) const {
-  if (limit_.per_minute == 0) return counts.good * 1'000'000 >= counts.decided() * limit_.share_ppm;
-  return sim::int128{60'000'000'000} * counts.good >= sim::int128{limit_.per_minute} * span.count();
+  if (target_.per_minute == 0)
+    return counts.good * 1'000'000 >= counts.decided() * target_.share_ppm;
+  return sim::int128{60'000'000'000} * counts.good >=
+         sim::int128{target_.per_minute} * span.count();
 }
 
 std::string LoadMeter::goodput_text(const RequestCounts& counts, sim::Duration span) const {
-  if (limit_.per_minute == 0) return percent_text(counts.good, counts.decided());
+  if (target_.per_minute == 0) return percent_text(counts.good, counts.decided());
   return hundredths_text(hundredths_per_second(counts.good, span)) + "/s";
 }
 
@@ -109,11 +120,11 @@ std::string LoadMeter::degraded_text(const RequestCounts& counts) const {
 Measurement LoadMeter::goodput() const {
   const sim::Duration span = decided_end() - from_;
   const RequestCounts counts = counts_between(from_, from_ + span);
-  const bool is_share = limit_.per_minute == 0;
+  const bool is_share = target_.per_minute == 0;
   if (is_share ? counts.decided() == 0 : span <= sim::Duration::zero()) return without_requests();
   const std::int64_t figure =
       is_share ? counts.good_share() : hundredths_per_second(counts.good, span);
-  const std::string text = goodput_text(counts, span), target = goodput_target_text(limit_);
+  const std::string text = goodput_text(counts, span), target = goodput_target_text(target_);
   if (meets_target(counts, span)) {
     return {RunVerdict::pass,
             text + " >= " + target + load_scope_text(limit_) + degraded_text(counts), figure};
@@ -124,7 +135,7 @@ Measurement LoadMeter::goodput() const {
           figure};
 }
 
-Measurement LoadMeter::latency() const {
+Measurement LoadMeter::latency(sim::Duration at_most) const {
   const LoggedRequests requests = arrived_between(requests_, from_, to_);
   const RequestCounts counts = count_requests(requests, sim::Duration::zero());
   std::vector<std::int64_t> latencies = request_latencies(requests, scenario_.clients.timeout);
@@ -134,8 +145,8 @@ Measurement LoadMeter::latency() const {
   }
   const std::int64_t figure = latency_figure(latencies, cost_figure_of(check_).per_mille);
   const std::string text = latency_text(figure);
-  const std::string limit = sim::duration_text(sim::Duration(check_.at_most));
-  if (figure <= check_.at_most) {
+  const std::string limit = sim::duration_text(at_most);
+  if (figure <= at_most.count()) {
     const std::uint64_t left_out = requests.size() - latencies.size();
     return {RunVerdict::pass,
             text + " <= " + limit + load_scope_text(limit_) +
@@ -144,7 +155,7 @@ Measurement LoadMeter::latency() const {
                                      grouped(requests.size()) + " that failed)"),
             figure};
   }
-  const auto slow = std::ranges::count_if(latencies, [&](auto ns) { return ns > check_.at_most; });
+  const auto slow = std::ranges::count_if(latencies, [&](auto ns) { return ns > at_most.count(); });
   std::string title = check_.name + load_scope_text(limit_) + " is " + text +
                       ", above the limit of " + limit + ": " +
                       grouped(static_cast<std::uint64_t>(slow)) + " of " +
@@ -154,27 +165,28 @@ Measurement LoadMeter::latency() const {
 }
 
 // Without `to`, the window includes the recovery phase, in which the last requests still retry.
-Measurement LoadMeter::amplification() const {
+Measurement LoadMeter::amplification(const AmplificationCheck& check) const {
   const RequestCounts counts = counts_between(from_, limit_.to.value_or(sim::Duration::max()));
   const std::uint64_t started = counts.all() - counts.never_started;
   if (started == 0) return without_requests();
   const std::uint64_t messages =
       result_.message_counts[static_cast<std::size_t>(&check_ - scenario_.checks.data())];
   const auto figure = static_cast<std::int64_t>((messages * 100 + started - 1) / started);
-  const std::string text = hundredths_text(figure), limit = sim::factor_text(check_.at_most);
-  if (figure <= check_.at_most) {
+  const std::string text = hundredths_text(figure),
+                    limit = sim::factor_text(check.at_most_hundredths);
+  if (figure <= check.at_most_hundredths) {
     return {RunVerdict::pass, text + " <= " + limit + load_scope_text(limit_), figure};
   }
   return {RunVerdict::violation,
           "amplification" + load_scope_text(limit_) + " is " + text + ", above the limit of " +
               limit + ": " + counted(started, "request") + " led to " +
-              counted(messages, "message") + " of type " + amplified_messages_text(limit_),
+              counted(messages, "message") + " of type " + amplified_messages_text(check),
           figure};
 }
 
 LoadMeter::QuietPeriod LoadMeter::last_period() const {
   const sim::Duration end = decided_end();
-  if (limit_.after) return {*limit_.after, end, sim::duration_text(*limit_.after)};
+  if (recovery_->after) return {*recovery_->after, end, sim::duration_text(*recovery_->after)};
   QuietPeriod last{from_, end, limit_.from ? sim::duration_text(from_) : "the start of the run"};
   const auto add = [&](sim::Duration time, const std::string& event) {
     if (time >= last.start && time < to_)
@@ -207,7 +219,7 @@ std::optional<LoadMeter::QuietPeriod> LoadMeter::period_after(const sim::FaultRe
   }
   const sim::Duration start = fault.ended->time_since_epoch(), end = next - deadline_;
   const std::optional<Arrivals>& arrivals = scenario_.workload.arrivals;
-  if (next == to_ || end - start < sim::Duration(check_.at_most) + limit_.interval ||
+  if (next == to_ || end - start < recovery_->within + recovery_->interval ||
       (arrivals && last_load_change(*arrivals, next))) {
     return {};
   }
@@ -226,9 +238,9 @@ std::optional<sim::Duration> LoadMeter::recovered_at(sim::Duration start, sim::D
   std::optional<sim::Duration> recovered;
   sim::Duration candidate = start;
   for (sim::Duration from = start, to = start; from < end; from = to) {
-    to = end - from < 2 * limit_.interval ? end : from + limit_.interval;
+    to = end - from < 2 * recovery_->interval ? end : from + recovery_->interval;
     const RequestCounts counts = counts_between(from, to);
-    if (limit_.per_minute == 0 && counts.decided() == 0) continue;
+    if (target_.per_minute == 0 && counts.decided() == 0) continue;
     if (!meets_target(counts, to - from)) {
       recovered.reset();
       candidate = to;
@@ -242,7 +254,7 @@ std::optional<sim::Duration> LoadMeter::recovered_at(sim::Duration start, sim::D
 // A later fault must not hide a slow recovery from an earlier one.
 Measurement LoadMeter::recovery() const {
   for (const sim::FaultRecord& fault : result_.faults) {
-    const std::optional<QuietPeriod> period = limit_.after ? std::nullopt : period_after(fault);
+    const std::optional<QuietPeriod> period = recovery_->after ? std::nullopt : period_after(fault);
     if (!period) continue;
     const Measurement earlier = recovery_in(*period);
     if (earlier.verdict == RunVerdict::violation) return earlier;
@@ -255,7 +267,7 @@ Measurement LoadMeter::recovery_in(const QuietPeriod& period) const {
   const RequestCounts counts = counts_between(start, end);
   if (counts.decided() == 0) return Measurement::unknown("there is no request after " + event);
   const std::optional<sim::Duration> recovered = recovered_at(start, end);
-  const sim::Duration taken = recovered.value_or(end) - start, allowed(check_.at_most);
+  const sim::Duration taken = recovered.value_or(end) - start, allowed = recovery_->within;
   const std::string limit = sim::duration_text(allowed), text = sim::seconds_text(taken);
   if (recovered && taken <= allowed) {
     return {RunVerdict::pass,
@@ -266,7 +278,7 @@ Measurement LoadMeter::recovery_in(const QuietPeriod& period) const {
   const std::string subject = "goodput" +
                               (limit_.function.empty() ? "" : " of " + limit_.function) +
                               (limit_.accepts_degraded ? "" : " without degraded responses");
-  const std::string target = goodput_target_text(limit_);
+  const std::string target = goodput_target_text(target_);
   if (recovered) {
     return {RunVerdict::violation,
             subject + " returned to " + target + " only " + text + " after " + event +
@@ -288,8 +300,8 @@ void watch_amplification(sim::World& world, const Scenario& scenario,
                          std::vector<std::uint64_t>& counts) {
   counts.resize(scenario.checks.size());
   for (std::size_t i = 0; i < counts.size(); ++i) {
-    const LoadLimit& limit = scenario.checks[i].load;
-    if (limit.figure != LoadLimit::Figure::amplification) continue;
+    if (!scenario.checks[i].is<AmplificationCheck>()) continue;
+    const auto& limit = *scenario.checks[i].get_if<AmplificationCheck>();
     std::vector<bool> is_target(scenario.nodes.size());
     for (const std::string& name : limit.nodes) is_target[world.find(name)->id().value] = true;
     world.network().watch_messages(
@@ -306,12 +318,14 @@ void watch_amplification(sim::World& world, const Scenario& scenario,
 }
 
 CheckResult check_load(const Scenario& scenario, const Check& check, const RunResult& result) {
-  // In the order of LoadLimit::Figure.
-  constexpr std::array kMeasures = {&LoadMeter::goodput, &LoadMeter::latency,
-                                    &LoadMeter::amplification, &LoadMeter::recovery};
   const LoadMeter meter(scenario, check, result);
-  const auto measure = kMeasures[static_cast<std::size_t>(check.load.figure)];
-  return result_of_limit(check, load_check_of(check).code, (meter.*measure)());
+  const auto* latency = check.get_if<LatencyCheck>();
+  const auto* amplification = check.get_if<AmplificationCheck>();
+  return result_of_limit(check, check_spec_of(check).load_code,
+                         latency != nullptr         ? meter.latency(latency->at_most)
+                         : amplification != nullptr ? meter.amplification(*amplification)
+                         : check.is<GoodputCheck>() ? meter.goodput()
+                                                    : meter.recovery());
 }
 
 }  // namespace ordeal::tools

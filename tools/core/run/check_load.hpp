@@ -16,7 +16,7 @@ void watch_amplification(sim::World& world, const Scenario& scenario,
 
 /// Compares one figure of a finished run with its limit. The result is inconclusive if the run has
 /// no sample for the figure.
-/// REQUIRES: `check` is an element of `scenario.checks` with kind `load`.
+/// REQUIRES: `check` is a load check in `scenario.checks`.
 CheckResult check_load(const Scenario& scenario, const Check& check, const RunResult& result);
 
 }  // namespace ordeal::tools

@@ -212,7 +212,7 @@ CheckResult run_checker(const Check& check, const Scenario& scenario, RunResult&
   outcome.title = title_of(report);
   outcome.summary = counted(checked_key_count(result.history, report), "key");
   note_weak_evidence(report, outcome, result);
-  if (check.verify) {
+  if (check.get_if<HistoryCheck>()->verify) {
     certify_verdict(refusal_checker ? *refusal_checker : history_checker, report, outcome);
   }
   outcome.report = std::move(report);
@@ -262,9 +262,8 @@ void check_properties(const Check& check, bool ended_early, RunResult& result) {
 
 CheckResult check_limit(const Scenario& scenario, const Check& check, const RunResult& result) {
   if (!result.ended_by.empty() || result.failure) return not_checked(check, check.name);
-  if (check.kind == Check::Kind::progress) return check_progress(check, result);
-  CheckResult outcome =
-      (check.kind == Check::Kind::cost ? check_cost : check_load)(scenario, check, result);
+  if (check.is<ProgressCheck>()) return check_progress(check, result);
+  CheckResult outcome = (check.is<CostCheck>() ? check_cost : check_load)(scenario, check, result);
   // These checks are inconclusive if they have no sample.
   if (outcome.verdict != RunVerdict::inconclusive)
     outcome.evidence = result.request_log.requests.size();
@@ -292,26 +291,17 @@ void note_long_run(RunResult& result) {
 void check_run(const Scenario& scenario, RunResult& result) {
   const bool ended_early = !result.ended_by.empty();
   for (const Check& check : scenario.checks) {
-    switch (check.kind) {
-      case Check::Kind::checker:
-        result.checks.push_back(run_checker(check, scenario, result));
-        break;
-      case Check::Kind::available:
-        result.checks.push_back(ended_early ? not_checked(check, "available")
-                                            : check_availability(scenario, check, result));
-        break;
-      case Check::Kind::progress:
-      case Check::Kind::cost:
-      case Check::Kind::load:
-        result.checks.push_back(check_limit(scenario, check, result));
-        break;
-      case Check::Kind::cost_report:
-        if (!result.failure) result.findings.push_back(cost_report(scenario, result));
-        break;
-      case Check::Kind::properties:
-      case Check::Kind::property:
-        check_properties(check, ended_early, result);
-        break;
+    if (check.is<HistoryCheck>()) {
+      result.checks.push_back(run_checker(check, scenario, result));
+    } else if (check.is<AllPropertiesCheck>() || check.is<PropertyCheck>()) {
+      check_properties(check, ended_early, result);
+    } else if (check.is<AvailabilityCheck>()) {
+      result.checks.push_back(ended_early ? not_checked(check, "available")
+                                          : check_availability(scenario, check, result));
+    } else if (!check.is<CostReport>()) {
+      result.checks.push_back(check_limit(scenario, check, result));
+    } else if (!result.failure) {
+      result.findings.push_back(cost_report(scenario, result));
     }
   }
   require_evidence(scenario, result);
@@ -332,10 +322,11 @@ void check_run(const Scenario& scenario, RunResult& result) {
 void classify_histories(const Scenario& scenario, RunResult& result) {
   if (result.streamed_report) return;  // a part of a history says nothing about other models
   for (CheckResult& check : result.checks) {
-    const bool is_violated = check.report && check.verdict == RunVerdict::violation;
-    if (!check.report || (!is_violated && !check.check.classify)) continue;
+    if (!check.report) continue;
+    const bool is_requested = check.check.get_if<HistoryCheck>()->classify;
+    if (check.verdict != RunVerdict::violation && !is_requested) continue;
     const checkers::ModelBoundsLimits limits =
-        check.check.classify ? checkers::kUnboundedModelLimits : checkers::ModelBoundsLimits();
+        is_requested ? checkers::kUnboundedModelLimits : checkers::ModelBoundsLimits();
     const auto evidence = with_refusals_as_evidence(scenario, check.check, result.history);
     checkers::HistoryChecker history_checker(
         evidence ? evidence->history : result.history,

@@ -11,8 +11,8 @@ std::vector<Violation> violated_invariants(const Scenario& scenario,
   for (const protocols::Property& property : properties) {
     if (property.kind != protocols::PropertyKind::always || !property.is_violated()) continue;
     const auto covers = [&](const Check& check) {
-      return check.kind == Check::Kind::properties ||
-             (check.kind == Check::Kind::property && check.name == property.name);
+      return check.is<AllPropertiesCheck>() ||
+             (check.is<PropertyCheck>() && check.name == property.name);
     };
     if (std::ranges::any_of(scenario.checks, covers)) {
       violations.push_back({property.name, kPropertyCode, property.first_violation_at});

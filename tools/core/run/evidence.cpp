@@ -35,7 +35,7 @@ std::string nothing_succeeded_text(std::uint64_t operations) {
 void require_evaluated_checks(const Scenario& scenario, RunResult& result) {
   for (CheckResult& check : result.checks) {
     if (check.verdict != RunVerdict::pass || check.evidence > 0) continue;
-    if (check.check.kind == Check::Kind::properties) continue;
+    if (check.check.is<AllPropertiesCheck>()) continue;
     check.verdict = RunVerdict::inconclusive;
     check.code = kNotEvaluatedCode;
     check.title = "nothing in this run could have violated it";
@@ -43,7 +43,7 @@ void require_evaluated_checks(const Scenario& scenario, RunResult& result) {
   const auto is_unused = [](const CheckResult& check) {
     return check.verdict == RunVerdict::pass && check.evidence == 0;
   };
-  const bool only_measures = has_check(scenario, Check::Kind::cost_report);
+  const bool only_measures = has_check<CostReport>(scenario);
   if (scenario.steps.empty() && !only_measures && std::ranges::all_of(result.checks, is_unused)) {
     add_inconclusive_reason(kNotEvaluatedCode,
                             "no check was evaluated; add one under `check` that fits the workload",
@@ -54,7 +54,7 @@ void require_evaluated_checks(const Scenario& scenario, RunResult& result) {
 void require_final_reads(RunResult& result) {
   const RecoveryService& service = result.recovery;
   const auto explains_it = [](const CheckResult& check) {
-    return check.code == kNoFinalStateCode || check.check.kind == Check::Kind::progress;
+    return check.code == kNoFinalStateCode || check.check.is<ProgressCheck>();
   };
   if (!service.are_final_reads_stalled() || std::ranges::any_of(result.checks, explains_it)) return;
   const sim::Duration waited = sim::Time{} + result.simulated - service.waiting_since;

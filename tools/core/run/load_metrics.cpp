@@ -25,12 +25,11 @@ std::string load_cell(const std::string& text, std::size_t columns) {
   return std::string(columns - std::min(columns - 1, text.size()), ' ') + text;
 }
 
-protocols::Diagnostic load_timeline(const Scenario& scenario, const Check& check,
+protocols::Diagnostic load_timeline(const Scenario& scenario, const LoadCheck& check,
                                     const RequestLog& log) {
   constexpr std::int64_t kBarColumns = 30;
-  const std::vector<LoggedRequest> requests =
-      log.select(check.load.function, check.load.accepts_degraded);
-  const sim::Duration deadline = check.load.deadline.value_or(goodput_deadline(scenario));
+  const std::vector<LoggedRequest> requests = log.select(check.function, check.accepts_degraded);
+  const sim::Duration deadline = check.deadline.value_or(goodput_deadline(scenario));
   const sim::Duration length = load_row_length(scenario.run_time);
   protocols::Diagnostic table{
       "Requests by time of arrival (# served within " + sim::duration_text(deadline) + ", . not)",
@@ -99,10 +98,6 @@ void add_request_metrics(const Scenario& scenario, const RunResult& result,
   }
 }
 
-bool is_load_check(const Check& check, LoadLimit::Figure figure) {
-  return check.kind == Check::Kind::load && check.load.figure == figure;
-}
-
 }  // namespace
 
 void explain_load(const Scenario& scenario, RunResult& result) {
@@ -117,33 +112,37 @@ void explain_load(const Scenario& scenario, RunResult& result) {
   }
   bool has_timeline = false;
   for (const CheckResult& check : result.checks) {
-    if (is_load_check(check.check, LoadLimit::Figure::amplification) && check.figure == 0) {
+    const auto* amplification = check.check.get_if<AmplificationCheck>();
+    if (amplification != nullptr && check.figure == 0) {
       result.warnings.push_back("SLO011: `amplification` counted no message of type " +
-                                amplified_messages_text(check.check.load));
+                                amplified_messages_text(*amplification));
     }
-    if (check.check.kind != Check::Kind::load || check.verdict != RunVerdict::violation) continue;
+    if (check.check.load() == nullptr || check.verdict != RunVerdict::violation) continue;
     if (std::exchange(has_timeline, true)) continue;
     result.findings.insert(result.findings.begin(),
-                           load_timeline(scenario, check.check, result.request_log));
+                           load_timeline(scenario, *check.check.load(), result.request_log));
   }
 }
 
 sim::Duration goodput_deadline(const Scenario& scenario) {
   for (const Check& check : scenario.checks) {
-    if (check.load.deadline) return *check.load.deadline;
+    if (check.load() && check.load()->deadline) return *check.load()->deadline;
   }
   return scenario.clients.timeout;
 }
 
 std::string load_metric_name(const Check& check) {
-  const LoadLimit& limit = check.load;
+  const auto* amplification = check.get_if<AmplificationCheck>();
+  const auto* recovery = check.get_if<RecoveryTimeCheck>();
+  const auto* goodput = check.get_if<GoodputCheck>();
   std::string name = "check: " + check.name;
-  if (!limit.message.empty()) name += " of " + amplified_messages_text(limit);
-  name += load_scope_text(limit);
-  if (limit.after) name += " after " + sim::duration_text(*limit.after);
-  if (limit.figure != LoadLimit::Figure::goodput) return name;
-  if (limit.deadline) name += " within " + sim::duration_text(*limit.deadline);
-  return name + (limit.per_minute == 0 ? " (%)" : " per second");
+  if (amplification != nullptr) name += " of " + amplified_messages_text(*amplification);
+  name += load_scope_text(*check.load());
+  if (recovery != nullptr && recovery->after)
+    name += " after " + sim::duration_text(*recovery->after);
+  if (goodput == nullptr) return name;
+  if (goodput->deadline) name += " within " + sim::duration_text(*goodput->deadline);
+  return name + (goodput->at_least.per_minute == 0 ? " (%)" : " per second");
 }
 
 std::vector<Metric> load_metrics(const Scenario& scenario, const RunResult& result) {
@@ -151,9 +150,8 @@ std::vector<Metric> load_metrics(const Scenario& scenario, const RunResult& resu
   if (!measures_load(scenario)) return metrics;
   add_request_metrics(scenario, result, metrics);
   for (const CheckResult& check : result.checks) {
-    if (check.check.kind != Check::Kind::load || !check.figure) continue;
-    const bool is_time = is_load_check(check.check, LoadLimit::Figure::latency) ||
-                         is_load_check(check.check, LoadLimit::Figure::recovery);
+    if (check.check.load() == nullptr || !check.figure) continue;
+    const bool is_time = check.check.is<LatencyCheck>() || check.check.is<RecoveryTimeCheck>();
     const std::string name = load_metric_name(check.check);
     if (find_metric(metrics, name) != nullptr) continue;
     metrics.push_back({name, is_time ? Unit::nanoseconds : Unit::hundredths, *check.figure});

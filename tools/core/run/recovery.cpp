@@ -37,7 +37,7 @@ void heal_all_faults(sim::World& world, sim::FaultDriver& faults,
 }
 
 sim::Duration longest_prolongation(const Scenario& scenario) {
-  if (!has_check(scenario, Check::Kind::progress)) return {};
+  if (!has_check<ProgressCheck>(scenario)) return {};
   return std::min<sim::Duration>(longest_recovery(scenario) - scenario.recovery_time,
                                  std::chrono::seconds(20));
 }
@@ -45,16 +45,15 @@ sim::Duration longest_prolongation(const Scenario& scenario) {
 bool relies_on_final_reads(const Check& check) {
   constexpr std::array<std::string_view, 5> kCheckers = {
       "set", "total-queue", "kafka", "convergence", protocols::kEventualConsistency};
-  if (check.kind != Check::Kind::checker || check.model == "weak") return false;
+  if (!check.is<HistoryCheck>() || check.model() == "weak") return false;
   const bool is_eventual =
-      check.model == "eventual" || (check.name == "set-full" && check.model.empty());
+      check.model() == "eventual" || (check.name == "set-full" && check.model().empty());
   return is_eventual || std::ranges::count(kCheckers, check.name) != 0;
 }
 
 bool selects_property(const Check& check, const protocols::Property& property) {
-  if (check.kind == Check::Kind::property) return check.name == property.name;
-  return check.kind == Check::Kind::properties &&
-         property.kind != protocols::PropertyKind::sometimes;
+  if (check.is<PropertyCheck>()) return check.name == property.name;
+  return check.is<AllPropertiesCheck>() && property.kind != protocols::PropertyKind::sometimes;
 }
 
 bool is_settling(const Scenario& scenario, const RecoveryService& service,

@@ -42,7 +42,7 @@ std::optional<RefusalEvidence> with_refusals_as_evidence(const Scenario& scenari
   RefusalEvidence evidence{history.with_operations(std::move(operations)),
                            check_options_of(check, scenario.workload)};
   evidence.options.semantics.failed_cas = checkers::FailedCas::value_differed;
-  if (check.budget == 0) evidence.options.steps_max = kRefusalStepsMax;
+  if (check.get_if<HistoryCheck>()->budget == 0) evidence.options.steps_max = kRefusalStepsMax;
   return evidence;
 }
 

@@ -76,7 +76,7 @@ std::string describe_unmet_conditions(const Scenario& scenario, const RunResult&
   if (result.failure) return result.failure->message;
   for (const CheckResult& check : result.checks) {
     if (check.name != scenario.guards->breaks) continue;
-    if (check.evidence == 0 && check.check.kind != Check::Kind::properties) {
+    if (check.evidence == 0 && !check.check.is<AllPropertiesCheck>()) {
       return check.name + " was never evaluated (set time.recover if the faults now block it" +
              (check.property ? ", or replace the check by `invariants` if the fix removed the "
                                "action that the property checks)"

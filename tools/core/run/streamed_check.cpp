@@ -17,11 +17,11 @@ bool is_register_function(protocols::Function function) {
   return function == read || function == write || function == cas || function == remove;
 }
 
-bool is_checker(const Check& check) { return check.kind == Check::Kind::checker; }
+bool is_checker(const Check& check) { return check.is<HistoryCheck>(); }
 
 bool is_streamable(const Check& check) {
   return is_checker(check) && check.name == "linearizable" &&
-         (check.model.empty() || check.model == "register" || check.model == "cas-register");
+         (check.model().empty() || check.model() == "register" || check.model() == "cas-register");
 }
 
 }  // namespace
@@ -62,8 +62,9 @@ std::optional<Violation> StreamedCheck::catch_up() {
 }
 
 bool StreamedCheck::can_replace_history() const {
+  const auto& options = std::get<HistoryCheck>(check_.kind);
   return !stream_.violation() && !stream_.is_exhausted() && stream_.refusal().empty() &&
-         !check_.verify && !check_.classify &&
+         !options.verify && !options.classify &&
          std::ranges::count_if(scenario_.checks, is_checker) == 1;
 }
 

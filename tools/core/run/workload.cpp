@@ -28,11 +28,11 @@ void require_recorded(const std::optional<checkers::HistoryProblem>& problem) {
 // convergence and no `counter` check constrains every read.
 bool flags_final_reads(const Scenario& scenario) {
   const auto is_of_the_end = [](const Check& check) {
-    return check.model == "eventual" || check.name == "convergence" ||
+    return check.model() == "eventual" || check.name == "convergence" ||
            check.name == protocols::kEventualConsistency;
   };
   const auto counts_every_read = [](const Check& check) {
-    return check.name == "counter" && check.model != "eventual";
+    return check.name == "counter" && check.model() != "eventual";
   };
   return std::ranges::any_of(scenario.checks, is_of_the_end) &&
          std::ranges::none_of(scenario.checks, counts_every_read);
@@ -247,7 +247,7 @@ void WorkloadDriver::record_request(const Process& process, const Operation& ope
 
 void WorkloadDriver::discard_history() {
   history_.discard_operations();
-  is_recording_waits_ = has_check(scenario_, Check::Kind::available);
+  is_recording_waits_ = has_check<AvailabilityCheck>(scenario_);
 }
 
 std::vector<ClientWait> WorkloadDriver::waits() const {

@@ -38,7 +38,8 @@ Operation with_node_after(std::size_t failures, const Scenario& scenario, Operat
 
 bool checks_service_after_healing(const Scenario& scenario) {
   return std::ranges::any_of(scenario.checks, [](const Check& check) {
-    return check.kind == Check::Kind::progress || check.served_within.has_value();
+    const auto* available = check.get_if<AvailabilityCheck>();
+    return check.is<ProgressCheck>() || (available != nullptr && available->served_within);
   });
 }
 
@@ -65,9 +66,9 @@ void WorkloadDriver::count_outcome(const Process& process, const Operation& oper
 
 // New updates could overwrite the evidence that a fault has destroyed data.
 bool WorkloadDriver::must_preserve_data() const {
-  return has_data_at_risk_ && (scenario_.workload.final_reads != FinalReads::none ||
-                               has_check(scenario_, Check::Kind::properties) ||
-                               has_check(scenario_, Check::Kind::property));
+  return has_data_at_risk_ &&
+         (scenario_.workload.final_reads != FinalReads::none ||
+          has_check<AllPropertiesCheck>(scenario_) || has_check<PropertyCheck>(scenario_));
 }
 
 // An acknowledgment may be in flight when the faults are healed, so a prolonged workload first
@@ -118,7 +119,7 @@ void WorkloadDriver::note_recovery(Process& process, const Outcome& outcome, boo
     recovery_.waiting_since = world_.now();
     return;
   }
-  if (has_check(scenario_, Check::Kind::progress) && double_timeout(process)) renew(process);
+  if (has_check<ProgressCheck>(scenario_) && double_timeout(process)) renew(process);
   process.machine->sleep(kRetryDelay);
 }
 

@@ -4,7 +4,6 @@
 
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
-#include "tools/core/scenario/values.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -21,18 +20,6 @@ std::int64_t read_arrival_rate(Document& document, const Value& value) {
   return rate.value_or(0);
 }
 
-// Returns the items of the list `key`. Reports an error if it is present but not a list with items.
-const std::vector<Value>& arrival_items(Document& document, const Fields& fields,
-                                        const std::string& key, const std::string& example) {
-  static const std::vector<Value> kNone;
-  const Value* list = fields.find(key);
-  if (list == nullptr || list->is_reported) return kNone;
-  if (list->is_list() && !list->items.empty()) return list->items;
-  document.error(codes::kWrongShape, list->location, '"' + key + "\" is a list that is not empty",
-                 "for example [" + example + ']');
-  return kNone;
-}
-
 void warn_of_late_arrivals(ParseContext& context, const Value& at, sim::Duration effective) {
   if (effective < context.scenario.run_time) return;
   context.document.warning(codes::kAfterTheEnd, at.location,
@@ -40,40 +27,85 @@ void warn_of_late_arrivals(ParseContext& context, const Value& at, sim::Duration
                                sim::duration_text(context.scenario.run_time) + ')');
 }
 
-void read_profile_point(ParseContext& context, const Value& item,
-                        std::vector<Arrivals::Point>& profile) {
-  Document& document = context.document;
-  const Fields fields(document, item, "a point of a profile", ScenarioKeys::profile_point());
-  const Value* at = fields.require("at", "{at: 10s, rate: 800/s}");
-  const Value* rate = fields.require("rate", "{at: 10s, rate: 800/s}");
-  const auto time = at == nullptr ? std::nullopt : read_duration(document, *at);
-  if (!time || rate == nullptr) return;
-  Arrivals::Point point{*time, read_arrival_rate(document, *rate)};
-  if (const Value* ramp = fields.find("ramp")) {
-    point.is_ramp = read_bool(document, *ramp, "\"ramp\"").value_or(false);
-  }
-  if (!profile.empty() && point.at <= profile.back().at) {
-    document.error(codes::kOutOfBounds, at->location, "the times of a profile must increase",
-                   "the previous point is at " + sim::duration_text(profile.back().at));
-  } else if (point.is_ramp && profile.empty()) {
-    document.error(codes::kNoChange, fields.location_of("ramp"),
-                   "a ramp leads from the previous point to this one, but this is the first",
-                   "begin the profile with {at: 0s, rate: 0/s}");
-  } else {
-    warn_of_late_arrivals(context, *at, point.is_ramp ? profile.back().at : point.at);
-    profile.push_back(point);
+KeySet profile_point_keys(Arrivals::Point& point) {
+  const char* example = "{at: 10s, rate: 800/s}";
+  const Codec rate(
+      Form::rate,
+      [&](const Input& in) { point.per_minute = read_arrival_rate(in.document, in.value); },
+      [&] { return per_minute_text(point.per_minute); });
+  return {
+      key("at", as::duration(point.at), "the time from which the rate applies").required(example),
+      key("rate", rate, "the mean rate of requests").required(example),
+      key("ramp", as::boolean(point.is_ramp),
+          "whether the rate changes linearly from the previous point")
+          .printed_if(point.is_ramp)};
+}
+
+void read_profile(const Input& in) {
+  std::vector<Arrivals::Point>& profile = in.context.scenario.workload.arrivals->profile;
+  for (const Value& item :
+       list_items(in.document, in.value, "\"profile\" is a list that is not empty",
+                  "for example [{at: 0s, rate: 200/s}]")) {
+    Arrivals::Point point;
+    const Fields fields(in.document, item, "a point of a profile", profile_point_keys(point));
+    const bool has_time = fields.read(in.context, "at");
+    fields.read(in.context);
+    if (!has_time || fields.find("rate") == nullptr) continue;
+    const Value& at = *fields.find("at");
+    if (!profile.empty() && point.at <= profile.back().at) {
+      in.document.error(codes::kOutOfBounds, at.location, "the times of a profile must increase",
+                        "the previous point is at " + sim::duration_text(profile.back().at));
+    } else if (point.is_ramp && profile.empty()) {
+      in.document.error(codes::kNoChange, fields.location_of("ramp"),
+                        "a ramp leads from the previous point to this one, but this is the first",
+                        "begin the profile with {at: 0s, rate: 0/s}");
+    } else {
+      warn_of_late_arrivals(in.context, at, point.is_ramp ? profile.back().at : point.at);
+      profile.push_back(point);
+    }
   }
 }
 
-void read_burst(ParseContext& context, const Value& item, std::vector<Arrivals::Burst>& bursts) {
-  const Fields fields(context.document, item, "a burst", ScenarioKeys::burst());
-  const Value* at = fields.require("at", "{at: 5s, count: 500}");
-  fields.require("count", "{at: 5s, count: 500}");
-  const auto time = at == nullptr ? std::nullopt : read_duration(context.document, *at);
-  const auto count = fields.count("count");
-  if (!time || !count) return;
-  warn_of_late_arrivals(context, *at, *time);
-  bursts.push_back({*time, *count});
+KeySet burst_keys(Arrivals::Burst& burst) {
+  const char* example = "{at: 5s, count: 500}";
+  return {key("at", as::duration(burst.at), "the time of the burst").required(example),
+          key("count", as::count(burst.count, 1, 10'000'000), "the number of requests")
+              .required(example)};
+}
+
+void read_bursts(const Input& in) {
+  for (const Value& item :
+       list_items(in.document, in.value, "\"bursts\" is a list that is not empty",
+                  "for example [{at: 5s, count: 500}]")) {
+    Arrivals::Burst burst;
+    if (!Fields(in.document, item, "a burst", burst_keys(burst)).read(in.context)) continue;
+    warn_of_late_arrivals(in.context, *item.find("at"), burst.at);
+    in.context.scenario.workload.arrivals->bursts.push_back(burst);
+  }
+}
+
+// `rate` is a profile with one point at the start.
+KeySet arrival_keys(Arrivals& arrivals) {
+  std::vector<Arrivals::Point>& profile = arrivals.profile;
+  const bool is_constant = profile.size() == 1 && profile.front().at == sim::Duration::zero();
+  const Codec rate(
+      Form::rate,
+      [&](const Input& in) {
+        profile.push_back({{}, read_arrival_rate(in.document, in.value)});
+      },
+      [&, is_constant] { return is_constant ? per_minute_text(profile.front().per_minute) : ""; });
+  KeySet keys = {key("rate", rate, "the mean rate of requests, in total over all clients"),
+                 key("profile", as::maps(profile, profile_point_keys, read_profile),
+                     "a rate that changes over time")
+                     .printed_if(!is_constant),
+                 key("bursts", as::maps(arrivals.bursts, burst_keys, read_bursts),
+                     "additional requests that arrive at once"),
+                 key("process", as::enumerator(arrivals.process, {"poisson", "uniform"}),
+                     "random or equal gaps between requests"),
+                 key("concurrency", as::count(arrivals.concurrency, 1, kConcurrencyMax),
+                     "the limit on outstanding operations; further requests wait")};
+  keys.set_print_order({"process", "rate", "profile", "bursts"});
+  return keys;
 }
 
 // Reports arrivals that the clients cannot run, or that produce no request.
@@ -98,29 +130,17 @@ void validate_arrivals(ParseContext& context, const Fields& fields) {
   }
 }
 
+void read_arrivals(ParseContext& context, const Fields& fields) {
+  context.scenario.workload.arrivals->is_one_per_node =
+      context.spec != nullptr && context.spec->needs_node_per_client;
+  if (fields.reject_both("rate", "profile")) return;
+  if (fields.read(context) && !fields.has_errors()) validate_arrivals(context, fields);
+}
+
 }  // namespace
 
-void read_arrivals(ParseContext& context, const Value& workload_value) {
-  const Value* value = workload_value.is_map() ? workload_value.find("arrivals") : nullptr;
-  if (value == nullptr) return;
-  Document& document = context.document;
-  const std::size_t errors = document.error_count();
-  const Fields fields(document, *value, "\"arrivals\"", ScenarioKeys::arrivals());
-  Arrivals& arrivals = context.scenario.workload.arrivals.emplace();
-  arrivals.is_one_per_node = context.spec != nullptr && context.spec->needs_node_per_client;
-  if (!fields.is_map() || fields.reject_both("rate", "profile")) return;
-  if (const Value* rate = fields.find("rate")) {
-    arrivals.profile.push_back({{}, read_arrival_rate(document, *rate)});
-  }
-  for (const Value& item : arrival_items(document, fields, "profile", "{at: 0s, rate: 200/s}")) {
-    read_profile_point(context, item, arrivals.profile);
-  }
-  for (const Value& item : arrival_items(document, fields, "bursts", "{at: 5s, count: 500}")) {
-    read_burst(context, item, arrivals.bursts);
-  }
-  if (fields.choice("process") == "uniform") arrivals.process = Arrivals::Process::uniform;
-  arrivals.concurrency = fields.count("concurrency");
-  if (document.error_count() == errors) validate_arrivals(context, fields);
+Codec arrivals_codec(Arrivals& arrivals) {
+  return as::block(as::map(arrivals, arrival_keys, read_arrivals)).named("arrivals");
 }
 
 std::uint64_t concurrency_of(const Scenario& scenario) {
@@ -133,29 +153,6 @@ std::uint64_t concurrency_of(const Scenario& scenario) {
 std::string per_minute_text(std::int64_t per_minute) {
   if (per_minute % 60 == 0) return std::to_string(per_minute / 60) + "/s";
   return std::to_string(per_minute) + "/min";
-}
-
-std::string arrivals_text(const Arrivals& arrivals) {
-  const std::vector<Arrivals::Point>& profile = arrivals.profile;
-  std::string text = "  arrivals:\n    process: ";
-  text += arrivals.process == Arrivals::Process::poisson ? "poisson\n" : "uniform\n";
-  if (profile.size() == 1 && profile.front().at == sim::Duration::zero()) {
-    text += "    rate: " + per_minute_text(profile.front().per_minute) + '\n';
-  } else if (!profile.empty()) {
-    text += "    profile:\n";
-    for (const Arrivals::Point& point : profile) {
-      text += "      - {at: " + sim::duration_text(point.at) +
-              ", rate: " + per_minute_text(point.per_minute) +
-              (point.is_ramp ? ", ramp: true}\n" : "}\n");
-    }
-  }
-  if (!arrivals.bursts.empty()) text += "    bursts:\n";
-  for (const Arrivals::Burst& burst : arrivals.bursts) {
-    text += "      - {at: " + sim::duration_text(burst.at) +
-            ", count: " + std::to_string(burst.count) + "}\n";
-  }
-  if (!arrivals.concurrency) return text;
-  return text + "    concurrency: " + std::to_string(*arrivals.concurrency) + '\n';
 }
 
 }  // namespace ordeal::tools

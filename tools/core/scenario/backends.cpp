@@ -68,10 +68,4 @@ std::shared_ptr<NodeBackend> select_backend(Document& document, const Fields& fi
   return std::make_shared<ProtocolBackend>();
 }
 
-KeySet keys_of_all_backends(KeySet (*keys_of)(const NodeBackend&)) {
-  std::vector<KeySet> sets = {keys_of(*default_backend())};
-  for (const BackendEntry& backend : kBackends) sets.push_back(keys_of(*backend.make()));
-  return KeySet::merged(sets);
-}
-
 }  // namespace ordeal::tools

@@ -40,7 +40,4 @@ protocols::ProtocolCatalog with_backends(const protocols::ProtocolCatalog& specs
 std::shared_ptr<NodeBackend> select_backend(Document& document, const Fields& fields,
                                             bool allows_programs);
 
-/// Returns the union of `keys_of` each backend. Loads all of them, so only the schema calls this.
-KeySet keys_of_all_backends(KeySet (*keys_of)(const NodeBackend&));
-
 }  // namespace ordeal::tools

@@ -1,3 +1,4 @@
+// Declares, parses and prints `check` and `expect`.
 #include <algorithm>
 
 #include "checkers/core/codes.hpp"
@@ -9,12 +10,9 @@
 #include "tools/core/scenario/load_checks.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/sample.hpp"
-#include "tools/core/scenario/values.hpp"
 
 namespace ordeal::tools {
 namespace {
-
-using Strings = std::vector<std::string>;
 
 Strings checker_names() {
   Strings names;
@@ -58,70 +56,72 @@ bool has_clients(const ParseContext& context) {
          (context.spec == nullptr || static_cast<bool>(context.spec->client));
 }
 
-void read_checker(ParseContext& context, const std::string& name, const Value* options,
-                  Check& check) {
-  check.kind = Check::Kind::checker;
-  check.name = name;
-  if (options == nullptr) return;
+KeySet checker_keys(const std::string& name, HistoryCheck& check) {
+  Strings models;
+  for (const std::string_view model : checkers::find_checker(name)->models())
+    models.emplace_back(model);
+  return {key("per", as::choice({}, {"key"}),
+              "has no effect; earlier versions wrote it into regressions"),
+          key("budget", as::count(check.budget, 1, 1'000'000'000'000),
+              "the limit on the number of search steps")
+              .called("a budget")
+              .printed_if(check.budget != 0),
+          key("model", as::choice(check.model, models),
+              "the model against which the history is checked")
+              .called("the model")};
+}
+
+void read_checker_options(ParseContext& context, const Fields& fields, const std::string& name) {
   Document& document = context.document;
   const checkers::CheckerSpec& checker = *checkers::find_checker(name);
-  const Fields fields(document, *options, "\"" + name + "\"", ScenarioKeys::checker(checker));
-  if (fields.choice("per")) {
+  if (fields.find("per") != nullptr && fields.read(context, "per")) {
     document.warning(codes::kUnmetPrerequisite, fields.location_of("per"),
                      "`per: key` has no effect",
                      "remove it; a checker splits a history by key whenever its model allows that");
   }
-  const auto find_option = [&](const std::string& option) -> const Value* {
+  for (const std::string option : {"model", "budget"}) {
     const Value* value = fields.find(option);
-    if (value == nullptr || reads_option(checker, "", option)) return value;
-    document.error(codes::kUnknownKey, value->location,
-                   '"' + option + "\" has no effect on the checker " + name,
-                   "remove it; " + where_option_applies(checker, option));
-    return nullptr;
-  };
-  if (find_option("model")) check.model = fields.choice("model", "the model").value_or("");
-  const Value* budget = find_option("budget");
-  if (budget == nullptr) return;
-  sim::Duration ignored{};
-  if (budget->is_scalar() && sim::parse_duration(budget->text, ignored)) {
-    document.error(codes::kBadNumber, budget->location, "a budget counts search steps, not time",
-                   "a verdict must not depend on the machine: for example budget: 10000000");
-    return;
+    if (value == nullptr) continue;
+    if (!reads_option(checker, "", option)) {
+      document.error(codes::kUnknownKey, value->location,
+                     '"' + option + "\" has no effect on the checker " + name,
+                     "remove it; " + where_option_applies(checker, option));
+    } else if (sim::Duration time{}; option == "budget" && sim::parse_duration(value->text, time)) {
+      document.error(codes::kBadNumber, value->location, "a budget counts search steps, not time",
+                     "a verdict must not depend on the machine: for example budget: 10000000");
+    } else {
+      fields.read(context, option);
+    }
   }
-  check.budget = fields.count("budget", "a budget").value_or(0);
 }
 
-void read_invariant(ParseContext& context, const Value& value, Check& check) {
-  check.kind = Check::Kind::property;
-  check.name = read_property(context, value).value_or("");
+KeySet availability_keys(AvailabilityCheck& check) {
+  return {
+      key("at_least", as::percent(check.at_least_percent),
+          "the fraction of the run in which clients are served")
+          .printed_if(check.at_least_percent > 0 || !(check.outage_at_most || check.served_within)),
+      key("outage_at_most", as::duration(check.outage_at_most), "the longest allowed outage"),
+      key("served_within", as::duration(check.served_within),
+          "the longest allowed outage while enough nodes are healthy")};
 }
 
-void read_available(ParseContext& context, const Value& value, Check& check) {
-  check.kind = Check::Kind::available;
-  check.name = "available";
-  const Fields fields(context.document, value, "\"available\"", ScenarioKeys::available());
-  const Value* most = fields.find("outage_at_most");
-  if (most != nullptr) check.outage_at_most = read_duration(context.document, *most);
-  const Value* within = fields.find("served_within");
-  if (within != nullptr) check.served_within = read_duration(context.document, *within);
-  const bool is_enough = most != nullptr || within != nullptr;
-  const Value* minimum = is_enough ? fields.find("at_least")
-                                   : fields.require("at_least", "available: {at_least: 90%}");
-  if (minimum != nullptr)
-    check.at_least_percent = read_percent(context.document, *minimum).value_or(0);
-}
-
-void read_progress(ParseContext& context, const Value* options, const YamlLocation& location,
-                   Check& check) {
-  check.kind = Check::Kind::progress;
-  check.name = "progress";
-  if (options != nullptr) {
-    context.document.error(codes::kWrongShape, options->location, "\"progress\" takes no value",
-                           "to limit the length of an outage, use available: {served_within: 2s}");
-  } else if (context.scenario.recovery_time == sim::Duration::zero()) {
-    context.document.error(codes::kNothingToCheck, location,
-                           "without a recovery phase there is no progress to check",
-                           "remove time.recover, or raise it");
+// Parses the value of a check other than `cost` and the load checks.
+void read_check_options(const Input& in, Check& check) {
+  if (check.is<PropertyCheck>()) {
+    check.name = read_property(in.context, in.value).value_or("");
+  } else if (check.is<AllPropertiesCheck>()) {
+    in.error(codes::kWrongShape, "\"invariants\" takes no value: it checks all properties",
+             "to check one property, write invariant: NAME");
+  } else if (check.is<ProgressCheck>()) {
+    in.error(codes::kWrongShape, "\"progress\" takes no value",
+             "to limit the length of an outage, use available: {served_within: 2s}");
+  } else {
+    const Fields fields(in.document, in.value, in.subject, check_option_keys(check));
+    if (check.is<HistoryCheck>()) return read_checker_options(in.context, fields, check.name);
+    if (!fields.find("outage_at_most") && !fields.find("served_within")) {
+      fields.require("at_least", "available: {at_least: 90%}");
+    }
+    fields.read(in.context);
   }
 }
 
@@ -180,62 +180,55 @@ void check_fit(ParseContext& context, const Check& check, const YamlLocation& lo
       "compatible checkers: " + comma_list(compatible_checkers(sample, context.scenario)));
 }
 
-// Parses one item of `check:`, which is a name or a map with one key. Returns its checks, or none
-// after reporting an error.
-std::vector<Check> read_check(ParseContext& context, const Value& item) {
+// Adds the checks for the key `name` of `check:` to the scenario. `options` may be null.
+void read_named_check(ParseContext& context, const Key& name, const Value* options) {
   Document& document = context.document;
-  const Strings checkers = checker_names();
-  const Strings known = ScenarioKeys::checks().names();
-  if (item.is_reported) return {};
-  const bool is_map = item.is_map() && item.keys.size() == 1;
-  if (!is_map && !item.is_scalar()) {
-    document.error(codes::kWrongShape, item.location, "a check is a name, or a map with one key",
-                   "a check is one of: " + comma_list(known));
-    return {};
-  }
-  const std::string& name = is_map ? item.keys[0].text : item.text;
-  const YamlLocation location = is_map ? item.keys[0].location : item.location;
-  const Value* options = is_map ? &item.items[0] : nullptr;
-  if (options != nullptr && options->kind == Value::Kind::null) options = nullptr;
-  if (!contains(known, name)) {
-    report_unknown(document, codes::kUnknownKey, location, "unknown check", name, known,
-                   "a check is one of: " + comma_list(known));
-    return {};
-  }
-  Check check;
-  check.location = document.source_location(location);
-  const bool is_checker = std::find(checkers.begin(), checkers.end(), name) != checkers.end();
-  const LoadCheckSpec* load = find_load_check(name);
-  if (name != "invariant" && name != "invariants" && !has_clients(context)) {
-    document.error(codes::kNothingToCheck, location, "without clients there is no history to check",
+  const auto spec = std::ranges::find(check_table(), name.text, &CheckSpec::name);
+  const bool is_checker = spec == check_table().end();
+  Check check(name.text, is_checker ? Check::Kind() : spec->kind,
+              document.source_location(name.location));
+  if (!check.is<PropertyCheck>() && !check.is<AllPropertiesCheck>() && !has_clients(context)) {
+    document.error(codes::kNothingToCheck, name.location,
+                   "without clients there is no history to check",
                    "give the scenario clients, or check invariants");
   }
-  if (name == "cost") return read_cost(context, options);
-  if (load != nullptr) return read_load_check(context, *load, options, location);
-  if (is_checker) {
-    read_checker(context, name, options, check);
-  } else if (name == "invariants") {
-    check.kind = Check::Kind::properties;
-    check.name = name;
-    if (options != nullptr) {
-      document.error(codes::kWrongShape, options->location,
-                     "\"invariants\" takes no value: it checks all properties",
-                     "to check one property, write invariant: NAME");
-    }
-  } else if (name == "progress") {
-    read_progress(context, options, location, check);
-  } else if ((name == "invariant" || name == "available") && options == nullptr) {
-    document.error(codes::kNoValue, location, "\"" + name + "\" needs a value",
-                   name == "invariant" ? "for example - invariant: election-safety"
-                                       : "for example - available: {at_least: 90%}");
-    return {};
-  } else if (name == "invariant") {
-    read_invariant(context, *options, check);
-  } else if (name == "available") {
-    read_available(context, *options, check);
+  if (options != nullptr) {
+    const Input in{context, document, *options, '"' + name.text + '"'};
+    if (check.is<CostCheck>()) return read_cost(in, check);
+    if (check.load() != nullptr) return read_load_check(in, check);
+    read_check_options(in, check);
+  } else if (!is_checker && !spec->example.empty()) {
+    document.error(codes::kNoValue, name.location, '"' + name.text + "\" needs a value",
+                   "for example - " + name.text + ": " + std::string(spec->example));
+    return;
+  } else if (check.is<CostCheck>()) {
+    check = {name.text, CostReport{}};
+  } else if (check.is<ProgressCheck>() && context.scenario.recovery_time == sim::Duration::zero()) {
+    document.error(codes::kNothingToCheck, name.location,
+                   "without a recovery phase there is no progress to check",
+                   "remove time.recover, or raise it");
   }
-  if (is_checker) check_fit(context, check, location);
-  return {check};
+  if (is_checker) check_fit(context, check, name.location);
+  context.scenario.checks.push_back(check);
+}
+
+// Parses one item of `check:`, which is a name or a map with one key.
+void read_check(ParseContext& context, const Value& item) {
+  Strings known = checker_names();
+  for (const CheckSpec& spec : check_table()) known.emplace_back(spec.name);
+  const bool is_map = item.is_map() && item.keys.size() == 1;
+  const Key name = is_map ? item.keys[0] : Key{item.text, item.location};
+  if (!is_map && !item.is_scalar()) {
+    context.document.error(codes::kWrongShape, item.location,
+                           "a check is a name, or a map with one key",
+                           "a check is one of: " + comma_list(known));
+  } else if (!contains(known, name.text)) {
+    report_unknown(context.document, codes::kUnknownKey, name.location, "unknown check", name.text,
+                   known, "a check is one of: " + comma_list(known));
+  } else {
+    const bool has_options = is_map && item.items[0].kind != Value::Kind::null;
+    read_named_check(context, name, has_options ? &item.items[0] : nullptr);
+  }
 }
 
 // Returns false if the checker cannot check the clients' operations, or if they never observe the
@@ -249,33 +242,105 @@ bool is_useful_default(const ParseContext& context, const Check& check) {
          checker_rejection_reason(sample, context.scenario, check).empty();
 }
 
-bool are_same(const Check& a, const Check& b) {
-  return a.kind == b.kind && a.name == b.name && a.load == b.load;
+std::string check_text(Check& check) {
+  if (check.is<CostReport>()) return "cost";
+  if (check.is<PropertyCheck>()) return "invariant: " + check.name;
+  const std::string name =
+      check.is<HistoryCheck>() ? check.name : std::string(check_spec_of(check).name);
+  const std::string options = check_option_keys(check).flow();
+  return options == "{}" ? name : name + ": " + options;
+}
+
+// Returns a text that duplicates of `check` share. Load checks differ in all but an upper limit.
+std::string check_identity(Check check) {
+  if (auto* latency = check.get_if<LatencyCheck>()) latency->at_most = {};
+  if (auto* amplification = check.get_if<AmplificationCheck>())
+    amplification->at_most_hundredths = 0;
+  if (auto* recovery = check.get_if<RecoveryTimeCheck>()) recovery->within = {};
+  return check.load() ? check_text(check) : std::to_string(check.kind.index()) + ' ' + check.name;
+}
+
+void read_checks(const Input& in) {
+  const std::vector<Check>& checks = in.context.scenario.checks;
+  Strings identities;
+  for (const Value& item : list_items(in.document, in.value, "\"check\" is a list of checks",
+                                      "for example [linearizable, invariants]")) {
+    if (!item.is_reported) read_check(in.context, item);
+    for (std::size_t i = identities.size(); i < checks.size(); ++i) {
+      const std::string identity = check_identity(checks[i]);
+      if (contains(identities, identity) && !checks[i].name.empty()) {
+        in.document.error(codes::kDuplicateItem,
+                          item.is_map() ? item.keys[0].location : item.location, "duplicate check");
+      }
+      identities.push_back(identity);
+    }
+  }
+}
+
+std::optional<std::string> read_expected_violation(ParseContext& context, const Value& value) {
+  const auto name = read_violation(context, value, {});
+  context.scenario.expect.violation = name.has_value();
+  return name;
+}
+
+KeySet expect_keys(Expectation& expect) {
+  return {key("violation", as::reference(expect.violation_name, read_expected_violation),
+              "a code such as LIN001, a checker or a property")
+              .required("expect: {violation: LIN001}")};
+}
+
+Strings verdict_names() { return {"pass", "violation", "inconclusive"}; }
+
+void read_expected_verdict(const Input& in) {
+  const std::string& text = in.value.text;
+  if (text.starts_with("violation ")) {
+    return in.error(codes::kWrongShape, "the expected violation must be given as a map",
+                    "write {violation: " + text.substr(text.find_last_of(' ') + 1) + "}");
+  }
+  const auto verdict = read_choice(in.document, in.value, in.subject, verdict_names());
+  in.context.scenario.expect = {verdict == "violation", verdict == "inconclusive", ""};
 }
 
 }  // namespace
 
-void read_checks(ParseContext& context, const Value& value) {
-  if (value.is_reported) return;
-  if (!value.is_list() || value.items.empty()) {
-    context.document.error(
-        value.is_map() || value.is_scalar() ? codes::kWrongShape : codes::kNoValue, value.location,
-        "\"check\" is a list of checks", "for example [linearizable, invariants]");
-    return;
-  }
-  std::vector<Check>& checks = context.scenario.checks;
-  for (const Value& item : value.items) {
-    for (Check& check : read_check(context, item)) {
-      const auto is_same = [&](const Check& other) { return are_same(check, other); };
-      if (std::ranges::any_of(checks, is_same) && !check.name.empty()) {
-        context.document.error(codes::kDuplicateItem,
-                               item.is_map() ? item.keys[0].location : item.location,
-                               "duplicate check");
-        continue;
-      }
-      checks.push_back(std::move(check));
-    }
-  }
+std::span<const CheckSpec> check_table() {
+  static const CheckSpec table[] = {
+      {"invariants", AllPropertiesCheck{}, "checks all properties of the protocol"},
+      {"progress", ProgressCheck{},
+       "checks that updates and reads are served after the faults are healed"},
+      {"invariant", PropertyCheck{}, "checks one property of the protocol", "election-safety"},
+      {"available", AvailabilityCheck{}, "checks that the clients are served", "{at_least: 90%}"},
+      {"cost", CostCheck{}, "limits messages and latency; without a value, only reports them"},
+      {"goodput", GoodputCheck{}, "requires a share or a rate of requests to be served in time",
+       "{at_least: 90%, within: 200ms}", "SLO001"},
+      {"latency", LatencyCheck{}, "limits the time from the arrival of a request to its end",
+       "{p99: 200ms}", "SLO002"},
+      {"amplification", AmplificationCheck{}, "limits the messages of one type per request",
+       "{message: all, at_most: 3}", "SLO003"},
+      {"recovery", RecoveryTimeCheck{},
+       "limits the time until goodput returns after a fault or a surge",
+       "{within: 10s, goodput: 90%}", "SLO004"}};
+  return table;
+}
+
+const CheckSpec& check_spec_of(const Check& check) {
+  const auto index_of = [](const CheckSpec& spec) { return spec.kind.index(); };
+  return *std::ranges::find(check_table(), check.kind.index(), index_of);
+}
+
+KeySet check_option_keys(Check& check) {
+  if (auto* history = check.get_if<HistoryCheck>()) return checker_keys(check.name, *history);
+  if (auto* available = check.get_if<AvailabilityCheck>()) return availability_keys(*available);
+  if (check.is<CostCheck>()) return cost_keys(check);
+  return check.load() != nullptr ? load_check_keys(check) : KeySet();
+}
+
+Codec checks_codec(Scenario& scenario) {
+  return as::list(Form::check).with(read_checks, [&scenario] {
+    Strings lines;
+    for (Check& check : scenario.checks) lines.push_back(check_text(check));
+    return block_list(lines);
+  });
 }
 
 std::string default_checker(const ParseContext& context) {
@@ -290,45 +355,23 @@ void default_checks(ParseContext& context) {
   const std::string checker = default_checker(context);
   const SourceLocation file{context.document.source().name(), 0, 0};
   if (has_clients(context) && !checker.empty() && may_have_results(context.scenario)) {
-    Check check;
-    check.kind = Check::Kind::checker;
-    check.name = checker;
-    check.location = file;
+    const Check check(checker, HistoryCheck{}, file);
     if (!are_operations_known(context) || is_useful_default(context, check))
       context.scenario.checks.push_back(check);
   }
-  if (context.spec->properties) {
-    Check check;
-    check.kind = Check::Kind::properties;
-    check.name = "invariants";
-    check.location = file;
-    context.scenario.checks.push_back(check);
-  }
+  if (context.spec->properties)
+    context.scenario.checks.push_back({"invariants", AllPropertiesCheck{}, file});
 }
 
-void read_expect(ParseContext& context, const Value& value) {
-  Document& document = context.document;
-  Expectation& expect = context.scenario.expect;
-  const std::string help = "write pass, violation, {violation: LIN001} or inconclusive";
-  if (!value.is_map()) {
-    if (value.is_scalar() && value.text.starts_with("violation ")) {
-      const std::string subject = value.text.substr(value.text.find_last_of(' ') + 1);
-      document.error(codes::kWrongShape, value.location,
-                     "the expected violation must be given as a map",
-                     "write {violation: " + subject + "}");
-      return;
-    }
-    const auto token =
-        read_choice(document, value, "\"expect\"", ScenarioKeys::expected_verdicts());
-    expect.violation = token == "violation";
-    expect.inconclusive = token == "inconclusive";
-    return;
-  }
-  const Fields fields(document, value, "\"expect\"", ScenarioKeys::expect());
-  const Value* violation = fields.require("violation", "expect: {violation: LIN001}");
-  if (violation == nullptr) return;
-  const auto subject = read_violation(context, *violation, {});
-  if (subject) expect = {.violation = true, .violation_name = *subject};
+Codec expect_codec(Expectation& expect) {
+  Codec codec = as::scalar_or_map(as::choice({}, verdict_names()).with(read_expected_verdict),
+                                  as::map(expect, expect_keys));
+  codec.print = [&expect]() -> std::string {
+    if (expect.inconclusive || !expect.violation)
+      return expect.inconclusive ? "inconclusive" : "pass";
+    return expect.violation_name.empty() ? "violation" : expect_keys(expect).flow();
+  };
+  return codec;
 }
 
 std::optional<std::string> read_violation(ParseContext& context, const Value& value,
@@ -339,9 +382,10 @@ std::optional<std::string> read_violation(ParseContext& context, const Value& va
   for (const checkers::CodeSpec& row : checkers::violation_codes()) known.emplace_back(row.code);
   known.insert(known.end(),
                {"PRP001", "AVL001", "AVL002", "available", "AVL003", "progress", "CST001"});
-  for (const LoadCheckSpec& spec : load_check_table()) {
-    known.emplace_back(spec.code);
-    if (spec.figure != LoadLimit::Figure::latency) known.emplace_back(spec.name);
+  for (const CheckSpec& spec : check_table()) {
+    if (spec.load_code.empty()) continue;
+    known.emplace_back(spec.load_code);
+    if (spec.name != "latency") known.emplace_back(spec.name);
   }
   for (const CostFigure& figure : cost_figures()) known.push_back(figure.name());
   const Strings properties = property_names(context);

@@ -22,38 +22,27 @@ bool is_reserved_name(const std::string& name) {
 
 }  // namespace
 
-std::optional<std::vector<std::string>> read_node_ids(ParseContext& context, const Value& value,
-                                                      const std::string& kind) {
-  if (value.is_reported) return std::nullopt;
-  if (!value.is_list() || value.items.empty()) {
-    context.document.error(value.is_list() ? codes::kNoValue : codes::kWrongShape, value.location,
-                           "\"ids\" is a list of names", "for example [a, b, c]");
-    return std::nullopt;
-  }
-  std::vector<std::string> names;
-  bool is_valid = true;
-  for (const Value& item : value.items) {
-    const std::optional<std::string> name = read_name(context.document, item, "the name of a node");
-    if (!name) {
-      is_valid = false;
-      continue;
+KeySpec node_ids_key(Strings& names, Field<std::string> kind) {
+  const auto read = [&names, kind](const Input& in) {
+    const auto items =
+        list_items(in.document, in.value, "\"ids\" is a list of names", "for example [a, b, c]");
+    Strings ids;
+    for (const Value& item : items) {
+      if (!read_name(in.document, item, "the name of a node")) continue;
+      if (item.text != kind.get() && is_reserved_node_name(item.text)) {
+        in.of_part(item).error(codes::kBadName, '"' + item.text + "\" cannot be the name of a node",
+                               is_client_name(item.text)
+                                   ? "c1, c2, ... are the clients"
+                                   : "this name is reserved for fault targets");
+      } else if (contains(ids, item.text)) {
+        in.of_part(item).error(codes::kDuplicateItem, "there is a node " + item.text + " already");
+      } else {
+        ids.push_back(item.text);
+      }
     }
-    if (*name != kind && is_reserved_node_name(*name)) {
-      context.document.error(codes::kBadName, item.location,
-                             "\"" + *name + "\" cannot be the name of a node",
-                             is_client_name(*name) ? "c1, c2, ... are the clients"
-                                                   : "this name is reserved for fault targets");
-      is_valid = false;
-    } else if (std::find(names.begin(), names.end(), *name) != names.end()) {
-      context.document.error(codes::kDuplicateItem, item.location,
-                             "there is a node " + *name + " already");
-      is_valid = false;
-    } else {
-      names.push_back(*name);
-    }
-  }
-  if (!is_valid) return std::nullopt;
-  return names;
+    if (!ids.empty() && ids.size() == items.size()) names = std::move(ids);
+  };
+  return key("ids", as::list(Form::name).with(read), "the names of the nodes");
 }
 
 void read_protocol(ParseContext& context, const Value& value) {
@@ -94,40 +83,6 @@ std::optional<std::string> read_version_name(ParseContext& context, const Value&
       known.empty() ? "define it under \"nodes\": versions: {" + *name + ": {" + example + "}}"
                     : "versions: " + comma_list(known));
   return std::nullopt;
-}
-
-void read_clocks(ParseContext& context, const Value& value) {
-  if (value.is_reported) return;
-  if (!value.is_list()) {
-    context.document.error(codes::kWrongShape, value.location, "\"clocks\" is a list",
-                           "for example [{node: n1, drift: 100ppm}]");
-    return;
-  }
-  std::vector<std::string> seen;
-  for (const Value& item : value.items) {
-    const Fields fields(context.document, item, "a clock", ScenarioKeys::clock());
-    if (!fields.is_map()) continue;
-    Scenario::ClockSetting setting;
-    const Value* node = fields.require("node", "{node: n1, drift: 100ppm}");
-    std::optional<std::string> name;
-    if (node != nullptr) name = read_node_name(context, *node, true);
-    if (const Value* drift = fields.find("drift")) {
-      setting.drift_ppm = read_drift(context.document, *drift).value_or(0);
-    }
-    if (const Value* offset = fields.find("offset")) {
-      setting.wall_offset =
-          read_duration(context.document, *offset, -kDurationMax).value_or(sim::Duration{});
-    }
-    if (!name) continue;
-    if (std::find(seen.begin(), seen.end(), *name) != seen.end()) {
-      context.document.error(codes::kDuplicateItem, node->location,
-                             "the clock of " + *name + " is set already");
-      continue;
-    }
-    seen.push_back(*name);
-    setting.node = *name;
-    context.scenario.clocks.push_back(setting);
-  }
 }
 
 }  // namespace ordeal::tools

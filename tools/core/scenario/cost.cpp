@@ -2,12 +2,9 @@
 
 #include <algorithm>
 #include <array>
-#include <optional>
-#include <utility>
 
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
-#include "tools/core/scenario/values.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -29,25 +26,41 @@ constexpr std::array kCostFigures = {
     CostFigure{CostMeasure::stable_latency, "stable_latency", "max", 1000},
 };
 
-// Reports an error unless `value` is a map with at least one key, all of which are in `known`.
-void validate_cost_map(Document& document, const Value& value, const std::string& name,
-                       const KeySet& known) {
-  const Fields fields(document, value, '"' + name + '"', known);
-  if (!fields.is_map() || !value.keys.empty()) return;
-  document.error(codes::kNoValue, value.location, '"' + name + "\" has no limit",
-                 "add at least one of: " + comma_list(known.names()));
+// Adds a copy of `check`, whose limit on `figure` has just been parsed, to the scenario.
+void add_limit(const Input& in, const CostFigure& figure, Check& check) {
+  Scenario& scenario = in.context.scenario;
+  if (figure.measure == CostMeasure::stable_latency && !has_stable_latency(scenario.workload)) {
+    return in.error(codes::kCannotCheck,
+                    "the workload " + scenario.workload.kind + " has no stable latency",
+                    "use the workload broadcast or set, or limit `latency`");
+  }
+  scenario.checks.push_back(check);
+  scenario.checks.back().name = figure.name();
+  if (!check.is<CostCheck>()) return;
+  scenario.checks.back().location = in.document.source_location(in.value.location);
+  *check.get_if<CostCheck>() = {};
 }
 
-std::optional<std::int64_t> read_cost_limit(Document& document, const CostFigure& figure,
-                                            const Value& value) {
-  if (!figure.percentile.empty()) {
-    const auto duration = read_duration(document, value);
-    return duration ? std::optional(duration->count()) : std::nullopt;
-  }
-  const auto count = figure.measure == CostMeasure::bytes && value.text.ends_with('B')
-                         ? read_size(document, value, 0, kCostPerOperationMax)
-                         : read_count(document, value, figure.name(), 0, kCostPerOperationMax);
-  return count ? std::optional(static_cast<std::int64_t>(*count)) : std::nullopt;
+KeySpec limit_key(std::string_view name, const CostFigure& figure, Check& check, Codec codec,
+                  const char* about) {
+  return key(name, std::move(codec), about)
+      .called(figure.name())
+      .printed_if(check.name == figure.name())
+      .then([&](const Input& in) { add_limit(in, figure, check); });
+}
+
+void read_cost_limits(ParseContext& context, const Fields& fields) {
+  fields.read(context);
+  if (!fields.value().keys.empty()) return;
+  context.document.error(codes::kNoValue, fields.location(), fields.subject() + " has no limit",
+                         "add at least one of: " + comma_list(fields.keys().names()));
+}
+
+KeySpec percentiles_key(const char* name, CostMeasure measure, Check& check, const char* about) {
+  const auto keys = [measure, &check] {
+    return percentile_keys(measure, check, check.get_if<CostCheck>()->latency);
+  };
+  return key(name, as::map(keys, read_cost_limits), about).printed_if(check.name.starts_with(name));
 }
 
 }  // namespace
@@ -69,56 +82,44 @@ bool has_stable_latency(const Workload& workload) {
 }
 
 bool measures_cost(const Scenario& scenario) {
-  return std::ranges::any_of(scenario.checks, [](const Check& check) {
-    return check.kind == Check::Kind::cost || check.kind == Check::Kind::cost_report;
-  });
+  return has_check<CostCheck>(scenario) || has_check<CostReport>(scenario);
 }
 
-std::vector<Check> read_cost(ParseContext& context, const Value* limits) {
-  Document& document = context.document;
-  std::vector<Check> checks;
-  if (limits == nullptr) {
-    checks.emplace_back().kind = Check::Kind::cost_report;
-    checks.back().name = "cost";
-    return checks;
-  }
-  validate_cost_map(document, *limits, "cost", ScenarioKeys::cost());
-  if (!limits->is_map()) return checks;
-  const Value* validated = nullptr;
+KeySet percentile_keys(CostMeasure measure, Check& check, sim::Duration& limit) {
+  KeySet keys;
   for (const CostFigure& figure : kCostFigures) {
-    const Value* value = limits->find(figure.key);
-    if (value != nullptr && !figure.percentile.empty()) {
-      if (std::exchange(validated, value) != value) {
-        validate_cost_map(document, *value, std::string(figure.key),
-                          ScenarioKeys::cost_percentiles(figure.key));
-      }
-      value = value->is_map() ? value->find(figure.percentile) : nullptr;
-    }
-    const auto limit = value == nullptr ? std::nullopt : read_cost_limit(document, figure, *value);
-    if (!limit) continue;
-    const Workload& workload = context.scenario.workload;
-    if (figure.measure == CostMeasure::stable_latency && !has_stable_latency(workload)) {
-      document.error(codes::kCannotCheck, value->location,
-                     "the workload " + workload.kind + " has no stable latency",
-                     "use the workload broadcast or set, or limit `latency`");
-      break;
-    }
-    Check& check = checks.emplace_back();
-    check.kind = Check::Kind::cost;
-    check.name = figure.name();
-    check.at_most = *limit;
-    check.location = document.source_location(value->location);
+    if (figure.measure != measure) continue;
+    keys.add(limit_key(
+        figure.percentile, figure, check, as::duration(limit),
+        figure.per_mille == 0 ? "the limit on the mean" : "the limit on this percentile"));
   }
-  return checks;
+  return keys;
 }
 
-std::string cost_text(const Check& check) {
-  const CostFigure& figure = cost_figure_of(check);
-  const std::string limit = figure.percentile.empty()
-                                ? std::to_string(check.at_most)
-                                : '{' + std::string(figure.percentile) + ": " +
-                                      sim::duration_text(sim::Duration(check.at_most)) + '}';
-  return "cost: {" + std::string(figure.key) + ": " + limit + '}';
+KeySet cost_keys(Check& check) {
+  CostCheck& cost = *check.get_if<CostCheck>();
+  const CostFigure &messages = kCostFigures[0], &bytes = kCostFigures[1];
+  const auto amount = [](std::int64_t& limit) { return as::count(limit, 0, kCostPerOperationMax); };
+  const auto read_bytes = [&cost, amount](const Input& in) {
+    const bool is_size = in.value.text.ends_with('B');
+    (is_size ? as::size(cost.bytes_per_op, 0, kCostPerOperationMax) : amount(cost.bytes_per_op))
+        .read(in);
+  };
+  return {
+      limit_key(messages.key, messages, check, amount(cost.messages_per_op).typed(as::count({}, 0)),
+                "the limit on messages between servers per operation"),
+      limit_key(bytes.key, bytes, check,
+                as::any_of({as::count({}, 0), Form::size})
+                    .with(read_bytes, amount(cost.bytes_per_op).print),
+                "the limit on bytes between servers per operation"),
+      percentiles_key("latency", CostMeasure::latency, check,
+                      "limits on the latency of operations"),
+      percentiles_key("stable_latency", CostMeasure::stable_latency, check,
+                      "limits on the time until an element is in every read")};
+}
+
+void read_cost(const Input& in, Check& check) {
+  as::map(check, cost_keys, read_cost_limits).read(in);
 }
 
 }  // namespace ordeal::tools

@@ -1,5 +1,5 @@
 #pragma once
-// Declares the figures that the check `cost` can limit, and parses and prints its limits.
+// Declares the figures that the check `cost` can limit.
 
 #include <cstdint>
 #include <span>
@@ -11,8 +11,8 @@
 
 namespace ordeal::tools {
 
-struct ParseContext;
-struct Value;
+class KeySet;
+struct Input;
 
 enum class CostMeasure : std::uint8_t { messages, bytes, latency, stable_latency };
 
@@ -40,11 +40,13 @@ bool has_stable_latency(const Workload& workload);
 /// Returns true if a run of `scenario` must measure its cost.
 bool measures_cost(const Scenario& scenario);
 
-/// Parses the value of `cost` and returns one check for each valid limit, or a `cost_report` if
-/// `limits` is null. Reports errors to the context's document.
-std::vector<Check> read_cost(ParseContext& context, const Value* limits);
+/// Returns the keys of `cost`. Parsing one adds a copy of `check` for that limit to the scenario.
+/// REQUIRES: `check` is a CostCheck, as for read_cost().
+KeySet cost_keys(Check& check);
+/// Likewise for the percentiles of `measure`. `limit` is a member of `check`.
+KeySet percentile_keys(CostMeasure measure, Check& check, sim::Duration& limit);
 
-/// Formats `check` as an item of `check:`. REQUIRES: `check` has kind `cost`.
-std::string cost_text(const Check& check);
+/// Parses the value of `cost`, and adds a check for each valid limit to the scenario.
+void read_cost(const Input& in, Check& check);
 
 }  // namespace ordeal::tools

@@ -1,103 +1,85 @@
-#include <string>
-
+// Parses a distribution of durations.
 #include "tools/core/scenario/codes.hpp"
-#include "tools/core/scenario/fields.hpp"
-#include "tools/core/scenario/scenario_keys.hpp"
-#include "tools/core/scenario/values.hpp"
+#include "tools/core/scenario/parsers.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-using sim::Distribution;
-using sim::Duration;
+Strings distribution_kinds() { return {"constant", "uniform", "exponential", "lognormal"}; }
 
-// Parses the standard deviation of the logarithm, e.g. "0.5", and returns it in thousandths.
-std::optional<std::uint32_t> read_sigma(Document& document, const Value& value) {
-  if (!require_scalar(document, value, "sigma")) return std::nullopt;
-  std::uint32_t thousandths = 0;
-  std::uint32_t scale = 1'000;
-  bool after_point = false;
-  bool is_valid = true;
-  for (const char c : value.text) {
-    if (c == '.' && !after_point) {
-      after_point = true;
-    } else if (c >= '0' && c <= '9' && thousandths < 10'000 && (!after_point || scale > 1)) {
-      if (after_point) scale /= 10;
-      thousandths = thousandths * (after_point ? 1 : 10) +
-                    static_cast<std::uint32_t>(c - '0') * (after_point ? scale : 1'000);
-    } else {
-      is_valid = false;
-    }
-  }
-  if (is_valid && thousandths > 0 && thousandths <= 4'000) return thousandths;
-  document.error(codes::kOutOfBounds, value.location, "sigma cannot be " + value.text,
-                 "from 0.001 to 4, with at most three decimals");
-  return std::nullopt;
+Codec sigma_codec(std::uint64_t& milli) {
+  return as::decimal(0, 4).with([&milli](const Input& in) {
+    if (!require_scalar(in.document, in.value, "sigma")) return;
+    milli = parse_thousandths(in.value.text);
+    if (milli > 0 && milli <= 4'000) return;
+    in.error(codes::kOutOfBounds, "sigma cannot be " + in.value.text,
+             "from 0.001 to 4, with at most three decimals");
+  });
 }
 
-std::optional<Duration> need_duration(Document& document, const Fields& fields,
-                                      const std::string& key, const std::string& example) {
-  const Value* value = fields.require(key, example);
-  if (value == nullptr) return std::nullopt;
-  return read_duration(document, *value);
+sim::Distribution distribution_between(sim::Duration from, sim::Duration to) {
+  return from == to ? sim::Distribution::constant(from) : sim::Distribution::uniform(from, to);
 }
 
 }  // namespace
 
-std::optional<Distribution> read_distribution(Document& document, const Value& value) {
-  if (!value.is_map()) {
-    const std::optional<DurationRange> range = read_duration_range(document, value);
-    if (!range) return std::nullopt;
-    if (range->min == range->max) return Distribution::constant(range->min);
-    return Distribution::uniform(range->min, range->max);
+KeySet distribution_keys(const std::string& kind, DistributionDraft& draft) {
+  KeySet keys = {key("kind", as::choice({}, distribution_kinds()), "the kind of distribution")
+                     .required("{kind: exponential, mean: 5ms}")};
+  const auto add = [&](const char* name, Codec codec, const char* about, const char* example) {
+    keys.add(key(name, std::move(codec), about).required("{kind: " + kind + ", " + example + '}'));
+  };
+  const Codec min = as::duration(draft.min), value = as::duration(draft.value);
+  if (kind.empty()) {
+    for (const std::string& each : distribution_kinds())
+      keys.add_all(distribution_keys(each, draft));
+  } else if (kind == "constant") {
+    add("value", value, "the value of every sample", "value: 5ms");
+    return keys;
+  } else if (kind == "uniform") {
+    add("min", min, "the lower bound", "min: 1ms, max: 5ms");
+    add("max", value, "the upper bound", "min: 1ms, max: 5ms");
+  } else if (kind == "exponential") {
+    add("mean", value, "the mean", "mean: 5ms");
+  } else {
+    add("median", value, "the median", "median: 5ms, sigma: 0.5");
+    add("sigma", sigma_codec(draft.sigma_milli), "the standard deviation of the logarithm",
+        "median: 5ms, sigma: 0.5");
   }
-  const std::vector<std::string> kinds = ScenarioKeys::distribution("").find("kind")->type.choices;
-  const Value* kind_value = value.find("kind");
-  std::optional<std::string> kind;
-  if (kind_value != nullptr) {
-    kind = read_choice(document, *kind_value, "the kind of a distribution", kinds);
-    if (!kind) return std::nullopt;
+  keys.add(key("min", min, "a duration that is added to each sample"));
+  return keys;
+}
+
+std::optional<sim::Distribution> read_distribution(const Input& in) {
+  if (!in.value.is_map()) {
+    const auto range = read_duration_range(in.document, in.value);
+    return range ? std::optional(distribution_between(range->min, range->max)) : std::nullopt;
   }
-  const std::string subject = kind ? "the " + *kind + " distribution" : "a distribution";
-  const Fields fields(document, value, subject, ScenarioKeys::distribution(kind.value_or("")));
-  if (!kind) {
-    fields.require("kind", "{kind: exponential, mean: 5ms}");
+  DistributionDraft draft;
+  const Value* given = in.value.find("kind");
+  if (given == nullptr) {
+    Fields(in.document, in.value, "a distribution", distribution_keys("", draft))
+        .read(in.context, "kind");
     return std::nullopt;
   }
-  Duration minimum{};
-  if (const Value* given = fields.find("min"); given != nullptr && *kind != "uniform") {
-    const std::optional<Duration> read = read_duration(document, *given);
-    if (!read) return std::nullopt;
-    minimum = *read;
+  const auto kind =
+      read_choice(in.document, *given, "the kind of a distribution", distribution_kinds());
+  if (!kind) return std::nullopt;
+  const Fields fields(in.document, in.value, "the " + *kind + " distribution",
+                      distribution_keys(*kind, draft));
+  if (!fields.read(in.context)) return std::nullopt;
+  if (kind == "constant") return sim::Distribution::constant(draft.value);
+  if (kind == "exponential") return sim::Distribution::exponential(draft.value, draft.min);
+  if (kind == "lognormal") {
+    auto lognormal =
+        sim::Distribution::lognormal(draft.value, static_cast<std::uint32_t>(draft.sigma_milli));
+    lognormal.low = draft.min;
+    return lognormal;
   }
-  if (*kind == "constant") {
-    const auto constant = need_duration(document, fields, "value", "{kind: constant, value: 5ms}");
-    return constant ? std::optional(Distribution::constant(*constant)) : std::nullopt;
-  }
-  if (*kind == "uniform") {
-    const std::string example = "{kind: uniform, min: 1ms, max: 5ms}";
-    const auto from = need_duration(document, fields, "min", example);
-    const auto to = need_duration(document, fields, "max", example);
-    if (!from || !to) return std::nullopt;
-    if (*from == *to) return Distribution::constant(*from);
-    if (*from <= *to) return Distribution::uniform(*from, *to);
-    document.error(codes::kBadRange, fields.find("max")->location,
-                   "the maximum is smaller than the minimum");
-    return std::nullopt;
-  }
-  if (*kind == "exponential") {
-    const auto mean = need_duration(document, fields, "mean", "{kind: exponential, mean: 5ms}");
-    return mean ? std::optional(Distribution::exponential(*mean, minimum)) : std::nullopt;
-  }
-  const std::string example = "{kind: lognormal, median: 5ms, sigma: 0.5}";
-  const auto median = need_duration(document, fields, "median", example);
-  const Value* sigma_value = fields.require("sigma", example);
-  if (!median || sigma_value == nullptr) return std::nullopt;
-  const std::optional<std::uint32_t> sigma = read_sigma(document, *sigma_value);
-  if (!sigma) return std::nullopt;
-  Distribution lognormal = Distribution::lognormal(*median, *sigma);
-  lognormal.low = minimum;
-  return lognormal;
+  if (draft.min <= draft.value) return distribution_between(draft.min, draft.value);
+  in.of_part(*fields.find("max"))
+      .error(codes::kBadRange, "the maximum is smaller than the minimum");
+  return std::nullopt;
 }
 
 }  // namespace ordeal::tools

@@ -1,139 +1,111 @@
-#include "sim/core/stack_pool.hpp"
+// Declares the keys of `clients`, `network`, `disk` and `clocks`.
+#include <algorithm>
+
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
-#include "tools/core/scenario/values.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-// If `key` is present, parses its value with `read` and stores the result in `out`.
-template <class Out, class Read>
-void take(const Fields& fields, std::string_view key, Out& out, const Read& read) {
-  const Value* value = fields.find(key);
-  if (value == nullptr) return;
-  if (const auto result = read(*value)) out = static_cast<Out>(*result);
+constexpr std::uint64_t kClientsMax = 1'000;
+
+void read_clients_per_node(const Input& in) {
+  Scenario& scenario = in.context.scenario;
+  const std::uint64_t nodes = main_nodes(scenario).size();
+  const auto count = read_count(in.document, in.value, "the number of clients for each node", 0,
+                                kClientsMax / (nodes == 0 ? 1 : nodes));
+  if (count) scenario.clients.count = static_cast<int>(*count * nodes);
 }
 
-void take_fraction(Document& document, const Fields& fields, std::string_view key,
-                   sim::Probability& out) {
-  const Value* value = fields.find(key);
-  if (value == nullptr) return;
-  if (const auto parts = read_fraction(document, *value)) {
-    out = sim::Probability::per_million(*parts);
+void read_clients(const Input& in) {
+  ParseContext& context = in.context;
+  const Fields fields(in.document, in.value, in.subject,
+                      clients_keys(context.scenario, *context.backend));
+  if (!fields.is_map() || fields.reject_both("count", "per_node")) return;
+  fields.read(context, "count");
+  fields.read(context, "per_node");
+  read_placements(context, fields, {context.client_names()});
+  context.backend->read_clients(context, fields);
+  if (context.scenario.clients.count > 0 && context.spec != nullptr && !context.spec->client) {
+    in.document.error(codes::kUnsupportedOperation, fields.location_of("count"),
+                      context.spec->name + " has no clients",
+                      "write count: 0 or leave \"clients\" out");
+  }
+}
+
+KeySet clock_keys(Scenario::ClockSetting& clock) {
+  return {key("node", as::node(clock.node, true), "a node or client")
+              .required("{node: n1, drift: 100ppm}"),
+          key("drift", as::drift(clock.drift_ppm), "the error of the clock's rate"),
+          key("offset", as::duration(clock.wall_offset, -kDurationMax),
+              "the initial error of the wall clock")};
+}
+
+void read_clocks(const Input& in) {
+  std::vector<Scenario::ClockSetting>& clocks = in.context.scenario.clocks;
+  for (const Value& item : list_items(in.document, in.value, "\"clocks\" is a list",
+                                      "for example [{node: n1, drift: 100ppm}]", true)) {
+    Scenario::ClockSetting clock;
+    Fields(in.document, item, "a clock", clock_keys(clock)).read(in.context);
+    if (std::ranges::count(clocks, clock.node, &Scenario::ClockSetting::node) != 0) {
+      in.document.error(codes::kDuplicateItem, item.find("node")->location,
+                        "the clock of " + clock.node + " is set already");
+    }
+    if (!clock.node.empty()) clocks.push_back(clock);
   }
 }
 
 }  // namespace
 
-void read_clients(ParseContext& context, const Value& value) {
-  Document& document = context.document;
-  Clients& clients = context.scenario.clients;
-  const Fields fields(document, value, "\"clients\"", ScenarioKeys::clients(*context.backend));
-  if (!fields.is_map() || fields.reject_both("count", "per_node")) return;
-  take(fields, "count", clients.count,
-       [&](const Value&) { return fields.count("count", "the number of clients"); });
-  take(fields, "per_node", clients.count, [&](const Value& per_node) {
-    const std::uint64_t nodes = main_nodes(context.scenario).size();
-    const std::uint64_t most = kClientsMax / (nodes == 0 ? 1 : nodes);
-    auto count = read_count(document, per_node, "the number of clients for each node", 0, most);
-    if (count) *count *= nodes;
-    return count;
-  });
-  take(fields, "timeout", clients.timeout, [&](const Value& timeout) {
-    return read_duration(document, timeout, std::chrono::milliseconds(1));
-  });
-  read_placements(context, fields, {context.client_names()});
-  context.backend->read_clients(context, fields);
-  if (clients.count > 0 && context.spec != nullptr && !context.spec->client) {
-    document.error(codes::kUnsupportedOperation, fields.location_of("count"),
-                   context.spec->name + " has no clients",
-                   "write count: 0 or leave \"clients\" out");
-  }
+KeySet clients_keys(Scenario& scenario, NodeBackend& backend) {
+  KeySet keys = {key("count", as::count(scenario.clients.count, 0, kClientsMax),
+                     "the number of clients, which are named c1, c2, ...")
+                     .called("the number of clients"),
+                 key("per_node", as::count({}, 0, kClientsMax).with(read_clients_per_node),
+                     "the number of clients for each node")};
+  keys.add_all(backend.client_keys(scenario));
+  keys.add_all(domain_list_keys());
+  return keys;
 }
 
-void read_network(ParseContext& context, const Value& value) {
-  Document& document = context.document;
-  sim::NetworkOptions& network = context.scenario.network;
-  const Fields fields(document, value, "\"network\"", ScenarioKeys::network());
-  const auto distribution = [&](const Value& given) { return read_distribution(document, given); };
-  take(fields, "latency", network.latency, distribution);
-  if (const Value* zones = fields.find("between_zones")) read_zone_latencies(context, *zones);
-  take_fraction(document, fields, "loss", network.loss);
-  take_fraction(document, fields, "duplicate", network.duplicate);
-  take_fraction(document, fields, "reorder", network.reorder);
-  take(fields, "reorder_by", network.reorder_by, distribution);
-  take(fields, "fifo", network.fifo,
-       [&](const Value& fifo) { return read_bool(document, fifo, "\"fifo\""); });
-  if (const auto token = fields.choice("in_flight")) {
-    network.in_flight = *token == "lost" ? sim::InFlightAtCut::lost : sim::InFlightAtCut::arrives;
-  }
+KeySpec client_timeout_key(Clients& clients) {
+  return key("timeout", as::duration(clients.timeout, std::chrono::milliseconds(1)),
+             "the time after which an operation's outcome is unknown");
 }
 
-void read_disk(ParseContext& context, const Value& value) {
-  const Fields fields(context.document, value, "\"disk\"", ScenarioKeys::disk());
-  take(fields, "sync", context.scenario.disk.sync_latency,
-       [&](const Value& given) { return read_distribution(context.document, given); });
-  if (const auto token = fields.choice("semantics")) {
-    context.scenario.disk.semantics =
-        *token == "ext4" ? sim::DiskSemantics::ext4 : sim::DiskSemantics::posix;
-  }
+Codec clients_codec(Scenario& scenario) {
+  return {Form::clients, read_clients, [&scenario] {
+            return '{' + clients_keys(scenario, for_printing(*scenario.backend)).text() +
+                   placement_keys(scenario, client_names(scenario), ", ") + '}';
+          }};
 }
 
-void read_time(ParseContext& context, const Value& value) {
-  Document& document = context.document;
-  const Fields fields(document, value, "\"time\"", ScenarioKeys::time());
-  take(fields, "run", context.scenario.run_time, [&](const Value& run) {
-    return read_duration(document, run, std::chrono::milliseconds(1));
-  });
-  const Value* recover = fields.find("recover");
-  const auto range = recover != nullptr ? read_duration_range(document, *recover) : std::nullopt;
-  if (!range) return;
-  if (range->min == sim::Duration::zero() && range->max != range->min) {
-    document.error(codes::kBadRange, recover->location,
-                   "a range of recovery times cannot start at 0s",
-                   "0s means that the faults are never healed; write for example 1s..60s");
-  }
-  context.scenario.recovery_time = range->min;
-  context.scenario.recovery_time_max = range->max;
+KeySet network_keys(Scenario& scenario) {
+  sim::NetworkOptions& network = scenario.network;
+  return {key("latency", as::distribution(network.latency), "the latency of a message"),
+          key("loss", as::probability(network.loss), "the fraction of messages that are lost"),
+          key("duplicate", as::probability(network.duplicate),
+              "the fraction of messages that are duplicated"),
+          key("reorder", as::probability(network.reorder),
+              "the fraction of messages that are reordered"),
+          key("reorder_by", as::distribution(network.reorder_by),
+              "the additional delay of a reordered message"),
+          key("fifo", as::boolean(network.fifo),
+              "whether every link delivers messages in the order of sending"),
+          key("in_flight", as::enumerator(network.in_flight, {"lost", "arrives"}),
+              "the fate of a message that is in flight when its link is cut"),
+          key("between_zones", zone_latencies_codec(scenario),
+              "the latency between all zones, or between each listed pair")};
 }
 
-void read_limits(ParseContext& context, const Value& value) {
-  Document& document = context.document;
-  sim::Limits& limits = context.scenario.limits;
-  const Fields fields(document, value, "\"limits\"", ScenarioKeys::limits());
-  limits.events_max = fields.count("events", "the number of events").value_or(limits.events_max);
-  limits.events_per_instant_max = fields.count("events_per_instant", "the number of events")
-                                      .value_or(limits.events_per_instant_max);
-  take(fields, "stack", context.scenario.stack_size,
-       [&](const Value& size) { return read_size(document, size, 16 * 1024, 64 * 1024 * 1024); });
+KeySet disk_keys(Scenario& scenario) {
+  return {key("sync", as::distribution(scenario.disk.sync_latency), "the duration of a sync"),
+          key("semantics", as::enumerator(scenario.disk.semantics, {"posix", "ext4"}),
+              "the guarantees for unsynced changes at a power cut")};
 }
 
-bool is_decision_name(const std::string& name) {
-  return !name.empty() && name.front() != '/' && name.back() != '/' &&
-         name.find("//") == std::string::npos && name.find('/') != std::string::npos;
-}
-
-void read_override(ParseContext& context, const Value& value) {
-  Document& document = context.document;
-  if (value.is_reported) return;
-  if (!value.is_map()) {
-    document.error(codes::kWrongShape, value.location,
-                   "\"override\" is a map from decisions to their values",
-                   "for example {faults/2/happens: false}");
-    return;
-  }
-  for (std::size_t i = 0; i < value.keys.size(); ++i) {
-    const std::string& name = value.keys[i].text;
-    const auto text = read_text(document, value.items[i], "the value of a decision");
-    if (!text) continue;
-    if (!is_decision_name(name)) {
-      document.error(codes::kBadName, value.keys[i].location,
-                     "\"" + name + "\" is not a decision name",
-                     "`sim run --decisions` lists them: faults/2/happens, n1/random/...");
-      continue;
-    }
-    context.scenario.overrides[name] = *text;
-  }
+Codec clocks_codec(Scenario& scenario) {
+  return as::maps(scenario.clocks, clock_keys, read_clocks, 0);
 }
 
 }  // namespace ordeal::tools

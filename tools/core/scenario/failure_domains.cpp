@@ -2,6 +2,7 @@
 // between zones.
 #include <algorithm>
 
+#include "sim/faults/fault_text.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/topology.hpp"
@@ -13,15 +14,10 @@ namespace {
 // Parses the value of `zones` or `racks`. Returns an empty list after reporting an error.
 std::vector<std::string> read_domain_list(Document& document, const Value& value,
                                           const DomainSpec& domain) {
-  if (value.is_reported) return {};
-  if (!value.is_list() || value.items.empty()) {
-    document.error(value.is_list() ? codes::kNoValue : codes::kWrongShape, value.location,
-                   '"' + std::string(domain.plural) + "\" is a list of names",
-                   "for example [a, b, c]; the machines are assigned to them in turn");
-    return {};
-  }
   std::vector<std::string> names;
-  for (const Value& item : value.items) {
+  for (const Value& item :
+       list_items(document, value, '"' + std::string(domain.plural) + "\" is a list of names",
+                  "for example [a, b, c]; the machines are assigned to them in turn")) {
     const auto name = read_name(document, item, std::string("the name of a ") + domain.key);
     if (!name) return {};
     if (*name == sim::kAnyDomain) {
@@ -53,36 +49,77 @@ std::optional<std::string> read_domain_name(ParseContext& context, const Value& 
   return std::nullopt;
 }
 
+KeySet zone_pair_keys(sim::ZoneLatency& pair) {
+  static constexpr const char* kExample = "{zones: [a, b], latency: 30ms..40ms}";
+  const auto read = [&pair](const Input& in) {
+    if (!in.value.is_list() || in.value.items.size() != 2) {
+      return in.error(codes::kWrongShape, "\"zones\" is a list of two zones",
+                      std::string("for example ") + kExample);
+    }
+    pair.first = read_domain_name(in.context, in.value.items[0], kZone, true).value_or("");
+    pair.second = read_domain_name(in.context, in.value.items[1], kZone, true).value_or("");
+  };
+  const auto print = [&pair] { return sim::names_text({pair.first, pair.second}); };
+  return {key("zones", as::list(Form::text, 2).with(read, print), "two zones").required(kExample),
+          key("latency", as::distribution(pair.latency), "the latency in both directions")
+              .required(kExample)};
+}
+
 void read_zone_pair(ParseContext& context, const Value& item) {
-  Document& document = context.document;
-  const std::string example = "{zones: [a, b], latency: 30ms..40ms}";
-  const Fields fields(document, item, "the latency between two zones", ScenarioKeys::zone_pair());
-  if (!fields.is_map()) return;
-  const Value* zones = fields.require("zones", example);
-  const Value* latency_value = fields.require("latency", example);
-  if (zones == nullptr || latency_value == nullptr || zones->is_reported) return;
-  if (!zones->is_list() || zones->items.size() != 2) {
-    document.error(codes::kWrongShape, zones->location, "\"zones\" is a list of two zones",
-                   "for example " + example);
-    return;
-  }
-  const auto first = read_domain_name(context, zones->items[0], kZone, true);
-  const auto second = read_domain_name(context, zones->items[1], kZone, true);
-  const auto latency = read_distribution(document, *latency_value);
-  if (!first || !second || !latency) return;
+  sim::ZoneLatency pair;
+  const Fields fields(context.document, item, "the latency between two zones",
+                      zone_pair_keys(pair));
+  if (!fields.read(context)) return;
   std::vector<sim::ZoneLatency>& pairs = context.scenario.network.zone_latencies;
-  const auto is_same = [&](const sim::ZoneLatency& pair) {
-    return std::minmax(pair.first, pair.second) == std::minmax(*first, *second);
+  const auto is_same = [&](const sim::ZoneLatency& other) {
+    return std::minmax(pair.first, pair.second) == std::minmax(other.first, other.second);
   };
   if (std::ranges::any_of(pairs, is_same)) {
-    document.error(codes::kDuplicateItem, zones->location,
-                   "the latency between " + *first + " and " + *second + " is set already",
-                   "it applies in both directions");
+    context.document.error(
+        codes::kDuplicateItem, item.find("zones")->location,
+        "the latency between " + pair.first + " and " + pair.second + " is set already",
+        "it applies in both directions");
   }
-  pairs.push_back({*first, *second, *latency});
+  pairs.push_back(pair);
+}
+
+void read_zone_latencies(const Input& in) {
+  if (in.value.is_list() && !in.value.items.empty()) {
+    for (const Value& item : in.value.items) read_zone_pair(in.context, item);
+    return;
+  }
+  const auto latency = read_distribution(in);
+  if (!latency || !in.context.nodes_are_known) return;
+  const auto zones = domain_members(in.context.scenario, kZone, true);
+  if (zones.size() < 2) {
+    in.error(codes::kNoSuchDomain, "\"between_zones\" has no effect with fewer than two zones",
+             "add `zones: [a, b, c]` to `nodes`");
+  }
+  for (auto a = zones.begin(); a != zones.end(); ++a) {
+    for (auto b = std::next(a); b != zones.end(); ++b) {
+      in.context.scenario.network.zone_latencies.push_back({a->first, b->first, *latency});
+    }
+  }
 }
 
 }  // namespace
+
+KeySet domain_keys() {
+  KeySet keys;
+  for (const DomainSpec& domain : kDomainSpecs) {
+    keys.add(key(domain.key, Form::text, std::string("the machines of this ") + domain.key));
+  }
+  return keys;
+}
+
+KeySet domain_list_keys() {
+  KeySet keys;
+  for (const DomainSpec& domain : kDomainSpecs) {
+    keys.add(key(domain.plural, as::list(Form::name),
+                 std::string("the ") + domain.plural + " to which machines are assigned in turn"));
+  }
+  return keys;
+}
 
 void read_placements(ParseContext& context, const Fields& fields,
                      const std::vector<std::vector<std::string>>& groups) {
@@ -132,7 +169,7 @@ std::optional<sim::Target> read_domain_target(ParseContext& context, const Value
 std::optional<std::vector<std::string>> read_domain_machines(ParseContext& context,
                                                              const Value& value,
                                                              bool allow_client) {
-  const Fields fields(context.document, value, "a zone or rack", ScenarioKeys::domain());
+  const Fields fields(context.document, value, "a zone or rack", domain_keys());
   if (!fields.is_map() || fields.reject_both("zone", "rack")) return std::nullopt;
   const DomainSpec& domain = fields.find("rack") != nullptr ? kRack : kZone;
   const Value* given = fields.require(domain.key, "{zone: a} or {rack: r1}");
@@ -142,24 +179,19 @@ std::optional<std::vector<std::string>> read_domain_machines(ParseContext& conte
   return domain_members(context.scenario, domain, allow_client)[*name];
 }
 
-void read_zone_latencies(ParseContext& context, const Value& value) {
-  if (value.is_list() && !value.items.empty()) {
-    for (const Value& item : value.items) read_zone_pair(context, item);
-    return;
-  }
-  const auto latency = read_distribution(context.document, value);
-  if (!latency || !context.nodes_are_known) return;
-  const auto zones = domain_members(context.scenario, kZone, true);
-  if (zones.size() < 2) {
-    context.document.error(codes::kNoSuchDomain, value.location,
-                           "\"between_zones\" has no effect with fewer than two zones",
-                           "add `zones: [a, b, c]` to `nodes`");
-  }
-  for (auto a = zones.begin(); a != zones.end(); ++a) {
-    for (auto b = std::next(a); b != zones.end(); ++b) {
-      context.scenario.network.zone_latencies.push_back({a->first, b->first, *latency});
+Codec zone_latencies_codec(Scenario& scenario) {
+  // Omits the zones that have lost their last machine, for example by shrinking.
+  const auto print = [&scenario] {
+    const auto zones = domain_members(scenario, kZone, true);
+    Strings lines;
+    for (sim::ZoneLatency& pair : scenario.network.zone_latencies) {
+      if (!zones.contains(pair.first) || !zones.contains(pair.second)) continue;
+      lines.push_back(zone_pair_keys(pair).flow());
     }
-  }
+    return block_list(lines);
+  };
+  const Codec pairs = as::list(as::map(defaults<sim::ZoneLatency>(), zone_pair_keys));
+  return as::any_of({Form::distribution, pairs}).with(read_zone_latencies, print);
 }
 
 }  // namespace ordeal::tools

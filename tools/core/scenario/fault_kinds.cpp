@@ -1,4 +1,5 @@
-// Parses the parameters of a fault according to the types that its FaultSpec declares.
+// Declares and parses the parameters of a fault, according to the types that its FaultSpec
+// declares.
 #include <algorithm>
 #include <memory>
 
@@ -6,19 +7,17 @@
 #include "sim/faults/registry.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
-#include "tools/core/scenario/values.hpp"
 
 namespace ordeal::tools {
 namespace {
-
-using Names = std::vector<std::string>;
 
 // Groups of nodes
 
 // Reports an error for a node in two groups and a warning for nodes in no group. Returns false on
 // error.
-bool validate_groups(ParseContext& context, const Value& value, const std::vector<Names>& groups) {
-  Names seen;
+bool validate_groups(ParseContext& context, const Value& value,
+                     const std::vector<Strings>& groups) {
+  Strings seen;
   bool is_valid = true;
   for (std::size_t i = 0; i < groups.size(); ++i) {
     for (std::size_t j = 0; j < groups[i].size(); ++j) {
@@ -31,13 +30,13 @@ bool validate_groups(ParseContext& context, const Value& value, const std::vecto
       seen.push_back(groups[i][j]);
     }
   }
-  Names missing;
+  Strings missing;
   for (const std::string& node : context.scenario.nodes) {
     if (std::find(seen.begin(), seen.end(), node) == seen.end()) missing.push_back(node);
   }
   // A partition of the brokers need not mention the controllers.
   for (const ProtocolGroup& group : context.scenario.groups) {
-    const Names same_kind = nodes_of_kind(context.scenario, group.kind);
+    const Strings same_kind = nodes_of_kind(context.scenario, group.kind);
     if (std::ranges::find_first_of(same_kind, seen) != same_kind.end()) continue;
     std::erase_if(missing, [&](const std::string& node) { return contains(same_kind, node); });
   }
@@ -62,12 +61,12 @@ std::optional<sim::NodeGroups> read_groups(ParseContext& context, const Value& v
                    "a partition is a list of groups, and a group is a list of nodes", help);
     return std::nullopt;
   }
-  std::vector<Names> groups;
+  std::vector<Strings> groups;
   bool is_valid = true;
   for (const Value& item : value.items) {
     auto group = read_node_names(context, item, "a group", true);
     is_valid = is_valid && group.has_value();
-    groups.push_back(group.value_or(Names{}));
+    groups.push_back(group.value_or(Strings{}));
   }
   if (!is_valid || !validate_groups(context, value, groups)) return std::nullopt;
   if (groups.size() < 2) {
@@ -85,24 +84,26 @@ std::optional<sim::NodeGroups> read_groups(ParseContext& context, const Value& v
   return groups;
 }
 
+KeySet one_way_cut_keys(Field<Strings> from, Field<Strings> to) {
+  const char* example = "{from: [n1], to: [n2, n3]}";
+  return {
+      key("from", as::nodes(from, true), "the senders whose messages are lost").required(example),
+      key("to", as::nodes(to, true), "the receivers of those messages").required(example)};
+}
+
+Codec one_way_cut_type() {
+  return as::map([] { return one_way_cut_keys({}, {}); });
+}
+
 std::optional<sim::NodeGroups> read_from_to(ParseContext& context, const Value& value) {
-  const Fields fields(context.document, value, "a one-way cut", ScenarioKeys::one_way_cut());
-  if (!fields.is_map()) return std::nullopt;
-  const std::string example = "{from: [n1], to: [n2, n3]}";
-  const Value* from_value = fields.require("from", example);
-  const Value* to_value = fields.require("to", example);
-  std::optional<Names> from;
-  std::optional<Names> to;
-  if (from_value != nullptr) from = read_node_names(context, *from_value, "\"from\"", true);
-  if (to_value != nullptr) to = read_node_names(context, *to_value, "\"to\"", true);
-  if (!from || !to) return std::nullopt;
-  for (std::size_t i = 0; i < to->size(); ++i) {
-    if (std::find(from->begin(), from->end(), (*to)[i]) == from->end()) continue;
-    context.document.error(codes::kDuplicateItem, location_of_name(*to_value, (*to)[i]),
-                           (*to)[i] + " is on both sides of the cut");
-    return std::nullopt;
-  }
-  return sim::NodeGroups{*from, *to};
+  Strings from, to;
+  const Fields fields(context.document, value, "a one-way cut", one_way_cut_keys(from, to));
+  if (!fields.read(context)) return std::nullopt;
+  const auto both = std::ranges::find_first_of(to, from);
+  if (both == to.end()) return sim::NodeGroups{from, to};
+  context.document.error(codes::kDuplicateItem, location_of_name(*fields.find("to"), *both),
+                         *both + " is on both sides of the cut");
+  return std::nullopt;
 }
 
 std::optional<sim::NodeGroups> read_ring(ParseContext& context, const Value& value) {
@@ -142,108 +143,99 @@ std::optional<sim::Links> read_one_link(ParseContext& context, const Value& valu
   return sim::Links::one(*from, *to);
 }
 
-std::optional<sim::Links> read_links(ParseContext& context, const Fields& fields) {
-  if (fields.reject_both("links", "touching") || fields.reject_both("links", "link") ||
-      fields.reject_both("touching", "link")) {
-    return std::nullopt;
-  }
-  if (const Value* touching = fields.find("touching")) {
-    const auto target = read_target(context, *touching);
-    return target ? std::optional(sim::Links::touching(*target)) : std::nullopt;
-  }
-  if (const Value* link = fields.find("link")) return read_one_link(context, *link);
-  if (fields.find("links") != nullptr && !fields.choice("links")) return std::nullopt;
-  return sim::Links::all();
+KeySet link_keys(sim::Links& links) {
+  const auto read_touching = [&links](const Input& in) {
+    if (const auto target = read_target(in.context, in.value))
+      links = sim::Links::touching(*target);
+  };
+  const auto read_link = [&links](const Input& in) {
+    links = read_one_link(in.context, in.value).value_or(links);
+  };
+  return {key("links", as::choice({}, {"all"}), "affects all links, which is the default"),
+          key("touching", {Form::target, read_touching}, "affects all links of this target"),
+          key("link", {Form::link, read_link}, "affects one direction")};
+}
+
+bool read_links(ParseContext& context, const Fields& fields) {
+  return !fields.reject_both("links", "touching") && !fields.reject_both("links", "link") &&
+         !fields.reject_both("touching", "link") && fields.read(context, "links") &&
+         fields.read(context, "touching") && fields.read(context, "link");
 }
 
 // Parameters
 
-using Argument = sim::FaultArguments::Value;
+using Argument = std::optional<sim::FaultArguments::Value>;
 
 template <class T>
-std::optional<Argument> as_argument(std::optional<T> parsed) {
-  if (!parsed) return std::nullopt;
-  return Argument(std::in_place_type<T>, std::move(*parsed));
+Codec argument_codec(Codec type, Argument& argument,
+                     std::optional<T> (*parse)(ParseContext&, const Value&)) {
+  return std::move(type).with([&argument, parse](const Input& in) {
+    if (const std::optional<T> value = parse(in.context, in.value)) argument = *value;
+  });
 }
 
-std::optional<std::uint64_t> read_choice_index(Document& document, const Value& value,
-                                               const std::string& what, const Names& choices) {
-  const auto choice = read_choice(document, value, what, choices);
-  if (!choice) return std::nullopt;
-  return static_cast<std::uint64_t>(std::ranges::find(choices, *choice) - choices.begin());
-}
-
-std::optional<sim::Probability> read_probability(Document& document, const Value& value) {
-  const auto parts = read_fraction(document, value);
-  if (!parts) return std::nullopt;
-  return sim::Probability::per_million(*parts);
-}
-
-// Parses the delay that a fault adds, which must not always be zero.
-std::optional<sim::Distribution> read_fault_delay(Document& document, const Value& value) {
-  const auto delay = read_distribution(document, value);
-  if (!delay || delay->low + delay->high > sim::Duration::zero()) return delay;
-  document.error(codes::kNoChange, value.location, "a delay of 0s has no effect",
-                 "give a longer one, such as 1ms..5ms, or remove the fault");
-  return std::nullopt;
-}
-
-// Parses the version as which `target` restarts. `target` is null if the fault has none.
-std::optional<std::string> read_target_version(ParseContext& context, const Value& value,
-                                               const sim::Target* target) {
-  auto name = read_version_name(context, value);
-  if (name && target != nullptr && contains(context.client_names(), target->name)) {
-    context.document.error(codes::kNoSuchVersion, value.location, "clients have no versions");
-    return std::nullopt;
-  }
-  return name;
-}
-
-// Parses one parameter. `earlier` holds the parameters that precede it.
-std::optional<Argument> read_argument(ParseContext& context, const sim::FaultParameter& parameter,
-                                      const Value& value, const sim::FaultArguments& earlier) {
-  using Type = sim::ParameterType;
-  Document& document = context.document;
-  const std::string what =
-      parameter.description.empty() ? '"' + parameter.key + '"' : parameter.description;
+Codec parameter_codec(const sim::FaultParameter& parameter, Argument& argument) {
+  using enum sim::ParameterType;
   switch (parameter.type) {
-    case Type::target:
-      return as_argument(read_target(context, value));
-    case Type::groups:
-      return as_argument(read_groups(context, value));
-    case Type::from_to:
-      return as_argument(read_from_to(context, value));
-    case Type::ring:
-      return as_argument(read_ring(context, value));
-    case Type::choice:
-      return as_argument(read_choice_index(document, value, what, parameter.choices));
-    case Type::boolean:
-      return as_argument(read_bool(document, value, what));
-    case Type::text:
-      return as_argument(read_text(document, value, what));
-    case Type::name:
-      return as_argument(read_name(document, value, what));
-    case Type::version:
-      return as_argument(
-          read_target_version(context, value, std::get_if<sim::Target>(&earlier.own_value)));
-    case Type::message_type:
-      return as_argument(read_message_type(context, value));
-    case Type::position:
-      return as_argument(read_position(document, value, true));
-    case Type::probability:
-      return as_argument(read_probability(document, value));
-    case Type::distribution:
-      return as_argument(read_fault_delay(document, value));
-    case Type::offset:
-      return as_argument(read_duration(document, value, -kDurationMax));
-    case Type::drift:
-      return as_argument(read_drift(document, value));
-    case Type::bandwidth:
-      return as_argument(read_bandwidth(document, value));
-    case Type::factor:
-      return as_argument(read_hundredths(document, value, what));
+    case target:
+      return argument_codec(Form::target, argument, read_target);
+    case groups:
+      return argument_codec(as::list(Form::node_list, 2), argument, read_groups);
+    case from_to:
+      return argument_codec(one_way_cut_type(), argument, read_from_to);
+    case ring:
+      return argument_codec(Form::node_list, argument, read_ring);
+    case choice:
+      return as::enumerator(argument, parameter.choices);
+    case boolean:
+      return as::boolean(argument);
+    case text:
+      return as::text(argument);
+    case name:
+      return as::name(argument);
+    case version:
+      return as::reference(argument, read_version_name);
+    case message_type:
+      return as::reference(argument, read_message_type);
+    case position:
+      return as::position(argument, true);
+    case probability:
+      return as::probability(argument);
+    case distribution:
+      return as::distribution(argument);
+    case offset:
+      return as::duration(argument, -kDurationMax);
+    case drift:
+      return as::drift(argument);
+    case bandwidth:
+      return as::bandwidth(argument);
+    case factor:
+      break;
   }
-  return std::nullopt;
+  return as::hundredths(argument, 1, 1000);
+}
+
+// Rejects a delay that is always zero, and a version for a client.
+void validate_argument(const Input& in, sim::ParameterType type, const FaultDraft& draft) {
+  const auto* delay = std::get_if<sim::Distribution>(&*draft.argument);
+  const auto* target = std::get_if<sim::Target>(&draft.arguments.own_value);
+  if (delay != nullptr && delay->low + delay->high <= sim::Duration::zero()) {
+    in.error(codes::kNoChange, "a delay of 0s has no effect",
+             "give a longer one, such as 1ms..5ms, or remove the fault");
+  } else if (type == sim::ParameterType::version && target != nullptr &&
+             contains(in.context.client_names(), target->name)) {
+    in.error(codes::kNoSuchVersion, "clients have no versions");
+  }
+}
+
+KeySpec parameter_key(const sim::FaultParameter& parameter, const std::string& about,
+                      FaultDraft& draft) {
+  return key(parameter.key, parameter_codec(parameter, draft.argument), about)
+      .called(parameter.description)
+      .required(parameter.required_as_in, !parameter.required_as_in.empty())
+      .then([&draft, type = parameter.type](const Input& in) {
+        if (draft.argument) validate_argument(in, type, draft);
+      });
 }
 
 // Returns true if the remaining options are still checked after an invalid option of this type.
@@ -268,28 +260,37 @@ bool validate_arguments(Document& document, const sim::FaultSpec& spec, const Fi
 
 }  // namespace
 
-sim::FaultPointer read_fault(ParseContext& context, const std::string& kind, const Fields& fields) {
-  if (!accept_fault(context, kind, fields)) return nullptr;
-  const sim::FaultSpec& spec = *sim::find_fault(kind);
-  sim::FaultArguments arguments;
+KeySet fault_parameter_keys(const sim::FaultSpec& spec, FaultDraft& draft) {
+  const std::string kind(spec.kind);
+  const std::string example = "; for example {" + std::string(spec.example) + '}';
+  KeySet keys;
+  keys.add(parameter_key({kind, spec.value_type}, std::string(spec.about) + example, draft));
+  for (const sim::FaultParameter& option : spec.options) {
+    keys.add(parameter_key(option, "an option of `" + kind + '`' + example, draft));
+  }
+  if (spec.selects_links) keys.add_all(link_keys(draft.arguments.links));
+  return keys;
+}
+
+sim::FaultPointer read_fault(ParseContext& context, const sim::FaultSpec& spec,
+                             const Fields& fields, FaultDraft& draft) {
+  if (!accept_fault(context, std::string(spec.kind), fields)) return nullptr;
+  sim::FaultArguments& arguments = draft.arguments;
   arguments.has_duration = fields.find("for") != nullptr;
-  const auto links = spec.selects_links ? read_links(context, fields) : sim::Links::all();
-  const auto own_value =
-      read_argument(context, {.key = kind, .type = spec.value_type}, *fields.find(kind), arguments);
-  if (links) arguments.links = *links;
-  if (own_value) arguments.own_value = *own_value;
-  bool is_valid = links && own_value;
+  arguments.links = sim::Links::all();
+  const bool has_links = !spec.selects_links || read_links(context, fields);
+  const bool has_value = fields.read(context, spec.kind) && draft.argument;
+  if (has_value) arguments.own_value = *draft.argument;
+  bool is_valid = has_links && has_value;
   for (const sim::FaultParameter& option : spec.options) {
     if (!is_valid && option.skipped_after_error) return nullptr;
-    const bool is_required = !option.required_as_in.empty();
-    const Value* value =
-        is_required ? fields.require(option.key, option.required_as_in) : fields.find(option.key);
-    if (value == nullptr && is_required) return nullptr;
-    if (value == nullptr) continue;
-    const auto argument = read_argument(context, option, *value, arguments);
-    if (!argument && !continues_after_error(option.type)) return nullptr;
-    if (argument) arguments.options.emplace(option.key, *argument);
-    is_valid = is_valid && argument;
+    draft.argument.reset();
+    if (!fields.read(context, option.key)) {
+      if (!fields.find(option.key) || !continues_after_error(option.type)) return nullptr;
+      is_valid = false;
+    } else if (draft.argument) {
+      arguments.options.emplace(option.key, *draft.argument);
+    }
   }
   if (!validate_arguments(context.document, spec, fields, arguments) || !is_valid) return nullptr;
   return spec.make(arguments);

@@ -1,28 +1,21 @@
+// Declares, parses and prints the list `faults`.
 #include <algorithm>
 
 #include "sim/faults/registry.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
-#include "tools/core/scenario/values.hpp"
+#include "tools/core/scenario/print.hpp"
 #include "tools/core/support/suggest.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-using Strings = std::vector<std::string>;
-
-Strings fault_kinds() {
-  Strings kinds;
-  for (const sim::FaultSpec& row : sim::fault_table()) kinds.emplace_back(row.kind);
-  return kinds;
-}
-
 // Returns the fault kind named in `item`, or an empty string after reporting that it names none or
 // several. If a key looks like a misspelled kind, the error suggests the correction.
 std::string kind_of(ParseContext& context, const Value& item) {
-  Strings kinds = fault_kinds();
-  kinds.push_back("random");
-  kinds.push_back("each");
+  Strings kinds;
+  for (const sim::FaultSpec& spec : sim::fault_table()) kinds.emplace_back(spec.kind);
+  kinds.insert(kinds.end(), {"random", "each"});
   const std::vector<const Key*> found = item.keys_among(kinds);
   if (found.size() == 1) return found[0]->text;
   if (found.size() > 1) {
@@ -32,7 +25,7 @@ std::string kind_of(ParseContext& context, const Value& item) {
     return "";
   }
   const std::string help = "a fault has one of: " + comma_list(kinds);
-  const KeySet known = ScenarioKeys::any_fault();
+  const KeySet known = any_fault_keys();
   bool is_specified = false;
   for (const Key& key : item.keys) {
     if (known.find(key.text) != nullptr) continue;
@@ -46,64 +39,65 @@ std::string kind_of(ParseContext& context, const Value& item) {
   return "";
 }
 
-// Parses the fault's start, `at` or `at_failpoint`. Returns false after reporting an error.
-bool read_beginning(ParseContext& context, const Fields& fields, sim::PlannedFault& planned) {
-  Document& document = context.document;
+// Returns the keys `at` and `at_failpoint`.
+KeySet fault_start_keys(sim::PlannedFault& planned) {
+  const auto read_at = [&planned](const Input& in) {
+    if (in.value.is_map()) return read_trigger(in, planned);
+    as::duration(planned.at).read(in);
+    const sim::Duration run_time = in.context.scenario.run_time;
+    if (planned.at < sim::Time{run_time}) return;
+    in.document.warning(codes::kAfterTheEnd, in.value.location,
+                        "the fault at " + in.value.text + " starts after the run ends (" +
+                            sim::duration_text(run_time) + ") and will never happen");
+  };
+  const auto read_at_failpoint = [&planned](const Input& in) {
+    planned.trigger.emplace().name = read_failpoint(in.context, in.value).value_or("");
+  };
+  return {
+      key("at", {Form::start, read_at}, "the time or the trigger that starts the fault"),
+      key("at_failpoint", {Form::text, read_at_failpoint}, "the failpoint that starts the fault")};
+}
+
+// Returns false after reporting an error.
+bool read_fault_start(ParseContext& context, const Fields& fields) {
   if (fields.reject_both("at", "at_failpoint")) return false;
-  if (const Value* failpoint = fields.find("at_failpoint")) {
-    const auto name = read_failpoint(context, *failpoint);
-    planned.trigger = sim::Trigger{sim::Trigger::Kind::failpoint, name.value_or(""), "", 1};
-    return name.has_value();
-  }
-  const Value* at = fields.require("at", "at: 13s, or at_failpoint: the name of a failpoint");
-  if (at == nullptr) return false;
-  if (at->is_map()) return read_trigger(context, *at, planned);
-  const auto time = read_duration(document, *at);
-  if (!time) return false;
-  planned.at = sim::Time{*time};
-  if (*time >= context.scenario.run_time) {
-    document.warning(codes::kAfterTheEnd, at->location,
-                     "the fault at " + at->text + " starts after the run ends (" +
-                         sim::duration_text(context.scenario.run_time) + ") and will never happen");
-  }
-  return true;
+  if (fields.find("at_failpoint") != nullptr) return fields.read(context, "at_failpoint");
+  return fields.require("at", "at: 13s, or at_failpoint: the name of a failpoint") != nullptr &&
+         fields.read(context, "at");
 }
 
-// Parses a fault of a registered kind with all its keys. On error, reports it and returns a result
-// whose `fault` is null.
-sim::PlannedFault read_tabled(ParseContext& context, const Value& item, const std::string& kind,
-                              const std::string& default_id, FaultStart start) {
+// Parses a fault of a registered kind with all its keys. Returns nullopt after an error.
+std::optional<FaultDraft> read_registered_fault(ParseContext& context, const Value& item,
+                                                const std::string& kind,
+                                                const std::string& default_id, FaultStart start) {
+  const sim::FaultSpec& spec = *sim::find_fault(kind);
+  FaultDraft draft;
+  sim::PlannedFault& planned = draft.planned;
+  planned.id = default_id;
   const Fields fields(context.document, item, "a " + kind + " fault",
-                      ScenarioKeys::fault(*sim::find_fault(kind), start));
-  sim::PlannedFault planned;
-  planned.id = read_fault_id(context, fields, default_id);
-  const bool begins = start != FaultStart::planned || read_beginning(context, fields, planned);
-  if (const Value* lasts = fields.find("for")) {
-    planned.lasts = read_duration(context.document, *lasts, sim::Duration{1});
-  }
-  planned.fault = read_fault(context, kind, fields);
+                      fault_keys(spec, start, draft));
+  const bool has_id = fields.read(context, "id");
+  const bool has_start = start != FaultStart::planned || read_fault_start(context, fields);
+  const bool has_interval = start != FaultStart::repeated || fields.read(context, "every");
+  fields.read(context, "for");
+  planned.fault = read_fault(context, spec, fields, draft);
   const bool is_valid =
-      begins && !planned.id.empty() && check_fault_id_is_unique(context, fields, planned.id);
-  if (!is_valid) planned.fault = nullptr;
-  return planned;
+      has_id && has_start && check_fault_id_is_unique(context, item, planned.id) && has_interval &&
+      planned.fault && (start != FaultStart::planned || fields.read(context, "one_by_one"));
+  return is_valid ? std::optional(std::move(draft)) : std::nullopt;
 }
 
-// Parses a repeating fault, such as {every: 2s..5s, crash: leader, for: 1s}.
-void read_repeated(ParseContext& context, const Value& item, const std::string& kind,
-                   const std::string& id) {
-  const sim::PlannedFault planned = read_tabled(context, item, kind, id, FaultStart::repeated);
-  const auto every =
-      read_duration_range(context.document, *item.find("every"), std::chrono::milliseconds(1));
-  if (!planned.fault || !every) return;
+// Returns the generator for a repeating fault, such as {every: 2s..5s, crash: leader, for: 1s}.
+sim::RandomFaults repeating_generator(const std::string& kind, const FaultDraft& draft) {
   sim::RandomFaults random;
-  random.id = planned.id;
-  random.every_min = every->min;
-  random.every_max = every->max;
+  random.id = draft.planned.id;
+  random.every_min = draft.every.min;
+  random.every_max = draft.every.max;
   random.kinds = {kind};
-  random.lasts_min = random.lasts_max = planned.lasts.value_or(sim::Duration{});
+  random.lasts_min = random.lasts_max = draft.planned.lasts.value_or(sim::Duration{});
   random.minority_down = false;
-  random.repeated = planned.fault;
-  add_generator(context, *item.find("every"), std::move(random));
+  random.repeated = draft.planned.fault;
+  return random;
 }
 
 // Returns the nodes of the target "all" or "GROUP.all", or null for any other target.
@@ -118,82 +112,137 @@ const std::vector<std::string>* all_nodes_of(const ParseContext& context, const 
 // Expands {at: 5s, crash: all, one_by_one: 2s} into one fault per node: 1/n1 at 5 s, 1/n2 at 7 s,
 // and so on.
 void plan_one_by_one(ParseContext& context, const Value& item, const std::string& kind,
-                     const sim::PlannedFault& all) {
-  const Value& given = *item.find("one_by_one");
-  const auto apart = read_duration(context.document, given, std::chrono::milliseconds(1),
-                                   std::chrono::hours(1'000));
-  if (!apart) return;
-  const std::vector<std::string>* nodes = all_nodes_of(context, *item.find(kind));
-  if (nodes == nullptr || all.trigger ||
-      sim::find_fault(kind)->value_type != sim::ParameterType::target) {
+                     FaultDraft draft) {
+  const YamlLocation& location = item.find("one_by_one")->location;
+  const sim::FaultSpec& spec = *sim::find_fault(kind);
+  const Strings* nodes = all_nodes_of(context, *item.find(kind));
+  sim::PlannedFault planned = draft.planned;
+  if (nodes == nullptr || planned.trigger || spec.value_type != sim::ParameterType::target) {
     context.document.error(
-        codes::kExclusiveKeys, given.location,
+        codes::kExclusiveKeys, location,
         "\"one_by_one\" requires a fault that targets all or GROUP.all and has a start time",
         "for example {at: 5s, crash: all, one_by_one: 2s, for: 500ms}");
     return;
   }
-  // Unknown keys have been reported already, and are left out.
-  const KeySet keys = ScenarioKeys::fault(*sim::find_fault(kind), FaultStart::planned);
-  Value single = item;
-  single.keys = {*item.keys_among({kind}).front()};
-  single.items = {*item.find(kind)};
-  for (const Key* key : item.keys_among(keys.names())) {
-    if (key->text == kind) continue;
-    single.keys.push_back(*key);
-    single.items.push_back(*item.find(key->text));
-  }
-  Value& target = single.items.front();
-  sim::PlannedFault planned = all;
   for (const std::string& node : *nodes) {
-    target.text = node;
-    const Fields fields(context.document, single, "a fault", keys);
-    planned.id = all.id + "/" + node;
-    planned.fault = read_fault(context, kind, fields);
-    if (!planned.fault || !check_fault_id_is_unique(context, fields, planned.id)) return;
+    planned.id = draft.planned.id + "/" + node;
+    if (!check_fault_id_is_unique(context, item, planned.id)) return;
+    draft.arguments.own_value = sim::Target::of_node(node);
+    planned.fault = spec.make(draft.arguments);
     context.scenario.faults.push_back(planned);
-    *planned.at += *apart;
+    *planned.at += draft.one_by_one;
   }
-  if (*planned.at - *apart < sim::Time{context.scenario.run_time}) return;
-  context.document.warning(codes::kAfterTheEnd, given.location,
+  if (*planned.at - draft.one_by_one < sim::Time{context.scenario.run_time}) return;
+  context.document.warning(codes::kAfterTheEnd, location,
                            "the run ends before every node has had its turn");
 }
 
-void read_written(ParseContext& context, const Value& item, const std::string& kind,
-                  const std::string& id) {
-  if (item.find("every") != nullptr) return read_repeated(context, item, kind, id);
-  sim::PlannedFault planned = read_tabled(context, item, kind, id, FaultStart::planned);
-  if (!planned.fault) return;
-  if (item.find("one_by_one") != nullptr) return plan_one_by_one(context, item, kind, planned);
-  context.scenario.faults.push_back(std::move(planned));
+void read_listed_fault(ParseContext& context, const Value& item, std::size_t position) {
+  const std::string kind = kind_of(context, item);
+  if (kind.empty()) return;
+  if (kind == "random") return read_random(context, item, position);
+  if (kind == "each") return read_each(context, item, position);
+  const Value* every = item.find("every");
+  const auto draft = read_registered_fault(context, item, kind, std::to_string(position),
+                                           every ? FaultStart::repeated : FaultStart::planned);
+  if (!draft) return;
+  if (every != nullptr) return add_generator(context, *every, repeating_generator(kind, *draft));
+  if (item.find("one_by_one") != nullptr) return plan_one_by_one(context, item, kind, *draft);
+  context.scenario.faults.push_back(draft->planned);
+}
+
+void read_faults(const Input& in) {
+  std::size_t position = 0;
+  for (const Value& item : list_items(in.document, in.value, "\"faults\" is a list",
+                                      "for example - {at: 13s, crash: n1, for: 2s}", true)) {
+    ++position;
+    if (item.is_map()) {
+      read_listed_fault(in.context, item, position);
+    } else if (!item.is_reported) {
+      const bool is_nothing = item.kind == Value::Kind::null;
+      in.of_part(item).error(is_nothing ? codes::kNoValue : codes::kWrongShape,
+                             is_nothing ? "this fault is empty" : "a fault is a map of keys",
+                             "for example {at: 13s, crash: n1, for: 2s}");
+    }
+  }
+}
+
+bool is_fault_id(const std::string& id) {
+  const auto is_allowed = [](char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' ||
+           c == '-' || c == '/';
+  };
+  return id.size() <= 100 && !is_implicit_boolean(id) && std::ranges::all_of(id, is_allowed) &&
+         ('/' + id + '/').find("//") == std::string::npos;
+}
+
+std::optional<std::string> read_new_fault_id(ParseContext& context, const Value& value) {
+  if (!require_scalar(context.document, value, "the id of a fault")) return "";
+  if (is_fault_id(value.text)) return value.text;
+  context.document.error(
+      is_implicit_boolean(value.text) ? codes::kImplicitBoolean : codes::kBadName, value.location,
+      '"' + value.text + "\" cannot be the id of a fault", "letters, digits, '_' and '-'");
+  return "";
+}
+
+// Formats the value of `at`: "13s" or {failpoint: "voted", node: n1, count: 1, after: 3s}.
+std::string fault_start_text(const sim::PlannedFault& planned) {
+  if (!planned.trigger) return planned.at ? sim::duration_text(planned.at->time_since_epoch()) : "";
+  std::string text = "{";
+  for (const auto& [name, value] : sim::trigger_fields(*planned.trigger)) {
+    text += name + ": " + (text.size() == 1 ? yaml_quoted(value) : value) + ", ";
+  }
+  return text + trigger_keys(for_printing(planned)).only({"count", "after", "within"}).text() + '}';
+}
+
+std::string generator_text(sim::RandomFaults& random) {
+  const KeySet keys = random_faults_keys(random);
+  if (!random.repeated) return keys.flow();
+  std::optional<sim::Duration> lasts;
+  if (random.lasts_min > sim::Duration::zero()) lasts = random.lasts_min;
+  return '{' + keys.only({"id", "every"}).text() + fault_fields_text(*random.repeated, lasts) + '}';
 }
 
 }  // namespace
 
-std::string read_fault_id(ParseContext& context, const Fields& fields,
-                          const std::string& default_value) {
-  const Value* value = fields.find("id");
-  if (value == nullptr) return default_value;
-  const auto id = read_text(context.document, *value, "the id of a fault");
-  if (!id) return "";
-  char before = '/';
-  bool is_valid = id->size() <= 100 && id->back() != '/' && !is_implicit_boolean(*id);
-  for (const char c : *id) {
-    const bool require_scalar = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
-                                (c >= '0' && c <= '9') || c == '_' || c == '-';
-    is_valid = is_valid && (require_scalar || (c == '/' && before != '/'));
-    before = c;
-  }
-  if (is_valid) return *id;
-  context.document.error(is_implicit_boolean(*id) ? codes::kImplicitBoolean : codes::kBadName,
-                         value->location, "\"" + *id + "\" cannot be the id of a fault",
-                         "letters, digits, '_' and '-'");
-  return "";
+KeySpec fault_id_key(std::string& id) {
+  return key("id", as::reference(id, read_new_fault_id),
+             "names the fault in overrides, reports and steps");
 }
 
-bool check_fault_id_is_unique(ParseContext& context, const Fields& fields, const std::string& id) {
+KeySet fault_keys(const sim::FaultSpec& spec, FaultStart start, FaultDraft& draft) {
+  using namespace std::chrono_literals;
+  KeySet keys;
+  keys.add(fault_id_key(draft.planned.id));
+  if (start == FaultStart::planned) keys.add_all(fault_start_keys(draft.planned));
+  keys.add_all(fault_parameter_keys(spec, draft));
+  keys.add(key("for", as::duration(draft.planned.lasts, 1ns), "the duration of the fault"));
+  if (!spec.duration_alias.empty()) keys.add_alias(spec.duration_alias, "for");
+  if (start == FaultStart::planned) {
+    keys.add(key("one_by_one", as::duration(draft.one_by_one, 1ms, 1'000h),
+                 "affects `all` or `GROUP.all` in turn, at this interval"));
+  } else if (start == FaultStart::repeated) {
+    keys.add(key("every", as::duration_range(draft.every.min, draft.every.max, 1ms),
+                 "repeats the fault at this interval"));
+  }
+  return keys;
+}
+
+KeySet any_fault_keys() {
+  KeySet keys;
+  for (const sim::FaultSpec& spec : sim::fault_table()) {
+    keys.add_all(fault_keys(spec, FaultStart::planned, defaults<FaultDraft>()));
+    keys.add_all(fault_keys(spec, FaultStart::repeated, defaults<FaultDraft>()));
+  }
+  keys.add_all(random_faults_keys(defaults<sim::RandomFaults>()));
+  keys.add_all(enumeration_keys(defaults<sim::FaultEnumeration>()));
+  return keys;
+}
+
+bool check_fault_id_is_unique(ParseContext& context, const Value& item, const std::string& id) {
   const Scenario& scenario = context.scenario;
   // A generator with id 1 names its faults 1/1, 1/2, ..., so those ids conflict too.
-  const bool generates = fields.find("every") != nullptr;
+  const bool generates = item.find("every") != nullptr;
   const bool is_taken =
       std::any_of(scenario.faults.begin(), scenario.faults.end(),
                   [&](const sim::PlannedFault& fault) {
@@ -206,49 +255,41 @@ bool check_fault_id_is_unique(ParseContext& context, const Fields& fields, const
         return step.kind == StepKind::fault && step.fault.id == id;
       });
   if (!is_taken) return true;
-  const Value* given = fields.find("id");
-  context.document.error(codes::kDuplicateItem,
-                         given != nullptr ? given->location : fields.location(),
+  const Value* given = item.find("id");
+  context.document.error(codes::kDuplicateItem, given != nullptr ? given->location : item.location,
                          "there is a fault \"" + id + "\" already",
                          "a fault without an id is identified by its position in the list");
   return false;
 }
 
-void read_faults(ParseContext& context, const Value& value) {
-  if (value.is_reported) return;
-  if (!value.is_list()) {
-    context.document.error(
-        value.is_map() || value.is_scalar() ? codes::kWrongShape : codes::kNoValue, value.location,
-        "\"faults\" is a list", "for example - {at: 13s, crash: n1, for: 2s}");
-    return;
-  }
-  for (std::size_t i = 0; i < value.items.size(); ++i) {
-    const Value& item = value.items[i];
-    if (!item.is_map()) {
-      if (item.is_reported) continue;
-      const bool is_nothing = item.kind == Value::Kind::null;
-      context.document.error(is_nothing ? codes::kNoValue : codes::kWrongShape, item.location,
-                             is_nothing ? "this fault is empty" : "a fault is a map of keys",
-                             "for example {at: 13s, crash: n1, for: 2s}");
-      continue;
-    }
-    const std::string kind = kind_of(context, item);
-    if (kind == "random") {
-      read_random(context, item, i + 1);
-    } else if (kind == "each") {
-      read_each(context, item, i + 1);
-    } else if (!kind.empty()) {
-      read_written(context, item, kind, std::to_string(i + 1));
-    }
-  }
+Codec faults_codec(Scenario& scenario) {
+  return as::list(Form::fault, 0).with(read_faults, [&scenario] {
+    Strings lines;
+    for (const sim::PlannedFault& planned : scenario.faults) lines.push_back(fault_text(planned));
+    for (sim::RandomFaults& random : scenario.random_faults)
+      lines.push_back(generator_text(random));
+    if (scenario.each_fault) lines.push_back(enumeration_keys(*scenario.each_fault).flow());
+    return block_list(lines);
+  });
 }
 
 std::optional<sim::PlannedFault> read_fault_step(ParseContext& context, const Value& item,
                                                  const std::string& kind, std::size_t position) {
-  sim::PlannedFault fault =
-      read_tabled(context, item, kind, "s" + std::to_string(position), FaultStart::step);
-  if (!fault.fault) return std::nullopt;
-  return fault;
+  const auto draft =
+      read_registered_fault(context, item, kind, "s" + std::to_string(position), FaultStart::step);
+  return draft ? std::optional(draft->planned) : std::nullopt;
+}
+
+std::string fault_fields_text(const sim::Fault& fault, std::optional<sim::Duration> lasts,
+                              std::string_view duration_key) {
+  std::string text;
+  for (const auto& [name, value] : fault.fields()) text += ", " + name + ": " + value;
+  return lasts ? text + ", " + std::string(duration_key) + ": " + sim::duration_text(*lasts) : text;
+}
+
+std::string fault_text(const sim::PlannedFault& planned) {
+  return "{id: " + planned.id + ", at: " + fault_start_text(planned) +
+         fault_fields_text(*planned.fault, planned.lasts) + "}";
 }
 
 }  // namespace ordeal::tools

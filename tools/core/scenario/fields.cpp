@@ -2,11 +2,18 @@
 
 #include <algorithm>
 
+#include "sim/core/failure.hpp"
 #include "tools/core/scenario/codes.hpp"
-#include "tools/core/scenario/values.hpp"
 #include "tools/core/support/suggest.hpp"
 
 namespace ordeal::tools {
+namespace {
+
+bool has_reported_part(const Value& value) {
+  return value.is_reported || std::ranges::any_of(value.items, has_reported_part);
+}
+
+}  // namespace
 
 Diagnostic& report_unknown(Document& document, std::string_view code, const YamlLocation& location,
                            const std::string& subject, const std::string& token,
@@ -19,9 +26,10 @@ Diagnostic& report_unknown(Document& document, std::string_view code, const Yaml
 Fields::Fields(Document& document, const Value& value, std::string subject, KeySet known)
     : document_(document),
       value_(value),
-      what_(std::move(subject)),
+      subject_(std::move(subject)),
       known_(std::move(known)),
-      is_map_(value.is_map()) {
+      is_map_(value.is_map()),
+      earlier_errors_(document.error_count()) {
   if (value.is_reported) {
     is_map_ = false;
     return;
@@ -29,8 +37,8 @@ Fields::Fields(Document& document, const Value& value, std::string subject, KeyS
   if (!is_map_) {
     const bool is_empty = value.kind == Value::Kind::null;
     document.error(is_empty ? codes::kNoValue : codes::kWrongShape, value.location,
-                   is_empty ? what_ + " has no value" : what_ + " is a map of keys",
-                   "keys of " + what_ + ": " + comma_list(known_.names()));
+                   is_empty ? subject_ + " has no value" : subject_ + " is a map of keys",
+                   "keys of " + subject_ + ": " + comma_list(known_.names()));
     return;
   }
   for (const Key& key : value.keys) {
@@ -47,7 +55,7 @@ Fields::Fields(Document& document, const Value& value, std::string subject, KeyS
 void Fields::report_unknown_key(const Key& key) {
   Diagnostic& error =
       report_unknown(document_, codes::kUnknownKey, key.location, "unknown key", key.text,
-                     known_.names(), "keys of " + what_ + ": " + comma_list(known_.names()));
+                     known_.names(), "keys of " + subject_ + ": " + comma_list(known_.names()));
   for (const KeySpec& spec : known_.keys()) {
     if (error.suggestion.empty() && !synonym_or_nearest(key.text, {spec.name}).empty()) {
       error.suggestion = spec.alias_of;
@@ -88,24 +96,35 @@ const Value* Fields::require(std::string_view key, const std::string& example) c
       std::find(suggested_keys_.begin(), suggested_keys_.end(), key) != suggested_keys_.end();
   if (value == nullptr && is_map_ && !is_misspelt) {
     document_.error(codes::kMissingKey, value_.location,
-                    what_ + " needs the key \"" + std::string(key) + "\"",
+                    subject_ + " needs the key \"" + std::string(key) + "\"",
                     "for example " + example);
   }
   return value;
 }
 
-std::optional<std::string> Fields::choice(std::string_view key, const std::string& subject) const {
+bool Fields::read(ParseContext& context, std::string_view key) const {
   const KeySpec* spec = known_.find(key);
-  if (spec == nullptr || find(key) == nullptr) return std::nullopt;
-  return read_choice(document_, *find(key), subject.empty() ? '"' + spec->name + '"' : subject,
-                     spec->type.choices);
+  sim::require(spec != nullptr, "a key must be declared");
+  read_keys_.push_back(spec->name);
+  const Value* value = spec->is_required ? require(key, spec->example) : find(key);
+  if (value == nullptr) return !spec->is_required;
+  if (value->is_reported) return false;
+  const std::size_t errors = document_.error_count();
+  const Input in{context, document_, *value,
+                 spec->subject.empty() ? '"' + spec->name + '"' : spec->subject};
+  if (spec->codec.read) spec->codec.read(in);
+  if (document_.error_count() != errors || has_reported_part(*value)) return false;
+  if (spec->validate) spec->validate(in);
+  return document_.error_count() == errors;
 }
 
-std::optional<std::uint64_t> Fields::count(std::string_view key, const std::string& subject) const {
-  const KeySpec* spec = known_.find(key);
-  if (spec == nullptr || find(key) == nullptr) return std::nullopt;
-  return read_count(document_, *find(key), subject.empty() ? '"' + spec->name + '"' : subject,
-                    spec->type.minimum, spec->type.maximum);
+bool Fields::read(ParseContext& context) const {
+  bool is_valid = is_map_;
+  for (const KeySpec& spec : known_.keys()) {
+    if (!spec.alias_of.empty() || std::ranges::count(read_keys_, spec.name) != 0) continue;
+    is_valid = read(context, spec.name) && is_valid;
+  }
+  return is_valid;
 }
 
 bool Fields::reject_both(std::string_view one, std::string_view other) const {

@@ -1,5 +1,5 @@
 #pragma once
-// Validates and looks up the keys of a YAML map.
+// Validates, looks up and parses the keys of a YAML map.
 
 #include <cstdint>
 #include <optional>
@@ -30,18 +30,22 @@ class Fields {
 
   /// Returns false if the value was not a valid map. All lookups then return null.
   bool is_map() const { return is_map_; }
+  /// Returns true if any error has been reported since construction began.
+  bool has_errors() const { return document_.error_count() != earlier_errors_; }
+  const Value& value() const { return value_; }
   const YamlLocation& location() const { return value_.location; }
+  const std::string& subject() const { return subject_; }
+  const KeySet& keys() const { return known_; }
   /// Returns the value of `key` or of its alias, or null if both are absent.
   const Value* find(std::string_view key) const;
   /// Like find(), but reports a missing key, unless an unknown key was probably a misspelling of
   /// it. The error shows `example`.
   const Value* require(std::string_view key, const std::string& example) const;
-  /// Parses the value of `key` as one of the choices that its declaration lists. Returns nullopt if
-  /// the key is absent, or after an error. `subject` names the value in errors; the default is the
-  /// key in quotation marks.
-  std::optional<std::string> choice(std::string_view key, const std::string& subject = "") const;
-  /// Like choice(), for an integer within the bounds that the key's declaration gives.
-  std::optional<std::uint64_t> count(std::string_view key, const std::string& subject = "") const;
+  /// Parses and validates the value of `key` as its declaration says. Returns false if the value
+  /// is invalid, or is required and absent. REQUIRES: `key` is declared.
+  bool read(ParseContext& context, std::string_view key) const;
+  /// Likewise for all keys that have not been read yet, in the order of their declaration.
+  bool read(ParseContext& context) const;
   /// Reports an error and returns true if both of two mutually exclusive keys are present.
   bool reject_both(std::string_view one, std::string_view other) const;
   /// Returns the location of `key`, or of the map if the key is absent.
@@ -54,9 +58,11 @@ class Fields {
 
   Document& document_;
   const Value& value_;
-  std::string what_;
+  std::string subject_;
   KeySet known_;
   bool is_map_ = false;
+  std::size_t earlier_errors_;
+  mutable Strings read_keys_;
   std::vector<std::string> suggested_keys_;  // corrections suggested for unknown keys
 };
 

@@ -1,98 +1,133 @@
-// Parses the items of `faults` that generate many faults, either at random (`random`) or
-// exhaustively (`each`).
+// Declares and parses the items of `faults` that generate many faults, either at random (`random`)
+// or exhaustively (`each`).
 #include <algorithm>
-#include <tuple>
+#include <utility>
 
+#include "sim/faults/fault_text.hpp"
 #include "sim/faults/registry.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/settings.hpp"
-#include "tools/core/scenario/values.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-using Strings = std::vector<std::string>;
-
-// The values allowed in a list of fault kinds, and the wording for error messages.
-struct KindWords {
-  std::string key;   // "random"
-  std::string each;  // "a random fault"
-  Strings known;
-  Strings all;  // the expansion of "all"
-};
-
-std::optional<Strings> read_kinds(ParseContext& context, const Value& value,
-                                  const KindWords& tokens) {
-  Document& document = context.document;
-  if (value.is_reported) return std::nullopt;
-  if (value.is_scalar() && value.text == "all") return tokens.all;
-  if (!value.is_list() || value.items.empty()) {
-    document.error(value.is_scalar() || value.is_map() ? codes::kWrongShape : codes::kNoValue,
-                   value.location, '"' + tokens.key + "\" is a list of kinds of faults, or all",
-                   "kinds: " + comma_list(tokens.known));
-    return std::nullopt;
-  }
-  Strings kinds;
-  bool is_valid = true;
-  for (const Value& item : value.items) {
-    const auto kind = read_choice(document, item, tokens.each, tokens.known);
-    if (!kind) {
-      is_valid = false;
-    } else if (std::find(kinds.begin(), kinds.end(), *kind) != kinds.end()) {
-      document.error(codes::kDuplicateItem, item.location, *kind + " appears twice in this list");
-      is_valid = false;
-    } else {
-      kinds.push_back(*kind);
+// A list of the fault kinds `known`, or "all" for the kinds `all`. `subject` names an item.
+Codec fault_kinds_codec(Strings& kinds, const Strings& known, const Strings& all,
+                        const char* subject) {
+  const auto read = [=, &kinds](const Input& in) {
+    if (in.value.is_scalar() && in.value.text == "all") return void(kinds = all);
+    for (const Value& item :
+         list_items(in.document, in.value, in.subject + " is a list of kinds of faults, or all",
+                    "kinds: " + comma_list(known))) {
+      if (!read_choice(in.document, item, subject, known)) continue;
+      if (contains(kinds, item.text)) {
+        in.of_part(item).error(codes::kDuplicateItem, item.text + " appears twice in this list");
+      }
+      kinds.push_back(item.text);
     }
-  }
-  if (!is_valid) return std::nullopt;
-  return kinds;
+  };
+  return as::any_of({as::choice({}, {"all"}), as::list(as::choice({}, known))})
+      .with(read, [&kinds] { return sim::names_text(kinds); });
 }
 
-// Parses `among`: a list of machines, node groups, zones and racks, or "clients". Returns an empty
-// list after reporting an error.
-Strings read_among(ParseContext& context, const Value& value) {
-  if (value.is_scalar() && value.text == "clients") {
-    const Strings clients = context.client_names();
+// Parses `among` as a list of machines, node groups, zones and racks, or "clients".
+Strings read_among(const Input& in) {
+  const Strings clients = in.context.client_names();
+  if (in.value.is_scalar() && in.value.text == "clients") {
     if (clients.empty()) {
-      context.document.error(codes::kNoSuchNode, value.location, "this scenario has no clients",
-                             "clients: {count: 1}");
+      in.error(codes::kNoSuchNode, "this scenario has no clients", "clients: {count: 1}");
     }
     return clients;
   }
-  if (value.is_reported) return {};
-  if (!value.is_list() || value.items.empty()) {
-    context.document.error(codes::kWrongShape, value.location,
-                           "\"among\" selects the targets of random faults",
-                           "among: clients, zones or racks, or a list: among: [n1, c2]");
-    return {};
-  }
-  Strings names = read_node_names(context, value, "\"among\"", true).value_or(Strings{});
+  const auto items =
+      list_items(in.document, in.value, "\"among\" selects the targets of random faults",
+                 "among: clients, zones or racks, or a list: among: [n1, c2]");
+  if (items.empty()) return {};
+  Strings names = read_node_names(in.context, in.value, in.subject, true).value_or(Strings{});
   // As in a target, a zone or rack stands for its nodes only.
-  const Strings clients = context.client_names();
   const auto is_implied_client = [&](const std::string& name) {
-    return contains(clients, name) && std::ranges::count(value.items, name, &Value::text) == 0;
+    return contains(clients, name) && std::ranges::count(items, name, &Value::text) == 0;
   };
   if (std::erase_if(names, is_implied_client) != 0 && names.empty()) {
-    context.document.error(codes::kNoSuchDomain, value.location,
-                           "these zones or racks contain only clients", "list the clients by name");
+    in.error(codes::kNoSuchDomain, "these zones or racks contain only clients",
+             "list the clients by name");
   }
   return names;
 }
 
-// Parses `among` into `random`. Returns false after reporting an error.
-bool read_generator_targets(ParseContext& context, const Value& value, sim::RandomFaults& random) {
-  for (const DomainSpec& domain : kDomainSpecs) {
-    if (!value.is_scalar() || value.text != domain.plural) continue;
-    random.unit = domain.unit;
-    return require_domains(context, domain, value.location);
-  }
-  random.among = read_among(context, value);
-  return !random.among.empty();
+Codec among_codec(sim::RandomFaults& random) {
+  const auto read = [&random](const Input& in) {
+    for (const DomainSpec& domain : kDomainSpecs) {
+      if (!in.value.is_scalar() || in.value.text != domain.plural) continue;
+      random.unit = domain.unit;
+      return void(require_domains(in.context, domain, in.value.location));
+    }
+    random.among = read_among(in);
+  };
+  const auto print = [&random]() -> std::string {
+    for (const DomainSpec& domain : kDomainSpecs) {
+      if (random.unit == domain.unit) return domain.plural;
+    }
+    return random.among.empty() ? "" : sim::names_text(random.among);
+  };
+  return as::any_of({as::choice({}, {"clients", kZone.plural, kRack.plural}), Form::node_list})
+      .with(read, print);
 }
 
 }  // namespace
+
+sim::RandomFaults default_random_faults() {
+  sim::RandomFaults random;
+  random.lasts_min = std::chrono::seconds(1);
+  random.lasts_max = std::chrono::seconds(5);
+  return random;
+}
+
+sim::FaultEnumeration default_enumeration() {
+  sim::FaultEnumeration each;
+  each.times = 5;
+  each.lasts = std::chrono::milliseconds(300);
+  return each;
+}
+
+KeySet random_faults_keys(sim::RandomFaults& random) {
+  using namespace std::chrono_literals;
+  KeySet keys = {fault_id_key(random.id),
+                 key("first", as::duration(random.first), "the time of the first fault"),
+                 key("every", as::duration_range(random.every_min, random.every_max, 1ms),
+                     "the interval between faults")
+                     .required("{every: 5s..15s, random: [crash, partition], for: 1s..5s}"),
+                 key("random",
+                     fault_kinds_codec(random.kinds, sim::random_fault_kinds(false),
+                                       sim::random_fault_kinds(true), "a random fault"),
+                     "injects faults that are drawn from these kinds"),
+                 key("among", among_codec(random), "the possible targets"),
+                 key("for", as::duration_range(random.lasts_min, random.lasts_max, 1ns),
+                     "the duration of each fault"),
+                 key("max_down", as::flag(random.minority_down, "minority", "all"),
+                     "the limit on the nodes that are out of service at once"),
+                 key("timing", as::flag(random.uses_triggers, "triggers", "random"),
+                     "whether faults start at events of the protocol or at random times")
+                     .printed_if(random.uses_triggers)};
+  keys.add_alias("lasts", "for");
+  keys.set_print_order({"every", "first"});
+  return keys;
+}
+
+KeySet enumeration_keys(sim::FaultEnumeration& each) {
+  const Strings& kinds = sim::each_fault_kinds();
+  KeySet keys = {
+      fault_id_key(each.id),
+      key("each", fault_kinds_codec(each.kinds, kinds, kinds, "one of each fault"),
+          "injects each of these kinds into each node at each failpoint"),
+      key("times", as::count(each.times, 1, 1'000),
+          "the number of occurrences of each failpoint to use"),
+      key("pairs", as::boolean(each.pairs), "whether to run pairs of these faults too"),
+      key("for", as::duration(each.lasts, sim::Duration{1}), "the duration of each fault")};
+  keys.add_alias("lasts", "for");
+  return keys;
+}
 
 void add_protocol_names(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                         sim::RandomFaults& generator) {
@@ -111,82 +146,35 @@ void add_generator(ParseContext& context, const Value& every, sim::RandomFaults 
 }
 
 void read_random(ParseContext& context, const Value& item, std::size_t position) {
-  Document& document = context.document;
-  const Fields fields(document, item, "a generator of random faults",
-                      ScenarioKeys::random_faults());
-  sim::RandomFaults random;
-  random.id = read_fault_id(context, fields, std::to_string(position));
-  bool is_valid = !random.id.empty();
-  const std::string example = "{every: 5s..15s, random: [crash, partition], for: 1s..5s}";
-  const Value* every = fields.require("every", example);
-  const Value* lasts = fields.find("for");
-  const auto take = [&](const Value* value, sim::Duration minimum, sim::Duration& from,
-                        sim::Duration& to) {
-    if (value == nullptr) return;
-    const auto range = read_duration_range(document, *value, minimum);
-    if (range) std::tie(from, to) = std::pair{range->min, range->max};
-    is_valid = is_valid && range.has_value();
-  };
-  random.lasts_min = std::chrono::seconds(1);
-  random.lasts_max = std::chrono::seconds(5);
-  take(every, std::chrono::milliseconds(1), random.every_min, random.every_max);
-  take(lasts, sim::Duration{1}, random.lasts_min, random.lasts_max);
-  if (const Value* first = fields.find("first")) {
-    random.first = read_duration(document, *first);
-    is_valid = is_valid && random.first.has_value();
-  }
-  const auto kinds = read_kinds(
-      context, *fields.find("random"),
-      {"random", "a random fault", sim::random_fault_kinds(false), sim::random_fault_kinds(true)});
-  if (const Value* among = fields.find("among")) {
-    is_valid = read_generator_targets(context, *among, random) && is_valid;
-  }
-  if (fields.find("max_down") != nullptr) {
-    const auto token = fields.choice("max_down");
-    random.minority_down = token != "all";
-    is_valid = is_valid && token.has_value();
-  }
-  if (fields.find("timing") != nullptr) {
-    const auto token = fields.choice("timing");
-    random.uses_triggers = token == "triggers";
-    is_valid = is_valid && token.has_value();
-  }
+  sim::RandomFaults random = default_random_faults();
+  random.id = std::to_string(position);
+  const Fields fields(context.document, item, "a generator of random faults",
+                      random_faults_keys(random));
+  if (!fields.read(context) || !check_fault_id_is_unique(context, item, random.id)) return;
   if (context.spec != nullptr) add_protocol_names(context.scenario, *context.spec, random);
-  if (every == nullptr || !kinds || !is_valid ||
-      !check_fault_id_is_unique(context, fields, random.id))
-    return;
   // "all" stands for the kinds that can act; a kind that is named and cannot is an error.
-  const Value& given = *fields.find("random");
-  for (std::size_t i = 0; i < kinds->size(); ++i) {
+  const Value& given = *item.find("random");
+  const Strings kinds = std::exchange(random.kinds, {});
+  for (std::size_t i = 0; i < kinds.size(); ++i) {
     const YamlLocation* location = given.is_list() ? &given.items[i].location : nullptr;
-    if (accept_fault_kind(context, (*kinds)[i], random.among, location))
-      random.kinds.push_back((*kinds)[i]);
+    if (accept_fault_kind(context, kinds[i], random.among, location))
+      random.kinds.push_back(kinds[i]);
   }
-  add_generator(context, *every, std::move(random));
+  add_generator(context, *item.find("every"), std::move(random));
 }
 
-// Example: {each: [crash, pause], times: 10, pairs: true, for: 300ms}
 void read_each(ParseContext& context, const Value& item, std::size_t position) {
   Document& document = context.document;
-  const Fields fields(document, item, "each fault", ScenarioKeys::each_fault());
-  const std::string id = read_fault_id(context, fields, std::to_string(position));
-  const auto kinds =
-      read_kinds(context, *fields.find("each"),
-                 {"each", "one of each fault", sim::each_fault_kinds(), sim::each_fault_kinds()});
-  std::optional<std::uint64_t> times = 5;
-  std::optional<bool> pairs = false;
-  std::optional<sim::Duration> lasts = std::chrono::milliseconds(300);
-  if (fields.find("times") != nullptr) times = fields.count("times");
-  if (const Value* value = fields.find("pairs")) pairs = read_bool(document, *value, "\"pairs\"");
-  if (const Value* value = fields.find("for")) {
-    lasts = read_duration(document, *value, sim::Duration{1});
-  }
-  if (id.empty() || !check_fault_id_is_unique(context, fields, id)) return;
-  if (!kinds || !times || !pairs || !lasts || context.spec == nullptr) return;
-  const Strings failpoints = names_enabled_by(
+  sim::FaultEnumeration each = default_enumeration();
+  each.id = std::to_string(position);
+  const bool is_valid = Fields(document, item, "each fault", enumeration_keys(each)).read(context);
+  if (!check_fault_id_is_unique(context, item, each.id) || !is_valid || context.spec == nullptr)
+    return;
+  each.nodes = context.scenario.nodes;
+  each.failpoints = names_enabled_by(
       *context.spec, settings_with_optional_features(context.scenario, *context.spec),
       context.spec->failpoints);
-  if (failpoints.empty()) {
+  if (each.failpoints.empty()) {
     document.error(codes::kNoSuchFailpoint, item.location,
                    context.spec->name + " has no failpoints",
                    "write {every: 1s..2s, random: [crash]}");
@@ -194,8 +182,7 @@ void read_each(ParseContext& context, const Value& item, std::size_t position) {
     document.error(codes::kDuplicateItem, item.location, "\"each\" appears twice",
                    "write one list of kinds");
   } else {
-    context.scenario.each_fault = {id,     *kinds, context.scenario.nodes, failpoints, *times,
-                                   *pairs, *lasts};
+    context.scenario.each_fault = std::move(each);
   }
 }
 

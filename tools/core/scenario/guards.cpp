@@ -1,16 +1,11 @@
-// Parses the `guards` section of a regression: the failure that it guards against, and the
+// Declares the `guards` section of a regression: the failure that it guards against, and the
 // conditions that show that a run exercised that failure's trigger.
-
-#include <algorithm>
 
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
-#include "tools/core/scenario/values.hpp"
 
 namespace ordeal::tools {
 namespace {
-
-using Strings = std::vector<std::string>;
 
 constexpr const char* kExample = "reached: [{fault: cut, role: leader}]";
 
@@ -24,57 +19,87 @@ std::optional<std::string> read_fault_id(ParseContext& context, const Value& val
   return std::nullopt;
 }
 
-std::optional<FailureCondition> read_fault_condition(ParseContext& context, const Value& item) {
-  const Fields fields(context.document, item, "a condition", ScenarioKeys::guard_condition());
-  const Value* fault = fields.require("fault", kExample);
-  if (fault == nullptr) return std::nullopt;
-  const auto id = read_fault_id(context, *fault);
-  FailureCondition one{FailureCondition::Kind::fault, id.value_or(""), "", ""};
-  const Value* node = fields.find("node");
-  const Value* role = node != nullptr ? fields.require("role", kExample) : fields.find("role");
-  if (role != nullptr) one.role = read_role(context, *role).value_or("");
-  if (node != nullptr) one.node = read_node_name(context, *node, false).value_or("");
-  return id ? std::optional(one) : std::nullopt;
-}
-
-std::optional<FailureCondition> read_failure_condition(ParseContext& context, const Value& item) {
+KeySet condition_keys(FailureCondition& condition) {
   using Kind = FailureCondition::Kind;
-  const Value* failpoint = item.is_map() ? item.find("failpoint") : nullptr;
-  const Value* property = item.is_map() ? item.find("property") : nullptr;
-  if (failpoint == nullptr && property == nullptr) return read_fault_condition(context, item);
-  const std::string token = failpoint != nullptr ? "failpoint" : "property";
-  const Fields fields(context.document, item, "a condition with a " + token,
-                      ScenarioKeys::guard_condition().only({token}));
-  const auto name = failpoint != nullptr ? read_failpoint(context, *failpoint)
-                                         : read_property(context, *property);
-  if (!name) return std::nullopt;
-  return FailureCondition{failpoint != nullptr ? Kind::failpoint : Kind::property, *name, "", ""};
+  const bool is_fault = condition.kind == Kind::fault;
+  KeySet keys = {
+      key("fault", as::reference(condition.name, read_fault_id),
+          "the fault with this id took effect")
+          .printed_if(is_fault),
+      key("node", as::node(condition.node, false), "the node that had `role` when the fault began")
+          .printed_if(is_fault),
+      key("role", as::reference(condition.role, read_role, Form::name),
+          "the role that the node had when the fault began")
+          .printed_if(is_fault),
+      key("failpoint", as::quoted(as::reference(condition.name, read_failpoint)),
+          "the protocol reached this failpoint")
+          .printed_if(condition.kind == Kind::failpoint),
+      key("property", as::reference(condition.name, read_property),
+          "this property became true or was exercised")
+          .printed_if(condition.kind == Kind::property)};
+  keys.set_print_order({"role", "node"});
+  return keys;
 }
 
-void read_reached(ParseContext& context, const Value& value, RegressionGuard& guards) {
-  if (value.is_reported) return;
-  if (!value.is_list() || value.items.empty()) {
-    context.document.error(value.is_list() ? codes::kNoValue : codes::kWrongShape, value.location,
-                           "\"reached\" is a list of conditions",
-                           std::string("for example ") + kExample);
+void read_condition(ParseContext& context, const Value& item, FailureCondition& condition) {
+  using Kind = FailureCondition::Kind;
+  const bool is_failpoint = item.find("failpoint") != nullptr;
+  if (is_failpoint || item.find("property") != nullptr) {
+    condition.kind = is_failpoint ? Kind::failpoint : Kind::property;
+    const std::string name = is_failpoint ? "failpoint" : "property";
+    Fields(context.document, item, "a condition with a " + name,
+           condition_keys(condition).only({name}))
+        .read(context);
     return;
   }
-  for (const Value& item : value.items) {
-    if (auto one = read_failure_condition(context, item)) guards.reached.push_back(std::move(*one));
+  const Fields fields(context.document, item, "a condition", condition_keys(condition));
+  if (fields.require("fault", kExample) == nullptr) return;
+  if (fields.find("node") != nullptr) fields.require("role", kExample);
+  fields.read(context);
+}
+
+void read_reached(const Input& in) {
+  for (const Value& item : list_items(in.document, in.value, "\"reached\" is a list of conditions",
+                                      std::string("for example ") + kExample)) {
+    read_condition(in.context, item, in.context.scenario.guards->reached.emplace_back());
   }
 }
 
-BinaryHashes read_binaries(ParseContext& context, const Value& value) {
-  if (!value.is_map() && !value.is_reported) {
-    context.document.error(codes::kWrongShape, value.location,
-                           "\"binaries\" is a map from file names to hashes",
-                           "sim keep writes it; you may also remove it");
+void read_binaries(const Input& in) {
+  for (const auto& [name, hash] :
+       map_entries(in.document, in.value, "\"binaries\" is a map from file names to hashes",
+                   "sim keep writes it; you may also remove it")) {
+    require_scalar(in.document, *hash, "a hash");
+    in.context.scenario.guards->binaries[name.text] = hash->text;
   }
-  BinaryHashes hashes;
-  for (std::size_t i = 0; i < value.keys.size(); ++i) {
-    hashes[value.keys[i].text] = read_text(context.document, value.items[i], "a hash").value_or("");
+}
+
+std::optional<std::string> read_broken_check(ParseContext& context, const Value& value) {
+  return read_violation(context, value, {std::string(kBrokenRun)});
+}
+
+KeySet guard_keys(RegressionGuard& guards) {
+  return {key("breaks", as::reference(guards.breaks, read_broken_check),
+              "the violated check: a code, a checker or a property")
+              .required("guards: {breaks: linearizable}"),
+          key("reached", as::maps(guards.reached, condition_keys, read_reached),
+              "the conditions which show that a run exercised the path to the failure"),
+          key("runs", as::count(guards.runs, 1, 1'000'000),
+              "the number of runs that must meet them and pass"),
+          key("binaries", as::texts_by_name(guards.binaries, read_binaries),
+              "for unmodified servers: the hash of each program")};
+}
+
+void read_guards(const Input& in) {
+  Scenario& scenario = in.context.scenario;
+  KeySet keys = guard_keys(*scenario.guards);
+  if (!scenario.traits().hashes_binaries) keys = keys.only({"breaks", "reached", "runs"});
+  const Fields fields(in.document, in.value, in.subject, keys);
+  if (fields.is_map() && (scenario.expect.violation || scenario.expect.inconclusive)) {
+    in.error(codes::kExclusiveKeys, "a scenario with \"guards\" must expect a pass",
+             "write expect: pass");
   }
-  return hashes;
+  fields.read(in.context);
 }
 
 }  // namespace
@@ -88,26 +113,10 @@ std::vector<std::string> fault_ids(const Scenario& scenario) {
   return ids;
 }
 
-void read_guards(ParseContext& context, const Value& value) {
-  Document& document = context.document;
-  const bool has_binaries = context.backend->traits().hashes_binaries;
-  const Fields fields(document, value, "\"guards\"", ScenarioKeys::guards(has_binaries));
-  if (!fields.is_map()) return;
-  const Expectation& expect = context.scenario.expect;
-  if (expect.violation || expect.inconclusive) {
-    document.error(codes::kExclusiveKeys, fields.location(),
-                   "a scenario with \"guards\" must expect a pass", "write expect: pass");
-  }
-  RegressionGuard guards;
-  if (const Value* breaks = fields.require("breaks", "guards: {breaks: linearizable}")) {
-    guards.breaks = read_violation(context, *breaks, {std::string(kBrokenRun)}).value_or("");
-  }
-  if (const Value* reached = fields.find("reached")) read_reached(context, *reached, guards);
-  guards.runs = fields.count("runs").value_or(guards.runs);
-  if (const Value* binaries = fields.find("binaries")) {
-    guards.binaries = read_binaries(context, *binaries);
-  }
-  context.scenario.guards = std::move(guards);
+Codec guards_codec(RegressionGuard& guards) {
+  Codec codec = as::block(as::map(guards, guard_keys)).named("guards");
+  codec.read = read_guards;
+  return codec;
 }
 
 }  // namespace ordeal::tools

@@ -1,39 +1,51 @@
-// Parses `workload.distribution`, the popularity of keys.
+// Declares and validates `workload.distribution`, the popularity of keys.
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
-#include "tools/core/scenario/values.hpp"
-#include "tools/core/support/parse_integer.hpp"
 #include "tools/core/workload/commands.hpp"
 #include "tools/core/workload/key_chooser.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-// Parses a decimal number such as "1.2" and returns it in thousandths.
-std::optional<std::int64_t> read_zipf_exponent(Document& document, const Value& value) {
-  if (!require_scalar(document, value, "the exponent")) return std::nullopt;
-  const std::size_t dot = value.text.find('.');
-  const std::string fraction = dot == std::string::npos ? "" : value.text.substr(dot + 1);
-  std::uint64_t milli = 0;
-  if (fraction.size() <= 3 &&
-      parse_unsigned(value.text.substr(0, dot) + (fraction + "000").substr(0, 3), milli) &&
-      milli >= 1 && milli <= 10'000) {
-    return static_cast<std::int64_t>(milli);
-  }
-  document.error(codes::kBadNumber, value.location,
-                 "the exponent is a number from 0.001 to 10, with at most three decimals",
-                 "for example {zipf: 1.2}");
-  return std::nullopt;
+// The exponent is stored in thousandths.
+Codec zipf_codec(std::int64_t& milli) {
+  const auto read = [&milli](const Input& in) {
+    if (!require_scalar(in.document, in.value, "the exponent")) return;
+    milli = static_cast<std::int64_t>(parse_thousandths(in.value.text));
+    if (milli >= 1 && milli <= 10'000) return;
+    in.error(codes::kBadNumber,
+             "the exponent is a number from 0.001 to 10, with at most three decimals",
+             "for example {zipf: 1.2}");
+    milli = 1;
+  };
+  return as::decimal(0, 10).with(read, [&milli] {
+    return std::to_string(milli / 1000) + '.' + std::to_string(1000 + milli % 1000).substr(1);
+  });
 }
 
-void read_hotspot(Document& document, const Value& value, KeyDistribution& distribution) {
-  const Fields fields(document, value, "\"hotspot\"", ScenarioKeys::hotspot());
-  if (const auto keys = fields.count("keys", "the number of hot keys")) {
-    distribution.hot_keys = static_cast<std::int64_t>(*keys);
-  }
-  if (const Value* share = fields.find("share")) {
-    distribution.hot_percent = read_percent(document, *share).value_or(0);
-  }
+KeySet hotspot_keys(KeyDistribution& distribution) {
+  return {key("keys", as::count(distribution.hot_keys, 1, 10'000), "the number of hot keys")
+              .called("the number of hot keys"),
+          key("share", as::percent(distribution.hot_percent),
+              "the fraction of operations that use the hot keys")};
+}
+
+KeySet key_distribution_keys(KeyDistribution& distribution) {
+  const bool is_hotspot = distribution.kind == KeyDistribution::Kind::hotspot;
+  return {key("zipf", zipf_codec(distribution.exponent_milli),
+              "the exponent s: the k-th key has the weight 1 / k^s")
+              .printed_if(!is_hotspot),
+          key("hotspot", as::map(distribution, hotspot_keys), "a few keys receive most operations")
+              .printed_if(is_hotspot)};
+}
+
+void read_key_distribution(ParseContext& context, const Fields& fields) {
+  using enum KeyDistribution::Kind;
+  if (fields.reject_both("zipf", "hotspot")) return;
+  const bool is_hotspot = fields.find("hotspot") != nullptr;
+  context.scenario.workload.key_distribution.kind = is_hotspot ? hotspot : zipf;
+  if (!is_hotspot) fields.require("zipf", "{zipf: 1.2} or {hotspot: {keys: 1, share: 90%}}");
+  fields.read(context);
 }
 
 // Returns the first operations that one client would issue.
@@ -59,26 +71,10 @@ bool depends_on_distribution(const Workload& workload) {
 
 }  // namespace
 
-void read_key_distribution(ParseContext& context, const Value& value) {
-  using Kind = KeyDistribution::Kind;
-  Document& document = context.document;
-  KeyDistribution& distribution = context.scenario.workload.key_distribution;
-  if (!value.is_map()) {
-    const auto name =
-        read_choice(document, value, "\"distribution\"", ScenarioKeys::key_distribution_names());
-    if (name && name != "uniform") distribution.kind = name == "zipf" ? Kind::zipf : Kind::hotspot;
-    return;
-  }
-  const Fields fields(document, value, "\"distribution\"", ScenarioKeys::key_distribution());
-  if (fields.reject_both("zipf", "hotspot")) return;
-  if (const Value* hotspot = fields.find("hotspot")) {
-    distribution.kind = Kind::hotspot;
-    read_hotspot(document, *hotspot, distribution);
-  } else if (const Value* zipf =
-                 fields.require("zipf", "{zipf: 1.2} or {hotspot: {keys: 1, share: 90%}}")) {
-    distribution.kind = Kind::zipf;
-    distribution.exponent_milli = read_zipf_exponent(document, *zipf).value_or(1);
-  }
+Codec key_distribution_codec(KeyDistribution& distribution) {
+  return as::scalar_or_map(as::enumerator(distribution.kind, {"uniform", "zipf", "hotspot"}),
+                           as::map(distribution, key_distribution_keys, read_key_distribution))
+      .named("key_distribution");
 }
 
 void check_key_distribution(ParseContext& context, const Value& workload_value) {

@@ -9,7 +9,6 @@
 #include <utility>
 
 #include "sim/core/hash.hpp"
-#include "tools/core/scenario/arrivals.hpp"
 #include "tools/core/scenario/backends.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/find_scenario.hpp"
@@ -39,24 +38,6 @@ std::string stem_of(const std::string& path) {
   return name.substr(0, kNameLengthMax);  // or the stored scenario.yaml could not be read again
 }
 
-void read_format(Document& document, const Fields& fields) {
-  const Value* format = fields.require("sim", "sim: 1");
-  if (format == nullptr || !require_scalar(document, *format, "the format")) return;
-  if (format->text == "1") return;
-  document.error(codes::kUnsupportedFormat, format->location,
-                 "this version reads format 1, not \"" + format->text + "\"", "write sim: 1");
-}
-
-void read_name_and_description(ParseContext& context, const Fields& fields) {
-  if (const Value* name = fields.find("scenario")) {
-    const auto text = read_name(context.document, *name, "the name of a scenario");
-    if (text) context.scenario.name = *text;
-  }
-  if (const Value* about = fields.find("about")) {
-    context.scenario.about = read_text(context.document, *about, "\"about\"").value_or("");
-  }
-}
-
 void read_nodes(ParseContext& context, const Fields& fields) {
   context.backend->read_nodes(context, fields);
   // A protocol that serves requests has an example graph, which replaces the section `services`.
@@ -69,50 +50,29 @@ void read_nodes(ParseContext& context, const Fields& fields) {
 
 // Parses the sections in dependency order, regardless of their order in the file.
 void read_sections(ParseContext& context, const Fields& fields) {
-  const auto read = [&](std::string_view key, void (*part)(ParseContext&, const Value&)) {
-    if (const Value* value = fields.find(key)) part(context, *value);
-    return fields.find(key) != nullptr;
-  };
+  Scenario& scenario = context.scenario;
   read_nodes(context, fields);
   NodeBackend& backend = *context.backend;
   default_workload(context);
-  if (!read("clients", read_clients) && context.spec != nullptr &&
+  if (fields.find("clients") == nullptr && context.spec != nullptr &&
       (!context.spec->client || !backend.traits().has_default_clients)) {
-    context.scenario.clients.count = 0;
+    scenario.clients.count = 0;
   }
-  context.scenario.network.fifo = context.spec != nullptr && context.spec->needs_fifo;
-  read("network", read_network);
-  read("disk", read_disk);
-  read("clocks", read_clocks);
-  read("workload", read_workload);
+  scenario.network.fifo = context.spec != nullptr && context.spec->needs_fifo;
+  for (const char* name : {"clients", "network", "disk", "clocks", "time", "workload"}) {
+    fields.read(context, name);
+  }
   backend.finish_environment(context, fields);
-  read("time", read_time);
-  read("workload", read_arrivals);
-  read("faults", read_faults);
-  read("steps", read_steps);  // may choose the workload
-  read("workload", check_key_distribution);
+  fields.read(context, "faults");
+  fields.read(context, "steps");  // may choose the workload
+  if (const Value* workload = fields.find("workload")) check_key_distribution(context, *workload);
   check_text_values(context);
   backend.finish_script(context, fields);
-  if (!read("check", read_checks)) default_checks(context);
+  fields.read(context, "check");
+  if (fields.find("check") == nullptr) default_checks(context);
   backend.finish_checks(context, fields);
-  read("expect", read_expect);
-  read("guards", read_guards);
-  if (const auto& each = context.scenario.each_fault) {
-    context.scenario.seeds = {1, each->combinations()};
-  }
-  if (const Value* seeds = fields.find("seeds")) {
-    const auto range = read_count_range(context.document, *seeds, "\"seeds\"");
-    const bool is_number = seeds->text.find('.') == std::string::npos;  // "20" means 1..20
-    if (range && is_number && range->max == 0) {
-      context.document.error(codes::kOutOfBounds, seeds->location,
-                             "the number of seeds is at least 1",
-                             "to run seed 0 alone, write 0..0");
-    }
-    if (range) context.scenario.seeds = {is_number ? 1 : range->min, range->max};
-  }
-  if (fields.choice("randomness") == "none") context.scenario.randomness = sim::Randomness::none;
-  read("override", read_override);
-  read("limits", read_limits);
+  if (scenario.each_fault) scenario.seeds = {1, scenario.each_fault->combinations()};
+  fields.read(context);
 }
 
 LoadedScenario finished(const Document& document, std::optional<Scenario> scenario) {
@@ -149,12 +109,13 @@ LoadedScenario load_scenario_text(const std::string& name, const std::string& te
   Scenario scenario;
   scenario.name = stem_of(name);
   scenario.location = {name, 1, 1};
-  const Fields fields(document, document.root(), "a scenario", ScenarioKeys::scenario());
-  read_format(document, fields);
-  ParseContext context{document, specs, scenario,
-                       select_backend(document, fields, options.allows_programs)};
+  const Fields fields(document, document.root(), "a scenario", scenario_keys(scenario));
+  ParseContext context{document, specs, scenario, nullptr};
+  fields.read(context, "sim");
+  context.backend = select_backend(document, fields, options.allows_programs);
   if (context.backend == nullptr) return finished(document, std::nullopt);
-  read_name_and_description(context, fields);
+  fields.read(context, "scenario");
+  fields.read(context, "about");
   read_sections(context, fields);
   if (document.error_count() == 0) {
     const Value* nodes = fields.find("nodes");

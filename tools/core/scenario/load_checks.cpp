@@ -1,238 +1,186 @@
 #include "tools/core/scenario/load_checks.hpp"
 
 #include <algorithm>
-#include <array>
 
 #include "sim/faults/fault_text.hpp"
 #include "tools/core/scenario/arrivals.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/cost.hpp"
 #include "tools/core/scenario/parsers.hpp"
-#include "tools/core/scenario/print.hpp"
-#include "tools/core/scenario/values.hpp"
 #include "tools/core/support/numbers.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-std::optional<sim::Duration> read_optional_duration(ParseContext& context, const Fields& fields,
-                                                    std::string_view key,
-                                                    sim::Duration minimum = {}) {
-  const Value* value = fields.find(key);
-  return value == nullptr ? std::nullopt : read_duration(context.document, *value, minimum);
+// A time of the run. Parsing it warns if no generated request arrives after it.
+KeySpec window_start_key(const char* name, std::optional<sim::Duration>& time, const char* about) {
+  return key(name, as::duration(time), about).then([&time](const Input& in) {
+    if (time < in.context.scenario.run_time) return;
+    in.document.warning(codes::kAfterTheEnd, in.value.location,
+                        "the check has no requests to measure: they stop after time.run (" +
+                            sim::duration_text(in.context.scenario.run_time) + ')');
+  });
 }
 
-std::string optional_duration_text(const std::string& key, std::optional<sim::Duration> value) {
-  return value ? ", " + key + ": " + sim::duration_text(*value) : "";
-}
-
-// Parses a time of the run, and warns if no generated request arrives after it.
-std::optional<sim::Duration> read_window_start(ParseContext& context, const Fields& fields,
-                                               std::string_view key) {
-  const auto time = read_optional_duration(context, fields, key);
-  if (time >= context.scenario.run_time) {
-    context.document.warning(codes::kAfterTheEnd, fields.find(key)->location,
-                             "the check has no requests to measure: they stop after time.run (" +
-                                 sim::duration_text(context.scenario.run_time) + ')');
-  }
-  return time;
-}
-
-void read_goodput_target(Document& document, const Value* value, LoadLimit& limit) {
-  if (value == nullptr) return;
-  if (value->text.find('/') != std::string::npos) {
-    limit.per_minute = read_rate(document, *value).value_or(0);
-  } else {
-    limit.share_ppm = read_fraction(document, *value).value_or(0);
-  }
-}
-
-std::vector<Check> read_goodput_check(ParseContext& context, const Fields& fields, Check check) {
-  read_goodput_target(context.document, fields.require("at_least", "at_least: 90%"), check.load);
-  check.load.deadline = read_optional_duration(context, fields, "within");
-  return {check};
-}
-
-std::string goodput_check_text(const Check& check) {
-  return "at_least: " + goodput_target_text(check.load) +
-         optional_duration_text("within", check.load.deadline);
-}
-
-std::vector<Check> read_latency_check(ParseContext& context, const Fields& fields, Check check) {
-  std::vector<Check> checks;
-  const std::size_t errors = context.document.error_count();
-  for (const CostFigure& figure : cost_figures()) {
-    if (figure.measure != CostMeasure::latency) continue;
-    const auto limit = read_optional_duration(context, fields, figure.percentile);
-    if (!limit) continue;
-    check.name = figure.name();
-    check.at_most = limit->count();
-    checks.push_back(check);
-  }
-  if (checks.empty() && context.document.error_count() == errors) {
-    context.document.error(
-        codes::kNoValue, fields.location(), "\"latency\" has no limit",
-        "add at least one of: " + comma_list(ScenarioKeys::cost_percentiles("latency").names()));
-  }
-  return checks;
-}
-
-std::string latency_check_text(const Check& check) {
-  return std::string(cost_figure_of(check).percentile) + ": " +
-         sim::duration_text(sim::Duration(check.at_most));
-}
-
-std::vector<Check> read_amplification_check(ParseContext& context, const Fields& fields,
-                                            Check check) {
-  const bool has_messages = context.spec != nullptr && !context.spec->messages.empty();
-  const std::string example = has_messages ? context.spec->messages.front() : "all";
-  if (const Value* message = fields.require("message", "message: " + example)) {
-    check.load.message = read_message_type(context, *message).value_or("");
-  }
-  if (const Value* at = fields.find("at")) {
-    Value list = *at;
-    if (at->is_scalar()) {
-      list.kind = Value::Kind::list;
-      list.items = {*at};
-    }
-    if (auto nodes = read_node_names(context, list, "\"at\"", false)) check.load.nodes = *nodes;
-  }
-  if (const Value* most = fields.require("at_most", "at_most: 3")) {
-    check.at_most = read_hundredths(context.document, *most, "\"at_most\"").value_or(0);
-  }
-  return {check};
-}
-
-std::string amplification_check_text(const Check& check) {
-  const LoadLimit& limit = check.load;
-  return "message: " + yaml_quoted(limit.message) +
-         (limit.nodes.empty() ? "" : ", at: " + sim::names_text(limit.nodes)) +
-         ", at_most: " + sim::factor_text(check.at_most);
-}
-
-std::vector<Check> read_recovery_check(ParseContext& context, const Fields& fields, Check check) {
-  if (const Value* within = fields.require("within", "within: 10s")) {
-    check.at_most = read_duration(context.document, *within).value_or(sim::Duration()).count();
-  }
-  LoadLimit& limit = check.load;
-  limit.share_ppm = fields.find("goodput") == nullptr ? 900'000 : 0;
-  read_goodput_target(context.document, fields.find("goodput"), limit);
-  fields.reject_both("after", "from");
-  limit.after = read_window_start(context, fields, "after");
-  limit.deadline = read_optional_duration(context, fields, "latency");
-  limit.interval = read_optional_duration(context, fields, "interval", std::chrono::milliseconds(1))
-                       .value_or(limit.interval);
-  return {check};
-}
-
-std::string recovery_check_text(const Check& check) {
-  return "within: " + sim::duration_text(sim::Duration(check.at_most)) +
-         ", goodput: " + goodput_target_text(check.load) +
-         optional_duration_text("latency", check.load.deadline) +
-         optional_duration_text("interval", check.load.interval) +
-         optional_duration_text("after", check.load.after);
+KeySet load_window_keys(LoadCheck& load) {
+  const auto check_end = [&load](const Input& in) {
+    if (load.to > load.from.value_or(sim::Duration())) return;
+    in.error(codes::kOutOfBounds, "the window is empty: \"to\" must be later than \"from\"");
+  };
+  return {window_start_key("from", load.from, "ignores the requests that arrive before this time"),
+          key("to", as::duration(load.to), "ignores the requests that arrive from this time on")
+              .then(check_end)};
 }
 
 // The mix of a transactional workload names micro-operations, which have no latency of their own.
-std::string read_load_function(ParseContext& context, const Value& value) {
+std::optional<std::string> read_load_function(ParseContext& context, const Value& value) {
   const Workload& workload = context.scenario.workload;
-  std::vector<std::string> names;
+  Strings names;
   for (const auto& [name, percent] : workload.mix) names.push_back(name);
-  const WorkloadSpec& spec = *find_workload(workload.kind);
-  if (spec.records == "txn") names = {"txn"};
-  return read_choice(context.document, value, "the function", names).value_or("");
+  if (find_workload(workload.kind)->records == "txn") names = {"txn"};
+  return read_choice(context.document, value, "the function", names);
 }
 
-constexpr std::array kLoadChecks = {
-    LoadCheckSpec{LoadLimit::Figure::goodput, "goodput", "SLO001",
-                  "requires a share or a rate of requests to be served in time",
-                  "{at_least: 90%, within: 200ms}", &ScenarioKeys::goodput_check,
-                  &read_goodput_check, &goodput_check_text},
-    LoadCheckSpec{LoadLimit::Figure::latency, "latency", "SLO002",
-                  "limits the time from the arrival of a request to its end", "{p99: 200ms}",
-                  &ScenarioKeys::latency_check, &read_latency_check, &latency_check_text},
-    LoadCheckSpec{LoadLimit::Figure::amplification, "amplification", "SLO003",
-                  "limits the messages of one type per request", "{message: all, at_most: 3}",
-                  &ScenarioKeys::amplification_check, &read_amplification_check,
-                  &amplification_check_text},
-    LoadCheckSpec{LoadLimit::Figure::recovery, "recovery", "SLO004",
-                  "limits the time until goodput returns after a fault or a surge",
-                  "{within: 10s, goodput: 90%}", &ScenarioKeys::recovery_check,
-                  &read_recovery_check, &recovery_check_text}};
+KeySpec load_function_key(LoadCheck& load) {
+  return key("function", as::quoted(as::reference(load.function, read_load_function)),
+             "measures only this operation of the mix");
+}
+
+KeySpec deadline_key(const char* name, LoadCheck& load) {
+  return key(name, as::duration(load.deadline),
+             "the latency up to which a response is good; default: clients.timeout");
+}
+
+KeySpec degraded_key(LoadCheck& load) {
+  return key("degraded", as::flag(load.accepts_degraded, "good", "bad"),
+             "how a fallback or a stale response counts; default: good")
+      .printed_if(!load.accepts_degraded);
+}
+
+Codec goodput_target_codec(GoodputTarget& target) {
+  const auto read = [&target](const Input& in) {
+    const bool is_rate = in.value.text.find('/') != std::string::npos;
+    target = {is_rate ? 0 : read_fraction(in.document, in.value).value_or(0),
+              is_rate ? read_rate(in.document, in.value).value_or(0) : 0};
+  };
+  return as::any_of({Form::fraction, Form::rate}).with(read, [&target] {
+    return goodput_target_text(target);
+  });
+}
+
+KeySet goodput_keys(GoodputCheck& check) {
+  return {
+      key("at_least", goodput_target_codec(check.at_least), "the share or rate of good requests")
+          .required("at_least: 90%"),
+      deadline_key("within", check), degraded_key(check), load_function_key(check)};
+}
+
+// `example` is a type of message.
+KeySet amplification_keys(AmplificationCheck& check, const std::string& example) {
+  const auto read_receivers = [&check](const Input& in) {
+    Value list = in.value;
+    if (in.value.is_scalar()) {
+      list.kind = Value::Kind::list;
+      list.items = {in.value};
+    }
+    as::nodes(check.nodes, false).read(in.of_part(list));
+  };
+  return {key("message", as::quoted(as::reference(check.message, read_message_type)),
+              "the type of the messages to count, or all")
+              .required("message: " + example),
+          key("at",
+              as::any_of({Form::text, Form::node_list})
+                  .with(read_receivers, as::nodes(check.nodes, false).print),
+              "the nodes or groups that receive them"),
+          key("at_most", as::hundredths(check.at_most_hundredths, 0, 1'000'000'000),
+              "the limit on messages per request")
+              .required("at_most: 3")};
+}
+
+KeySet recovery_time_keys(RecoveryTimeCheck& check) {
+  KeySet keys = {key("within", as::duration(check.within), "the limit on the time to recover")
+                     .required("within: 10s"),
+                 key("goodput", goodput_target_codec(check.goodput),
+                     "the share or rate that counts as recovered; default: 90%"),
+                 window_start_key(
+                     "after", check.after,
+                     "when the time starts; default: the end of the last fault or change of load"),
+                 deadline_key("latency", check),
+                 key("interval", as::duration(check.interval, std::chrono::milliseconds(1)),
+                     "the period over which goodput is measured; default: 1s"),
+                 degraded_key(check),
+                 load_function_key(check)};
+  keys.set_print_order({"latency", "interval", "after"});
+  return keys;
+}
+
+KeySet load_keys(Check& check, const std::string& example_message) {
+  KeySet keys;
+  if (auto* goodput = check.get_if<GoodputCheck>()) keys = goodput_keys(*goodput);
+  if (auto* recovery = check.get_if<RecoveryTimeCheck>()) keys = recovery_time_keys(*recovery);
+  if (auto* amplification = check.get_if<AmplificationCheck>()) {
+    keys = amplification_keys(*amplification, example_message);
+  }
+  if (auto* latency = check.get_if<LatencyCheck>()) {
+    keys = percentile_keys(CostMeasure::latency, check, latency->at_most);
+    keys.add(load_function_key(*latency));
+  }
+  keys.add_all(load_window_keys(*check.load()));
+  return keys;
+}
+
+// Each percentile adds a copy of `check`, so the keys that select the requests come first.
+void read_latency_check(ParseContext& context, const Fields& fields, Check& check) {
+  for (const char* name : {"function", "from", "to"}) fields.read(context, name);
+  fields.read(context);
+  sim::Duration unused{};
+  const Strings percentiles = percentile_keys(CostMeasure::latency, check, unused).names();
+  if (!fields.value().keys_among(percentiles).empty()) return;
+  context.document.error(codes::kNoValue, fields.location(), "\"latency\" has no limit",
+                         "add at least one of: " + comma_list(percentiles));
+}
 
 }  // namespace
 
-std::span<const LoadCheckSpec> load_check_table() { return kLoadChecks; }
-
-const LoadCheckSpec* find_load_check(std::string_view name) {
-  const auto found = std::ranges::find(kLoadChecks, name, &LoadCheckSpec::name);
-  return found == kLoadChecks.end() ? nullptr : &*found;
-}
-
-const LoadCheckSpec& load_check_of(const Check& check) {
-  return kLoadChecks[static_cast<std::size_t>(check.load.figure)];
-}
-
 bool is_load_code(std::string_view code) {
-  return std::ranges::count(kLoadChecks, code, &LoadCheckSpec::code) != 0;
+  return !code.empty() && std::ranges::count(check_table(), code, &CheckSpec::load_code) != 0;
+}
+
+bool has_load_check(const Scenario& scenario) {
+  return std::ranges::any_of(scenario.checks, [](const Check& check) { return check.load(); });
 }
 
 bool measures_load(const Scenario& scenario) {
-  return scenario.workload.arrivals ||
-         std::ranges::count(scenario.checks, Check::Kind::load, &Check::kind) != 0;
+  return scenario.workload.arrivals || has_load_check(scenario);
 }
 
-std::vector<Check> read_load_check(ParseContext& context, const LoadCheckSpec& spec,
-                                   const Value* value, const YamlLocation& location) {
-  Check check;
-  check.kind = Check::Kind::load;
-  check.name = spec.name;
-  check.location = context.document.source_location(location);
-  if (value == nullptr) {
-    context.document.error(codes::kNoValue, location, '"' + check.name + "\" needs a value",
-                           "for example - " + check.name + ": " + std::string(spec.example));
-    return {};
-  }
-  const KeySet keys = spec.keys();
-  const Fields fields(context.document, *value, '"' + check.name + '"', keys);
-  if (!fields.is_map()) return {};
-  LoadLimit& limit = check.load;
-  limit.figure = spec.figure;
-  limit.from = read_window_start(context, fields, "from");
-  limit.to = read_optional_duration(context, fields, "to");
-  if (limit.to && *limit.to <= limit.from.value_or(sim::Duration())) {
-    context.document.error(codes::kOutOfBounds, fields.find("to")->location,
-                           "the window is empty: \"to\" must be later than \"from\"");
-  }
-  if (const Value* function = fields.find("function"); function && keys.find("function")) {
-    limit.function = read_load_function(context, *function);
-  }
-  limit.accepts_degraded = fields.choice("degraded") != "bad";
-  return spec.read(context, fields, std::move(check));
+KeySet load_check_keys(Check& check) { return load_keys(check, "all"); }
+
+void read_load_check(const Input& in, Check& check) {
+  const protocols::ProtocolSpec* spec = in.context.spec;
+  const bool has_messages = spec != nullptr && !spec->messages.empty();
+  const Fields fields(in.document, in.value, in.subject,
+                      load_keys(check, has_messages ? spec->messages.front() : "all"));
+  if (!fields.is_map()) return;
+  if (check.is<LatencyCheck>()) return read_latency_check(in.context, fields, check);
+  if (check.is<RecoveryTimeCheck>()) fields.reject_both("after", "from");
+  fields.read(in.context);
+  in.context.scenario.checks.push_back(check);
 }
 
-std::string load_check_text(const Check& check) {
-  const LoadCheckSpec& spec = load_check_of(check);
-  const LoadLimit& limit = check.load;
-  return std::string(spec.name) + ": {" + spec.text(check) +
-         (limit.accepts_degraded ? "" : ", degraded: bad") +
-         (limit.function.empty() ? "" : ", function: " + yaml_quoted(limit.function)) +
-         optional_duration_text("from", limit.from) + optional_duration_text("to", limit.to) + '}';
+std::string goodput_target_text(const GoodputTarget& target) {
+  if (target.per_minute != 0) return per_minute_text(target.per_minute);
+  return sim::percent_text(sim::Probability::per_million(target.share_ppm));
 }
 
-std::string goodput_target_text(const LoadLimit& limit) {
-  if (limit.per_minute != 0) return per_minute_text(limit.per_minute);
-  return sim::percent_text(sim::Probability::per_million(limit.share_ppm));
-}
-
-std::string load_scope_text(const LoadLimit& limit) {
+std::string load_scope_text(const LoadCheck& limit) {
   return (limit.function.empty() ? "" : " of " + limit.function) +
          (limit.accepts_degraded ? "" : " without degraded responses") +
          (limit.from ? " from " + sim::duration_text(*limit.from) : "") +
          (limit.to ? " to " + sim::duration_text(*limit.to) : "");
 }
 
-std::string amplified_messages_text(const LoadLimit& limit) {
+std::string amplified_messages_text(const AmplificationCheck& limit) {
   constexpr std::size_t kNamedMax = 3;
   if (limit.nodes.empty()) return limit.message;
   return limit.message + " to " +

@@ -153,16 +153,13 @@ std::optional<std::vector<std::string>> read_node_names(ParseContext& context, c
                                                         bool allow_client) {
   if (value.is_reported) return std::nullopt;
   if (value.is_map()) return read_domain_machines(context, value, allow_client);
-  if (!value.is_list() || value.items.empty()) {
-    const bool is_nothing = value.is_list() || value.kind == Value::Kind::null;
-    context.document.error(is_nothing ? codes::kNoValue : codes::kWrongShape, value.location,
-                           is_nothing ? subject + " is empty" : subject + " is a list of nodes",
-                           "for example [n1, n2]");
-    return std::nullopt;
-  }
+  const bool is_empty = !value.is_scalar() && value.items.empty();
+  const auto items = list_items(context.document, value,
+                                subject + (is_empty ? " is empty" : " is a list of nodes"),
+                                "for example [n1, n2]");
   std::vector<std::string> names;
-  bool is_valid = true;
-  for (const Value& item : value.items) {
+  bool is_valid = !items.empty();
+  for (const Value& item : items) {
     if (item.is_map() || context.groups.contains(item.text)) {
       const auto members = item.is_map() ? read_domain_machines(context, item, allow_client)
                                          : std::optional(context.groups.at(item.text));
@@ -244,11 +241,18 @@ static std::optional<sim::Target> read_group_target(ParseContext& context, const
   return std::nullopt;
 }
 
+KeySet target_keys() {
+  KeySet keys = {key("role", Form::name, "the node that has this role"),
+                 key("node", Form::text, "a node or client")};
+  keys.add_all(domain_keys());
+  return keys;
+}
+
 std::optional<sim::Target> read_target(ParseContext& context, const Value& value) {
   using Kind = sim::Target::Kind;
   Document& document = context.document;
   if (value.is_map()) {
-    const KeySet known = ScenarioKeys::target();
+    const KeySet known = target_keys();
     const Fields fields(document, value, "a target", known);
     const std::vector<const Key*> keys = value.keys_among(known.names());
     if (keys.size() > 1 && fields.reject_both(keys[0]->text, keys[1]->text)) return std::nullopt;

@@ -23,6 +23,7 @@ namespace ordeal::tools {
 
 class Fields;
 class KeySet;
+struct NodeVersion;
 struct ParseContext;
 struct RunResult;
 struct Scenario;
@@ -70,9 +71,6 @@ struct BackendTraits {
   std::string_view simulation_only_reason = {};
 };
 
-/// A map of the scenario format to which a backend may add keys.
-enum class KeyScope : std::uint8_t { scenario, node_group, version, clients };
-
 /// The names that a scenario declares for its nodes, in addition to those of the ProtocolSpec.
 struct DeclaredNames {
   std::vector<std::string> roles;
@@ -93,14 +91,21 @@ class NodeBackend {
   /// REQUIRES: the scenario was loaded without errors, or the backend is in backend_table().
   const protocols::ProtocolSpec& spec() const { return *spec_; }
 
+  // Keys. They are bound to the arguments and to this object; see key_set.hpp.
+
+  /// Returns the keys of a node group, or the sections, that this backend adds. For the schema.
+  virtual KeySet node_keys() const = 0;
+  /// Returns the keys that select the program of a version.
+  virtual KeySet version_program_keys(NodeVersion& version) = 0;
+  /// Returns the keys of `clients`, except their number and their placement.
+  virtual KeySet client_keys(Scenario& scenario) = 0;
+
   // Parsing, in the order of the calls. Errors go to the context's document. Unless stated
   // otherwise, `fields` is the whole scenario.
 
-  /// Returns the keys that this backend adds to a map.
-  virtual KeySet keys(KeyScope scope) const = 0;
   /// Parses the nodes. Sets `context.spec` and `Scenario::protocol` unless that fails.
   virtual void read_nodes(ParseContext& context, const Fields& fields) = 0;
-  /// Parses the backend's keys of `clients`, which is the map in `fields`.
+  /// Parses client_keys(). `fields` is the map `clients`.
   virtual void read_clients(ParseContext& context, const Fields& fields) = 0;
   /// Called after the clients, the network, the disks, the clocks and the workload.
   virtual void finish_environment(ParseContext&, const Fields&) {}
@@ -121,8 +126,6 @@ class NodeBackend {
 
   /// Returns the YAML sections that read_nodes() parses.
   virtual std::string nodes_text(const Scenario& scenario) const = 0;
-  /// Returns the timeout and the backend's keys of `clients`, each after a comma.
-  virtual std::string clients_text(const Scenario& scenario) const = 0;
   /// Returns a copy whose relative paths suit a scenario file in `folder`, which can then be loaded
   /// from any working directory. Returns null if the backend has no paths.
   virtual std::shared_ptr<const NodeBackend> relocated(

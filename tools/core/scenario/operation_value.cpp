@@ -237,13 +237,19 @@ std::optional<Operation> read_operation(Document& document, const Value& value) 
   return std::nullopt;
 }
 
+KeySet result_keys() {
+  return {key("ok", Form::any, "the operation returns this value"),
+          key("fail", Form::scalar, "the operation fails with this error"),
+          key("info", Form::scalar, "the outcome is unknown, with this error")};
+}
+
 std::optional<ExpectedResult> read_result(Document& document, const Value& value,
                                           bool is_transaction) {
   ExpectedResult result;
   if (value.is_reported) return std::nullopt;
   if (value.is_scalar() && read_ending(value.text, result)) return result;
-  const bool has_ending = value.is_map() && value.keys.size() == 1 &&
-                          ScenarioKeys::result().find(value.keys[0].text) != nullptr;
+  const bool has_ending =
+      value.is_map() && value.keys.size() == 1 && result_keys().find(value.keys[0].text) != nullptr;
   if (has_ending && value.keys[0].text != "ok" && value.items[0].is_scalar()) {
     read_ending(value.keys[0].text, result);
     result.error = value.items[0].text;

@@ -121,10 +121,11 @@ void check_versions_are_used(ParseContext& context, const Value& nodes) {
 void check_outage_bounds(ParseContext& context) {
   const Scenario& scenario = context.scenario;
   for (const Check& check : scenario.checks) {
+    const auto* limits = check.get_if<AvailabilityCheck>();
     const bool is_vacuous =
-        (check.served_within &&
-         *check.served_within >= scenario.run_time + longest_recovery(scenario)) ||
-        (check.outage_at_most && *check.outage_at_most >= scenario.run_time);
+        limits != nullptr &&
+        (limits->served_within >= scenario.run_time + longest_recovery(scenario) ||
+         limits->outage_at_most >= scenario.run_time);
     if (!is_vacuous) continue;
     context.document.warning(codes::kUnmetPrerequisite,
                              context.document.root().find("check")->location,

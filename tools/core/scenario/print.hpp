@@ -14,9 +14,6 @@ namespace ordeal::tools {
 /// that prints identically.
 std::string resolved_text(const Scenario& scenario);
 
-/// Formats one item of `reached:`, e.g. "{fault: cut, role: leader, node: n1}".
-std::string failure_condition_text(const FailureCondition& condition);
-
 /// Returns `text` as a double-quoted YAML string, with special characters escaped.
 std::string yaml_quoted(std::string_view text);
 

@@ -6,8 +6,7 @@
 #include "sim/faults/fault_text.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
-#include "tools/core/scenario/value_types.hpp"
-#include "tools/core/scenario/values.hpp"
+#include "tools/core/support/json.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -26,16 +25,25 @@ std::string read_variant(ParseContext& context, const Value& value) {
   return "";
 }
 
-void read_first_nodes(ParseContext& context, const Value& value, NodeVersion& version) {
-  const auto nodes = read_node_names(context, value, "\"nodes\" of a version", false);
-  for (std::size_t i = 0; nodes && i < nodes->size(); ++i) {
-    for (const NodeVersion& other : context.scenario.versions) {
-      if (!contains(other.nodes, (*nodes)[i])) continue;
-      context.document.error(codes::kDuplicateItem, location_of_name(value, (*nodes)[i]),
-                             (*nodes)[i] + " runs version " + other.name + " already");
+// Reports the nodes of `version` that an earlier version has.
+void check_first_nodes(const Input& in, const NodeVersion& version) {
+  for (const std::string& node : version.nodes) {
+    for (const NodeVersion& other : in.context.scenario.versions) {
+      if (!contains(other.nodes, node)) continue;
+      in.document.error(codes::kDuplicateItem, location_of_name(in.value, node),
+                        node + " runs version " + other.name + " already");
     }
   }
-  if (nodes) version.nodes = *nodes;
+}
+
+KeySpec variant_key(Codec::Reader read = {}, Codec::Printer print = {}) {
+  return key("variant", {Form::text, std::move(read), std::move(print)},
+             "a deliberately broken variant of the protocol");
+}
+
+KeySpec settings_key(Codec::Reader read = {}, Codec::Printer print = {}) {
+  return key("settings", as::dictionary(Form::any).with(std::move(read), std::move(print)),
+             "the protocol's settings");
 }
 
 // Quotes the value of a setting if it is free text that YAML could misread.
@@ -58,10 +66,53 @@ std::shared_ptr<const NodeBackend> default_backend() {
   return backend;
 }
 
-KeySet ProtocolBackend::keys(KeyScope scope) const {
-  if (scope == KeyScope::version) return ScenarioKeys::program().only({"variant"});
-  if (scope != KeyScope::clients) return {};
-  return {{"retries", types::boolean(), "whether a client retries within its timeout"}};
+KeySet node_map_keys(Strings& names, std::uint64_t& count) {
+  KeySet keys = {key("count", as::count(count, 1, kNodesMax),
+                     "the number of nodes, which are named n1, n2, ...")
+                     .called("the number of nodes"),
+                 node_ids_key(names), key("run", Form::text, "the protocol"),
+                 key("exec", as::list(Form::text),
+                     "an external program and its arguments, which runs instead of a protocol")};
+  keys.add_all(program_keys());
+  keys.add_all(domain_list_keys());
+  return keys;
+}
+
+KeySet program_keys() {
+  return {variant_key(), settings_key(),
+          key("versions", as::dictionary(Form::version),
+              "named alternative configurations that nodes can run")};
+}
+
+KeySet version_keys(NodeVersion& version, NodeBackend& backend) {
+  KeySet keys = backend.version_program_keys(version);
+  keys.add(settings_key(
+      [&](const Input& in) { read_settings(in.context, in.value, version.settings, nullptr); },
+      [&] {
+        Strings parts;
+        for (const auto& [name, value] : version.settings)
+          parts.push_back(name + ": " + setting_text(value));
+        return parts.empty() ? "" : '{' + comma_list(parts) + '}';
+      }));
+  keys.add(key("nodes", as::nodes(version.nodes, false),
+               "the nodes that run this version from the start")
+               .called("\"nodes\" of a version")
+               .then([&](const Input& in) { check_first_nodes(in, version); }));
+  return keys;
+}
+
+KeySet ProtocolBackend::node_keys() const { return {}; }
+
+KeySet ProtocolBackend::version_program_keys(NodeVersion& version) {
+  return {
+      variant_key([&](const Input& in) { version.variant = read_variant(in.context, in.value); },
+                  [&] { return version.variant == "" ? "none" : version.variant.value_or(""); })};
+}
+
+KeySet ProtocolBackend::client_keys(Scenario& scenario) {
+  return {client_timeout_key(scenario.clients),
+          key("retries", as::boolean(scenario.clients.retries),
+              "whether a client retries within its timeout")};
 }
 
 void ProtocolBackend::read_nodes(ParseContext& context, const Fields& fields) {
@@ -71,7 +122,7 @@ void ProtocolBackend::read_nodes(ParseContext& context, const Fields& fields) {
     read_protocol_groups(context, *nodes);
     if (context.spec == nullptr) return;
     const Value program = program_of(*nodes);
-    read_options(context, Fields(context.document, program, "\"nodes\"", ScenarioKeys::program()));
+    read_options(context, Fields(context.document, program, "\"nodes\"", program_keys()));
   } else {
     read_node_map(context, *nodes);
   }
@@ -79,22 +130,14 @@ void ProtocolBackend::read_nodes(ParseContext& context, const Fields& fields) {
 }
 
 void ProtocolBackend::read_node_map(ParseContext& context, const Value& value) {
-  const Fields fields(context.document, value, "\"nodes\"", ScenarioKeys::nodes());
+  Strings& nodes = context.scenario.nodes;
+  std::uint64_t count = 0;
+  const Fields fields(context.document, value, "\"nodes\"", node_map_keys(nodes, count));
   if (!fields.is_map()) return;
-  const bool are_both = fields.reject_both("count", "ids");
-  if (const Value* ids = fields.find("ids"); ids != nullptr && !are_both) {
-    const auto names = read_node_ids(context, *ids);
-    if (names) context.scenario.nodes = *names;
-    context.nodes_are_known = names.has_value();
-  } else if (!are_both) {
-    if (fields.require("count", "nodes: {count: 5, run: raft}") != nullptr) {
-      const auto count = fields.count("count", "the number of nodes");
-      for (std::uint64_t i = 1; count && i <= *count; ++i) {
-        context.scenario.nodes.push_back("n" + std::to_string(i));
-      }
-      context.nodes_are_known = count.has_value();
-    }
-  }
+  if (fields.find("ids") == nullptr) fields.require("count", "nodes: {count: 5, run: raft}");
+  if (!fields.reject_both("count", "ids")) fields.read(context);
+  for (std::uint64_t i = 1; i <= count; ++i) nodes.push_back("n" + std::to_string(i));
+  context.nodes_are_known = !nodes.empty();
   read_program(context, fields);
   if (context.spec != nullptr) complete_groups(context, fields.location_of("run"));
   std::vector<std::vector<std::string>> groups;
@@ -132,41 +175,21 @@ void ProtocolBackend::read_options(ParseContext& context, const Fields& fields) 
 
 void ProtocolBackend::read_versions(ParseContext& context, const Value& value) {
   Document& document = context.document;
-  if (!value.is_map() && !value.is_reported) {
-    document.error(codes::kWrongShape, value.location, "\"versions\" is a map of names",
-                   "for example {new: {settings: {heartbeat: 1s}, nodes: [n3]}}");
-  }
-  for (std::size_t i = 0; i < value.keys.size(); ++i) {
+  for (const auto& [name, options] :
+       map_entries(document, value, "\"versions\" is a map of names",
+                   "for example {new: {settings: {heartbeat: 1s}, nodes: [n3]}}")) {
     const std::size_t errors = document.error_count();
-    Value name;
-    name.kind = Value::Kind::scalar;
-    name.text = value.keys[i].text;
-    name.location = value.keys[i].location;
+    read_name(document, name, "the name of a version");
     NodeVersion version;
-    version.name = read_name(document, name, "the name of a version").value_or(name.text);
-    const Fields fields(document, value.items[i], "a version", ScenarioKeys::version(*this));
-    read_version_program(context, fields, version);
-    if (const Value* settings = fields.find("settings")) {
-      read_settings(context, *settings, version.settings, nullptr);
-    }
-    if (const Value* nodes = fields.find("nodes")) read_first_nodes(context, *nodes, version);
+    version.name = name.text;
+    Fields(document, *options, "a version", version_keys(version, *this)).read(context);
     if (document.error_count() == errors) accept_settings(context, version.settings, name.location);
     context.scenario.versions.push_back(std::move(version));
   }
 }
 
-void ProtocolBackend::read_version_program(ParseContext& context, const Fields& fields,
-                                           NodeVersion& version) {
-  if (const Value* variant = fields.find("variant")) {
-    version.variant = read_variant(context, *variant);
-  }
-}
-
 void ProtocolBackend::read_clients(ParseContext& context, const Fields& fields) {
-  const Value* value = fields.find("retries");
-  if (value == nullptr) return;
-  bool& retries = context.scenario.clients.retries;
-  retries = read_bool(context.document, *value, "\"retries\"").value_or(retries);
+  fields.read(context);
 }
 
 std::string ProtocolBackend::nodes_text(const Scenario& scenario) const {
@@ -202,31 +225,10 @@ std::string ProtocolBackend::option_lines(const Scenario& scenario,
   }
   if (!scenario.versions.empty()) text += indent + "versions:\n";
   for (const NodeVersion& version : scenario.versions) {
-    text += indent + "  " + version_text(version) + "\n";
+    text += indent + "  " + version.name + ": " +
+            version_keys(for_printing(version), for_printing(*this)).flow() + "\n";
   }
   return text;
-}
-
-std::string ProtocolBackend::version_text(const NodeVersion& version) const {
-  std::vector<std::string> parts = {version_program_text(version)};
-  if (parts.front().empty()) parts.clear();
-  std::vector<std::string> settings;
-  for (const auto& [name, value] : version.settings) {
-    settings.push_back(name + ": " + setting_text(value));
-  }
-  if (!settings.empty()) parts.push_back("settings: {" + comma_list(settings) + "}");
-  if (!version.nodes.empty()) parts.push_back("nodes: " + sim::names_text(version.nodes));
-  return version.name + ": {" + comma_list(parts) + "}";
-}
-
-std::string ProtocolBackend::version_program_text(const NodeVersion& version) const {
-  if (!version.variant) return "";
-  return "variant: " + (version.variant->empty() ? "none" : *version.variant);
-}
-
-std::string ProtocolBackend::clients_text(const Scenario& scenario) const {
-  return ", timeout: " + sim::duration_text(scenario.clients.timeout) +
-         ", retries: " + (scenario.clients.retries ? "true" : "false");
 }
 
 }  // namespace ordeal::tools

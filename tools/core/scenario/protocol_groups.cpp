@@ -54,39 +54,33 @@ std::optional<protocols::NodeGroupSpec> read_machine_kind(ParseContext& context,
   return std::nullopt;
 }
 
-std::optional<std::vector<std::string>> read_members(ParseContext& context, const Fields& fields,
-                                                     const std::string& name,
-                                                     const protocols::NodeGroupSpec& kind) {
-  if (fields.reject_both("count", "ids")) return std::nullopt;
-  if (const Value* ids = fields.find("ids")) return read_node_ids(context, *ids, kind.name);
-  if (fields.find("count") == nullptr) return default_node_names(name, kind.default_count);
-  const auto count = fields.count("count", "the number of nodes");
-  if (!count) return std::nullopt;
-  return *count == 1 ? std::vector{name + '1'} : default_node_names(name, *count);
-}
-
-std::optional<ProtocolGroup> read_protocol_group(ParseContext& context, const Fields& fields) {
-  if (fields.reject_both("run", "protocol")) return std::nullopt;
+std::optional<ProtocolGroup> read_protocol_group(ParseContext& context, const Value& item,
+                                                 std::map<std::string, YamlLocation>& locations) {
+  ProtocolGroup group;
+  std::uint64_t count = 0;
+  const Fields fields(context.document, item, "a node group", protocol_group_keys(group, count));
+  if (!fields.is_map() || fields.reject_both("run", "protocol")) return std::nullopt;
   const Value* run = fields.find("protocol") != nullptr
                          ? fields.find("protocol")
                          : fields.require("run", kProtocolGroupExample);
   const auto kind = run != nullptr ? read_machine_kind(context, *run) : std::nullopt;
   if (!kind) return std::nullopt;
-  const Value* name_value =
-      kind->name.empty() ? fields.require("name", kProtocolGroupExample) : fields.find("name");
-  const auto name = name_value != nullptr
-                        ? read_name(context.document, *name_value, "the name of a group")
-                        : std::optional(kind->name);
-  if (!name || name->empty()) return std::nullopt;
-  if (name->find('.') != std::string::npos) {
+  group.name = group.kind = kind->name;
+  if (kind->name.empty() && !fields.require("name", kProtocolGroupExample)) return std::nullopt;
+  if (!fields.read(context, "name")) return std::nullopt;
+  if (group.name.find('.') != std::string::npos) {
     context.document.error(codes::kBadName, fields.location_of("name"),
                            "the name of a group cannot contain a dot");
     return std::nullopt;
   }
-  const auto members = read_members(context, fields, *name, *kind);
-  if (!members) return std::nullopt;
-  read_placements(context, fields, {*members});
-  return ProtocolGroup{*name, kind->name, *members};
+  if (fields.reject_both("count", "ids") || !fields.read(context)) return std::nullopt;
+  if (count == 1) group.nodes = {group.name + '1'};
+  if (group.nodes.empty()) {
+    group.nodes = default_node_names(group.name, count != 0 ? count : kind->default_count);
+  }
+  read_placements(context, fields, {group.nodes});
+  locations[group.name] = fields.location_of("name");
+  return group;
 }
 
 // Returns false after reporting a server among the groups, or a key of the protocol that two of
@@ -100,7 +94,7 @@ bool check_items_agree(Document& document, const Value& list) {
                      "a scenario cannot mix unmodified servers with the nodes of a protocol",
                      "give every group `command`, or every group `run`");
     }
-    for (const Key* key : item.keys_among(ScenarioKeys::program().names())) {
+    for (const Key* key : item.keys_among(program_keys().names())) {
       if (seen.insert(key->text).second) continue;
       document.error(codes::kDuplicateItem, key->location,
                      "an earlier group has \"" + key->text + "\" already",
@@ -128,6 +122,19 @@ std::string claim_names(const ProtocolGroup& group, std::set<std::string>& taken
 
 }  // namespace
 
+KeySet protocol_group_keys(ProtocolGroup& group, std::uint64_t& count) {
+  KeySet keys = {
+      key("name", as::name(group.name), "the name of the group").called("the name of a group"),
+      key("count", as::count(count, 1, kNodesMax), "the number of nodes in the group")
+          .called("the number of nodes"),
+      node_ids_key(group.nodes, group.kind),
+      key("run", Form::text, "the protocol, or PROTOCOL.KIND for a kind of machine"),
+      key("protocol", Form::text, "the same as `run`")};
+  keys.add_all(domain_list_keys());
+  keys.add_all(program_keys());
+  return keys;
+}
+
 bool has_protocol_groups(const Value& nodes) {
   return nodes.is_list() && std::ranges::any_of(nodes.items, find_run);
 }
@@ -138,7 +145,7 @@ Value program_of(const Value& nodes) {
   program.kind = Value::Kind::map;
   program.location = nodes.location;
   for (const Value& item : nodes.items) {
-    for (const Key* key : item.keys_among(ScenarioKeys::program().names())) {
+    for (const Key* key : item.keys_among(program_keys().names())) {
       program.keys.push_back(*key);
       program.items.push_back(*item.find(key->text));
     }
@@ -182,20 +189,17 @@ void complete_groups(ParseContext& context, const YamlLocation& location,
 }
 
 void read_protocol_groups(ParseContext& context, const Value& value) {
-  Document& document = context.document;
-  if (!check_items_agree(document, value)) return;
+  if (!check_items_agree(context.document, value)) return;
   const Value& first_run = *find_run(*std::ranges::find_if(value.items, find_run));
   read_protocol(context, without_kind(context, first_run));
   if (context.spec == nullptr) return;
   Scenario& scenario = context.scenario;
   std::map<std::string, YamlLocation> locations;
   for (const Value& item : value.items) {
-    const Fields fields(document, item, "a node group", ScenarioKeys::protocol_group());
-    const auto group = fields.is_map() ? read_protocol_group(context, fields) : std::nullopt;
+    const auto group = read_protocol_group(context, item, locations);
     if (!group) continue;
     scenario.groups.push_back(*group);
     scenario.nodes.insert(scenario.nodes.end(), group->nodes.begin(), group->nodes.end());
-    locations[group->name] = fields.location_of("name");
   }
   context.nodes_are_known = scenario.groups.size() == value.items.size();
   complete_groups(context, first_run.location, locations);

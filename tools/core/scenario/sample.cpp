@@ -209,8 +209,7 @@ std::vector<std::string> compatible_checkers(const checkers::History& sample,
                                              const Scenario& scenario) {
   std::vector<std::string> names;
   for (const checkers::CheckerSpec& row : checkers::checkers()) {
-    Check check;
-    check.name = row.name;
+    const Check check(std::string(row.name), HistoryCheck{});
     if (row.fits(sample) && checker_rejection_reason(sample, scenario, check).empty())
       names.push_back(check.name);
   }
@@ -219,9 +218,10 @@ std::vector<std::string> compatible_checkers(const checkers::History& sample,
 
 checkers::CheckOptions check_options_of(const Check& check, const Workload& workload) {
   checkers::CheckOptions options;
-  options.model = check.model;
-  if (check.budget != 0) options.steps_max = check.budget;
-  options.keep_order = check.verify;
+  const auto& history = std::get<HistoryCheck>(check.kind);
+  options.model = history.model;
+  if (history.budget != 0) options.steps_max = history.budget;
+  options.keep_order = history.verify;
   if (workload.kind == "bank") {
     options.total = workload.number("accounts") * workload.number("balance");
   }

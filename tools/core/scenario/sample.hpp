@@ -26,6 +26,7 @@ std::vector<std::string> compatible_checkers(const checkers::History& sample,
                                              const Scenario& scenario);
 
 /// Returns the checker options for applying `check` to histories of `workload`.
+/// REQUIRES: `check` is a HistoryCheck.
 checkers::CheckOptions check_options_of(const Check& check, const Workload& workload);
 
 }  // namespace ordeal::tools

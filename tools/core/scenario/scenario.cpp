@@ -25,6 +25,22 @@ bool may_be_client_key(const Scenario& scenario, const std::string& key) {
 
 }  // namespace
 
+Check::Check() = default;
+Check::Check(std::string check_name, const Kind& options, SourceLocation source)
+    : name(std::move(check_name)), kind(options), location(std::move(source)) {}
+Check::Check(const Check& other) = default;
+Check& Check::operator=(const Check& other) = default;
+Check::~Check() = default;
+
+const LoadCheck* Check::load() const {
+  if (is<GoodputCheck>()) return get_if<GoodputCheck>();
+  if (is<LatencyCheck>()) return get_if<LatencyCheck>();
+  if (is<AmplificationCheck>()) return get_if<AmplificationCheck>();
+  return get_if<RecoveryTimeCheck>();
+}
+
+std::string Check::model() const { return is<HistoryCheck>() ? get_if<HistoryCheck>()->model : ""; }
+
 void relocate(Scenario& scenario, const std::filesystem::path& folder) {
   if (auto backend = scenario.backend->relocated(folder)) scenario.backend = std::move(backend);
 }
@@ -43,10 +59,6 @@ std::string changed_binaries_text(const BinaryHashes& recorded, const Scenario& 
 sim::Duration longest_recovery(const Scenario& scenario) {
   if (scenario.recovery_time == sim::Duration::zero()) return {};
   return std::max(scenario.recovery_time, scenario.recovery_time_max);
-}
-
-bool has_check(const Scenario& scenario, Check::Kind kind) {
-  return std::ranges::count(scenario.checks, kind, &Check::kind) != 0;
 }
 
 bool changes_client_data(const Scenario& scenario, const protocols::ProtocolSpec& spec,

@@ -19,6 +19,7 @@
 #include "sim/faults/plan.hpp"
 #include "sim/faults/random_plan.hpp"
 #include "sim/net/network.hpp"
+#include "tools/core/scenario/check.hpp"
 #include "tools/core/scenario/node_backend.hpp"
 #include "tools/core/scenario/step.hpp"
 #include "tools/core/workload/workload_spec.hpp"
@@ -29,54 +30,6 @@ struct Clients {
   int count = 2;  ///< client nodes c1, c2, ..., with one process each
   sim::Duration timeout = std::chrono::seconds(1);
   bool retries = true;
-};
-
-/// The options of a check on service under load; see load_checks.hpp.
-struct LoadLimit {
-  enum class Figure : std::uint8_t { goodput, latency, amplification, recovery };
-  Figure figure = Figure::goodput;
-  std::optional<sim::Duration> from, to;  ///< selects the requests that arrive in [from, to)
-  std::string function;                   ///< selects the requests of one function; empty for all
-  /// goodput, recovery: the latency up to which a response is good; default: the clients' timeout
-  std::optional<sim::Duration> deadline;
-  bool accepts_degraded = true;  ///< goodput, recovery: whether a fallback can be good
-  std::uint32_t share_ppm = 0;   ///< goodput, recovery: the target, as a share of the requests
-  std::int64_t per_minute = 0;   ///< likewise, as a rate; 0 if the target is a share
-  std::optional<sim::Duration> after;                ///< recovery: when its time starts
-  sim::Duration interval = std::chrono::seconds(1);  ///< recovery: the resolution
-  std::string message;                               ///< amplification: the type to count
-  std::vector<std::string> nodes;  ///< amplification: its receivers; empty for all
-
-  bool operator==(const LoadLimit&) const = default;
-};
-
-/// One entry of the `check:` list. The entries `cost` and `latency` yield one check for each limit;
-/// `cost` yields a `cost_report` if it states none.
-struct Check {
-  enum class Kind : std::uint8_t {
-    checker,
-    properties,
-    property,
-    available,
-    progress,
-    cost,
-    cost_report,
-    load
-  };
-  Kind kind = Kind::checker;
-  std::string name;          ///< a checker ("linearizable"), property or cost figure
-  std::string model;         ///< checker: consistency model; empty to fit the workload
-  std::uint64_t budget = 0;  ///< checker: search step limit; 0 for default
-  int at_least_percent = 0;  ///< `available`: minimum uptime; 0 for none
-  std::optional<sim::Duration> outage_at_most;  ///< `available`: longest outage allowed
-  /// `available`: longest outage allowed while enough nodes are healthy
-  std::optional<sim::Duration> served_within;
-  /// `cost`: the limit, in messages, bytes or nanoseconds; `load`: in nanoseconds or hundredths
-  std::int64_t at_most = 0;
-  bool verify = false;    ///< checker: produce a certificate for the verdict and verify it
-  bool classify = false;  ///< checker: report the strongest satisfied and weakest violated models
-  SourceLocation location;
-  LoadLimit load = {};
 };
 
 /// The expected outcome of a run. If neither flag is set, a pass is expected.
@@ -228,8 +181,14 @@ void configure_cluster(const Scenario& scenario, protocols::Cluster& cluster);
 /// Returns the longest that the recovery phase may last, apart from Properties::extend_run().
 sim::Duration longest_recovery(const Scenario& scenario);
 
-/// Returns true if the scenario has a check of this kind.
-bool has_check(const Scenario& scenario, Check::Kind kind);
+/// Returns true if the scenario has a check of the type T.
+template <class T>
+bool has_check(const Scenario& scenario) {
+  for (const Check& check : scenario.checks) {
+    if (check.is<T>()) return true;
+  }
+  return false;
+}
 
 /// Returns true if `command` may change data that the scenario's clients read. The history does not
 /// record such a change.

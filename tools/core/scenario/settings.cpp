@@ -80,8 +80,9 @@ void read_settings(ParseContext& context, const Value& value, protocols::Setting
   std::vector<std::string> known;
   for (const protocols::SettingSpec& row : rows) known.push_back(row.name);
   if (!value.is_map()) {
-    const Fields checked_keys(context.document, value, "\"settings\"",
-                              ScenarioKeys::settings(*context.spec, drawn != nullptr));
+    KeySet keys;
+    for (const std::string& name : known) keys.add({name});
+    const Fields checked_keys(context.document, value, "\"settings\"", keys);
     return;
   }
   for (std::size_t i = 0; i < value.keys.size(); ++i) {

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "sim/faults/registry.hpp"
+#include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/print.hpp"
 #include "tools/core/workload/commands.hpp"
 
@@ -77,17 +78,6 @@ std::string scalar_with_strings(const std::string& text) {
   return quoted + '\'';
 }
 
-std::string spelled(const Operation& operation) {
-  if (is_user_command(operation)) return yaml_quoted(protocols::operation_text(operation));
-  if (operation.has_text_values()) return scalar_with_strings(protocols::operation_text(operation));
-  if (operation.function != Function::transaction) return protocols::operation_text(operation);
-  std::string text = "[";
-  for (const MicroOperation& part : operation.parts) {
-    text += (text.size() > 1 ? ", " : "") + part_text(part);
-  }
-  return text + "]";
-}
-
 std::string list_text(const std::vector<std::int64_t>& numbers) {
   std::string text = "[";
   for (const std::int64_t number : numbers) {
@@ -96,50 +86,11 @@ std::string list_text(const std::vector<std::int64_t>& numbers) {
   return text + "]";
 }
 
-std::string messages_text(const MessageSelector& tokens, std::uint64_t nth) {
-  std::string text = tokens.type;
-  if (!tokens.from.empty()) text += ", from: " + tokens.from;
-  if (!tokens.to.empty()) text += ", to: " + tokens.to;
-  return text + ", nth: " + (nth == 0 ? "all" : std::to_string(nth));
-}
-
-std::string until_text(const Step& step) {
-  switch (step.until) {
-    case UntilKind::sent:
-      return "sent: " + messages_text(step.message, step.nth);
-    case UntilKind::held:
-      return "held: " + messages_text(step.message, step.nth);
-    case UntilKind::delivered:
-      return "delivered: " + messages_text(step.message, step.nth);
-    case UntilKind::failpoint:
-    case UntilKind::role:
-      break;
-  }
-  const std::string node = step.node.empty() ? "" : ", node: " + step.node;
-  if (step.until == UntilKind::role) return "role: " + step.name + node;
-  return "failpoint: " + yaml_quoted(step.name) + node + ", nth: " + std::to_string(step.nth);
-}
-
 std::string fault_step_text(const sim::PlannedFault& fault, std::string_view duration_key) {
-  std::string text;
-  for (const auto& [key, value] : fault.fault->fields()) text += key + ": " + value + ", ";
-  if (fault.lasts) {
-    text += std::string(duration_key) + ": " + sim::duration_text(*fault.lasts) + ", ";
-  }
-  return text + "id: " + fault.id;
-}
-
-std::string command_text(const Step& step) {
-  std::string text = "operator: " + step.command.name;
-  for (const auto& [token, value] : step.command.args)
-    text += ", " + token + ": " + yaml_quoted(value);
-  return text + ", await: " + (step.is_awaited ? "true" : "false");
-}
-
-// Formats a command's expected result. Returns an empty string for the default, ok.
-std::string refusal_text(const Step& step) {
-  const std::string text = result_text(step.result);
-  return text == "ok" ? "" : ", result: " + text;
+  return '{' +
+         (fault_fields_text(*fault.fault, fault.lasts, duration_key) + ", id: " + fault.id)
+             .substr(2) +
+         '}';
 }
 
 }  // namespace
@@ -200,49 +151,27 @@ bool matches_expected(const ExpectedResult& expected, const Operation& operation
   return !expected.value || *expected.value == observed_value_text(operation, outcome);
 }
 
-std::string step_text(const Step& step) {
-  const std::string result = ", result: " + result_text(step.result);
-  std::string text;
-  switch (step.kind) {
-    case StepKind::perform:
-    case StepKind::begin:
-      text = (step.kind == StepKind::begin ? "begin: " : "perform: ") + spelled(step.operation) +
-             ", client: " + step.client;
-      if (step.at) text = "at: " + sim::duration_text(step.at->time_since_epoch()) + ", " + text;
-      if (!step.operation.through.empty()) text += ", through: " + step.operation.through;
-      if (step.kind == StepKind::perform) text += result;
-      break;
-    case StepKind::await:
-      text = "await: " + step.client;
-      text += step.client == kOperator ? refusal_text(step) : result;
-      break;
-    case StepKind::deliver:
-      text = "deliver: " + messages_text(step.message, step.nth);
-      break;
-    case StepKind::until:
-      text = "until: {" + until_text(step) + "}";
-      break;
-    case StepKind::wait:
-      text = "wait: " + sim::duration_text(step.duration);
-      break;
-    case StepKind::end:
-      text = "end: " + step.name;
-      break;
-    case StepKind::operate:
-      text = command_text(step) + refusal_text(step);
-      break;
-    case StepKind::fault:
-      text = fault_step_text(step.fault, "for");
-      break;
+std::string script_operation_text(const Operation& operation) {
+  if (is_user_command(operation)) return yaml_quoted(protocols::operation_text(operation));
+  if (operation.has_text_values()) return scalar_with_strings(protocols::operation_text(operation));
+  if (operation.function != Function::transaction) return protocols::operation_text(operation);
+  std::string text = "[";
+  for (const MicroOperation& part : operation.parts) {
+    text += (text.size() > 1 ? ", " : "") + part_text(part);
   }
-  return "{" + text + "}";
+  return text + "]";
+}
+
+std::string step_text(const Step& step) {
+  if (step.kind == StepKind::fault) return fault_step_text(step.fault, "for");
+  return step_keys(for_printing(step)).flow();
 }
 
 std::string hashed_step_text(const Step& step) {
   const sim::FaultSpec* spec =
       step.kind == StepKind::fault ? sim::find_fault(step.fault.fault->kind()) : nullptr;
   if (spec == nullptr || spec->duration_alias.empty()) return step_text(step);
-  return "{" + fault_step_text(step.fault, spec->duration_alias) + "}";
+  return fault_step_text(step.fault, spec->duration_alias);
 }
 
 }  // namespace ordeal::tools

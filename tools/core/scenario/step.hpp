@@ -37,6 +37,7 @@ struct MessageSelector {
   std::string to;
 };
 
+/// The kinds other than `fault` are in the order of step_table().
 enum class StepKind : std::uint8_t {
   perform,  ///< starts an operation and waits for its result
   begin,    ///< starts an operation without waiting
@@ -84,6 +85,9 @@ struct StepSpec {
 
 /// Returns all step keywords except the fault kinds.
 std::span<const StepSpec> step_table();
+
+/// Formats `operation` as the value of `perform` or `begin`.
+std::string script_operation_text(const protocols::Operation& operation);
 
 /// Formats `step` as YAML with all defaults explicit, e.g. "{begin: write x = 2, client: c1}".
 /// Parsing the text yields an equal step.

@@ -1,72 +1,74 @@
+// Declares and parses the events that start a fault.
 #include <algorithm>
 #include <array>
 
 #include "tools/core/scenario/parsers.hpp"
-#include "tools/core/scenario/values.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-// Parses a fault trigger: {failpoint: voted, node: n1}, {sent: Vote, from: n1}, {delivered: Vote,
-// to: n1} or {role: leader}.
-std::optional<sim::Trigger> read_trigger_event(ParseContext& context, const Fields& fields) {
-  using Kind = sim::Trigger::Kind;
-  struct Row {
-    std::string_view event_key;
-    std::string_view node_key;
-    Kind kind;
-    std::optional<std::string> (*read)(ParseContext&, const Value&);
-  };
-  constexpr std::array<Row, 4> kRows = {{{"failpoint", "node", Kind::failpoint, read_failpoint},
-                                         {"role", "node", Kind::role, read_role},
-                                         {"sent", "from", Kind::sent, read_message_type},
-                                         {"delivered", "to", Kind::delivered, read_message_type}}};
-  const auto row = std::ranges::find_if(
-      kRows, [&](const Row& one) { return fields.find(one.event_key) != nullptr; });
-  if (row == kRows.end()) {
-    static_cast<void>(fields.require("failpoint", "at: {failpoint: became_leader, count: 2}"));
-    return std::nullopt;
+struct TriggerForm {
+  std::string_view event_key;
+  std::string_view node_key;
+  sim::Trigger::Kind kind;
+};
+
+constexpr std::array kTriggerForms = {
+    TriggerForm{"failpoint", "node", sim::Trigger::Kind::failpoint},
+    TriggerForm{"role", "node", sim::Trigger::Kind::role},
+    TriggerForm{"sent", "from", sim::Trigger::Kind::sent},
+    TriggerForm{"delivered", "to", sim::Trigger::Kind::delivered}};
+
+// Sets the kind of `trigger`. Reports an error unless `fields` has the keys of exactly one kind.
+void select_trigger_kind(const Fields& fields, sim::Trigger& trigger) {
+  const auto form = std::ranges::find_if(
+      kTriggerForms, [&](const TriggerForm& each) { return fields.find(each.event_key); });
+  if (form == kTriggerForms.end()) {
+    return void(fields.require("failpoint", "at: {failpoint: became_leader, count: 2}"));
   }
-  for (const Row& other : kRows) {
-    if (other.kind != row->kind && fields.reject_both(row->event_key, other.event_key))
-      return std::nullopt;
-    if (other.node_key != row->node_key && fields.reject_both(row->event_key, other.node_key))
-      return std::nullopt;
+  trigger.kind = form->kind;
+  for (const TriggerForm& other : kTriggerForms) {
+    if (other.kind != form->kind && fields.reject_both(form->event_key, other.event_key)) return;
+    if (other.node_key != form->node_key && fields.reject_both(form->event_key, other.node_key))
+      return;
   }
-  const auto name = row->read(context, *fields.find(row->event_key));
-  if (!name) return std::nullopt;
-  sim::Trigger trigger{row->kind, *name, "", 1};
-  if (const Value* node_key = fields.find(row->node_key)) {
-    const auto node = read_node_name(context, *node_key, true);
-    if (!node) return std::nullopt;
-    trigger.node = *node;
-  }
-  return trigger;
 }
 
 }  // namespace
 
-bool read_trigger(ParseContext& context, const Value& at, sim::PlannedFault& planned) {
-  Document& document = context.document;
-  const Fields fields(document, at, "\"at\"", ScenarioKeys::trigger());
-  planned.trigger = read_trigger_event(context, fields);
-  bool is_valid = planned.trigger.has_value();
-  if (fields.find("count") != nullptr) {
-    const auto number = fields.count("count", "the count of a trigger");
-    if (number && planned.trigger) planned.trigger->count = *number;
-    is_valid = is_valid && number.has_value();
-  }
-  if (const Value* after = fields.find("after")) {
-    const auto time = read_duration(document, *after);
-    if (time) planned.at = sim::Time{*time};
-    is_valid = is_valid && time.has_value();
-  }
-  if (const Value* within = fields.find("within")) {
-    planned.trigger_timeout = read_duration(document, *within, sim::Duration{1});
-    if (!planned.at) planned.at = sim::Time{};
-    is_valid = is_valid && planned.trigger_timeout.has_value();
-  }
-  return is_valid;
+KeySet event_keys(const EventFields& event) {
+  const Codec message = as::reference(event.message, read_message_type);
+  return {key("sent", message, "a message of this type is sent"),
+          key("held", message, "a message of this type is held"),
+          key("delivered", message, "a message of this type is delivered"),
+          key("failpoint", as::quoted(as::reference(event.name, read_failpoint)),
+              "a node reaches this failpoint"),
+          key("role", as::reference(event.name, read_role, Form::name), "a node takes this role"),
+          key("from", as::node(event.from, true), "the sender of the message"),
+          key("to", as::node(event.to, true), "the receiver of the message"),
+          key("node", as::node(event.node, event.allow_client),
+              "the node that reaches the failpoint or takes the role")};
+}
+
+KeySet trigger_keys(sim::PlannedFault& planned) {
+  auto& [kind, name, node, count] = *planned.trigger;
+  KeySet keys = event_keys({name, node, node, name, node, true})
+                    .only({"failpoint", "role", "sent", "delivered", "node", "from", "to"});
+  keys.add_all(
+      {key("count", as::count(count, 1, 1'000'000'000), "the occurrence of the event to use")
+           .called("the count of a trigger"),
+       key("after", as::duration(planned.at), "the time from which events count"),
+       key("within", as::duration(planned.trigger_timeout, sim::Duration{1}),
+           "the time after which the fault starts anyway")});
+  return keys;
+}
+
+void read_trigger(const Input& in, sim::PlannedFault& planned) {
+  planned.trigger.emplace();
+  const Fields fields(in.document, in.value, in.subject, trigger_keys(planned));
+  select_trigger_kind(fields, *planned.trigger);
+  fields.read(in.context);
+  if (planned.trigger_timeout && !planned.at) planned.at = sim::Time{};
 }
 
 std::vector<sim::Trigger> triggers_of(const protocols::ProtocolSpec& spec,

@@ -98,6 +98,39 @@ bool require_scalar(Document& document, const Value& value, const std::string& s
   return false;
 }
 
+std::span<const Value> list_items(Document& document, const Value& value,
+                                  const std::string& message, const std::string& help,
+                                  bool allow_empty) {
+  if (value.is_reported) return {};
+  if (value.is_list() && (allow_empty || !value.items.empty())) return value.items;
+  document.error(value.is_map() || value.is_scalar() ? codes::kWrongShape : codes::kNoValue,
+                 value.location, message, help);
+  return {};
+}
+
+std::vector<std::pair<Value, const Value*>> map_entries(Document& document, const Value& value,
+                                                        const std::string& message,
+                                                        const std::string& help) {
+  if (value.is_reported) return {};
+  if (!value.is_map()) document.error(codes::kWrongShape, value.location, message, help);
+  std::vector<std::pair<Value, const Value*>> entries(value.keys.size());
+  for (std::size_t i = 0; i < entries.size(); ++i) {
+    entries[i].first.kind = Value::Kind::scalar;
+    entries[i].first.text = value.keys[i].text;
+    entries[i].first.location = value.keys[i].location;
+    entries[i].second = &value.items[i];
+  }
+  return entries;
+}
+
+std::uint64_t parse_thousandths(const std::string& text) {
+  const std::size_t point = text.find('.');
+  const std::string fraction = point == std::string::npos ? "" : text.substr(point + 1);
+  const std::string digits = text.substr(0, point) + (fraction + "000").substr(0, 3);
+  std::uint64_t thousandths = 0;
+  return fraction.size() <= 3 && parse_unsigned(digits, thousandths) ? thousandths : 0;
+}
+
 std::optional<std::string> read_text(Document& document, const Value& value,
                                      const std::string& subject) {
   if (!require_scalar(document, value, subject)) return std::nullopt;
@@ -188,11 +221,6 @@ std::optional<CountRange> read_count_range(Document& document, const Value& valu
   if (range.min <= range.max) return range;
   report_range(document, value);
   return std::nullopt;
-}
-
-std::optional<std::uint64_t> read_position(Document& document, const Value& value, bool allow_all) {
-  if (allow_all && value.is_scalar() && value.text == "all") return 0;
-  return read_count(document, value, "\"nth\"", 1, 1'000'000'000);
 }
 
 std::optional<Duration> read_duration(Document& document, const Value& value, Duration minimum,

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -49,8 +50,6 @@ std::optional<std::uint64_t> read_count(Document& document, const Value& value,
 /// Parses a range such as "1..200". "7" means 7..7.
 std::optional<CountRange> read_count_range(Document& document, const Value& value,
                                            const std::string& subject);
-/// Parses a 1-based position. If `allow_all` is true, also accepts "all" and returns 0 for it.
-std::optional<std::uint64_t> read_position(Document& document, const Value& value, bool allow_all);
 /// Parses a duration such as "150ms" in [least, greatest].
 std::optional<sim::Duration> read_duration(Document& document, const Value& value,
                                            sim::Duration minimum = {},
@@ -58,8 +57,6 @@ std::optional<sim::Duration> read_duration(Document& document, const Value& valu
 /// Parses a range such as "1ms..5ms". "5ms" means 5ms..5ms.
 std::optional<DurationRange> read_duration_range(Document& document, const Value& value,
                                                  sim::Duration minimum = {});
-/// Parses a distribution: "5ms" (constant), "1ms..5ms" (uniform) or {kind: ...}.
-std::optional<sim::Distribution> read_distribution(Document& document, const Value& value);
 /// Parses a fraction, "5%" or "0.05", and returns it in parts per million.
 std::optional<std::uint32_t> read_fraction(Document& document, const Value& value);
 /// Parses a fraction that must be an integer percentage, and returns it in percent.
@@ -80,6 +77,19 @@ std::optional<std::int64_t> read_drift(Document& document, const Value& value);
 /// Returns true if `value` is a non-empty scalar. Otherwise reports an error and returns false.
 /// Every scalar parser calls this first.
 bool require_scalar(Document& document, const Value& value, const std::string& subject);
+/// Returns the items of the list `value`. If it is not a list, or is empty unless `allow_empty` is
+/// true, reports `message` and returns no items.
+std::span<const Value> list_items(Document& document, const Value& value,
+                                  const std::string& message, const std::string& help,
+                                  bool allow_empty = false);
+/// Returns each key of the map `value`, as a scalar, with its value. If it is not a map, reports
+/// `message` and returns no entries.
+std::vector<std::pair<Value, const Value*>> map_entries(Document& document, const Value& value,
+                                                        const std::string& message,
+                                                        const std::string& help);
+/// Parses a number such as "1.2" or ".5", and returns it in thousandths. Returns 0 if it is
+/// invalid.
+std::uint64_t parse_thousandths(const std::string& text);
 /// Returns true if a YAML parser could interpret `token` as a boolean or null.
 bool is_implicit_boolean(const std::string& token);
 

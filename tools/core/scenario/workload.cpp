@@ -4,15 +4,14 @@
 
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
+#include "tools/core/scenario/print.hpp"
 #include "tools/core/scenario/sample.hpp"
 #include "tools/core/scenario/text_values.hpp"
-#include "tools/core/scenario/values.hpp"
 #include "tools/core/workload/commands.hpp"
+#include "tools/core/workload/key_chooser.hpp"
 
 namespace ordeal::tools {
 namespace {
-
-using Strings = std::vector<std::string>;
 
 bool is_unserved(const ParseContext& context, const std::string& part) {
   if (context.spec == nullptr) return false;
@@ -36,41 +35,37 @@ Workload make_default_workload(const ParseContext& context, const WorkloadSpec& 
   return workload;
 }
 
-void read_mix(ParseContext& context, const WorkloadSpec& row, const Value& value) {
-  Document& document = context.document;
-  const KeySet known = ScenarioKeys::mix(row);
-  const Fields fields(document, value, "\"mix\"", known);
-  if (!fields.is_map()) return;
+KeySet mix_keys(Workload& workload) {
+  KeySet keys;
+  for (const MixSpec& part : find_workload(workload.kind)->mix) {
+    keys.add(key(part.name, as::percent(workload.mix.at(std::string(part.name))),
+                 "the fraction of this operation"));
+  }
+  return keys;
+}
+
+void read_mix(ParseContext& context, const Fields& fields) {
+  std::map<std::string, int>& mix = context.scenario.workload.mix;
+  for (auto& part : mix) part.second = 0;
+  const bool is_valid = fields.read(context);
   int sum = 0;
-  bool is_valid = true;
-  for (const std::string& name : known.names()) {
-    int& percent = context.scenario.workload.mix[name];
-    percent = 0;
-    const Value* given = fields.find(name);
-    if (given == nullptr) continue;
-    const std::optional<int> read = read_percent(document, *given);
-    is_valid = is_valid && read.has_value();
-    percent = read.value_or(0);
+  for (const auto& [name, percent] : mix) {
     sum += percent;
     if (percent == 0 || !is_unserved(context, name)) continue;
-    document.error(codes::kUnsupportedOperation, given->location,
-                   context.spec->name + " serves no " + name, "write " + name + ": 0%");
+    context.document.error(codes::kUnsupportedOperation, fields.find(name)->location,
+                           context.spec->name + " serves no " + name, "write " + name + ": 0%");
   }
   if (is_valid && sum != 100) {
-    document.error(
-        codes::kMixSumMismatch, value.location,
+    context.document.error(
+        codes::kMixSumMismatch, fields.location(),
         "the percentages of a mix must add up to 100%, not " + std::to_string(sum) + "%");
   }
 }
 
-void read_user_commands(ParseContext& context, const Value& value) {
-  Document& document = context.document;
-  if (!value.is_reported && (!value.is_list() || value.items.empty())) {
-    document.error(codes::kWrongShape, value.location, "expected a list that is not empty",
-                   "for example [\"SET k{key} {value}\", \"DEL k{key}\"]");
-    return;
-  }
-  for (const Value& item : value.items) {
+void read_user_commands(const Input& in) {
+  Document& document = in.document;
+  for (const Value& item : list_items(document, in.value, "expected a list that is not empty",
+                                      "for example [\"SET k{key} {value}\", \"DEL k{key}\"]")) {
     if (!require_scalar(document, item, "a command")) continue;
     if (item.text.find('\n') != std::string::npos ||
         item.text.find_first_not_of(' ') == std::string::npos) {
@@ -79,7 +74,7 @@ void read_user_commands(ParseContext& context, const Value& value) {
       continue;
     }
     try {
-      add_user_command(context.scenario.workload, item.text);
+      add_user_command(in.context.scenario.workload, item.text);
     } catch (const std::invalid_argument& error) {
       document.error(codes::kBadName, item.location,
                      std::string("unknown placeholder ") + error.what(),
@@ -90,12 +85,29 @@ void read_user_commands(ParseContext& context, const Value& value) {
   }
 }
 
-void read_final_reads(ParseContext& context, const Fields& fields) {
-  const auto token = fields.choice("final_reads");
-  if (!token) return;
-  context.scenario.workload.final_reads = *token == "none"  ? FinalReads::none
-                                          : *token == "one" ? FinalReads::one
-                                                            : FinalReads::all;
+Codec user_commands_codec(Workload& workload) {
+  return as::list(Form::text).with(read_user_commands, [&workload] {
+    Strings commands = user_commands(workload);
+    for (std::string& command : commands) command = yaml_quoted(command);
+    return block_list(commands);
+  });
+}
+
+KeySet workload_option_keys(Workload& workload, const WorkloadSpec& spec) {
+  KeySet keys = {key("operations", as::count(workload.operations_max, 0, 1'000'000'000),
+                     "the number of operations of all clients")
+                     .called("the number of operations"),
+                 key("final_reads", as::enumerator(workload.final_reads, {"none", "one", "all"}),
+                     "the clients that read all data after the faults are healed"),
+                 key("distribution", key_distribution_codec(workload.key_distribution),
+                     "the popularity of keys")
+                     .printed_if(has_skewed_keys(workload))};
+  if (spec.accepts_text_values) {
+    keys.add(key("values", as::enumerator(workload.values, {"integer", "text"}),
+                 "the type of the written values")
+                 .printed_if(workload.values == Workload::Values::text));
+  }
+  return keys;
 }
 
 // Looks up the workload kind without reporting errors. The kind is needed first because it
@@ -152,8 +164,7 @@ void choose_workload_for_steps(ParseContext& context) {
     workload.arrivals = first.arrivals;
     workload.final_reads = first.final_reads;
     workload.values = first.values;
-    Check check;
-    check.name = default_checker(context);
+    const Check check(default_checker(context), HistoryCheck{});
     if (check.name.empty()) return;
     const checkers::History sample = sample_history(context.scenario);
     if (checker_rejection_reason(sample, context.scenario, check).empty()) return;
@@ -161,31 +172,42 @@ void choose_workload_for_steps(ParseContext& context) {
   context.scenario.workload = first;
 }
 
-void read_workload(ParseContext& context, const Value& value) {
-  Document& document = context.document;
-  context.has_explicit_workload = true;
-  const WorkloadSpec& row = row_of(context, value);
-  const Fields fields(document, value, "\"workload\"", ScenarioKeys::workload(row));
+KeySet workload_keys(Workload& workload) {
+  const WorkloadSpec& spec = *find_workload(workload.kind);
+  KeySet keys = {key("kind", {Form::text, {}, [&workload] { return workload.kind; }},
+                     "the workload; default: the protocol's first one"),
+                 key("rate", as::rate(workload.operations_per_minute),
+                     "the mean rate of operations per client")
+                     .printed_if(!workload.arrivals),
+                 key("arrivals", as::optional(workload.arrivals, arrivals_codec),
+                     "open-loop load: requests arrive whether or not earlier ones have finished")};
+  for (const WorkloadParameterSpec& number : spec.numbers) {
+    const Codec count = as::count(workload.numbers.at(std::string(number.name)),
+                                  static_cast<std::uint64_t>(number.least),
+                                  static_cast<std::uint64_t>(number.greatest));
+    keys.add(key(number.name, count, number.about).called(number.about));
+  }
+  if (spec.name == kCommandsWorkload) {
+    keys.add(key("commands", user_commands_codec(workload), "the requests to draw from"));
+  } else if (!spec.mix.empty()) {
+    keys.add(key("mix", as::map(workload, mix_keys, read_mix),
+                 "the fraction of each operation; the sum is 100%"));
+  }
+  keys.add_all(workload_option_keys(workload, spec));
+  keys.set_print_order({"distribution", "mix", "values", "commands", "final_reads", "operations"});
+  return keys;
+}
+
+void read_workload(const Input& in) {
+  ParseContext& context = in.context;
+  const WorkloadSpec& row = row_of(context, in.value);
+  context.scenario.workload = make_default_workload(context, row);
+  const Fields fields(in.document, in.value, in.subject, workload_keys(context.scenario.workload));
   if (!fields.is_map()) return;
   check_kind(context, fields, row);
-  Workload& workload = context.scenario.workload;
-  workload = make_default_workload(context, row);
   fields.reject_both("rate", "arrivals");
-  if (const Value* rate = fields.find("rate")) {
-    workload.operations_per_minute = read_rate(document, *rate).value_or(0);
-  }
-  for (const WorkloadParameterSpec& number : row.numbers) {
-    const auto count = fields.count(number.name, std::string(number.about));
-    if (count) workload.numbers[std::string(number.name)] = static_cast<std::int64_t>(*count);
-  }
-  if (const Value* commands = fields.find("commands")) read_user_commands(context, *commands);
-  if (const Value* mix = fields.find("mix"); mix && !row.mix.empty()) read_mix(context, row, *mix);
-  if (const Value* skew = fields.find("distribution")) read_key_distribution(context, *skew);
-  read_final_reads(context, fields);
-  if (fields.choice("values") == "text") workload.values = Workload::Values::text;
-  if (const auto most = fields.count("operations", "the number of operations")) {
-    workload.operations_max = static_cast<std::int64_t>(*most);
-  }
+  fields.read(context, "operations");  // The validation of `arrivals` needs it.
+  fields.read(context);
 }
 
 }  // namespace ordeal::tools
