@@ -28,7 +28,7 @@ Result<ValidatedScenarios> read_named(const std::vector<NamedFile>& named, const
 }
 
 bool has_search_budget(const Check& check) {
-  return check.kind == Check::Kind::checker &&
+  return check.is<HistoryCheck>() &&
          reads_option(*checkers::find_checker(check.name), "", "budget");
 }
 
@@ -47,9 +47,11 @@ Status check_budget_is_used(const RunFlags& flags, const ValidatedScenarios& sce
 void apply_checker_flags(const RunFlags& flags, std::vector<ValidatedScenario>& scenarios) {
   for (ValidatedScenario& validated : scenarios) {
     for (Check& check : validated.scenario.checks) {
-      if (flags.budget && has_search_budget(check)) check.budget = *flags.budget;
-      check.verify = flags.verify;
-      check.classify = flags.classify;
+      auto* options = check.get_if<HistoryCheck>();
+      if (options == nullptr) continue;
+      if (flags.budget && has_search_budget(check)) options->budget = *flags.budget;
+      options->verify = flags.verify;
+      options->classify = flags.classify;
     }
   }
 }
