@@ -196,7 +196,8 @@ class ScenarioDraw {
   void add_liveness_check() {
     const std::size_t nodes = main_nodes(scenario_).size();
     // If the protocol promises no service with these settings, only the user's own check remains.
-    if (spec_.min_healthy_nodes && spec_.min_healthy_nodes(scenario_.settings, nodes) > nodes) {
+    if (spec_.availability.min_healthy_nodes &&
+        spec_.availability.min_healthy_nodes(scenario_.settings, nodes) > nodes) {
       std::erase_if(scenario_.checks, [](const Check& check) {
         return check.is<ProgressCheck>() && check.location.file.empty();
       });

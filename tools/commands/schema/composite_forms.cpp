@@ -128,7 +128,7 @@ Json Writer::nodes() {
 }
 
 Json Writer::workload(const std::string& kind) {
-  Workload example = Workload::default_value(kind);
+  Workload example = Workload::with_defaults(kind);
   return named("workload." + kind, [&] { return map(workload_keys(example)); });
 }
 

@@ -89,7 +89,7 @@ void add_workloads(KeyReference& reference) {
           .only({"kind", "rate", "arrivals", "operations", "final_reads", "distribution"});
   reference.add("workload", common, true);
   for (const WorkloadSpec& spec : workload_table()) {
-    Workload workload = Workload::default_value(spec.name);
+    Workload workload = Workload::with_defaults(spec.name);
     KeySet keys = workload_keys(workload);
     std::erase_if(keys.keys(), [&](const KeySpec& each) { return common.find(each.name); });
     if (!keys.keys().empty())

@@ -119,8 +119,8 @@ Json workload_constraints(Writer& writer, const protocols::ProtocolSpec& spec) {
 }
 
 Json step_constraints(Writer& writer, const protocols::ProtocolSpec& spec) {
-  std::vector<Json> parts(1, open_map({{"operator", choice_among(spec.commands)}}));
-  for (const protocols::CommandSpec& command : spec.commands) {
+  std::vector<Json> parts(1, open_map({{"operator", choice_among(spec.admin.commands)}}));
+  for (const protocols::CommandSpec& command : spec.admin.commands) {
     if (command.args.empty()) continue;  // its arguments are not validated
     Step step;
     step.kind = StepKind::operate;

@@ -116,12 +116,13 @@ void explain_load(const Scenario& scenario, RunResult& result) {
     const auto* amplification = check.check.get_if<AmplificationCheck>();
     if (amplification != nullptr && check.figure == 0) {
       result.warnings.push_back({"SLO011", "`amplification` counted no message of type " +
-                                amplified_messages_text(*amplification)});
+                                               amplified_messages_text(*amplification)});
     }
     if (check.check.load() == nullptr || check.verdict != RunVerdict::violation) continue;
     if (std::exchange(has_timeline, true)) continue;
-    result.protocol.diagnostics.insert(result.protocol.diagnostics.begin(),
-                           load_timeline(scenario, *check.check.load(), result.clients.request_log));
+    result.protocol.diagnostics.insert(
+        result.protocol.diagnostics.begin(),
+        load_timeline(scenario, *check.check.load(), result.clients.request_log));
   }
 }
 

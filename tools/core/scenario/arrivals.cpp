@@ -132,7 +132,7 @@ void validate_arrivals(ParseContext& context, const Fields& fields) {
 
 void read_arrivals(ParseContext& context, const Fields& fields) {
   context.scenario.workload.arrivals->is_one_per_node =
-      context.spec != nullptr && context.spec->needs_node_per_client;
+      context.spec != nullptr && context.spec->clients.needs_node_per_client;
   if (fields.reject_both("rate", "profile")) return;
   if (fields.read(context) && !fields.has_errors()) validate_arrivals(context, fields);
 }

@@ -173,7 +173,7 @@ void read_each(ParseContext& context, const Value& item, std::size_t position) {
   each.nodes = context.scenario.nodes;
   each.failpoints = names_enabled_by(
       *context.spec, settings_with_optional_features(context.scenario, *context.spec),
-      context.spec->failpoints);
+      context.spec->vocabulary.failpoints);
   if (each.failpoints.empty()) {
     document.error(codes::kNoSuchFailpoint, item.location,
                    context.spec->name + " has no failpoints",

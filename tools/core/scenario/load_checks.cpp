@@ -158,9 +158,9 @@ KeySet load_check_keys(Check& check) { return load_keys(check, "all"); }
 
 void read_load_check(const Input& in, Check& check) {
   const protocols::ProtocolSpec* spec = in.context.spec;
-  const bool has_messages = spec != nullptr && !spec->messages.empty();
+  const bool has_messages = spec != nullptr && !spec->vocabulary.messages.empty();
   const Fields fields(in.document, in.value, in.subject,
-                      load_keys(check, has_messages ? spec->messages.front() : "all"));
+                      load_keys(check, has_messages ? spec->vocabulary.messages.front() : "all"));
   if (!fields.is_map()) return;
   if (check.is<LatencyCheck>()) return read_latency_check(in.context, fields, check);
   if (check.is<RecoveryTimeCheck>()) fields.reject_both("after", "from");

@@ -20,18 +20,20 @@ void check_is_served(const Input& in, const protocols::Operation& operation) {
   const bool is_transaction = operation.function == protocols::Function::transaction;
   const std::string token =
       is_transaction ? "transaction" : std::string(protocols::function_spec(operation).name);
-  const bool is_supported = std::ranges::any_of(spec->workloads, [&](const std::string& kind) {
-    const WorkloadSpec* workload = find_workload(kind);
-    return workload != nullptr &&
-           (is_transaction ? !workload->parts.empty() : issues_operation(*workload, operation));
-  });
-  if (is_supported && !contains(spec->unsupported_functions, token)) return;
+  const bool is_supported =
+      std::ranges::any_of(spec->clients.workloads, [&](const std::string& kind) {
+        const WorkloadSpec* workload = find_workload(kind);
+        return workload != nullptr &&
+               (is_transaction ? !workload->parts.empty() : issues_operation(*workload, operation));
+      });
+  if (is_supported && !contains(spec->clients.unsupported_functions, token)) return;
   const Workload& chosen = in.context.scenario.workload;
   if (chosen.kind == kRequestWorkload && chosen.mix.contains(token)) return;
   in.error(codes::kUnsupportedOperation,
            spec->name + " serves no " + token + ": none of its workloads uses that operation",
-           spec->workloads.empty() ? "it has no clients"
-                                   : "it serves the workloads " + comma_list(spec->workloads));
+           spec->clients.workloads.empty()
+               ? "it has no clients"
+               : "it serves the workloads " + comma_list(spec->clients.workloads));
 }
 
 Codec operation_codec(protocols::Operation& operation) {

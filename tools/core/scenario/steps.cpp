@@ -42,7 +42,7 @@ std::string keyword_of(Document& document, const Value& item) {
 // Returns the command `name`, or null after reporting that the protocol has none of that name.
 const protocols::CommandSpec* find_operator_command(ParseContext& context, const Value& name) {
   Strings commands;
-  for (const protocols::CommandSpec& command : context.spec->commands) {
+  for (const protocols::CommandSpec& command : context.spec->admin.commands) {
     commands.push_back(command.name);
     if (command.name == name.text) return &command;
   }
