@@ -132,7 +132,7 @@ ordeal_module(tools/analysis/fuzz ENTRY tools::drawn_scenario/2 tools::varies_fa
 # The grader cannot load a module in its sandbox, so it needs all that an exercise may use.
 ordeal_module(tools/course/learn
   NEEDS analysis/failure analysis/fuzz course/checks checkers/classification checkers/sessions
-  checkers/workloads checkers/formats)
+  checkers/workloads checkers/formats checkers/verify)
 ordeal_module(tools/embed)
 
 # Commands

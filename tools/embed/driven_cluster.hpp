@@ -4,8 +4,9 @@
 // bytes. C++ programs with their own protocols can use it directly:
 //
 //   static ordeal::tools::DrivenCluster cluster("scenarios/crashes.yaml", {mailbox_spec()});
-//   if (cluster.run(bytes) == ordeal::tools::RunVerdict::violation)
-//   (void)cluster.save("found.yaml");
+//   if (cluster.run(bytes) == ordeal::tools::RunVerdict::violation) {
+//     if (!cluster.save("found.yaml").ok()) std::cerr << "the failure was not saved\n";
+//   }
 
 #include <cstdint>
 #include <optional>

@@ -43,7 +43,7 @@ class FuzzTargetReader {
     FuzzTemplate base{std::move(scenario), &spec, {}, fault_kinds};
     if (const auto mismatch = find_mismatch(fuzz_spec_of(base), *base.spec)) {
       return Error{ExitCode::invalid_file,
-                   "the FuzzSpec  of " + base.spec->name + " is invalid: " + *mismatch};
+                   "the FuzzSpec of " + base.spec->name + " is invalid: " + *mismatch};
     }
     for (const std::string& note : prepare_for_fuzzing(base, stated_keys())) warn(note);
     ORDEAL_TRY(check_workload(base.scenario));

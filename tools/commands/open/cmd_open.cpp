@@ -46,7 +46,7 @@ Result<ExitCode> cmd_open(const Invocation& call) {
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
   if (!diagram) {
     return Error{ExitCode::usage,
-                 "an SVG  diagram explains a violation or a crash, and seed " +
+                 "an SVG diagram explains a violation or a crash, and seed " +
                      std::to_string(run.seed) +
                      " has neither; choose a failing seed, or an --output that ends in .html"};
   }

@@ -117,8 +117,9 @@ std::uint64_t SweepSummary::add(const RunRecord& record) {
   ok_ += record.ok;
   std::set<std::string> warned;  // A run may repeat a warning for several functions.
   for (const protocols::Warning& warning : record.warnings) {
-    if (!warned.insert(warning.code).second) continue;
-    WarningGroup& group = warnings_[warning.code];
+    const std::string& kind = warning.code.empty() ? warning.text : warning.code;
+    if (!warned.insert(kind).second) continue;
+    WarningGroup& group = warnings_[kind];
     if (group.seeds++ == 0) group = {1, record.seed, warning_text(warning)};
   }
   coverage_.add(record);

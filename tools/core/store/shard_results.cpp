@@ -28,7 +28,9 @@ Json block_json(const std::vector<RunRecord>& block) {
     if (&run != &block.front()) add_coverage(run, sums);
     std::vector<std::ptrdiff_t> warnings;
     for (const protocols::Warning& warning : run.warnings) {
-      const auto first = std::ranges::find(sums.warnings, warning.code, &protocols::Warning::code);
+      const auto first = std::ranges::find_if(sums.warnings, [&](const protocols::Warning& known) {
+        return known.code == warning.code && (!known.code.empty() || known.text == warning.text);
+      });
       warnings.push_back(first - sums.warnings.begin());
       if (first == sums.warnings.end()) sums.warnings.push_back(warning);
     }
