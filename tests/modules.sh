@@ -38,7 +38,7 @@ for topic in protocols scenarios checkers faults workloads; do builds '' 0 list 
 builds '' 65 run "$root/tools/examples/templates/python/broadcast.yaml" --no-exec
 builds algorithms/raft 0 run raft/deposed_leader_cannot_commit
 builds algorithms/raft 0 run raft/quiet_cluster --seeds 1..4 -j 2
-builds 'algorithms/raft analysis/failure checkers/classification checkers/sessions' 1 \
+builds 'algorithms/raft analysis/failure checkers/classification checkers/sessions checkers/workloads' 1 \
   run "$root/tools/examples/templates/stale_read.yaml" --seed 2
 grep -q violation notices || fail 'the verdict is not shown before the analysis is built'
 

@@ -45,7 +45,8 @@ TEST_CASE("a trace and its causal queries are JSON") {
   const auto delivery = trace("--only deliver --causal")["events"][0];
   CHECK(delivery["lamport"] == 1);
   const std::string received = delivery["i"].dump(), sent = delivery["cause"][0].dump();
-  CHECK(trace("--between " + sent + ',' + received)["happened_before"] == true);
+  CHECK(trace("--between " + sent + ',' + received)["relation"] == "before");
+  CHECK(trace("--between " + received + ',' + sent)["relation"] == "after");
   CHECK(!trace("--history " + received)["events"].empty());
   CHECK(trace("--since 1h")["events"].empty());
 }

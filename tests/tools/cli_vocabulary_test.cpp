@@ -78,7 +78,7 @@ TEST_CASE("help, usage errors and lists of names load no protocol") {
   const ordeal::protocols::ProtocolCatalog catalog(
       std::vector{ProtocolEntry{"shelf", "a register", nullptr, load}});
   TestDirectory directory;
-  const std::string file = directory.scenario("plain", "", "about: One. Two.\n");
+  const std::string file = directory.scenario("plain", "");
   std::stringstream stream;
   cli::Environment env{stream, stream, stream,
                        false,  false,  [](const std::string&) { return std::nullopt; }};
@@ -86,7 +86,7 @@ TEST_CASE("help, usage errors and lists of names load no protocol") {
                            "list scenarios .", "--complete fuzz s"}) {
     CHECK_MESSAGE(cli::run_cli(cli::words_of(line), catalog, env) == 0, line);
   }
-  CHECK(contains(stream.str(), "plain.yaml  One.\n"));
+  CHECK(contains(stream.str(), "plain.yaml  A shelf.\n"));
   CHECK(cli::run_cli({"run", file, "--sed"}, catalog, env) == 64);
   CHECK(cli::run_cli({"list", "protocols", "shelf"}, catalog, env) == 70);
 }

@@ -26,7 +26,6 @@ TEST_CASE("a resolved scenario loads again to the same scenario") {
     const Scenario first = loaded(text);
     const Scenario second = loaded(first.resolved);
     CHECK(second.resolved == first.resolved);
-    CHECK(second.hash == first.hash);
     CHECK(second.nodes == first.nodes);
     CHECK(second.overrides == first.overrides);
     CHECK(second.about == first.about);

@@ -216,7 +216,7 @@ faults: [{every: 1s, random: [crash, pause, clock, slow, duplicate, loss, isolat
                                                faults_of(scenario), {read, read, read}, number);
     hash = sim::fold(hash, sim::hash_bytes(resolved_text(few)));
   }
-  CHECK(sim::digest_text(hash) == "74bb8c631eb312f1");
+  CHECK(sim::digest_text(hash) == "f6a267dc74d9d8e0");
 }
 
 }  // namespace ordeal::tools::shrink_test

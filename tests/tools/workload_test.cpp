@@ -38,9 +38,8 @@ Scenario scenario(const std::string& workload, const std::string& more = "") {
 }
 
 // The test store lacks etcd's revisions, Kafka's transactions and a graph of services.
-bool is_served(const WorkloadSpec& workload_spec) {
-  return workload_spec.name != "requests" && workload_spec.name != "watch" &&
-         workload_spec.name != "log-transactions";
+bool is_served(const WorkloadSpec& entry) {
+  return entry.name != "requests" && entry.name != "watch" && entry.name != "log-transactions";
 }
 
 RunResult run(const Scenario& scenario, std::uint64_t seed = 1) {
@@ -300,17 +299,15 @@ std::vector<std::string> asked(const RunResult& result, const std::string& machi
 }
 
 TEST_CASE("adding a client does not change the other clients' requests") {
-  for (const WorkloadSpec& workload_spec : workload_table()) {
-    CAPTURE(workload_spec.name);
+  for (const WorkloadSpec& entry : workload_table()) {
+    CAPTURE(entry.name);
     // In these workloads, requests depend on earlier responses: a CAS's expected value, or whether
     // the lock is held.
-    if (workload_spec.name == "register" || workload_spec.name == "lock" ||
-        workload_spec.name == "recipes")
-      continue;
-    if (workload_spec.name == "write-once") continue;  // all clients move to the next key together
-    if (workload_spec.name == "commands") continue;    // only for unmodified servers
-    if (!is_served(workload_spec)) continue;
-    const std::string kind = std::string(workload_spec.name) + ", final_reads: none";
+    if (entry.name == "register" || entry.name == "lock" || entry.name == "recipes") continue;
+    if (entry.name == "write-once") continue;  // all clients move to the next key together
+    if (entry.name == "commands") continue;    // only for unmodified servers
+    if (!is_served(entry)) continue;
+    const std::string kind = std::string(entry.name) + ", final_reads: none";
     const RunResult two = run(scenario(kind, "clients: {count: 2}\n"));
     const RunResult three = run(scenario(kind, "clients: {count: 3}\n"));
     std::vector<std::string> before = asked(two, "c2");
@@ -339,20 +336,20 @@ TEST_CASE("write-once moves all clients through the keys, and returns to earlier
 }
 
 TEST_CASE("the checkers that a workload names exist, and find nothing wrong with a good store") {
-  for (const WorkloadSpec& workload_spec : workload_table()) {
-    CAPTURE(workload_spec.name);
-    if (workload_spec.checkers.empty()) continue;  // the client checks an echo itself
-    if (!is_served(workload_spec)) continue;
-    for (const std::string_view name : workload_spec.checkers) {
+  for (const WorkloadSpec& entry : workload_table()) {
+    CAPTURE(entry.name);
+    if (entry.checkers.empty()) continue;  // the client checks an echo itself
+    if (!is_served(entry)) continue;
+    for (const std::string_view name : entry.checkers) {
       CAPTURE(name);
       REQUIRE(checkers::find_checker(name) != nullptr);
       const std::string check = "check: [" + std::string(name) + "]\n";
-      const RunResult result = run(scenario(std::string(workload_spec.name), check));
+      const RunResult result = run(scenario(std::string(entry.name), check));
       CHECK(result.verdict == RunVerdict::pass);
     }
-    const RunResult unspecified = run(scenario(std::string(workload_spec.name)));
+    const RunResult unspecified = run(scenario(std::string(entry.name)));
     REQUIRE(unspecified.checks.size() == 1);
-    CHECK(unspecified.checks[0].name == workload_spec.checkers.front());
+    CHECK(unspecified.checks[0].name == entry.checkers.front());
   }
 }
 
@@ -369,10 +366,10 @@ std::string lint(const std::string& workload, const std::string& checker) {
 }
 
 TEST_CASE("checker and workload incompatibilities are known before the run, for every pair") {
-  for (const WorkloadSpec& workload_spec : workload_table()) {
-    CAPTURE(workload_spec.name);
-    if (workload_spec.checkers.empty() || !is_served(workload_spec)) continue;
-    const std::string workload(workload_spec.name);
+  for (const WorkloadSpec& entry : workload_table()) {
+    CAPTURE(entry.name);
+    if (entry.checkers.empty() || !is_served(entry)) continue;
+    const std::string workload(entry.name);
     const Scenario plain = scenario(workload);
     const RunResult result = run(plain);
     std::size_t applicable = 0;

@@ -126,7 +126,7 @@ class CandidateSearch : FailedRunEvents {
     if (first) client = event(*first).node;
     const auto named = references_.names.find(id);
     const std::string title = named == references_.names.end() ? "" : named->second + ": ";
-    const std::string description =
+    const std::string summary =
         title + (is_transaction(operation)
                      ? micro_operations_text(Style{}, result_.history, operation)
                      : function);
@@ -134,12 +134,12 @@ class CandidateSearch : FailedRunEvents {
     const bool is_value = outcome.starts_with(Style{}.right_arrow());
     const std::string result = !has_ended ? ", still pending" : (is_value ? " " : ", ") + outcome;
     const std::string sentence = process + (title.empty() ? ": " : " runs ") +
-                                 shortened(description + result, 140) +
+                                 shortened(summary + result, 140) +
                                  (server.empty() || !has_ended ? "" : " (" + server + ')') + '.';
     begin_ = std::min(begin_, began);
 
     RowCandidate call{{Kind::operation, began, client}, first.value_or(last_until(began)), rank};
-    call.row.label = description;
+    call.row.label = summary;
     call.row.interval = ++intervals_;
     call.row.interval_lanes = {client};
     if (first) merge_request(call);
@@ -150,7 +150,7 @@ class CandidateSearch : FailedRunEvents {
     const auto last = client_event(client, ended, true);
     RowCandidate reply{
         {Kind::operation, ended, client}, last.value_or(last_until(ended)), rank, sentence};
-    reply.row.label = title.empty() ? shortened(description, 28) + result : title + outcome;
+    reply.row.label = title.empty() ? shortened(summary, 28) + result : title + outcome;
     reply.row.interval = call.row.interval;
     reply.row.is_culprit = rank == kCulprit;
     if (last) {
@@ -187,11 +187,11 @@ class CandidateSearch : FailedRunEvents {
     std::map<std::string, std::size_t> counts;
     std::set<std::string> holders;
     std::vector<std::string> kinds;
-    for (const RoleChange& change : result_.cluster.roles) {
+    const auto& roles = result_.cluster.roles;
+    for (const RoleChange& change : roles) {
       if (holders.insert(change.holder()).second) continue;
       const std::string kind = kind_of(change);
-      if (kind != kind_of(result_.cluster.roles.front()) && counts[kind]++ == 0)
-        kinds.push_back(kind);
+      if (kind != kind_of(roles.front()) && counts[kind]++ == 0) kinds.push_back(kind);
     }
     if (counts.contains("leader")) return "leader";
     std::ranges::reverse(kinds);
@@ -204,8 +204,7 @@ class CandidateSearch : FailedRunEvents {
     const std::string leading = leading_kind();
     std::map<std::string, ByComponent> held;   // By node.
     std::map<std::string, std::size_t> later;  // The number of later changes, by component.
-    for (auto change = result_.cluster.roles.rbegin(); change != result_.cluster.roles.rend();
-         ++change) {
+    for (auto change = roles.rbegin(); change != roles.rend(); ++change) {
       const auto position = run_.space_time.position_of(change->event);
       if (change->time > end_time_) continue;
       const std::string component = component_of_role(change->role);
@@ -384,20 +383,19 @@ class CandidateSearch : FailedRunEvents {
   void add_message(std::size_t position, std::size_t rank) {
     const sim::TraceEvent& end = event(position);
     const auto sent = cause_of(position);
-    const std::string description = text(end.payload || !sent ? end : event(*sent));
-    SequenceRow row{Kind::message, end.time,    end.peer,
-                    end.node,      description, end.kind == Event::drop};
+    const std::string label = text(end.payload || !sent ? end : event(*sent));
+    SequenceRow row{Kind::message, end.time, end.peer, end.node, label, end.kind == Event::drop};
     row.time = std::min(row.time, end_time_);
     std::string fate = " arrives.";
     if (row.is_lost) {
       fate = " is lost.";
     } else if (delay_of(position) > slow_) {
-      row.label = "sent at " + seconds(event(*sent).time) + ": " + description;
+      row.label = "sent at " + seconds(event(*sent).time) + ": " + label;
       fate = " arrives after " + sim::seconds_text(delay_of(position)) + '.';
     }
     out_.rows.push_back(
         {row, position, rank,
-         shortened(description, 60) + " from " + name(end.peer) + " to " + name(end.node) + fate});
+         shortened(label, 60) + " from " + name(end.peer) + " to " + name(end.node) + fate});
   }
 
   ReasonReferences references_;

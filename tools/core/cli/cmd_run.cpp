@@ -141,6 +141,7 @@ Result<ExitCode> run_scenarios(const Invocation& call, const RunFlags& flags,
   apply_checker_flags(flags, scenarios);
   if (flags.verify) load_verifier();
   RunSession session(flags, whole_command_line(call), env);
+  session.set_suite(scenarios.size() > 1);
   for (const std::string& folder : empty_folders) session.report_empty(folder);
   for (const std::string& results : flags.results) ORDEAL_TRY(session.shard_results().add(results));
   Watchdog::clear_interrupt();

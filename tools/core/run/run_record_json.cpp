@@ -169,6 +169,14 @@ void read_lists(const Json& json, RunRecord& record) {
   }
 }
 
+void add_overrides_json(const RunRecord& record, Json& json) {
+  if (!record.unused_overrides.empty()) json["unused_overrides"] = record.unused_overrides;
+  for (const sim::BadOverride& bad : record.bad_overrides) {
+    json["bad_overrides"].push_back(
+        {{"name", bad.name}, {"value", bad.value}, {"expected", bad.expected}});
+  }
+}
+
 }  // namespace
 
 std::string warning_text(const protocols::Warning& warning) {
@@ -232,11 +240,7 @@ Json to_json(const RunRecord& record) {
   }
   json["warnings"] = Json::array();
   for (const auto& warning : record.warnings) json["warnings"].push_back(warning_text(warning));
-  if (!record.unused_overrides.empty()) json["unused_overrides"] = record.unused_overrides;
-  for (const sim::BadOverride& bad : record.bad_overrides) {
-    json["bad_overrides"].push_back(
-        {{"name", bad.name}, {"value", bad.value}, {"expected", bad.expected}});
-  }
+  add_overrides_json(record, json);
   return json;
 }
 

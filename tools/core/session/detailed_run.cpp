@@ -238,7 +238,10 @@ void DetailedRun::draw(const std::string& report_text, bool is_shown) {
 }
 
 void DetailedRun::print_outcome(bool is_shown) {
-  if (is_shown && session_.is_human() && !session_.flags().quiet) find_counterexample();
+  // Shrinking the expected violations would take three quarters of the time of a suite.
+  const bool is_routine = record().expected && session_.is_suite();
+  if (is_shown && session_.is_human() && !session_.flags().quiet && !is_routine)
+    find_counterexample();
   const std::vector<FaultAttribution> needed =
       is_shown && counterexample_.empty() ? attributions() : std::vector<FaultAttribution>();
   for (std::size_t i = 0; i < needed.size(); ++i) run_.record.faults[i].needed = needed[i].needed;

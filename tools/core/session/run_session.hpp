@@ -28,6 +28,9 @@ class RunSession {
   RunSession(const RunFlags& flags, std::vector<std::string> arguments, Environment& env);
 
   const RunFlags& flags() const { return flags_; }
+  /// A suite is a session that runs several scenarios.
+  bool is_suite() const { return is_suite_; }
+  void set_suite(bool is_suite) { is_suite_ = is_suite; }
   const Style& style() const { return style_; }
   /// Returns the colorless style used for reports that are written to files.
   Style plain_style() const { return {.color = false, .unicode = style_.unicode}; }
@@ -102,6 +105,7 @@ class RunSession {
   ShardWriter shard_writer_;
   std::set<std::string> warned_;
   bool last_was_long_ = false;
+  bool is_suite_ = false;
   bool shown_anything_ = false;
   bool has_diagram_ = false;
   std::uint64_t passed_ = 0;
