@@ -191,12 +191,10 @@ class CandidateSearch : FailedRunEvents {
     for (const RoleChange& change : roles) {
       if (holders.insert(change.holder()).second) continue;
       const std::string kind = kind_of(change);
-      if (kind != kind_of(roles.front()) && counts[kind]++ == 0) kinds.push_back(kind);
+      if (kind != kind_of(roles.front()) && counts[kind]++ == 0) kinds.insert(kinds.begin(), kind);
     }
     if (counts.contains("leader")) return "leader";
-    std::ranges::reverse(kinds);
-    if (kinds.empty()) return "";
-    return std::ranges::min(kinds, {}, [&](const std::string& kind) { return counts[kind]; });
+    return kinds.empty() ? "" : std::ranges::min(kinds, {}, [&](auto& k) { return counts[k]; });
   }
 
   // Adds the changes of leadership, and records each node's last role.
@@ -204,6 +202,7 @@ class CandidateSearch : FailedRunEvents {
     const std::string leading = leading_kind();
     std::map<std::string, ByComponent> held;   // By node.
     std::map<std::string, std::size_t> later;  // The number of later changes, by component.
+    const auto& roles = result_.cluster.roles;
     for (auto change = roles.rbegin(); change != roles.rend(); ++change) {
       const auto position = run_.space_time.position_of(change->event);
       if (change->time > end_time_) continue;
