@@ -2,7 +2,6 @@
 # source file or document, named by its path: `ctest -R sim/core` runs the tests in tests/sim/core. Tests
 # run from the root of the tree, with the built `sim` first on PATH.
 
-find_package(doctest REQUIRED)
 add_library(ordeal_doctest OBJECT main.cpp)
 target_link_libraries(ordeal_doctest PRIVATE ordeal_flags)
 
@@ -10,7 +9,7 @@ target_link_libraries(ordeal_doctest PRIVATE ordeal_flags)
 # Expected failures inside a test are not reported to GitHub. Tests that compile code or trace programs depend
 # on the host's compiler, C library and interpreters. They get the label `host`, and CI repeats them on Debian 13.
 function(ordeal_test name label)
-  if(name MATCHES "^(sim/process|redirect|templates|installed_program|golden_digests|test_setup|tools/(crash|exec/|learn/sandbox/)|exercises/0[17])")
+  if(name MATCHES "^(sim/process|redirect|templates|installed_program|golden_digests|modules|test_setup|tools/(crash|exec/|learn/sandbox/)|exercises/0[17])")
     list(APPEND label host)
   endif()
   add_test(NAME ${name} COMMAND ${ARGN} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
@@ -56,7 +55,7 @@ set_source_files_properties(sim/process/traced_node.cpp PROPERTIES
 ordeal_doctests(checkers ordeal::checkers)
 target_link_libraries(ordeal_tests_checkers PRIVATE nlohmann_json::nlohmann_json)  # as an oracle
 ordeal_doctests(protocols ordeal::protocols <protocols/api/protocol_spec.hpp>)
-ordeal_doctests(tools ordeal::tools <nlohmann/json.hpp> <tools/run/run.hpp>)
+ordeal_doctests(tools ordeal::tools <nlohmann/json.hpp> <tools/core/run/run.hpp>)
 # Small histories shared by the tests of several folders.
 target_sources(ordeal_tests_tools PRIVATE checkers/canonical_histories.cpp
   checkers/canonical_transactions.cpp checkers/history_text.cpp checkers/interleave.cpp
@@ -79,8 +78,8 @@ if(NOT ORDEAL_SANITIZE)  # documents and sources do not depend on the build, and
   ordeal_test(copied_protocols unit ${CMAKE_CURRENT_SOURCE_DIR}/copied_protocols.sh)
   ordeal_test(tidy/snapshots house ${CMAKE_CURRENT_SOURCE_DIR}/tidy/snapshots.sh)
   ordeal_optional_test(browser browser unit ${CMAKE_CURRENT_SOURCE_DIR}/browser/run)
-  file(GLOB exercises RELATIVE ${PROJECT_SOURCE_DIR}/tools/exercises CONFIGURE_DEPENDS
-    ${PROJECT_SOURCE_DIR}/tools/exercises/*)
+  file(GLOB exercises RELATIVE ${PROJECT_SOURCE_DIR}/tools/course/exercises CONFIGURE_DEPENDS
+    ${PROJECT_SOURCE_DIR}/tools/course/exercises/*)
   foreach(exercise IN LISTS exercises)
     ordeal_test(exercises/${exercise} unit ${CMAKE_CURRENT_SOURCE_DIR}/exercises/run ${exercise})
     set(scripts ${CMAKE_CURRENT_SOURCE_DIR}/exercises)
@@ -96,13 +95,13 @@ if(NOT ORDEAL_SANITIZE)  # documents and sources do not depend on the build, and
     ordeal_test(tools/learn/sandbox/${mode} unit ${learn}/sandbox_isolation.sh ${mode})
   endforeach()
   ordeal_test(tools/learn/lockstep_search nightly  # for the salt, see sandbox_isolation.sh
-    sh -c "sim learn 7 --grade plain --seeds 1..1 --salt /bin/true --folder tools/exercises/07_*/solution |
+    sh -c "sim learn 7 --grade plain --seeds 1..1 --salt /bin/true --folder tools/course/exercises/07_*/solution |
       grep '4 of 4  search'")
   ordeal_test(tools/learn/endless_loop nightly ${learn}/endless_loop.sh)
 endif()
 set(schema_check ${CMAKE_CURRENT_SOURCE_DIR}/tools/schema/fixtures/schema_check.py)
 if(NOT ORDEAL_SANITIZE)
-  set(shipped scenarios tools/exercises tests/regressions)
+  set(shipped scenarios tools/course/exercises tests/regressions)
   ordeal_test(tools/schema/shipped unit ${schema_check} valid ${shipped})
   ordeal_test(tools/schema/bad_scenarios unit ${schema_check} rejected 74 tests/tools/bad_scenarios)
   ordeal_test(tools/schema/mutants nightly ${schema_check} mutants 2000 ${shipped})
@@ -116,7 +115,7 @@ endif()
 ordeal_test(killed_shrink nightly ${CMAKE_CURRENT_SOURCE_DIR}/killed_shrink.sh 20)
 ordeal_test(fuzz_protocols unit ${CMAKE_CURRENT_SOURCE_DIR}/fuzz_protocols.sh 40)
 ordeal_test(fuzz_protocols/many nightly ${CMAKE_CURRENT_SOURCE_DIR}/fuzz_protocols.sh 1000)
-ordeal_test(protocols/nakamoto/table nightly ${CMAKE_CURRENT_SOURCE_DIR}/protocols/systems/nakamoto_table.py 1500)
+ordeal_test(protocols/nakamoto/table nightly ${CMAKE_CURRENT_SOURCE_DIR}/protocols/algorithms/nakamoto_table.py 1500)
 ordeal_test(detect nightly ${CMAKE_CURRENT_SOURCE_DIR}/bench/detect --check)
 # The protocols whose equivalent mutants are listed.
 ordeal_test(mutants nightly ${CMAKE_CURRENT_SOURCE_DIR}/mutants/run --count 10
@@ -172,6 +171,9 @@ endforeach()
 
 ordeal_optional_test(slurm tools/slurm unit ${CMAKE_CURRENT_SOURCE_DIR}/tools/slurm.sh)
 ordeal_optional_test(actionlint workflows/lint house ${CMAKE_CURRENT_SOURCE_DIR}/workflows/lint.sh)
+if(ORDEAL_MODULES)
+  ordeal_test(modules unit ${CMAKE_CURRENT_SOURCE_DIR}/modules.sh ${PROJECT_BINARY_DIR})
+endif()
 ordeal_test(test_setup unit ${CMAKE_CURRENT_SOURCE_DIR}/test_setup.sh)
 ordeal_test(installed_program unit
   ${CMAKE_CURRENT_SOURCE_DIR}/installed_program.sh ${PROJECT_BINARY_DIR})
@@ -184,7 +186,7 @@ if(NOT ORDEAL_SANITIZE)
   ordeal_test(templates/install_shared unit
     ${CMAKE_COMMAND} --install ${PROJECT_BINARY_DIR} --component shared --prefix ${installed})
   ordeal_test(templates unit ${CMAKE_CTEST_COMMAND}
-    --build-and-test ${PROJECT_SOURCE_DIR}/tools/templates ${PROJECT_BINARY_DIR}/templates
+    --build-and-test ${PROJECT_SOURCE_DIR}/tools/examples/templates ${PROJECT_BINARY_DIR}/templates
     --build-generator Ninja
     --build-options -DCMAKE_PREFIX_PATH=${installed} -DCMAKE_CXX_COMPILER=${CMAKE_CXX_COMPILER}
       -DCMAKE_BUILD_TYPE=Release -UCMAKE_MAKE_PROGRAM -UCMAKE_AR -UCMAKE_RANLIB  # PATH differs in each run
@@ -194,7 +196,7 @@ if(NOT ORDEAL_SANITIZE)
     FAIL_REGULAR_EXPRESSION "CMake Warning [(]dev[)]")
   foreach(program keeper service lock tickets)  # each prints the schema of its own protocol
     ordeal_test(templates/schema/${program} unit env SIM=${PROJECT_BINARY_DIR}/templates/${program}
-      ${schema_check} valid tools/templates/${program})
+      ${schema_check} valid tools/examples/templates/${program})
     set_tests_properties(templates/schema/${program} PROPERTIES FIXTURES_REQUIRED templates)
   endforeach()
 endif()

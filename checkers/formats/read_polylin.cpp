@@ -10,31 +10,30 @@
 
 #include "checkers/formats/line_scanner.hpp"
 #include "checkers/formats/operation_records.hpp"
-#include "checkers/formats/utf8.hpp"
+#include "checkers/text/utf8.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
-constexpr OperationField kPolyLinOrder[] = {OperationField::kFunction, OperationField::kValue,
-                                            OperationField::kCall, OperationField::kReturn};
-constexpr OperationField kFptlinOrder[] = {OperationField::kClient, OperationField::kCall,
-                                           OperationField::kReturn, OperationField::kFunction,
-                                           OperationField::kValue};
+constexpr OperationField kPolyLinOrder[] = {OperationField::function, OperationField::value,
+                                            OperationField::call, OperationField::return_};
+constexpr OperationField kFptlinOrder[] = {OperationField::client, OperationField::call,
+                                           OperationField::return_, OperationField::function,
+                                           OperationField::value};
 
-Value read_polylin_word(LineScanner& line, OperationField field_id, ValuePool& pool) {
+Value read_polylin_token(LineScanner& line, OperationField field_id, ValuePool& pool) {
   const std::size_t start = line.at();
-  const std::string_view word = line.take_until(" \t");
-  const auto number = number_in<std::int64_t>(word);
-  if (field_id == OperationField::kFunction) {
-    if (word.empty() || number || !is_utf8(word))
+  const std::string_view token = line.take_until(" \t");
+  const auto number = number_in<std::int64_t>(token);
+  if (field_id == OperationField::function) {
+    if (token.empty() || number || !is_utf8(token))
       line.refuse_at(start, "expected a method, such as enq");
-    return pool.string(word);
+    return pool.string(token);
   }
   if (!number)
     line.refuse_at(start,
                    "expected a whole number: an operation is a line `METHOD VALUE START END`");
-  return field_id == OperationField::kValue && number == -1 ? Value::nil()
-                                                            : Value::integer(*number);
+  return field_id == OperationField::value && number == -1 ? Value::nil() : Value::integer(*number);
 }
 
 }  // namespace
@@ -58,7 +57,7 @@ HistoryFile read_polylin(ByteSource& bytes) {
     for (const OperationField field_id :
          is_digit(line.peek()) ? kFptlinOrder : std::span<const OperationField>(kPolyLinOrder)) {
       const TextPosition position = line.position(line.at());
-      operation.set_field({field_id}, read_polylin_word(line, field_id, operations.values()),
+      operation.set_field({field_id}, read_polylin_token(line, field_id, operations.values()),
                           position);
       line.skip_blanks();
     }

@@ -54,32 +54,32 @@ class ViperLogs : public LogFiles {
     beginning.take_while([](char c) { return is_space(c) || c == '{'; });
     const Value session = transactions_.session_called(name);
     EdnScanner scanner(&bytes, accessor_.pool,
-                       beginning.peek() == '"' ? Notation::kJson : Notation::kEdn);
+                       beginning.peek() == '"' ? Notation::json : Notation::edn);
     while (!scanner.at_end()) {
       read_transaction(scanner);
-      steps_.push_back({Kind::kCommit, session, {}});
+      steps_.push_back({Kind::commit, session, {}});
     }
   }
 
   HistoryFile make_history() override {
     for (const Step& step : steps_) {
       const auto& [kind, key, value, found] = step;
-      if (kind == Kind::kCommit) transactions_.end(key);
-      if (kind == Kind::kWrite) transactions_.add(false, key, value);
-      if (kind == Kind::kFailedWrite) transactions_.add_failed_write(key, value);
-      if (kind == Kind::kRead) transactions_.add(true, key, value);
+      if (kind == Kind::commit) transactions_.end(key);
+      if (kind == Kind::write) transactions_.add(false, key, value);
+      if (kind == Kind::failed_write) transactions_.add_failed_write(key, value);
+      if (kind == Kind::read) transactions_.add(true, key, value);
       for (const Value missing : missing_in(step)) transactions_.add(true, missing, Value::nil());
     }
     HistoryFile file = transactions_.finish();
     file.semantics.is_initial_specified = false;
-    if (find_initial_values(*file.history, FirstReads::kAll) > 0) {
+    if (find_initial_values(*file.history, FirstReads::all) > 0) {
       file.semantics.initial_of_keys = &file.history->initial_values();
     }
     return file;
   }
 
  private:
-  enum class Kind : std::uint8_t { kRead, kWrite, kFailedWrite, kRange, kCommit };
+  enum class Kind : std::uint8_t { read, write, failed_write, range, commit };
   // For a range, `key` and `value` hold the first and last key, and the next `found` steps are its
   // rows. For a commit, `key` holds the session.
   struct Step {
@@ -101,7 +101,7 @@ class ViperLogs : public LogFiles {
         for (scanner.expect('[', "the operations"); scanner.has_next(']', "the operations");)
           read_operation(scanner.field());
       } else if (const bool is_type = name == "type";
-                 accessor_.word(scanner.value()) != "ok" && is_type) {
+                 accessor_.name_of(scanner.value()) != "ok" && is_type) {
         position.refuse("the log may contain only ok transactions");
       }
     }
@@ -110,7 +110,8 @@ class ViperLogs : public LogFiles {
 
   void read_operation(const Field& operation) {
     const std::optional<Parts> parts = parts_of(accessor_.parts(operation.value));
-    if (parts && (accessor_.word((*parts)[0]) == "range" ? add_range(*parts) : add_steps(*parts)))
+    if (parts &&
+        (accessor_.name_of((*parts)[0]) == "range" ? add_range(*parts) : add_steps(*parts)))
       return;
     operation.position.refuse(
         "expected [:r key value dead], [:w key value succeeded], [:i key value read dead "
@@ -126,14 +127,14 @@ class ViperLogs : public LogFiles {
     std::size_t members = 0;
     for (const Value pair : all.first(is_object ? all.size() : 0)) {
       if (!accessor_.is_pair(pair)) return std::nullopt;
-      const std::string_view name = accessor_.word(accessor_.parts(pair)[0]);
+      const std::string_view name = accessor_.name_of(accessor_.parts(pair)[0]);
       for (std::size_t i = 0; i < parts.size(); ++i) {
         if (name != kViperMembers[i][0] && name != kViperMembers[i][1]) continue;
         parts[i] = accessor_.parts(pair)[1];
         ++members;
       }
     }
-    const auto form = std::ranges::find(kViperForms, accessor_.word(parts[0]), &ViperForm::name);
+    const auto form = std::ranges::find(kViperForms, accessor_.name_of(parts[0]), &ViperForm::name);
     if (form == std::end(kViperForms)) return std::nullopt;
     if (is_object) return members == form->members ? std::optional(parts) : std::nullopt;
     if (all.size() < form->size_min || all.size() > form->size_max) return std::nullopt;
@@ -143,23 +144,23 @@ class ViperLogs : public LogFiles {
 
   static bool is_scalar(Value value) { return value.is_integer() || value.is_string(); }
   // Hand-written JSON uses the string "nil".
-  bool is_nil(Value value) const { return value.is_nil() || accessor_.word(value) == "nil"; }
+  bool is_nil(Value value) const { return value.is_nil() || accessor_.name_of(value) == "nil"; }
 
   void add(Kind kind, Value key, Value value) {
-    if (kind == Kind::kRead && (value == Value::integer(0) || is_nil(value))) value = Value::nil();
+    if (kind == Kind::read && (value == Value::integer(0) || is_nil(value))) value = Value::nil();
     steps_.push_back({kind, key, value});
-    if (kind != Kind::kRead) written_keys_.insert(key);
+    if (kind != Kind::read) written_keys_.insert(key);
   }
 
   // add_steps() and add_range() return false if a part is malformed.
   bool add_steps(const Parts& parts) {
     const auto& [name, key, value, read, outcome] = parts;
-    const std::string_view succeeded = accessor_.word(outcome);
+    const std::string_view succeeded = accessor_.name_of(outcome);
     if (!is_scalar(key) || value.is_list() || read.is_list()) return false;
     if (succeeded != "true" && succeeded != "false" && !outcome.is_nil()) return false;
-    const bool only_reads = accessor_.word(name) == "r";
-    if (accessor_.word(name) != "w") add(Kind::kRead, key, only_reads ? value : read);
-    if (!only_reads) add(succeeded == "false" ? Kind::kFailedWrite : Kind::kWrite, key, value);
+    const bool only_reads = accessor_.name_of(name) == "r";
+    if (accessor_.name_of(name) != "w") add(Kind::read, key, only_reads ? value : read);
+    if (!only_reads) add(succeeded == "false" ? Kind::failed_write : Kind::write, key, value);
     return only_reads || is_scalar(value);
   }
 
@@ -169,14 +170,14 @@ class ViperLogs : public LogFiles {
     const Value last = is_nil(parts[2]) ? Value::integer(Limits::max()) : parts[2];
     if (!first.is_integer() || !last.is_integer() || !parts[3].is_list() || !parts[4].is_list())
       return false;
-    steps_.push_back({Kind::kRange, first, last,
+    steps_.push_back({Kind::range, first, last,
                       accessor_.parts(parts[3]).size() + accessor_.parts(parts[4]).size()});
     for (const Value rows : {parts[3], parts[4]}) {
       for (const Value row : accessor_.parts(rows)) {
         const Value key = accessor_.member(row, "id");
         const Value value = accessor_.member(row, "val");
         if (key < first || last < key || !is_scalar(value)) return false;
-        add(Kind::kRead, key, value);
+        add(Kind::read, key, value);
       }
     }
     return true;
@@ -186,7 +187,7 @@ class ViperLogs : public LogFiles {
   // did not return. Empty for other kinds of steps.
   // REQUIRES: `range` is an element of steps_.
   std::vector<Value> missing_in(const Step& range) const {
-    if (range.kind != Kind::kRange) return {};
+    if (range.kind != Kind::range) return {};
     ValueIndex found;
     for (const Step& row : std::span(&range + 1, range.found)) found.id_of(row.key);
     std::vector<Value> missing;

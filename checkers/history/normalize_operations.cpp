@@ -13,11 +13,11 @@ namespace ordeal::checkers {
 namespace {
 
 // A space-delimited list such as " a b c ", normalized as by normalized_name().
-using Words = std::string_view;
+using NameList = std::string_view;
 
 // Aliases of the built-in functions. Maelstrom's broadcast adds to a set that is replicated to all
 // nodes.
-constexpr std::pair<std::string_view, Words> kSpellings[] = {
+constexpr std::pair<std::string_view, NameList> kSpellings[] = {
     {"cas", " compareandset compareandswap cas "},
     {"read", " get r smembers "},
     {"write", " put set w "},
@@ -33,24 +33,24 @@ constexpr std::pair<std::string_view, Words> kSpellings[] = {
 
 // Functions that by their name return the new total, even if it equals their input.
 constexpr std::pair<std::string_view, Function> kSums[] = {
-    {"addandget", Function::kIncrement},  // not kAdd: a set's add returns no total
-    {"incrementandget", Function::kIncrement},
-    {"decrementandget", Function::kDecrement}};
+    {"addandget", Function::increment},  // not `add`: a set's add returns no total
+    {"incrementandget", Function::increment},
+    {"decrementandget", Function::decrement}};
 
 // Names that identify a queue, and names that mean enqueue or dequeue only alongside those.
-constexpr Words kQueueTakes = " dequeue poll take receive recv consume pollfirst popleft ";
-constexpr Words kQueuePuts = " enqueue offer send produce publish ";
-constexpr Words kMayPut = " add insert push append write submit ";
-constexpr Words kMayTake = " pop remove ";
-constexpr Words kDrain = " drain ";
+constexpr NameList kQueueTakes = " dequeue poll take receive recv consume pollfirst popleft ";
+constexpr NameList kQueuePuts = " enqueue offer send produce publish ";
+constexpr NameList kMayPut = " add insert push append write submit ";
+constexpr NameList kMayTake = " pop remove ";
+constexpr NameList kDrain = " drain ";
 // Names of set operations.
-constexpr Words kQueries = " contains member ismember includes sismember ";
-constexpr Words kSetAdds = " add insert ";
-constexpr Words kSetRemoves = " remove delete erase discard ";
+constexpr NameList kQueries = " contains member ismember includes sismember ";
+constexpr NameList kSetAdds = " add insert ";
+constexpr NameList kSetRemoves = " remove delete erase discard ";
 // Names of register operations.
-constexpr Words kRegister = " read write cas ";
-constexpr Words kDeletes = " delete del remove erase ";
-constexpr Words kPutsIfAbsent = " putifabsent setifabsent writeifabsent createifabsent setnx ";
+constexpr NameList kRegister = " read write cas ";
+constexpr NameList kDeletes = " delete del remove erase ";
+constexpr NameList kPutsIfAbsent = " putifabsent setifabsent writeifabsent createifabsent setnx ";
 
 // Returns the Boolean that `value` represents, or nullopt if it is not true or false.
 std::optional<bool> truth_of(const ValuePool& pool, Value value) {
@@ -63,10 +63,10 @@ class OperationNormalizer {
   OperationNormalizer(std::span<Operation> operations, const ValuePool& pool,
                       const ValueIndex& keys, const std::vector<std::string>& others)
       : operations_(operations), pool_(pool), keys_(keys) {
-    names_.resize(static_cast<std::size_t>(Function::kOther) + others.size());
+    names_.resize(static_cast<std::size_t>(Function::other) + others.size());
     is_used_.resize(names_.size());
     for (std::size_t i = 0; i < names_.size(); ++i) {
-      const std::size_t known = static_cast<std::size_t>(Function::kOther);
+      const std::size_t known = static_cast<std::size_t>(Function::other);
       names_[i] = normalized_name(i < known ? known_function_name(static_cast<Function>(i))
                                             : std::string_view(others[i - known]));
     }
@@ -76,18 +76,18 @@ class OperationNormalizer {
   void settle() {
     call_sums();
     if (is_queue()) {
-      call(kQueuePuts, Function::kEnqueue);
-      call(kMayPut, Function::kEnqueue);
-      call(kQueueTakes, Function::kDequeue);
-      call(kMayTake, Function::kDequeue);
+      call(kQueuePuts, Function::enqueue);
+      call(kMayPut, Function::enqueue);
+      call(kQueueTakes, Function::dequeue);
+      call(kMayTake, Function::dequeue);
     } else if (is_set()) {
-      call(kSetAdds, Function::kAdd);
-      call(kSetRemoves, Function::kRemove);
-      call(kQueries, Function::kRead);
+      call(kSetAdds, Function::add);
+      call(kSetRemoves, Function::remove);
+      call(kQueries, Function::read);
     } else if (is_all_of(kDeletes, {kRegister, kPutsIfAbsent})) {
-      call(kDeletes, Function::kWrite);
+      call(kDeletes, Function::write);
     }
-    call(kPutsIfAbsent, Function::kCas);
+    call(kPutsIfAbsent, Function::cas);
     if (is_all_of(kSetAdds, {kSetRemoves, kQueries, " read "})) settle_membership_reads();
     const bool counts = is_counter();
     const std::vector<bool> echoes = functions_that_echo();
@@ -117,17 +117,17 @@ class OperationNormalizer {
     }
   }
 
-  // Replaces every function whose name is in `words` with `function`.
-  void call(Words words, Function function) {
+  // Replaces every function whose name is in `aliases` with `function`.
+  void call(NameList aliases, Function function) {
     for (std::size_t i = 0; i < names_.size(); ++i) {
-      if (!is_used_[i] || i == number(function) || !is_one_of(words, names_[i])) continue;
+      if (!is_used_[i] || i == number(function) || !is_one_of(aliases, names_[i])) continue;
       for (Operation& operation : operations_) {
         if (number(operation.function) != i) continue;
         operation.function = function;
-        if (function == Function::kWrite) operation.output = Value::nil();  // was a delete
-        if (function == Function::kCas && names_[i] == "setnx") {
+        if (function == Function::write) operation.output = Value::nil();  // was a delete
+        if (function == Function::cas && names_[i] == "setnx") {
           status_of_setnx(operation);
-        } else if (function == Function::kCas) {
+        } else if (function == Function::cas) {
           put_if_absent(operation);
         }
       }
@@ -136,13 +136,13 @@ class OperationNormalizer {
 
   // Returns true if every function in the history is in `required` or one of `others`, and at least
   // one is in `required`.
-  bool is_all_of(Words required, std::initializer_list<Words> others) const {
+  bool is_all_of(NameList required, std::initializer_list<NameList> others) const {
     bool has_required = false;
     for (std::size_t i = 0; i < names_.size(); ++i) {
       if (!is_used_[i]) continue;
       const bool is_required = is_one_of(required, names_[i]);
       has_required = has_required || is_required;
-      const auto is_there = [&](Words words) { return is_one_of(words, names_[i]); };
+      const auto is_there = [&](NameList aliases) { return is_one_of(aliases, names_[i]); };
       if (!is_required && !std::ranges::any_of(others, is_there)) return false;
     }
     return has_required;
@@ -151,14 +151,14 @@ class OperationNormalizer {
   // An enqueue takes a single element, unlike a log's list of messages, and a dequeue takes no
   // input.
   bool is_queue() const {
-    const bool has_words = is_all_of(kQueueTakes, {kQueuePuts, kMayPut, kMayTake, kDrain}) ||
+    const bool has_names = is_all_of(kQueueTakes, {kQueuePuts, kMayPut, kMayTake, kDrain}) ||
                            is_all_of(kQueuePuts, {kQueueTakes, kMayTake, kDrain}) ||
                            is_all_of(" remove ", {kSetAdds});
     std::vector<bool> takes;  // by function
     for (const std::string& name : names_) {
       takes.push_back(is_one_of(kQueueTakes, name) || is_one_of(kMayTake, name) || name == "drain");
     }
-    return has_words && std::ranges::all_of(operations_, [&](const Operation& operation) {
+    return has_names && std::ranges::all_of(operations_, [&](const Operation& operation) {
              const bool puts = !takes[number(operation.function)];
              return puts ? !operation.input.is_nil() && !operation.input.is_list()
                          : operation.input.is_nil();
@@ -166,10 +166,10 @@ class OperationNormalizer {
   }
 
   bool is_set() const {
-    const bool has_words = is_all_of(kQueries, {kSetAdds, kSetRemoves, " read "}) ||
+    const bool has_names = is_all_of(kQueries, {kSetAdds, kSetRemoves, " read "}) ||
                            is_all_of(kSetRemoves, {kSetAdds, " read "});
-    return has_words && std::ranges::all_of(operations_, [](const Operation& operation) {
-             return operation.function == Function::kRead || !operation.input.is_nil();
+    return has_names && std::ranges::all_of(operations_, [](const Operation& operation) {
+             return operation.function == Function::read || !operation.input.is_nil();
            });
   }
 
@@ -178,7 +178,7 @@ class OperationNormalizer {
   void settle_membership_reads() {
     std::optional<KeyId> only_key;  // the nil key, if no add or remove has another one
     for (const Operation& operation : operations_) {
-      if (operation.function == Function::kRead) continue;
+      if (operation.function == Function::read) continue;
       only_key = key_of(operation).is_nil() ? std::optional(operation.key) : std::nullopt;
       if (!only_key) break;
     }
@@ -187,7 +187,7 @@ class OperationNormalizer {
     bool returns_elements = false;
     bool zero_is_element = false;  // and not the answer "absent"
     for (Operation& read : operations_) {
-      if (read.function != Function::kRead || !read.input.is_nil()) continue;
+      if (read.function != Function::read || !read.input.is_nil()) continue;
       const Value element = read.expected.is_nil() && only_key ? key_of(read) : read.expected;
       if (element.is_nil() || element.is_list()) continue;
       tests.emplace_back(&read, element);
@@ -217,8 +217,8 @@ class OperationNormalizer {
   bool repeats_sums(const std::vector<std::pair<Operation*, Value>>& reads) const {
     std::set<Value> added = {Value::integer(0)};
     for (const Operation& operation : operations_) {
-      if (operation.function == Function::kRemove) return false;
-      if (operation.function == Function::kAdd) added.insert(operation.input);
+      if (operation.function == Function::remove) return false;
+      if (operation.function == Function::add) added.insert(operation.input);
     }
     bool has_sum = false;
     for (const auto& [read, argument] : reads) {
@@ -235,14 +235,13 @@ class OperationNormalizer {
 
   // Returns true if a function name implies a counter, or a read without input returned an integer.
   bool is_counter() const {
-    constexpr Function kCounts[] = {Function::kIncrement, Function::kDecrement,
-                                    Function::kFetchAdd};
+    constexpr Function kCounts[] = {Function::increment, Function::decrement, Function::fetch_add};
     if (!sums_.empty()) return true;
     if (std::ranges::any_of(kCounts, [&](Function each) { return is_used_[number(each)]; })) {
       return true;
     }
     return std::ranges::any_of(operations_, [](const Operation& operation) {
-      return operation.function == Function::kRead && operation.input.is_nil() &&
+      return operation.function == Function::read && operation.input.is_nil() &&
              operation.output.is_integer();
     });
   }
@@ -251,7 +250,7 @@ class OperationNormalizer {
   // Always false for fetch-and-add, which returns the old value.
   std::vector<bool> functions_that_echo() const {
     std::vector<bool> echoes(names_.size(), true);
-    echoes[number(Function::kFetchAdd)] = false;
+    echoes[number(Function::fetch_add)] = false;
     for (std::size_t i = 0; i < operations_.size(); ++i) {
       const Operation& operation = operations_[i];
       if (!operation.is_ok() || operation.output.is_nil() || is_sum(i)) continue;
@@ -263,7 +262,7 @@ class OperationNormalizer {
   // Redis SETNX returns 1 on success and 0 on failure.
   static void status_of_setnx(Operation& operation) {
     if (operation.is_ok() && operation.output == Value::integer(0)) {
-      operation.completion = Completion::kFail;
+      operation.completion = Completion::fail;
     }
     operation.output = Value::nil();
   }
@@ -274,9 +273,9 @@ class OperationNormalizer {
     if (!operation.is_ok() || is_status_value(pool_, reported)) return;
     operation.output = Value::nil();
     if (reported.is_nil()) {  // clients disagree on whether nil means success
-      operation.completion = Completion::kInfo;
+      operation.completion = Completion::info;
     } else if (reported != operation.input) {
-      operation.function = Function::kRead;
+      operation.function = Function::read;
       operation.input = Value::nil();
       operation.output = reported;
     }
@@ -284,13 +283,12 @@ class OperationNormalizer {
 
   void settle_result(Operation& operation, bool counts, bool echoes) const {
     const Function function = operation.function;
-    const bool is_membership_test = function == Function::kRead && !operation.input.is_nil();
-    const bool changes_set =
-        !counts && (function == Function::kAdd || function == Function::kRemove);
-    const bool takes = function == Function::kDequeue || function == Function::kPop;
-    const bool reads = function == Function::kRead || function == Function::kTxn;
+    const bool is_membership_test = function == Function::read && !operation.input.is_nil();
+    const bool changes_set = !counts && (function == Function::add || function == Function::remove);
+    const bool takes = function == Function::dequeue || function == Function::pop;
+    const bool reads = function == Function::read || function == Function::txn;
     if (!operation.is_ok() || operation.output.is_nil()) return;
-    if (!is_membership_test && (takes || reads || function >= Function::kOther)) return;
+    if (!is_membership_test && (takes || reads || function >= Function::other)) return;
     // An echoed input is not a status, even if it is `false`.
     const bool is_echo = !is_membership_test && operation.output == operation.input;
     const auto truth = is_echo ? std::nullopt : truth_of(pool_, operation.output);
@@ -299,7 +297,7 @@ class OperationNormalizer {
     } else if (!is_membership_test &&
                (echoes || (!is_echo && is_status_value(pool_, operation.output)))) {
       operation.output = Value::nil();
-      if (truth == false) operation.completion = Completion::kFail;
+      if (truth == false) operation.completion = Completion::fail;
     }
   }
 
@@ -328,11 +326,10 @@ bool is_status_value(const ValuePool& pool, Value value) {
 
 void normalize_operations(std::span<Operation> operations, const ValuePool& pool,
                           const ValueIndex& keys, const std::vector<std::string>& others) {
-  const bool is_transactional =
-      !operations.empty() && operations.front().function == Function::kTxn;
+  const bool is_transactional = !operations.empty() && operations.front().function == Function::txn;
   if (!is_transactional) OperationNormalizer(operations, pool, keys, others).settle();
   for (Operation& operation : operations) {
-    if (operation.function == Function::kRead) operation.expected = Value::nil();
+    if (operation.function == Function::read) operation.expected = Value::nil();
   }
 }
 

@@ -241,8 +241,8 @@ class ProcessOrderSearch {
   // Returns the choice in which `process` executes its next operation.
   Choice choice_of(std::uint32_t process) const {
     const Participant& next = head(process)->participant;
-    const EventNumber place = next.is_required() ? next.completed : kNever / 2 + 2 * next.invoked;
-    return keyed(place, process);
+    const EventNumber rank = next.is_required() ? next.completed : kNever / 2 + 2 * next.invoked;
+    return keyed(rank, process);
   }
 
   std::vector<Choice>& all_choices() {
@@ -299,7 +299,7 @@ std::vector<std::uint32_t> SearchTask::by_completion() const {
 SearchOutcome refuted_by(std::vector<OperationId> suspects) {
   std::ranges::sort(suspects);
   suspects.erase(std::unique(suspects.begin(), suspects.end()), suspects.end());
-  return {.verdict = Verdict::kInvalid, .suspects = std::move(suspects)};
+  return {.verdict = Verdict::invalid, .suspects = std::move(suspects)};
 }
 
 SearchOutcome search_in_real_time(const SearchTask& task) {

@@ -55,7 +55,7 @@ class WitnessShrinker {
   static constexpr std::uint64_t kStepsOfDecision = 4;  // approximate cost per operation
   static constexpr std::size_t kTriedMax = 256;  // larger sets are not tried member by member
 
-  bool keeps_time() const { return violation_.order == ObjectOrder::kRealTime; }
+  bool keeps_time() const { return violation_.order == ObjectOrder::real_time; }
   bool may_try() const { return steps_left_ > 0 && !is_stopped(); }
 
   Ids begun_before(std::span<const OperationId> ids, EventNumber end) const {
@@ -80,8 +80,8 @@ class WitnessShrinker {
     }
     steps_left_ -=
         std::min(steps_left_, set.size() * kStepsOfDecision + (outcome ? outcome->steps : 0));
-    has_given_up_ |= outcome && outcome->verdict == Verdict::kUnknown;
-    if (!outcome || outcome->verdict != Verdict::kInvalid) return std::nullopt;
+    has_given_up_ |= outcome && outcome->verdict == Verdict::unknown;
+    if (!outcome || outcome->verdict != Verdict::invalid) return std::nullopt;
     if (all[outcome->stuck_at].complete_event > violation_.end) return std::nullopt;
     return outcome->pattern;
   }
@@ -197,10 +197,10 @@ class WitnessShrinker {
   }
 
   bool is_minimal(const Ids& set) {
-    const auto is_of_use = [&](OperationId id) {
+    const auto is_useful = [&](OperationId id) {
       return closure_.takes_part(id) || closure_.is_needed(set, id);
     };
-    if (set.size() > kTriedMax || !std::ranges::all_of(set, is_of_use)) return false;
+    if (set.size() > kTriedMax || !std::ranges::all_of(set, is_useful)) return false;
     // The latest units are the most likely to be unnecessary.
     const Ids units = closure_.units_of(set);
     has_given_up_ = false;

@@ -11,7 +11,7 @@ std::optional<TextStates> TextStates::of(const SearchTask& task) {
   if (!states.sort_texts()) return std::nullopt;
   const bool has_repeated = std::ranges::count(states.is_repeated_, true) > 0;
   for (std::uint32_t read = 0; read < task.size() && states.impossible_.empty(); ++read) {
-    if (task.operation(read).function != Function::kRead) continue;
+    if (task.operation(read).function != Function::read) continue;
     if (has_repeated && states.shows_repeated(read)) {
       states.has_all_reads_ = false;
     } else {
@@ -28,7 +28,7 @@ TextStates::TextStates(const SearchTask& task)
       is_repeated_(task.size()),
       next_(task.size() + 1, kNoOperationId) {
   for (std::uint32_t write = 0; write < task.size(); ++write) {
-    if (task.operation(write).function == Function::kRead) continue;
+    if (task.operation(write).function == Function::read) continue;
     texts_[write] = KeyValue{task.semantics}.text_of(task.operation(write).input);
     by_text_.push_back(write);
     if (task.participants[write].is_required()) zone_positions_[write].chain = write + 1;
@@ -59,11 +59,11 @@ bool TextStates::shows_repeated(std::uint32_t read) const {
 void TextStates::follow(std::uint32_t read) {
   const std::string text = KeyValue{task_.semantics}.text_of(task_.operation(read).output);
   std::uint32_t state = kNothingYet;
-  ZonePosition place{ZonePosition::kInitialChain, 0, read};
+  ZonePosition position{ZonePosition::kInitialChain, 0, read};
   for (std::size_t at = 0; at < text.size(); at += texts_[state - 1].size()) {
     const std::uint32_t write = write_at(state, std::string_view(text).substr(at));
     const bool is_put =
-        write != kNoOperationId && task_.operation(write).function == Function::kWrite;
+        write != kNoOperationId && task_.operation(write).function == Function::write;
     if (write == kNoOperationId || (is_put && state != kNothingYet))
       return impossible_.push_back(read);
     const bool is_new = zone_positions_[write].shown_by == kNoOperationId;
@@ -75,12 +75,12 @@ void TextStates::follow(std::uint32_t read) {
       }
       next_[state] = write;
     }
-    if (is_put) place.chain = write + 1;
-    place.block += 2;
-    if (is_new) zone_positions_[write] = place;
+    if (is_put) position.chain = write + 1;
+    position.block += 2;
+    if (is_new) zone_positions_[write] = position;
     state = write + 1;
   }
-  zone_positions_[read] = {place.chain, place.block + 1};
+  zone_positions_[read] = {position.chain, position.block + 1};
 }
 
 // Returns the write whose string starts `rest`, or kNoOperationId. Tries the known successor of

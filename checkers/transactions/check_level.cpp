@@ -4,6 +4,7 @@
 
 #include "checkers/core/codes.hpp"
 #include "checkers/history/evidence.hpp"
+#include "checkers/transactions/analysis.hpp"
 #include "checkers/transactions/explain_transactions.hpp"
 #include "checkers/transactions/lattice.hpp"
 #include "checkers/transactions/witness.hpp"
@@ -14,8 +15,8 @@ namespace {
 template <class Quality>
 std::vector<std::string_view> levels_with(const Quality& quality) {
   std::vector<std::string_view> names;
-  for (const LevelSpec& row : levels()) {
-    if (quality(row.level)) names.push_back(row.name);
+  for (const LevelSpec& spec : levels()) {
+    if (quality(spec.level)) names.push_back(spec.name);
   }
   return names;
 }
@@ -28,7 +29,7 @@ class LevelCheck {
         history_(analysis.history()),
         options_(options),
         level_(level),
-        sessions_(analysis.applies_process_order(Level::kReadUncommitted)),
+        sessions_(analysis.applies_process_order(Level::read_uncommitted)),
         check_outcome_(analysis.checked_by(level, options)),
         report_(report) {}
 
@@ -36,20 +37,20 @@ class LevelCheck {
     report_.verdict = check_outcome_.verdict;
     if (!check_outcome_.core.empty()) {
       witness_ =
-          shrink_to_witness(examination_, level_, Anomaly::kNoOrder, check_outcome_.core, options_);
+          shrink_to_witness(examination_, level_, Anomaly::no_order, check_outcome_.core, options_);
       log_no_order(examination_, level_, witness_.transactions, options_, check_outcome_.log);
     }
     record_switches();
     report_whole_history();
     const AnomalyInstance* worst =
-        report_.verdict == Verdict::kInvalid ? &instance_to_explain() : nullptr;
+        report_.verdict == Verdict::invalid ? &instance_to_explain() : nullptr;
     for (const AnomalyInstance& instance : check_outcome_.log.instances()) {
       const Explanation explained = explain_anomaly(examination_.certain(), instance);
       list_anomaly(instance, explained);
       if (&instance == worst) report_violation(instance, explained);
     }
     report_models();
-    if (options_.keep_order && report_.verdict == Verdict::kValid) prove_order();
+    if (options_.keep_order && report_.verdict == Verdict::valid) prove_order();
   }
 
  private:
@@ -65,9 +66,9 @@ class LevelCheck {
     using enum Anomaly;
     const bool is_bound = examination_.applies_process_order(level);
     AnomalySet forbidden = forbidden_by(level, is_bound);
-    if (implies(level, level_, sessions_)) forbidden = forbidden | kNoOrder;
+    if (implies(level, level_, sessions_)) forbidden = forbidden | no_order;
     for (const Anomaly rests_on_it :
-         {kFracturedRead, kNonMonotonicRead, kCausalityViolation, kPrefixViolation}) {
+         {fractured_read, non_monotonic_read, causality_violation, prefix_violation}) {
       if (check_outcome_.sessions && !is_bound) forbidden = forbidden.without(rests_on_it);
     }
     return forbidden & check_outcome_.log.found();
@@ -86,20 +87,20 @@ class LevelCheck {
     const auto violated = levels_with([&](Level level) { return !violations_of(level).empty(); });
     for (const auto name : weakest_models(violated, sessions_))
       report_.models_violated.emplace_back(name);
-    if (report_.verdict == Verdict::kUnknown) return;
+    if (report_.verdict == Verdict::unknown) return;
     const auto satisfied = levels_with([&](Level level) { return is_satisfied(level); });
     for (const auto name : strongest_models(satisfied, sessions_))
       report_.models_satisfied.emplace_back(name);
   }
 
   void record_switches() {
-    const bool never = options_.semantics.fail == FailMeaning::kNeverHappened;
+    const bool never = options_.semantics.fail == FailMeaning::never_happened;
     report_.switches = {
         {"initial", initial_text(options_.semantics, history_)},
         {"fail", never ? "never-happened" : "in-doubt"},
         {"in-doubt", "happened-if-seen"},
         {"sessions", sessions_ ? "bind-every-level" : "bind-causal-and-session-levels"}};
-    if (examination_.model() != TxnModel::kRegister) return;
+    if (examination_.model() != TxnModel::register_) return;
     std::ranges::move(key_switches_of(options_.semantics), std::back_inserter(report_.switches));
   }
 
@@ -117,23 +118,23 @@ class LevelCheck {
       doubt = "the history has no real-time order (it records only each process's order), and " +
               report_.checker + " requires it; strong-session-serializable does not";
     }
-    if (report_.verdict != Verdict::kInvalid && !doubt.empty()) {
-      report_.verdict = Verdict::kUnknown;
+    if (report_.verdict != Verdict::invalid && !doubt.empty()) {
+      report_.verdict = Verdict::unknown;
       report_.warnings.push_back({std::string(kTooLittleEvidence), doubt});
     }
     report_.keys.push_back(whole_history_report(history_, report_, "dependencies"));
-    if (report_.verdict != Verdict::kUnknown || !doubt.empty()) return;
+    if (report_.verdict != Verdict::unknown || !doubt.empty()) return;
     report_.exhausted =
         exhaustion_of(check_outcome_.exhausted, options_, report_.keys.front(),
                       ": a valid order of the transactions was neither found nor ruled out");
   }
 
   void list_anomaly(const AnomalyInstance& instance, const Explanation& explained) {
-    const AnomalySpec& row = spec_of(instance.anomaly);
+    const AnomalySpec& spec = spec_of(instance.anomaly);
     report_.anomalies.push_back(
-        {.name = std::string(row.name),
-         .code = std::string(row.code),
-         .title = std::string(title_of(row.code)),
+        {.name = std::string(spec.name),
+         .code = std::string(spec.code),
+         .title = std::string(title_of(spec.code)),
          .count = check_outcome_.log.count(instance.anomaly),
          .is_forbidden = violations_of(level_).has(instance.anomaly),
          .operations = explained.named.empty() ? instance.transactions : explained.named,
@@ -148,27 +149,27 @@ class LevelCheck {
     return *std::ranges::min_element(
         check_outcome_.log.instances(), {}, [&](const AnomalyInstance& instance) {
           const bool may_be_cut =
-              history_.is_partial() && instance.anomaly == Anomaly::kGarbageRead;
+              history_.is_partial() && instance.anomaly == Anomaly::garbage_read;
           return std::tuple(!violations.has(instance.anomaly), may_be_cut,
                             instance.transactions.size());
         });
   }
 
   void report_violation(const AnomalyInstance& instance, const Explanation& explained) {
-    const AnomalySpec& row = spec_of(instance.anomaly);
-    report_.code = row.code;
-    report_.title = title_of(row.code);
+    const AnomalySpec& spec = spec_of(instance.anomaly);
+    report_.code = spec.code;
+    report_.title = title_of(spec.code);
     report_.named = explained.named;
     report_.reasons = explained.reasons;
     report_.steps = explained.steps;
-    if (instance.anomaly != Anomaly::kNoOrder) {
+    if (instance.anomaly != Anomaly::no_order) {
       const auto forbidding =
           levels_with([&](Level level) { return violations_of(level).has(instance.anomaly); });
       std::string names;
       for (const auto name : weakest_models(forbidding, sessions_)) {
         names += (names.empty() ? "" : ", ") + std::string(name);
       }
-      report_.reasons.push_back(std::string(row.name) + " is forbidden by " + names +
+      report_.reasons.push_back(std::string(spec.name) + " is forbidden by " + names +
                                 " and everything stronger");
     }
     if (check_outcome_.core.empty()) {
@@ -216,8 +217,15 @@ Report refusal_of(Level level, std::string_view model, std::string why) {
   Report report;
   report.checker = spec_of(level).name;
   report.model = model;
-  report.verdict = Verdict::kUnknown;
+  report.verdict = Verdict::unknown;
   report.refusal = std::move(why);
+  return report;
+}
+
+Report check_analyzed_level(TransactionAnalysis& analysis, const CheckOptions& options,
+                            Level level) {
+  Report report = refusal_of(level, name_of(analysis.model()), analysis.refusal());
+  if (report.refusal.empty()) LevelCheck(analysis, options, level, report).run();
   return report;
 }
 
@@ -234,13 +242,18 @@ Report check_level(const History& history, const CheckOptions& options, Level le
         "no model is called \"" + options.model + "\"; models: list-append rw-register");
   }
   TransactionAnalysis analysis(history, options, *model);
-  return check_level(analysis, options, level);
+  return check_analyzed_level(analysis, options, level);
 }
 
-Report check_level(TransactionAnalysis& analysis, const CheckOptions& options, Level level) {
-  Report report = refusal_of(level, name_of(analysis.model()), analysis.refusal());
-  if (report.refusal.empty()) LevelCheck(analysis, options, level, report).run();
-  return report;
+Report check_shared_level(const History& history, const CheckOptions& first_options,
+                          const CheckOptions& options, Level level,
+                          std::shared_ptr<TransactionAnalysis>& shared) {
+  const auto model = options.model.empty() ? txn_model_of(history) : txn_model_named(options.model);
+  if (!model) return check_level(history, options, level);
+  if (!shared || shared->model() != *model) {
+    shared = std::make_shared<TransactionAnalysis>(history, first_options, *model);
+  }
+  return check_analyzed_level(*shared, options, level);
 }
 
 }  // namespace ordeal::checkers

@@ -14,8 +14,8 @@ using Balances = std::vector<std::pair<Value, Value>>;
 
 Balances balances_of(const History& history, const Operation& read) {
   Balances all;
-  for (const Value row : elements_in(history, read.output)) {
-    const auto pair = elements_in(history, row);
+  for (const Value account : elements_in(history, read.output)) {
+    const auto pair = elements_in(history, account);
     if (pair.size() == 2) all.emplace_back(pair[0], pair[1]);
   }
   return all;
@@ -34,20 +34,20 @@ std::optional<ExactSum> sum_of(const Balances& balances) {
 // `before()` returns the sum of the amounts before an event.
 class Amounts {
  public:
-  void add(EventNumber event, ExactSum amount) { rows_.emplace_back(event, amount); }
+  void add(EventNumber event, ExactSum amount) { amounts_.emplace_back(event, amount); }
   void sum_up() {
-    std::ranges::sort(rows_);
+    std::ranges::sort(amounts_);
     ExactSum sum = 0;
-    for (auto& row : rows_) row.second = sum += row.second;
+    for (auto& entry : amounts_) entry.second = sum += entry.second;
   }
   ExactSum before(EventNumber event) const {
-    const auto at =
-        std::ranges::lower_bound(rows_, event, {}, [](const auto& row) { return row.first; });
-    return at == rows_.begin() ? 0 : (at - 1)->second;
+    const auto at = std::ranges::lower_bound(amounts_, event, {},
+                                             [](const auto& entry) { return entry.first; });
+    return at == amounts_.begin() ? 0 : (at - 1)->second;
   }
 
  private:
-  std::vector<std::pair<EventNumber, ExactSum>> rows_;
+  std::vector<std::pair<EventNumber, ExactSum>> amounts_;
 };
 
 // Identifies the final reads of a counter. In the `eventual` model, only these must reflect all
@@ -56,20 +56,20 @@ struct FinalReads {
   explicit FinalReads(const History& history) {
     std::map<ProcessId, EventNumber> last;
     for (const Operation& operation : history.operations()) {
-      const bool is_read = operation.function == Function::kRead;
+      const bool is_read = operation.function == Function::read;
       if (is_read) last[operation.process] = operation.invoke_event;
       if (operation.is_final) named.insert(operation.invoke_event);
       if (!is_read) added = std::max(added, operation.invoke_event);
       if (!is_read && !operation.is_pending()) added = std::max(added, operation.complete_event);
     }
-    for (const auto& [process, event] : last) last_ones.insert(event);
+    for (const auto& [process, event] : last) last_reads.insert(event);
   }
   bool has(const Operation& read) const {
     if (!named.empty()) return named.contains(read.invoke_event);
-    return last_ones.contains(read.invoke_event) && read.invoke_event > added;
+    return last_reads.contains(read.invoke_event) && read.invoke_event > added;
   }
 
-  std::set<EventNumber> named, last_ones;
+  std::set<EventNumber> named, last_reads;
   EventNumber added = 0;
 };
 
@@ -78,23 +78,23 @@ struct FinalReads {
 bool is_counter_operation(const History& history, const Operation& operation) {
   using enum Function;
   const Function f = operation.function;
-  if (f != kRead && f != kAdd && f != kIncrement && f != kDecrement && f != kFetchAdd) return false;
-  if (operation.input.is_nil() ? f == kAdd : !operation.input.is_integer()) return false;
+  if (f != read && f != add && f != increment && f != decrement && f != fetch_add) return false;
+  if (operation.input.is_nil() ? f == add : !operation.input.is_integer()) return false;
   if (!operation.output.is_string()) return !operation.output.is_list();
   const std::string_view text = history.values().text_of(operation.output);
-  const bool is_word = text.find_first_of("0123456789") != (text.starts_with('-') ? 1u : 0u) ||
+  const bool is_text = text.find_first_of("0123456789") != (text.starts_with('-') ? 1u : 0u) ||
                        text.find_first_not_of("0123456789.eE+-/M") != text.npos;
-  return f == kRead && (is_word || text.find('.') != text.rfind('.'));
+  return f == read && (is_text || text.find('.') != text.rfind('.'));
 }
 
 }  // namespace
 
 ExactSum amount_added(const Operation& operation) {
   const Function function = operation.function;
-  if (function == Function::kRead) return 0;
-  const ExactSum usual = function == Function::kAdd ? 0 : 1;
+  if (function == Function::read) return 0;
+  const ExactSum usual = function == Function::add ? 0 : 1;
   const ExactSum amount = operation.input.is_integer() ? operation.input.as_integer() : usual;
-  return function == Function::kDecrement ? -amount : amount;
+  return function == Function::decrement ? -amount : amount;
 }
 
 // Every read must sum to the total, and may contain only accounts that appear in a transfer or in
@@ -105,7 +105,7 @@ CheckOutcome reference_check_bank(const History& history, const VerdictClaim& cl
   std::set<std::string> accounts;  // as text, because JSON quotes the integer keys of an object
   const auto name_of = [&](Value account) { return history.values().plain(account); };
   for (const Operation& operation : history.operations()) {
-    if (operation.function == Function::kRead) {
+    if (operation.function == Function::read) {
       const bool is_informative = operation.is_ok() && operation.output.is_list();
       if (is_informative) reads.push_back(balances_of(history, operation));
       continue;
@@ -128,11 +128,11 @@ CheckOutcome reference_check_bank(const History& history, const VerdictClaim& cl
   if (knows_accounts) {
     for (const auto& [account, balance] : *model) accounts.insert(name_of(account));
   }
-  const bool forbids_debts = claim.switches.negative_balance == NegativeBalance::kForbidden;
+  const bool forbids_debts = claim.switches.negative_balance == NegativeBalance::forbidden;
   return violated_if(std::ranges::any_of(reads, [&](const Balances& read) {
-    const bool is_wrong = std::ranges::any_of(read, [&](const auto& row) {
-      return row.second.is_nil() || (forbids_debts && row.second.as_integer() < 0) ||
-             (knows_accounts && !accounts.contains(name_of(row.first)));
+    const bool is_wrong = std::ranges::any_of(read, [&](const auto& entry) {
+      return entry.second.is_nil() || (forbids_debts && entry.second.as_integer() < 0) ||
+             (knows_accounts && !accounts.contains(name_of(entry.first)));
     });
     const auto sum = sum_of(read);
     return is_wrong || (sum && sum != total);
@@ -168,7 +168,7 @@ CheckOutcome reference_check_counter(const History& history, const VerdictClaim&
   };
   std::map<KeyId, Counter> counters;
   for (const Operation& operation : history.operations()) {
-    if (!is_counter_operation(history, operation)) return CheckOutcome::kUndetermined;
+    if (!is_counter_operation(history, operation)) return CheckOutcome::undetermined;
     const ExactSum amount = amount_added(operation);
     Counter& counter = counters[operation.key];
     if (operation.is_ok()) {
@@ -186,11 +186,11 @@ CheckOutcome reference_check_counter(const History& history, const VerdictClaim&
   }
   const FinalReads final(history);
   return violated_if(std::ranges::any_of(history.operations(), [&](const Operation& read) {
-    const bool is_read = read.function == Function::kRead;
+    const bool is_read = read.function == Function::read;
     const bool may_miss = claim.model == "eventual" && !final.has(read);
     const EventNumber known = may_miss ? 0 : read.invoke_event;
     if (!read.is_ok() || (!is_read && read.output.is_nil())) return false;
-    if (read.output.is_nil() && claim.switches.nil_read == NilRead::kMatchesAnything) return false;
+    if (read.output.is_nil() && claim.switches.nil_read == NilRead::matches_anything) return false;
     const Counter& counter = counters.at(read.key);
     const ExactSum own = amount_added(read);
     const ExactSum up = counter.certain_up.before(known) + (own > 0 ? own : 0);
@@ -201,7 +201,7 @@ CheckOutcome reference_check_counter(const History& history, const VerdictClaim&
     const ExactSum highest = begin + down + counter.possible_up.before(read.complete_event);
     if (read.output.is_nil()) return lowest > 0 || highest < 0;
     if (!read.output.is_integer()) return true;
-    const bool returns_previous = read.function == Function::kFetchAdd;
+    const bool returns_previous = read.function == Function::fetch_add;
     const ExactSum number = read.output.as_integer() + (returns_previous ? own : 0);
     const ExactSum more = number - begin;
     return number < lowest || number > highest ||

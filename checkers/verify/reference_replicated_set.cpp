@@ -13,16 +13,17 @@ class ReferenceElement {
  public:
   ReferenceElement(const History& history, const VerdictClaim& claim, KeyId key, Value value)
       : history_(history), value_(value), add_wins_(claim.model == "add-wins") {
-    for (const Operation& one : history.operations()) {
-      const bool reads_all = one.function == Function::kRead && one.input.is_nil();
-      if (one.key != key || (one.input != value && !reads_all)) continue;
-      const bool knows_nil = reads_all && claim.switches.nil_read == NilRead::kValueWasNil;
-      if (one.function == Function::kAdd && may_have_added(one, claim.switches))
-        adds_.push_back(&one);
-      if (one.function == Function::kRemove && may_have_happened(one, claim))
-        removes_.push_back(&one);
-      if (one.function == Function::kRead && one.is_ok() && (knows_nil || !one.output.is_nil()))
-        reads_.push_back(&one);
+    for (const Operation& operation : history.operations()) {
+      const bool reads_all = operation.function == Function::read && operation.input.is_nil();
+      if (operation.key != key || (operation.input != value && !reads_all)) continue;
+      const bool knows_nil = reads_all && claim.switches.nil_read == NilRead::value_was_nil;
+      if (operation.function == Function::add && may_have_added(operation, claim.switches))
+        adds_.push_back(&operation);
+      if (operation.function == Function::remove && may_have_happened(operation, claim))
+        removes_.push_back(&operation);
+      if (operation.function == Function::read && operation.is_ok() &&
+          (knows_nil || !operation.output.is_nil()))
+        reads_.push_back(&operation);
     }
   }
 
@@ -47,7 +48,7 @@ class ReferenceElement {
   static bool must_see(const Operation& later, const Operation& update) {
     return ends_before(update, later) && update.output != Value::integer(0) &&
            (later.process == update.process ||
-            (later.is_final && later.function == Function::kRead));
+            (later.is_final && later.function == Function::read));
   }
   bool finds(const Operation& read) const {
     if (read.input.is_nil()) return std::ranges::count(elements_in(history_, read.output), value_);
@@ -109,12 +110,13 @@ class ReferenceElement {
 
 CheckOutcome reference_check_replicated_set(const History& history, const VerdictClaim& claim) {
   std::set<std::pair<KeyId, Value>> elements;
-  for (const Operation& one : history.operations()) {
-    if (one.function != Function::kRead || !one.input.is_nil()) {
-      elements.emplace(one.key, one.input);
+  for (const Operation& operation : history.operations()) {
+    if (operation.function != Function::read || !operation.input.is_nil()) {
+      elements.emplace(operation.key, operation.input);
       continue;
     }
-    for (const Value value : elements_in(history, one.output)) elements.emplace(one.key, value);
+    for (const Value value : elements_in(history, operation.output))
+      elements.emplace(operation.key, value);
   }
   return violated_if(std::ranges::any_of(elements, [&](const auto& element) {
     return ReferenceElement(history, claim, element.first, element.second).is_broken();

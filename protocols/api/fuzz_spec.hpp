@@ -1,7 +1,7 @@
 #pragma once
 // Defines `FuzzSpec`, which declares for `sim fuzz` the configurations and faults under which a
 // protocol must be correct. It states the protocol's fault model and never the location of a bug.
-// See docs/guide/27_fuzzing.md, and protocols/raft/fuzz_spec.cpp for an example.
+// See docs/how_to/fuzzing.md, and protocols/algorithms/raft/fuzz_spec.cpp for an example.
 
 #include <chrono>
 #include <cstddef>
@@ -90,7 +90,7 @@ struct FuzzFault {
 /// - partition, isolate, one_way, ring;
 /// - hold, drop, slow, loss, duplicate, reorder, throttle, corrupt (detected by a checksum);
 /// - client_crash, client_pause, client_frozen_pause, client_isolate, client_clock.
-std::vector<FuzzFault> standard_faults();
+std::vector<FuzzFault> default_faults();
 
 /// The space of scenarios from which `sim fuzz` draws.
 struct FuzzSpec {
@@ -99,16 +99,16 @@ struct FuzzSpec {
   /// Sizes of the other ProtocolSpec::groups, by name. A group that is not listed has a size near
   /// its default.
   std::map<std::string, std::vector<std::size_t>> group_sizes;
-  /// Settings that are not listed, or whose ProtocolSpec::prerequisites are unmet, keep their
+  /// Settings that are not listed, or whose SettingSpec::prerequisites are unmet, keep their
   /// defaults.
   std::vector<FuzzSetting> settings;
-  /// If empty, all of ProtocolSpec::workloads are used, with their default checkers.
+  /// If empty, all of ClientSupport::workloads are used, with their default checkers.
   std::vector<FuzzWorkload> workloads;
   std::vector<FuzzCommand> commands;
   /// A run has one of those whose conditions hold.
   std::vector<FuzzUpgrade> upgrades;
   /// If loss, duplicate or reorder is tolerated, the network may also do that throughout a run.
-  std::vector<FuzzFault> faults = standard_faults();
+  std::vector<FuzzFault> faults = default_faults();
   /// The longest `time.run`. Most faults last less than a third of it, so it should be some ten
   /// times the protocol's longest timeout.
   sim::Duration run_time = std::chrono::seconds(8);

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "tools/scenario/scenario.hpp"
+#include "tools/core/scenario/scenario.hpp"
 
 namespace ordeal::bench {
 
@@ -20,7 +20,7 @@ inline tools::Scenario checked_raft(int nodes, sim::Duration run_time) {
   tools::Check linearizable;
   linearizable.name = "linearizable";
   tools::Check properties;
-  properties.kind = tools::Check::Kind::properties;
+  properties.kind = tools::AllPropertiesCheck{};
   scenario.checks = {linearizable, properties};
   return scenario;
 }

@@ -21,9 +21,9 @@ std::int64_t draw(Splitmix& rng, std::uint64_t bound) {
 }
 
 CompletionEvent random_outcome(Splitmix& rng) {
-  return {.completion = rng.chance(80)   ? Completion::kOk
-                        : rng.chance(60) ? Completion::kInfo
-                                         : Completion::kFail};
+  return {.completion = rng.chance(80)   ? Completion::ok
+                        : rng.chance(60) ? Completion::info
+                                         : Completion::fail};
 }
 
 // Returns true if some order of the operations respects real time and is accepted by `step`.
@@ -55,7 +55,7 @@ struct Comparison {
   void add(const char* checker, const History& history, const CheckOptions& options,
            bool is_possible) {
     const Report report = find_checker(checker)->check(history, options);
-    const bool is_invalid = report.verdict == Verdict::kInvalid;
+    const bool is_invalid = report.verdict == Verdict::invalid;
     const std::string problem = is_invalid && is_possible ? "false alarm"
                                 : !report.refusal.empty()
                                     ? report.refusal
@@ -75,8 +75,8 @@ struct Comparison {
   std::map<std::string, int> codes;
 };
 
-std::int64_t weight_of(const Operation& one) {
-  return one.input.is_nil() ? 1 : one.input.as_integer();
+std::int64_t weight_of(const Operation& operation) {
+  return operation.input.is_nil() ? 1 : operation.input.as_integer();
 }
 
 History random_permit_history(Splitmix& rng, std::size_t size, std::uint64_t release_percent) {
@@ -84,7 +84,7 @@ History random_permit_history(Splitmix& rng, std::size_t size, std::uint64_t rel
       rng, 1 + rng.below(3), size,
       [&](HistoryBuilder&) {
         return Invocation{
-            .function = rng.chance(release_percent) ? Function::kRelease : Function::kAcquire,
+            .function = rng.chance(release_percent) ? Function::release : Function::acquire,
             .input = rng.chance(15) ? Value::integer(2) : Value::nil()};
       },
       [&](HistoryBuilder&, const Invocation&) { return random_outcome(rng); });
@@ -98,16 +98,17 @@ struct Semaphore {
 
 bool is_possible_semaphore(const History& history, const CheckOptions& options) {
   const bool is_owned = options.model == "owned";
-  const auto step = [&](Semaphore state, const Operation& one, std::int64_t now_ns, auto next) {
-    const auto is_own = [&](const Operation* held) { return held->process == one.process; };
-    if (is_owned && one.is_info()) {
+  const auto step = [&](Semaphore state, const Operation& operation, std::int64_t now_ns,
+                        auto next) {
+    const auto is_own = [&](const Operation* held) { return held->process == operation.process; };
+    if (is_owned && operation.is_info()) {
       std::erase_if(state.permits, is_own);  // Its successor may release them.
       return next(state);
     }
-    for (std::int64_t i = 0; i < weight_of(one); ++i) {
+    for (std::int64_t i = 0; i < weight_of(operation); ++i) {
       const auto own = std::find_if(state.permits.rbegin(), state.permits.rend(), is_own);
-      if (one.function == Function::kAcquire) {
-        state.permits.push_back(&one);
+      if (operation.function == Function::acquire) {
+        state.permits.push_back(&operation);
       } else if (own != state.permits.rend()) {
         state.permits.erase(std::next(own).base());
       } else if (!is_owned) {
@@ -178,10 +179,10 @@ struct Replicas {
     const auto saw = [&](std::size_t a, std::size_t b) {
       return (updates[a].second >> b & 1) != 0;
     };
-    return any(Function::kAdd, [&](std::size_t add) {
-      return !any(Function::kRemove, [&](std::size_t remove) {
+    return any(Function::add, [&](std::size_t add) {
+      return !any(Function::remove, [&](std::size_t remove) {
         if (model == "add-wins") return saw(remove, add);
-        return joint ? !any(Function::kAdd, [&](std::size_t other) { return saw(other, remove); })
+        return joint ? !any(Function::add, [&](std::size_t other) { return saw(other, remove); })
                      : !saw(add, remove);
       });
     });
@@ -189,19 +190,22 @@ struct Replicas {
 };
 
 bool is_possible_set(const History& history, const std::string& model, bool joint) {
-  const auto step = [&](const Replicas& state, const Operation& one, std::int64_t, auto next) {
-    unsigned required = state.seen.contains(one.process) ? state.seen.at(one.process) : 0;
-    for (std::size_t i = 0; one.is_final && i < state.updates.size(); ++i) {
-      if (state.updates[i].first->effect_before() < one.invoke_event) required |= 1U << i;
+  const auto step = [&](const Replicas& state, const Operation& operation, std::int64_t,
+                        auto next) {
+    unsigned required =
+        state.seen.contains(operation.process) ? state.seen.at(operation.process) : 0;
+    for (std::size_t i = 0; operation.is_final && i < state.updates.size(); ++i) {
+      if (state.updates[i].first->effect_before() < operation.invoke_event) required |= 1U << i;
     }
     const unsigned own = 1U << state.updates.size();
     for (unsigned visible = required; visible < own; visible = (visible + 1) | required) {
-      const bool reads = one.function == Function::kRead;
-      if (reads && (!one.is_ok() || state.contains(visible, model, joint) == one.output.is_nil()))
+      const bool reads = operation.function == Function::read;
+      if (reads && (!operation.is_ok() ||
+                    state.contains(visible, model, joint) == operation.output.is_nil()))
         continue;
       Replicas after = state;
-      after.seen[one.process] = reads ? visible : visible | own;
-      if (!reads) after.updates.emplace_back(&one, visible);
+      after.seen[operation.process] = reads ? visible : visible | own;
+      if (!reads) after.updates.emplace_back(&operation, visible);
       if (next(after)) return true;
     }
     return false;
@@ -216,13 +220,13 @@ History random_set_history(Splitmix& rng) {
     const bool is_final = ++count > 5;
     if (is_final || (count > 1 && rng.chance(35))) return Invocation{.is_final = is_final};
     const bool adds = rng.chance(count == 1 ? 80 : 40);
-    return Invocation{.function = adds ? Function::kAdd : Function::kRemove, .input = element};
+    return Invocation{.function = adds ? Function::add : Function::remove, .input = element};
   };
   return interleave(rng, 1 + rng.below(3), 5 + rng.below(3), invoke,
                     [&](HistoryBuilder& builder, const Invocation& invocation) {
                       CompletionEvent event = random_outcome(rng);
-                      if (invocation.function == Function::kRead &&
-                          event.completion == Completion::kOk && rng.chance(50))
+                      if (invocation.function == Function::read &&
+                          event.completion == Completion::ok && rng.chance(50))
                         event.output = builder.values().list(std::span(&element, 1));
                       return event;
                     });
@@ -272,20 +276,22 @@ TEST_CASE("monotonic-ids: a history is invalid exactly if no execution has incre
         },
         [&](HistoryBuilder&, const Invocation&) {
           CompletionEvent event = random_outcome(rng);
-          if (event.completion == Completion::kOk)
+          if (event.completion == Completion::ok)
             event.output = Value::integer((clock += 4) - draw(rng, 10));
           return event;
         });
     CheckOptions options;
     options.model = rng.chance(50) ? "per-process" : "real-time";
     using Earlier = std::vector<const Operation*>;
-    const auto step = [&](Earlier all, const Operation& one, std::int64_t, auto next) {
+    const auto step = [&](Earlier all, const Operation& operation, std::int64_t, auto next) {
       const bool is_next =
-          one.is_ok() && std::ranges::all_of(all, [&](const Operation* other) {
-            const bool is_ordered = options.model == "real-time" || other->process == one.process;
-            return is_ordered ? other->output < one.output : other->output != one.output;
+          operation.is_ok() && std::ranges::all_of(all, [&](const Operation* other) {
+            const bool is_ordered =
+                options.model == "real-time" || other->process == operation.process;
+            return is_ordered ? other->output < operation.output
+                              : other->output != operation.output;
           });
-      all.push_back(&one);
+      all.push_back(&operation);
       return is_next && next(all);
     };
     comparison.add("monotonic-ids", history, options, has_execution(history, Earlier{}, step));

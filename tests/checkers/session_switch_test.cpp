@@ -10,8 +10,8 @@
 #include <string_view>
 #include <vector>
 
+#include "checkers/classification/model_bounds.hpp"
 #include "checkers/registry/certify.hpp"
-#include "checkers/registry/model_bounds.hpp"
 #include "checkers/registry/registry.hpp"
 #include "checkers/transactions/check_level.hpp"
 #include "checkers/transactions/lattice.hpp"
@@ -27,7 +27,7 @@ namespace {
 
 CheckOptions options_of_elle() {
   CheckOptions options;
-  options.semantics.sessions = Sessions::kBindCausalAndSessions;
+  options.semantics.sessions = Sessions::bind_causal_and_sessions;
   return options;
 }
 
@@ -59,37 +59,37 @@ History with_processes_apart(const History& history) {
 }  // namespace
 
 TEST_CASE("process order applies only to session levels: other levels ignore it") {
-  struct Row {
+  struct Tally {
     const char* level;
     const char* definition;
     std::uint64_t valid = 0;
     std::uint64_t invalid = 0;
     std::uint64_t freed = 0;  // valid only if process order is ignored
   };
-  Row rows[] = {{"read-atomic", "read-atomic"},
-                {"prefix-consistency", "prefix-consistency"},
-                {"parallel-snapshot-isolation", "parallel-snapshot-isolation"},
-                {"snapshot-isolation", "strong-session-snapshot-isolation"},
-                {"serializable", "strong-session-serializable"}};
+  Tally tallies[] = {{"read-atomic", "read-atomic"},
+                     {"prefix-consistency", "prefix-consistency"},
+                     {"parallel-snapshot-isolation", "parallel-snapshot-isolation"},
+                     {"snapshot-isolation", "strong-session-snapshot-isolation"},
+                     {"serializable", "strong-session-serializable"}};
   for (std::uint64_t seed = 0; seed < histories_wanted(10'000); ++seed) {
     CAPTURE(seed);
     const History history = SmallTransactions(seed, true).history();
     const History apart = with_processes_apart(history);
-    for (Row& row : rows) {
-      CAPTURE(row.level);
-      const Report report = evaluate_switch(history, row.level);
-      const bool accepts = oracle_accepts(apart, row.definition);
-      ++(accepts ? row.valid : row.invalid);
-      if (accepts && !oracle_accepts(history, row.definition)) ++row.freed;
-      const bool is_nothing = report.verdict == Verdict::kUnknown && !report.exhausted;
-      if (!is_nothing) CHECK(report.verdict == (accepts ? Verdict::kValid : Verdict::kInvalid));
+    for (Tally& tally : tallies) {
+      CAPTURE(tally.level);
+      const Report report = evaluate_switch(history, tally.level);
+      const bool accepts = oracle_accepts(apart, tally.definition);
+      ++(accepts ? tally.valid : tally.invalid);
+      if (accepts && !oracle_accepts(history, tally.definition)) ++tally.freed;
+      const bool is_nothing = report.verdict == Verdict::unknown && !report.exhausted;
+      if (!is_nothing) CHECK(report.verdict == (accepts ? Verdict::valid : Verdict::invalid));
     }
   }
-  for (const Row& row : rows) {
-    CAPTURE(row.level);
-    CHECK(row.valid > 100);
-    CHECK(row.invalid > 100);
-    CHECK(row.freed > 20);
+  for (const Tally& tally : tallies) {
+    CAPTURE(tally.level);
+    CHECK(tally.valid > 100);
+    CHECK(tally.invalid > 100);
+    CHECK(tally.freed > 20);
   }
 }
 
@@ -102,26 +102,26 @@ TEST_CASE("process order applies only to session levels: certificates and the la
     options.shrink = seed % 4 == 0;
     HistoryChecker history_checker(history, options);
     std::map<std::string_view, Report> reports;
-    for (const LevelSpec& row : levels()) {
-      CAPTURE(row.name);
-      Report report = history_checker.check(*find_checker(row.name));
-      if (report.verdict == Verdict::kUnknown) continue;
+    for (const LevelSpec& spec : levels()) {
+      CAPTURE(spec.name);
+      Report report = history_checker.check(*find_checker(spec.name));
+      if (report.verdict == Verdict::unknown) continue;
       const Certification made = certify(history_checker, report);
       CAPTURE(report.code);
       CHECK(made.verification.why == "");
-      CHECK(made.verification.outcome == Verification::Outcome::kVerified);
+      CHECK(made.verification.outcome == Verification::Outcome::verified);
       CHECK(contradiction_in(report) == "");
       ++verdicts;
-      reports.emplace(row.name, std::move(report));
+      reports.emplace(spec.name, std::move(report));
     }
     std::vector<std::string_view> valid;
     std::vector<std::string_view> invalid;
     for (const auto& [name, report] : reports) {
-      (report.verdict == Verdict::kValid ? valid : invalid).push_back(name);
+      (report.verdict == Verdict::valid ? valid : invalid).push_back(name);
       for (const auto& [weaker, below] : reports) {
         const bool is_implied =
-            report.verdict == Verdict::kValid && model_implies(name, weaker, false);
-        if (is_implied) CHECK(below.verdict == Verdict::kValid);
+            report.verdict == Verdict::valid && model_implies(name, weaker, false);
+        if (is_implied) CHECK(below.verdict == Verdict::valid);
       }
     }
     if (reports.size() < levels().size() || seed % 8 != 0) continue;
@@ -149,34 +149,34 @@ TEST_CASE("process order applies only to session levels: own writes may be misse
   for (const char* level : {"serializable", "snapshot-isolation", "read-atomic",
                             "parallel-snapshot-isolation", "repeatable-read"}) {
     CAPTURE(level);
-    CHECK(evaluate_switch(missed, level).verdict == Verdict::kValid);
-    CHECK(find_checker(level)->check(missed, {}).verdict == Verdict::kInvalid);
+    CHECK(evaluate_switch(missed, level).verdict == Verdict::valid);
+    CHECK(find_checker(level)->check(missed, {}).verdict == Verdict::invalid);
   }
   for (const char* level :
        {"transactional-causal", "strong-session-serializable", "strict-serializable",
         "strong-session-snapshot-isolation", "strong-snapshot-isolation"}) {
     CAPTURE(level);
-    CHECK(evaluate_switch(missed, level).verdict == Verdict::kInvalid);
+    CHECK(evaluate_switch(missed, level).verdict == Verdict::invalid);
   }
   // An earlier read constrains a later one only at monotonic atomic view and above.
   const History skewed = transactions_of("1 0 3: w x 1, w y 1\n2 1 2: r x 1, r y nil\n");
   for (const char* level : {"read-committed", "cursor-stability"}) {
     CAPTURE(level);
-    CHECK(evaluate_switch(skewed, level).verdict == Verdict::kValid);
-    CHECK(find_checker(level)->check(skewed, {}).verdict == Verdict::kInvalid);
+    CHECK(evaluate_switch(skewed, level).verdict == Verdict::valid);
+    CHECK(find_checker(level)->check(skewed, {}).verdict == Verdict::invalid);
   }
-  CHECK(evaluate_switch(skewed, "monotonic-atomic-view").verdict == Verdict::kInvalid);
+  CHECK(evaluate_switch(skewed, "monotonic-atomic-view").verdict == Verdict::invalid);
 }
 
 TEST_CASE("process order follows the format's default unless specified") {
   const HistoryFile elle = read_text(
       "{:index 0 :process 0 :type :invoke :f :txn :value [[:w x 1]]}"
       "{:index 1 :process 0 :type :ok :f :txn :value [[:w x 1]]}");
-  CHECK(elle.semantics.sessions == Sessions::kBindCausalAndSessions);
-  CHECK(read_text("w 1 1\n=====\nr 1 1\n").semantics.sessions == Sessions::kBindEveryLevel);
+  CHECK(elle.semantics.sessions == Sessions::bind_causal_and_sessions);
+  CHECK(read_text("w 1 1\n=====\nr 1 1\n").semantics.sessions == Sessions::bind_every_level);
   Semantics reported;
   REQUIRE(set_switch("sessions", "bind-causal-and-session-levels", reported));
-  CHECK(reported.sessions == Sessions::kBindCausalAndSessions);
+  CHECK(reported.sessions == Sessions::bind_causal_and_sessions);
 }
 
 }  // namespace ordeal::checkers::testing

@@ -1,7 +1,9 @@
 # A document is a Markdown file whose fenced `$ command` blocks are executed as one ctest. Files without
 # such a block are not tested.
 file(GLOB_RECURSE documents RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS
-  ${PROJECT_SOURCE_DIR}/docs/guide/*.md
+  ${PROJECT_SOURCE_DIR}/docs/tutorial/*.md
+  ${PROJECT_SOURCE_DIR}/docs/how_to/*.md
+  ${PROJECT_SOURCE_DIR}/docs/protocols/*.md
   ${PROJECT_SOURCE_DIR}/docs/reference/*.md
   ${PROJECT_SOURCE_DIR}/tests/*.md
   ${PROJECT_SOURCE_DIR}/tests/*.txt)
@@ -12,14 +14,14 @@ foreach(document IN LISTS documents)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${document})
   file(STRINGS ${PROJECT_SOURCE_DIR}/${document} commands REGEX "^[$] " LIMIT_COUNT 1)
   file(STRINGS ${PROJECT_SOURCE_DIR}/${document} library REGEX "^[$] .*cmake -B" LIMIT_COUNT 1)
-  if(document STREQUAL docs/guide/25_test_your_own_server.md)  # needs Redis
+  if(document STREQUAL docs/how_to/test_your_own_server.md)  # needs Redis
     ordeal_optional_test(servers ${document} document ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
-  elseif(document STREQUAL docs/guide/26_test_an_existing_library.md)
+  elseif(document STREQUAL docs/how_to/test_an_existing_library.md)
     ordeal_optional_test(libraries ${document} document ${CMAKE_CURRENT_SOURCE_DIR}/with_libraft
       ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
-  elseif(document MATCHES "^(docs/guide/(09|28|52)_.*|tests/workflows/regressions.md)$")  # minutes of compilation
+  elseif(document MATCHES "^(docs/tutorial/(your_own_protocol|build_a_service_on_raft|run_on_real_machines).md|tests/workflows/regressions.md)$")  # minutes of compilation
     ordeal_test(${document} nightly ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
-  elseif(document STREQUAL tests/protocols/systems/services/scenarios.md)  # the guide covers the main ones
+  elseif(document STREQUAL tests/protocols/patterns/services/scenarios.md)  # the guide covers the main ones
     ordeal_test(${document} nightly ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
   elseif(commands)
     ordeal_test(${document} document ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})

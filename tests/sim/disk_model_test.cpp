@@ -21,7 +21,7 @@ class Model {
   }
   void write(const std::string& name, std::uint64_t offset, const std::string& bytes) {
     const int file = open(name);
-    operations_.push_back({.what = What::write,
+    operations_.push_back({.kind = Kind::write,
                            .number = ++numbers_,
                            .file = file,
                            .offset = offset,
@@ -30,11 +30,11 @@ class Model {
   void truncate(const std::string& name, std::uint64_t size) {
     const int file = open(name);
     operations_.push_back(
-        {.what = What::truncate, .number = ++numbers_, .file = file, .offset = size});
+        {.kind = Kind::truncate, .number = ++numbers_, .file = file, .offset = size});
   }
   void rename(const std::string& from, const std::string& to) {
     if (from == to) return;
-    operations_.push_back({.what = What::rename, .number = ++numbers_, .from = from, .to = to});
+    operations_.push_back({.kind = Kind::rename, .number = ++numbers_, .from = from, .to = to});
   }
 
   struct Sync {
@@ -50,14 +50,14 @@ class Model {
     std::uint64_t newest = 0;
     for (Operation& operation : operations_) {
       if (operation.number > sync.covered) continue;
-      if (operation.file == sync.file && operation.what != What::create) operation.durable = true;
-      if (operation.what == What::rename &&
+      if (operation.file == sync.file && operation.kind != Kind::create) operation.durable = true;
+      if (operation.kind == Kind::rename &&
           (operation.from == sync.name || operation.to == sync.name)) {
         newest = operation.number;
       }
     }
     for (Operation& operation : operations_) {
-      if (operation.what == What::rename && operation.number <= newest) operation.durable = true;
+      if (operation.kind == Kind::rename && operation.number <= newest) operation.durable = true;
     }
   }
 
@@ -65,15 +65,15 @@ class Model {
     std::vector<Operation> survive;
     std::vector<std::string> involved;  // Names involved in a lost rename.
     for (Operation& operation : operations_) {
-      switch (operation.what) {
-        case What::rename:
+      switch (operation.kind) {
+        case Kind::rename:
           if (!involved.empty() || !kept(operation, rule)) {
             involved.push_back(operation.from);
             involved.push_back(operation.to);
             continue;
           }
           break;
-        case What::create:
+        case Kind::create:
           if (std::find(involved.begin(), involved.end(), operation.from) != involved.end())
             continue;
           break;
@@ -90,8 +90,8 @@ class Model {
   std::map<std::string, int> names() const {
     std::map<std::string, int> names;
     for (const Operation& operation : operations_) {
-      if (operation.what == What::create) names[operation.from] = operation.file;
-      if (operation.what != What::rename) continue;
+      if (operation.kind == Kind::create) names[operation.from] = operation.file;
+      if (operation.kind != Kind::rename) continue;
       names[operation.to] = names.at(operation.from);
       names.erase(operation.from);
     }
@@ -104,8 +104,8 @@ class Model {
     std::string content;
     for (const Operation& operation : operations_) {
       if (operation.file != found->second) continue;
-      if (operation.what == What::truncate) content.resize(operation.offset, '\0');
-      if (operation.what != What::write) continue;
+      if (operation.kind == Kind::truncate) content.resize(operation.offset, '\0');
+      if (operation.kind != Kind::write) continue;
       const std::size_t end = operation.offset + operation.bytes.size();
       if (content.size() < end) content.resize(end, '\0');
       for (std::size_t i = 0; i < operation.bytes.size(); ++i) {
@@ -116,9 +116,9 @@ class Model {
   }
 
  private:
-  enum class What { create, write, truncate, rename };
+  enum class Kind { create, write, truncate, rename };
   struct Operation {
-    What what = What::create;
+    Kind kind = Kind::create;
     std::uint64_t number = 0;
     int file = -1;
     std::uint64_t offset = 0;
@@ -131,7 +131,7 @@ class Model {
   int open(const std::string& name) {
     const auto all = names();
     if (const auto found = all.find(name); found != all.end()) return found->second;
-    operations_.push_back({.what = What::create, .file = ++files_, .from = name});
+    operations_.push_back({.kind = Kind::create, .file = ++files_, .from = name});
     return files_;
   }
   bool kept(const Operation& operation, UnsyncedWrites rule) {
@@ -150,8 +150,7 @@ class Model {
 const std::vector<std::string> kNames = {"a", "b", "c", "d"};
 
 struct Run {
-  explicit Run(std::uint64_t run_seed)
-      : words(run_seed), model(run_seed), world(options(run_seed)) {}
+  explicit Run(std::uint64_t run_seed) : rng(run_seed), model(run_seed), world(options(run_seed)) {}
 
   static WorldOptions options(std::uint64_t seed) {
     WorldOptions made;
@@ -166,9 +165,9 @@ struct Run {
     }
   }
   void step() {
-    const std::string& name = kNames[words.below(kNames.size())];
-    const std::string bytes(words.below(6), static_cast<char>('A' + words.below(26)));
-    switch (words.below(12)) {
+    const std::string& name = kNames[rng.below(kNames.size())];
+    const std::string bytes(rng.below(6), static_cast<char>('A' + rng.below(26)));
+    switch (rng.below(12)) {
       case 0:
       case 1:
       case 2:
@@ -177,20 +176,20 @@ struct Run {
         break;
       case 3:
       case 4: {
-        const std::uint64_t offset = words.below(20);
+        const std::uint64_t offset = rng.below(20);
         node.disk().write(name, offset, bytes);
         model.write(name, offset, bytes);
         break;
       }
       case 5: {
-        const std::uint64_t size = words.below(20);
+        const std::uint64_t size = rng.below(20);
         node.disk().truncate(name, size);
         model.truncate(name, size);
         break;
       }
       case 6:
       case 7: {
-        const std::string& to = kNames[words.below(kNames.size())];
+        const std::string& to = kNames[rng.below(kNames.size())];
         if (!node.disk().exists(name)) break;
         node.disk().rename(name, to);
         model.rename(name, to);
@@ -210,11 +209,11 @@ struct Run {
         REQUIRE(world.run_for(1ms));
         break;
       default:
-        if (words.below(3) == 0) crash();
+        if (rng.below(3) == 0) crash();
     }
   }
   void crash() {
-    const auto rule = static_cast<UnsyncedWrites>(words.below(3));
+    const auto rule = static_cast<UnsyncedWrites>(rng.below(3));
     world.crash(node.id(), rule);
     world.start(node.id());
     model.crash(rule);
@@ -230,7 +229,7 @@ struct Run {
     }
   }
 
-  Words words;
+  TestRng rng;
   Model model;
   World world;
   Node& node = add_machine(world, "n1");

@@ -1,12 +1,12 @@
 // Tests the availability metric, which is computed from the time that clients spend waiting.
 
-#include "tools/run/availability.hpp"
+#include "tools/core/run/availability.hpp"
 
 #include <doctest/doctest.h>
 
 #include "protocols/registry.hpp"
-#include "tools/run/run.hpp"
-#include "tools/scenario/load.hpp"
+#include "tools/core/run/run.hpp"
+#include "tools/core/scenario/load.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -86,7 +86,7 @@ CheckResult available(const std::string& more, const std::string& wanted) {
   const std::string text = "sim: 1\nnodes: {count: 3, run: raft}\ntime: {run: 20s, recover: 0s}\n" +
                            more + "check: [{available: {" + wanted + "}}]\n";
   const LoadedScenario loaded = load_scenario_text("test.yaml", text, protocols::registry());
-  for (const Diagnostic& one : loaded.diagnostics) MESSAGE(render(one, false));
+  for (const Diagnostic& diagnostic : loaded.diagnostics) MESSAGE(render(diagnostic, false));
   REQUIRE(loaded.scenario.has_value());
   const RunResult result = run_scenario(*loaded.scenario, protocols::registry().front(), {});
   REQUIRE(result.checks.size() == 1);

@@ -12,7 +12,7 @@
 #include <utility>
 
 #include "sim/world.hpp"
-#include "tools/cli/cli.hpp"
+#include "tools/core/cli/cli.hpp"
 
 namespace cli_test {
 
@@ -172,7 +172,7 @@ std::vector<protocols::ProtocolSpec> specs() {
         "segfaults", "overflows", "aborts", "exits"}) {
     spec.variants.push_back({variant, "a way to go wrong"});
   }
-  spec.workloads = {"register"};
+  spec.clients.workloads = {"register"};
   spec.boot = [](const protocols::Cluster& cluster, sim::NodeId) {
     return sim::runs<Shelf>(cluster.variant);
   };

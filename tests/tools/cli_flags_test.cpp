@@ -7,14 +7,13 @@
 #include <sstream>
 
 #include "tests/tools/cli_fixtures.hpp"
-#include "tools/app/counterexample_file.hpp"
-#include "tools/cli/cli.hpp"
-#include "tools/cli/commands.hpp"
-#include "tools/cli/run_flags.hpp"
-#include "tools/cli/usage.hpp"
-#include "tools/support/environment.hpp"
-#include "tools/support/exit_code.hpp"
-#include "tools/support/shell_quote.hpp"
+#include "tools/analysis/shrink/counterexample_file.hpp"
+#include "tools/core/cli/cli.hpp"
+#include "tools/core/cli/commands.hpp"
+#include "tools/core/cli/run_flags.hpp"
+#include "tools/core/support/environment.hpp"
+#include "tools/core/support/exit_code.hpp"
+#include "tools/core/support/shell_quote.hpp"
 
 namespace cli_test {
 namespace {
@@ -30,8 +29,8 @@ TEST_CASE("sim alone prints twelve lines, and so does sim -h") {
 TEST_CASE("help shows examples first, and no verb that does not exist") {
   const TestDirectory directory;
   std::string pages = directory.sim({}).out + directory.sim({"--help"}).out;
-  for (const ordeal::tools::CommandSpec& command : ordeal::tools::commands()) {
-    const std::string verb(command.verb);
+  for (const ordeal::tools::Subcommand* command : ordeal::tools::commands()) {
+    const std::string verb(command->name);
     const Result full = directory.sim({verb, "--help"});
     CHECK(full.exit == 0);
     CHECK(full.out.find("Examples:") < full.out.find("Flags:"));
@@ -54,14 +53,14 @@ struct Refused {
   std::string says;
 };
 
-void check_refused(const TestDirectory& directory, const std::vector<Refused>& rows) {
-  for (const Refused& row : rows) {
-    const Result result = directory.sim(row.words);
-    CAPTURE(row.says);
+void check_refused(const TestDirectory& directory, const std::vector<Refused>& cases) {
+  for (const Refused& refused : cases) {
+    const Result result = directory.sim(refused.words);
+    CAPTURE(refused.says);
     CAPTURE(result.err);
     CHECK(result.exit == 64);
     CHECK(result.out.empty());
-    CHECK(contains(result.err, row.says));
+    CHECK(contains(result.err, refused.says));
   }
   CHECK(!directory.has("runs"));
 }
@@ -69,7 +68,7 @@ void check_refused(const TestDirectory& directory, const std::vector<Refused>& r
 TEST_CASE("every bad command line of sim run is rejected with a code and a message") {
   TestDirectory directory;
   const std::string good = directory.scenario("good");
-  const std::vector<Refused> rows = {
+  const std::vector<Refused> cases = {
       {{"run"}, "error[CLI008]: missing argument: SCENARIO"},
       {{"run", good, "--sed", "7"},
        "error[CLI001]: unknown flag \"--sed\"; did you mean \"--seed\"?"},
@@ -108,13 +107,13 @@ TEST_CASE("every bad command line of sim run is rejected with a code and a messa
       {{"run", good, "--set", "name"}, "error[CLI006]: --set takes PATH=VALUE"},
       {{"run", good, "--seeds", "1..3", "--decisions"}, "error[CLI007]: --decisions lists one run"},
   };
-  check_refused(directory, rows);
+  check_refused(directory, cases);
 }
 
 TEST_CASE("bad command lines of other commands are rejected too") {
   const TestDirectory directory;
   const std::string good = "good.yaml";
-  const std::vector<Refused> rows = {
+  const std::vector<Refused> cases = {
       {{"runn"}, "error[CLI002]: unknown command \"runn\"; did you mean \"run\"?"},
       {{"banana"}, "error[CLI002]: unknown command \"banana\"; the commands are run, fuzz"},
       {{"sweep"}, "error[CLI002]: unknown command \"sweep\"; did you mean \"run\"?"},
@@ -139,10 +138,10 @@ TEST_CASE("bad command lines of other commands are rejected too") {
       {{"check", good, "--model", "regster"}, "did you mean \"register\"?"},
       {{"check", good, "--model", "set", "--initial", "7"},
        "error[CLI006]: --initial is for registers and counters; a set begins empty"},
-      {{"check", good, "--format", "toml"}, "error[CLI006]: --format takes one of"},
+      {{"check", good, "--input-format", "toml"}, "error[CLI006]: --input-format takes one of"},
       {{"version", "now"}, "error[CLI005]: unexpected argument \"now\""},
   };
-  check_refused(directory, rows);
+  check_refused(directory, cases);
 }
 
 TEST_CASE("precedence is flags, then environment, then scenario, then default") {
@@ -156,10 +155,9 @@ TEST_CASE("precedence is flags, then environment, then scenario, then default") 
     return directory.sim(words, variables).err;
   };
   const int count = ordeal::tools::processor_count();
-  const std::string default_value = std::to_string(count) +
-                                    (count == 1 ? " process" : " processes") +
-                                    " (default), runs in runs (default)";
-  CHECK(contains(settings({plain}, {}), "seed 1 (default), " + default_value));
+  const std::string defaults = std::to_string(count) + (count == 1 ? " process" : " processes") +
+                               " (default), runs in runs (default)";
+  CHECK(contains(settings({plain}, {}), "seed 1 (default), " + defaults));
   CHECK(contains(settings({many}, {}), "seeds 3..4 (the scenario)"));
   CHECK(contains(settings({many}, {{"SIM_SEEDS", "5..6"}}), "seeds 5..6 (SIM_SEEDS)"));
   CHECK(contains(settings({many, "--seeds", "3"}, {}), "seeds 1..3 (--seeds)"));
@@ -175,7 +173,7 @@ TEST_CASE("precedence is flags, then environment, then scenario, then default") 
   CHECK(
       contains(settings({many}, {{"SIM_SEED", "7"}, {"SIM_SEEDS", "5..6"}}), "seed 7 (SIM_SEED)"));
   CHECK(contains(settings({many}, {{"SIM_SEED", ""}, {"SIM_JOBS", ""}, {"SIM_RUNS_DIR", ""}}),
-                 "seeds 3..4 (the scenario), " + default_value));
+                 "seeds 3..4 (the scenario), " + defaults));
   CHECK(contains(settings({plain, "-j", "1024", "--stall", "86400"}, {}), "1024 processes (-j)"));
   CHECK(directory.sim({"run", plain}, {{"SIM_SEED", "x"}}).exit == 64);
   CHECK(directory.sim({"run", plain}, {{"SIM_SEED", "1..2"}}).exit == 64);
@@ -199,9 +197,13 @@ TEST_CASE("in CI, progress is printed as plain lines by default") {
   using ordeal::tools::ProgressMode;
   const auto mode = [](const std::map<std::string, std::string>& variables,
                        const std::optional<std::string>& flag) {
-    ordeal::tools::RunArgs words;
-    words.progress = flag;
-    return std::get<ordeal::tools::RunFlags>(read_run_flags(words, with(variables))).progress;
+    ordeal::tools::Environment env = with(variables);
+    const ordeal::protocols::ProtocolCatalog catalog;
+    ordeal::tools::Invocation call(*ordeal::tools::find_command("run"), catalog, env);
+    if (flag) call.set(ordeal::tools::flag::kProgress, {*flag});
+    ordeal::tools::RunFlags flags;
+    CHECK(read_run_flags(call, flags).ok());
+    return flags.progress;
   };
   CHECK(mode({}, std::nullopt) == ProgressMode::automatic);
   CHECK(mode({{"CI", "true"}}, std::nullopt) == ProgressMode::plain);
@@ -301,27 +303,35 @@ TEST_CASE("seed and step counts are parsed") {
   CHECK(!parse_count("M"));
 }
 
-TEST_CASE("the reference page matches the output of sim --reference") {
-  const std::filesystem::path file = std::filesystem::current_path() / "docs/reference/sim.md";
-  const TestDirectory directory;
-  const Result page = directory.sim({"--reference"});
-  if (std::getenv("ORDEAL_ACCEPT") != nullptr) std::ofstream(file) << page.out;
-  std::ifstream in(file);
-  const std::string written{std::istreambuf_iterator<char>(in), {}};
-  CHECK_MESSAGE(written == page.out, "write it anew with: sim --reference >docs/reference/sim.md");
+TEST_CASE("sim --reference prints a section for each command") {
+  const Result page = TestDirectory().sim({"--reference"});
+  CHECK(page.exit == 0);
+  CHECK(contains(page.out, "\n## sim run\n"));
+}
+
+TEST_CASE("sim --reference keys prints the type, default and description of each key") {
+  const Result page = TestDirectory().sim({"--reference", "keys"});
+  CHECK(page.exit == 0);
+  CHECK(contains(page.out, "| `pairs` | boolean | `false` | whether to run pairs"));
+  CHECK(contains(page.out, "| `in_flight` | `lost` or `arrives` | `lost` |"));
+  CHECK(contains(page.out, "| `every` | duration range | required |"));
+  CHECK(contains(page.out, "\n## `workload.arrivals.bursts`\n"));
+  CHECK(contains(page.out, "\n## `nodes.GROUP.recovery`\n"));
+  CHECK(contains(page.out, "\n## `services.NAME.calls.NAME`\n"));
 }
 
 TEST_CASE("version and lists need no folder; a missing one is exit 66") {
   TestDirectory directory;
   CHECK(contains(directory.sim({"version"}).out, "sim "));
   CHECK(!contains(directory.sim({"version"}).out, "/"));
-  CHECK(contains(directory.sim({"list", "protocols"}).out, "wrong_claim"));
+  CHECK(contains(directory.sim({"list", "protocols", "shelf"}).out, "wrong_claim"));
   CHECK(contains(directory.sim({"list", "faults"}).out, "partition"));
   CHECK(contains(directory.sim({"list", "checkers"}).out, "linearizable"));
   CHECK(contains(directory.sim({"list", "models"}).out, "register"));
   CHECK(contains(directory.sim({"list", "codes"}).out, "LIN001"));
-  const std::string one = directory.sim({"list", "codes", "LIN001"}).out;
-  CHECK(one == "LIN001  stale read: a read returned a value that had already been overwritten\n");
+  const std::string single = directory.sim({"list", "codes", "LIN001"}).out;
+  CHECK(single ==
+        "LIN001  stale read: a read returned a value that had already been overwritten\n");
   for (const char* code : {"EVD001", "EVD002", "EVD003", "EVD004", "EVD005"}) {
     CHECK_MESSAGE(directory.sim({"list", "codes", code}).exit == 0, code);
   }

@@ -9,7 +9,7 @@
 
 #include "protocols/registry.hpp"
 #include "tests/tools/cli_fixtures.hpp"
-#include "tools/support/style.hpp"
+#include "tools/core/support/style.hpp"
 
 namespace cli_test {
 namespace {
@@ -99,17 +99,17 @@ TEST_CASE("the JSON of a violation has its witness and the faults that it needed
                   "read_without_heartbeat}\nclients: {count: 4, timeout: 300ms}\n"
                   "workload: {kind: register, rate: 200/s, keys: 1}\n"
                   "time: {run: 6s, recover: 0s}\n"
-                  "faults:\n  - {at: 2s, isolate: leader, heal_after: 3s}\n"
-                  "  - {at: 5500ms, pause: n1, resume_after: 1ms}\n"
+                  "faults:\n  - {at: 2s, isolate: leader, for: 3s}\n"
+                  "  - {at: 5500ms, pause: n1, for: 1ms}\n"
                   "check:\n  - linearizable\n");
   const Json many =
       Json::parse(directory.sim({"run", "deposed.yaml", "--seeds", "20", "--json"}).out);
   const auto is_stale = [](const Json& run) { return run["verdict"] == "violation"; };
   const auto found = std::ranges::find_if(many["runs"], is_stale);
   REQUIRE(found != many["runs"].end());
-  const Result one =
+  const Result single =
       directory.sim({"run", "deposed.yaml", "--seed", (*found)["seed"].dump(), "--json"});
-  const Json run = Json::parse(one.out)["runs"][0];
+  const Json run = Json::parse(single.out)["runs"][0];
   CAPTURE(run.dump(2));
   CHECK(run["violated"] == "linearizable");
   CHECK(run["line"] == 11);
@@ -194,11 +194,11 @@ TEST_CASE("a folder without scenarios is reported and does not pass") {
 TEST_CASE("sweep results do not depend on the number of processes") {
   TestDirectory directory;
   const std::string file = directory.scenario("same", "stale", "seeds: 1..40\n");
-  const Result one = directory.sim({"run", file});
+  const Result single = directory.sim({"run", file});
   const Result three = directory.sim({"run", file, "-j", "3"});
-  CHECK(one.exit == 1);
+  CHECK(single.exit == 1);
   CHECK(three.exit == 1);
-  CHECK(text_without_times(three.out) == text_without_times(one.out));
+  CHECK(text_without_times(three.out) == text_without_times(single.out));
   const Json first = Json::parse(directory.sim({"run", file, "--json"}).out);
   const Json second = Json::parse(directory.sim({"run", file, "--json", "-j", "2"}).out);
   CHECK(without_times(second) == without_times(first));
@@ -228,7 +228,7 @@ TEST_CASE("a worker crash loses only its current seed") {
 TEST_CASE("the JSON output is one complete document") {
   TestDirectory directory;
   const std::string file =
-      directory.scenario("json", "", "faults:\n  - {at: 1s, pause: n1, resume_after: 10ms}\n");
+      directory.scenario("json", "", "faults:\n  - {at: 1s, pause: n1, for: 10ms}\n");
   const Json document = Json::parse(directory.sim({"run", file, "--json"}).out);
   CHECK(document["format"] == "sim-run");
   CHECK(document["version"] == 1);
@@ -253,7 +253,7 @@ TEST_CASE("the JSON output is one complete document") {
 TEST_CASE("decisions can be listed and overridden, and bad overrides are reported") {
   TestDirectory directory;
   const std::string file =
-      directory.scenario("random", "", "faults:\n  - {at: 1s, pause: any, resume_after: 10ms}\n");
+      directory.scenario("random", "", "faults:\n  - {at: 1s, pause: any, for: 10ms}\n");
   const Result listed = directory.sim({"run", file, "--decisions"});
   CHECK(contains(listed.out, "faults/1/happens = true\n"));
   const Result replaced =
@@ -272,10 +272,9 @@ TEST_CASE("decisions can be listed and overridden, and bad overrides are reporte
   CHECK(many.exit == 64);
   const Result signs = directory.sim({"run", file, "--override", "faults/1/happens=a=b"});
   CHECK(contains(signs.err, "the override faults/1/happens=a=b cannot be read"));
-  const std::string own =
-      directory.scenario("own", "",
-                         "faults:\n  - {at: 1s, pause: any, resume_after: 1ms}\n"
-                         "override: {faults/1/happens: maybe}\n");
+  const std::string own = directory.scenario("own", "",
+                                             "faults:\n  - {at: 1s, pause: any, for: 1ms}\n"
+                                             "override: {faults/1/happens: maybe}\n");
   CHECK(directory.sim({"run", own}).exit == 65);
   const Result twice = directory.sim({"run", file, file, "--override", "unused/name=1"});
   CHECK(count_of(twice.err, "matched no decision") == 1);

@@ -5,7 +5,7 @@
 #include <sstream>
 
 #include "tests/tools/cli_fixtures.hpp"
-#include "tools/cli/commands.hpp"
+#include "tools/core/cli/commands.hpp"
 
 namespace cli_test {
 namespace {
@@ -17,7 +17,7 @@ using Words = std::vector<std::string>;
 std::vector<Words> all_sorts_of_commands(TestDirectory& directory) {
   const std::string good = directory.scenario("good");
   const std::string stale =
-      directory.scenario("stale", "stale", "faults: [{at: 1s, pause: n1, resume_after: 1ms}]\n");
+      directory.scenario("stale", "stale", "faults: [{at: 1s, pause: n1, for: 1ms}]\n");
   const std::string property = directory.scenario("claim", "wrong_claim", "about: said twice\n");
   std::vector<Words> all = {
       {},
@@ -37,14 +37,16 @@ std::vector<Words> all_sorts_of_commands(TestDirectory& directory) {
       {"check", "runs"},
       {"trace", "good@1", "--causal", "--events", "1..200"},
       {"trace", "good@1", "--only", "everything"},
+      {"help", "LIN001"},
+      {"list", "protocols", "shelf"},
       {"list", "everything"}};
-  for (const ordeal::tools::CommandSpec& command : ordeal::tools::commands()) {
-    all.push_back({std::string(command.verb), "--help"});
-    all.push_back({std::string(command.verb), "-h"});
+  for (const ordeal::tools::Subcommand* command : ordeal::tools::commands()) {
+    all.push_back({std::string(command->name), "--help"});
+    all.push_back({std::string(command->name), "-h"});
   }
-  for (const char* what : {"protocols", "workloads", "faults", "steps", "checkers", "models",
-                           "lattice", "formats", "codes"}) {
-    all.push_back({"list", what});
+  for (const char* topic : {"protocols", "workloads", "faults", "steps", "checkers", "models",
+                            "lattice", "formats", "codes"}) {
+    all.push_back({"list", topic});
   }
   return all;
 }
@@ -74,8 +76,8 @@ TEST_CASE("commands that are printed name the program that printed them") {
         directory.sim(words, {{"LC_ALL", "C.UTF-8"}}, "", {"./counter", 100, false});
     const std::string text = result.out + result.err;
     CAPTURE(words);
-    for (const ordeal::tools::CommandSpec& command : ordeal::tools::commands()) {
-      const std::string foreign = "sim " + std::string(command.verb);
+    for (const ordeal::tools::Subcommand* command : ordeal::tools::commands()) {
+      const std::string foreign = "sim " + std::string(command->name);
       CHECK_MESSAGE(!contains(text, foreign), text.substr(text.find(foreign), 80));
     }
   }

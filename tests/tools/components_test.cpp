@@ -6,16 +6,16 @@
 #include <algorithm>
 #include <set>
 
-#include "protocols/consensus/service.hpp"
+#include "protocols/algorithms/consensus/service.hpp"
 #include "protocols/lib/key_value.hpp"
-#include "tools/fuzz/fuzzer.hpp"
-#include "tools/run/healthy_nodes.hpp"
-#include "tools/run/node_states.hpp"
-#include "tools/run/regression_conditions.hpp"
-#include "tools/scenario/load.hpp"
-#include "tools/scenario/print.hpp"
-#include "tools/search/message_faults.hpp"
-#include "tools/search/simplify.hpp"
+#include "tools/analysis/fuzz/fuzzer.hpp"
+#include "tools/analysis/shrink/message_faults.hpp"
+#include "tools/analysis/shrink/simplify.hpp"
+#include "tools/core/run/healthy_nodes.hpp"
+#include "tools/core/run/node_states.hpp"
+#include "tools/core/run/regression_conditions.hpp"
+#include "tools/core/scenario/load.hpp"
+#include "tools/core/scenario/print.hpp"
 
 namespace ordeal::tools::components_test {
 namespace {
@@ -74,7 +74,7 @@ class RoutingClient final : public protocols::Client {
 protocols::ProtocolSpec make_duo() {
   auto spec = protocols::consensus::service_spec("duo", "", {"register"}, nullptr, {"Read"});
   spec.groups = {{"store", ""}, {"directory", "", 3, 5, protocols::majority_of}};
-  spec.components = [](const protocols::Settings&) {
+  spec.vocabulary.components = [](const protocols::Settings&) {
     return std::vector<std::string>{"left", "right", "map"};
   };
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
@@ -146,7 +146,7 @@ TEST_CASE("a gray failure of the leader of any component excuses an outage") {
 
 TEST_CASE("random faults leave a majority of each kind") {
   const Scenario scenario =
-      duo_scenario("faults: [{every: 100ms, random: [crash], lasts: 1m}]", "{count: 5, run: duo}");
+      duo_scenario("faults: [{every: 100ms, random: [crash], for: 1m}]", "{count: 5, run: duo}");
   for (std::uint64_t seed = 1; seed <= 5; ++seed) {
     RunOptions options;
     options.seed = seed;

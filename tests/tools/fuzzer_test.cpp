@@ -1,15 +1,15 @@
 // Tests that the scenarios which `sim fuzz` draws are valid, ordinary and independent of the
 // variant.
 
-#include "tools/fuzz/fuzzer.hpp"
+#include "tools/analysis/fuzz/fuzzer.hpp"
 
 #include <doctest/doctest.h>
 
 #include "protocols/registry.hpp"
 #include "sim/faults/registry.hpp"
 #include "tests/tools/fuzz_fixtures.hpp"
-#include "tools/run/run.hpp"
-#include "tools/scenario/load.hpp"
+#include "tools/core/run/run.hpp"
+#include "tools/core/scenario/load.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -26,8 +26,8 @@ void check_drawn_scenarios_load(const protocols::ProtocolSpec& spec, std::uint64
     RunOptions options;
     options.seed = seed;
     options.part = RunPart::trace;
-    CHECK(run_scenario(drawn, spec, options).digest ==
-          run_scenario(*loaded.scenario, spec, options).digest);
+    CHECK(run_scenario(drawn, spec, options).trace.digest ==
+          run_scenario(*loaded.scenario, spec, options).trace.digest);
   }
 }
 
@@ -49,10 +49,10 @@ TEST_CASE("every draw checks progress, and the history if its responses carry da
       INFO(drawn.resolved);
       const bool fills_disk =
           drawn.settings.contains("log_max") && drawn.settings.at("log_max") == "61";
-      CHECK(has_check(drawn, Check::Kind::progress) != fills_disk);
+      CHECK(has_check<ProgressCheck>(drawn) != fills_disk);
       CHECK(longest_recovery(drawn) == kRecoveryTimeMax);
       const bool has_data = !find_workload(drawn.workload.kind)->checkers.empty();
-      CHECK(has_check(drawn, Check::Kind::checker) == has_data);
+      CHECK(has_check<HistoryCheck>(drawn) == has_data);
     }
   }
 }
@@ -71,7 +71,7 @@ TEST_CASE("a damaged node restarts, and clients that never resend are not timed 
     }
     if (drawn.clients.retries || drawn.network.loss.is_never()) continue;
     ++lossy;
-    CHECK_FALSE(has_check(drawn, Check::Kind::available));
+    CHECK_FALSE(has_check<AvailabilityCheck>(drawn));
   }
   CHECK(damaged > 0);
   CHECK(lossy > 0);

@@ -4,10 +4,10 @@
 #include <doctest/doctest.h>
 
 #include "protocols/registry.hpp"
-#include "tools/report/wait_graph.hpp"
-#include "tools/run/healthy_nodes.hpp"
-#include "tools/run/run.hpp"
-#include "tools/scenario/load.hpp"
+#include "tools/analysis/failure/wait_graph.hpp"
+#include "tools/core/run/healthy_nodes.hpp"
+#include "tools/core/run/run.hpp"
+#include "tools/core/scenario/load.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -69,7 +69,7 @@ RunResult run(const std::string& cluster, const std::string& more) {
                            "}\ntime: {run: 8s, recover: 1s}\nworkload: {rate: 20/s}\n" + more +
                            "check: [{available: {served_within: 1500ms}}]\n";
   const LoadedScenario loaded = load_scenario_text("test.yaml", text, protocols::registry());
-  for (const Diagnostic& one : loaded.diagnostics) MESSAGE(render(one, false));
+  for (const Diagnostic& diagnostic : loaded.diagnostics) MESSAGE(render(diagnostic, false));
   REQUIRE(loaded.scenario.has_value());
   RunOptions options;
   options.keep_events = true;
@@ -95,7 +95,7 @@ TEST_CASE("a healthy majority that serves no request violates liveness") {
   REQUIRE(check.outage.has_value());
   const sim::Time began = check.outage->began;
   WaitGraph waits(bad, 3, {began, began + seconds(1)});
-  for (const sim::TraceEvent& event : bad.events) waits.add(event);
+  for (const sim::TraceEvent& event : bad.trace.events) waits.add(event);
   const std::vector<std::string> lines = waits.diagnostic().lines;
   REQUIRE(!lines.empty());
   CHECK(lines.back().ends_with(
@@ -104,15 +104,15 @@ TEST_CASE("a healthy majority that serves no request violates liveness") {
 
 TEST_CASE("an outage is not a violation without a liveness guarantee") {
   const std::string faults =
-      "faults:\n  - {at: 2s, crash: n1, restart_after: 4s}\n"
-      "  - {at: 2s, crash: n2, restart_after: 4s}\n";
+      "faults:\n  - {at: 2s, crash: n1, for: 4s}\n"
+      "  - {at: 2s, crash: n2, for: 4s}\n";
   const RunResult both = run("run: raft", faults);
   CHECK(both.checks.front().verdict == RunVerdict::pass);
   CHECK(both.checks.front().summary.ends_with(" was outside the guarantee"));
-  const RunResult one =
-      run("run: primary_backup", "faults:\n  - {at: 2s, crash: n1, restart_after: 4s}\n");
-  CHECK(one.nodes_needed.front().count == 3);
-  CHECK(one.checks.front().verdict == RunVerdict::pass);
+  const RunResult crashed =
+      run("run: primary_backup", "faults:\n  - {at: 2s, crash: n1, for: 4s}\n");
+  CHECK(crashed.cluster.nodes_needed.front().count == 3);
+  CHECK(crashed.checks.front().verdict == RunVerdict::pass);
 }
 
 }  // namespace

@@ -7,10 +7,10 @@
 
 #include "protocols/lib/replica.hpp"
 #include "protocols/registry.hpp"
-#include "tools/run/early_end.hpp"
-#include "tools/run/run.hpp"
-#include "tools/scenario/load.hpp"
-#include "tools/search/explicit_run.hpp"
+#include "tools/analysis/shrink/explicit_run.hpp"
+#include "tools/core/run/early_end.hpp"
+#include "tools/core/run/run.hpp"
+#include "tools/core/scenario/load.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -41,7 +41,7 @@ Scenario loses_entries(const std::string& rest) {
       "nodes: {count: 3, run: raft, variant: vote_without_log_check}\n"
       "workload: {rate: 2/s}\n"
       "time: {run: 115s, recover: 3s}\n"
-      "faults: [{every: 500ms..2s, random: [isolate], lasts: 500ms..2s}]\n" +
+      "faults: [{every: 500ms..2s, random: [isolate], for: 500ms..2s}]\n" +
       rest);
 }
 
@@ -52,8 +52,8 @@ Scenario reads_stale_values() {
       "clients: {count: 5, timeout: 1s}\n"
       "workload: {rate: 2/s, keys: 1, mix: {read: 70%, write: 30%, cas: 0%}}\n"
       "time: {run: 1h}\n"
-      "faults: [{at: 100s, isolate: leader, heal_after: 9s}, {at: 112s, isolate: leader, "
-      "heal_after: 9s}]\n"
+      "faults: [{at: 100s, isolate: leader, for: 9s}, {at: 112s, isolate: leader, "
+      "for: 9s}]\n"
       "check: [linearizable]\n");
 }
 
@@ -73,7 +73,7 @@ TEST_CASE("a violated invariant ends the run, and checks that need its end give 
     options.keep_events = true;
     OngoingRun run(scenario, *protocols::find_protocol(protocols::registry(), "raft"), options);
     for (sim::Time now{}; now < sim::Time{100s}; now += 7s) run.advance_to(now);
-    CHECK(run.finish().digest == result.digest);
+    CHECK(run.finish().trace.digest == result.trace.digest);
   }
   SUBCASE("the shrinker starts from the part that was run") {
     CHECK(explicit_run(scenario, result, Recovery::unchanged).run_time == result.simulated);
@@ -98,16 +98,17 @@ TEST_CASE("a linearizability violation ends a long run, with or without its hist
   CHECK(kept.ended_by == "linearizable");
   CHECK(kept.verdict == RunVerdict::violation);
   CHECK(kept.simulated < 5min);
-  CHECK(kept.history.operations().size() == kept.operations);
+  CHECK(kept.history.operations().size() == kept.clients.operations);
 
   RunOptions options;
   options.history_max = 100;
   const RunResult streamed = long_run(scenario, options);
-  REQUIRE(streamed.streamed_report.has_value());
-  CHECK(streamed.digest == kept.digest);
+  REQUIRE(streamed.clients.streamed_report.has_value());
+  CHECK(streamed.trace.digest == kept.trace.digest);
   CHECK(streamed.verdict == RunVerdict::violation);
-  CHECK(streamed.history.operation(streamed.streamed_report->culprit.value()).completed_ns ==
-        kept.history.operation(kept.leading_check()->report->culprit.value()).completed_ns);
+  CHECK(
+      streamed.history.operation(streamed.clients.streamed_report->culprit.value()).completed_ns ==
+      kept.history.operation(kept.leading_check()->report->culprit.value()).completed_ns);
 }
 
 TEST_CASE("a long run passes without its history, which is kept if events are observed") {
@@ -121,7 +122,7 @@ TEST_CASE("a long run passes without its history, which is kept if events are ob
   CHECK(streamed.history.operations().empty());
   CHECK(check_named(streamed, "linearizable").summary == "1 key");
   options.on_event = [](std::uint64_t, const sim::TraceEvent&, sim::NodeNames) {};
-  CHECK(long_run(scenario, options).history.operations().size() == streamed.operations);
+  CHECK(long_run(scenario, options).history.operations().size() == streamed.clients.operations);
 }
 
 TEST_CASE("the elements that a set workload reads grow linearly with the run") {

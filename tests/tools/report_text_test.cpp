@@ -7,11 +7,11 @@
 #include <vector>
 
 #include "sim/core/hash.hpp"
-#include "tools/report/run_report.hpp"
-#include "tools/report/sweep_summary.hpp"
-#include "tools/report/witness_table.hpp"
-#include "tools/support/numbers.hpp"
-#include "tools/support/style.hpp"
+#include "tools/core/report/run_report.hpp"
+#include "tools/core/report/sweep_summary.hpp"
+#include "tools/core/report/witness_table.hpp"
+#include "tools/core/support/numbers.hpp"
+#include "tools/core/support/style.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -96,10 +96,10 @@ TEST_CASE("a tally groups failures by check or property, not by seed") {
   scenario.name = "s";
   SweepSummary tally(scenario, 1, 6);
   const auto add = [&](std::uint64_t seed, const std::string& broke) {
-    RunRecord one = record(seed, RunVerdict::violation, false, "PRP001");
-    one.failure_name = broke;
-    one.line = 20;
-    return tally.add(one);
+    RunRecord sample = record(seed, RunVerdict::violation, false, "PRP001");
+    sample.failure_name = broke;
+    sample.line = 20;
+    return tally.add(sample);
   };
   CHECK(add(1, "election-safety") == 1);
   CHECK(add(2, "log-matching") == 1);
@@ -117,9 +117,9 @@ TEST_CASE("messages that differ for each seed do not flood the report") {
   Scenario scenario;
   SweepSummary tally(scenario, 1, 1000);
   for (std::uint64_t seed = 1; seed <= 1000; ++seed) {
-    RunRecord one = record(seed, RunVerdict::broken, false, "");
-    one.failure_name = "uncaught exception: at " + std::to_string(seed);
-    tally.add(one);
+    RunRecord sample = record(seed, RunVerdict::broken, false, "");
+    sample.failure_name = "uncaught exception: at " + std::to_string(seed);
+    tally.add(sample);
   }
   CHECK(tally.kinds().size() == 20);
   CHECK(tally.failed() == 1000);
@@ -159,7 +159,7 @@ TEST_CASE("a warning counts once per seed and is reported only if most seeds giv
   scenario.name = "s";
   SweepSummary tally(scenario, 1, 3);
   RunRecord warned = record(1, RunVerdict::pass, true, "");
-  warned.warnings = {"EVD001: no reads", "EVD001: no writes", "EVD003: nothing"};
+  warned.warnings = {{"EVD001", "no reads"}, {"EVD001", "no writes"}, {"EVD003", "nothing"}};
   tally.add(warned);
   tally.add(record(2, RunVerdict::pass, true, ""));
   CHECK(!contains(tally.text(Style{}, 1, false), "warning"));
@@ -174,13 +174,13 @@ TEST_CASE("a warning counts once per seed and is reported only if most seeds giv
 TEST_CASE("a count of one operation is singular") {
   Scenario scenario;
   scenario.name = "s";
-  RunRecord one = record(1, RunVerdict::pass, true, "");
-  one.events = 1;
-  one.operations = 1;
-  one.ok = 1;
-  CHECK(contains(header_text(Style{}, scenario, one), "   1 op (100.0% ok)"));
+  RunRecord sample = record(1, RunVerdict::pass, true, "");
+  sample.events = 1;
+  sample.operations = 1;
+  sample.ok = 1;
+  CHECK(contains(header_text(Style{}, scenario, sample), "   1 op (100.0% ok)"));
   SweepSummary tally(scenario, 1, 1);
-  tally.add(one);
+  tally.add(sample);
   CHECK(contains(tally.text(Style{}, 1, false), "   1 op (100.0% ok)"));
 }
 
@@ -240,10 +240,12 @@ TEST_CASE("a record round-trips through JSON") {
                     {"n"},
                     {"o"}}};
   before.faults = {{"1", "crash", "crash n1", 10, 20}, {"2", "pause", "pause n2", 11, -1, true}};
-  before.warnings = {"EVD001: w"};
+  before.warnings = {{"EVD001", "w: x"}, {"", "no code: y"}};
   before.unused_overrides = {"a/b"};
   before.bad_overrides = {{"c", "d", "e"}};
   const Json json = to_json(before);
+  CHECK(json["warnings"] == Json::array({"EVD001: w: x", "no code: y"}));
+  CHECK(record_from_json(json).warnings == before.warnings);
   const RunRecord after = record_from_json(json);
   CHECK(to_json(after) == json);
   CHECK(after.checks[0].witness[0].node == "n1");
@@ -262,13 +264,13 @@ TEST_CASE("a witness table fits the terminal width for any contents") {
   checkers::Report report;
   for (std::int64_t i = 0; i < 40; ++i) {
     const checkers::Value process = checkers::Value::integer(i);
-    builder.invoke({i * 1'000'000'000'000, process, checkers::Function::kCas,
+    builder.invoke({i * 1'000'000'000'000, process, checkers::Function::cas,
                     builder.values().string("a_key_with_a_very_long_name_indeed"),
                     checkers::Value::integer(INT64_MAX - i),
                     checkers::Value::integer(INT64_MIN + i),
                     "n1, which is the leader of term 123456789 and says so at length"});
     if (i % 2 == 0) {
-      builder.complete({i * 1'000'000'000'000 + 5, process, checkers::Completion::kOk, {}, {}, {}});
+      builder.complete({i * 1'000'000'000'000 + 5, process, checkers::Completion::ok, {}, {}, {}});
     }
     report.witness.push_back(static_cast<checkers::OperationId>(i));
   }
@@ -292,7 +294,7 @@ TEST_CASE("a witness table fits the terminal width for any contents") {
 TEST_CASE("the table of a file without timestamps shows event numbers instead of times") {
   checkers::HistoryBuilder builder;
   const checkers::Value process = checkers::Value::integer(1);
-  builder.invoke({.process = process, .function = checkers::Function::kWrite});
+  builder.invoke({.process = process, .function = checkers::Function::write});
   builder.complete({.process = process});
   checkers::Report report;
   report.witness = {0};
@@ -317,9 +319,9 @@ TEST_CASE("a transaction is printed in full below its row, with each part's resu
       list({part("r", "x", list({number(1), number(2)})), part("append", "y", number(7))});
   std::vector<checkers::Value> many;
   for (int i = 0; i < 100; ++i) many.push_back(part("append", "a_long_name", number(i)));
-  const checkers::Function txn = checkers::Function::kTxn;
+  const checkers::Function txn = checkers::Function::txn;
   builder.invoke({1, number(1), txn, {}, asked, {}, "n1"});
-  builder.complete({2, number(1), checkers::Completion::kOk, seen, {}, {}});
+  builder.complete({2, number(1), checkers::Completion::ok, seen, {}, {}});
   builder.invoke({3, number(2), txn, {}, asked, {}, {}});
   builder.invoke({4, number(3), txn, {}, list(many), {}, {}});
   report.witness = {0, 1, 2};

@@ -1,6 +1,6 @@
 // Tests the statistics of a run and their charts.
 
-#include "tools/run/run_metrics.hpp"
+#include "tools/core/run/run_metrics.hpp"
 
 #include <doctest/doctest.h>
 
@@ -8,8 +8,8 @@
 
 #include "tests/tools/checked_histories.hpp"
 #include "tests/tools/cli_fixtures.hpp"
-#include "tools/report/html/chart.hpp"
-#include "tools/report/metric_comparison.hpp"
+#include "tools/analysis/html/chart.hpp"
+#include "tools/analysis/html/metric_comparison.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -47,7 +47,7 @@ checkers::History ten_operations() {
     const checkers::Value process = checkers::Value::integer(i);
     builder.invoke({.time_ns = i * 100'000'000, .process = process});
     if (i == 12) break;
-    const auto completion = i == 11 ? checkers::Completion::kFail : checkers::Completion::kOk;
+    const auto completion = i == 11 ? checkers::Completion::fail : checkers::Completion::ok;
     builder.complete({.time_ns = i * 101'000'000, .process = process, .completion = completion});
   }
   return builder.finish();
@@ -79,10 +79,10 @@ TEST_CASE("a run's metrics are exact") {
   scenario.recovery_time = 1s;
   CHECK(bucket_width_of(scenario) == 20ms);
   RunResult result;
-  result.has_requests = true;
+  result.clients.has_requests = true;
   result.simulated = 2s;
   result.history = ten_operations();
-  result.roles = {{{}, "n1", "leader"}, {{}, "n2", "leader"}, {{}, "n1", "follower"}};
+  result.cluster.roles = {{{}, "n1", "leader"}, {{}, "n2", "leader"}, {{}, "n1", "follower"}};
   EventCounts counts(bucket_width_of(scenario));
   for (int i = 0; i < 30; ++i) counts.add(message_at<Ping>(i * 1ms, sim::EventKind::send));
   const std::vector<Metric> numbers = metrics_of(scenario, result, counts);

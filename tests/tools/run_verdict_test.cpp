@@ -5,8 +5,8 @@
 #include <string>
 
 #include "protocols/registry.hpp"
-#include "tools/run/run.hpp"
-#include "tools/scenario/load.hpp"
+#include "tools/core/run/run.hpp"
+#include "tools/core/scenario/load.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -19,7 +19,7 @@ struct Evaluated {
 Evaluated evaluated(const std::string& text, std::uint64_t seed = 1) {
   const LoadedScenario loaded =
       load_scenario_text("test.yaml", "sim: 1\n" + text, protocols::registry());
-  for (const Diagnostic& one : loaded.diagnostics) MESSAGE(render(one, false));
+  for (const Diagnostic& diagnostic : loaded.diagnostics) MESSAGE(render(diagnostic, false));
   REQUIRE(loaded.scenario.has_value());
   RunOptions options;
   options.seed = seed;
@@ -97,11 +97,11 @@ TEST_CASE("a bank that never opened has lost no money and is inconclusive") {
 TEST_CASE("a crashed client resumes after restart, with its pending operation indeterminate") {
   const std::string begin = "nodes: {count: 3, run: raft}\ntime: {run: 10s}\nsteps:\n";
   check_passes(begin +
-               "  - {begin: write x = 1, client: c1}\n  - {crash: c1, restart_after: 100ms}\n"
+               "  - {begin: write x = 1, client: c1}\n  - {crash: c1, for: 100ms}\n"
                "  - {await: c1, result: info}\n  - {perform: write x = 2, client: c1}\n"
                "  - {perform: read x, client: c2, result: 2}\n");
   check_passes(begin +
-               "  - {wait: 1s}\n  - {crash: c1, restart_after: 100ms}\n"
+               "  - {wait: 1s}\n  - {crash: c1, for: 100ms}\n"
                "  - {perform: write x = 2, client: c1}\n");
 }
 

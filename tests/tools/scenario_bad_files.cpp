@@ -12,13 +12,12 @@
 #include <string>
 #include <vector>
 
-#include "protocols/systems/services/spec.hpp"
+#include "protocols/patterns/services/spec.hpp"
 #include "tests/tools/scenario_good.hpp"
 #include "tests/tools/scenario_protocols.hpp"
 #include "tests/tools/yaml_aliases.hpp"
-#include "tools/deploy/deployment_protocol.hpp"
-#include "tools/scenario/codes.hpp"
-#include "tools/scenario/load.hpp"
+#include "tools/core/scenario/codes.hpp"
+#include "tools/core/scenario/load.hpp"
 
 namespace scenario_test {
 namespace {
@@ -28,11 +27,26 @@ using namespace ordeal::tools;  // NOLINT: for the tests alone
 
 const fs::path kFolder = "tests/tools/bad_scenarios";
 
-std::vector<ordeal::protocols::ProtocolSpec> specs_with_servers() {
-  std::vector<ordeal::protocols::ProtocolSpec> all = specs();
-  all.push_back(deployment_protocol());
-  all.push_back(ordeal::protocols::services::spec());
+const std::vector<ordeal::protocols::ProtocolSpec>& specs_with_services() {
+  static const auto all = [] {
+    std::vector<ordeal::protocols::ProtocolSpec> some = specs();
+    some.push_back(ordeal::protocols::services::spec());
+    return some;
+  }();
   return all;
+}
+
+// Only the example for --no-exec is loaded without external programs.
+LoadOptions bad_file_options(const fs::path& path) {
+  return {.allows_programs = path.filename() != "exec_is_disabled.yaml"};
+}
+
+LoadedScenario load_bad_file(const fs::path& path) {
+  return load_scenario(path.string(), specs_with_services(), {}, {}, bad_file_options(path));
+}
+
+LoadedScenario load_bad_text(const std::string& name, const std::string& text) {
+  return load_scenario_text(name, text, specs_with_services(), {}, bad_file_options(name));
 }
 
 std::string content_of(const fs::path& path) {
@@ -64,7 +78,7 @@ TEST_CASE("every invalid scenario gets a diagnostic with a position") {
   for (const fs::path& path : files) {
     CAPTURE(path.string());
     const std::string name = path.filename().string();
-    const LoadedScenario loaded = load_scenario_text(name, content_of(path), specs_with_servers());
+    const LoadedScenario loaded = load_bad_text(name, content_of(path));
     fs::path expected = path;
     expected.replace_extension(".expected");
     const std::string text = diagnostics_with_summary(loaded);
@@ -78,10 +92,10 @@ TEST_CASE("every invalid scenario gets a diagnostic with a position") {
 TEST_CASE("a file with errors does not load; a file with warnings does") {
   for (const fs::path& path : bad_files()) {
     CAPTURE(path.string());
-    const LoadedScenario loaded = load_scenario(path.string(), specs_with_servers());
-    const bool has_error =
-        std::any_of(loaded.diagnostics.begin(), loaded.diagnostics.end(),
-                    [](const Diagnostic& one) { return one.severity == Severity::error; });
+    const LoadedScenario loaded = load_bad_file(path);
+    const bool has_error = std::any_of(
+        loaded.diagnostics.begin(), loaded.diagnostics.end(),
+        [](const Diagnostic& diagnostic) { return diagnostic.severity == Severity::error; });
     CHECK(loaded.scenario.has_value() == !has_error);
     CHECK(has_error == !path.filename().string().starts_with("warn_"));
   }
@@ -90,14 +104,14 @@ TEST_CASE("a file with errors does not load; a file with warnings does") {
 TEST_CASE("every diagnostic code has an example file and is in the table") {
   std::set<std::string> shown;
   for (const fs::path& path : bad_files()) {
-    for (const Diagnostic& one : load_scenario(path.string(), specs_with_servers()).diagnostics) {
-      shown.insert(one.code);
+    for (const Diagnostic& diagnostic : load_bad_file(path).diagnostics) {
+      shown.insert(diagnostic.code);
     }
   }
   std::set<std::string> known;
-  for (const ScenarioCodeSpec& row : scenario_codes()) {
-    known.insert(std::string(row.code));
-    CHECK_FALSE(row.description.empty());
+  for (const ScenarioCodeSpec& code_spec : scenario_codes()) {
+    known.insert(std::string(code_spec.code));
+    CHECK_FALSE(code_spec.description.empty());
   }
   CHECK(known.size() == scenario_codes().size());
   // These two codes do not concern a file's contents; see scenario_load.cpp.
@@ -109,7 +123,7 @@ TEST_CASE("every diagnostic code has an example file and is in the table") {
 TEST_CASE("diagnostics are sorted by position and limited to twenty per file") {
   for (const fs::path& path : bad_files()) {
     CAPTURE(path.string());
-    const LoadedScenario loaded = load_scenario(path.string(), specs_with_servers());
+    const LoadedScenario loaded = load_bad_file(path);
     CHECK(loaded.diagnostics.size() <= kDiagnosticsMax);
     for (std::size_t i = 1; i < loaded.diagnostics.size(); ++i) {
       const SourceLocation& before = loaded.diagnostics[i - 1].location;
@@ -122,15 +136,15 @@ TEST_CASE("diagnostics are sorted by position and limited to twenty per file") {
 
 TEST_CASE("carets align with the offending text") {
   for (const fs::path& path : bad_files()) {
-    for (const Diagnostic& one : load_scenario(path.string(), specs_with_servers()).diagnostics) {
-      if (one.location.line == 0 || one.source_line.empty()) continue;
+    for (const Diagnostic& diagnostic : load_bad_file(path).diagnostics) {
+      if (diagnostic.location.line == 0 || diagnostic.source_line.empty()) continue;
       CAPTURE(path.string());
-      CAPTURE(one.message);
-      const std::string page = render(one, false);
+      CAPTURE(diagnostic.message);
+      const std::string page = render(diagnostic, false);
       const std::size_t caret = page.find('^');
       REQUIRE(caret != std::string::npos);
-      CHECK(page.find("--> " + path.string() + ":" + std::to_string(one.location.line) + ":" +
-                      std::to_string(one.location.column)) != std::string::npos);
+      CHECK(page.find("--> " + path.string() + ":" + std::to_string(diagnostic.location.line) +
+                      ":" + std::to_string(diagnostic.location.column)) != std::string::npos);
     }
   }
 }
@@ -141,15 +155,14 @@ TEST_CASE("no truncation or changed byte crashes the loader") {
     const std::string text = content_of(path);
     for (std::size_t length = 0; length < text.size(); length += 1 + text.size() / 40) {
       CAPTURE(length);
-      const LoadedScenario cut =
-          load_scenario_text("cut.yaml", text.substr(0, length), specs_with_servers());
+      const LoadedScenario cut = load_bad_text("cut.yaml", text.substr(0, length));
       CHECK((cut.scenario.has_value() || !cut.diagnostics.empty()));
       std::string changed = text;
       changed[length] = "{}[]:-,#&*!|>'\"%@`\t\n\0~9z\xff"[length % 26];
-      const LoadedScenario other =
-          load_scenario_text("changed.yaml", changed, specs_with_servers());
+      const LoadedScenario other = load_bad_text("changed.yaml", changed);
       CHECK((other.scenario.has_value() || !other.diagnostics.empty()));
-      for (const Diagnostic& one : other.diagnostics) CHECK_FALSE(render(one, true).empty());
+      for (const Diagnostic& diagnostic : other.diagnostics)
+        CHECK_FALSE(render(diagnostic, true).empty());
     }
   }
 }
@@ -162,7 +175,7 @@ TEST_CASE("anchors, aliases and merge keys are rejected at every position") {
       for (const AliasUse use : {AliasUse::none, AliasUse::value, AliasUse::merge_key}) {
         const std::string mutated = with_alias(text, offsets[i], offsets[i + 1], use);
         CAPTURE(mutated);
-        const LoadedScenario read = load_scenario_text("alias.yaml", mutated, specs_with_servers());
+        const LoadedScenario read = load_bad_text("alias.yaml", mutated);
         // In a comment or in quotes, & and * are ordinary characters.
         CHECK((read.scenario.has_value() || !read.diagnostics.empty()));
         if (std::ranges::count(read.diagnostics, "YAML106", &Diagnostic::code) == 0) continue;

@@ -2,6 +2,7 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
@@ -32,7 +33,7 @@ TEST_CASE("a minimal scenario gets every default") {
   CHECK(scenario.run_time == seconds(30));
   REQUIRE(scenario.checks.size() == 2);
   CHECK(scenario.checks[0].name == "linearizable");
-  CHECK(scenario.checks[1].kind == Check::Kind::properties);
+  CHECK(scenario.checks[1].is<AllPropertiesCheck>());
   CHECK_FALSE(scenario.expect.violation);
   CHECK(scenario.seeds.first == 1);
   CHECK(scenario.seeds.last == 1);
@@ -74,11 +75,11 @@ TEST_CASE("every scenario key is parsed") {
   CHECK(scenario.run_time == seconds(60));
   CHECK(scenario.recovery_time == milliseconds(1500));
   CHECK(scenario.checks.size() == 4);
-  CHECK(scenario.checks[0].budget == 5'000'000);
-  CHECK(scenario.checks[0].model == "cas-register");
+  CHECK(std::get<HistoryCheck>(scenario.checks[0].kind).budget == 5'000'000);
+  CHECK(scenario.checks[0].model() == "cas-register");
   CHECK(scenario.checks[0].location.line == 42);
   CHECK(scenario.checks[0].location.column == 5);
-  CHECK(scenario.checks[3].at_least_percent == 90);
+  CHECK(std::get<AvailabilityCheck>(scenario.checks[3].kind).at_least_percent == 90);
   CHECK(scenario.expect.violation_name == "LIN001");
   CHECK(scenario.seeds.last == 200);
   CHECK(scenario.overrides.at("net/a>b/AppendEntries/17/delay") == "30ms");
@@ -107,17 +108,17 @@ TEST_CASE("faults are named by their position or their explicit id") {
 
 TEST_CASE("the examples of the fault table are good") {
   auto with_byzantine = specs();
-  with_byzantine.front().failpoints.emplace_back("misbehaving");
-  for (const sim::FaultSpec& row : sim::fault_table()) {
-    CAPTURE(row.kind);
+  with_byzantine.front().vocabulary.failpoints.emplace_back("misbehaving");
+  for (const sim::FaultSpec& fault_spec : sim::fault_table()) {
+    CAPTURE(fault_spec.kind);
     const std::string text = "sim: 1\nnodes: {count: 5, run: raft}\nfaults: [{at: 1s, " +
-                             std::string(row.example) + "}]\n";
+                             std::string(fault_spec.example) + "}]\n";
     const LoadedScenario result = load_scenario_text("example.yaml", text, with_byzantine);
     CHECK(diagnostics_text(result) == "");
     REQUIRE(result.scenario.has_value());
-    CHECK(result.scenario->faults.at(0).fault->kind() == row.kind);
+    CHECK(result.scenario->faults.at(0).fault->kind() == fault_spec.kind);
     // A bit flip is permanent. All other faults have a duration.
-    CHECK(result.scenario->faults.at(0).lasts.has_value() == (row.kind != "bit_flip"));
+    CHECK(result.scenario->faults.at(0).lasts.has_value() == (fault_spec.kind != "bit_flip"));
   }
 }
 
@@ -183,9 +184,9 @@ TEST_CASE("a file that is larger or nested deeper than scenarios are is refused 
     const LoadedScenario result = load_scenario_text("big.yaml", text, specs());
     REQUIRE_FALSE(result.diagnostics.empty());
     CHECK_FALSE(result.scenario.has_value());
-    const Diagnostic& one = result.diagnostics.front();
-    return std::string(one.code) + ' ' + std::to_string(one.location.line) + ':' +
-           std::to_string(one.location.column);
+    const Diagnostic& diagnostic = result.diagnostics.front();
+    return std::string(diagnostic.code) + ' ' + std::to_string(diagnostic.location.line) + ':' +
+           std::to_string(diagnostic.location.column);
   };
   const std::string begin = "sim: 1\nnodes: {count: 3, run: raft}\n";
   CHECK(first_diagnostic(begin + "faults: " + std::string(200'000, '[')) == "YAML113 3:73");
@@ -222,10 +223,10 @@ TEST_CASE("every scenario key appears in the reference") {
     wrong += std::string(part) + ": {zzz: 1}\n";
   }
   std::size_t parts = 0;
-  for (const Diagnostic& one : load_scenario_text("all.yaml", wrong, specs()).diagnostics) {
-    if (!one.help.starts_with("keys of ")) continue;
+  for (const Diagnostic& diagnostic : load_scenario_text("all.yaml", wrong, specs()).diagnostics) {
+    if (!diagnostic.help.starts_with("keys of ")) continue;
     ++parts;
-    const auto diagnostics_text = keys_in_help(one.help);
+    const auto diagnostics_text = keys_in_help(diagnostic.help);
     const std::string& owner = diagnostics_text.first;
     for (const std::string& key : diagnostics_text.second) {
       if (owner == "workload" && key == "keys") continue;  // specific to a workload kind
@@ -264,8 +265,8 @@ TEST_CASE("a missing file or a folder is not a scenario") {
 
 TEST_CASE("colour changes nothing but colour") {
   const LoadedScenario wrong = load_scenario_text("w.yaml", "sim: 1\nnodse: 3\n", specs());
-  for (const Diagnostic& one : wrong.diagnostics) {
-    std::string colored = render(one, true);
+  for (const Diagnostic& diagnostic : wrong.diagnostics) {
+    std::string colored = render(diagnostic, true);
     CHECK(colored.find("\x1b[") != std::string::npos);
     std::string plain;
     for (std::size_t i = 0; i < colored.size(); ++i) {
@@ -275,8 +276,80 @@ TEST_CASE("colour changes nothing but colour") {
         plain += colored[i];
       }
     }
-    CHECK(plain == render(one, false));
+    CHECK(plain == render(diagnostic, false));
   }
+}
+
+const std::string kServerScenario = R"(sim: 1
+nodes:
+  - name: db
+    stop_signal: SIGTERM
+    count: 2
+    roles: {leader: {log: leads}, follower: {command: [is_follower]}}
+    env: {Z: last, A: first}
+    files: {}
+    command: [server, "{address}"]
+    ready: {port: 7000}
+    versions: {new: {command: [server2]}}
+    recovery: {restart: true, state: [dump], after: 60s}
+clients: {count: 1, env: {B: "1"}, connect: "redis://{db.address}"}
+)";
+
+const std::string kProgramScenario = R"(sim: 1
+nodes:
+  count: 2
+  exec: [cat]
+  settings: {time: watched}
+  versions: {new: {settings: {services: none}, exec: [cat, -u], nodes: [n2]}}
+workload: {kind: echo}
+)";
+
+LoadedScenario load_with_programs(const std::string& text) {
+  return load_scenario_text("programs.yaml", text, {}, {}, {.allows_programs = true});
+}
+
+TEST_CASE("servers are printed with the stated keys in a fixed order, and maps in file order") {
+  const Scenario scenario = load_with_programs(kServerScenario).scenario.value();
+  CHECK(scenario.settings.empty());
+  CHECK(scenario.resolved.find(R"(
+nodes:
+  - name: "db"
+    count: 2
+    command: ["server","{address}"]
+    env: {"Z":"last","A":"first"}
+    files: {}
+    ready: {"port":7000}
+    roles: {"leader":{"log":"leads"},"follower":{"command":["is_follower"]}}
+    versions: {"new":{"command":["server2"]}}
+    stop_signal: "SIGTERM"
+    recovery: {"state":["dump"],"after":"60s","restart":true}
+clients: {count: 1, timeout: 1s, connect: ["redis://{db.address}"], env: {"B":"1"}}
+)") != std::string::npos);
+}
+
+TEST_CASE("a version of a server that no node runs gets a warning") {
+  const std::vector<Diagnostic> diagnostics = load_with_programs(kServerScenario).diagnostics;
+  CHECK(std::ranges::count(diagnostics, "SEM420", &Diagnostic::code) == 1);
+}
+
+TEST_CASE("external programs are refused by default, with a single error") {
+  for (const std::string& text : {kServerScenario, kProgramScenario}) {
+    const LoadedScenario refused = load_scenario_text("programs.yaml", text, specs());
+    CHECK_FALSE(refused.scenario.has_value());
+    REQUIRE(refused.diagnostics.size() == 1);
+    CHECK(refused.diagnostics.front().code == "SEM300");
+  }
+}
+
+TEST_CASE("a printed scenario can be loaded again only with its own protocol") {
+  const Scenario servers = load_with_programs(kServerScenario).scenario.value();
+  const Scenario programs = load_with_programs(kProgramScenario).scenario.value();
+  for (const Scenario& scenario : {servers, programs}) {
+    CHECK(reload_scenario_text(scenario.resolved, scenario.backend->spec()).value().hash ==
+          scenario.hash);
+    CHECK_FALSE(reload_scenario_text(scenario.resolved, specs().front()).has_value());
+  }
+  CHECK_FALSE(reload_scenario_text(servers.resolved, programs.backend->spec()).has_value());
 }
 
 }  // namespace

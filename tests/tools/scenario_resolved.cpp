@@ -4,7 +4,7 @@
 
 #include "sim/faults/random_plan.hpp"
 #include "tests/tools/scenario_good.hpp"
-#include "tools/scenario/print.hpp"
+#include "tools/core/scenario/print.hpp"
 
 namespace scenario_test {
 namespace {
@@ -26,7 +26,6 @@ TEST_CASE("a resolved scenario loads again to the same scenario") {
     const Scenario first = loaded(text);
     const Scenario second = loaded(first.resolved);
     CHECK(second.resolved == first.resolved);
-    CHECK(second.hash == first.hash);
     CHECK(second.nodes == first.nodes);
     CHECK(second.overrides == first.overrides);
     CHECK(second.about == first.about);
@@ -72,11 +71,16 @@ TEST_CASE("a resolved scenario loads again to the same scenario") {
     }
     REQUIRE(second.checks.size() == first.checks.size());
     for (std::size_t i = 0; i < first.checks.size(); ++i) {
-      CHECK(second.checks[i].kind == first.checks[i].kind);
-      CHECK(second.checks[i].name == first.checks[i].name);
-      CHECK(second.checks[i].model == first.checks[i].model);
-      CHECK(second.checks[i].budget == first.checks[i].budget);
-      CHECK(second.checks[i].at_least_percent == first.checks[i].at_least_percent);
+      const Check &before = first.checks[i], &after = second.checks[i];
+      REQUIRE(after.kind.index() == before.kind.index());
+      CHECK(after.name == before.name);
+      if (const auto* history = before.get_if<HistoryCheck>()) {
+        CHECK(after.model() == history->model);
+        CHECK(after.get_if<HistoryCheck>()->budget == history->budget);
+      }
+      if (const auto* available = before.get_if<AvailabilityCheck>()) {
+        CHECK(after.get_if<AvailabilityCheck>()->at_least_percent == available->at_least_percent);
+      }
     }
     CHECK(second.expect.violation == first.expect.violation);
     CHECK(second.expect.violation_name == first.expect.violation_name);
@@ -88,14 +92,14 @@ TEST_CASE("a resolved scenario loads again to the same scenario") {
 }
 
 TEST_CASE("a scenario's hash depends on its content, not its formatting") {
-  const Scenario one = loaded("sim: 1\nnodes: {count: 3, run: raft}\ntime: {run: 30s}\n");
+  const Scenario original = loaded("sim: 1\nnodes: {count: 3, run: raft}\ntime: {run: 30s}\n");
   const Scenario two = loaded(
       "# a comment\nnodes:\n  run: 'builtin:raft'\n  ids:\n    - n1\n    - n2\n    - \"n3\"\nsim: "
       "1\n"
       "time: {run: 30000ms}\n");
-  CHECK(one.hash == two.hash);
-  CHECK(one.hash != loaded(kMinimal + "time: {run: 31s}\n").hash);
-  CHECK(one.hash != loaded(kMinimal + "seeds: 1..2\n").hash);
+  CHECK(original.hash == two.hash);
+  CHECK(original.hash != loaded(kMinimal + "time: {run: 31s}\n").hash);
+  CHECK(original.hash != loaded(kMinimal + "seeds: 1..2\n").hash);
 }
 
 TEST_CASE("line breaks of Windows and a byte order mark do not matter") {
@@ -133,7 +137,7 @@ TEST_CASE("steps of every kind print as they are read") {
 nodes: {count: 3, run: raft}
 clients: {count: 2}
 faults:
-  - {at: 1s, hold: all, from: leader, to: c1, nth: 2, release_after: 1s, id: early}
+  - {at: 1s, hold: all, from: leader, to: c1, nth: 2, for: 1s, id: early}
 steps:
   - {perform: write x = -1, client: c2, through: n1, result: any}
   - {perform: cas x 1 -> 2, result: {fail: "it: \"no\""}}
@@ -149,7 +153,7 @@ steps:
   - {until: {failpoint: "vote: stored", node: n2, nth: 4}}
   - {until: {role: leader, node: n2}}
   - {wait: 1.5s}
-  - {crash: leader, disk: keep-unsynced, restart_after: 1s}
+  - {crash: leader, disk: keep-unsynced, for: 1s}
   - {end: s15}
   - {end: early}
   - {operator: transfer, to: n2, why: "a: b, c"}

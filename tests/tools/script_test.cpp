@@ -1,7 +1,7 @@
 // Tests scripts. Steps execute exactly in order for every seed, and a run that deviates ends as
 // broken, naming the step.
 
-#include "tools/run/script.hpp"
+#include "tools/core/run/script.hpp"
 
 #include <doctest/doctest.h>
 
@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "tests/tools/store_protocol.hpp"
-#include "tools/run/run.hpp"
-#include "tools/scenario/load.hpp"
+#include "tools/core/run/run.hpp"
+#include "tools/core/scenario/load.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -19,11 +19,11 @@ namespace {
 // Returns the "store" protocol with operator commands that report the command they received.
 protocols::ProtocolSpec spec() {
   protocols::ProtocolSpec spec = store_test::spec();
-  spec.commands = {{"say", "", ""}, {"refuse", "", ""}};
-  spec.messages = {"Do", "Done"};
-  spec.failpoints = {"store: asked"};
-  spec.run_command = [](const protocols::Cluster&, sim::Node& admin,
-                        const protocols::Command& command) {
+  spec.admin.commands = {{"say", "", ""}, {"refuse", "", ""}};
+  spec.vocabulary.messages = {"Do", "Done"};
+  spec.vocabulary.failpoints = {"store: asked"};
+  spec.admin.run_command = [](const protocols::Cluster&, sim::Node& admin,
+                              const protocols::Command& command) {
     admin.sleep(std::chrono::milliseconds(10));
     if (command.name == "refuse") return "refused: " + command.args.at("what");
     return std::string();
@@ -37,7 +37,7 @@ RunResult run(const std::string& steps, std::uint64_t seed = 1, const std::strin
       "time: {run: 10s, recover: 1s}\n" +
       more + "steps:\n" + steps;
   const LoadedScenario loaded = load_scenario_text("test.yaml", text, {spec()});
-  for (const Diagnostic& one : loaded.diagnostics) MESSAGE(render(one, false));
+  for (const Diagnostic& diagnostic : loaded.diagnostics) MESSAGE(render(diagnostic, false));
   REQUIRE(loaded.scenario.has_value());
   RunOptions options;
   options.seed = seed;
@@ -48,7 +48,7 @@ RunResult run(const std::string& steps, std::uint64_t seed = 1, const std::strin
 // Returns the relevant trace events as text, such as "deliver Do n1", "crash n1" or "step 3".
 std::vector<std::string> story(const RunResult& result) {
   std::vector<std::string> lines;
-  for (const sim::TraceEvent& event : result.events) {
+  for (const sim::TraceEvent& event : result.trace.events) {
     const std::string kind(sim::kind_text(event.kind));
     if (event.kind == sim::EventKind::step) lines.push_back(event.label.substr(0, 6));
     if (event.kind == sim::EventKind::crash || event.kind == sim::EventKind::failpoint) {
@@ -75,7 +75,7 @@ TEST_CASE("operations run in order, with the client and node that the step speci
             "  - {await: c2, result: any}\n",
             seed);
     CHECK(result.failure.has_value() == false);
-    CHECK(result.operations == 6);  // no operations beyond the script
+    CHECK(result.clients.operations == 6);  // no operations beyond the script
     CHECK(result.history.operations().size() == 6);
   }
 }
@@ -231,8 +231,8 @@ TEST_CASE("a restarted client continues as a new process") {
       "test.yaml",
       "sim: 1\nnodes: {count: 1, run: store}\nclients: {count: 2}\ntime: {run: 9s, recover: 1s}\n"
       "workload: {kind: bank, rate: 20/s}\n"
-      "faults:\n  - {at: 0s, crash: c1, restart_after: 3s}\n  - {at: 5s, crash: c1, "
-      "restart_after: 1s}\n",
+      "faults:\n  - {at: 0s, crash: c1, for: 3s}\n  - {at: 5s, crash: c1, "
+      "for: 1s}\n",
       {spec()});
   REQUIRE(loaded.scenario.has_value());
   const RunResult result = run_scenario(*loaded.scenario, spec(), {});
@@ -297,7 +297,7 @@ TEST_CASE("a step waits until the workload's operation of its client is over") {
 }
 
 TEST_CASE("a hold or drop that matches no message is reported with its position") {
-  using Warnings = std::vector<std::string>;
+  using Warnings = std::vector<protocols::Warning>;
   const RunResult idle =
       run("  - {perform: read x}\n"
           "  - {hold: Done, to: c2, id: ended}\n"
@@ -316,10 +316,10 @@ TEST_CASE("a hold or drop that matches no message is reported with its position"
   CHECK(idle.verdict == RunVerdict::pass);
   const std::string idle_gate = " had no effect: no matching message arrived while it was active";
   CHECK(idle.warnings ==
-        Warnings{"EVD004: test.yaml: fault 1 {drop: Do, nth: all}" + idle_gate,
-                 "EVD004: test.yaml:9:5: {hold: Done, to: c2, nth: all}" + idle_gate,
-                 "EVD004: test.yaml:10:5: {hold: Do, from: c2, nth: all}" + idle_gate,
-                 "EVD004: test.yaml:11:5: {drop: Done, to: c1, nth: 2}" + idle_gate});
+        Warnings{{"EVD004", "test.yaml: fault 1 {drop: Do, nth: all}" + idle_gate},
+                 {"EVD004", "test.yaml:9:5: {hold: Done, to: c2, nth: all}" + idle_gate},
+                 {"EVD004", "test.yaml:10:5: {hold: Do, from: c2, nth: all}" + idle_gate},
+                 {"EVD004", "test.yaml:11:5: {drop: Done, to: c1, nth: 2}" + idle_gate}});
   const RunResult busy =
       run("  - {hold: Done, to: c2}\n"
           "  - {begin: read x, client: c2}\n"
@@ -347,29 +347,29 @@ TEST_CASE("a violation found after a script diverged does not count") {
 
 TEST_CASE("clients run only the script unless the workload specifies an amount") {
   const std::string steps = "  - {perform: read x}\n  - {wait: 9s}\n";
-  CHECK(run(steps).operations == 1);
-  CHECK(run(steps, 1, "workload: {kind: set}\n").operations == 1);
-  CHECK(run(steps, 1, "workload: {kind: set, final_reads: one}\n").operations == 2);
+  CHECK(run(steps).clients.operations == 1);
+  CHECK(run(steps, 1, "workload: {kind: set}\n").clients.operations == 1);
+  CHECK(run(steps, 1, "workload: {kind: set, final_reads: one}\n").clients.operations == 2);
 }
 
 TEST_CASE("a scripted run is deterministic, and the effects of each step are traced to it") {
   const std::string steps =
       "  - {hold: Do, to: n1}\n  - {begin: write x = 1, client: c1}\n  - {until: {held: Do}}\n"
       "  - {end: s1}\n  - {await: c1}\n";
-  const RunResult one = run(steps, 5);
+  const RunResult original = run(steps, 5);
   const RunResult other = run(steps, 5);
-  CHECK_MESSAGE(!one.failure, one.failure->text());
-  CHECK(one.digest == other.digest);
-  for (const sim::TraceEvent& event : one.events) {
+  CHECK_MESSAGE(!original.failure, original.failure->text());
+  CHECK(original.trace.digest == other.trace.digest);
+  for (const sim::TraceEvent& event : original.trace.events) {
     if (event.kind != sim::EventKind::fault || event.label.find("hold") == std::string::npos)
       continue;
-    const sim::TraceEvent& cause = one.events.at(event.cause - 1);
+    const sim::TraceEvent& cause = original.trace.events.at(event.cause - 1);
     const bool by_step = cause.kind == sim::EventKind::step || cause.kind == sim::EventKind::fault;
     CHECK(by_step);
   }
-  for (const sim::TraceEvent& event : one.events) {
+  for (const sim::TraceEvent& event : original.trace.events) {
     if (event.kind != sim::EventKind::hold) continue;
-    CHECK(one.events.at(event.cause - 1).kind == sim::EventKind::send);
+    CHECK(original.trace.events.at(event.cause - 1).kind == sim::EventKind::send);
   }
 }
 

@@ -6,7 +6,7 @@
 #include "protocols/api/world_properties.hpp"
 #include "tests/scale.hpp"
 #include "tests/tools/shrink_fixtures.hpp"
-#include "tools/scenario/print.hpp"
+#include "tools/core/scenario/print.hpp"
 
 namespace ordeal::tools::shrink_test {
 namespace {
@@ -110,12 +110,12 @@ TEST_CASE("shrinking leaves a protocol the time and randomness that it needs, wi
     const LoadedScenario read = load_scenario_text(
         "lottery.yaml",
         "sim: 1\nnodes: {count: 3, run: lottery, variant: " + variant +
-            "}\nclients: {count: 0}\nfaults:\n  - {at: 1s, pause: n3, resume_after: 100ms}\n"
-            "  - {at: 4s, crash: n1, restart_after: 1s}\n"
-            "  - {at: 6s, crash: n2, restart_after: 1s}\n" +
+            "}\nclients: {count: 0}\nfaults:\n  - {at: 1s, pause: n3, for: 100ms}\n"
+            "  - {at: 4s, crash: n1, for: 1s}\n"
+            "  - {at: 6s, crash: n2, for: 1s}\n" +
             rest,
         {spec});
-    for (const Diagnostic& one : read.diagnostics) MESSAGE(render(one, false));
+    for (const Diagnostic& diagnostic : read.diagnostics) MESSAGE(render(diagnostic, false));
     REQUIRE(read.scenario.has_value());
     const RunRecord failure = first_seed_record(*read.scenario, spec);
     REQUIRE(failure.verdict == RunVerdict::violation);

@@ -1,7 +1,7 @@
 // Tests shrinking a failure to an ordinary scenario that fails with the same cause and in which
 // every element is necessary.
 
-#include "tools/search/shrink.hpp"
+#include "tools/analysis/shrink/shrink.hpp"
 
 #include <doctest/doctest.h>
 
@@ -11,19 +11,19 @@
 #include "sim/core/hash.hpp"
 #include "sim/trace/trace.hpp"
 #include "tests/tools/shrink_fixtures.hpp"
-#include "tools/scenario/brief.hpp"
-#include "tools/scenario/load.hpp"
-#include "tools/scenario/print.hpp"
-#include "tools/search/explicit_run.hpp"
-#include "tools/search/message_faults.hpp"
-#include "tools/search/small_cluster_search.hpp"
+#include "tools/analysis/shrink/explicit_run.hpp"
+#include "tools/analysis/shrink/message_faults.hpp"
+#include "tools/analysis/shrink/small_cluster_search.hpp"
+#include "tools/core/scenario/brief.hpp"
+#include "tools/core/scenario/load.hpp"
+#include "tools/core/scenario/print.hpp"
 
 namespace ordeal::tools::shrink_test {
 namespace {
 
 Scenario loaded(const std::string& text) {
   const LoadedScenario read = load_scenario_text("test.yaml", text, protocols::registry());
-  for (const Diagnostic& one : read.diagnostics) MESSAGE(render(one, false));
+  for (const Diagnostic& diagnostic : read.diagnostics) MESSAGE(render(diagnostic, false));
   REQUIRE(read.scenario.has_value());
   return *read.scenario;
 }
@@ -122,10 +122,10 @@ TEST_CASE("the message type in a violation survives shrinking") {
 
 TEST_CASE("shrinking gives the same result with one process or two") {
   const Failing failing = first_failure("scenarios/raft/vote_without_log_check.yaml");
-  const ShrinkResult one = shrunk(failing, 1);
+  const ShrinkResult serial = shrunk(failing, 1);
   const ShrinkResult two = shrunk(failing, 2);
-  CHECK(resolved_text(one.scenario) == resolved_text(two.scenario));
-  CHECK(one.runs == two.runs);
+  CHECK(resolved_text(serial.scenario) == resolved_text(two.scenario));
+  CHECK(serial.runs == two.runs);
 }
 
 TEST_CASE("a known counterexample is reused and confirmed quickly") {
@@ -151,7 +151,7 @@ TEST_CASE("a run saved as a script makes the same requests at the same times") {
   const Scenario scenario = loaded(
       "sim: 1\nnodes: {count: 3, run: abd}\nclients: {count: 2}\n"
       "workload: {kind: register, rate: 5/s}\ntime: {run: 2s, recover: 0s}\n"
-      "faults:\n  - {at: 1s, crash: any, restart_after: 200ms}\n");
+      "faults:\n  - {at: 1s, crash: any, for: 200ms}\n");
   RunOptions options;
   options.seed = 5;
   options.list_decisions = true;
@@ -162,10 +162,10 @@ TEST_CASE("a run saved as a script makes the same requests at the same times") {
   const RunResult again = run_scenario(written, protocol_of(scenario), options);
   REQUIRE(again.history.operations().size() == result.history.operations().size());
   for (std::size_t i = 0; i < result.history.operations().size(); ++i) {
-    const checkers::Operation& one = result.history.operations()[i];
+    const checkers::Operation& operation = result.history.operations()[i];
     const checkers::Operation& other = again.history.operations()[i];
-    CHECK(one.invoked_ns == other.invoked_ns);
-    CHECK(one.completed_ns == other.completed_ns);
+    CHECK(operation.invoked_ns == other.invoked_ns);
+    CHECK(operation.completed_ns == other.completed_ns);
   }
   REQUIRE(again.faults.size() == 1);
   CHECK(again.faults[0].text == result.faults.at(0).text);
@@ -205,7 +205,7 @@ TEST_CASE("generated small scenarios are the same with every compiler") {
 sim: 1
 scenario: few
 nodes: {count: 3, run: raft}
-faults: [{every: 1s, random: [crash, pause, clock, slow, duplicate, loss, isolate], lasts: 1s}]
+faults: [{every: 1s, random: [crash, pause, clock, slow, duplicate, loss, isolate], for: 1s}]
 )");
   Step read;
   read.kind = StepKind::begin;
@@ -216,7 +216,7 @@ faults: [{every: 1s, random: [crash, pause, clock, slow, duplicate, loss, isolat
                                                faults_of(scenario), {read, read, read}, number);
     hash = sim::fold(hash, sim::hash_bytes(resolved_text(few)));
   }
-  CHECK(sim::digest_text(hash) == "74bb8c631eb312f1");
+  CHECK(sim::digest_text(hash) == "f6a267dc74d9d8e0");
 }
 
 }  // namespace ordeal::tools::shrink_test

@@ -5,8 +5,8 @@
 #include "protocols/registry.hpp"
 #include "tests/tools/simulated_objects.hpp"
 #include "tests/tools/store_protocol.hpp"
-#include "tools/run/run.hpp"
-#include "tools/scenario/load.hpp"
+#include "tools/core/run/run.hpp"
+#include "tools/core/scenario/load.hpp"
 
 namespace ordeal::tools::simulated {
 namespace {
@@ -17,7 +17,7 @@ const char* const kBadTimes =
     "faults:\n"
     "  - every: 200ms..800ms\n"
     "    random: [partition, isolate, crash, pause, slow, loss, duplicate, reorder]\n"
-    "    lasts: 100ms..700ms\n"
+    "    for: 100ms..700ms\n"
     "    max_down: minority\n";
 const char* const kQuietTimes = "network: {latency: 1ms..5ms}\ntime: {run: 2s, recover: 1s}\n";
 
@@ -90,7 +90,7 @@ checkers::CheckOptions options_of(const Source& source) {
   checkers::CheckOptions options;
   if (source.workload == "bank") options.total = 500;
   if (source.workload == "priority-queue") options.model = "priority-queue";
-  options.semantics.negative_balance = checkers::NegativeBalance::kForbidden;
+  options.semantics.negative_balance = checkers::NegativeBalance::forbidden;
   return options;
 }
 

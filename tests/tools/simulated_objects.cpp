@@ -63,9 +63,9 @@ class User {
     request.client = client_;
     const auto response = machine_.call(recording_.server, std::move(request), 50ms);
     CompletionEvent conclusion{.time_ns = now(), .process = Value::integer(process_)};
-    conclusion.completion = !response        ? Completion::kInfo
-                            : response->done ? Completion::kOk
-                                             : Completion::kFail;
+    conclusion.completion = !response        ? Completion::info
+                            : response->done ? Completion::ok
+                                             : Completion::fail;
     conclusion.output = response && response->done ? output(*response) : input;
     REQUIRE_FALSE(builder.complete(conclusion));
     if (!response) process_ = recording_.next_process++;
@@ -226,8 +226,8 @@ bool send_or_poll(User& user, bool only_polls) {
   const Value log = Value::integer(3);
   if (!only_polls && user.random_below(2) == 0) {
     const std::int64_t message = user.new_value();
-    const auto send = [&](Value what) {
-      return user.list({user.list({user.word("send"), log, what})});
+    const auto send = [&](Value request) {
+      return user.list({user.list({user.word("send"), log, request})});
     };
     user.perform(
         "send", "", send(Value::integer(message)),

@@ -3,7 +3,7 @@
 # pass at the strongest isolation level. The server is then restarted and killed under load, and must lose
 # no data.
 set -euo pipefail
-source "$(dirname "${BASH_SOURCE[0]}")/../../tools/servers/common.sh"
+source "$(dirname "${BASH_SOURCE[0]}")/../../tools/examples/servers/common.sh"
 declare -A ports=([postgres]=27500 [mariadb]=27510 [redis]=27520)
 port=${PORT:-${ports[$1]}}
 heal=()
@@ -57,7 +57,7 @@ done
 
 # Requests that time out during the pause are executed afterwards, and so are their retries.
 for workload in log list-append; do
-  recorded --workload "$workload" "${level[@]}" --fault "{at: 200ms, pause: $port, resume_after: 1500ms}" \
+  recorded --workload "$workload" "${level[@]}" --fault "{at: 200ms, pause: $port, for: 1500ms}" \
     --timeout 300ms --retries 8 --for 500ms --output "retried-$workload"
   grep '^  retried' page
 done

@@ -1,7 +1,7 @@
 // Tests every workload against a correct store: its requests, how they appear in the history, and
 // that a client's requests do not depend on the other clients.
 
-#include "tools/run/workload.hpp"
+#include "tools/core/run/workload.hpp"
 
 #include <doctest/doctest.h>
 
@@ -14,10 +14,10 @@
 #include "checkers/registry/history_checker.hpp"
 #include "checkers/registry/registry.hpp"
 #include "tests/tools/store_protocol.hpp"
-#include "tools/run/check_run.hpp"
-#include "tools/run/run.hpp"
-#include "tools/scenario/load.hpp"
-#include "tools/scenario/sample.hpp"
+#include "tools/core/run/check_run.hpp"
+#include "tools/core/run/run.hpp"
+#include "tools/core/scenario/load.hpp"
+#include "tools/core/scenario/sample.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -38,8 +38,8 @@ Scenario scenario(const std::string& workload, const std::string& more = "") {
 }
 
 // The test store lacks etcd's revisions, Kafka's transactions and a graph of services.
-bool is_served(const WorkloadSpec& row) {
-  return row.name != "requests" && row.name != "watch" && row.name != "log-transactions";
+bool is_served(const WorkloadSpec& entry) {
+  return entry.name != "requests" && entry.name != "watch" && entry.name != "log-transactions";
 }
 
 RunResult run(const Scenario& scenario, std::uint64_t seed = 1) {
@@ -49,8 +49,8 @@ RunResult run(const Scenario& scenario, std::uint64_t seed = 1) {
   options.keep_events = true;
   RunResult result = run_scenario(scenario, store_test::spec(), options);
   REQUIRE_MESSAGE(!result.failure, result.failure->text());
-  CHECK(result.operations > 60);
-  CHECK(result.operations_ok > 50);
+  CHECK(result.clients.operations > 60);
+  CHECK(result.clients.operations_ok > 50);
   return result;
 }
 
@@ -66,7 +66,7 @@ std::string word(const History& history, Value value) { return history.values().
 std::vector<std::vector<Value>> ok_parts(const History& history) {
   std::vector<std::vector<Value>> parts;
   for (const Operation& operation : history.operations()) {
-    CHECK(operation.function == checkers::Function::kTxn);
+    CHECK(operation.function == checkers::Function::txn);
     CHECK(history.key_text(operation.key).empty());
     const std::vector<Value> asked = elements(history, operation.input);
     CHECK(asked.size() >= 1);
@@ -89,7 +89,7 @@ TEST_CASE("register: no value is written twice") {
   const RunResult result = run(scenario("register"));
   std::set<std::int64_t> written;
   for (const Operation& operation : result.history.operations()) {
-    if (operation.function == checkers::Function::kRead) continue;
+    if (operation.function == checkers::Function::read) continue;
     CHECK(written.insert(operation.input.as_integer()).second);
   }
 }
@@ -99,7 +99,7 @@ TEST_CASE("set: elements are added once each, and a read is a list of them") {
   std::set<std::int64_t> added;
   std::size_t longest = 0;
   for (const Operation& operation : result.history.operations()) {
-    if (operation.function == checkers::Function::kAdd) {
+    if (operation.function == checkers::Function::add) {
       CHECK(added.insert(operation.input.as_integer()).second);
     } else if (operation.is_ok()) {
       const std::vector<Value> seen = elements(result.history, operation.output);
@@ -114,7 +114,7 @@ TEST_CASE("counter: small numbers are added, and a read is their sum") {
   const RunResult result = run(scenario("counter, add_max: 3"));
   std::int64_t sum = 0;
   for (const Operation& operation : result.history.operations()) {
-    if (operation.function != checkers::Function::kAdd) continue;
+    if (operation.function != checkers::Function::add) continue;
     CHECK(operation.input.as_integer() >= 1);
     CHECK(operation.input.as_integer() <= 3);
     sum += operation.input.as_integer();
@@ -128,7 +128,7 @@ TEST_CASE("register: a delete is a write of nil") {
   CHECK(result.verdict == RunVerdict::pass);
   std::size_t deletes = 0;
   for (const Operation& operation : result.history.operations()) {
-    deletes += operation.function == checkers::Function::kWrite && operation.input.is_nil();
+    deletes += operation.function == checkers::Function::write && operation.input.is_nil();
   }
   CHECK(deletes > 5);
 }
@@ -137,7 +137,7 @@ TEST_CASE("counter: decrements occur when the scenario enables them") {
   const RunResult result = run(scenario("counter, add_max: 2, subtract_max: 4"));
   std::set<std::int64_t> added;
   for (const Operation& operation : result.history.operations()) {
-    if (operation.function == checkers::Function::kAdd) added.insert(operation.input.as_integer());
+    if (operation.function == checkers::Function::add) added.insert(operation.input.as_integer());
   }
   CHECK(added == std::set<std::int64_t>{-4, -3, -2, -1, 1, 2});
 }
@@ -146,7 +146,7 @@ TEST_CASE("queue: the queue is drained at the end") {
   const RunResult result = run(scenario("queue, mix: {enqueue: 80%, dequeue: 20%}"));
   std::size_t inside = 0;
   for (const Operation& operation : result.history.operations()) {
-    if (operation.function == checkers::Function::kEnqueue) {
+    if (operation.function == checkers::Function::enqueue) {
       ++inside;
     } else if (!operation.output.is_nil()) {
       --inside;
@@ -162,10 +162,10 @@ TEST_CASE("lock: the holder writes with its fencing token, then releases the loc
   std::size_t writes = 0;
   for (const Operation& operation : history.operations()) {
     const std::string process = history.process_text(operation.process);
-    if (operation.function == checkers::Function::kAcquire) {
+    if (operation.function == checkers::Function::acquire) {
       CHECK_FALSE(held.contains(process));
       if (operation.is_ok()) held[process] = operation.output.as_integer();
-    } else if (operation.function == checkers::Function::kRelease) {
+    } else if (operation.function == checkers::Function::release) {
       CHECK(held.erase(process) == 1);
     } else {
       CHECK(elements(history, operation.input)[0].as_integer() == held[process]);
@@ -195,7 +195,7 @@ TEST_CASE("bank: every read sees all accounts and the full total; no account is 
         refused += operation.is_fail() ? 1 : 0;
         continue;
       }
-      CHECK(operation.function == checkers::Function::kRead);
+      CHECK(operation.function == checkers::Function::read);
       const std::vector<Value> pairs = elements(history, operation.output);
       CHECK(pairs.size() == 3);
       std::int64_t total = 0;
@@ -289,7 +289,7 @@ TEST_CASE("final reads are marked when a scenario requires only eventual consist
 // Returns the operations invoked on `machine`, in order.
 std::vector<std::string> asked(const RunResult& result, const std::string& machine) {
   std::vector<std::string> texts;
-  for (const sim::TraceEvent& event : result.events) {
+  for (const sim::TraceEvent& event : result.trace.events) {
     if (!event.payload || !event.payload.holds<Invoked>()) continue;
     if (result.node_names[event.node.value] == machine) {
       texts.push_back(event.payload.get<Invoked>().operation);
@@ -299,15 +299,15 @@ std::vector<std::string> asked(const RunResult& result, const std::string& machi
 }
 
 TEST_CASE("adding a client does not change the other clients' requests") {
-  for (const WorkloadSpec& row : workload_table()) {
-    CAPTURE(row.name);
+  for (const WorkloadSpec& entry : workload_table()) {
+    CAPTURE(entry.name);
     // In these workloads, requests depend on earlier responses: a CAS's expected value, or whether
     // the lock is held.
-    if (row.name == "register" || row.name == "lock" || row.name == "recipes") continue;
-    if (row.name == "write-once") continue;  // all clients move to the next key together
-    if (row.name == "commands") continue;    // only for unmodified servers
-    if (!is_served(row)) continue;
-    const std::string kind = std::string(row.name) + ", final_reads: none";
+    if (entry.name == "register" || entry.name == "lock" || entry.name == "recipes") continue;
+    if (entry.name == "write-once") continue;  // all clients move to the next key together
+    if (entry.name == "commands") continue;    // only for unmodified servers
+    if (!is_served(entry)) continue;
+    const std::string kind = std::string(entry.name) + ", final_reads: none";
     const RunResult two = run(scenario(kind, "clients: {count: 2}\n"));
     const RunResult three = run(scenario(kind, "clients: {count: 3}\n"));
     std::vector<std::string> before = asked(two, "c2");
@@ -336,20 +336,20 @@ TEST_CASE("write-once moves all clients through the keys, and returns to earlier
 }
 
 TEST_CASE("the checkers that a workload names exist, and find nothing wrong with a good store") {
-  for (const WorkloadSpec& row : workload_table()) {
-    CAPTURE(row.name);
-    if (row.checkers.empty()) continue;  // the client checks an echo itself
-    if (!is_served(row)) continue;
-    for (const std::string_view name : row.checkers) {
+  for (const WorkloadSpec& entry : workload_table()) {
+    CAPTURE(entry.name);
+    if (entry.checkers.empty()) continue;  // the client checks an echo itself
+    if (!is_served(entry)) continue;
+    for (const std::string_view name : entry.checkers) {
       CAPTURE(name);
       REQUIRE(checkers::find_checker(name) != nullptr);
       const std::string check = "check: [" + std::string(name) + "]\n";
-      const RunResult result = run(scenario(std::string(row.name), check));
+      const RunResult result = run(scenario(std::string(entry.name), check));
       CHECK(result.verdict == RunVerdict::pass);
     }
-    const RunResult unspecified = run(scenario(std::string(row.name)));
+    const RunResult unspecified = run(scenario(std::string(entry.name)));
     REQUIRE(unspecified.checks.size() == 1);
-    CHECK(unspecified.checks[0].name == row.checkers.front());
+    CHECK(unspecified.checks[0].name == entry.checkers.front());
   }
 }
 
@@ -366,10 +366,10 @@ std::string lint(const std::string& workload, const std::string& checker) {
 }
 
 TEST_CASE("checker and workload incompatibilities are known before the run, for every pair") {
-  for (const WorkloadSpec& row : workload_table()) {
-    CAPTURE(row.name);
-    if (row.checkers.empty() || !is_served(row)) continue;
-    const std::string workload(row.name);
+  for (const WorkloadSpec& entry : workload_table()) {
+    CAPTURE(entry.name);
+    if (entry.checkers.empty() || !is_served(entry)) continue;
+    const std::string workload(entry.name);
     const Scenario plain = scenario(workload);
     const RunResult result = run(plain);
     std::size_t applicable = 0;
@@ -381,7 +381,7 @@ TEST_CASE("checker and workload incompatibilities are known before the run, for 
       checkers::HistoryChecker history_checker(result.history,
                                                check_options_of(check, plain.workload));
       CHECK(diagnostic.empty() ==
-            (history_checker.check(checker).verdict == checkers::Verdict::kValid));
+            (history_checker.check(checker).verdict == checkers::Verdict::valid));
       if (diagnostic.empty()) ++applicable;
       if (diagnostic.empty()) continue;
       CHECK(diagnostic.starts_with(check.name + " cannot check the workload " + workload + ": "));
@@ -403,8 +403,8 @@ TEST_CASE("with zero operations, the only request opens the bank") {
   options.seed = 3;
   Scenario quiet = scenario("bank, operations: 0, final_reads: none");
   const RunResult result = run_scenario(quiet, store_test::spec(), options);
-  CHECK(result.operations == 0);
-  CHECK(result.event_count < 15);
+  CHECK(result.clients.operations == 0);
+  CHECK(result.trace.event_count < 15);
 }
 
 }  // namespace

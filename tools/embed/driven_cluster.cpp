@@ -5,13 +5,13 @@
 #include <exception>
 #include <utility>
 
+#include "tools/core/report/run_report.hpp"
+#include "tools/core/scenario/brief.hpp"
+#include "tools/core/scenario/load.hpp"
+#include "tools/core/store/run_folder.hpp"
+#include "tools/core/support/atomic_file.hpp"
+#include "tools/core/support/environment.hpp"
 #include "tools/embed/event_coverage.hpp"
-#include "tools/report/run_report.hpp"
-#include "tools/scenario/brief.hpp"
-#include "tools/scenario/load.hpp"
-#include "tools/store/run_folder.hpp"
-#include "tools/support/atomic_file.hpp"
-#include "tools/support/environment.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -69,14 +69,14 @@ std::string DrivenCluster::text() const {
   return run_report({Style{}, *scenario_, *result_, record, {}, {}, ""});
 }
 
-std::string DrivenCluster::save(const std::string& file) {
-  if (!result_) return problem_.empty() ? "there was no run yet" : problem_;
+Status DrivenCluster::save(const std::string& file) {
+  if (!result_) return Error{ExitCode::usage, problem_.empty() ? "there was no run yet" : problem_};
   RunOptions listing = options();
   listing.list_decisions = true;
   listing.part = RunPart::trace;
   const RunResult listed = run_scenario(*scenario_, *spec_, listing);
   sim::Overrides answered;
-  for (const sim::DecisionRecord& decision : listed.decisions) {
+  for (const sim::DecisionRecord& decision : listed.choices.decisions) {
     if (decision.overridden) answered.emplace(decision.name, decision.value);
   }
   return write_file_atomically(

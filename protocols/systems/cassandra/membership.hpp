@@ -8,8 +8,8 @@
 //    the data of the leaving one, which from then on ignores requests from the old epoch.
 // 2. The pending replica has all that the leaving one acknowledged, and takes its place.
 
-#include "protocols/gossip/api.hpp"
-#include "protocols/lww_quorum/api.hpp"
+#include "protocols/algorithms/gossip/api.hpp"
+#include "protocols/algorithms/lww_quorum/api.hpp"
 #include "protocols/systems/cassandra/storage.hpp"
 #include "sim/sync.hpp"
 
@@ -28,7 +28,7 @@ inline bool contains(const std::vector<sim::NodeId>& nodes, sim::NodeId node) {
 
 class Membership {
  public:
-  using Handles = sim::Handles<Gossip, ChangeRing, Bootstrap, Stream>;
+  using Handles = sim::Handles<Gossip, Stream, ChangeRing, Bootstrap>;
 
   Membership(sim::Node& node, const Options& options, Storage& storage);
   /// Starts gossip and repair. The seed also resumes an unfinished ring change.

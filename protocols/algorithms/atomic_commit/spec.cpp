@@ -1,0 +1,169 @@
+#include "protocols/algorithms/atomic_commit/spec.hpp"
+
+#include <algorithm>
+#include <memory>
+
+#include "protocols/algorithms/atomic_commit/coordinator.hpp"
+#include "protocols/algorithms/atomic_commit/properties.hpp"
+#include "protocols/algorithms/atomic_commit/site.hpp"
+#include "protocols/api/variant.hpp"
+#include "protocols/lib/state_cell.hpp"
+
+namespace ordeal::protocols::atomic_commit {
+namespace {
+
+std::vector<Variant> variants(Options& options) {
+  return {
+      Variant("timeout_is_yes", options.rules.timeout_is_no,
+              "the coordinator counts a timeout as a yes vote: the participant may have nothing to "
+              "commit"),
+      Variant("vote_after_no", options.rules.abort_is_final,
+              "a participant forgets that it aborted a transaction and votes yes when the request "
+              "is repeated"),
+      Variant("state_without_sync", options.rules.state_is_synced,
+              "a participant reports its state before syncing it: after a crash it is in a "
+              "different state"),
+      Variant("skip_prepare_to_commit", options.rules.all_prepare_first,
+              "the coordinator commits as soon as all votes are yes: participants that miss the "
+              "decision take over and abort")
+          .needs(options.protocol, {Protocol::three_phase, Protocol::quorum}),
+      Variant("trust_restarted_state", options.rules.survivors_decide,
+              "in three-phase commit, a restarted participant's stale state determines the "
+              "outcome, which may contradict the earlier one")
+          .needs(options.protocol, Protocol::three_phase),
+      Variant("disjoint_quorums", options.rules.quorums_intersect,
+              "the abort quorum is one participant too small: one side commits and the other "
+              "aborts")
+          .needs(options.protocol, Protocol::quorum),
+      Variant("prepare_both_outcomes", options.rules.prepares_one_outcome,
+              "a participant that is prepared to commit also prepares to abort, and counts in both "
+              "quorums")
+          .needs(options.protocol, Protocol::quorum),
+      Variant("abort_unprepared", options.rules.abort_is_prepared,
+              "a backup coordinator aborts without a prepare-to-abort round: another coordinator "
+              "may commit")
+          .needs(options.protocol, Protocol::quorum),
+      Variant("break_promises", options.rules.promise_is_kept,
+              "an acceptor accepts an old leader's proposal after promising a higher ballot")
+          .needs(options.protocol, {Protocol::consensus, Protocol::paxos_commit}),
+      Variant("share_ballots", options.rules.ballot_is_unique,
+              "an acceptor promises the same ballot to two leaders: they get different votes "
+              "chosen")
+          .needs(options.protocol, {Protocol::consensus, Protocol::paxos_commit}),
+      Variant("ignore_accepted_votes", options.rules.adopts_accepted_votes,
+              "a new leader proposes abort without checking which votes were accepted")
+          .needs(options.protocol, {Protocol::consensus, Protocol::paxos_commit}),
+      Variant("presume_yes", options.rules.unreported_vote_is_no,
+              "a new leader counts a vote that no acceptor reports as a yes")
+          .needs(options.protocol, {Protocol::consensus, Protocol::paxos_commit}),
+      Variant("accept_without_sync", options.rules.acceptor_is_synced,
+              "an acceptor acknowledges votes before syncing them")
+          .needs(options.protocol, {Protocol::consensus, Protocol::paxos_commit}),
+  };
+}
+
+std::vector<Setting> settings(Options& options) {
+  return {
+      Setting::choice("protocol", options.protocol,
+                      {{"three_phase", Protocol::three_phase},
+                       {"quorum", Protocol::quorum},
+                       {"consensus", Protocol::consensus},
+                       {"paxos_commit", Protocol::paxos_commit}},
+                      "the commit protocol, which determines how participants finish without "
+                      "their coordinator"),
+      Setting::count("acceptors", options.acceptor_count,
+                     "number of nodes (the last ones) that store the votes of paxos_commit and "
+                     "the decisions of consensus; 1: two-phase commit")
+          .needs(options.protocol, {Protocol::consensus, Protocol::paxos_commit}),
+      Setting::choice("commit_quorum", options.commit_quorum,
+                      {{"one", CommitQuorum::one},
+                       {"majority", CommitQuorum::majority},
+                       {"all", CommitQuorum::all}},
+                      "number of prepared participants in a commit quorum; an abort quorum "
+                      "intersects every commit quorum")
+          .needs(options.protocol, Protocol::quorum),
+      Setting::timeout("rpc_timeout", options.rpc_timeout,
+                       "timeout for a reply; must exceed two round trips and two syncs"),
+      Setting::timeout("takeover_timeout", options.takeover_timeout,
+                       "the first participant takes over after this long without progress, the "
+                       "second after twice as long, and so on; must exceed three times "
+                       "rpc_timeout"),
+  };
+}
+
+std::string validate_settings(const Settings& values, std::size_t nodes) {
+  const std::size_t acceptors = parse_settings(settings, values).acceptor_count;
+  if (acceptors <= nodes || !values.contains("acceptors")) return "";
+  return "acceptors is " + std::to_string(acceptors) + ", and there are " + std::to_string(nodes) +
+         (nodes == 1 ? " node" : " nodes");
+}
+
+std::vector<StateRow> state_of(const sim::World& world, const Site& site) {
+  StateRow stored{"stored", {}, site.store().size()};
+  for (const auto& [key, value] : site.store()) stored.cells.push_back(state_cell(key, value));
+  StateRow doubt{"in doubt", {}, 0};
+  for (const TransactionId& transaction : site.in_doubt()) {
+    doubt.cells.push_back(transaction_name(world, transaction));
+  }
+  return {stored, doubt};
+}
+
+void watch_states(sim::World& world, const StateCallback& report_state) {
+  const auto report_node = [report_state, &world](const auto&, sim::Node& node) {
+    if (const Site* site = node.program<Site>()) report_state(node, state_of(world, *site));
+  };
+  world.watch<VotedYes>(report_node);
+  world.watch<Resolved>(report_node);
+  world.watch<Recovered>(report_node);
+}
+
+// Groups the events that end one transaction on all nodes, for diagrams.
+void watch_cuts(sim::World& world, const CutCallback& report_state) {
+  const auto report_node = [report_state, &world](const auto& event, const sim::Node&) {
+    report_state(transaction_name(world, event.transaction), event.commit ? "commits" : "aborts");
+  };
+  world.watch<Decided>(report_node);
+  world.watch<Resolved>(report_node);
+}
+
+}  // namespace
+
+Options options_of(const Cluster& cluster) {
+  Options options = parse_options(settings, variants, cluster);
+  options.nodes = cluster.nodes;
+  const std::size_t acceptors = std::min(options.acceptor_count, cluster.nodes.size());
+  options.acceptors.assign(cluster.nodes.end() - static_cast<std::ptrdiff_t>(acceptors),
+                           cluster.nodes.end());
+  return options;
+}
+
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "atomic_commit";
+  spec.clients.needs_node_per_client = true;
+  spec.paper =
+      "D. Skeen: Nonblocking Commit Protocols, 1981, and A Quorum-Based Commit Protocol, 1982; "
+      "J. Gray, L. Lamport: Consensus on Transaction Commit, 2006";
+  declare_options(spec, settings, variants);
+  spec.clients.workloads = {"list-append", "rw-register", "bank"};
+  spec.vocabulary.messages = messages_of<Prepare, Inquire, Standing, Site>();
+  spec.vocabulary.roles = {{"participant"}};
+  spec.vocabulary.failpoints = {"voted_yes", "all_voted_yes"};
+  spec.validate_settings = validate_settings;
+  spec.fuzz = fuzz_spec;
+  spec.boot = [](const Cluster& cluster, sim::NodeId) {
+    return sim::runs<Site>(options_of(cluster));
+  };
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
+                   const ClientOptions& client) -> std::unique_ptr<Client> {
+    return std::make_unique<Coordinator>(machine, process, client, options_of(cluster));
+  };
+  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
+    return std::make_unique<CommitProperties>(cluster.world);
+  };
+  spec.diagrams.watch_states = watch_states;
+  spec.diagrams.watch_cuts = watch_cuts;
+  return spec;
+}
+
+}  // namespace ordeal::protocols::atomic_commit

@@ -1,0 +1,1 @@
+#include "protocols/algorithms/raft/raft.hpp"

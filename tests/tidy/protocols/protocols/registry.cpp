@@ -1,0 +1,2 @@
+#include "protocols/algorithms/paxos/paxos.hpp"
+auto entry = built_in<paxos::spec>();

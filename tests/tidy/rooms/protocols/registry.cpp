@@ -1,1 +1,0 @@
-#include "protocols/paxos/paxos.hpp"

@@ -1,0 +1,169 @@
+#include <cstdlib>
+#include <nlohmann/json.hpp>
+
+#include "checkers/text/write_jsonl.hpp"
+#include "tools/backends/cluster/cluster_run.hpp"
+#include "tools/backends/cluster/served_scenario.hpp"
+#include "tools/commands/cluster/real_scenario.hpp"
+#include "tools/core/cli/child_modes.hpp"
+#include "tools/core/cli/commands.hpp"
+#include "tools/core/cli/run_flags.hpp"
+#include "tools/core/report/run_report.hpp"
+#include "tools/core/run/check_run.hpp"
+#include "tools/core/session/referenced_run.hpp"
+#include "tools/core/session/run_session.hpp"
+#include "tools/core/support/atomic_file.hpp"
+#include "tools/core/support/numbers.hpp"
+#include "tools/core/support/shell_quote.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// The validated flags of `sim cluster`.
+struct ClusterFlags {
+  RunFlags run;  // only the seeds, the format and `keep`
+  sim::Duration start_timeout = kDefaultStartTimeout;
+};
+
+Status read_cluster_flags(const Invocation& call, ClusterFlags& flags) {
+  const auto text = call.value(flag::kStartTimeout);
+  if (text && (!sim::parse_duration(*text, flags.start_timeout) ||
+               flags.start_timeout <= sim::Duration{})) {
+    return bad_value("--start-timeout", "a positive duration such as 1s or 500ms", *text);
+  }
+  flags.run.keep = read_keep(call);
+  ORDEAL_TRY(read_output_format(call, flags.run.format));
+  return read_seeds(call, call.value(flag::kSeed), flags.run);
+}
+
+std::filesystem::path make_cluster_folder(const std::filesystem::path& parent,
+                                          const Scenario& scenario) {
+  std::error_code ignored;
+  std::filesystem::create_directories(parent, ignored);
+  std::string name = scenario.name;
+  std::ranges::replace(name, '/', '_');
+  std::string path = parent / (name + "-XXXXXX");
+  if (::mkdtemp(path.data()) != nullptr) return path;
+  throw sim::real::SetupError(sim::real::kBadDataDirectory,
+                              "cannot create a directory in " + parent.string() + ": " +
+                                  std::generic_category().message(errno) + "; use --runs-dir");
+}
+
+std::string cluster_report(const Scenario& scenario, const RunResult& result, RunRecord record,
+                           const std::vector<NextCommand>& commands, const Style& style) {
+  record.events = 0;  // Omits the figures of a simulation from the headline.
+  std::string report = run_report({style, scenario, result, record, {}, commands, ""});
+  const std::size_t processes = scenario.nodes.size();
+  return report.insert(
+      report.find('\n') + 1,
+      facts_line({"  " + grouped(processes) + (processes == 1 ? " process" : " processes") +
+                      " for " + simulated_text(record.simulated_ns),
+                  counted(record.operations, "op") + " (" +
+                      percent_text(record.ok, record.operations) + " ok)",
+                  counted(record.faults.size(), "fault")},
+                 2));
+}
+
+// Saves the history of a run that is kept, and returns the lines that point to its files.
+std::vector<NextCommand> keep_cluster_run(const std::filesystem::path& folder,
+                                          const RunResult& result) {
+  const Status written = write_file_atomically(folder / "history.jsonl", [&](auto& out) {
+    checkers::write_jsonl(result.history, out);
+    return Status();
+  });
+  return {{"history", written.ok() ? (folder / "history.jsonl").string() : written.error().message},
+          {"files", folder.string()}};
+}
+
+// Runs and reports one seed. Returns its record, or nullopt if it was interrupted without a result.
+std::optional<RunRecord> run_cluster_seed(const ValidatedScenario& validated,
+                                          const Scenario& scenario,
+                                          const std::vector<protocols::Warning>& warnings,
+                                          const ClusterFlags& flags, std::uint64_t seed,
+                                          int& signal, const Invocation& call) {
+  Environment& env = call.env;
+  const protocols::ProtocolSpec& spec = *validated.spec;
+  ClusterRunOptions options{
+      seed,
+      call.has(flag::kServer)
+          ? call.values(flag::kServer)
+          : Args{std::filesystem::read_symlink("/proc/self/exe"), kServerFlag, spec.name},
+      make_cluster_folder(runs_folder(call.value(flag::kRunsDir), env) + "/cluster", scenario),
+      flags.start_timeout, &env.err};
+  ClusterRun run = run_cluster(scenario, spec, options);
+  RunResult& result = run.result;
+  account_for_omissions(validated.scenario, scenario, result);
+  signal = run.stop_signal;
+  const bool has_result = signal == 0 || result.verdict == RunVerdict::violation;
+  std::vector<NextCommand> commands;
+  const bool has_not_passed = has_result && result.verdict != RunVerdict::pass;
+  if (flags.run.keep == Keep::all || (flags.run.keep != Keep::none && has_not_passed)) {
+    commands = keep_cluster_run(options.folder, result);
+  } else {
+    std::error_code ignored;
+    std::filesystem::remove_all(options.folder, ignored);
+    std::filesystem::remove(options.folder.parent_path(), ignored);  // only if it is empty
+  }
+  if (!has_result) return std::nullopt;
+  classify_histories(scenario, result);
+  result.warnings.insert(result.warnings.end(), warnings.begin(), warnings.end());
+  RunRecord record = record_of(scenario, result);
+  record.wall_ns = record.simulated_ns;
+  if (flags.run.format == Format::jsonl) env.out << compact_json(to_json(record)) << std::endl;
+  if (flags.run.format != Format::human) return record;
+  const Style style = call.out_style();
+  env.out << for_terminal(style, cluster_report(scenario, result, record, commands, style))
+          << std::flush;
+  return record;
+}
+
+ExitCode exit_code_of(const RunRecord& record) {
+  if (record.expected) return ExitCode::ok;
+  if (record.verdict == RunVerdict::inconclusive) return ExitCode::inconclusive;
+  return record.verdict == RunVerdict::broken ? ExitCode::broken : ExitCode::violation;
+}
+
+// With --json, appends each run to `records`.
+ExitCode run_cluster_seeds(const ValidatedScenario& validated, const ClusterFlags& flags,
+                           const Invocation& call, Json& records) {
+  Environment& env = call.env;
+  Scenario scenario = validated.scenario;
+  cluster_config_of(scenario);  // rejects external programs first
+  const std::vector<protocols::Warning> warnings = restrict_to_real_processes(scenario);
+  const std::optional<SeedChoice>& chosen = flags.run.seeds;
+  SeedRange seeds = chosen ? chosen->range : scenario.seeds;
+  if (!chosen && !scenario.expect.violation) seeds.last = seeds.first;
+  for (std::uint64_t seed = seeds.first;; ++seed) {
+    int signal = 0;
+    const std::optional<RunRecord> record =
+        run_cluster_seed(validated, scenario, warnings, flags, seed, signal, call);
+    if (!record) {
+      env.err << "interrupted; all processes have been stopped\n";
+      return interrupted_by(signal);
+    }
+    if (flags.run.format == Format::json) records.push_back(to_json(*record));
+    if (record->verdict == RunVerdict::pass && seed != seeds.last) continue;
+    const std::uint64_t earlier = scenario.expect.violation ? 0 : seed - seeds.first;
+    if (flags.run.format == Format::human)
+      env.out << counts_line(earlier + record->expected, !record->expected, 0);
+    return exit_code_of(*record);
+  }
+}
+
+}  // namespace
+
+Result<ExitCode> cmd_cluster(const Invocation& call) {
+  ClusterFlags flags;
+  ORDEAL_TRY(read_cluster_flags(call, flags));
+  return with_real_scenario(call, [&](const ValidatedScenario& validated) {
+    Json records = Json::array();
+    const ExitCode exit = run_cluster_seeds(validated, flags, call, records);
+    if (flags.run.format == Format::json) {
+      call.env.out << json_document("sim-cluster",
+                                    {{"runs", records}, {"exit", static_cast<int>(exit)}});
+    }
+    return exit;
+  });
+}
+
+}  // namespace ordeal::tools

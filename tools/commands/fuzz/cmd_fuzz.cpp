@@ -1,0 +1,53 @@
+#include <sstream>
+
+#include "tools/analysis/fuzz/fuzz_target.hpp"
+#include "tools/core/cli/cmd_run.hpp"
+#include "tools/core/cli/run_flags.hpp"
+#include "tools/core/store/run_folder.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+Status read_fuzz_flags(Invocation call, RunFlags& flags) {
+  ORDEAL_TRY(read_seeds(call, call.value(flag::kSeed), flags));
+  if (!flags.seeds) call.set_default(flag::kFor, "60s");
+  ORDEAL_TRY(read_run_flags(call, flags));
+  const bool prints = call.has(flag::kPrint);
+  const bool is_one = flags.seeds && seed_count(flags.seeds->range) == 1;
+  if ((prints || flags.decisions) && !is_one) {
+    return usage_error("CLI007", std::string(prints ? "--print" : "--decisions") +
+                                     " shows one run: choose it with --seed N");
+  }
+  if (prints && flags.format != Format::human) {
+    return usage_error("CLI007", "--print and --json exclude each other");
+  }
+  const auto faults = call.value(flag::kFaults);
+  if (!faults || faults->find_first_not_of(", ") != std::string::npos) return {};
+  return usage_error("CLI006", "--faults takes kinds such as crash,partition");
+}
+
+Args split_at_commas(const std::string& list) {
+  Args items;
+  std::istringstream in(list);
+  for (std::string item; std::getline(in >> std::ws, item, ',');) items.push_back(item);
+  return items;
+}
+
+}  // namespace
+
+Result<ExitCode> cmd_fuzz(const Invocation& call) {
+  RunFlags flags;
+  ORDEAL_TRY(read_fuzz_flags(call, flags));
+  const Args faults = split_at_commas(call.value(flag::kFaults).value_or(""));
+  ValidatedScenarios target(1);
+  target[0] = ORDEAL_TRY(read_fuzz_target(flags, faults, call.specs, call.env));
+  if (call.has(flag::kPrint)) {
+    const std::uint64_t seed = flags.seeds->range.first;
+    const Scenario drawn = target.front().for_seed(seed).scenario;
+    call.env.out << single_run_scenario(drawn, seed, flags.overrides).resolved;
+    return ExitCode::ok;
+  }
+  return run_scenarios(call, flags, target, {});
+}
+
+}  // namespace ordeal::tools

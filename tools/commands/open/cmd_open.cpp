@@ -1,0 +1,60 @@
+#include <nlohmann/json.hpp>
+
+#include "tools/analysis/failure/html_report.hpp"
+#include "tools/analysis/shrink/counterexample_file.hpp"
+#include "tools/commands/reference/read_reference.hpp"
+#include "tools/core/cli/commands.hpp"
+#include "tools/core/cli/run_flags.hpp"
+#include "tools/core/crash/watchdog.hpp"
+#include "tools/core/session/referenced_run.hpp"
+#include "tools/core/store/run_folder.hpp"
+#include "tools/core/support/atomic_file.hpp"
+#include "tools/core/support/json.hpp"
+#include "tools/core/support/subprocess.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+std::string default_report_path(const ReferencedRun& run) {
+  if (run.stored) return (run.stored->folder / kHtmlReportFile).string();
+  return run.scenario.scenario.name + '_' + std::to_string(run.seed) + ".html";
+}
+
+// Opens `file` with `xdg-open` if there is a graphical desktop and stdout is a terminal.
+void show_in_browser(const std::string& file, const Environment& env) {
+  const bool has_desktop = env.has("DISPLAY") || env.has("WAYLAND_DISPLAY");
+  if (!has_desktop || !env.out_is_terminal) return;
+  const pid_t pid = start_subprocess({.argv = {"xdg-open", file}});
+  if (pid > 0) wait_for_subprocess(pid);
+}
+
+}  // namespace
+
+Result<ExitCode> cmd_open(const Invocation& call) {
+  Environment& env = call.env;
+  RunFlags flags;
+  ORDEAL_TRY(read_jobs(call, flags));
+  const ReferencedRun run = ORDEAL_TRY(read_reference(call));
+  Watchdog::clear_interrupt();
+  const Watchdog watch(&exit_on_stall);
+  const std::string file = call.value(flag::kOutput).value_or(default_report_path(run));
+  const std::optional<Scenario> shrunk =
+      read_counterexample_file(counterexample_path(run), *run.scenario.spec);
+  const std::optional<std::string> diagram =
+      file.ends_with(".svg") ? svg_report_of(run.scenario, run.seed, shrunk, flags.jobs)
+                             : html_report_of(run.scenario, run.seed, shrunk, flags.jobs);
+  if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
+  if (!diagram) {
+    return Error{ExitCode::usage,
+                 "an SVG diagram explains a violation or a crash, and seed " +
+                     std::to_string(run.seed) +
+                     " has neither; choose a failing seed, or an --output that ends in .html"};
+  }
+  ORDEAL_TRY(write_file_atomically(file, *diagram));
+  env.out << (call.has(flag::kJson) ? json_document("sim-open", {{"file", file}}) : file + '\n')
+          << std::flush;
+  show_in_browser(file, env);
+  return ExitCode::ok;
+}
+
+}  // namespace ordeal::tools

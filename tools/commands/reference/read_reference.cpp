@@ -1,0 +1,22 @@
+#include "tools/commands/reference/read_reference.hpp"
+
+#include <filesystem>
+
+namespace ordeal::tools {
+
+Result<ReferencedRun> read_reference(const Invocation& call) {
+  ReferencedRun run = ORDEAL_TRY(referenced_run(call.positionals[0], call.value(flag::kRunsDir),
+                                                call.color(), call.specs, call.env));
+  if (!run.stored || !run.stored->is_nondeterministic) return run;
+  const std::filesystem::path diagram = run.stored->folder / kHtmlReportFile;
+  const std::string shown =
+      std::filesystem::exists(diagram) ? diagram.string() + " shows it; " : "";
+  return Error{ExitCode::invalid_file,
+               "this run is nondeterministic: its programs run in real time and would behave "
+               "differently if repeated. " +
+                   shown + sim_command("check ") + run.stored->history_file().string() +
+                   " checks it again",
+               "RUN004"};
+}
+
+}  // namespace ordeal::tools

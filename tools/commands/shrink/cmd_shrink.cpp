@@ -1,0 +1,46 @@
+#include <nlohmann/json.hpp>
+
+#include "tools/analysis/shrink/counterexample_file.hpp"
+#include "tools/analysis/shrink/counterexample_text.hpp"
+#include "tools/commands/reference/read_reference.hpp"
+#include "tools/commands/shrink/counterexample_json.hpp"
+#include "tools/core/cli/commands.hpp"
+#include "tools/core/cli/run_flags.hpp"
+#include "tools/core/crash/watchdog.hpp"
+#include "tools/core/support/numbers.hpp"
+#include "tools/core/support/shell_quote.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+std::string text_of(const CounterexampleFile& found, const std::string& reference) {
+  std::string text = counterexample_text(found.counterexample) + '\n';
+  text += command_lines("  smaller  ", sim_command("run " + shell_quote(found.file)));
+  text += command_lines("  why      ", sim_command("explain " + shell_quote(reference)));
+  if (!found.counterexample.is_minimal) {
+    text += Watchdog::interrupted() != 0 ? "the search was interrupted" : "the budget ran out";
+    text += "; run the command again to continue from this result\n";
+  }
+  return text + "the smallest of " + counted(found.counterexample.runs, "run") +
+         " that were tried\n";
+}
+
+}  // namespace
+
+Result<ExitCode> cmd_shrink(const Invocation& call) {
+  RunFlags flags;
+  ORDEAL_TRY(read_search_flags(call, flags));
+  const ReferencedRun run = ORDEAL_TRY(read_reference(call));
+  Watchdog::clear_interrupt();
+  const Watchdog watch(&exit_on_stall);
+  const std::string& reference = call.positionals[0];
+  const std::string file = call.value(flag::kOutput).value_or("");
+  const CounterexampleFile found =
+      ORDEAL_TRY(shrink_to_file(run, reference, file, flags, call.env));
+  call.env.out << (call.has(flag::kJson)
+                       ? json_document("sim-shrink", counterexample_json(found))
+                       : for_terminal(call.out_style(), text_of(found, reference)));
+  return interrupted_by(Watchdog::interrupted());
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,43 @@
+#include "tools/core/run/collect_result.hpp"
+
+namespace ordeal::tools {
+
+void collect_workload(WorkloadDriver& workload, RunResult& result) {
+  result.clients.operations = workload.operation_count();
+  result.clients.operations_ok = workload.ok_count();
+  result.clients.has_requests = workload.has_requests();
+  result.clients.recovery = workload.recovery();
+  result.clients.waits = workload.waits();
+  result.choices.requests = workload.requests();
+  result.clients.request_log = workload.take_request_log();
+  result.history = workload.take_history();
+}
+
+void collect_properties(protocols::Properties& properties, bool had_time_to_converge,
+                        RunResult& result) {
+  result.protocol.had_time_to_converge = had_time_to_converge;
+  result.protocol.properties = properties.all();
+  result.protocol.diagnostics = properties.diagnostics();
+  result.determinism = properties.determinism();
+  result.protocol.logs = properties.logs();
+  result.warnings = properties.warnings();
+}
+
+void warn_of_unhandled(const sim::World& world, RunResult& result) {
+  for (const sim::World::UnhandledMessage& unhandled : world.unhandled()) {
+    result.warnings.push_back(
+        {"EVD007", result.node_names[unhandled.node.value] + " got " +
+                       std::string(unhandled.message) +
+                       ", but its program has no handler for it: add it to sim::Handles"});
+  }
+}
+
+void warn_of_damage(const sim::World& world, RunResult& result) {
+  for (const auto& [node, file] : world.damaged_files()) {
+    if (file.response != sim::DamageResponse::stop) continue;
+    result.warnings.push_back(
+        {"EVD008", result.node_names[node.value] + " refused to start, because " + file.text()});
+  }
+}
+
+}  // namespace ordeal::tools

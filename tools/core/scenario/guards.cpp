@@ -1,0 +1,122 @@
+// Declares the `guards` section of a regression: the failure that it guards against, and the
+// conditions that show that a run exercised that failure's trigger.
+
+#include "tools/core/scenario/codes.hpp"
+#include "tools/core/scenario/parsers.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr const char* kExample = "reached: [{fault: cut, role: leader}]";
+
+std::optional<std::string> read_fault_id(ParseContext& context, const Value& value) {
+  if (!require_scalar(context.document, value, "the id of a fault")) return std::nullopt;
+  const Strings ids = fault_ids(context.scenario);
+  if (contains(ids, value.text)) return value.text;
+  report_unknown(context.document, codes::kNoSuchFault, value.location, "there is no fault",
+                 value.text, ids,
+                 ids.empty() ? "this scenario has no faults" : "faults: " + comma_list(ids));
+  return std::nullopt;
+}
+
+KeySet condition_keys(FailureCondition& condition) {
+  using Kind = FailureCondition::Kind;
+  const bool is_fault = condition.kind == Kind::fault;
+  KeySet keys = {
+      key("fault", as::reference(condition.name, read_fault_id),
+          "the fault with this id took effect")
+          .printed_if(is_fault),
+      key("node", as::node(condition.node, false), "the node that had `role` when the fault began")
+          .printed_if(is_fault),
+      key("role", as::reference(condition.role, read_role, Form::name),
+          "the role that the node had when the fault began")
+          .printed_if(is_fault),
+      key("failpoint", as::quoted(as::reference(condition.name, read_failpoint)),
+          "the protocol reached this failpoint")
+          .printed_if(condition.kind == Kind::failpoint),
+      key("property", as::reference(condition.name, read_property),
+          "this property became true or was exercised")
+          .printed_if(condition.kind == Kind::property)};
+  keys.set_print_order({"role", "node"});
+  return keys;
+}
+
+void read_condition(ParseContext& context, const Value& item, FailureCondition& condition) {
+  using Kind = FailureCondition::Kind;
+  const bool is_failpoint = item.find("failpoint") != nullptr;
+  if (is_failpoint || item.find("property") != nullptr) {
+    condition.kind = is_failpoint ? Kind::failpoint : Kind::property;
+    const std::string name = is_failpoint ? "failpoint" : "property";
+    Fields(context.document, item, "a condition with a " + name,
+           condition_keys(condition).only({name}))
+        .read(context);
+    return;
+  }
+  const Fields fields(context.document, item, "a condition", condition_keys(condition));
+  if (fields.require("fault", kExample) == nullptr) return;
+  if (fields.find("node") != nullptr) fields.require("role", kExample);
+  fields.read(context);
+}
+
+void read_reached(const Input& in) {
+  for (const Value& item : list_items(in.document, in.value, "\"reached\" is a list of conditions",
+                                      std::string("for example ") + kExample)) {
+    read_condition(in.context, item, in.context.scenario.guards->reached.emplace_back());
+  }
+}
+
+void read_binaries(const Input& in) {
+  for (const auto& [name, hash] :
+       map_entries(in.document, in.value, "\"binaries\" is a map from file names to hashes",
+                   "sim keep writes it; you may also remove it")) {
+    require_scalar(in.document, *hash, "a hash");
+    in.context.scenario.guards->binaries[name.text] = hash->text;
+  }
+}
+
+std::optional<std::string> read_broken_check(ParseContext& context, const Value& value) {
+  return read_violation(context, value, {std::string(kBrokenRun)});
+}
+
+KeySet guard_keys(RegressionGuard& guards) {
+  return {key("breaks", as::reference(guards.breaks, read_broken_check),
+              "the violated check: a code, a checker or a property")
+              .required("guards: {breaks: linearizable}"),
+          key("reached", as::maps(guards.reached, condition_keys, read_reached),
+              "the conditions which show that a run exercised the path to the failure"),
+          key("runs", as::count(guards.runs, 1, 1'000'000),
+              "the number of runs that must meet them and pass"),
+          key("binaries", as::texts_by_name(guards.binaries, read_binaries),
+              "for unmodified servers: the hash of each program")};
+}
+
+void read_guards(const Input& in) {
+  Scenario& scenario = in.context.scenario;
+  KeySet keys = guard_keys(*scenario.guards);
+  if (!scenario.traits().hashes_binaries) keys = keys.only({"breaks", "reached", "runs"});
+  const Fields fields(in.document, in.value, in.subject, keys);
+  if (fields.is_map() && (scenario.expect.violation || scenario.expect.inconclusive)) {
+    in.error(codes::kExclusiveKeys, "a scenario with \"guards\" must expect a pass",
+             "write expect: pass");
+  }
+  fields.read(in.context);
+}
+
+}  // namespace
+
+std::vector<std::string> fault_ids(const Scenario& scenario) {
+  Strings ids;
+  for (const sim::PlannedFault& fault : scenario.faults) ids.push_back(fault.id);
+  for (const Step& step : scenario.steps) {
+    if (step.kind == StepKind::fault) ids.push_back(step.fault.id);
+  }
+  return ids;
+}
+
+Codec guards_codec(RegressionGuard& guards) {
+  Codec codec = as::block(as::map(guards, guard_keys)).named("guards");
+  codec.read = read_guards;
+  return codec;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,173 @@
+#include "tools/core/scenario/load.hpp"
+
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+#include <fstream>
+#include <sstream>
+#include <utility>
+
+#include "sim/core/hash.hpp"
+#include "tools/core/scenario/backends.hpp"
+#include "tools/core/scenario/codes.hpp"
+#include "tools/core/scenario/find_scenario.hpp"
+#include "tools/core/scenario/parsers.hpp"
+#include "tools/core/scenario/print.hpp"
+#include "tools/core/scenario/text_values.hpp"
+#include "tools/core/scenario/values.hpp"
+#include "tools/core/support/log.hpp"
+#include "tools/core/support/style.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// Returns the default scenario name, derived from the file name: "raft" for scenarios/raft.yaml.
+std::string stem_of(const std::string& path) {
+  std::string name = path.substr(path.find_last_of('/') + 1);
+  name = name.substr(0, name.find('.'));
+  for (char& c : name) {
+    const bool is_allowed = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
+                            (c >= '0' && c <= '9') || c == '_' || c == '-';
+    if (!is_allowed) c = '_';
+  }
+  const bool begins_well =
+      !name.empty() && !is_implicit_boolean(name) &&
+      ((name[0] >= 'a' && name[0] <= 'z') || (name[0] >= 'A' && name[0] <= 'Z'));
+  if (!begins_well) name = "scenario" + (name.empty() ? "" : "-" + name);
+  return name.substr(0, kNameLengthMax);  // or the stored scenario.yaml could not be read again
+}
+
+void read_nodes(ParseContext& context, const Fields& fields) {
+  context.backend->read_nodes(context, fields);
+  // A protocol that serves requests has an example graph, which replaces the section `services`.
+  if (context.spec != nullptr && fields.find("nodes") != nullptr &&
+      contains(context.spec->clients.workloads, kRequestWorkload)) {
+    context.backend = make_service_graph_backend(context.spec);
+  }
+  context.scenario.backend = context.backend;
+}
+
+// Parses the sections in dependency order, regardless of their order in the file.
+void read_sections(ParseContext& context, const Fields& fields) {
+  Scenario& scenario = context.scenario;
+  read_nodes(context, fields);
+  NodeBackend& backend = *context.backend;
+  default_workload(context);
+  if (fields.find("clients") == nullptr && context.spec != nullptr &&
+      (!context.spec->client || !backend.traits().has_default_clients)) {
+    scenario.clients.count = 0;
+  }
+  scenario.network.fifo = context.spec != nullptr && context.spec->needs_fifo;
+  for (const char* name : {"clients", "network", "disk", "clocks", "time", "workload"}) {
+    fields.read(context, name);
+  }
+  backend.finish_environment(context, fields);
+  fields.read(context, "faults");
+  fields.read(context, "steps");  // may choose the workload
+  if (const Value* workload = fields.find("workload")) check_key_distribution(context, *workload);
+  check_text_values(context);
+  backend.finish_script(context, fields);
+  fields.read(context, "check");
+  if (fields.find("check") == nullptr) default_checks(context);
+  backend.finish_checks(context, fields);
+  if (scenario.each_fault) scenario.seeds = {1, scenario.each_fault->combinations()};
+  fields.read(context);
+}
+
+LoadedScenario finished(const Document& document, std::optional<Scenario> scenario) {
+  LoadedScenario loaded;
+  loaded.diagnostics = document.diagnostics();
+  sort_by_location(loaded.diagnostics);
+  if (loaded.diagnostics.size() > kDiagnosticsMax) {
+    loaded.omitted_count = loaded.diagnostics.size() - kDiagnosticsMax;
+    loaded.diagnostics.resize(kDiagnosticsMax);
+  }
+  if (document.error_count() == 0) loaded.scenario = std::move(scenario);
+  return loaded;
+}
+
+// Programs are allowed only if the earlier scenario had them, so `--no-exec` extends to the files
+// beside a saved run.
+LoadOptions reload_options(const protocols::ProtocolSpec& spec) {
+  return {.allows_programs = find_backend(spec.name) != nullptr};
+}
+
+std::optional<Scenario> scenario_running(const protocols::ProtocolSpec& spec,
+                                         LoadedScenario loaded) {
+  if (loaded.scenario && loaded.scenario->protocol != spec.name) return std::nullopt;
+  return std::move(loaded.scenario);
+}
+
+}  // namespace
+
+LoadedScenario load_scenario_text(const std::string& name, const std::string& text,
+                                  const protocols::ProtocolCatalog& specs,
+                                  const std::vector<SetOption>& sets, LoadOptions options) {
+  Document document(SourceText(name, text), sets);
+  if (!document.has_tree()) return finished(document, std::nullopt);
+  Scenario scenario;
+  scenario.name = stem_of(name);
+  scenario.location = {name, 1, 1};
+  const Fields fields(document, document.root(), "a scenario", scenario_keys(scenario));
+  ParseContext context{document, specs, scenario, nullptr};
+  fields.read(context, "sim");
+  context.backend = select_backend(document, fields, options.allows_programs);
+  if (context.backend == nullptr) return finished(document, std::nullopt);
+  fields.read(context, "scenario");
+  fields.read(context, "about");
+  read_sections(context, fields);
+  if (document.error_count() == 0) {
+    const Value* nodes = fields.find("nodes");
+    if (context.spec != nullptr) check_prerequisites(context, nodes ? program_of(*nodes) : Value{});
+    scenario.resolved = resolved_text(scenario);
+    scenario.hash = sim::hash_bytes(scenario.resolved);
+  }
+  return finished(document, std::move(scenario));
+}
+
+LoadedScenario load_scenario(const std::string& name, const protocols::ProtocolCatalog& specs,
+                             const std::vector<SetOption>& sets,
+                             const std::vector<std::string>& folders, LoadOptions options) {
+  const std::filesystem::path found = find_scenario(name, folders);
+  const std::string path = found.empty() ? name : found.string();
+  LoadedScenario unreadable;
+  unreadable.is_unreadable = true;
+  Diagnostic& diagnostic = unreadable.diagnostics.emplace_back();
+  diagnostic.code = codes::kNotReadable;
+  diagnostic.location = {path, 0, 0};
+  std::error_code ignored;
+  if (std::filesystem::is_directory(path, ignored)) {
+    diagnostic.message = "this is a folder, not a scenario";
+    return unreadable;
+  }
+  std::ifstream file(path, std::ios::binary);
+  if (!file) {
+    diagnostic.message = std::string("cannot open the file: ") + std::strerror(errno);
+    diagnostic.suggestion = suggest_scenario(name, folders);
+    if (is_scenario_folder(name, folders)) {
+      diagnostic.help = "that is a folder; to list it: " + sim_command("list scenarios " + name);
+    }
+    return unreadable;
+  }
+  log_info("reading the scenario ", path);
+  std::ostringstream text;
+  text << file.rdbuf();
+  if (file.bad()) {
+    diagnostic.message = "cannot read the file";
+    return unreadable;
+  }
+  return load_scenario_text(path, text.str(), specs, sets, options);
+}
+
+std::optional<Scenario> reload_scenario(const std::string& name,
+                                        const protocols::ProtocolSpec& spec) {
+  return scenario_running(spec, load_scenario(name, spec, {}, {}, reload_options(spec)));
+}
+
+std::optional<Scenario> reload_scenario_text(const std::string& text,
+                                             const protocols::ProtocolSpec& spec) {
+  return scenario_running(spec, load_scenario_text("-", text, spec, {}, reload_options(spec)));
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,201 @@
+#pragma once
+// Defines a scenario as data: the contents of the YAML file with all defaults filled in. Printing
+// it (see print.hpp) yields a runnable scenario file again.
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "protocols/api/protocol_spec.hpp"
+#include "sim/core/decision.hpp"
+#include "sim/core/distribution.hpp"
+#include "sim/disk/disk.hpp"
+#include "sim/faults/enumeration.hpp"
+#include "sim/faults/plan.hpp"
+#include "sim/faults/random_plan.hpp"
+#include "sim/net/network.hpp"
+#include "tools/core/scenario/check.hpp"
+#include "tools/core/scenario/node_backend.hpp"
+#include "tools/core/scenario/step.hpp"
+#include "tools/core/workload/workload_spec.hpp"
+
+namespace ordeal::tools {
+
+struct Clients {
+  int count = 2;  ///< client nodes c1, c2, ..., with one process each
+  sim::Duration timeout = std::chrono::seconds(1);
+  bool retries = true;
+};
+
+/// The expected outcome of a run. If neither flag is set, a pass is expected.
+struct Expectation {
+  bool violation = false;
+  bool inconclusive = false;
+  std::string
+      violation_name;  ///< a code (LIN001), check name or property name; empty for any violation
+};
+
+/// A condition that held in every failing run and is a precondition of the failure, not a
+/// consequence of it.
+struct FailureCondition {
+  enum class Kind : std::uint8_t {
+    fault,      ///< fault `name` affected a target or, for a message fault, matched a message
+    failpoint,  ///< a node reached the failpoint `name`
+    property,   ///< property `name` came true or was evaluated
+  };
+  Kind kind = Kind::fault;
+  std::string name;
+  std::string role;  ///< for a fault: a role held when it began; empty to ignore roles
+  std::string node;  ///< the node that must have held `role`; empty for any
+};
+
+/// The failure that a regression guards against, and its trigger conditions. See
+/// tools/core/run/regression_conditions.hpp.
+struct RegressionGuard {
+  std::string breaks;  ///< a check name, property name, violation code or kBrokenRun
+  std::vector<FailureCondition> reached;
+  std::uint64_t runs = 1;  ///< passing runs that must meet all conditions to count as fixed
+  BinaryHashes binaries;   ///< NodeBackend::binary_hashes() when the failure was kept
+};
+
+/// The value of `RegressionGuard::breaks` for a run that could not continue.
+inline constexpr std::string_view kBrokenRun = "broken";
+
+/// An inclusive range of seeds.
+struct SeedRange {
+  std::uint64_t first = 1;
+  std::uint64_t last = 1;
+};
+
+/// Returns the number of seeds in the range, or UINT64_MAX for the range of all 2^64 seeds.
+inline std::uint64_t seed_count(SeedRange seeds) {
+  const std::uint64_t span = seeds.last - seeds.first;
+  return span == UINT64_MAX ? span : span + 1;
+}
+
+/// The candidate values of each randomized setting. Every run chooses one value, through the
+/// decision `settings/<name>`.
+using RandomizedSettings = std::map<std::string, std::vector<std::string>>;
+
+/// An alternative software version, which nodes run from the start or after a restart in place of
+/// the program in the `nodes` section.
+struct NodeVersion {
+  std::string name;
+  std::optional<std::string> variant;  ///< if unset, the scenario's variant
+  protocols::Settings settings;        ///< only the settings that differ
+  std::vector<std::string> nodes;      ///< nodes that start with this version
+};
+
+/// The nodes that run one of ProtocolSpec::groups.
+struct ProtocolGroup {
+  std::string name;  ///< the name in the scenario, e.g. "zk"
+  std::string kind;  ///< NodeGroupSpec::name; empty if the protocol declares no groups
+  std::vector<std::string> nodes;
+};
+
+/// The failure domains of a node or client. Both names may be empty.
+struct Placement {
+  std::string zone;
+  std::string rack;
+};
+
+/// The default bound on the recovery phase.
+inline constexpr sim::Duration kRecoveryTimeMax = std::chrono::seconds(60);
+
+/// A complete description of a simulation: cluster, environment, workload, faults and checks.
+struct Scenario {
+  std::string name;
+  std::string about;
+  SourceLocation location;                                         ///< location of the file
+  std::shared_ptr<const NodeBackend> backend = default_backend();  ///< never null
+  std::string protocol;                                            ///< the name of the ProtocolSpec
+  std::string variant;
+  protocols::Settings settings;  ///< all settings; a randomized one has its first value
+  RandomizedSettings randomized_settings;
+  std::vector<NodeVersion> versions;
+  std::vector<std::string> nodes;  ///< the names of all nodes; a node's id is its index
+  /// Consecutive parts of `nodes`, in the order of ProtocolSpec::groups. Several groups may have
+  /// the same kind. May be empty if the protocol declares no groups.
+  std::vector<ProtocolGroup> groups;
+  std::map<std::string, Placement> placements;  ///< by the name of a node or client
+  Clients clients;
+  sim::NetworkOptions network;
+  sim::DiskOptions disk;
+  struct ClockSetting {
+    std::string node;
+    std::int64_t drift_ppm = 0;
+    sim::Duration wall_offset{};
+  };
+  std::vector<ClockSetting> clocks;
+  Workload workload = Workload::with_defaults("register");
+  /// faults and new operations stop at this time
+  sim::Duration run_time = std::chrono::seconds(30);
+  /// The shortest recovery phase. It follows `run_time`: faults are healed, and pending operations
+  /// end. If it is zero, there is no such phase.
+  sim::Duration recovery_time = std::chrono::seconds(10);
+  /// Recovery continues until liveness is decided, but no longer than this.
+  sim::Duration recovery_time_max = kRecoveryTimeMax;
+  std::vector<sim::PlannedFault> faults;
+  std::vector<sim::RandomFaults> random_faults;
+  std::optional<sim::FaultEnumeration> each_fault;  ///< the seed selects one of its combinations
+  std::vector<Step> steps;
+  std::vector<Check> checks;
+  Expectation expect;
+  std::optional<RegressionGuard> guards;  ///< set for regressions
+  SeedRange seeds;
+  sim::Randomness randomness = sim::Randomness::drawn;
+  sim::Overrides overrides;
+  sim::Limits limits;
+  std::size_t stack_size = sim::StackPool::kDefaultSize;
+  std::uint64_t hash = 0;  ///< hash of `resolved`; identifies the scenario
+  std::string resolved;    ///< runnable YAML with defaults and --set options applied
+
+  const BackendTraits& traits() const { return backend->traits(); }
+  /// See NodeBackend::determinism().
+  protocols::Determinism determinism() const { return backend->determinism(*this); }
+};
+
+/// Rewrites the relative paths in `scenario` for a file in `folder`; see NodeBackend::relocated().
+void relocate(Scenario& scenario, const std::filesystem::path& folder);
+
+/// Describes the files whose hash is no longer the `recorded` one, e.g. "kv.py (now 0123...)".
+/// Returns an empty string if there are none.
+std::string changed_binaries_text(const BinaryHashes& recorded, const Scenario& scenario);
+
+/// Returns the names of the nodes that are the protocol's main kind of machine.
+std::vector<std::string> main_nodes(const Scenario& scenario);
+
+/// Adds a group of the default size for each of `spec.groups` that the scenario lacks. If it has no
+/// groups, its nodes become the main group. Then orders the groups and nodes by kind.
+void add_default_groups(Scenario& scenario, const protocols::ProtocolSpec& spec);
+
+/// Sets the nodes and groups of `cluster` to those of the scenario, and lets the backend prepare
+/// it.
+void configure_cluster(const Scenario& scenario, protocols::Cluster& cluster);
+
+/// Returns the longest that the recovery phase may last, apart from Properties::extend_run().
+sim::Duration longest_recovery(const Scenario& scenario);
+
+/// Returns true if the scenario has a check of the type T.
+template <class T>
+bool has_check(const Scenario& scenario) {
+  for (const Check& check : scenario.checks) {
+    if (check.is<T>()) return true;
+  }
+  return false;
+}
+
+/// Returns true if `command` may change data that the scenario's clients read. The history does not
+/// record such a change.
+bool changes_client_data(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                         const protocols::Command& command);
+
+/// Returns the ids of the explicitly listed faults, followed by those of fault steps.
+std::vector<std::string> fault_ids(const Scenario& scenario);
+
+}  // namespace ordeal::tools

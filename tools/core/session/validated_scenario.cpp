@@ -1,0 +1,61 @@
+#include "tools/core/session/validated_scenario.hpp"
+
+#include <utility>
+
+#include "tools/core/session/fuzzing.hpp"
+#include "tools/core/support/result.hpp"
+
+namespace ordeal::tools {
+
+ValidatedScenario ValidatedScenario::for_seed(std::uint64_t seed) const {
+  return fuzzer ? ValidatedScenario{file, drawn_scenario(*fuzzer, seed), spec, sets, fuzzer}
+                : *this;
+}
+
+bool ValidatedScenario::draws_faults() const { return fuzzer && varies_faults(*fuzzer); }
+
+Result<std::vector<SetOption>> read_sets(const std::vector<std::string>& sets) {
+  std::vector<SetOption> options;
+  for (const std::string& set : sets) {
+    if (read_set_option(set, options.emplace_back())) continue;
+    return Error{ExitCode::usage,
+                 "--set takes PATH=VALUE such as network.loss=5%, not \"" + set + '"', "CLI006"};
+  }
+  return options;
+}
+
+Result<ValidatedScenarios> read_scenarios(const std::vector<std::string>& files,
+                                          const std::vector<std::string>& sets,
+                                          const protocols::ProtocolCatalog& specs, Environment& env,
+                                          const std::string& color,
+                                          const std::string& consequence) {
+  ValidatedScenarios validated;
+  const Style style = style_for(env, color, env.err_is_terminal);
+  const std::vector<SetOption> options = ORDEAL_TRY(read_sets(sets));
+  ExitCode exit = ExitCode::ok;
+  std::vector<Diagnostic> all;
+  std::size_t left_out = 0;
+  for (const std::string& file : files) {
+    LoadedScenario loaded = load_scenario(file, specs, options, env.shared, load_options(env));
+    for (const Diagnostic& diagnostic : loaded.diagnostics) {
+      env.err << for_terminal(style, render(diagnostic, style.color));
+    }
+    all.insert(all.end(), loaded.diagnostics.begin(), loaded.diagnostics.end());
+    left_out += loaded.omitted_count;
+    if (loaded.scenario) {
+      const protocols::ProtocolSpec* spec = &loaded.scenario->backend->spec();
+      validated.push_back({file, std::move(*loaded.scenario), spec});
+    } else if (exit == ExitCode::ok) {
+      exit = loaded.is_unreadable ? ExitCode::not_found : ExitCode::invalid_file;
+    }
+  }
+  if (!all.empty()) {
+    env.err << summary_text(all, left_out);
+    if (exit != ExitCode::ok) env.err << style.dash().insert(0, 1, ' ') << ' ' << consequence;
+    env.err << '\n';
+  }
+  if (exit != ExitCode::ok) return Error{exit};
+  return validated;
+}
+
+}  // namespace ordeal::tools
