@@ -9,7 +9,7 @@ steps:
   - {perform: write x = 1, client: c1}
   - {pause: n2, id: paused}
   - {perform: write x = 2, client: c2}
-  - {drop: Answer, to: n2, nth: all}
+  - {drop: Response, to: n2, nth: all}
   - {end: paused}
   - {begin: write x = 3, client: c1}
   - {until: {failpoint: aborted, node: n2}}

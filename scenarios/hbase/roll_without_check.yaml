@@ -14,7 +14,7 @@ steps:
   - {hold: Open, from: n2, nth: all, id: slow}
   - {perform: write x = 2, client: c1}
   - {drop: Ping, from: n2, nth: all}
-  - {drop: Answer, to: n2, nth: all}
+  - {drop: Response, to: n2, nth: all}
   - {until: {failpoint: region_opened, node: n3}}
   - {end: slow}
   - {wait: 100ms}

@@ -8,7 +8,7 @@ time: {run: 4s, recover: 1s}
 steps:
   - {perform: write x = 1, client: c1}
   - {drop: Ping, from: n2, nth: all}
-  - {drop: Answer, to: n2, nth: all}
+  - {drop: Response, to: n2, nth: all}
   - {until: {failpoint: logs_read}}
   - {perform: write x = 2, client: c1}
 check: [invariants]

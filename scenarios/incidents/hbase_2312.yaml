@@ -17,7 +17,7 @@ workload: {kind: register, rate: 2/s, keys: 1, mix: {write: 100%}}
 time: {run: 5s, recover: 1s}
 faults:  # the seed determines when the clients write, and which of them still use n2
   - {at: {failpoint: log_full, node: n2}, pause: n2, for: 600ms}
-  - {at: {failpoint: log_full, node: n2}, drop: Answer, to: n2, nth: all, for: 2s}
+  - {at: {failpoint: log_full, node: n2}, drop: Response, to: n2, nth: all, for: 2s}
 check: [invariants]
 expect: {violation: old-server-is-fenced}
 seeds: 1..100

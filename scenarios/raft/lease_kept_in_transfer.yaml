@@ -17,7 +17,7 @@ steps:
   - {drop: RequestVote, from: n3, nth: all, id: quiet3}
   - {perform: write x = 1, client: c1, through: n1}
   - {wait: 100ms}
-  - {hold: RequestVoteByOrder, to: n1}
+  - {hold: RequestTransferVote, to: n1}
   - {hold: AppendEntries, to: n1}
   - {hold: AppendEntriesReply, to: n1}
   - {operator: transfer, to: n2, await: false}

@@ -11,9 +11,9 @@ time: {run: 10s, recover: 1s}
 steps:
   - {until: {role: leader}}
   - {perform: write x = 1, client: c2}
-  - {hold: Answer, to: c1, id: late}
+  - {hold: Response, to: c1, id: late}
   - {begin: cas x 1 -> 3, client: c1}
-  - {until: {held: Answer, to: c1}}
+  - {until: {held: Response, to: c1}}
   - {perform: delete x, client: c2}
   - {perform: write x = 2, client: c2}
   - {end: late}

@@ -136,11 +136,11 @@ BOOST_DESCRIBE_STRUCT(TimeoutNow, (), (term))
 
 /// A RequestVote sent after TimeoutNow. Receivers process it even if they have recently heard from
 /// the leader (dissertation, section 4.2.3).
-struct RequestVoteByOrder {
+struct RequestTransferVote {
   using Reply = Vote;
   RequestVote vote;
 };
-BOOST_DESCRIBE_STRUCT(RequestVoteByOrder, (), (vote))
+BOOST_DESCRIBE_STRUCT(RequestTransferVote, (), (vote))
 
 struct ReadIndexReply {
   Status status = Status::ok;

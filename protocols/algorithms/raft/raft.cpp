@@ -84,7 +84,7 @@ void Raft::request_vote(sim::NodeId voter, Term term, ElectionReason reason) {
   const RequestVote request{term, node_.id(), log_.last()};
   while (is_candidate_in(term)) {
     const auto vote = reason == ElectionReason::by_transfer
-                          ? node_.call(voter, RequestVoteByOrder{request}, options_.rpc_timeout)
+                          ? node_.call(voter, RequestTransferVote{request}, options_.rpc_timeout)
                           : node_.call(voter, request, options_.rpc_timeout);
     if (!vote) continue;
     if (vote->term > current_term()) return become_follower(vote->term);

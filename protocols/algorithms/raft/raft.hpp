@@ -124,7 +124,7 @@ enum class ElectionReason : std::uint8_t { by_timeout, by_transfer };
 /// One Raft server. Each `on` overload handles one message type and may block its fiber.
 class Raft final : public rsm::ReplicatedLog {
  public:
-  using Handles = sim::Handles<RequestVote, RequestPreVote, RequestVoteByOrder, TimeoutNow,
+  using Handles = sim::Handles<RequestVote, RequestPreVote, RequestTransferVote, TimeoutNow,
                                AppendEntries, InstallSnapshot, ReadIndex, TransferLeadership,
                                ChangeMembers, ReplaceMember, FetchEntries, FetchSnapshot>;
 
@@ -141,7 +141,7 @@ class Raft final : public rsm::ReplicatedLog {
 
   Vote on(const RequestVote& request, sim::NodeId from);
   Vote on(const RequestPreVote& request, sim::NodeId from);
-  Vote on(const RequestVoteByOrder& request, sim::NodeId from);
+  Vote on(const RequestTransferVote& request, sim::NodeId from);
   void on(const TimeoutNow& timeout_now, sim::NodeId from);
   AppendEntriesReply on(const AppendEntries& request, sim::NodeId from);
   InstallSnapshotReply on(const InstallSnapshot& request, sim::NodeId from);

@@ -163,7 +163,7 @@ std::vector<CommandSpec> commands() {
 
 // Not messages_of<Raft, key_value::Store>(): another order would change the faults of every seed.
 std::vector<std::string> messages() {
-  return type_names<RequestVote, Vote, RequestPreVote, RequestVoteByOrder, TimeoutNow,
+  return type_names<RequestVote, Vote, RequestPreVote, RequestTransferVote, TimeoutNow,
                     TransferLeadership, ChangeMembers, ReplaceMember, AppendEntries,
                     AppendEntriesReply, InstallSnapshot, InstallSnapshotReply, ReadIndex,
                     ReadIndexReply, key_value::Command, key_value::Read, key_value::ClientReply,
@@ -189,7 +189,7 @@ std::vector<ConditionalNames> conditional_names() {
       {messages_of<InstallSnapshot>(), "snapshot_every"},
       {{"snapshot_taken"}, "snapshot_every"},
       {messages_of<ReadIndex>(), "follower_reads", "on"},
-      {type_names<RequestVoteByOrder, TimeoutNow, TransferLeadership, ChangeMembers,
+      {type_names<RequestTransferVote, TimeoutNow, TransferLeadership, ChangeMembers,
                   ReplaceMember>(),
        kNeedsAnyCommand},
       {{"leadership_offered"}, kNeedsAnyCommand},

@@ -38,6 +38,6 @@ void Raft::on(const TimeoutNow& timeout_now, sim::NodeId) {
 }
 
 // The leader requested this election, so skip the check for a recently heard leader.
-Vote Raft::on(const RequestVoteByOrder& request, sim::NodeId) { return cast_vote(request.vote); }
+Vote Raft::on(const RequestTransferVote& request, sim::NodeId) { return cast_vote(request.vote); }
 
 }  // namespace ordeal::protocols::raft

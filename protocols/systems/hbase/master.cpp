@@ -31,7 +31,7 @@ void Master::run_session() {
   node_.take_role("backup", 0);
   number_ = session_->create_ephemeral(kMastersZnode, kStorageTimeout).value.value_or(0);
   for (std::uint64_t changes = 0; number_ != 0;) {
-    const zookeeper::Answer masters = session_->watch(kMastersZnode, changes, kStorageTimeout);
+    const zookeeper::Response masters = session_->watch(kMastersZnode, changes, kStorageTimeout);
     if (masters.status != zookeeper::Status::ok) continue;
     changes = masters.changes;
     if (std::ranges::count(masters.children, number_) == 0) return;
@@ -63,14 +63,14 @@ void Master::check_regions() {
 
 // Updates `live_`. Returns false if ZooKeeper does not respond.
 bool Master::refresh_servers(bool sync) {
-  const zookeeper::Answer servers = session_->get(kServersZnode, kStorageTimeout, sync);
+  const zookeeper::Response servers = session_->get(kServersZnode, kStorageTimeout, sync);
   if (servers.status != zookeeper::Status::ok) return false;
   std::erase_if(live_, [&](const auto& entry) {
     return std::ranges::count(servers.children, entry.first) == 0;
   });
   for (const StartCode server : servers.children) {
     if (live_.contains(server)) continue;
-    const zookeeper::Answer address = session_->get(address_znode(server), kStorageTimeout);
+    const zookeeper::Response address = session_->get(address_znode(server), kStorageTimeout);
     if (address.status != zookeeper::Status::ok) return false;
     if (address.value) live_[server] = {static_cast<std::uint32_t>(*address.value)};
   }

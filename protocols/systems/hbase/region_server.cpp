@@ -28,7 +28,7 @@ void RegionServer::run() {
     node_.spawn("maintain", [self = shared_from_this()] { self->maintain(); });
     const std::string path = kServersZnode + ('/' + std::to_string(start_code_));
     while (!is_aborted_) {
-      const zookeeper::Answer own = session_.watch(path, 1, config_.rpc_timeout);
+      const zookeeper::Response own = session_.watch(path, 1, config_.rpc_timeout);
       if (own.status == zookeeper::Status::ok && !own.value) abort();
     }
   }
@@ -43,7 +43,7 @@ bool RegionServer::register_in_zookeeper() {
   log_directory_ = log_directory(*code);
   split_marker_ = split_marker(*code);
   if (!roll()) return false;
-  const zookeeper::Answer published =
+  const zookeeper::Response published =
       session_.set_if_unchanged(address_znode(*code), {}, node_.id().value, kStorageTimeout);
   if (published.status != zookeeper::Status::ok) return false;
   start_code_ = *code;

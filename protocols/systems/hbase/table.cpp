@@ -62,7 +62,7 @@ Code Table::mutate(RegionId region, Cells cells, Cells expected, sim::Duration d
 
 std::optional<Assignment> Table::locate(RegionId region, sim::Duration deadline) {
   if (region == kMeta) {
-    const zookeeper::Answer znode = session_.get(kMetaZnode, until(deadline));
+    const zookeeper::Response znode = session_.get(kMetaZnode, until(deadline));
     if (znode.status != zookeeper::Status::ok) return std::nullopt;
     return Assignment::unpack(znode.value);
   }
@@ -79,7 +79,7 @@ bool Table::reassign(RegionId region, const Assignment& from, const Assignment& 
     return mutate(kMeta, {{row, to.pack()}}, is_conditional ? Cells{{row, from.pack()}} : Cells{},
                   deadline) == Code::ok;
   }
-  const zookeeper::Answer znode = session_.get(kMetaZnode, until(deadline));
+  const zookeeper::Response znode = session_.get(kMetaZnode, until(deadline));
   if (znode.status != zookeeper::Status::ok || (is_conditional && znode.value != from.pack()))
     return false;
   return session_.set_if_unchanged(kMetaZnode, znode, *to.pack(), until(deadline)).status ==

@@ -31,16 +31,16 @@ Session::Session(sim::Node& machine, Options options, std::uint64_t number)
       target_(machine.id().value % options_.servers.size()) {}
 
 // Reads have xid 0, so that a sync does not displace the response to a pending update.
-Answer Session::get(const std::string& path, sim::Duration timeout, bool sync) {
+Response Session::get(const std::string& path, sim::Duration timeout, bool sync) {
   return call({.path = path, .sync_first = sync}, timeout);
 }
 
-Answer Session::watch(const std::string& path, std::uint64_t changes, sim::Duration timeout) {
+Response Session::watch(const std::string& path, std::uint64_t changes, sim::Duration timeout) {
   return call({.path = path, .watch_after = changes}, timeout);
 }
 
-Answer Session::set_if_unchanged(const std::string& path, const Answer& read, std::int64_t value,
-                                 sim::Duration timeout) {
+Response Session::set_if_unchanged(const std::string& path, const Response& read,
+                                   std::int64_t value, sim::Duration timeout) {
   Request request{.xid = ++xid_, .action = Action::create, .path = path, .value = value};
   if (read.value) {
     request.action = Action::set;
@@ -49,7 +49,7 @@ Answer Session::set_if_unchanged(const std::string& path, const Answer& read, st
   return call(request, timeout);
 }
 
-Answer Session::create_ephemeral(const std::string& path, sim::Duration timeout) {
+Response Session::create_ephemeral(const std::string& path, sim::Duration timeout) {
   if (!ping_) {
     ping_ = std::make_shared<Ping>(Ping{id_});
     machine_.spawn("ping", [&machine = machine_, servers = options_.servers,
@@ -67,14 +67,14 @@ void Session::close(sim::Duration timeout) {
   call({.xid = Tree::kCloseXid, .action = Action::end_session}, timeout);
 }
 
-Answer Session::call(Request request, sim::Duration timeout) {
+Response Session::call(Request request, sim::Duration timeout) {
   const sim::Duration deadline = machine_.clock().monotonic() + timeout;
   request.session = id_;
   request.last_seen_zxid = last_seen_zxid_;
   for (sim::Duration left = timeout; left > sim::Duration::zero();
        left = deadline - machine_.clock().monotonic()) {
     const std::size_t target = target_;
-    const std::optional<Answer> response =
+    const std::optional<Response> response =
         machine_.call(options_.servers[target], request, std::min(left, 3 * options_.rpc_timeout));
     if (response && response->status != Status::not_served) {
       last_seen_zxid_ = std::max(last_seen_zxid_, response->last_seen_zxid);

@@ -30,22 +30,22 @@ class Session {
 
   /// Returns a znode's value, version and children. Unless `sync` is true, they may be stale, but
   /// they are never older than an earlier response in this session.
-  Answer get(const std::string& path, sim::Duration timeout, bool sync = false);
-  /// Like get(), but first waits up to Options::rpc_timeout for Answer::changes to exceed
+  Response get(const std::string& path, sim::Duration timeout, bool sync = false);
+  /// Like get(), but first waits up to Options::rpc_timeout for Response::changes to exceed
   /// `changes`.
-  Answer watch(const std::string& path, std::uint64_t changes, sim::Duration timeout);
+  Response watch(const std::string& path, std::uint64_t changes, sim::Duration timeout);
   /// Sets a persistent znode if it is still as `read` shows it: absent, or at that version.
   /// Otherwise the status is `bad_version`.
-  Answer set_if_unchanged(const std::string& path, const Answer& read, std::int64_t value,
-                          sim::Duration timeout);
-  /// Creates a sequential ephemeral child of `path`, and returns its number in Answer::value. The
+  Response set_if_unchanged(const std::string& path, const Response& read, std::int64_t value,
+                            sim::Duration timeout);
+  /// Creates a sequential ephemeral child of `path`, and returns its number in Response::value. The
   /// session then sends pings until it is closed or destroyed.
-  Answer create_ephemeral(const std::string& path, sim::Duration timeout);
+  Response create_ephemeral(const std::string& path, sim::Duration timeout);
   /// Deletes the session's ephemeral znodes. If this call times out, they expire.
   void close(sim::Duration timeout);
 
  private:
-  Answer call(Request request, sim::Duration timeout);
+  Response call(Request request, sim::Duration timeout);
 
   sim::Node& machine_;
   const Options options_;

@@ -30,7 +30,7 @@ Outcome ZooKeeperClient::perform(const Operation& operation) {
     case Function::release:
       return release(operation, deadline);
     case Function::remove: {
-      const Answer response = call_server(make_request(operation, Action::remove), deadline);
+      const Response response = call_server(make_request(operation, Action::remove), deadline);
       return response.status == Status::no_node ? Outcome::ok() : outcome_of(response);
     }
     default:
@@ -42,7 +42,7 @@ Outcome ZooKeeperClient::perform(const Operation& operation) {
 // ZooKeeper's conditional update compares versions rather than values, so this first reads the
 // value and its version. The two comparisons are equivalent because no value is written twice.
 Outcome ZooKeeperClient::compare_and_set(const Operation& operation, sim::Duration deadline) {
-  const Answer found = call_server(make_request(operation, Action::get), deadline);
+  const Response found = call_server(make_request(operation, Action::get), deadline);
   if (found.status != Status::ok) return Outcome::failed("timeout");
   if (found.value != operation.expected) return Outcome::refused("not the expected value");
   Request request = make_request(operation, Action::set);
@@ -59,7 +59,7 @@ Request ZooKeeperClient::make_request(const Operation& operation, Action action)
   return request;
 }
 
-Answer ZooKeeperClient::call_server(Request request, sim::Duration deadline) {
+Response ZooKeeperClient::call_server(Request request, sim::Duration deadline) {
   static constexpr sim::Duration kRetryDelay = std::chrono::milliseconds(10);
   // Allow time for the server to forward the request to the leader.
   const sim::Duration response_timeout = 3 * settings_.rpc_timeout;
@@ -82,7 +82,7 @@ Answer ZooKeeperClient::call_server(Request request, sim::Duration deadline) {
   }
 }
 
-Outcome ZooKeeperClient::outcome_of(const Answer& response) const {
+Outcome ZooKeeperClient::outcome_of(const Response& response) const {
   switch (response.status) {
     case Status::ok:
       break;

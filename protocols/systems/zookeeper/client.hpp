@@ -33,14 +33,15 @@ class ZooKeeperClient final : public Client {
   Request make_request(const Operation& operation, Action action) const;
   /// Sends `request`, failing over between servers, and blocks until a server responds. Returns
   /// `not_served` if the deadline passes first, or after the first timeout if retries are disabled.
-  Answer call_server(Request request, sim::Duration deadline);
+  Response call_server(Request request, sim::Duration deadline);
   Outcome compare_and_set(const Operation& operation, sim::Duration deadline);
-  Outcome outcome_of(const Answer& response) const;
+  Outcome outcome_of(const Response& response) const;
 
   // Locks and sessions (locks.cpp)
   Outcome acquire(const Operation& operation, sim::Duration deadline);
   Outcome abandon(const Operation& operation);
-  std::int64_t blocking_predecessor(const Answer& lock, std::int64_t number, bool is_shared) const;
+  std::int64_t blocking_predecessor(const Response& lock, std::int64_t number,
+                                    bool is_shared) const;
   Outcome write_fenced(const Operation& operation);
   Outcome release(const Operation& operation, sim::Duration deadline);
   void start_pings();
@@ -48,7 +49,7 @@ class ZooKeeperClient final : public Client {
 
   // Groups, barriers and watches (recipes.cpp)
   Outcome run_recipe(const Operation& operation, sim::Duration deadline);
-  Answer join(const Operation& operation, bool is_shared, sim::Duration deadline);
+  Response join(const Operation& operation, bool is_shared, sim::Duration deadline);
   Outcome read(const Operation& operation, sim::Duration deadline);
   Outcome enter(const Operation& operation, sim::Duration deadline);
 

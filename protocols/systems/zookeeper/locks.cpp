@@ -13,12 +13,12 @@ namespace ordeal::protocols::zookeeper {
 
 Outcome ZooKeeperClient::acquire(const Operation& operation, sim::Duration deadline) {
   const bool is_shared = operation.name == "share";
-  const Answer created = join(operation, is_shared, deadline);
+  const Response created = join(operation, is_shared, deadline);
   if (created.status != Status::ok) return outcome_of(created);
   const std::int64_t number = *created.value;
   const Request get_request = make_request(operation, Action::get);
   while (true) {
-    const Answer lock = call_server(get_request, deadline);
+    const Response lock = call_server(get_request, deadline);
     if (lock.status != Status::ok) return abandon(operation);
     if (std::ranges::count(lock.children, number) == 0)
       return Outcome::refused("the session has ended");
@@ -30,7 +30,7 @@ Outcome ZooKeeperClient::acquire(const Operation& operation, sim::Duration deadl
     Request watch = get_request;
     watch.path += "/" + std::to_string(before);
     watch.watch_after = 1;  // change 1 was its creation; the next is its deletion
-    const Answer predecessor = call_server(watch, deadline);
+    const Response predecessor = call_server(watch, deadline);
     if (predecessor.status != Status::ok) return abandon(operation);
     if (!predecessor.value && !settings_.rules.recheck_lock_queue) break;
   }
@@ -47,7 +47,7 @@ Outcome ZooKeeperClient::abandon(const Operation& operation) {
 
 // Returns the sequence number of the closest earlier znode that conflicts with ours, or 0 if there
 // is none. A reader must look past an earlier reader, which may itself be waiting for a writer.
-std::int64_t ZooKeeperClient::blocking_predecessor(const Answer& lock, std::int64_t number,
+std::int64_t ZooKeeperClient::blocking_predecessor(const Response& lock, std::int64_t number,
                                                    bool is_shared) const {
   std::int64_t before = 0;
   for (const std::int64_t other : lock.children) {

@@ -51,7 +51,7 @@ enum class Status : std::uint8_t {
 BOOST_DESCRIBE_ENUM(Status, ok, session_ended, no_node, bad_version, not_served)
 
 /// The response to a client `Request`.
-struct Answer {
+struct Response {
   Status status = Status::not_served;
   /// The value read, or the sequence number of a created znode. Empty if the znode does not exist.
   std::optional<std::int64_t> value = {};
@@ -61,12 +61,12 @@ struct Answer {
   std::uint64_t changes = 0;  ///< count of creates, sets and deletes of the znode and its children
   Zxid last_seen_zxid = {};   ///< last zxid that the server had delivered
 };
-BOOST_DESCRIBE_STRUCT(Answer, (),
+BOOST_DESCRIBE_STRUCT(Response, (),
                       (status, value, version, children, readers, changes, last_seen_zxid))
 
 /// A client operation on a znode. A retry carries the same `session` and `xid`.
 struct Request {
-  using Reply = Answer;
+  using Reply = Response;
   std::uint64_t session = 0;  ///< unique per client
   std::uint64_t xid = 0;      ///< request number within the session
   Action action = Action::get;
@@ -163,14 +163,14 @@ BOOST_DESCRIBE_STRUCT(Ack, (), (epoch, last, committed))
 
 /// The response to `Forward`: the zxid assigned to the request. Empty if the responder is not an
 /// established leader.
-struct Place {
+struct ForwardReply {
   std::optional<Zxid> zxid;
 };
-BOOST_DESCRIBE_STRUCT(Place, (), (zxid))
+BOOST_DESCRIBE_STRUCT(ForwardReply, (), (zxid))
 
 /// Forwards a client's request to the leader, which assigns it a zxid.
 struct Forward {
-  using Reply = Place;
+  using Reply = ForwardReply;
   Request request;
 };
 BOOST_DESCRIBE_STRUCT(Forward, (), (request))

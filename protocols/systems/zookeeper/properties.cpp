@@ -118,7 +118,7 @@ void ZabProperties::on_delivered(const Delivered& event, const sim::Node& node) 
 }
 
 void ZabProperties::on_lock_acquired(const LockAcquired& event, const sim::Node& client) {
-  const Answer lock = tree_.get(event.path);
+  const Response lock = tree_.get(event.path);
   const auto rival = std::ranges::find_if(lock.children, [&](std::int64_t other) {
     return other < event.number &&
            (!event.is_shared || std::ranges::count(lock.readers, other) == 0);

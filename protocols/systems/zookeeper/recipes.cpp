@@ -14,11 +14,11 @@ Outcome ZooKeeperClient::run_recipe(const Operation& operation, sim::Duration de
 
 // Joins a group by creating an ephemeral child of the group's znode, so the membership ends with
 // the session.
-Answer ZooKeeperClient::join(const Operation& operation, bool is_shared, sim::Duration deadline) {
+Response ZooKeeperClient::join(const Operation& operation, bool is_shared, sim::Duration deadline) {
   start_pings();
   Request request = make_request(operation, Action::create_sequential);
   request.value = is_shared;
-  const Answer created = call_server(request, deadline);
+  const Response created = call_server(request, deadline);
   if (created.status == Status::ok) held_[operation.key] = *created.value;
   return created;
 }
@@ -30,7 +30,7 @@ Outcome ZooKeeperClient::read(const Operation& operation, sim::Duration deadline
   Request request = make_request(operation, Action::get);
   if (operation.name == "watch") request.watch_after = changes_seen_[operation.key];
   while (true) {
-    const Answer response = call_server(request, deadline);
+    const Response response = call_server(request, deadline);
     if (response.status != Status::ok) return Outcome::failed("timeout");
     if (request.watch_after && response.changes <= *request.watch_after) {
       options_.on_blocked();
@@ -48,15 +48,15 @@ Outcome ZooKeeperClient::read(const Operation& operation, sim::Duration deadline
 // counts one too few and waits forever. A client that finds the barrier full therefore marks it as
 // open.
 Outcome ZooKeeperClient::enter(const Operation& operation, sim::Duration deadline) {
-  const Answer created = join(operation, false, deadline);
+  const Response created = join(operation, false, deadline);
   if (created.status != Status::ok) return outcome_of(created);
   Request get_request = make_request(operation, Action::get);
   while (true) {
-    const Answer barrier = call_server(get_request, deadline);
+    const Response barrier = call_server(get_request, deadline);
     if (barrier.status != Status::ok) return Outcome::in_doubt("timeout");
     const bool opens = !barrier.value && std::ssize(barrier.children) >= operation.value;
     if (opens && settings_.rules.barrier_stays_open) {
-      const Answer opened = call_server(make_request(operation, Action::set), deadline);
+      const Response opened = call_server(make_request(operation, Action::set), deadline);
       if (opened.status != Status::ok) return outcome_of(opened);
     }
     const bool passes = opens || barrier.value.has_value();

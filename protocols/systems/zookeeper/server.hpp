@@ -71,10 +71,10 @@ class Server {
   NewEpoch on(const FollowerInfo& info, sim::NodeId from);
   NewLeader on(const AckEpoch& ack, sim::NodeId from);
   Proposals on(const Ack& ack, sim::NodeId from);
-  Place on(const Forward& forward, sim::NodeId from);
+  ForwardReply on(const Forward& forward, sim::NodeId from);
   /// Serves a client request. Returns `not_served` if this server has no established leader or
   /// cannot complete the request in time.
-  Answer on(const Request& request, sim::NodeId from);
+  Response on(const Request& request, sim::NodeId from);
   void on(const Ping& ping, sim::NodeId from);
 
   // Accessors for properties and diagrams

@@ -9,7 +9,7 @@ namespace ordeal::protocols::zookeeper {
 
 // A client that has used another server may have seen a later zxid than this server has delivered.
 // The server must catch up before responding, or the client would see the state go back in time.
-Answer Server::on(const Request& request, sim::NodeId) {
+Response Server::on(const Request& request, sim::NodeId) {
   if (!is_serving_) return {};
   Zxid needed = options_.rules.catch_up_to_client ? request.last_seen_zxid : Zxid{};
   if (request.action != Action::get || request.sync_first) {
@@ -26,7 +26,7 @@ Answer Server::on(const Request& request, sim::NodeId) {
                    [&] { return tree_.changes(request.path) > *request.watch_after; });
   }
   const bool is_read = request.action == Action::get;
-  Answer response = is_read ? tree_.get(request.path) : tree_.response_to(request);
+  Response response = is_read ? tree_.get(request.path) : tree_.response_to(request);
   response.last_seen_zxid = committed();
   return response;
 }
@@ -40,7 +40,7 @@ std::optional<Zxid> Server::submit(const Request& request) {
 
 // ZooKeeper's sync only asks the leader for its last zxid, so a deposed leader can cause a stale
 // read. Here a sync is proposed as a transaction, which a quorum must acknowledge.
-Place Server::on(const Forward& forward, sim::NodeId) {
+ForwardReply Server::on(const Forward& forward, sim::NodeId) {
   if (role_ != Role::leader || !is_serving_) return {};
   const bool is_sync = forward.request.action == Action::get;
   if (is_sync && !options_.rules.sync_needs_quorum) return {history_.last()};

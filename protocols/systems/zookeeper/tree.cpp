@@ -12,8 +12,8 @@ void Tree::apply(const Request& request) {
   session = {request.xid, execute(request)};
 }
 
-Answer Tree::get(const std::string& path) const {
-  Answer response{.status = Status::ok, .changes = changes(path)};
+Response Tree::get(const std::string& path) const {
+  Response response{.status = Status::ok, .changes = changes(path)};
   const auto found = znodes_.find(path);
   if (found != znodes_.end()) {
     response.value = found->second.value;
@@ -39,11 +39,11 @@ void Tree::touch(const std::string& path) {
   ++changes_[path.substr(0, path.rfind('/'))];
 }
 
-Answer Tree::response_to(const Request& request) const {
+Response Tree::response_to(const Request& request) const {
   const auto found = sessions_.find(request.session);
   if (found == sessions_.end()) return {};
   const auto& [xid, response] = found->second;
-  return xid == request.xid || xid == kCloseXid ? response : Answer{};
+  return xid == request.xid || xid == kCloseXid ? response : Response{};
 }
 
 std::vector<std::uint64_t> Tree::sessions() const {
@@ -69,7 +69,7 @@ std::uint64_t Tree::fingerprint() const {
   return sum;
 }
 
-Answer Tree::execute(const Request& request) {
+Response Tree::execute(const Request& request) {
   switch (request.action) {
     case Action::get:
       return {};

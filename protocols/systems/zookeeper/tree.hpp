@@ -25,12 +25,12 @@ class Tree {
   void apply(const Request& request);
   /// Returns the znode's value, version, children and change count. The status is always `ok`; the
   /// value is empty if the znode does not exist.
-  Answer get(const std::string& path) const;
-  /// Returns the change count that watches wait on (see `Answer::changes`).
+  Response get(const std::string& path) const;
+  /// Returns the change count that watches wait on (see `Response::changes`).
   std::uint64_t changes(const std::string& path) const;
   /// Returns the cached response to `request` if it is the last request applied in its session,
   /// `session_ended` if the session is closed, and `not_served` otherwise.
-  Answer response_to(const Request& request) const;
+  Response response_to(const Request& request) const;
   /// Returns the owning session of each ephemeral znode, in path order.
   std::vector<std::uint64_t> sessions() const;
   /// Deletes all ephemeral znodes owned by `session`.
@@ -47,10 +47,10 @@ class Tree {
   };
   struct Session {
     std::uint64_t xid = 0;  // xid of the last request applied
-    Answer response;
+    Response response;
   };
 
-  Answer execute(const Request& request);
+  Response execute(const Request& request);
   Status set(const Request& request);
   void touch(const std::string& path);
 

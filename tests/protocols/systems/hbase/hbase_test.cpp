@@ -71,7 +71,7 @@ TEST_CASE("hbase: a ZooKeeper session updates conditionally, and its znodes end 
     zookeeper::Session session(machine, config.zookeeper, 1), other(machine, config.zookeeper, 2);
     CHECK(session.set_if_unchanged("/a", {}, 1, kStorageTimeout).status == Status::ok);
     CHECK(other.set_if_unchanged("/a", {}, 2, kStorageTimeout).status == Status::bad_version);
-    const zookeeper::Answer read = other.get("/a", kStorageTimeout);
+    const zookeeper::Response read = other.get("/a", kStorageTimeout);
     CHECK(other.set_if_unchanged("/a", read, 3, kStorageTimeout).status == Status::ok);
     CHECK(session.set_if_unchanged("/a", read, 4, kStorageTimeout).status == Status::bad_version);
     CHECK(session.create_ephemeral("/b", kStorageTimeout).value == 1);
