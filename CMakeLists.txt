@@ -98,9 +98,8 @@ ordeal_protocol(patterns/upgrades)
 # The core of the tools. One unit would compile faster than three, but needs more than 1.5 GB.
 ordeal_precompiled_headers(tools <nlohmann/json.hpp> tools/core/scenario/scenario.hpp)
 ordeal_module(tools/core/scenario CORE WITH tools/core/support tools/core/workload)
-ordeal_module(tools/core/run CORE
-  WITH tools/core/crash tools/core/sweep tools/core/report tools/core/store tools/core/session)
-ordeal_module(tools/core/cli CORE)
+ordeal_module(tools/core/run CORE WITH tools/core/crash tools/core/sweep tools/core/report)
+ordeal_module(tools/core/cli CORE WITH tools/core/store tools/core/session)
 target_compile_definitions(ordeal_core_scenario_objects PRIVATE ORDEAL_VERSION="${PROJECT_VERSION}")
 target_compile_definitions(ordeal_core_run_objects PRIVATE ORDEAL_BACKTRACE_HEADER="${BACKTRACE_HEADER}")
 
