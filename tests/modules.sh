@@ -40,7 +40,7 @@ builds algorithms/raft 0 run raft/deposed_leader_cannot_commit
 builds algorithms/raft 0 run raft/quiet_cluster --seeds 1..4 -j 2
 builds 'algorithms/raft analysis/failure checkers/classification checkers/sessions checkers/workloads' 1 \
   run "$root/tools/examples/templates/stale_read.yaml" --seed 2
-grep -q violation notices || fail 'the verdict is not shown before the analysis is built'
+grep -q VIOLATION notices || fail 'the verdict is not shown before the analysis is built'
 
 # The first scenario of each protocol has its golden digest.
 awk -F/ '/^scenarios/ && !seen[$2]++' "$root/tests/golden/digests.txt" >golden

@@ -2,6 +2,7 @@
 // on the first call, and forwards to the function of the same name in it. See
 // docs/design/modules.md.
 
+#include <cxxabi.h>
 #include <dlfcn.h>
 #include <fcntl.h>
 #include <signal.h>
@@ -111,6 +112,15 @@ void build_module(const std::string& module) {
   fail_to_load(module, "was not built");
 }
 
+// Returns the dynamic linker's error, in which a missing symbol has its C++ name.
+std::string load_error() {
+  const std::string error = ::dlerror();
+  const std::size_t symbol = error.rfind(" _Z");
+  if (symbol == std::string::npos) return error;
+  const char* name = abi::__cxa_demangle(error.c_str() + symbol + 1, nullptr, nullptr, nullptr);
+  return name == nullptr ? error : error.substr(0, symbol + 1) + name;
+}
+
 // Returns the handle of the module, such as "algorithms/raft", after building it if necessary.
 void* load_module(const std::string& module) {
   std::string name = module + ".so";
@@ -126,7 +136,7 @@ void* load_module(const std::string& module) {
   if (modified_ns(file) < core.linked_ns) fail_to_load(module, "is older than sim" + advice);
   // Global symbols give all modules one copy of each template's static data, such as payload_type.
   void* handle = ::dlopen(file.c_str(), RTLD_NOW | RTLD_GLOBAL);
-  if (handle == nullptr) fail_to_load(module, std::string("cannot be loaded: ") + ::dlerror());
+  if (handle == nullptr) fail_to_load(module, "cannot be loaded: " + load_error());
   return handle;
 }
 

@@ -62,7 +62,7 @@ ExitCode explain_code(const std::string& token, Environment& env) {
 
 // Implements `sim help`, `sim help COMMAND` and `sim help CODE`. Only codes contain digits.
 ExitCode help(const Args& arguments, Environment& env) {
-  if (arguments.empty()) return print_plain(full_help(env), env);
+  if (arguments.empty() || arguments == Args{"help"}) return print_plain(full_help(env), env);
   if (arguments.size() > 1) {
     return reject_with_usage(usage_error("CLI005", "unexpected argument \"" + arguments[1] + '"'),
                              kHelpUsage, env);
