@@ -9,6 +9,7 @@
 #include <spawn.h>
 #include <sys/auxv.h>
 #include <sys/stat.h>
+#include <sys/time.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -99,12 +100,10 @@ void build_module(const std::string& module) {
   const char* builder = std::getenv(tools::kModuleBuilderVariable);
   if (builder == nullptr) return;
   std::cout.flush();
-  sigset_t alarm, before;  // A build is not a stall, so the watchdog's alarm must wait.
-  ::sigemptyset(&alarm);
-  ::sigaddset(&alarm, SIGALRM);
-  ::sigprocmask(SIG_BLOCK, &alarm, &before);
+  itimerval stopped{}, timer{};  // A build is not a stall, so any watchdog's timer must wait.
+  ::setitimer(ITIMER_REAL, &stopped, &timer);
   const int status = run_builder(builder, module);
-  ::sigprocmask(SIG_SETMASK, &before, nullptr);
+  ::setitimer(ITIMER_REAL, &timer, nullptr);
   if (status == 0) return;
   if (const int signal = tools::Watchdog::interrupted()) {
     ::_exit(static_cast<int>(tools::interrupted_by(signal)));

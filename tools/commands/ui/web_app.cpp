@@ -91,6 +91,9 @@ std::string in_child_process(const std::function<std::string()>& work) {
                                        std::to_string(kChildSecondsMax) + " s"
                                  : std::string("the run crashed: ") + ::strsignal(signal));
   }
+  if (exit_code == static_cast<int>(ExitCode::unavailable)) {
+    throw std::runtime_error("a module could not be built; the terminal shows why");
+  }
   if (exit_code != 0) throw std::runtime_error(read_file_or_empty(path));
   return read_file_or_empty(path);
 }

@@ -101,16 +101,17 @@ std::optional<std::string> read_message_type(ParseContext& context, const Value&
   if (context.spec != nullptr) types = context.spec->vocabulary.messages;
   if (!types.empty()) types.emplace_back("all");
   // Scenarios of version 0.2 may name these messages, possibly after a component and a dot.
-  constexpr std::pair<std::string_view, const char*> kRenamed[] = {
-      {"RequestVoteByOrder", "RequestTransferVote"},
-      {"Answer", "Response"},
-      {"Place", "ForwardReply"}};
+  constexpr const char* kRenamed[][3] = {
+      // A message of the same protocol; the old and new name.
+      {"TimeoutNow", "RequestVoteByOrder", "RequestTransferVote"},
+      {"FollowerInfo", "Answer", "Response"},
+      {"FollowerInfo", "Place", "ForwardReply"}};
   const std::size_t start = value.text.rfind('.') + 1;
-  for (const auto& [old_name, new_name] : kRenamed) {
-    if (value.text.substr(start) != old_name || types.empty()) continue;
+  for (const auto& [sibling, old_name, new_name] : kRenamed) {
+    const bool is_old_name = value.text.substr(start) == old_name && contains(types, sibling);
+    if (!is_old_name || contains(types, old_name)) continue;
     const std::string renamed = value.text.substr(0, start) + new_name;
-    if (!is_declared(context, types, value.text) && is_declared(context, types, renamed))
-      return renamed;
+    if (is_declared(context, types, renamed)) return renamed;
   }
   return read_declared_name(context, value, codes::kNoSuchMessage, "message", types);
 }

@@ -6,6 +6,7 @@
 #include <stdexcept>
 
 #include "sim/trace/trace.hpp"
+#include "tools/core/support/numbers.hpp"
 
 namespace ordeal::tools {
 namespace {

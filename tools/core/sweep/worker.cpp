@@ -1,6 +1,4 @@
 #include "tools/core/sweep/worker.hpp"
-#include "tools/core/support/exit_code.hpp"
-#include "tools/core/support/modules.hpp"
 
 #include <fcntl.h>
 #include <sys/socket.h>
@@ -16,11 +14,11 @@
 #include "tools/core/crash/sanitizer_hooks.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/run/record_encoding.hpp"
+#include "tools/core/support/exit_code.hpp"
 #include "tools/core/support/log.hpp"
+#include "tools/core/support/modules.hpp"
 #include "tools/core/support/printable.hpp"
 #include "tools/core/support/subprocess.hpp"
-#include "tools/core/support/exit_code.hpp"
-#include "tools/core/support/modules.hpp"
 
 namespace ordeal::tools {
 namespace {

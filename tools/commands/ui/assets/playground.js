@@ -113,8 +113,9 @@ async function play() {
   }
 }
 
-function startOver() {
-  return enqueue(() => {
+function startOver(prepare) {
+  return enqueue(async () => {
+    await prepare?.();
     recording.actions = [];
     Object.assign(player, { horizon: 0, frame: null, selection: null });
     byId("saved").hidden = true;
@@ -156,8 +157,7 @@ function setUpPlayground(catalog) {
     byId("about").textContent = (chosen.variants.find(({ name }) => name === variant.value) ?? chosen).about;
   };
   const onChange = (event) => {
-    if (catalog.protocols) enqueue(() => describe(event.target === protocol));
-    startOver();
+    startOver(() => catalog.protocols && describe(event.target === protocol));
   };
   if (catalog.protocols) {
     protocol.append(...catalog.protocols.map((name) => html("option", {}, name)));
@@ -170,7 +170,7 @@ function setUpPlayground(catalog) {
     player.isPlaying = false;
     enqueue(task);
   };
-  const clicks = { play, reset: startOver, save: paused(save), step: paused(stepForward), back: paused(stepBack),
+  const clicks = { play, reset: () => startOver(), save: paused(save), step: paused(stepForward), back: paused(stepBack),
     "skip-short": () => enqueue(() => seek(player.now + 1e5)), "skip-long": () => enqueue(() => seek(player.now + 1e6)) };
   for (const [id, onclick] of Object.entries(clicks)) byId(id).onclick = onclick;
   byId("scrubber").oninput = scrub;
