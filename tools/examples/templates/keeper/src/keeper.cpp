@@ -63,8 +63,8 @@ int main(int argc, char** argv) {
   protocols::ProtocolSpec keeper = protocols::simple_protocol<Keeper>(
       "keeper", "a register that one machine keeps", {"register"}, &perform);
   keeper.clients.unsupported_functions = {"cas", "delete"};
-  keeper.vocabulary.messages =
-      protocols::handled_messages<Keeper>();  // Faults are triggered at these.
+  // Faults are triggered at these messages.
+  keeper.vocabulary.messages = protocols::handled_messages<Keeper>();
 #ifdef SERVER_ONLY  // the production program; see CMakeLists.txt
   return protocols::runtime::server_main(argc, argv, keeper);
 #else
