@@ -6,11 +6,9 @@
 #include <dlfcn.h>
 #include <fcntl.h>
 #include <signal.h>
-#include <spawn.h>
 #include <sys/auxv.h>
 #include <sys/stat.h>
 #include <sys/time.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -25,6 +23,7 @@
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/support/exit_code.hpp"
 #include "tools/core/support/modules.hpp"
+#include "tools/core/support/subprocess.hpp"
 #include "tools/main/entry_points.hpp"
 
 namespace ordeal {
@@ -68,33 +67,6 @@ const Core core;
   ::_exit(static_cast<int>(tools::ExitCode::unavailable));
 }
 
-// Runs `builder` and returns its wait status.
-int run_builder(const char* builder, const std::string& module) {
-  sigset_t none, all;
-  ::sigemptyset(&none);
-  ::sigfillset(&all);
-  posix_spawnattr_t attributes;
-  ::posix_spawnattr_init(&attributes);
-  ::posix_spawnattr_setsigmask(&attributes, &none);
-  ::posix_spawnattr_setsigdefault(&attributes, &all);  // A worker ignores Ctrl-C.
-  ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
-  posix_spawn_file_actions_t actions;
-  ::posix_spawn_file_actions_init(&actions);
-  ::posix_spawn_file_actions_adddup2(&actions, core.messages, STDOUT_FILENO);
-  ::posix_spawn_file_actions_adddup2(&actions, core.messages, STDERR_FILENO);
-  const char* arguments[] = {builder, "module", module.c_str(), tools::ModuleNotice::text().c_str(),
-                             nullptr};
-  pid_t child = 0;
-  int status = W_EXITCODE(127, 0);
-  if (::posix_spawn(&child, builder, &actions, &attributes, const_cast<char* const*>(arguments),
-                    environ) == 0) {
-    while (::waitpid(child, &status, 0) < 0 && errno == EINTR) continue;
-  }
-  ::posix_spawn_file_actions_destroy(&actions);
-  ::posix_spawnattr_destroy(&attributes);
-  return status;
-}
-
 // Brings the module up to date if there is a builder. Ends the process if that fails.
 void build_module(const std::string& module) {
   const char* builder = std::getenv(tools::kModuleBuilderVariable);
@@ -102,9 +74,13 @@ void build_module(const std::string& module) {
   std::cout.flush();
   itimerval stopped{}, timer{};  // A build is not a stall, so any watchdog's timer must wait.
   ::setitimer(ITIMER_REAL, &stopped, &timer);
-  const int status = run_builder(builder, module);
+  const pid_t child = tools::start_subprocess(
+      {.argv = {builder, "module", module, tools::ModuleNotice::text()},
+       .stdio = {-1, core.messages, core.messages},
+       .default_signals = {SIGINT, SIGTERM, SIGHUP, SIGPIPE}});  // A worker ignores Ctrl-C.
+  const bool is_built = child > 0 && tools::wait_for_subprocess(child);
   ::setitimer(ITIMER_REAL, &timer, nullptr);
-  if (status == 0) return;
+  if (is_built) return;
   if (const int signal = tools::Watchdog::interrupted()) {
     ::_exit(static_cast<int>(tools::interrupted_by(signal)));
   }
