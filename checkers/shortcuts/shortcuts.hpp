@@ -99,10 +99,10 @@ SearchOutcome search_register(const SearchTask& task);
 /// the takes. Only overlapping operations have to be ordered, however long values remain in the
 /// queue, and a wrong choice fails immediately rather than when its value is taken.
 ///
-/// Of two concurrent puts (or takes) with the same value, the first to complete goes first. A pair
-/// can thus be linearized as early as possible; the search branches only if the interval of one of
-/// its operations contains another operation with the same value. A take that found the queue empty
-/// is linearized as early as possible.
+/// Concurrent puts (or takes) with the same value are ordered by completion time. A pair can thus
+/// be linearized as early as possible; the search branches only if the interval of one of its
+/// operations contains another operation with the same value. A take that found the queue empty is
+/// linearized as early as possible.
 ///
 /// Needed for: the repeated-values entry in performance.md.
 SearchOutcome search_queue(const SearchTask& task);

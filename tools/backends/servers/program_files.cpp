@@ -40,8 +40,8 @@ std::string program_path(const std::string& name, const std::string& path) {
   return find_program(name, path.empty() ? search_path().text : path);
 }
 
-// Of a file of more than 256 MiB, which may be a disk image, hashes the size and evenly spaced
-// samples.
+// Folds the file's contents into `hash`. If the file exceeds 256 MiB, as a disk image may, only its
+// size and evenly spaced samples are hashed.
 std::uint64_t fold_file(std::uint64_t hash, const std::string& path) {
   constexpr std::streamoff kChunkBytes = 1 << 16;
   constexpr std::streamoff kChunksMax = 1 << 12;

@@ -1,2 +1,2 @@
 #include "protocols/algorithms/paxos/paxos.hpp"
-#include "checkers/judge.hpp"
+#include "checkers/check.hpp"
