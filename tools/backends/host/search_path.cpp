@@ -5,7 +5,8 @@
 #include <algorithm>
 #include <cstdlib>
 #include <map>
-#include <sstream>
+
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -72,11 +73,7 @@ class SearchPathBuilder {
     if (standard == system_.end()) make_visible(folder, entries);
   }
 
-  SearchPath result() const {
-    std::string text;
-    for (const std::string& folder : folders_) text += (text.empty() ? "" : ":") + folder;
-    return {text, visible_paths_};
-  }
+  SearchPath result() const { return {join_with(folders_, ":"), visible_paths_}; }
 
  private:
   void make_visible(const fs::path& folder, const std::vector<fs::directory_entry>& entries) {
@@ -88,7 +85,7 @@ class SearchPathBuilder {
     }
   }
 
-  const std::vector<std::string> system_ = split_at_colons(kSystemPath);
+  const std::vector<std::string> system_ = split_at(kSystemPath, ':');
   std::vector<std::string> folders_ = system_;
   std::map<std::string, fs::path> programs_;  // The file that each name refers to.
   std::vector<std::string> visible_paths_;
@@ -99,7 +96,7 @@ class SearchPathBuilder {
 const SearchPath& search_path() {
   static const SearchPath path = [] {
     const char* user_path = std::getenv("PATH");
-    const std::vector<std::string> folders = split_at_colons(user_path != nullptr ? user_path : "");
+    const std::vector<std::string> folders = split_at(user_path != nullptr ? user_path : "", ':');
     SearchPathBuilder builder;
     for (auto folder = folders.rbegin(); folder != folders.rend(); ++folder)
       builder.prefer(*folder);
@@ -110,17 +107,10 @@ const SearchPath& search_path() {
 
 fs::path find_program(const std::string& name, const std::string& folders) {
   if (name.find('/') != std::string::npos) return {};
-  for (const std::string& folder : split_at_colons(folders)) {
+  for (const std::string& folder : split_at(folders, ':')) {
     if (is_executable(fs::path(folder) / name)) return fs::path(folder) / name;
   }
   return {};
-}
-
-std::vector<std::string> split_at_colons(const std::string& list) {
-  std::vector<std::string> parts;
-  std::istringstream in(list);
-  for (std::string part; std::getline(in, part, ':');) parts.push_back(part);
-  return parts;
 }
 
 }  // namespace ordeal::tools

@@ -24,7 +24,4 @@ const SearchPath& search_path();
 /// path if there is none or `name` contains a slash.
 std::filesystem::path find_program(const std::string& name, const std::string& folders);
 
-/// Returns the parts of a colon-separated list.
-std::vector<std::string> split_at_colons(const std::string& list);
-
 }  // namespace ordeal::tools

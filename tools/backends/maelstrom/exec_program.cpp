@@ -11,6 +11,7 @@
 #include "tools/backends/maelstrom/services.hpp"
 #include "tools/backends/maelstrom/topology.hpp"
 #include "tools/core/support/comma_list.hpp"
+#include "tools/core/support/numbers.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -50,8 +51,7 @@ ExecProgram::ExecProgram(sim::Node& node, const ExecOptions& options)
 // The 1 ns sleep lets all nodes launch their programs before any node waits for its own.
 void ExecProgram::start() {
   if (!log_.text().empty()) {
-    log_.append("--- starts again at " +
-                sim::seconds_text(node_.kernel().now().time_since_epoch()) + '\n');
+    log_.append("--- starts again at " + instant_text(node_.kernel().now()) + '\n');
   }
   session_ = {};
   try {

@@ -5,6 +5,7 @@
 #include <stdexcept>
 
 #include "tools/core/support/markup.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -32,11 +33,9 @@ std::uint64_t reported_number(const std::string& key, const Json& value) {
 }
 
 std::string reported_role(const Json& value) {
-  std::string role = value.is_string() ? value.get<std::string>() : "";
-  for (char& c : role) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  const bool is_name =
-      role.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_") == std::string::npos;
-  if (role.empty() || !is_name) reject_value("\"role\"", value, "a name such as \"leader\"");
+  std::string role = lower_case(value.is_string() ? value.get<std::string>() : "");
+  if (role.empty() || !has_only_word_characters(role, "_"))
+    reject_value("\"role\"", value, "a name such as \"leader\"");
   return role;
 }
 

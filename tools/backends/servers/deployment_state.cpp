@@ -5,10 +5,11 @@
 #include <system_error>
 
 #include "sim/sync.hpp"
-#include "tools/backends/host/search_path.hpp"
 #include "tools/core/cli/child_modes.hpp"
 #include "tools/core/run/node_errors.hpp"
 #include "tools/core/support/modules.hpp"
+#include "tools/core/support/numbers.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -22,7 +23,7 @@ constexpr std::size_t kLogBytesMax = 8 << 20;  // For each node; the older half 
 Arguments paths_in(const Variables& variables) {
   Arguments paths;
   for (const auto& [name, value] : variables) {
-    for (const std::string& part : split_at_colons(value)) {
+    for (const std::string& part : split_at(value, ':')) {
       if (part.starts_with('/')) paths.push_back(part);
     }
   }
@@ -173,7 +174,7 @@ void DeploymentState::fail_to_start(sim::Node& node, const std::string& title,
 void DeploymentState::log(sim::Node& node, const std::string& line) {
   std::string& text = logs_[node.id()];
   if (text.size() > kLogBytesMax) text.replace(0, text.find('\n', kLogBytesMax / 2), "...");
-  text += sim::seconds_text(node.kernel().now().time_since_epoch()) + "  " + line + '\n';
+  text += instant_text(node.kernel().now()) + "  " + line + '\n';
   node.emit(Log{line});
 }
 

@@ -97,8 +97,7 @@ protocols::Diagnostic ServerTimeline::diagnostic() const {
       i += omitted;
     }
     const Entry& entry = entries_[i];
-    std::string lead =
-        sim::seconds_text(entry.time.time_since_epoch()) + "  " + padded(entry.node, width) + "  ";
+    std::string lead = instant_text(entry.time) + "  " + padded(entry.node, width) + "  ";
     const std::string count = entry.count == 1 ? "" : " (" + counted(entry.count, "time") + ')';
     std::vector<std::string> parts =
         wrapped(entry.text + count, kColumns - std::min(lead.size(), kColumns / 2));

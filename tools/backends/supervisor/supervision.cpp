@@ -27,9 +27,8 @@ void SupervisionCheck::on_lifecycle(sim::NodeId id) {
   if (world_.is_up(id) || found->second.has_failed) return;
   if (!since || world_.now() - *since < kReadyTimeout) return;
   warnings_.push_back({"EVD029", world_.node(id).name() + " was not ready from " +
-                                     sim::seconds_text(since->time_since_epoch()) +
-                                     " until it went down at " +
-                                     sim::seconds_text(world_.now().time_since_epoch())});
+                                     instant_text(*since) + " until it went down at " +
+                                     instant_text(world_.now())});
 }
 
 bool SupervisionCheck::has_any_failed() const {
@@ -76,8 +75,7 @@ std::string SupervisionCheck::describe(sim::NodeId id) const {
            unmet_condition_(id);
   }
   if (node.is_shutting_down) return name + " is still shutting down";
-  return name + " is down until its restart at " +
-         sim::seconds_text(node.restarts_at->time_since_epoch());
+  return name + " is down until its restart at " + instant_text(*node.restarts_at);
 }
 
 std::optional<std::vector<UnreadyNode>> SupervisionCheck::unready_nodes() const {

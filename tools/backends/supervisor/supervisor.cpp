@@ -4,6 +4,8 @@
 #include <csignal>
 #include <utility>
 
+#include "tools/core/support/numbers.hpp"
+
 namespace ordeal::tools {
 namespace {
 
@@ -103,8 +105,8 @@ bool Supervisor::is_excused_by_disk(ExitStatus status, bool may_abort) const {
 }
 
 void Supervisor::excuse(const std::string& event) {
-  supervision_.excused_exits.push_back(sim::seconds_text(node_.kernel().now().time_since_epoch()) +
-                                       "  " + node_.name() + ' ' + event);
+  supervision_.excused_exits.push_back(instant_text(node_.kernel().now()) + "  " + node_.name() +
+                                       ' ' + event);
   options_.log(event);
 }
 

@@ -5,6 +5,7 @@
 
 #include "tools/core/support/comma_list.hpp"
 #include "tools/core/support/suggest.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 
@@ -60,13 +61,7 @@ std::string usage_of(const Subcommand& command) {
          std::string(command.usage);
 }
 
-Args words_of(std::string_view list) {
-  Args words;
-  for (std::size_t begin = 0; begin < list.size(); begin += words.back().size() + 1) {
-    words.emplace_back(list.substr(begin, list.find(' ', begin) - begin));
-  }
-  return words;
-}
+Args words_of(std::string_view list) { return split_at(list, ' '); }
 
 Error bad_value(std::string_view flag_name, const std::string& wanted, const std::string& word) {
   return usage_error("CLI006",

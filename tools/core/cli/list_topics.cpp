@@ -15,6 +15,7 @@
 #include "tools/core/scenario/step.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/suggest.hpp"
+#include "tools/core/support/text.hpp"
 #include "tools/core/workload/workload_spec.hpp"
 
 namespace ordeal::tools {
@@ -104,12 +105,6 @@ const Topic* find_topic(std::string_view name) {
   return nullptr;
 }
 
-Args names_of(const ListEntries& entries) {
-  Args names;
-  for (const ListEntry& entry : entries) names.push_back(entry.name);
-  return names;
-}
-
 // Returns the first sentence of the scenario's description. Validating the file would load its
 // protocol.
 std::string scenario_summary(const std::filesystem::path& file) {
@@ -196,15 +191,11 @@ Result<ExitCode> list_topic(const Invocation& call) {
   return topic.entries != nullptr ? print_entries(call, topic.entries(call.specs)) : cmd_list(call);
 }
 
-Args list_topics() {
-  Args names;
-  for (const Topic& topic : kTopics) names.emplace_back(topic.name);
-  return names;
-}
+Args list_topics() { return spec_names(kTopics); }
 
 Args names_in_topic(std::string_view topic, const Catalog& specs, const Environment& env) {
   const Topic* found = find_topic(topic);
-  if (found != nullptr && found->entries != nullptr) return names_of(found->entries(specs));
+  if (found != nullptr && found->entries != nullptr) return spec_names(found->entries(specs));
   Args names;
   if (topic != "scenarios") return names;
   for (const std::string& each : env.shared) {
@@ -217,7 +208,7 @@ Args names_in_topic(std::string_view topic, const Catalog& specs, const Environm
 }
 
 Status check_entry(const std::string& topic, const std::string& name, const ListEntries& entries) {
-  const Args names = names_of(entries);
+  const Args names = spec_names(entries);
   if (std::find(names.begin(), names.end(), name) != names.end()) return {};
   return usage_error("CLI006", "there is no \"" + name + "\" among the " + topic +
                                    did_you_mean(nearest_or_completion(name, names)));

@@ -20,6 +20,7 @@
 #include "tools/core/crash/symbolizer.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/support/forked_task.hpp"
+#include "tools/core/support/numbers.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -170,8 +171,7 @@ class NodeLogs {
     if (text.empty()) return;
     std::string& log = logs_[node_];
     for (const char c : text) {
-      if (log.empty() || log.back() == '\n')
-        log += sim::seconds_text(time_.time_since_epoch()) + "  ";
+      if (log.empty() || log.back() == '\n') log += instant_text(time_) + "  ";
       log += c;
     }
     if (log.size() < 2 * kBytesMax) return;

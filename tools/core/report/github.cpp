@@ -1,10 +1,10 @@
 #include <filesystem>
-#include <numeric>
 
 #include "tools/core/report/test_case.hpp"
 #include "tools/core/support/markup.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/printable.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -86,7 +86,7 @@ std::string github_annotations(const TestCases& cases) {
     all.push_back(error_command() + "title=and " + std::to_string(more) +
                   " more::the job's summary lists them all\n");
   }
-  return std::accumulate(all.begin(), all.end(), std::string());
+  return join_with(all, "");
 }
 
 std::string github_summary(const TestCases& cases) {

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <sstream>
 
 #include "tools/core/report/exhaustion_text.hpp"
 #include "tools/core/report/lattice_text.hpp"
@@ -11,6 +10,7 @@
 #include "tools/core/run/crash_codes.hpp"
 #include "tools/core/support/comma_list.hpp"
 #include "tools/core/support/numbers.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -59,11 +59,9 @@ VerdictSign sign_of(const Style& style, const Scenario& scenario, const RunRecor
 // Returns the source location of the check in the scenario:
 //   --> file:21:5  check: linearizable (key "x")
 std::string place_line(const Scenario& scenario, const CheckResult& check) {
-  const SourceLocation& place = check.check.location;
-  std::string line = "  --> " + (place.file.empty() ? scenario.location.file : place.file);
-  if (place.line > 0) {
-    line += ':' + std::to_string(place.line) + ':' + std::to_string(place.column);
-  }
+  SourceLocation place = check.check.location;
+  if (place.file.empty()) place.file = scenario.location.file;
+  const std::string line = "  --> " + (place.line == 0 ? place.file : place.text());
   std::string asked = "check: " + check.name;
   if (check.report && !check.report->key.empty()) asked += " (key \"" + check.report->key + "\")";
   return columns_of(line) + 2 + columns_of(asked) <= terminal().columns
@@ -121,8 +119,7 @@ std::string part(const std::string& text) { return text.empty() ? text : '\n' + 
 
 std::string property_text(const RunReportInput& input, const protocols::Property& property) {
   const std::string out =
-      hanging("  ", "First violated at " +
-                        sim::seconds_text(property.first_violation_at.time_since_epoch()) +
+      hanging("  ", "First violated at " + instant_text(property.first_violation_at) +
                         (property.first_violation_event == 0
                              ? ""
                              : ", event " + grouped(property.first_violation_event)) +
@@ -169,15 +166,12 @@ std::string model_bounds_text(const RunResult& result) {
     if (std::ranges::find(bounds_texts, bounds) == bounds_texts.end())
       bounds_texts.push_back(bounds);
   }
-  std::string out;
-  for (const std::string& bounds : bounds_texts) out += bounds;
-  return out;
+  return join_with(bounds_texts, "");
 }
 
 std::string spin_text(const RunReportInput& input) {
   return '\n' + error_line(input.style, input.record.code, input.record.title) +
-         hanging("  ", "The run stopped at " +
-                           sim::seconds_text(input.result.failure->time.time_since_epoch()) +
+         hanging("  ", "The run stopped at " + instant_text(input.result.failure->time) +
                            ". If the thread waits for another one, make it sleep or yield, for "
                            "example by turning off the program's busy polling.");
 }
@@ -220,8 +214,7 @@ std::string listing(const std::string& title, const std::vector<std::string>& li
 
 std::vector<std::string> lines_of(const std::string& text) {
   std::vector<std::string> lines;
-  std::istringstream in(text);
-  for (std::string line; std::getline(in, line);) {
+  for (const std::string& line : split_at(text, '\n')) {
     if (line.find_first_not_of("= ") != std::string::npos) lines.push_back(line);
   }
   return lines;
@@ -273,8 +266,7 @@ std::string broken_text(const RunReportInput& input) {
                           : hanging("  ", failure.reason()));
   out += "    node   " + failure.node + '\n';
   out += "    fiber  " + failure.fiber + '\n';
-  out += "    event  " + grouped(failure.event) + ", at " +
-         sim::seconds_text(failure.time.time_since_epoch()) + '\n';
+  out += "    event  " + grouped(failure.event) + ", at " + instant_text(failure.time) + '\n';
   out += "    seed   " + std::to_string(failure.seed) + '\n';
   return has_crashed ? out + crash_context_text(input) : out;
 }

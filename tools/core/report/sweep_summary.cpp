@@ -13,6 +13,7 @@
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/support/numbers.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -31,12 +32,6 @@ std::string share_text(double share) {
 
 bool is_of_kind(const RunRecord& record, const SweepSummary::Kind& kind) {
   return kind.code == record.code && kind.broke == record.failure_name;
-}
-
-std::string listed(const std::string& heading, const std::vector<std::string>& names) {
-  std::string text;
-  for (const std::string& name : names) text += (text.empty() ? heading + ": " : ", ") + name;
-  return text;
 }
 
 }  // namespace
@@ -236,9 +231,7 @@ std::string SweepSummary::kinds_table(const Style& style) const {
   if (kinds_.empty()) return {};
   const auto lead = [](const std::string& code, const std::string& seeds,
                        const std::string& first) {
-    return "    " + padded(code, 14) +
-           std::string(8 - std::min<std::size_t>(8, seeds.size()), ' ') + seeds +
-           std::string(14 - std::min<std::size_t>(14, first.size()), ' ') + first + "  ";
+    return "    " + padded(code, 14) + right_aligned(seeds, 8) + right_aligned(first, 14) + "  ";
   };
   std::string out =
       style.painted(Tint::dim, lead("kind", "seeds", "first seed") + "description") + '\n';
@@ -313,10 +306,10 @@ std::string SweepSummary::confidence_text(const std::vector<std::string>& failpo
     return "  to confirm a fix, run " + counted(needed, "clean seed") + " in a row (95%)\n";
   }
   if (!is_clean()) return "";
-  const std::string reached = listed("never reached", coverage_.never_reached(failpoints));
+  const std::string missing = join_with(coverage_.never_reached(failpoints), ", ");
   const std::string bound =
       "  at most " + share_text(failure_bound(run_ - set_aside_)) + " of all seeds fail (95%)\n";
-  return reached.empty() ? bound : bound + hanging("  ", reached);
+  return missing.empty() ? bound : bound + hanging("  ", "never reached: " + missing);
 }
 
 void SweepSummary::add_confidence(const std::vector<std::string>& failpoints, Json& json) const {

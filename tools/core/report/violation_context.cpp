@@ -9,19 +9,15 @@
 #include "sim/faults/registry.hpp"
 #include "tools/core/run/operation_cells.hpp"
 #include "tools/core/support/numbers.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
 
 sim::Time at(std::int64_t nanoseconds) { return sim::Time(sim::Duration(nanoseconds)); }
 
-std::string clock_text(sim::Time time) { return sim::seconds_text(time.time_since_epoch()); }
-
 // Right-aligns a time so that the entries of a list line up: "   13.000 s  ".
-std::string time_cell(sim::Time time) {
-  const std::string text = clock_text(time);
-  return std::string(text.size() < 12 ? 12 - text.size() : 0, ' ') + text + "  ";
-}
+std::string time_cell(sim::Time time) { return right_aligned(instant_text(time), 12) + "  "; }
 
 const std::string kTimeIndent(14, ' ');  // Same width as a time cell.
 
@@ -35,7 +31,7 @@ std::string heal_verb_of(const std::string& kind) {
 std::string fault_description(const sim::FaultRecord& fault) {
   const std::string text = in_milliseconds(fault.text);
   if (!fault.ended) return text;
-  return text + ", " + heal_verb_of(fault.kind) + ' ' + clock_text(*fault.ended);
+  return text + ", " + heal_verb_of(fault.kind) + ' ' + instant_text(*fault.ended);
 }
 
 std::string fault_line(const Style& style, const sim::FaultRecord& fault,

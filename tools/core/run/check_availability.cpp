@@ -16,10 +16,6 @@ std::uint64_t microseconds(sim::Duration span) {
   return static_cast<std::uint64_t>(span / std::chrono::microseconds(1));
 }
 
-std::string instant_text(sim::Time instant) {
-  return sim::seconds_text(instant.time_since_epoch());
-}
-
 // Checks the uptime share and the longest outage against their limits. Returns a description of the
 // violation, or fills in `summary` and returns an empty string.
 std::string describe_slow_recovery(const AvailabilityCheck& check, const Availability& found,

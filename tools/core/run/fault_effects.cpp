@@ -140,8 +140,7 @@ std::string request_text(const Scenario& scenario, const std::string& id,
                          const std::vector<std::string>& kinds) {
   for (const Step& step : scenario.steps) {
     if (step.kind != StepKind::fault || step.fault.id != id) continue;
-    return step.location.file + ':' + std::to_string(step.location.line) + ':' +
-           std::to_string(step.location.column) + ": {" + flow_text(step.fault) + '}';
+    return step.location.text() + ": {" + flow_text(step.fault) + '}';
   }
   const auto planned = std::ranges::find(scenario.faults, id, &sim::PlannedFault::id);
   const auto generator = std::ranges::find(scenario.random_faults, id, &sim::RandomFaults::id);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/core/qualified_name.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -19,10 +20,6 @@ const sim::EventType kResume = {
     },
     [](sim::Event&) {},
     [](sim::Kernel&, const sim::Event&) { return sim::Kernel::kDecidedRanks - 1; }};
-
-std::string place_text(const SourceLocation& place) {
-  return place.file + ":" + std::to_string(place.line) + ":" + std::to_string(place.column);
-}
 
 bool is_until(const Step* step, UntilKind kind) {
   return step != nullptr && step->kind == StepKind::until && step->until == kind;
@@ -198,8 +195,8 @@ void Script::break_run(const Step& step, const std::string& problem, const std::
   // The problem of a client's step names the operation in plain words.
   const std::string source = is_client_step(step) ? "" : ", " + step_text(step);
   world_.kernel().fail(sim::FailureKind::script,
-                       place_text(step.location) + ": step " + std::to_string(number) + source +
-                           ": " + problem + '\n' + details + (details.empty() ? "" : " ") +
+                       step.location.text() + ": step " + std::to_string(number) + source + ": " +
+                           problem + '\n' + details + (details.empty() ? "" : " ") +
                            cluster_state_text(world_, cluster_.all_nodes()));
 }
 
@@ -396,10 +393,7 @@ void Script::finish() {
   }
   std::string problem = "still waiting for " + awaited_text(*step, progress_.seen) +
                         " when time.run (" + sim::duration_text(scenario_.run_time) + ") ended";
-  std::string waiting;
-  for (const std::string& held : world_.network().held_texts()) {
-    waiting += (waiting.empty() ? "" : ", ") + held;
-  }
+  const std::string waiting = join_with(world_.network().held_texts(), ", ");
   if (step->kind == StepKind::deliver || is_until(step, UntilKind::held)) {
     problem += "; held messages: " + (waiting.empty() ? "none" : waiting);
   }

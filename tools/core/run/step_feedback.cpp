@@ -152,7 +152,7 @@ std::string cluster_state_text(sim::World& world, const std::vector<sim::NodeId>
     if (!unreachable.empty()) facts.push_back("unable to reach " + enumerated(unreachable));
     described.add(facts.empty() ? "running" : enumerated(facts), node.name());
   }
-  return "At " + sim::seconds_text(world.now().time_since_epoch()) + ", " + described.text() + '.';
+  return "At " + instant_text(world.now()) + ", " + described.text() + '.';
 }
 
 }  // namespace ordeal::tools

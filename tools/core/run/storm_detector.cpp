@@ -115,7 +115,7 @@ void StormDetector::fail(const std::string& growth) {
           "message storm: the number of " + types + " messages keeps growing",
           {growth,
            "They were " + grouped(count) + " of the last " + grouped(kWindowMessages) +
-               " messages, at " + sim::seconds_text(world_.now().time_since_epoch()) + '.',
+               " messages, at " + instant_text(world_.now()) + '.',
            "Does a node answer a response, or forward a message that it has already seen?",
            "If this traffic is intended, set limits.events above " +
                std::to_string(sim::Limits().events_max) + " to disable this check."},

@@ -1,21 +1,17 @@
 #include "tools/core/scenario/brief.hpp"
 
-#include <sstream>
 #include <vector>
 
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/scenario/print.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
 
 using Lines = std::vector<std::string>;
 
-std::string text_of(const Lines& lines) {
-  std::string text;
-  for (const std::string& line : lines) text += line + '\n';
-  return text;
-}
+std::string text_of(const Lines& lines) { return join_with(lines, "\n") + '\n'; }
 
 std::size_t indent_of(const std::string& line) { return line.find_first_not_of(" -"); }
 
@@ -34,9 +30,7 @@ std::string brief_text(const Scenario& scenario, const protocols::ProtocolSpec& 
     const std::optional<Scenario> read = reload_scenario_text(text_of(lines), spec);
     return read && read->resolved == resolved;
   };
-  Lines lines;
-  std::istringstream input(resolved);
-  for (std::string line; std::getline(input, line);) lines.push_back(line);
+  Lines lines = split_at(resolved.substr(0, resolved.size() - 1), '\n');
   for (std::size_t i = 0; i < lines.size();) {
     Lines shorter = lines;
     const auto begin = shorter.begin() + static_cast<std::ptrdiff_t>(i);

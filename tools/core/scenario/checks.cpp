@@ -10,30 +10,21 @@
 #include "tools/core/scenario/load_checks.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/sample.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-Strings checker_names() {
-  Strings names;
-  for (const checkers::CheckerSpec& row : checkers::checkers()) names.emplace_back(row.name);
-  return names;
-}
-
 // Returns the names of the protocol's properties under `settings`. They are only available by
 // constructing the properties, so this builds a world that is never run.
 Strings property_names(const ParseContext& context, const protocols::Settings& settings) {
-  Strings names;
-  if (context.spec == nullptr || !context.spec->properties || !context.nodes_are_known)
-    return names;
+  if (context.spec == nullptr || !context.spec->properties || !context.nodes_are_known) return {};
   sim::World world{sim::WorldOptions{}};
   protocols::Cluster cluster{world, {}, context.scenario.variant, settings};
   for (const std::string& node : context.scenario.nodes) world.add_node(node);
   configure_cluster(context.scenario, cluster);
   const auto properties = context.spec->properties(cluster);
-  if (!properties) return names;
-  for (const protocols::Property& property : properties->all()) names.push_back(property.name);
-  return names;
+  return properties ? spec_names(properties->all()) : Strings();
 }
 
 // Returns the properties that exist for every value of each randomly chosen setting. A check on any
@@ -57,9 +48,8 @@ bool has_clients(const ParseContext& context) {
 }
 
 KeySet checker_keys(const std::string& name, HistoryCheck& check) {
-  Strings models;
-  for (const std::string_view model : checkers::find_checker(name)->models())
-    models.emplace_back(model);
+  const auto names = checkers::find_checker(name)->models();
+  const Strings models(names.begin(), names.end());
   return {key("per", as::choice({}, {"key"}),
               "has no effect; earlier versions wrote it into regressions"),
           key("budget", as::count(check.budget, 1, 1'000'000'000'000),
@@ -214,7 +204,7 @@ void read_named_check(ParseContext& context, const Key& name, const Value* optio
 
 // Parses one item of `check:`, which is a name or a map with one key.
 void read_check(ParseContext& context, const Value& item) {
-  Strings known = checker_names();
+  Strings known = spec_names(checkers::checkers());
   for (const CheckSpec& spec : check_table()) known.emplace_back(spec.name);
   const bool is_map = item.is_map() && item.keys.size() == 1;
   const Key name = is_map ? item.keys[0] : Key{item.text, item.location};
@@ -378,7 +368,7 @@ std::optional<std::string> read_violation(ParseContext& context, const Value& va
                                           const std::vector<std::string>& tokens) {
   const auto subject = read_text(context.document, value, "the violation");
   if (!subject || context.spec == nullptr || !context.nodes_are_known) return subject;
-  Strings known = checker_names();
+  Strings known = spec_names(checkers::checkers());
   for (const checkers::CodeSpec& row : checkers::violation_codes()) known.emplace_back(row.code);
   known.insert(known.end(),
                {"PRP001", "AVL001", "AVL002", "available", "AVL003", "progress", "CST001"});

@@ -4,6 +4,7 @@
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/values.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -74,8 +75,7 @@ bool is_reserved_node_name(const std::string& name) {
 
 std::optional<std::string> read_version_name(ParseContext& context, const Value& value) {
   const auto name = read_text(context.document, value, "a version");
-  std::vector<std::string> known;
-  for (const NodeVersion& version : context.scenario.versions) known.push_back(version.name);
+  const Strings known = spec_names(context.scenario.versions);
   if (!name || context.spec == nullptr || contains(known, *name)) return name;
   const std::string example(context.backend->traits().version_example);
   report_unknown(

@@ -58,12 +58,6 @@ Excerpt excerpt(const std::string& line, std::size_t column) {
   return shown;
 }
 
-std::string location_text(const SourceLocation& location) {
-  if (location.line == 0) return location.file;
-  return location.file + ":" + std::to_string(location.line) + ":" +
-         std::to_string(location.column);
-}
-
 }  // namespace
 
 void sort_by_location(std::vector<Diagnostic>& diagnostics) {
@@ -84,8 +78,8 @@ std::string render(const Diagnostic& diagnostic, bool color) {
   const bool has_source = diagnostic.location.line > 0 && !diagnostic.source_line.empty();
   const std::string number = has_source ? std::to_string(diagnostic.location.line) : "";
   const std::string gutter(has_source ? number.size() : 2, ' ');
-  if (!diagnostic.location.file.empty()) {
-    text += gutter + paint(kBlue, "--> ") + sanitized(location_text(diagnostic.location)) + "\n";
+  if (const SourceLocation& at = diagnostic.location; !at.file.empty()) {
+    text += gutter + paint(kBlue, "--> ") + sanitized(at.line == 0 ? at.file : at.text()) + "\n";
   }
   const std::string guess = diagnostic.suggestion.empty()
                                 ? ""

@@ -8,21 +8,10 @@
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/tree_builder.hpp"
 #include "tools/core/support/parse_integer.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
-
-std::vector<std::string> parts_of(const std::string& path) {
-  std::vector<std::string> parts(1);
-  for (const char c : path) {
-    if (c == '.') {
-      parts.emplace_back();
-    } else {
-      parts.back() += c;
-    }
-  }
-  return parts;
-}
 
 // Returns the 1-based list index in a path component, or 0 if it is not a number.
 std::size_t item_number(const std::string& part) {
@@ -97,7 +86,7 @@ bool read_set_option(std::string_view text, SetOption& option) {
   const std::size_t equals = text.find('=');
   if (equals == std::string_view::npos || equals == 0) return false;
   const std::string path(text.substr(0, equals));
-  for (const std::string& part : parts_of(path)) {
+  for (const std::string& part : split_at(path, '.')) {
     if (part.empty() || part.find_first_of(" \t") != std::string::npos) return false;
   }
   option.path = path;
@@ -178,7 +167,7 @@ void Document::apply_set_option(int set) {
   }
   if (!build_tree(*this, SourceText("", option.value), set, value)) return;
   Value* at = &root_;
-  for (const std::string& part : parts_of(option.path)) {
+  for (const std::string& part : split_at(option.path, '.')) {
     if (at->is_list() && at == root_.find("nodes") && item_number(part) == 0) {
       if (Value* named = group_named(*at, part)) {
         at = named;

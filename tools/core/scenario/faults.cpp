@@ -6,6 +6,7 @@
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/print.hpp"
 #include "tools/core/support/suggest.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -168,11 +169,7 @@ void read_faults(const Input& in) {
 }
 
 bool is_fault_id(const std::string& id) {
-  const auto is_allowed = [](char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' ||
-           c == '-' || c == '/';
-  };
-  return id.size() <= 100 && !is_implicit_boolean(id) && std::ranges::all_of(id, is_allowed) &&
+  return id.size() <= 100 && !is_implicit_boolean(id) && has_only_word_characters(id, "_-/") &&
          ('/' + id + '/').find("//") == std::string::npos;
 }
 

@@ -18,6 +18,7 @@
 #include "tools/core/scenario/values.hpp"
 #include "tools/core/support/log.hpp"
 #include "tools/core/support/style.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -27,13 +28,9 @@ std::string stem_of(const std::string& path) {
   std::string name = path.substr(path.find_last_of('/') + 1);
   name = name.substr(0, name.find('.'));
   for (char& c : name) {
-    const bool is_allowed = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
-                            (c >= '0' && c <= '9') || c == '_' || c == '-';
-    if (!is_allowed) c = '_';
+    if (!is_word_character(c, "-")) c = '_';
   }
-  const bool begins_well =
-      !name.empty() && !is_implicit_boolean(name) &&
-      ((name[0] >= 'a' && name[0] <= 'z') || (name[0] >= 'A' && name[0] <= 'Z'));
+  const bool begins_well = !name.empty() && !is_implicit_boolean(name) && is_letter(name[0]);
   if (!begins_well) name = "scenario" + (name.empty() ? "" : "-" + name);
   return name.substr(0, kNameLengthMax);  // or the stored scenario.yaml could not be read again
 }

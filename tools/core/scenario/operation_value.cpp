@@ -8,6 +8,7 @@
 #include "tools/core/scenario/values.hpp"
 #include "tools/core/support/parse_integer.hpp"
 #include "tools/core/support/suggest.hpp"
+#include "tools/core/support/text.hpp"
 #include "tools/core/workload/commands.hpp"
 #include "tools/core/workload/workload_spec.hpp"
 
@@ -30,12 +31,7 @@ constexpr const char* kResults =
     "REASON}";
 
 bool is_key(const std::string& text) {
-  for (const char c : text) {
-    const bool require_scalar = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
-                                (c >= '0' && c <= '9') || c == '_' || c == '-';
-    if (!require_scalar) return false;
-  }
-  return !text.empty();
+  return !text.empty() && has_only_word_characters(text, "_-");
 }
 
 // An operation's text, split into function name, key and remaining arguments.

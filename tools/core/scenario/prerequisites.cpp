@@ -4,6 +4,7 @@
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/settings.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -50,10 +51,7 @@ std::string condition_text(const protocols::Prerequisite& prerequisite) {
   const std::string key = '`' + prerequisite.key + '`';
   if (values.empty()) return key + " is changed from its default";
   if (values.starts_with('!')) return key + " is something other than " + values.substr(1);
-  std::string choices;
-  for (const std::string& choice : choices_of(values)) {
-    choices += (choices.empty() ? "" : " or ") + choice;
-  }
+  const std::string choices = join_with(choices_of(values), " or ");
   return prerequisite.key == protocols::kNeedsCommand
              ? "a step gives the operator command " + choices
              : key + " is " + choices;

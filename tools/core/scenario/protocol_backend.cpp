@@ -7,6 +7,7 @@
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/support/json.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -15,8 +16,7 @@ namespace {
 std::string read_variant(ParseContext& context, const Value& value) {
   const std::optional<std::string> name = read_text(context.document, value, "the variant");
   if (!name || *name == "none" || context.spec == nullptr) return "";
-  std::vector<std::string> known;
-  for (const protocols::VariantSpec& row : context.spec->variants) known.push_back(row.name);
+  const Strings known = spec_names(context.spec->variants);
   if (contains(known, *name)) return *name;
   report_unknown(context.document, codes::kNoSuchVariant, value.location,
                  context.spec->name + " has no variant", *name, known,

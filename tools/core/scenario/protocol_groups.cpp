@@ -7,6 +7,7 @@
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/topology.hpp"
 #include "tools/core/scenario/values.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -42,10 +43,9 @@ std::optional<protocols::NodeGroupSpec> read_machine_kind(ParseContext& context,
     return spec.groups.empty() ? protocols::NodeGroupSpec{"", "", 1} : spec.groups.front();
   }
   const std::string name = run.text.substr(protocol.size() + 1);
-  std::vector<std::string> known;
+  const Strings known = spec_names(spec.groups);
   for (const protocols::NodeGroupSpec& kind : spec.groups) {
     if (kind.name == name) return kind;
-    known.push_back(kind.name);
   }
   report_unknown(context.document, codes::kNoSuchProtocol, run.location,
                  spec.name + " has no node group", name, known,

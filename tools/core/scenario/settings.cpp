@@ -7,6 +7,7 @@
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/values.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -62,23 +63,13 @@ std::optional<std::string> read_setting(Document& document, const Value& value,
 
 }  // namespace
 
-std::vector<std::string> choices_of(const std::string& kind) {
-  std::vector<std::string> choices;
-  std::size_t begin = 0;
-  while (begin <= kind.size()) {
-    const std::size_t end = std::min(kind.find('|', begin), kind.size());
-    choices.push_back(kind.substr(begin, end - begin));
-    begin = end + 1;
-  }
-  return choices;
-}
+std::vector<std::string> choices_of(const std::string& kind) { return split_at(kind, '|'); }
 
 void read_settings(ParseContext& context, const Value& value, protocols::Settings& settings,
                    RandomizedSettings* drawn) {
   if (value.is_reported) return;
   const std::vector<protocols::SettingSpec>& rows = context.spec->settings;
-  std::vector<std::string> known;
-  for (const protocols::SettingSpec& row : rows) known.push_back(row.name);
+  const Strings known = spec_names(rows);
   if (!value.is_map()) {
     KeySet keys;
     for (const std::string& name : known) keys.add({name});

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "checkers/text/utf8.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 
@@ -30,16 +31,11 @@ std::optional<std::size_t> first_bad_byte(std::string_view text) {
 SourceText::SourceText(std::string name, std::string text)
     : name_(std::move(name)), text_(std::move(text)) {
   if (text_.starts_with("\xef\xbb\xbf")) text_.erase(0, 3);
-  std::string line;
-  for (const char c : text_) {
-    if (c != '\n') {
-      line += c;
-      continue;
-    }
-    if (line.ends_with('\r')) line.pop_back();
-    lines_.push_back(std::exchange(line, {}));
+  lines_ = split_at(text_, '\n');
+  for (std::size_t i = 0; i + 1 < lines_.size(); ++i) {
+    if (lines_[i].ends_with('\r')) lines_[i].pop_back();
   }
-  if (!line.empty()) lines_.push_back(line);
+  if (text_.ends_with('\n')) lines_.pop_back();
 }
 
 const std::string& SourceText::line(int number) const {

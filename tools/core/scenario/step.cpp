@@ -7,6 +7,7 @@
 #include "sim/faults/registry.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/print.hpp"
+#include "tools/core/support/text.hpp"
 #include "tools/core/workload/commands.hpp"
 
 namespace ordeal::tools {
@@ -68,11 +69,7 @@ std::string part_text(const MicroOperation& part) {
 // Returns `text` as a YAML scalar. Single quotes are used if necessary, because they leave the
 // double quotes of strings readable.
 std::string scalar_with_strings(const std::string& text) {
-  const auto is_plain = [](char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-           std::string_view(" \"=>_-./").find(c) != std::string_view::npos;
-  };
-  if (std::ranges::all_of(text, is_plain)) return text;
+  if (has_only_word_characters(text, " \"=>_-./")) return text;
   std::string quoted = "'";
   for (const char c : text) quoted.append(c == '\'' ? 2 : 1, c);
   return quoted + '\'';
@@ -94,6 +91,10 @@ std::string fault_step_text(const sim::PlannedFault& fault, std::string_view dur
 }
 
 }  // namespace
+
+std::string SourceLocation::text() const {
+  return file + ':' + std::to_string(line) + ':' + std::to_string(column);
+}
 
 std::span<const StepSpec> step_table() { return kSteps; }
 

@@ -20,6 +20,9 @@ struct SourceLocation {
   std::string file;
   int line = 0;
   int column = 0;
+
+  /// Returns "FILE:LINE:COLUMN".
+  std::string text() const;
 };
 
 /// The result that an operation must have for the script to continue.

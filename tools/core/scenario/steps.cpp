@@ -6,6 +6,7 @@
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/support/suggest.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -41,9 +42,8 @@ std::string keyword_of(Document& document, const Value& item) {
 
 // Returns the command `name`, or null after reporting that the protocol has none of that name.
 const protocols::CommandSpec* find_operator_command(ParseContext& context, const Value& name) {
-  Strings commands;
+  const Strings commands = spec_names(context.spec->admin.commands);
   for (const protocols::CommandSpec& command : context.spec->admin.commands) {
-    commands.push_back(command.name);
     if (command.name == name.text) return &command;
   }
   report_unknown(

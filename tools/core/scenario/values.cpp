@@ -8,14 +8,12 @@
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/fields.hpp"
 #include "tools/core/support/parse_integer.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
 
 using sim::Duration;
-
-bool is_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
-bool is_digit(char c) { return c >= '0' && c <= '9'; }
 
 // Parses a decimal number into units of 10^-places. Returns false if `text` is not a number or has
 // more than `places` decimals.
@@ -29,8 +27,7 @@ bool parse_decimal(std::string_view text, std::size_t places, std::uint64_t& uni
     places -= fraction.size();
   }
   digits.append(places, '0');
-  return !digits.empty() && std::all_of(digits.begin(), digits.end(), is_digit) && point > 0 &&
-         digits.size() < 19 && parse_unsigned(digits, units);
+  return point > 0 && digits.size() < 19 && parse_unsigned(digits, units);
 }
 
 bool looks_like_number(const std::string& text) {
@@ -79,11 +76,7 @@ void report_range(Document& document, const Value& value) {
 bool is_implicit_boolean(const std::string& token) {
   static constexpr std::array kWords = {"y",   "n",    "yes",   "no", "on",
                                         "off", "true", "false", "~",  "null"};
-  std::string lower = token;
-  for (char& c : lower) {
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  }
-  return std::find(kWords.begin(), kWords.end(), lower) != kWords.end();
+  return std::find(kWords.begin(), kWords.end(), lower_case(token)) != kWords.end();
 }
 
 bool require_scalar(Document& document, const Value& value, const std::string& subject) {
@@ -154,9 +147,7 @@ std::optional<std::string> read_name(Document& document, const Value& value,
     return std::nullopt;
   }
   const bool is_valid =
-      (is_letter(name[0]) || name[0] == '_') && std::all_of(name.begin(), name.end(), [](char c) {
-        return is_letter(c) || is_digit(c) || c == '_' || c == '-' || c == '.';
-      });
+      (is_letter(name[0]) || name[0] == '_') && has_only_word_characters(name, "_-.");
   if (is_valid && name.size() <= kNameLengthMax) return name;
   document.error(codes::kBadName, value.location, "\"" + name + "\" cannot be " + subject,
                  is_valid ? "it has " + std::to_string(name.size()) + " characters; " +

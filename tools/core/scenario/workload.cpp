@@ -7,6 +7,7 @@
 #include "tools/core/scenario/print.hpp"
 #include "tools/core/scenario/sample.hpp"
 #include "tools/core/scenario/text_values.hpp"
+#include "tools/core/support/text.hpp"
 #include "tools/core/workload/commands.hpp"
 #include "tools/core/workload/key_chooser.hpp"
 
@@ -121,8 +122,7 @@ const WorkloadSpec& row_of(const ParseContext& context, const Value& value) {
 // Reports an error if the workload kind is unknown or the protocol does not support it.
 void check_kind(ParseContext& context, const Fields& fields, const WorkloadSpec& row) {
   const Value* kind = fields.find("kind");
-  Strings known;
-  for (const WorkloadSpec& each : workload_table()) known.emplace_back(each.name);
+  const Strings known = spec_names(workload_table());
   if (kind != nullptr && !read_choice(context.document, *kind, "the kind of a workload", known)) {
     return;
   }

@@ -12,6 +12,7 @@
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/result.hpp"
 #include "tools/core/support/suggest.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -316,11 +317,9 @@ void warn_about_unused_overrides(RunSession& session, const ValidatedScenario& v
                                  std::uint64_t seed, const std::vector<std::string>& unused,
                                  sim::StackPool& stacks) {
   if (unused.empty() || Watchdog::interrupted()) return;
-  std::vector<std::string> asked;
   const FinishedRun listed =
       execute_run(validated, {seed, session.flags().overrides, false, true}, stacks);
-  for (const sim::DecisionRecord& decision : listed.result.choices.decisions)
-    asked.push_back(decision.name);
+  const std::vector<std::string> asked = spec_names(listed.result.choices.decisions);
   for (const std::string& name : unused) {
     const std::string meant = nearest_or_completion(name, asked);
     const std::string text =

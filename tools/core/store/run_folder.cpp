@@ -12,6 +12,7 @@
 #include "tools/core/scenario/print.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/printable.hpp"
+#include "tools/core/support/text.hpp"
 #include "tools/core/support/version.hpp"
 
 namespace ordeal::tools {
@@ -74,9 +75,7 @@ void preserve_added_files(FolderDraft& draft) {
 std::string folder_name(const std::string& scenario) {
   std::string name;
   for (const char c : scenario) {
-    const bool plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-                       c == '-' || c == '_' || (c == '.' && !name.empty());
-    name += plain ? c : '_';
+    name += is_word_character(c, name.empty() ? "-" : "-.") ? c : '_';
   }
   return name;
 }
@@ -92,8 +91,7 @@ Scenario single_run_scenario(const Scenario& scenario, std::uint64_t seed,
 }
 
 fs::path scenario_folder(const fs::path& runs, const std::string& name) {
-  std::string lower = name;  // some file systems ignore case
-  for (char& c : lower) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  const std::string lower = lower_case(name);  // some file systems ignore case
   // SQLite keeps campaign.sqlite-wal and other files beside the database.
   const bool is_reserved = lower == kLatestLink || lower.starts_with(kDatabaseFile);
   return runs / (folder_name(name) + (is_reserved ? "+" : ""));

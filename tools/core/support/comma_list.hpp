@@ -4,13 +4,13 @@
 #include <string>
 #include <vector>
 
+#include "tools/core/support/text.hpp"
+
 namespace ordeal::tools {
 
 /// Joins `tokens` with commas: "a, b, c".
 inline std::string comma_list(const std::vector<std::string>& tokens) {
-  std::string text;
-  for (const std::string& token : tokens) text += (text.empty() ? "" : ", ") + token;
-  return text;
+  return join_with(tokens, ", ");
 }
 
 }  // namespace ordeal::tools

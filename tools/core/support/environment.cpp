@@ -5,15 +5,14 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <cctype>
 #include <cstdlib>
 #include <filesystem>
 #include <iostream>
-#include <sstream>
 #include <system_error>
 #include <thread>
 
 #include "tools/core/support/parse_integer.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -21,11 +20,8 @@ namespace {
 bool is_utf8_locale(const Environment& env) {
   for (const char* name : {"LC_ALL", "LC_CTYPE", "LANG"}) {
     if (!env.has(name)) continue;
-    const std::string locale = *env.variable(name);
-    std::string letters;
-    for (const char c : locale) {
-      if (c != '-') letters += static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-    }
+    std::string letters = lower_case(*env.variable(name));
+    std::erase(letters, '-');
     return letters.find("utf8") != std::string::npos;
   }
   return false;
@@ -55,8 +51,8 @@ std::vector<std::string> shared_folders() {
   const fs::path program = fs::canonical(started_as == nullptr ? "" : started_as, ignored);
   if (!program.empty()) add(program.parent_path().parent_path() / "share");
   const std::string requested = environment_variable("XDG_DATA_DIRS").value_or("");
-  std::istringstream list(requested.empty() ? "/usr/local/share:/usr/share" : requested);
-  for (std::string share; std::getline(list, share, ':');) {
+  const std::string list = requested.empty() ? "/usr/local/share:/usr/share" : requested;
+  for (const std::string& share : split_at(list, ':')) {
     if (!share.empty()) add(share);
   }
   return folders;

@@ -2,6 +2,7 @@
 
 #include "sim/log/log.hpp"
 #include "tools/core/support/printable.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -24,9 +25,7 @@ void write_log(LogLevel level, const std::string& message) {
 }
 
 std::string command_for_log(const std::vector<std::string>& command) {
-  std::string text;
-  for (const std::string& argument : command) text += (text.empty() ? "" : " ") + argument;
-  return text;
+  return join_with(command, " ");
 }
 
 }  // namespace ordeal::tools

@@ -40,6 +40,10 @@ std::string simulated_text(std::int64_t nanoseconds) {
   return decimal(nanoseconds / (360 * kSecond), 1) + " h";
 }
 
+std::string instant_text(sim::Time instant) {
+  return sim::seconds_text(instant.time_since_epoch());
+}
+
 std::string wall_text(std::int64_t nanoseconds) {
   if (nanoseconds < 100 * kMillisecond) return std::to_string(nanoseconds / kMillisecond) + " ms";
   if (nanoseconds < 100 * kSecond) return decimal(nanoseconds / (10 * kMillisecond), 2) + " s";

@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "sim/core/time.hpp"
+
 namespace ordeal::tools {
 
 /// Inserts thousands separators: 1204 -> "1,204".
@@ -17,6 +19,9 @@ std::string percent_text(std::uint64_t part, std::uint64_t total);
 /// Formats simulated time at low precision: "60.0 s", "12.5 min", "20.1 h".
 /// REQUIRES: nanoseconds >= 0.
 std::string simulated_text(std::int64_t nanoseconds);
+
+/// Formats an instant of a run: "12.019 s".
+std::string instant_text(sim::Time instant);
 
 /// Formats wall-clock time at low precision: "14 ms", "0.31 s", "3.1 min".
 /// REQUIRES: nanoseconds >= 0.

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "tools/core/support/text.hpp"
+
 namespace ordeal::tools {
 namespace {
 
@@ -157,14 +159,6 @@ constexpr Synonym kSynonyms[] = {{"nemesis", "faults"},
                                  {"one", "any"},
                                  {"minority-third", "minority"}};
 
-std::string lower(std::string_view text) {
-  std::string out(text);
-  for (char& c : out) {
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  }
-  return out;
-}
-
 }  // namespace
 
 std::size_t edit_distance(std::string_view a, std::string_view b) {
@@ -189,7 +183,7 @@ std::size_t edit_distance(std::string_view a, std::string_view b) {
 }
 
 std::string synonym_or_nearest(std::string_view word, const std::vector<std::string>& candidates) {
-  const std::string suggestion = lower(word);
+  const std::string suggestion = lower_case(word);
   for (const Synonym& synonym : kSynonyms) {
     if (synonym.other != suggestion) continue;
     const auto found = std::find(candidates.begin(), candidates.end(), synonym.ours);
@@ -201,7 +195,7 @@ std::string synonym_or_nearest(std::string_view word, const std::vector<std::str
   std::string nearest;
   std::size_t least = most + 1;
   for (const std::string& candidate : candidates) {
-    const std::size_t distance = edit_distance(suggestion, lower(candidate));
+    const std::size_t distance = edit_distance(suggestion, lower_case(candidate));
     if (distance >= least) continue;
     least = distance;
     nearest = candidate;

@@ -1,0 +1,42 @@
+#include "tools/core/support/text.hpp"
+
+#include <algorithm>
+
+namespace ordeal::tools {
+
+std::string join_with(const std::vector<std::string>& parts, std::string_view separator) {
+  std::string text;
+  for (const std::string& part : parts) text.append(text.empty() ? "" : separator).append(part);
+  return text;
+}
+
+std::vector<std::string> split_at(std::string_view text, char separator) {
+  std::vector<std::string> parts;
+  for (std::size_t at = 0; !text.empty() && at <= text.size(); at += parts.back().size() + 1) {
+    parts.emplace_back(text.substr(at, text.find(separator, at) - at));
+  }
+  return parts;
+}
+
+std::string lower_case(std::string_view text) {
+  std::string lower;
+  for (const char c : text) lower += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  return lower;
+}
+
+std::string right_aligned(const std::string& text, std::size_t columns) {
+  return std::string(columns - std::min(columns, text.size()), ' ') + text;
+}
+
+bool is_word_character(char c, std::string_view others) {
+  return is_letter(c) || (c >= '0' && c <= '9') || others.find(c) != std::string_view::npos;
+}
+
+bool has_only_word_characters(std::string_view text, std::string_view others) {
+  for (const char c : text) {
+    if (!is_word_character(c, others)) return false;
+  }
+  return true;
+}
+
+}  // namespace ordeal::tools
