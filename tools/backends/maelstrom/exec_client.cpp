@@ -58,7 +58,7 @@ Outcome ExecClient::perform(const Operation& operation) {
   if (!workload_.has_keys && operation.key != "x") {
     return Outcome::failed("this workload has only the key x");
   }
-  const auto known = find_workload(workload_.name)->functions;
+  const auto& known = find_workload(workload_.name)->functions;
   if (std::ranges::find(known, operation.function) == known.end()) {
     return Outcome::failed("the workload " + std::string(workload_.name) + " has no " +
                            std::string(protocols::function_spec(operation).name));

@@ -336,7 +336,7 @@ Codec checks_codec(Scenario& scenario) {
 std::string default_checker(const ParseContext& context) {
   const std::string& kind = context.scenario.workload.kind;
   if (context.spec->clients.checkers.contains(kind)) return context.spec->clients.checkers.at(kind);
-  const auto fitting = find_workload(kind)->checkers;
+  const auto& fitting = find_workload(kind)->checkers;
   return fitting.empty() ? "" : std::string(fitting.front());
 }
 

@@ -154,7 +154,7 @@ checkers::History sample_history(const Scenario& scenario) {
   RequestContext context{world.add_node("c1")};
   SequentialObject object;
   checkers::HistoryBuilder history;
-  const auto generator = find_workload(scenario.workload.kind)->make(scenario.workload, 1);
+  const auto& generator = find_workload(scenario.workload.kind)->make(scenario.workload, 1);
   const checkers::Value process = checkers::Value::integer(1);
   std::int64_t now_ns = 0;
   const auto perform = [&](const Operation& asked) {
@@ -197,7 +197,7 @@ std::string checker_rejection_reason(const checkers::History& sample, const Scen
   });
   if (is_of_locks) return "";
   // The reference object cannot predict the results of protocol-specific operations.
-  const auto functions = find_workload(scenario.workload.kind)->functions;
+  const auto& functions = find_workload(scenario.workload.kind)->functions;
   if (std::ranges::find(functions, Function::other) != functions.end()) return "";
   checkers::HistoryChecker history_checker(sample, check_options_of(check, scenario.workload));
   const checkers::Report report = history_checker.check(*checkers::find_checker(check.name));

@@ -33,7 +33,7 @@ bool is_audit(const Operation& operation) {
 
 class Bank final : public Generator {
  public:
-  explicit Bank(const Workload& workload)
+  Bank(const Workload& workload, std::size_t /*clients*/)
       : accounts_(static_cast<std::size_t>(workload.number("accounts"))),
         payer_(workload, accounts_),
         payee_(workload, accounts_ - 1),
@@ -139,8 +139,18 @@ class Bank final : public Generator {
 
 }  // namespace
 
-std::unique_ptr<Generator> make_bank(const Workload& workload, std::size_t /*clients*/) {
-  return std::make_unique<Bank>(workload);
+WorkloadSpec bank_workload() {
+  return {.name = "bank",
+          .about = "moves money between accounts, and reads all of them at once",
+          .records = "transfer, read",
+          .functions = {Function::transaction},
+          .parts = {MicroFunction::read, MicroFunction::write, MicroFunction::add},
+          .checkers = {"bank"},
+          .numbers = {{"accounts", 5, 2, 10'000, "the number of accounts"},
+                      {"balance", 100, 0, 1'000'000'000, "the initial balance of each account"},
+                      {"transfer_max", 5, 1, 1'000'000, "the maximum amount of a transfer"}},
+          .mix = {{"read", 40}, {"transfer", 60}},
+          .make = &make_generator<Bank>};
 }
 
 }  // namespace ordeal::tools

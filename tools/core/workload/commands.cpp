@@ -66,8 +66,6 @@ class UserCommands final : public Generator {
     return user_command(expand_command(pattern, values));
   }
 
-  std::vector<protocols::Operation> final_reads() const override { return {}; }
-
  private:
   std::vector<std::string> patterns_;
   KeyChooser key_chooser_;
@@ -100,8 +98,14 @@ std::vector<std::string> user_commands(const Workload& workload) {
   return patterns;
 }
 
-std::unique_ptr<Generator> make_commands(const Workload& workload, std::size_t clients) {
-  return std::make_unique<UserCommands>(workload, clients);
+WorkloadSpec commands_workload() {
+  return {.name = "commands",
+          .about = "sends the scenario's own commands to unmodified servers",
+          .records = "command",
+          .functions = {protocols::Function::other},
+          .numbers = {key_count_parameter(3)},
+          .mix = {{"command", 100}},
+          .make = &make_generator<UserCommands>};
 }
 
 }  // namespace ordeal::tools

@@ -11,14 +11,13 @@ using protocols::Operation;
 
 class Echo final : public Generator {
  public:
-  explicit Echo(std::size_t clients) : clients_(clients) {}
+  Echo(const Workload& /*workload*/, std::size_t clients) : clients_(clients) {}
   Operation next(const RequestContext& context) override {
     Operation operation{Function::other, "x",
                         unique_value(context.issued + 1, context.index, clients_)};
     operation.name = "echo";
     return operation;
   }
-  std::vector<Operation> final_reads() const override { return {}; }
   // A client that reports no value has compared the response with the request itself.
   checkers::Value output(checkers::HistoryBuilder& /*history*/, const Operation& operation,
                          const protocols::Outcome& outcome) const override {
@@ -32,8 +31,13 @@ class Echo final : public Generator {
 
 }  // namespace
 
-std::unique_ptr<Generator> make_echo(const Workload& /*workload*/, std::size_t clients) {
-  return std::make_unique<Echo>(clients);
+WorkloadSpec echo_workload() {
+  return {.name = "echo",
+          .about = "sends a value and expects the same value back",
+          .records = "echo",
+          .functions = {Function::other},
+          .mix = {{"echo", 100}},
+          .make = &make_generator<Echo>};
 }
 
 }  // namespace ordeal::tools

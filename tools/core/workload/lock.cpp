@@ -52,8 +52,6 @@ class Lock final : public Generator {
   void on_new_process(std::size_t client) override { held_[client].reset(); }
   bool holds_resource(std::size_t client) const override { return held_[client].has_value(); }
 
-  std::vector<Operation> final_reads() const override { return {}; }
-
   checkers::Invocation invocation(checkers::HistoryBuilder& history,
                                   const Operation& operation) const override {
     checkers::Invocation invocation = recorded_invocation(history, operation);
@@ -83,8 +81,15 @@ class Lock final : public Generator {
 
 }  // namespace
 
-std::unique_ptr<Generator> make_lock(const Workload& workload, std::size_t clients) {
-  return std::make_unique<Lock>(workload, clients);
+WorkloadSpec lock_workload() {
+  return {.name = "lock",
+          .about = "acquires a lock, writes the guarded value, and releases the lock",
+          .records = "acquire, write, release",
+          .functions = {Function::acquire, Function::write, Function::release},
+          .checkers = {"mutex"},
+          .numbers = {key_count_parameter(1)},
+          .mix = {{"release", 50}, {"write", 50}},
+          .make = &make_generator<Lock>};
 }
 
 }  // namespace ordeal::tools

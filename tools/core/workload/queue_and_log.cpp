@@ -18,13 +18,13 @@ using protocols::Outcome;
 // Generates producer (`put`) and consumer (`take`) operations. The final reads drain every key.
 class ProducerConsumer : public Generator {
  public:
-  ProducerConsumer(Function put, Function take, const Workload& workload, int put_percent,
-                   std::size_t clients)
+  ProducerConsumer(const Workload& workload, std::size_t clients, Function put = Function::enqueue,
+                   Function take = Function::dequeue, const char* put_name = "enqueue")
       : put_(put),
         take_(take),
         keys_(static_cast<std::size_t>(workload.number("keys"))),
         key_chooser_(workload),
-        put_percent_(put_percent),
+        put_percent_(workload.percent(put_name)),
         clients_(clients),
         budget_(clients) {}
 
@@ -65,8 +65,8 @@ class ProducerConsumer : public Generator {
 // successful completions are ["send" log [offset value]] and ["poll" [[log [[offset value] ...]]]].
 class Log : public ProducerConsumer {
  public:
-  Log(const Workload& workload, int send_percent, std::size_t clients)
-      : ProducerConsumer(Function::send, Function::poll, workload, send_percent, clients) {}
+  Log(const Workload& workload, std::size_t clients, const char* send_name = "send")
+      : ProducerConsumer(workload, clients, Function::send, Function::poll, send_name) {}
 
   checkers::Invocation invocation(checkers::HistoryBuilder& history,
                                   const Operation& operation) const override {
@@ -112,7 +112,7 @@ class Log : public ProducerConsumer {
 class LogTransactions final : public Log {
  public:
   LogTransactions(const Workload& workload, std::size_t clients)
-      : Log(workload, workload.percent("txn"), clients),
+      : Log(workload, clients, "txn"),
         keys_(static_cast<std::uint64_t>(workload.number("keys"))),
         sent_(clients) {}
 
@@ -162,17 +162,38 @@ class LogTransactions final : public Log {
 
 }  // namespace
 
-std::unique_ptr<Generator> make_queue(const Workload& workload, std::size_t clients) {
-  return std::make_unique<ProducerConsumer>(Function::enqueue, Function::dequeue, workload,
-                                            workload.percent("enqueue"), clients);
+WorkloadSpec queue_workload() {
+  return {.name = "queue",
+          .about = "enqueues unique values and dequeues them",
+          .records = "enqueue, dequeue",
+          .functions = {Function::enqueue, Function::dequeue},
+          .checkers = {"total-queue", "queue", "linearizable"},
+          .numbers = {key_count_parameter(1)},
+          .mix = {{"enqueue", 50}, {"dequeue", 50}},
+          .make = &make_generator<ProducerConsumer>};
 }
 
-std::unique_ptr<Generator> make_log(const Workload& workload, std::size_t clients) {
-  return std::make_unique<Log>(workload, workload.percent("send"), clients);
+WorkloadSpec log_workload() {
+  return {.name = "log",
+          .about = "sends unique messages to logs and polls them",
+          .records = "send, poll",
+          .functions = {Function::send, Function::poll},
+          .checkers = {"kafka"},
+          .numbers = {key_count_parameter(3)},
+          .mix = {{"send", 50}, {"poll", 50}},
+          .make = &make_generator<Log>};
 }
 
-std::unique_ptr<Generator> make_log_transactions(const Workload& workload, std::size_t clients) {
-  return std::make_unique<LogTransactions>(workload, clients);
+WorkloadSpec log_transactions_workload() {
+  return {.name = "log-transactions",
+          .about = "sends messages to several logs atomically, and polls them",
+          .records = "txn, poll",
+          .functions = {Function::transaction, Function::poll},
+          .parts = {protocols::MicroFunction::append},
+          .checkers = {"kafka"},
+          .numbers = {key_count_parameter(3)},
+          .mix = {{"txn", 50}, {"poll", 50}},
+          .make = &make_generator<LogTransactions>};
 }
 
 }  // namespace ordeal::tools

@@ -43,7 +43,6 @@ class Recipes final : public Generator {
   }
   void on_new_process(std::size_t client) override { held_[client].clear(); }
   bool holds_resource(std::size_t client) const override { return !held_[client].empty(); }
-  std::vector<Operation> final_reads() const override { return {}; }
 
  private:
   std::string draw_word(sim::Node& machine) const {
@@ -59,8 +58,20 @@ class Recipes final : public Generator {
 
 }  // namespace
 
-std::unique_ptr<Generator> make_recipes(const Workload& workload, std::size_t clients) {
-  return std::make_unique<Recipes>(workload, clients);
+WorkloadSpec recipes_workload() {
+  return {.name = "recipes",
+          .about = "uses shared and exclusive locks, groups, barriers and watches",
+          .records = "acquire, share, join, members, enter, release, write, watch",
+          .functions = {Function::acquire, Function::release, Function::read, Function::write,
+                        Function::remove, Function::other},
+          .mix = {{"acquire", 20},
+                  {"share", 25},
+                  {"join", 5},
+                  {"members", 10},
+                  {"enter", 20},
+                  {"write", 15},
+                  {"watch", 5}},
+          .make = &make_generator<Recipes>};
 }
 
 }  // namespace ordeal::tools

@@ -70,8 +70,16 @@ class Register final : public Generator {
 
 }  // namespace
 
-std::unique_ptr<Generator> make_register(const Workload& workload, std::size_t clients) {
-  return std::make_unique<Register>(workload, clients);
+WorkloadSpec register_workload() {
+  return {.name = "register",
+          .about = "reads, writes, compare-and-sets and deletes of single values",
+          .records = "read, write, cas",
+          .functions = {Function::read, Function::write, Function::cas, Function::remove},
+          .checkers = {"linearizable"},
+          .numbers = {key_count_parameter(3)},
+          .mix = {{"read", 50}, {"write", 25}, {"cas", 25}, {"delete", 0}},
+          .make = &make_generator<Register>,
+          .accepts_text_values = true};
 }
 
 }  // namespace ordeal::tools

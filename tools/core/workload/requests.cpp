@@ -9,7 +9,8 @@ namespace {
 
 class Requests final : public Generator {
  public:
-  explicit Requests(const Workload& workload) : mix_(workload.mix), keys_(workload) {}
+  Requests(const Workload& workload, std::size_t /*clients*/)
+      : mix_(workload.mix), keys_(workload) {}
   protocols::Operation next(const RequestContext& context) override {
     protocols::Operation operation{protocols::Function::other,
                                    key_name(keys_.draw(context.machine))};
@@ -20,7 +21,6 @@ class Requests final : public Generator {
     }
     return operation;
   }
-  std::vector<protocols::Operation> final_reads() const override { return {}; }
 
  private:
   std::map<std::string, int> mix_;
@@ -29,8 +29,13 @@ class Requests final : public Generator {
 
 }  // namespace
 
-std::unique_ptr<Generator> make_requests(const Workload& workload, std::size_t /*clients*/) {
-  return std::make_unique<Requests>(workload);
+WorkloadSpec requests_workload() {
+  return {.name = "requests",
+          .about = "sends requests of the scenario's classes to a graph of services",
+          .records = "the request classes",
+          .functions = {protocols::Function::other},
+          .numbers = {{"keys", 100, 1, 1'000'000, "the number of keys"}},
+          .make = &make_generator<Requests>};
 }
 
 }  // namespace ordeal::tools

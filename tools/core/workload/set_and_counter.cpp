@@ -91,12 +91,35 @@ class Counter final : public Adder {
 
 }  // namespace
 
-std::unique_ptr<Generator> make_set(const Workload& workload, std::size_t clients) {
-  return std::make_unique<Set>(workload, clients);
+WorkloadSpec set_workload() {
+  return {.name = "set",
+          .about = "adds unique elements and reads whole sets",
+          .records = "add, read",
+          .functions = {Function::add, Function::read},
+          .checkers = {"set-full", "linearizable"},
+          .numbers = {key_count_parameter(1)},
+          .mix = {{"read", 50}, {"add", 50}},
+          .make = &make_generator<Set>};
 }
 
-std::unique_ptr<Generator> make_counter(const Workload& workload, std::size_t clients) {
-  return std::make_unique<Counter>(workload, clients);
+WorkloadSpec broadcast_workload() {
+  WorkloadSpec spec = set_workload();
+  spec.name = "broadcast";
+  spec.about = "broadcasts values through one node and reads them from each";
+  return spec;
+}
+
+WorkloadSpec counter_workload() {
+  return {.name = "counter",
+          .about = "adds to counters and reads them",
+          .records = "add, read",
+          .functions = {Function::add, Function::read},
+          .checkers = {"counter", "linearizable"},
+          .numbers = {key_count_parameter(1),
+                      {"add_max", 5, 1, 1'000'000, "the maximum increment"},
+                      {"subtract_max", 0, 0, 1'000'000, "the maximum decrement"}},
+          .mix = {{"read", 50}, {"add", 50}},
+          .make = &make_generator<Counter>};
 }
 
 }  // namespace ordeal::tools

@@ -18,14 +18,13 @@ using protocols::Operation;
 
 class Transactions final : public Generator {
  public:
-  Transactions(const Workload& workload, std::size_t clients, MicroFunction change, Reads reads)
+  Transactions(const Workload& workload, std::size_t clients, MicroFunction change)
       : keys_(static_cast<std::uint64_t>(workload.number("keys"))),
         key_chooser_(workload),
         parts_max_(static_cast<std::uint64_t>(workload.number("parts_max"))),
         transactions_per_key_(static_cast<std::uint64_t>(workload.number("transactions_per_key"))),
         read_percent_(workload.percent("read")),
         change_(change),
-        reads_(reads),
         written_(clients, 0) {}
 
   // A client moves to fresh keys based on its own transaction count, so that its operations do not
@@ -63,7 +62,8 @@ class Transactions final : public Generator {
 
   checkers::Value output(checkers::HistoryBuilder& history, const Operation& operation,
                          const protocols::Outcome& outcome) const override {
-    return recorded_output(history, operation, outcome, reads_);
+    return recorded_output(history, operation, outcome,
+                           change_ == MicroFunction::append ? Reads::lists : Reads::values);
   }
 
  private:
@@ -73,19 +73,35 @@ class Transactions final : public Generator {
   std::uint64_t transactions_per_key_;
   int read_percent_;
   MicroFunction change_;
-  Reads reads_;
   std::vector<std::uint64_t> written_;  // writes so far, by client
   std::uint64_t keys_used_ = 0;
 };
 
 }  // namespace
 
-std::unique_ptr<Generator> make_list_append(const Workload& workload, std::size_t clients) {
-  return std::make_unique<Transactions>(workload, clients, MicroFunction::append, Reads::lists);
+WorkloadSpec list_append_workload() {
+  return {.name = "list-append",
+          .about = "transactions that append to lists and read them",
+          .records = "txn",
+          .functions = {Function::transaction},
+          .parts = {MicroFunction::read, MicroFunction::append},
+          .checkers = {"strict-serializable", "serializable"},
+          .numbers = {key_count_parameter(3),
+                      {"parts_max", 4, 1, 64, "the maximum number of operations in a transaction"},
+                      {"transactions_per_key", 40, 1, 1'000'000'000,
+                       "the number of transactions before a client switches to new keys"}},
+          .mix = {{"read", 50}, {"append", 50}},
+          .make = &make_generator<Transactions, MicroFunction::append>};
 }
 
-std::unique_ptr<Generator> make_rw_register(const Workload& workload, std::size_t clients) {
-  return std::make_unique<Transactions>(workload, clients, MicroFunction::write, Reads::values);
+WorkloadSpec rw_register_workload() {
+  WorkloadSpec spec = list_append_workload();
+  spec.name = "rw-register";
+  spec.about = "transactions that write single values and read them";
+  spec.parts = {MicroFunction::read, MicroFunction::write};
+  spec.mix = {{"read", 50}, {"write", 50}};
+  spec.make = &make_generator<Transactions, MicroFunction::write>;
+  return spec;
 }
 
 }  // namespace ordeal::tools

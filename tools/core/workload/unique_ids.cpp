@@ -10,10 +10,10 @@ using protocols::Operation;
 
 class UniqueIds final : public Generator {
  public:
+  UniqueIds(const Workload& /*workload*/, std::size_t /*clients*/) {}
   Operation next(const RequestContext& /*asker*/) override {
     return {Function::generate, "id", 0, 0};
   }
-  std::vector<Operation> final_reads() const override { return {}; }
   // parse_response() returns an id that is not a number in `error`.
   checkers::Value output(checkers::HistoryBuilder& history, const Operation& operation,
                          const protocols::Outcome& outcome) const override {
@@ -26,8 +26,14 @@ class UniqueIds final : public Generator {
 
 }  // namespace
 
-std::unique_ptr<Generator> make_unique_ids(const Workload& /*workload*/, std::size_t /*clients*/) {
-  return std::make_unique<UniqueIds>();
+WorkloadSpec unique_ids_workload() {
+  return {.name = "unique-ids",
+          .about = "requests unique ids",
+          .records = "generate",
+          .functions = {Function::generate},
+          .checkers = {"unique-ids"},
+          .mix = {{"generate", 100}},
+          .make = &make_generator<UniqueIds>};
 }
 
 }  // namespace ordeal::tools

@@ -101,8 +101,15 @@ class Watches final : public Generator {
 
 }  // namespace
 
-std::unique_ptr<Generator> make_watch(const Workload& workload, std::size_t clients) {
-  return std::make_unique<Watches>(workload, clients);
+WorkloadSpec watch_workload() {
+  return {.name = "watch",
+          .about = "changes keys, and watches the changes from a revision",
+          .records = "update, watch",
+          .functions = {Function::other},
+          .checkers = {"watch"},
+          .numbers = {key_count_parameter(3)},
+          .mix = {{"watch", 40}, {"put", 45}, {"del", 15}},
+          .make = &make_generator<Watches>};
 }
 
 }  // namespace ordeal::tools

@@ -1,6 +1,6 @@
 #pragma once
-// Defines the workload registry and the generator interface. Each workload has a registry entry and
-// a small source file. A generator chooses a process's next operation and its encoding in the
+// Defines the workload registry and the generator interface. Each workload has a small source file
+// with its WorkloadSpec. A generator chooses a process's next operation and its encoding in the
 // history; the driver (tools/core/run/workload.hpp) decides which client runs, when, and for how
 // long. A protocol can register its own workloads with add_workload().
 
@@ -85,30 +85,33 @@ class Generator {
   /// default) if none is needed. It is not recorded in the history. The driver retries with
   /// increasing `attempt` until the operation succeeds. An indeterminate attempt may take effect at
   /// any later time and must not interfere with later attempts.
-  virtual std::optional<protocols::Operation> setup_operation(int attempt);
-  /// Returns true if `outcome` is a successful read of the state before the setup operation.
-  virtual bool is_read_before_setup(const protocols::Operation& operation,
-                                    const protocols::Outcome& outcome) const;
+  virtual std::optional<protocols::Operation> setup_operation(int /*attempt*/) { return {}; }
+  /// Returns true if the outcome is a successful read of the state before the setup operation.
+  virtual bool is_read_before_setup(const protocols::Operation&, const protocols::Outcome&) const {
+    return false;
+  }
   /// Returns the next operation for `context`.
   virtual protocols::Operation next(const RequestContext& context) = 0;
   /// Returns `operation` completed with the state of the process. For example, a script says "write
   /// x = 1", and the generator adds the fencing token of the lock that the process holds.
-  virtual protocols::Operation with_client_state(const RequestContext& context,
-                                                 protocols::Operation operation) const;
+  virtual protocols::Operation with_client_state(const RequestContext&,
+                                                 protocols::Operation operation) const {
+    return operation;
+  }
   /// Called when the client continues as a new process, which holds no locks and has seen no
   /// values.
-  virtual void on_new_process(std::size_t client);
+  virtual void on_new_process(std::size_t /*client*/) {}
   /// Returns true if the client holds a resource, such as a lock, that a later operation must
   /// release. Under open-loop load, such a client gets the next request. The default is false.
   virtual bool holds_resource(std::size_t /*client*/) const { return false; }
   /// Called when an operation of this process completes.
-  virtual void on_completion(const RequestContext& context, const protocols::Operation& operation,
-                             const protocols::Outcome& outcome);
-  /// Returns operations that together read all the data once.
-  virtual std::vector<protocols::Operation> final_reads() const = 0;
+  virtual void on_completion(const RequestContext&, const protocols::Operation&,
+                             const protocols::Outcome&) {}
+  /// Returns operations that together read all the data once. The default is none.
+  virtual std::vector<protocols::Operation> final_reads() const { return {}; }
   /// Returns true if more data may remain after a final read with this outcome. The driver then
   /// repeats the read.
-  virtual bool has_more_to_read(const protocols::Outcome& outcome) const;
+  virtual bool has_more_to_read(const protocols::Outcome&) const { return false; }
 
   /// Returns the history invocation for `operation`, with function, key and values set. The driver
   /// sets the time and the process. The default encoding is in tools/core/workload/recording.hpp.
@@ -144,17 +147,24 @@ struct WorkloadSpec {
   std::string_view records;  ///< functions in its history: "read, write, cas"
   /// The operations that the workload issues and, in `parts`, the micro-operations of its
   /// transactions. Names in `mix` either refer to these or are specific to the workload.
-  std::span<const protocols::Function> functions;
-  std::span<const protocols::MicroFunction> parts;
-  std::span<const std::string_view> checkers;  ///< suitable checkers, best first
-  std::span<const WorkloadParameterSpec> numbers;
-  std::span<const MixSpec> mix;
+  std::vector<protocols::Function> functions;
+  std::vector<protocols::MicroFunction> parts = {};
+  std::vector<std::string_view> checkers = {};  ///< suitable checkers, best first
+  std::vector<WorkloadParameterSpec> numbers = {};
+  std::vector<MixSpec> mix = {};
   /// Creates a generator for `clients` clients.
   std::unique_ptr<Generator> (*make)(const Workload& workload, std::size_t clients);
   /// True if the generator follows Workload::values, and can record operations whose values are not
   /// integers, as the default encoding can. Otherwise a scenario that uses them is an error.
   bool accepts_text_values = false;
 };
+
+/// A WorkloadSpec::make that passes the workload, the number of clients and `options` to a
+/// constructor of G.
+template <class G, auto... options>
+std::unique_ptr<Generator> make_generator(const Workload& workload, std::size_t clients) {
+  return std::make_unique<G>(workload, clients, options...);
+}
 
 /// Returns all workloads: the built-in ones in registry.cpp and those added by add_workload().
 std::span<const WorkloadSpec> workload_table();
@@ -163,7 +173,7 @@ std::span<const WorkloadSpec> workload_table();
 /// nothing if the name is taken.
 /// REQUIRES: no workload has been looked up yet, because entries may move in memory; call this at
 /// the start of main().
-/// REQUIRES: the data that `spec` refers to lives until the program exits.
+/// REQUIRES: the texts that `spec` refers to live until the program exits.
 bool add_workload(const WorkloadSpec& spec);
 
 /// Returns true if the workload issues operations of the same kind as `operation`.

@@ -1,29 +1,32 @@
 #pragma once
-// Declares the generator factories for the built-in workloads in registry.cpp.
-
-#include <cstddef>
-#include <memory>
+// Declares the built-in workloads, which registry.cpp lists.
 
 #include "tools/core/workload/workload_spec.hpp"
 
 namespace ordeal::tools {
 
-std::unique_ptr<Generator> make_register(const Workload& workload, std::size_t clients);
-std::unique_ptr<Generator> make_write_once(const Workload& workload, std::size_t clients);
-std::unique_ptr<Generator> make_set(const Workload& workload, std::size_t clients);
-std::unique_ptr<Generator> make_counter(const Workload& workload, std::size_t clients);
-std::unique_ptr<Generator> make_queue(const Workload& workload, std::size_t clients);
-std::unique_ptr<Generator> make_log(const Workload& workload, std::size_t clients);
-std::unique_ptr<Generator> make_log_transactions(const Workload& workload, std::size_t clients);
-std::unique_ptr<Generator> make_unique_ids(const Workload& workload, std::size_t clients);
-std::unique_ptr<Generator> make_echo(const Workload& workload, std::size_t clients);
-std::unique_ptr<Generator> make_requests(const Workload& workload, std::size_t clients);
-std::unique_ptr<Generator> make_recipes(const Workload& workload, std::size_t clients);
-std::unique_ptr<Generator> make_lock(const Workload& workload, std::size_t clients);
-std::unique_ptr<Generator> make_watch(const Workload& workload, std::size_t clients);
-std::unique_ptr<Generator> make_bank(const Workload& workload, std::size_t clients);
-std::unique_ptr<Generator> make_list_append(const Workload& workload, std::size_t clients);
-std::unique_ptr<Generator> make_rw_register(const Workload& workload, std::size_t clients);
-std::unique_ptr<Generator> make_commands(const Workload& workload, std::size_t clients);
+/// Returns the parameter `keys`.
+inline WorkloadParameterSpec key_count_parameter(std::int64_t default_value) {
+  return {"keys", default_value, 1, 10'000, "the number of keys"};
+}
+
+WorkloadSpec register_workload();
+WorkloadSpec write_once_workload();
+WorkloadSpec set_workload();
+WorkloadSpec broadcast_workload();
+WorkloadSpec counter_workload();
+WorkloadSpec queue_workload();
+WorkloadSpec log_workload();
+WorkloadSpec log_transactions_workload();
+WorkloadSpec unique_ids_workload();
+WorkloadSpec echo_workload();
+WorkloadSpec requests_workload();
+WorkloadSpec lock_workload();
+WorkloadSpec recipes_workload();
+WorkloadSpec watch_workload();
+WorkloadSpec bank_workload();
+WorkloadSpec list_append_workload();
+WorkloadSpec rw_register_workload();
+WorkloadSpec commands_workload();
 
 }  // namespace ordeal::tools

@@ -40,8 +40,16 @@ class WriteOnce final : public Generator {
 
 }  // namespace
 
-std::unique_ptr<Generator> make_write_once(const Workload& workload, std::size_t clients) {
-  return std::make_unique<WriteOnce>(workload, clients);
+WorkloadSpec write_once_workload() {
+  return {.name = "write-once",
+          .about = "races to write each of a series of keys first, and reads them",
+          .records = "read, write",
+          .functions = {protocols::Function::read, protocols::Function::write},
+          .checkers = {"linearizable"},
+          .numbers = {{"operations_per_key", 4, 2, 1'000'000,
+                       "the number of operations before the next key"}},
+          .mix = {{"read", 30}, {"write", 70}},
+          .make = &make_generator<WriteOnce>};
 }
 
 }  // namespace ordeal::tools

@@ -172,29 +172,19 @@ struct Seat {
 // The first custom function is kOther; further custom functions are numbered in mix order.
 constexpr std::array kModelFunctions = {checkers::Function::read, checkers::Function::other};
 
-constexpr std::array kFunctions = {Function::read, Function::other};
-constexpr std::array<std::string_view, 1> kCheckers = {"linearizable"};
-constexpr std::array kNumbers = {
-    tools::WorkloadParameterSpec{"seats", 4, 1, 1000, "the seats of a show"}};
-constexpr std::array kMix = {tools::MixSpec{"read", 40}, tools::MixSpec{"reserve", 60}};
-
 }  // namespace
 
 int main(int argc, char** argv) {
   checkers::add_model(
       checkers::make_model_spec<Seat>("seat", "sold once: read, reserve", kModelFunctions));
-  tools::add_workload({"seats",
-                       "reserves seats, and reads their owners",
-                       "read, reserve",
-                       kFunctions,
-                       {},
-                       kCheckers,
-                       kNumbers,
-                       kMix,
-                       [](const tools::Workload& workload,
-                          std::size_t clients) -> std::unique_ptr<tools::Generator> {
-                         return std::make_unique<Customers>(workload, clients);
-                       }});
+  tools::add_workload({.name = "seats",
+                       .about = "reserves seats, and reads their owners",
+                       .records = "read, reserve",
+                       .functions = {Function::read, Function::other},
+                       .checkers = {"linearizable"},
+                       .numbers = {{"seats", 4, 1, 1000, "the seats of a show"}},
+                       .mix = {{"read", 40}, {"reserve", 60}},
+                       .make = &tools::make_generator<Customers>});
   protocols::ProtocolSpec spec = protocols::simple_protocol<Office>(
       "tickets", "an office that sells every seat once", {"seats"}, &perform);
   spec.variants = {{"mark_after_copy", "a seat is marked as sold when its sale has been copied"}};
