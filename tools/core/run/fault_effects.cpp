@@ -156,12 +156,6 @@ std::string request_text(const Scenario& scenario, const std::string& id,
 
 std::string_view outcome_name(FaultOutcome outcome) { return spec_of(outcome).name; }
 
-std::optional<FaultOutcome> parse_outcome(std::string_view name) {
-  const auto found = std::ranges::find(kOutcomes, name, &OutcomeSpec::name);
-  if (found == kOutcomes.end()) return std::nullopt;
-  return static_cast<FaultOutcome>(found - kOutcomes.begin());
-}
-
 bool tested_the_protocol(FaultOutcome outcome) { return outcome >= FaultOutcome::no_sync; }
 
 std::vector<FaultEffect> fault_effects(const Scenario& scenario, const sim::FaultDriver& driver,

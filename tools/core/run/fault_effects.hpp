@@ -42,8 +42,6 @@ enum class FaultOutcome : std::uint8_t {
 
 /// Returns the enumerator's name, as used in JSON.
 std::string_view outcome_name(FaultOutcome outcome);
-/// The inverse of outcome_name(). Returns nothing for an unknown name.
-std::optional<FaultOutcome> parse_outcome(std::string_view name);
 
 /// Returns true if the fault tested the protocol: it took effect, or it was applied to the disk or
 /// the clock of a node that did not use them. A scenario may exist to show exactly that, for

@@ -1,6 +1,7 @@
 #include "tools/core/run/run_record.hpp"
 
 #include <algorithm>
+#include <array>
 
 #include "sim/trace/trace.hpp"
 #include "tools/core/run/crash_codes.hpp"
@@ -182,29 +183,9 @@ void add_coverage(const RunRecord& record, RunRecord& total) {
 }
 
 const char* determinism_text(protocols::Determinism determinism) {
-  switch (determinism) {
-    case protocols::Determinism::full:
-      return "full";
-    case protocols::Determinism::same_machine:
-      return "same_machine";
-    case protocols::Determinism::lockstep:
-      return "lockstep";
-    case protocols::Determinism::unchecked:
-      return "unchecked";
-    case protocols::Determinism::nondeterministic:
-      return "nondeterministic";
-  }
-  return "?";
-}
-
-bool parse_run_verdict(const std::string& word, RunVerdict& verdict) {
-  for (const RunVerdict each :
-       {RunVerdict::pass, RunVerdict::inconclusive, RunVerdict::broken, RunVerdict::violation}) {
-    if (word != run_verdict_text(each)) continue;
-    verdict = each;
-    return true;
-  }
-  return false;
+  constexpr std::array kTexts = {"full", "same_machine", "lockstep", "unchecked",
+                                 "nondeterministic"};
+  return kTexts[static_cast<std::size_t>(determinism)];
 }
 
 }  // namespace ordeal::tools

@@ -170,7 +170,4 @@ Json fault_effects_json(const std::vector<FaultEffect>& effects);
 /// "full", "lockstep", "unchecked", "nondeterministic".
 const char* determinism_text(protocols::Determinism determinism);
 
-/// Parses a name returned by `run_verdict_text()`. Returns false for any other string.
-bool parse_run_verdict(const std::string& word, RunVerdict& verdict);
-
 }  // namespace ordeal::tools

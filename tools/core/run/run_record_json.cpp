@@ -1,6 +1,6 @@
-// Converts a RunRecord to and from the JSON that `--json` prints.
+// Converts a RunRecord to and from the JSON that `--json` prints. One function for each structure
+// lists its members, in the order of the output, and serves both directions.
 
-#include <algorithm>
 #include <array>
 #include <nlohmann/json.hpp>
 
@@ -11,170 +11,214 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr std::int64_t kNanosecondsPerMs = 1'000'000;
-constexpr std::array kUnits = {"count", "nanoseconds", "hundredths"};  // Indexed by `Unit`.
+// Transfers the members of a JSON object from the fields of a structure, or to them.
+class JsonMembers {
+ public:
+  JsonMembers(Json& json, bool is_reading) : json_(json), is_reading_(is_reading) {}
 
-Json witness_json(const std::vector<RunRecord::OperationSummary>& witness) {
-  Json list = Json::array();
-  for (const RunRecord::OperationSummary& each : witness) {
-    Json line = {{"client", each.client}, {"operation", each.operation}, {"result", each.result}};
-    if (!each.node.empty()) line["node"] = each.node;
-    line["invoked_ns"] = each.invoked_ns;
-    if (each.returned_ns >= 0) line["returned_ns"] = each.returned_ns;
-    list.push_back(std::move(line));
+  bool is_reading() const { return is_reading_; }
+
+  void required(const char* name, auto& field) { member(name).transfer(field); }
+
+  // The member is written only if `is_written` is set, and read only if it is present.
+  void optional(const char* name, auto& field, bool is_written) {
+    if (is_reading_ ? json_.contains(name) : is_written) required(name, field);
   }
-  return list;
-}
+  void unless_empty(const char* name, auto& field) { optional(name, field, !field.empty()); }
 
-Json checks_json(const RunRecord& record) {
-  Json list = Json::array();
-  for (const RunRecord::CheckSummary& check : record.checks) {
-    Json line = {{"name", check.name}, {"verdict", check.verdict}};
-    if (!check.evaluation.empty()) {
-      line["outcome"] = check.evaluation;
-      line["evidence"] = check.evidence;
-    }
-    if (!check.code.empty()) line["code"] = check.code;
-    if (!check.title.empty()) line["title"] = check.title;
-    if (!check.summary.empty()) line["summary"] = check.summary;
-    if (!check.witness.empty()) line["witness"] = witness_json(check.witness);
-    if (!check.reasons.empty()) line["reasons"] = check.reasons;
-    if (!check.certificate.empty()) line["certificate"] = check.certificate;
-    const bool has_models = !check.models_violated.empty() || !check.models_satisfied.empty();
-    if (has_models) {
-      line["models_violated"] = check.models_violated;
-      line["models_satisfied"] = check.models_satisfied;
-      line["models_undecided"] = check.models_undecided;
-    }
-    list.push_back(std::move(line));
-  }
-  return list;
-}
-
-Json faults_json(const RunRecord& record) {
-  Json list = Json::array();
-  for (const RunRecord::FaultSummary& fault : record.faults) {
-    Json line = {
-        {"id", fault.id}, {"kind", fault.kind}, {"text", fault.text}, {"began_ns", fault.began_ns}};
-    if (fault.ended_ns >= 0) line["ended_ns"] = fault.ended_ns;
-    if (fault.needed) line["needed"] = *fault.needed;
-    if (!fault.has_acted) line["took_effect"] = false;
-    list.push_back(std::move(line));
-  }
-  return list;
-}
-
-Json crash_json(const RunRecord::Crash& crash) {
-  return {{"node", crash.node},         {"event", crash.event}, {"time_ns", crash.time_ns},
-          {"location", crash.location}, {"stack", crash.stack}, {"output", crash.output}};
-}
-
-void add_failure_json(const RunRecord& record, Json& json) {
-  if (!record.code.empty()) json["code"] = record.code;
-  if (!record.title.empty()) json["title"] = record.title;
-  if (!record.failure_name.empty()) json["violated"] = record.failure_name;
-  if (record.line != 0) json["line"] = record.line;
-  if (record.crash) json["crash"] = crash_json(*record.crash);
-}
-
-RunRecord::Crash crash_from_json(const Json& json) {
-  return {json.at("node"),     json.at("event"), json.at("time_ns"),
-          json.at("location"), json.at("stack"), json.at("output")};
-}
-
-std::string optional_text(const Json& json, const char* member) {
-  return json.value(member, std::string());
-}
-
-std::vector<RunRecord::OperationSummary> witness_from_json(const Json& check) {
-  std::vector<RunRecord::OperationSummary> witness;
-  for (const Json& line : check.value("witness", Json::array())) {
-    witness.push_back({line.at("client"), line.at("operation"), line.at("result"),
-                       optional_text(line, "node"), line.at("invoked_ns"),
-                       line.value("returned_ns", std::int64_t{-1})});
-  }
-  return witness;
-}
-
-std::vector<FaultEffect> fault_effects_from_json(const Json& run) {
-  std::vector<FaultEffect> effects;
-  for (const Json& line : run.value("fault_effects", Json::array())) {
-    const auto outcome = parse_outcome(line.at("outcome").get<std::string>());
-    effects.push_back({line.at("id"), line.at("kind"), outcome.value_or(FaultOutcome::not_drawn),
-                       line.at("count")});
-  }
-  return effects;
-}
-
-void add_faults_json(const RunRecord& record, Json& json) {
-  json["faults"] = faults_json(record);
-  if (record.fault_effects.empty()) return;
-  json["fault_effects"] = fault_effects_json(record.fault_effects);
-}
-
-void read_checks_json(const Json& json, RunRecord& record) {
-  for (const Json& line : json.at("checks")) {
-    record.checks.push_back(
-        {line.at("name"), line.at("verdict"), optional_text(line, "code"),
-         optional_text(line, "title"), optional_text(line, "summary"), witness_from_json(line),
-         line.value("reasons", std::vector<std::string>()), optional_text(line, "certificate"),
-         line.value("models_violated", std::vector<std::string>()),
-         line.value("models_satisfied", std::vector<std::string>()),
-         line.value("models_undecided", std::vector<std::string>()), optional_text(line, "outcome"),
-         line.value("evidence", std::uint64_t{0})});
-  }
-  record.tallies = tallies_of(record.checks);
-  const Json tallies = json.value("check_totals", Json::object());
-  for (const auto& [name, sums] : tallies.items()) {
-    record.tallies[name] = {sums.at("held"), sums.at("violated"), sums.at("not_evaluated"),
-                            sums.at("evidence")};
-  }
-}
-
-// The inverse of warning_text(). A code has no spaces.
-protocols::Warning warning_from_json(const std::string& text) {
-  const std::size_t colon = text.find(": ");
-  if (colon == std::string::npos || text.find(' ') < colon) return {"", text};
-  return {text.substr(0, colon), text.substr(colon + 2)};
-}
-
-void read_lists(const Json& json, RunRecord& record) {
-  for (const Json& line : json.at("faults")) {
-    record.faults.push_back({line.at("id"), line.at("kind"), line.at("text"), line.at("began_ns"),
-                             line.value("ended_ns", std::int64_t{-1})});
-    if (line.contains("needed")) record.faults.back().needed = line["needed"].get<bool>();
-    record.faults.back().has_acted = line.value("took_effect", true);
-  }
-  record.fault_effects = fault_effects_from_json(json);
-  record.failpoints = json.value("failpoints", std::vector<std::string>());
-  if (json.contains("coverage")) record.coverage = json["coverage"].get<Coverage>();
-  if (json.contains("diagnostics")) {
-    for (const Json& diagnostic : json["diagnostics"]) {
-      record.diagnostics.push_back({diagnostic.at("title"), diagnostic.at("lines")});
+  // A member that is the `name_of` an enumerator, of which `last` is the greatest.
+  template <class Enum>
+  void enumerator(const char* name, Enum& field, auto name_of, Enum last, bool is_written = true) {
+    std::string text(name_of(field));
+    optional(name, text, is_written);
+    for (int i = 0; is_reading_ && i <= static_cast<int>(last); ++i) {
+      if (text == name_of(static_cast<Enum>(i))) field = static_cast<Enum>(i);
     }
   }
-  for (const Json& number : json.value("numbers", Json::array())) {
-    const auto unit = std::ranges::find(kUnits, number.at("unit").get<std::string>());
-    record.metrics.push_back(
-        {number.at("name"), static_cast<Unit>(unit - kUnits.begin()), number.at("value")});
-  }
-  for (const Json& text : json.at("warnings")) record.warnings.push_back(warning_from_json(text));
-  if (json.contains("unused_overrides")) {
-    for (const Json& name : json["unused_overrides"]) record.unused_overrides.push_back(name);
-  }
-  if (json.contains("bad_overrides")) {
-    for (const Json& bad : json["bad_overrides"]) {
-      record.bad_overrides.push_back({bad.at("name"), bad.at("value"), bad.at("expected")});
+
+  template <class T>
+  void transfer(T& value) {
+    if constexpr (!std::is_scalar_v<T> && !std::is_same_v<T, std::string>) {
+      list_members(*this, value);
+    } else if (is_reading_) {
+      json_.get_to(value);
+    } else {
+      json_ = value;
     }
   }
+
+  template <class T>
+  void transfer(std::optional<T>& value) {
+    if (is_reading_) value = T();
+    transfer(*value);
+  }
+
+  template <class T>
+  void transfer(std::vector<T>& items) {
+    if (is_reading_) items.resize(json_.size());
+    if (!is_reading_) json_ = Json::array();
+    for (std::size_t i = 0; i < items.size(); ++i) member(i).transfer(items[i]);
+  }
+
+  template <class T>
+  void transfer(std::map<std::string, T>& items) {
+    if (!is_reading_) json_ = Json::object();
+    for (auto each = json_.begin(); each != json_.end(); ++each) items[each.key()];
+    for (auto& [name, item] : items) required(name.c_str(), item);
+  }
+
+  // The inverse of warning_text() relies on the fact that a code has no spaces.
+  void transfer(protocols::Warning& warning) {
+    if (!is_reading_) return void(json_ = warning_text(warning));
+    const std::string text = json_;
+    const std::size_t colon = text.find(": ");
+    const bool has_code = colon != std::string::npos && text.find(' ') > colon;
+    warning = {text.substr(0, has_code ? colon : 0), text.substr(has_code ? colon + 2 : 0)};
+  }
+
+ private:
+  template <class Key>
+  JsonMembers member(Key key) {
+    return {is_reading_ ? json_.at(key) : json_[key], is_reading_};
+  }
+
+  Json& json_;
+  const bool is_reading_;
+};
+
+void list_members(JsonMembers& json, RunRecord::OperationSummary& operation) {
+  json.required("client", operation.client);
+  json.required("operation", operation.operation);
+  json.required("result", operation.result);
+  json.unless_empty("node", operation.node);
+  json.required("invoked_ns", operation.invoked_ns);
+  json.optional("returned_ns", operation.returned_ns, operation.returned_ns >= 0);
 }
 
-void add_overrides_json(const RunRecord& record, Json& json) {
-  if (!record.unused_overrides.empty()) json["unused_overrides"] = record.unused_overrides;
-  for (const sim::BadOverride& bad : record.bad_overrides) {
-    json["bad_overrides"].push_back(
-        {{"name", bad.name}, {"value", bad.value}, {"expected", bad.expected}});
-  }
+void list_members(JsonMembers& json, RunRecord::CheckSummary& check) {
+  json.required("name", check.name);
+  json.required("verdict", check.verdict);
+  json.unless_empty("outcome", check.evaluation);
+  json.optional("evidence", check.evidence, !check.evaluation.empty());
+  json.unless_empty("code", check.code);
+  json.unless_empty("title", check.title);
+  json.unless_empty("summary", check.summary);
+  json.unless_empty("witness", check.witness);
+  json.unless_empty("reasons", check.reasons);
+  json.unless_empty("certificate", check.certificate);
+  const bool has_models = !check.models_violated.empty() || !check.models_satisfied.empty();
+  json.optional("models_violated", check.models_violated, has_models);
+  json.optional("models_satisfied", check.models_satisfied, has_models);
+  json.optional("models_undecided", check.models_undecided, has_models);
+}
+
+void list_members(JsonMembers& json, CheckTally& tally) {
+  std::string outcome = evaluation_text(tally.evaluation());
+  json.optional("outcome", outcome, true);
+  json.required("held", tally.held);
+  json.required("violated", tally.violated);
+  json.required("not_evaluated", tally.not_evaluated);
+  json.required("evidence", tally.evidence);
+}
+
+void list_members(JsonMembers& json, RunRecord::FaultSummary& fault) {
+  json.required("id", fault.id);
+  json.required("kind", fault.kind);
+  json.required("text", fault.text);
+  json.required("began_ns", fault.began_ns);
+  json.optional("ended_ns", fault.ended_ns, fault.ended_ns >= 0);
+  json.optional("needed", fault.needed, fault.needed.has_value());
+  json.optional("took_effect", fault.has_acted, !fault.has_acted);
+}
+
+void list_members(JsonMembers& json, FaultEffect& effect) {
+  json.required("id", effect.id);
+  json.required("kind", effect.kind);
+  json.enumerator("outcome", effect.outcome, outcome_name, FaultOutcome::took_effect);
+  json.required("count", effect.count);
+}
+
+void list_members(JsonMembers& json, RunRecord::Crash& crash) {
+  json.required("node", crash.node);
+  json.required("event", crash.event);
+  json.required("time_ns", crash.time_ns);
+  json.required("location", crash.location);
+  json.required("stack", crash.stack);
+  json.required("output", crash.output);
+}
+
+void list_members(JsonMembers& json, protocols::Diagnostic& diagnostic) {
+  json.required("title", diagnostic.title);
+  json.required("lines", diagnostic.lines);
+}
+
+const char* metric_unit_name(Unit unit) {
+  constexpr std::array kNames = {"count", "nanoseconds", "hundredths"};
+  return kNames[static_cast<std::size_t>(unit)];
+}
+
+void list_members(JsonMembers& json, Metric& metric) {
+  json.required("name", metric.name);
+  json.enumerator("unit", metric.unit, metric_unit_name, Unit::hundredths);
+  json.required("value", metric.value);
+}
+
+void list_members(JsonMembers& json, sim::BadOverride& bad) {
+  json.required("name", bad.name);
+  json.required("value", bad.value);
+  json.required("expected", bad.expected);
+}
+
+void list_verdict_members(JsonMembers& json, RunRecord& record) {
+  json.enumerator("verdict", record.verdict, run_verdict_text, RunVerdict::violation);
+  json.required("expected", record.expected);
+  json.enumerator("regression", record.regression_status, regression_status_text,
+                  RegressionStatus::stale, record.regression_status != RegressionStatus::none);
+  json.optional("died", record.died, record.died);
+  json.unless_empty("code", record.code);
+  json.unless_empty("title", record.title);
+  json.unless_empty("violated", record.failure_name);
+  json.optional("line", record.line, record.line != 0);
+  json.optional("crash", record.crash, record.crash.has_value());
+  json.enumerator("determinism", record.determinism, determinism_text,
+                  protocols::Determinism::nondeterministic,
+                  record.determinism != protocols::Determinism::full);
+}
+
+void list_members(JsonMembers& json, RunRecord& record) {
+  std::string digest = sim::digest_text(record.digest);
+  double wall_ms = static_cast<double>(record.wall_ns / 1000) / 1000.0;
+  json.required("scenario", record.scenario);
+  json.required("seed", record.seed);
+  list_verdict_members(json, record);
+  json.required("digest", digest);
+  json.required("events", record.events);
+  json.required("simulated_ns", record.simulated_ns);
+  json.required("wall_ms", wall_ms);
+  json.required("operations", record.operations);
+  json.required("ok", record.ok);
+  json.required("checks", record.checks);
+  json.optional("check_totals", record.tallies, record.checks.empty() && !record.tallies.empty());
+  json.required("faults", record.faults);
+  json.unless_empty("fault_effects", record.fault_effects);
+  json.unless_empty("failpoints", record.failpoints);
+  json.unless_empty("coverage", record.coverage);
+  json.unless_empty("diagnostics", record.diagnostics);
+  json.unless_empty("numbers", record.metrics);
+  json.required("warnings", record.warnings);
+  json.unless_empty("unused_overrides", record.unused_overrides);
+  json.unless_empty("bad_overrides", record.bad_overrides);
+  if (!json.is_reading()) return;
+  parse_digest(digest, record.digest);
+  record.wall_ns = static_cast<std::int64_t>(wall_ms * 1e6);
+  if (record.tallies.empty()) record.tallies = tallies_of(record.checks);
+}
+
+template <class T>
+Json members_json(const T& value) {
+  Json json;
+  JsonMembers(json, false).transfer(const_cast<T&>(value));
+  return json;
 }
 
 }  // namespace
@@ -183,92 +227,13 @@ std::string warning_text(const protocols::Warning& warning) {
   return warning.code.empty() ? warning.text : warning.code + ": " + warning.text;
 }
 
-Json tallies_json(const CheckTallies& tallies) {
-  Json json = Json::object();
-  for (const auto& [name, tally] : tallies) {
-    json[name] = {{"outcome", evaluation_text(tally.evaluation())},
-                  {"held", tally.held},
-                  {"violated", tally.violated},
-                  {"not_evaluated", tally.not_evaluated},
-                  {"evidence", tally.evidence}};
-  }
-  return json;
-}
-
-Json fault_effects_json(const std::vector<FaultEffect>& effects) {
-  Json list = Json::array();
-  for (const FaultEffect& effect : effects) {
-    list.push_back({{"id", effect.id},
-                    {"kind", effect.kind},
-                    {"outcome", outcome_name(effect.outcome)},
-                    {"count", effect.count}});
-  }
-  return list;
-}
-
-Json to_json(const RunRecord& record) {
-  Json json = {{"scenario", record.scenario},
-               {"seed", record.seed},
-               {"verdict", run_verdict_text(record.verdict)},
-               {"expected", record.expected}};
-  if (record.regression_status != RegressionStatus::none)
-    json["regression"] = regression_status_text(record.regression_status);
-  if (record.died) json["died"] = true;
-  add_failure_json(record, json);
-  if (record.determinism != protocols::Determinism::full)
-    json["determinism"] = determinism_text(record.determinism);
-  json["digest"] = sim::digest_text(record.digest);
-  json["events"] = record.events;
-  json["simulated_ns"] = record.simulated_ns;
-  const auto wall_us = record.wall_ns / 1000;
-  json["wall_ms"] = static_cast<double>(wall_us) / 1000.0;
-  json["operations"] = record.operations;
-  json["ok"] = record.ok;
-  json["checks"] = checks_json(record);
-  if (record.checks.empty() && !record.tallies.empty())
-    json["check_totals"] = tallies_json(record.tallies);
-  add_faults_json(record, json);
-  if (!record.failpoints.empty()) json["failpoints"] = record.failpoints;
-  if (!record.coverage.empty()) json["coverage"] = record.coverage;
-  for (const protocols::Diagnostic& diagnostic : record.diagnostics) {
-    json["diagnostics"].push_back({{"title", diagnostic.title}, {"lines", diagnostic.lines}});
-  }
-  for (const Metric& number : record.metrics) {
-    json["numbers"].push_back({{"name", number.name},
-                               {"unit", kUnits[static_cast<std::size_t>(number.unit)]},
-                               {"value", number.value}});
-  }
-  json["warnings"] = Json::array();
-  for (const auto& warning : record.warnings) json["warnings"].push_back(warning_text(warning));
-  add_overrides_json(record, json);
-  return json;
-}
+Json tallies_json(const CheckTallies& tallies) { return members_json(tallies); }
+Json fault_effects_json(const std::vector<FaultEffect>& effects) { return members_json(effects); }
+Json to_json(const RunRecord& record) { return members_json(record); }
 
 RunRecord record_from_json(const Json& json) {
   RunRecord record;
-  record.scenario = json.at("scenario");
-  record.seed = json.at("seed");
-  parse_run_verdict(json.at("verdict"), record.verdict);
-  record.expected = json.at("expected");
-  record.died = json.value("died", false);
-  record.code = optional_text(json, "code");
-  record.title = optional_text(json, "title");
-  record.failure_name = optional_text(json, "violated");
-  record.line = json.value("line", 0);
-  if (json.contains("crash")) record.crash = crash_from_json(json["crash"]);
-  using enum protocols::Determinism;
-  for (const auto each : {same_machine, lockstep, unchecked, nondeterministic}) {
-    if (optional_text(json, "determinism") == determinism_text(each)) record.determinism = each;
-  }
-  parse_digest(json.at("digest"), record.digest);
-  record.events = json.at("events");
-  record.simulated_ns = json.at("simulated_ns");
-  record.wall_ns =
-      static_cast<std::int64_t>(json.at("wall_ms").get<double>() * double{kNanosecondsPerMs});
-  record.operations = json.at("operations");
-  record.ok = json.at("ok");
-  read_checks_json(json, record);
-  read_lists(json, record);
+  JsonMembers(const_cast<Json&>(json), true).transfer(record);
   return record;
 }
 

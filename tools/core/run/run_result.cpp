@@ -10,17 +10,8 @@
 namespace ordeal::tools {
 
 const char* run_verdict_text(RunVerdict verdict) {
-  switch (verdict) {
-    case RunVerdict::pass:
-      return "pass";
-    case RunVerdict::inconclusive:
-      return "inconclusive";
-    case RunVerdict::broken:
-      return "broken";
-    case RunVerdict::violation:
-      return "violation";
-  }
-  return "?";
+  constexpr std::array kTexts = {"pass", "inconclusive", "broken", "violation"};
+  return kTexts[static_cast<std::size_t>(verdict)];
 }
 
 const char* evaluation_text(Evaluation evaluation) {
@@ -50,17 +41,8 @@ std::vector<std::string> rarest_roles_first(const std::vector<RoleChange>& roles
 }
 
 const char* regression_status_text(RegressionStatus regression_status) {
-  switch (regression_status) {
-    case RegressionStatus::none:
-      return "";
-    case RegressionStatus::fails:
-      return "fails";
-    case RegressionStatus::fixed:
-      return "fixed";
-    case RegressionStatus::stale:
-      return "stale";
-  }
-  return "?";
+  constexpr std::array kTexts = {"", "fails", "fixed", "stale"};
+  return kTexts[static_cast<std::size_t>(regression_status)];
 }
 
 const CheckResult* RunResult::leading_check() const {

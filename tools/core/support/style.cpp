@@ -9,21 +9,7 @@
 namespace ordeal::tools {
 namespace {
 
-std::string_view color_code(Tint tint) {
-  switch (tint) {
-    case Tint::good:
-      return "32m";
-    case Tint::bad:
-      return "31m";
-    case Tint::doubt:
-      return "33m";
-    case Tint::dim:
-      return "2m";
-    case Tint::strong:
-      return "1m";
-  }
-  return "";
-}
+constexpr std::array kTintCodes = {"32m", "31m", "33m", "2m", "1m"};  // In the order of Tint.
 
 bool continues(char byte) { return (static_cast<unsigned char>(byte) & 0xC0U) == 0x80U; }
 
@@ -59,7 +45,8 @@ std::string sim_command(std::string_view arguments) {
 
 std::string Style::painted(Tint tint, std::string_view text) const {
   if (!color) return std::string(text);
-  return control_sequence(color_code(tint)) + std::string(text) + control_sequence("0m");
+  return control_sequence(kTintCodes[static_cast<std::size_t>(tint)]) + std::string(text) +
+         control_sequence("0m");
 }
 
 std::size_t columns_of(std::string_view text) {

@@ -14,17 +14,8 @@ using protocols::Outcome;
 using protocols::OutcomeType;
 
 std::string_view micro_function_name(MicroFunction function) {
-  switch (function) {
-    case MicroFunction::read:
-      return "r";
-    case MicroFunction::write:
-      return "w";
-    case MicroFunction::append:
-      return "append";
-    case MicroFunction::add:
-      return "add";
-  }
-  return "?";
+  constexpr std::array kTexts = {"r", "w", "append", "add"};
+  return kTexts[static_cast<std::size_t>(function)];
 }
 
 // Checkers treat a delete as a write of nil.
