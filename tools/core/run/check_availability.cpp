@@ -207,9 +207,7 @@ void check_liveness(const Scenario& scenario, sim::Duration within, const RunRes
 
 CheckResult check_progress(const Check& check, const RunResult& result) {
   const RecoveryService& service = result.clients.recovery;
-  CheckResult outcome;
-  outcome.check = check;
-  outcome.name = check.name;
+  CheckResult outcome = check_result(check);
   outcome.evidence = service.served;
   if (!service.is_stalled()) return outcome;
   const Outage outage{service.waiting_since, sim::Time{} + result.simulated};
@@ -218,9 +216,8 @@ CheckResult check_progress(const Check& check, const RunResult& result) {
                   instant_text(outage.began) + " on, although all faults were healed";
   if (!service.last_error.empty()) outcome.title += " (last error: " + service.last_error + ')';
   if (outage.length() < kProgressTimeout) {
-    outcome.verdict = RunVerdict::inconclusive;
-    outcome.code = kUndecidedCode;
-    outcome.title += kLongerRecoveryAdvice;
+    set_verdict(outcome, RunVerdict::inconclusive, kUndecidedCode,
+                outcome.title + kLongerRecoveryAdvice);
     return outcome;
   }
   outcome.verdict = RunVerdict::violation;
@@ -231,13 +228,11 @@ CheckResult check_progress(const Check& check, const RunResult& result) {
 
 CheckResult check_availability(const Scenario& scenario, const Check& check,
                                const RunResult& result) {
-  CheckResult outcome;
-  outcome.check = check;
+  CheckResult outcome = check_result(check);
   outcome.name = "available";
   if (result.clients.waits.empty()) {
-    outcome.verdict = RunVerdict::inconclusive;
-    outcome.code = kNoEvidenceCode;
-    outcome.title = "no client sent a request, so availability is unknown";
+    set_verdict(outcome, RunVerdict::inconclusive, kNoEvidenceCode,
+                "no client sent a request, so availability is unknown");
     return outcome;
   }
   const sim::Time end = sim::Time{} + std::min(scenario.run_time, result.simulated);

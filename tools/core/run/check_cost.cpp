@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "tools/core/run/check_availability.hpp"
+#include "tools/core/run/evidence.hpp"
 #include "tools/core/run/latencies.hpp"
 #include "tools/core/scenario/cost.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -91,10 +92,7 @@ class CostMeter {
 }  // namespace
 
 CheckResult result_of_limit(const Check& check, std::string_view code, Measurement measurement) {
-  CheckResult outcome;
-  outcome.check = check;
-  outcome.name = check.name;
-  outcome.verdict = measurement.verdict;
+  CheckResult outcome = check_result(check, measurement.verdict);
   outcome.figure = measurement.figure;
   outcome.is_lower_bound = measurement.is_lower_bound;
   const bool has_passed = outcome.verdict == RunVerdict::pass;

@@ -32,15 +32,8 @@ constexpr const char* kNoHistoryCode = "EVD032";
 constexpr const char* kUncheckedRefusalsCode = "EVD040";
 
 RunVerdict run_verdict(checkers::Verdict verdict) {
-  switch (verdict) {
-    case checkers::Verdict::valid:
-      return RunVerdict::pass;
-    case checkers::Verdict::unknown:
-      return RunVerdict::inconclusive;
-    case checkers::Verdict::invalid:
-      return RunVerdict::violation;
-  }
-  return RunVerdict::inconclusive;
+  if (verdict == checkers::Verdict::unknown) return RunVerdict::inconclusive;
+  return verdict == checkers::Verdict::valid ? RunVerdict::pass : RunVerdict::violation;
 }
 
 // Verifies the verdict's certificate. If the verifier rejects it, the verdict becomes `broken`.
@@ -49,9 +42,7 @@ void certify_verdict(checkers::HistoryChecker& history_checker, const checkers::
   const checkers::Certification proof = certify(history_checker, report);
   outcome.certificate = certificate_text(proof);
   if (proof.verification.outcome != checkers::Verification::Outcome::refused) return;
-  outcome.verdict = RunVerdict::broken;
-  outcome.code.clear();
-  outcome.title = outcome.name + ": " + outcome.certificate;
+  set_verdict(outcome, RunVerdict::broken, "", outcome.name + ": " + outcome.certificate);
 }
 
 // Returns true if the history is invalid only because of missing updates, which a later read might
@@ -83,31 +74,21 @@ bool lacks_final_state(const Scenario& scenario, const RunResult& result) {
 // Returns an inconclusive result that says why the final state is unknown.
 CheckResult unknown_final_state(const Check& check, const Scenario& scenario,
                                 const RunResult& result) {
-  CheckResult outcome;
-  outcome.check = check;
-  outcome.name = check.name;
-  outcome.verdict = RunVerdict::inconclusive;
-  outcome.code = kNoFinalStateCode;
-  outcome.title = "the final state is unknown: ";
-  if (result.failure) {
-    outcome.title += "the run was cut short";
-    return outcome;
-  }
-  outcome.title += result.clients.recovery.has_final_reads ? "the cluster had no time to converge"
-                                                           : "the final reads did not succeed";
-  outcome.title +=
+  std::string reason = result.clients.recovery.has_final_reads
+                           ? "the cluster had no time to converge"
+                           : "the final reads did not succeed";
+  reason +=
       " within time.recover (" + sim::duration_text(longest_recovery(scenario)) + "); increase it";
-  return outcome;
+  return check_result(
+      check, RunVerdict::inconclusive, kNoFinalStateCode,
+      "the final state is unknown: " + (result.failure ? "the run was cut short" : reason));
 }
 
 // Returns the result of a check that needs the end of the run, for a run that was ended early.
 CheckResult not_checked(const Check& check, const std::string& name) {
-  CheckResult outcome;
-  outcome.check = check;
+  CheckResult outcome = check_result(check, RunVerdict::inconclusive, kEndedEarlyCode,
+                                     "not checked, because the run was ended early");
   outcome.name = name;
-  outcome.verdict = RunVerdict::inconclusive;
-  outcome.code = kEndedEarlyCode;
-  outcome.title = "not checked, because the run was ended early";
   return outcome;
 }
 
@@ -186,9 +167,6 @@ void note_weak_evidence(const checkers::Report& report, CheckResult& outcome, Ru
 }
 
 CheckResult run_checker(const Check& check, const Scenario& scenario, RunResult& result) {
-  CheckResult outcome;
-  outcome.check = check;
-  outcome.name = check.name;
   const checkers::CheckerSpec* checker = checkers::find_checker(check.name);
   sim::require(checker != nullptr, "a scenario's checkers must be registered");
   checkers::HistoryChecker history_checker(result.history,
@@ -206,10 +184,9 @@ CheckResult run_checker(const Check& check, const Scenario& scenario, RunResult&
     if (!check_refusals(*refusal_checker, *checker, report, result)) refusal_checker.reset();
   }
   if (auto unknown = without_final_state(check, report, scenario, result)) return *unknown;
+  CheckResult outcome =
+      check_result(check, run_verdict(report.verdict), report.code, title_of(report));
   outcome.evidence = result.clients.operations_ok;
-  outcome.verdict = run_verdict(report.verdict);
-  outcome.code = report.code;
-  outcome.title = title_of(report);
   outcome.summary = counted(checked_key_count(result.history, report), "key");
   note_weak_evidence(report, outcome, result);
   if (check.get_if<HistoryCheck>()->verify) {
@@ -225,27 +202,25 @@ CheckResult check_property(const Check& check, const protocols::Property& proper
       !property.is_violated()) {
     return not_checked(check, property.name);
   }
-  CheckResult outcome;
-  outcome.check = check;
+  CheckResult outcome = check_result(check);
   outcome.name = property.name;
   outcome.property = property;
   outcome.evidence = property.checks;
   if (property.kind == protocols::PropertyKind::sometimes) {
     // The scenario names this `sometimes` property explicitly, so a run in which it never held is
     // vacuous and counts as inconclusive.
-    outcome.verdict = property.checks == 0 ? RunVerdict::inconclusive : RunVerdict::pass;
-    outcome.code = property.checks == 0 ? kNotEvaluatedCode : "";
-    outcome.title = property.checks == 0 ? property.name + " never came true in this run" : "";
+    if (property.checks == 0) {
+      set_verdict(outcome, RunVerdict::inconclusive, kNotEvaluatedCode,
+                  property.name + " never came true in this run");
+    }
     outcome.summary = "came true " + std::to_string(property.checks) + " times";
   } else if (property.is_violated()) {
-    outcome.verdict = RunVerdict::violation;
-    outcome.code = kPropertyCode;
-    outcome.title = property.name + ": " + property.first_violation;
+    set_verdict(outcome, RunVerdict::violation, kPropertyCode,
+                property.name + ": " + property.first_violation);
   } else if (property.pending) {
-    outcome.verdict = RunVerdict::inconclusive;
-    outcome.code = kUndecidedCode;
-    outcome.title =
-        "it was still false when the run ended: " + *property.pending + kLongerRecoveryAdvice;
+    set_verdict(
+        outcome, RunVerdict::inconclusive, kUndecidedCode,
+        "it was still false when the run ended: " + *property.pending + kLongerRecoveryAdvice);
   } else {
     outcome.summary = "checked " + std::to_string(property.checks) + " times";
   }

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include "tools/core/run/recovery.hpp"
+
 namespace ordeal::tools {
 
 std::vector<Violation> violated_invariants(const Scenario& scenario,
@@ -10,10 +12,7 @@ std::vector<Violation> violated_invariants(const Scenario& scenario,
   std::vector<Violation> violations;
   for (const protocols::Property& property : properties) {
     if (property.kind != protocols::PropertyKind::always || !property.is_violated()) continue;
-    const auto covers = [&](const Check& check) {
-      return check.is<AllPropertiesCheck>() ||
-             (check.is<PropertyCheck>() && check.name == property.name);
-    };
+    const auto covers = [&](const Check& check) { return selects_property(check, property); };
     if (std::ranges::any_of(scenario.checks, covers)) {
       violations.push_back({property.name, kPropertyCode, property.first_violation_at});
     }

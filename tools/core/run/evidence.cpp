@@ -36,9 +36,8 @@ void require_evaluated_checks(const Scenario& scenario, RunResult& result) {
   for (CheckResult& check : result.checks) {
     if (check.verdict != RunVerdict::pass || check.evidence > 0) continue;
     if (check.check.is<AllPropertiesCheck>()) continue;
-    check.verdict = RunVerdict::inconclusive;
-    check.code = kNotEvaluatedCode;
-    check.title = "nothing in this run could have violated it";
+    set_verdict(check, RunVerdict::inconclusive, kNotEvaluatedCode,
+                "nothing in this run could have violated it");
   }
   const auto is_unused = [](const CheckResult& check) {
     return check.verdict == RunVerdict::pass && check.evidence == 0;
@@ -131,13 +130,27 @@ void require_fault_effect(const Scenario& scenario, RunResult& result) {
 
 }  // namespace
 
+CheckResult check_result(const Check& check, RunVerdict verdict, std::string_view code,
+                         std::string title) {
+  CheckResult result;
+  result.check = check;
+  result.name = check.name;
+  set_verdict(result, verdict, code, std::move(title));
+  return result;
+}
+
+void set_verdict(CheckResult& result, RunVerdict verdict, std::string_view code,
+                 std::string title) {
+  result.verdict = verdict;
+  result.code = code;
+  result.title = std::move(title);
+}
+
 void add_inconclusive_reason(const std::string& code, std::string title, RunResult& result) {
   CheckResult& reason = result.checks.emplace_back();
   reason.name = "evidence";
   reason.is_about_run = true;
-  reason.verdict = RunVerdict::inconclusive;
-  reason.code = code;
-  reason.title = std::move(title);
+  set_verdict(reason, RunVerdict::inconclusive, code, std::move(title));
   result.verdict = std::max(result.verdict, reason.verdict);
 }
 

@@ -19,6 +19,12 @@ inline constexpr const char* kUndecidedCode = "EVD016";     ///< recovery ended 
 /// Ends the title of a result that more time would decide.
 inline constexpr const char* kLongerRecoveryAdvice = "; raise time.recover, or remove it";
 
+/// Returns the result of `check`, without evidence. By default it has passed.
+CheckResult check_result(const Check& check, RunVerdict verdict = RunVerdict::pass,
+                         std::string_view code = {}, std::string title = {});
+/// Sets the verdict of `result` and the reason for it.
+void set_verdict(CheckResult& result, RunVerdict verdict, std::string_view code, std::string title);
+
 /// Makes the checks without evidence inconclusive, and adds a result for each reason why the run as
 /// a whole is.
 /// REQUIRES: `result.checks` has the results of the scenario's checks.

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "tools/core/run/crash_codes.hpp"
+#include "tools/core/run/regression_conditions.hpp"
 #include "tools/core/run/run.hpp"
 
 namespace ordeal::tools {
@@ -63,11 +64,7 @@ bool meets_expectation(const Expectation& expectation, const RunResult& result) 
   if (expectation.inconclusive) return result.verdict == RunVerdict::inconclusive;
   if (!expectation.violation) return result.verdict == RunVerdict::pass;
   if (result.verdict != RunVerdict::violation) return false;
-  if (expectation.violation_name.empty()) return true;
-  return std::any_of(result.checks.begin(), result.checks.end(), [&](const CheckResult& check) {
-    return check.verdict == RunVerdict::violation &&
-           (check.code == expectation.violation_name || check.name == expectation.violation_name);
-  });
+  return expectation.violation_name.empty() || shows_failure(result, expectation.violation_name);
 }
 
 }  // namespace ordeal::tools
