@@ -5,11 +5,6 @@
 // Lippman-Hand 1983).
 
 #include <cstdint>
-#include <set>
-#include <string>
-#include <vector>
-
-#include "tools/core/run/run_record.hpp"
 
 namespace ordeal::tools {
 
@@ -22,26 +17,5 @@ double failure_bound(std::uint64_t clean_seeds);
 /// `failed` of `run` seeds.
 /// REQUIRES: 0 < failed <= run.
 std::uint64_t clean_seeds_needed(std::uint64_t failed, std::uint64_t run);
-
-/// Tracks the failpoint, fault and check coverage of a sweep.
-class SweepCoverage {
- public:
-  void add(const RunRecord& record);
-
-  /// Returns the failpoints in `failpoints` that no run reached.
-  std::vector<std::string> never_reached(const std::vector<std::string>& failpoints) const;
-  /// Returns the effects of the requested faults, summed over all runs.
-  const std::vector<FaultEffect>& fault_effects() const { return effects_; }
-  /// Returns the requested kinds of fault that took effect in no run, in alphabetical order.
-  std::vector<std::string> without_effect() const;
-  const CheckTallies& checks() const { return checks_; }
-  /// Returns the checks that no run evaluated, in alphabetical order.
-  std::vector<std::string> never_evaluated() const;
-
- private:
-  std::set<std::string> failpoints_;
-  std::vector<FaultEffect> effects_;
-  CheckTallies checks_;
-};
 
 }  // namespace ordeal::tools

@@ -11,6 +11,7 @@
 #include "sim/core/hash.hpp"
 #include "sim/trace/trace.hpp"
 #include "tools/core/report/run_report.hpp"
+#include "tools/core/report/sweep_confidence.hpp"
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/text.hpp"
@@ -28,6 +29,18 @@ std::string share_text(double share) {
   const auto end = std::to_chars(digits.data(), digits.data() + digits.size(), 100 * share,
                                  std::chars_format::general, 2);
   return std::string(digits.data(), end.ptr) + '%';
+}
+
+// Returns the requested kinds of fault that took effect in no run.
+std::set<std::string> kinds_without_effect(const std::vector<FaultEffect>& effects) {
+  std::set<std::string> kinds;
+  for (const FaultEffect& effect : effects) {
+    if (effect.outcome != FaultOutcome::disabled) kinds.insert(effect.kind);
+  }
+  for (const FaultEffect& effect : effects) {
+    if (effect.count > 0) kinds.erase(effect.kind);
+  }
+  return kinds;
 }
 
 bool is_of_kind(const RunRecord& record, const SweepSummary::Kind& kind) {
@@ -117,9 +130,8 @@ std::uint64_t SweepSummary::add(const RunRecord& record) {
     WarningGroup& group = warnings_[kind];
     if (group.seeds++ == 0) group = {1, record.seed, warning_text(warning)};
   }
-  coverage_.add(record);
+  add_coverage(record, totals_);
   if (record.determinism == protocols::Determinism::nondeterministic) ++nondeterministic_;
-  if (fuzzed_) merge_coverage(record.coverage, *fuzzed_);
   if (sets_aside(record)) {
     if (set_aside_++ == 0) first_set_aside_ = record.seed;
     impossible_ += scenario_.each_fault && record.code == kNoFaultCode;
@@ -247,7 +259,7 @@ std::string SweepSummary::warnings_summary(const Style& style) const {
   const auto lead = [&](const std::string& text) {
     return "  " + style.painted(Tint::doubt, text);
   };
-  const auto ineffective = describe_ineffective(scenario_, coverage_.fault_effects());
+  const auto ineffective = describe_ineffective(scenario_, totals_.fault_effects);
   // With `each`, the summary has its own line about combinations that did not occur.
   const bool covers_faults = !ineffective.empty() || scenario_.each_fault;
   std::string out;
@@ -262,7 +274,11 @@ std::string SweepSummary::warnings_summary(const Style& style) const {
   for (const std::string& sentence : ineffective) {
     out += hanging(lead("warning[" + std::string(kNoEffectCode) + "]:") + ' ', sentence);
   }
-  if (!is_search_ && failed() == 0) out += not_evaluated_line(style, coverage_.never_evaluated());
+  std::vector<std::string> unevaluated;
+  for (const auto& [name, tally] : checks()) {
+    if (tally.evaluation() == Evaluation::not_evaluated) unevaluated.push_back(name);
+  }
+  if (!is_search_ && failed() == 0) out += not_evaluated_line(style, unevaluated);
   if (!lacks_evidence()) return out;
   const Kind kind = little_evidence();
   return out + hanging(lead("inconclusive[" + kind.code + "]:") + ' ', kind.title);
@@ -301,12 +317,17 @@ std::uint64_t SweepSummary::clean_seeds_needed() const {
   return rarest == 0 ? 0 : tools::clean_seeds_needed(rarest, run_);
 }
 
+std::vector<std::string> SweepSummary::never_reached(std::vector<std::string> failpoints) const {
+  for (const std::string& reached : totals_.failpoints) std::erase(failpoints, reached);
+  return failpoints;
+}
+
 std::string SweepSummary::confidence_text(const std::vector<std::string>& failpoints) const {
   if (const std::uint64_t needed = clean_seeds_needed(); needed > 1) {
     return "  to confirm a fix, run " + counted(needed, "clean seed") + " in a row (95%)\n";
   }
   if (!is_clean()) return "";
-  const std::string missing = join_with(coverage_.never_reached(failpoints), ", ");
+  const std::string missing = join_with(never_reached(failpoints), ", ");
   const std::string bound =
       "  at most " + share_text(failure_bound(run_ - set_aside_)) + " of all seeds fail (95%)\n";
   return missing.empty() ? bound : bound + hanging("  ", "never reached: " + missing);
@@ -314,12 +335,12 @@ std::string SweepSummary::confidence_text(const std::vector<std::string>& failpo
 
 void SweepSummary::add_confidence(const std::vector<std::string>& failpoints, Json& json) const {
   if (const std::uint64_t needed = clean_seeds_needed()) json["clean_seeds_needed"] = needed;
-  if (const auto& effects = coverage_.fault_effects(); !effects.empty() && run_ > 1) {
+  if (const auto& effects = totals_.fault_effects; !effects.empty() && run_ > 1) {
     json["fault_effects"] = fault_effects_json(effects);
     json["fault_warnings"] = describe_ineffective(scenario_, effects);
   }
-  if (fuzzed_) json["coverage"] = *fuzzed_;
-  json["checks"] = tallies_json(coverage_.checks());
+  if (is_fuzzed_) json["coverage"] = totals_.coverage;
+  json["checks"] = tallies_json(checks());
   for (const Kind& kind : kinds_) {
     if (!sets_aside(kind.verdict, kind.code)) continue;
     json["inconclusive_runs"].push_back({{"code", kind.code},
@@ -332,8 +353,8 @@ void SweepSummary::add_confidence(const std::vector<std::string>& failpoints, Js
   }
   if (!is_clean()) return;
   json["failure_bound"] = failure_bound(run_ - set_aside_);
-  json["never_reached"] = coverage_.never_reached(failpoints);
-  json["without_effect"] = coverage_.without_effect();
+  json["never_reached"] = never_reached(failpoints);
+  json["without_effect"] = kinds_without_effect(totals_.fault_effects);
 }
 
 }  // namespace ordeal::tools

@@ -8,7 +8,6 @@
 #include <string>
 #include <vector>
 
-#include "tools/core/report/sweep_confidence.hpp"
 #include "tools/core/run/run_record.hpp"
 #include "tools/core/support/style.hpp"
 
@@ -42,14 +41,17 @@ class SweepSummary {
 
   /// Prepares for seeds that each draw their own scenario. `reachable` lists the items that the
   /// runs could reach.
-  void expect_fuzzing(Coverage reachable) { fuzzed_ = std::move(reachable); }
+  void expect_fuzzing(Coverage reachable) {
+    totals_.coverage = std::move(reachable);
+    is_fuzzed_ = true;
+  }
   /// Returns true if add() counts `record` neither as passed nor as failed. Among many seeds, some
   /// are bound to give no evidence. The sweep is inconclusive if a third of them do.
   bool sets_aside(const RunRecord& record) const;
   /// Returns the number of such records.
   std::uint64_t set_aside() const { return set_aside_; }
   /// Returns the merged coverage of the runs. REQUIRES: expect_fuzzing() was called.
-  const Coverage& fuzz_coverage() const { return fuzzed_.value(); }
+  const Coverage& fuzz_coverage() const { return totals_.coverage; }
 
   /// Adds the next seed's record. Returns the number of seeds of the same kind so far, or 0 for an
   /// ordinary pass.
@@ -94,7 +96,7 @@ class SweepSummary {
   std::uint64_t digest_of_digests() const { return digests_; }
   std::int64_t simulated_ns() const { return simulated_ns_; }
   /// Returns the outcomes of each check over all runs.
-  const CheckTallies& checks() const { return coverage_.checks(); }
+  const CheckTallies& checks() const { return totals_.tallies; }
   /// Returns the groups, ordered by their first seed.
   const std::vector<Kind>& kinds() const { return kinds_; }
   /// Returns the unexpected groups. A search that found nothing yields a single group that says so.
@@ -131,6 +133,7 @@ class SweepSummary {
   }
   bool lacks_evidence() const;
   std::uint64_t clean_seeds_needed() const;
+  std::vector<std::string> never_reached(std::vector<std::string> failpoints) const;
   std::string headline(const Style& style, std::int64_t wall_ns) const;
   std::string search_text() const;
   std::string kinds_table(const Style& style) const;
@@ -154,8 +157,8 @@ class SweepSummary {
   std::int64_t simulated_ns_ = 0;
   std::uint64_t operations_ = 0;
   std::uint64_t ok_ = 0;
-  SweepCoverage coverage_;
-  std::optional<Coverage> fuzzed_;
+  RunRecord totals_;  // see add_coverage()
+  bool is_fuzzed_ = false;
   std::uint64_t set_aside_ = 0;
   std::uint64_t impossible_ = 0;  // of those, combinations of `each` that cannot occur
   std::optional<std::uint64_t> first_set_aside_;
