@@ -1,6 +1,7 @@
 #include "tools/core/cli/run_flags.hpp"
 
 #include "tools/core/scenario/values.hpp"
+#include "tools/core/session/referenced_run.hpp"
 #include "tools/core/support/parse_integer.hpp"
 
 namespace ordeal::tools {
@@ -134,13 +135,9 @@ Keep read_keep(const Invocation& call) {
 
 Status read_search_flags(const Invocation& call, RunFlags& flags) {
   const Environment& env = call.env;
-  if (const auto folder = call.value(flag::kRunsDir)) {
-    flags.runs_dir = *folder;
-    flags.runs_dir_source = "--runs-dir";
-  } else if (env.has("SIM_RUNS_DIR")) {
-    flags.runs_dir = *env.variable("SIM_RUNS_DIR");
-    flags.runs_dir_source = "SIM_RUNS_DIR";
-  }
+  flags.runs_dir = runs_folder(call.value(flag::kRunsDir), env);
+  if (env.has("SIM_RUNS_DIR")) flags.runs_dir_source = "SIM_RUNS_DIR";
+  if (call.has(flag::kRunsDir)) flags.runs_dir_source = "--runs-dir";
   if (flags.runs_dir.empty()) return bad_value("--runs-dir", "a folder", "");
   using Mode = ProgressMode;
   constexpr ProgressMode kMeanings[] = {Mode::automatic, Mode::bar, Mode::plain, Mode::json,

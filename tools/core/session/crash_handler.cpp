@@ -25,12 +25,9 @@ void report_fatal_run(const sim::Failure& failure) {
   record.died = true;
   const std::vector<NextCommand> commands = {
       {"again", session.rerun_command(*context.validated, {failure.seed, failure.seed})}};
-  const auto report_text = [&](const Style& style) {
+  const std::string plain = session.report([&](const Style& style) {
     return run_report({style, scenario, result, record, {}, commands, ""});
-  };
-  if (session.is_human()) session.show(report_text(session.style()));
-  const std::string plain = report_text(session.plain_style());
-  session.explain(plain);
+  });
   save_record(session, *context.validated, record, plain);
   session.add_run(*context.validated, record);
   SweepSummary summary = *context.summary;

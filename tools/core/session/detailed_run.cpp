@@ -19,11 +19,6 @@ namespace {
 
 constexpr std::uint64_t kKeptEventsMax = 4'000'000;  // more would fill the disk
 
-std::string last_line_of(const RunRecord& record) {
-  const std::uint64_t passed = record.expected ? 1 : 0;
-  return counts_line(passed, 1 - passed, 0);
-}
-
 // Returns the check result for a regression that did not fail, i.e. one that is fixed or stale.
 CheckResult check_of(const RegressionResult& replay) {
   CheckResult check;
@@ -46,10 +41,11 @@ CheckResult check_of(const RegressionResult& replay) {
 void write_folder(RunSession& session, RunFolder& folder, const ValidatedScenario& validated,
                   const RunRecord& record, const checkers::History* history,
                   const std::string& report_text, bool is_newest) {
+  const std::uint64_t passed = record.expected ? 1 : 0;
   const std::filesystem::path announced = folder.path();
   const Status kept =
       folder.keep({record, history, session.arguments(), validated.file,
-                   for_terminal(session.style(), report_text) + last_line_of(record)},
+                   for_terminal(session.style(), report_text) + counts_line(passed, 1 - passed, 0)},
                   is_newest);
   session.warn_if_failed(kept);
   if (kept.ok() && folder.path() != announced) {
@@ -94,9 +90,7 @@ void DetailedRun::conclude(const RegressionResult& replay) {
     result.verdict = result.checks.back().verdict;
     result.failure.reset();  // e.g. a script that diverged
   }
-  const std::int64_t wall_ns = run_.record.wall_ns;
-  run_.record = record_of(validated_.scenario, result);
-  run_.record.wall_ns = wall_ns;
+  run_.update_record(validated_.scenario);
 }
 
 RunAnalysis& DetailedRun::analysis() {
@@ -146,7 +140,7 @@ void DetailedRun::confirm_failure() {
 
 void DetailedRun::sample_determinism() {
   if (validated_.scenario.determinism() == protocols::Determinism::unchecked)
-    return check_determinism();
+    return check_exec_determinism(validated_, requested_, run_, stacks_);
   const bool is_external = validated_.scenario.traits().runs_processes;
   if (is_external && record().verdict > RunVerdict::inconclusive) return;  // see confirm_failure()
   if (is_repeatable(validated_, requested_, run_.result, stacks_) || Watchdog::interrupted())
@@ -159,7 +153,7 @@ void DetailedRun::examine(ExamineOptions examine_options) {
     folder_.emplace(session_.flags().runs_dir, validated_.scenario, requested_.seed,
                     requested_.overrides);
   }
-  check_determinism();
+  check_exec_determinism(validated_, requested_, run_, stacks_);
   if (!examine_options.reruns) confirm_failure();
   if (examine_options.reruns) {
     rerun(examine_options.saves && run_.result.trace.event_count <= kKeptEventsMax);
@@ -193,34 +187,33 @@ void DetailedRun::find_counterexample() {
   counterexample_ = analysis().shrink(folder_ ? &*folder_ : nullptr, session_.flags().jobs);
 }
 
+std::vector<NextCommand> DetailedRun::next_commands() const {
+  const NextCommand again = {
+      "again", session_.rerun_command(validated_, {requested_.seed, requested_.seed})};
+  if (!folder_ || !folder_->status().ok()) return {again};
+  const auto on_run = [&](const char* purpose, const char* verb) {
+    return NextCommand{purpose, session_.saved_run_command(verb, folder_->reference())};
+  };
+  std::vector<NextCommand> commands = {on_run("diagram", "open"), on_run("replay", "replay"),
+                                       again};
+  if (!counterexample_.empty()) {
+    commands.push_back(
+        {"smaller", sim_command("run ") + (folder_->path() / kCounterexampleFile).string()});
+  }
+  if (validated_.fuzzer && is_shrinkable(record())) {
+    commands.insert(commands.end(), {on_run("shrink", "shrink"), on_run("keep", "keep")});
+  } else if (validated_.scenario.traits().runs_processes && !is_nondeterministic() &&
+             record().verdict == RunVerdict::violation) {
+    commands.push_back(on_run("smaller", "shrink"));
+  }
+  if (record().crash) commands.push_back(on_run("debug", "replay --gdb"));
+  commands.push_back({"files", folder_->path().string()});
+  return commands;
+}
+
 std::string DetailedRun::report_text(const Style& style,
                                      const std::vector<FaultAttribution>& attributions) const {
-  std::vector<NextCommand> commands;
-  if (!passed()) {
-    const bool is_kept = folder_ && folder_->status().ok();
-    if (is_kept) {
-      commands.push_back({"diagram", session_.saved_run_command("open", folder_->reference())});
-      commands.push_back({"replay", session_.saved_run_command("replay", folder_->reference())});
-    }
-    commands.push_back(
-        {"again", session_.rerun_command(validated_, {requested_.seed, requested_.seed})});
-    if (is_kept && !counterexample_.empty()) {
-      commands.push_back(
-          {"smaller", sim_command("run ") + (folder_->path() / kCounterexampleFile).string()});
-    }
-    if (is_kept && validated_.fuzzer && is_shrinkable(record())) {
-      commands.push_back({"shrink", session_.saved_run_command("shrink", folder_->reference())});
-      commands.push_back({"keep", session_.saved_run_command("keep", folder_->reference())});
-    } else if (is_kept && validated_.scenario.traits().runs_processes && !is_nondeterministic() &&
-               record().verdict == RunVerdict::violation) {
-      commands.push_back({"smaller", session_.saved_run_command("shrink", folder_->reference())});
-    }
-    if (is_kept && record().crash) {
-      commands.push_back(
-          {"debug", session_.saved_run_command("replay --gdb", folder_->reference())});
-    }
-    if (is_kept) commands.push_back({"files", folder_->path().string()});
-  }
+  const std::vector<NextCommand> commands = passed() ? std::vector<NextCommand>() : next_commands();
   return run_report({style, validated_.scenario, run_.result, run_.record, attributions, commands,
                      counterexample_});
 }
@@ -285,13 +278,10 @@ void report_crashed_run(RunSession& session, const ValidatedScenario& validated,
   const std::string again = record.code == kSurvivingStateCode
                                 ? session.rerun_command(validated, sweep) + " -j 1"
                                 : session.rerun_command(validated, {record.seed, record.seed});
-  const auto report_text = [&](const Style& style) {
+  const std::string plain = session.report([&](const Style& style) {
     return header_text(style, validated.scenario, record) + '\n' + hanging(lead, record.title) +
            "\n  " + padded("again", 9) + again + '\n';
-  };
-  if (session.is_human()) session.show(report_text(session.style()));
-  const std::string plain = report_text(session.plain_style());
-  session.explain(plain);
+  });
   save_record(session, validated, record, plain);
 }
 

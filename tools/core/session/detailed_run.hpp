@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "tools/core/report/run_report.hpp"
 #include "tools/core/session/run_analysis.hpp"
 #include "tools/core/session/run_seeds.hpp"
 #include "tools/core/session/run_session.hpp"
@@ -28,15 +29,12 @@ class DetailedRun {
   /// Applies a regression's status (failing, fixed or stale) to this run's result.
   void conclude(const RegressionResult& replay);
 
-  /// See check_exec_determinism(). examine() includes this.
-  void check_determinism() { check_exec_determinism(validated_, requested_, run_, stacks_); }
-
   /// Repeats a failed run of unmodified servers, and marks it as broken if the traces differ. Does
   /// nothing for other runs. examine() includes this.
   void confirm_failure();
 
   /// Repeats a run, and marks it as broken if the traces differ. For untraced programs, this is
-  /// check_determinism().
+  /// check_exec_determinism().
   void sample_determinism();
 
   /// Selects how much work `examine()` does.
@@ -60,6 +58,7 @@ class DetailedRun {
   void rerun(bool keeps_events);
   std::vector<FaultAttribution> attributions();
   void find_counterexample();
+  std::vector<NextCommand> next_commands() const;
   std::string report_text(const Style& style,
                           const std::vector<FaultAttribution>& attributions) const;
   void draw(const std::string& report_text, bool is_shown);

@@ -185,9 +185,7 @@ void mark_nondeterministic(const ValidatedScenario& validated, const ExecuteOpti
   run.result.failure = std::move(failure);
   run.result.verdict = RunVerdict::broken;
   run.result.checks.clear();
-  const std::int64_t wall_ns = run.record.wall_ns;
-  run.record = record_of(validated.scenario, run.result);
-  run.record.wall_ns = wall_ns;
+  run.update_record(validated.scenario);
   // Code in this process can still be replayed, which shows the first difference.
   if (!validated.scenario.traits().runs_processes) return;
   run.record.determinism = protocols::Determinism::nondeterministic;

@@ -18,6 +18,13 @@ namespace ordeal::tools {
 struct FinishedRun {
   RunResult result;
   RunRecord record;
+
+  /// Derives `record` again after a change to `result`. Keeps the wall-clock time.
+  void update_record(const Scenario& scenario) {
+    const std::int64_t wall_ns = record.wall_ns;
+    record = record_of(scenario, result);
+    record.wall_ns = wall_ns;
+  }
 };
 
 /// The options of one run.

@@ -16,14 +16,20 @@ constexpr int kBarColumns = 10;
 
 }  // namespace
 
+ProgressMode resolved_mode(ProgressMode mode, const Environment& env) {
+  if (mode != ProgressMode::automatic) return mode;
+  const bool can_rewrite = env.err_is_terminal && env.variable("TERM").value_or("") != "dumb";
+  return can_rewrite ? ProgressMode::bar : ProgressMode::plain;
+}
+
 Progress::Progress(Environment& env, ProgressMode mode, bool color, std::string label,
                    std::uint64_t planned, std::optional<Clock::time_point> until)
-    : env_(env), mode_(mode), label_(std::move(label)), planned_(planned), until_(until) {
+    : env_(env),
+      mode_(resolved_mode(mode, env)),
+      label_(std::move(label)),
+      planned_(planned),
+      until_(until) {
   style_ = style_for(env, color ? "always" : "never", env.err_is_terminal);
-  if (mode_ == ProgressMode::automatic) {
-    const bool can_rewrite = env.err_is_terminal && env.variable("TERM").value_or("") != "dumb";
-    mode_ = can_rewrite ? ProgressMode::bar : ProgressMode::plain;
-  }
 }
 
 double Progress::seconds() const {
@@ -43,10 +49,8 @@ std::string Progress::line(std::uint64_t finished, std::uint64_t failures,
   const auto wall_ns = static_cast<std::int64_t>(seconds() * 1e9);
   const double part = share(finished);
   std::string bar;
-  for (int i = 0; i < kBarColumns; ++i) {
-    const bool full = i < part * kBarColumns;
-    bar += full ? (style_.unicode ? "▓" : "#") : (style_.unicode ? "░" : ".");
-  }
+  for (int i = 0; i < kBarColumns; ++i)
+    bar += for_terminal(style_, i < part * kBarColumns ? "▓" : "░");
   constexpr double kLeftMaxNs = 1e18;  // about 30 years; fits in 64 bits
   const double left_ns = part == 0 ? 0 : static_cast<double>(wall_ns) * (1 - part) / part;
   const std::string left =
@@ -58,30 +62,18 @@ std::string Progress::line(std::uint64_t finished, std::uint64_t failures,
 }
 
 void Progress::update(std::uint64_t finished, std::uint64_t failures, std::int64_t simulated_ns) {
-  if (mode_ == ProgressMode::none) return;
   const double now = seconds();
-  if (now < kSilentSeconds) return;
-  if (mode_ == ProgressMode::bar) {
-    if (now - printed_at_ < kRewriteSeconds) return;
-    printed_at_ = now;
-    is_live_ = true;
-    env_.err << erase_line()
-             << clipped(line(finished, failures, simulated_ns), terminal().columns - 1)
-             << std::flush;
-    return;
-  }
+  if (mode_ == ProgressMode::none || now < kSilentSeconds) return;
   const int tenths = static_cast<int>(share(finished) * 10);
   const bool is_soon = mode_ == ProgressMode::plain && now - printed_at_ < kPlainSeconds;
-  if (tenths == tenths_printed_ || is_soon) return;
+  if (mode_ == ProgressMode::bar ? now - printed_at_ < kRewriteSeconds
+                                 : tenths == tenths_printed_ || is_soon)
+    return;
   tenths_printed_ = tenths;
   printed_at_ = now;
-  if (mode_ == ProgressMode::json) {
-    env_.err << "{\"event\":\"progress\",\"scenario\":\"" << label_
-             << "\",\"finished\":" << finished << ",\"planned\":" << planned_
-             << ",\"failures\":" << failures << "}" << std::endl;
-  } else {
-    env_.err << line(finished, failures, simulated_ns) << std::endl;
-  }
+  if (mode_ != ProgressMode::json) return print(line(finished, failures, simulated_ns));
+  env_.err << "{\"event\":\"progress\",\"scenario\":\"" << label_ << "\",\"finished\":" << finished
+           << ",\"planned\":" << planned_ << ",\"failures\":" << failures << "}" << std::endl;
 }
 
 void Progress::update_search(std::uint64_t runs, std::uint64_t spent, const std::string& best) {
@@ -96,15 +88,15 @@ void Progress::update_search(std::uint64_t runs, std::uint64_t spent, const std:
   const std::uint64_t percent = std::min(spent, planned_) * 100 / planned_;
   const std::string text = label_ + "  " + counted(runs, "run") + "  " + std::to_string(percent) +
                            "% of the budget" + (best.empty() ? "" : "  best so far: " + best);
-  if (mode_ == ProgressMode::json) {
-    env_.err << R"({"event":"progress","runs":)" << runs << R"(,"budget_percent":)" << percent
-             << R"(,"best":")" << best << "\"}" << std::endl;
-  } else if (mode_ == ProgressMode::bar) {
-    is_live_ = true;
-    env_.err << erase_line() << clipped(text, terminal().columns - 1) << std::flush;
-  } else {
-    env_.err << text << std::endl;
-  }
+  if (mode_ != ProgressMode::json) return print(text);
+  env_.err << R"({"event":"progress","runs":)" << runs << R"(,"budget_percent":)" << percent
+           << R"(,"best":")" << best << "\"}" << std::endl;
+}
+
+void Progress::print(const std::string& text) {
+  is_live_ = mode_ == ProgressMode::bar;
+  env_.err << (is_live_ ? erase_line() + clipped(text, terminal().columns - 1) : text + '\n')
+           << std::flush;
 }
 
 void Progress::finish() {

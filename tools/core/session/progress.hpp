@@ -13,6 +13,9 @@
 
 namespace ordeal::tools {
 
+/// Returns `bar` or `plain` in place of `automatic`.
+ProgressMode resolved_mode(ProgressMode mode, const Environment& env);
+
 class Progress {
  public:
   using Clock = std::chrono::steady_clock;
@@ -33,6 +36,7 @@ class Progress {
 
  private:
   std::string line(std::uint64_t finished, std::uint64_t failures, std::int64_t simulated_ns) const;
+  void print(const std::string& text);
   double seconds() const;
   double share(std::uint64_t finished) const;
 

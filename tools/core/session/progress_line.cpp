@@ -7,6 +7,7 @@
 #include <cstdio>
 
 #include "tools/core/crash/output_capture.hpp"
+#include "tools/core/session/progress.hpp"
 #include "tools/core/support/printable.hpp"
 
 namespace ordeal::tools {
@@ -32,8 +33,7 @@ ProgressLine::ProgressLine(Environment& env, ProgressMode mode, const Scenario* 
   if (scenario == nullptr || mode == ProgressMode::none) return;
   live.on = true;
   live.is_json = mode == ProgressMode::json;
-  const bool can_rewrite = env.err_is_terminal && env.variable("TERM").value_or("") != "dumb";
-  live.rewrites = mode == ProgressMode::bar || (mode == ProgressMode::automatic && can_rewrite);
+  live.rewrites = resolved_mode(mode, env) == ProgressMode::bar;
   const sim::Duration whole = scenario->run_time + scenario->recovery_time;
   live.whole_ms = std::max<std::int64_t>(1, whole.count() / 1'000'000);
   const std::size_t size = std::min(scenario->name.size(), live.name.size() - 1);

@@ -207,7 +207,7 @@ class SweepRunner {
     Watchdog::clear_interrupt();  // let the short final report complete
     session_.commit();
     if (seeds_.until || summary_.failed() >= session_.flags().failures_max) summary_.stop();
-    const auto summary = [&](const Style& style) {
+    session_.report([&](const Style& style) {
       const std::string confidence = validated_.fuzzer ? fuzz_text()
                                      : validated_.scenario.each_fault
                                          ? covered_text()
@@ -216,9 +216,7 @@ class SweepRunner {
              (is_unreliable_ ? "  stopped, because further results would be unreliable\n"
                              : confidence) +
              unchecked_text() + rerun_text();
-    };
-    if (session_.is_human()) session_.show(summary(session_.style()));
-    session_.explain(summary(session_.plain_style()));
+    });
     session_.record_warnings(summary_.warnings_summary(session_.plain_style()));
     show_failures();
     if (session_.flags().keep == Keep::all && !summary_.reported_seed()) point_at_last_run();

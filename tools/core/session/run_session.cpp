@@ -47,6 +47,13 @@ void RunSession::explain(const std::string& report_text) {
   report_ += (report_.empty() ? "" : "\n") + report_text;
 }
 
+std::string RunSession::report(const std::function<std::string(const Style&)>& text) {
+  if (is_human()) show(text(style_));
+  const std::string plain = text(plain_style());
+  explain(plain);
+  return plain;
+}
+
 void RunSession::warn(const std::string& text) {
   if (!warned_.insert(text).second) return;
   const Style style = style_for(env_, flags_.color, env_.err_is_terminal);
@@ -239,7 +246,7 @@ ExitCode RunSession::finish() {
   if (is_human()) {
     env_.out << counts_line(passed_, failed_, skipped_, stale_, inconclusive_) << std::flush;
   } else if (flags_.format == Format::json) {
-    Json document = {{"format", "sim-run"}, {"version", 1}, {"sim", sim_version()}};
+    Json document = {{"sim", sim_version()}};
     document["runs"] = std::move(runs_);
     document["scenarios"] = scenarios_;
     document["passed"] = passed_;
@@ -252,7 +259,7 @@ ExitCode RunSession::finish() {
     }
     if (!empty_folders_.empty()) document["empty_folders"] = empty_folders_;
     document["exit"] = static_cast<int>(exit);
-    env_.out << document.dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
+    env_.out << json_document("sim-run", std::move(document));
   }
   env_.out << std::flush;
   return exit;

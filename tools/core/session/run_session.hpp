@@ -4,6 +4,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <optional>
@@ -43,6 +44,9 @@ class RunSession {
   void show(const std::string& report_text);
   /// Appends `report_text` to the current scenario's text for JUnit and CI output; see `TestCase`.
   void explain(const std::string& report_text);
+  /// Calls show(), if the output is for humans, and explain() with the report that `text` formats.
+  /// Returns the report in plain_style().
+  std::string report(const std::function<std::string(const Style&)>& text);
   /// Appends `lines` to the current scenario's warnings for JUnit output. Prints nothing.
   void record_warnings(const std::string& lines) { warnings_ += lines; }
   /// Reports the outcome of writing the `--diagram` file; see warn_if_failed().

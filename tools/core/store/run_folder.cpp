@@ -20,14 +20,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-std::string pretty(const Json& json) {
-  return json.dump(2, ' ', false, Json::error_handler_t::replace) + '\n';
-}
-
 Json manifest_of(const Scenario& scenario, const RunToSave& run, const FolderDraft& draft) {
-  Json manifest = {{"format", "sim-run-folder"},
-                   {"version", 1},
-                   {"argv", run.arguments},
+  Json manifest = {{"argv", run.arguments},
                    {"sim", sim_version()},
                    {"compiler", compiler_text()},
                    {"build", build_text()},
@@ -141,7 +135,7 @@ Status RunFolder::keep(const RunToSave& run, bool is_newest) {
   draft_.write("report.txt", Escaper().escape(run.report));
   if (run.history != nullptr) write_history(run, draft_);
   if (run_folder(runs_, scenario_) == path()) preserve_added_files(draft_);
-  draft_.write("run.json", pretty(manifest_of(scenario_, run, draft_)));
+  draft_.write("run.json", json_document("sim-run-folder", manifest_of(scenario_, run, draft_)));
   for (;;) {
     bool is_published = ORDEAL_TRY(draft_.try_publish());
     if (is_published) break;

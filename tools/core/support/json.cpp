@@ -8,10 +8,10 @@ std::string compact_json(const Json& json) {
   return json.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 
-std::string json_document(const std::string& format, const Json& members) {
+std::string json_document(const std::string& format, Json members) {
   Json document = {{"format", format}, {"version", 1}};
   for (auto member = members.begin(); member != members.end(); ++member)
-    document[member.key()] = *member;
+    document[member.key()] = std::move(*member);
   return document.dump(2, ' ', false, Json::error_handler_t::replace) + '\n';
 }
 

@@ -14,6 +14,6 @@ std::string compact_json(const Json& json);
 
 /// Returns the output of `--json`: an indented object with the name of its `format`, such as
 /// "sim-lint", the "version" of that format, and then the `members`. It ends with a newline.
-std::string json_document(const std::string& format, const Json& members);
+std::string json_document(const std::string& format, Json members);
 
 }  // namespace ordeal::tools
