@@ -1,20 +1,9 @@
 #include "tools/core/run/crash_codes.hpp"
 
 #include <algorithm>
-#include <array>
 
 namespace ordeal::tools {
 namespace {
-
-constexpr std::array kCrashCodes = {
-    CrashCodeSpec{"CRS001", "an assertion failed in the code under test"},
-    CrashCodeSpec{"CRS002", "the code under test caused a fatal signal"},
-    CrashCodeSpec{"CRS003", "the code under test threw an exception that was not caught"},
-    CrashCodeSpec{"CRS004", "a sanitizer reported an error in the code under test"},
-    CrashCodeSpec{"CRS005", "a fiber overflowed its stack"},
-    CrashCodeSpec{"CRS006", "the code under test exited the process"},
-    CrashCodeSpec{kStallCode, "the code under test spins, or blocks in the operating system"},
-};
 
 // Replaces each word that contains a digit by "N".
 std::string without_numbers(const std::string& text) {
@@ -32,8 +21,6 @@ std::string without_numbers(const std::string& text) {
 }
 
 }  // namespace
-
-std::span<const CrashCodeSpec> crash_codes() { return kCrashCodes; }
 
 std::string_view crash_code(const sim::Failure& failure) {
   using enum sim::FailureKind;

@@ -3,7 +3,6 @@
 // their cause, so that sweeps can group them and shrinking can preserve them.
 
 #include <cstdint>
-#include <span>
 #include <string>
 #include <string_view>
 
@@ -11,18 +10,10 @@
 
 namespace ordeal::tools {
 
-struct CrashCodeSpec {
-  std::string_view code;
-  std::string_view about;
-};
-
-/// Returns the codes CRS001 and following.
-std::span<const CrashCodeSpec> crash_codes();
-
 /// Returns the code of `failure`, or an empty string if it is not a crash of the code under test.
 std::string_view crash_code(const sim::Failure& failure);
 
-/// Returns true if `code` is one of crash_codes().
+/// Returns true if `code` is one that crash_code() returns.
 inline bool is_crash_code(std::string_view code) { return code.starts_with("CRS"); }
 
 /// The code of a stall. Each run that ends in one takes seconds of real time.

@@ -6,26 +6,10 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr std::array kNodeErrors = {
-    NodeErrorSpec{NodeError::ended, "NODE001", "a node's program ended before the run did"},
-    NodeErrorSpec{NodeError::not_json, "NODE002",
-                  "a node's program wrote a line that is not a message to standard output"},
-    NodeErrorSpec{NodeError::no_newline, "NODE003", "a node's program did not end its line"},
-    NodeErrorSpec{NodeError::not_flushed, "NODE004",
-                  "a node's program buffers its responses instead of flushing them"},
-    NodeErrorSpec{NodeError::no_init_response, "NODE005", "a node's program did not answer init"},
-    NodeErrorSpec{NodeError::no_destination, "NODE006",
-                  "a node's program sent a message to an unknown destination"},
-    NodeErrorSpec{NodeError::never_waits, "NODE007",
-                  "a node's program received a message and never read the next one"},
-    NodeErrorSpec{NodeError::cannot_start, "NODE008", "a server or a client program did not start"},
-    NodeErrorSpec{NodeError::message_storm, "NODE009",
-                  "a message storm: the traffic between nodes keeps growing"},
-    NodeErrorSpec{NodeError::invalid_report, "NODE010",
-                  "a node's program reported a state that is not valid"},
-    NodeErrorSpec{NodeError::wrong_response, "RPC001",
-                  "a client received a response that does not match its request"},
-};
+// In the order of NodeError.
+constexpr std::array kNodeErrorCodes = {"NODE001", "NODE002", "NODE003", "NODE004",
+                                        "NODE005", "NODE006", "NODE010", "RPC001",
+                                        "NODE007", "NODE008", "NODE009"};
 
 struct Language {
   std::string_view name;
@@ -88,14 +72,10 @@ std::string fixes(NodeError error_kind, const std::vector<std::string>& command)
 
 }  // namespace
 
-std::span<const NodeErrorSpec> node_error_table() { return kNodeErrors; }
-
 std::string node_error_text(NodeError error_kind, const std::string& title,
                             const std::vector<std::string>& details,
                             const std::vector<std::string>& command) {
-  const NodeErrorSpec& spec =
-      *std::ranges::find(kNodeErrors, error_kind, &NodeErrorSpec::error_kind);
-  std::string text = std::string(spec.code) + ": " + title;
+  std::string text = kNodeErrorCodes[static_cast<std::size_t>(error_kind)] + (": " + title);
   for (const std::string& line : details) text += "\n  " + line;
   return text + fixes(error_kind, command);
 }

@@ -2,7 +2,6 @@
 // Diagnoses common mistakes in external node programs. Each message says what was observed, what
 // was expected, and how to fix it in the program's language.
 
-#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,15 +21,6 @@ enum class NodeError {
   cannot_start,    ///< a server or client program cannot be started
   message_storm,   ///< the traffic between nodes grows without bound
 };
-
-struct NodeErrorSpec {
-  NodeError error_kind;
-  std::string_view code;   ///< e.g. "NODE002"
-  std::string_view about;  ///< one sentence for `sim list codes`
-};
-
-/// Returns the descriptors of all mistakes.
-std::span<const NodeErrorSpec> node_error_table();
 
 /// Formats a diagnostic: the code and `title` ("NODE002: n1 wrote ..."), the indented `details`
 /// lines, and a fix for the language inferred from `command`.
