@@ -10,6 +10,7 @@
 #include "tools/core/scenario/load_checks.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/sample.hpp"
+#include "tools/core/scenario/settings.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
@@ -27,19 +28,10 @@ Strings property_names(const ParseContext& context, const protocols::Settings& s
   return properties ? spec_names(properties->all()) : Strings();
 }
 
-// Returns the properties that exist for every value of each randomly chosen setting. A check on any
-// other property would be skipped in some runs and silently pass.
 Strings property_names(const ParseContext& context) {
-  Strings names = property_names(context, context.scenario.settings);
-  for (const auto& [setting, values] : context.scenario.randomized_settings) {
-    protocols::Settings settings = context.scenario.settings;
-    for (const std::string& value : values) {
-      settings[setting] = value;
-      const Strings declared = property_names(context, settings);
-      std::erase_if(names, [&](const std::string& name) { return !contains(declared, name); });
-    }
-  }
-  return names;
+  return names_in_every_run(context.scenario, [&](const protocols::Settings& settings) {
+    return property_names(context, settings);
+  });
 }
 
 bool has_clients(const ParseContext& context) {

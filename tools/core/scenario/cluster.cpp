@@ -16,9 +16,8 @@ bool is_client_name(const std::string& name) {
 }
 
 bool is_reserved_name(const std::string& name) {
-  const std::vector<std::string>& roles = common_role_names();
   return name == "any" || name == "minority" || name == "all" ||
-         std::find(roles.begin(), roles.end(), name) != roles.end();
+         contains(common_role_names(), name);
 }
 
 }  // namespace

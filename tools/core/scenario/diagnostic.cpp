@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "tools/core/scenario/source_text.hpp"
+#include "tools/core/support/numbers.hpp"
 #include "tools/core/support/printable.hpp"
 #include "tools/core/support/style.hpp"
 
@@ -108,9 +109,6 @@ std::string summary_text(const std::vector<Diagnostic>& diagnostics, std::size_t
     if (diagnostic.severity == Severity::error) ++errors;
   }
   const std::size_t warnings = diagnostics.size() - errors;
-  const auto counted = [](std::size_t count, const std::string& noun) {
-    return std::to_string(count) + " " + noun + (count == 1 ? "" : "s");
-  };
   std::string text;
   if (errors > 0) text = counted(errors, "error");
   if (warnings > 0) text += (text.empty() ? "" : ", ") + counted(warnings, "warning");

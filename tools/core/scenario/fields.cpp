@@ -4,6 +4,7 @@
 
 #include "sim/core/failure.hpp"
 #include "tools/core/scenario/codes.hpp"
+#include "tools/core/scenario/parsers.hpp"
 #include "tools/core/support/suggest.hpp"
 
 namespace ordeal::tools {
@@ -92,9 +93,7 @@ const Value* Fields::find(std::string_view key) const {
 
 const Value* Fields::require(std::string_view key, const std::string& example) const {
   const Value* value = find(key);
-  const bool is_misspelt =
-      std::find(suggested_keys_.begin(), suggested_keys_.end(), key) != suggested_keys_.end();
-  if (value == nullptr && is_map_ && !is_misspelt) {
+  if (value == nullptr && is_map_ && !contains(suggested_keys_, std::string(key))) {
     document_.error(codes::kMissingKey, value_.location,
                     subject_ + " needs the key \"" + std::string(key) + "\"",
                     "for example " + example);

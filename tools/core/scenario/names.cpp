@@ -3,6 +3,7 @@
 #include "sim/core/qualified_name.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
+#include "tools/core/scenario/settings.hpp"
 #include "tools/core/scenario/values.hpp"
 
 namespace ordeal::tools {
@@ -46,18 +47,7 @@ Diagnostic& report_no_such_node(ParseContext& context, const YamlLocation& locat
 
 std::vector<std::string> components_of(const ParseContext& context) {
   if (context.spec == nullptr || !context.spec->vocabulary.components) return {};
-  const Scenario& scenario = context.scenario;
-  std::vector<std::string> all = context.spec->vocabulary.components(scenario.settings);
-  // A component must exist in every run, or a name that it qualifies would silently match nothing.
-  for (const auto& [setting, values] : scenario.randomized_settings) {
-    protocols::Settings settings = scenario.settings;
-    for (const std::string& value : values) {
-      settings[setting] = value;
-      const std::vector<std::string> declared = context.spec->vocabulary.components(settings);
-      std::erase_if(all, [&](const std::string& name) { return !contains(declared, name); });
-    }
-  }
-  return all;
+  return names_in_every_run(context.scenario, context.spec->vocabulary.components);
 }
 
 // Returns the end of the help for an unknown `name`, which lists the components if it is qualified.

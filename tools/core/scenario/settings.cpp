@@ -120,6 +120,20 @@ bool accept_settings(ParseContext& context, const protocols::Settings& own,
   return false;
 }
 
+Strings names_in_every_run(const Scenario& scenario,
+                           const std::function<Strings(const protocols::Settings&)>& names_under) {
+  Strings names = names_under(scenario.settings);
+  for (const auto& [setting, values] : scenario.randomized_settings) {
+    protocols::Settings settings = scenario.settings;
+    for (const std::string& value : values) {
+      settings[setting] = value;
+      const Strings declared = names_under(settings);
+      std::erase_if(names, [&](const std::string& name) { return !contains(declared, name); });
+    }
+  }
+  return names;
+}
+
 protocols::Settings settings_with_optional_features(const Scenario& scenario,
                                                     const protocols::ProtocolSpec& spec) {
   protocols::Settings settings = scenario.settings;

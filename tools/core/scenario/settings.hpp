@@ -11,6 +11,12 @@ namespace ordeal::tools {
 protocols::Settings settings_with_optional_features(const Scenario& scenario,
                                                     const protocols::ProtocolSpec& spec);
 
+/// Returns the names that `names_under` yields for every value of each randomly chosen setting. A
+/// reference to any other name would silently match nothing in some runs.
+std::vector<std::string> names_in_every_run(
+    const Scenario& scenario,
+    const std::function<std::vector<std::string>(const protocols::Settings&)>& names_under);
+
 /// Gives `generator` the message types and the triggers that can occur in `scenario`.
 void add_protocol_names(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                         sim::RandomFaults& generator);

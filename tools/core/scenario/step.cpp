@@ -50,20 +50,10 @@ constexpr std::array kSteps = {
              "operator: delete, key: x, through: n1, await: true, result: ok"},
 };
 
-std::string number_text(std::int64_t number) { return std::to_string(number); }
-
 std::string part_text(const MicroOperation& part) {
-  switch (part.function) {
-    case MicroFunction::read:
-      return "read " + part.key;
-    case MicroFunction::write:
-      return "write " + part.key + " = " + number_text(part.value);
-    case MicroFunction::append:
-      return "append " + part.key + " " + number_text(part.value);
-    case MicroFunction::add:
-      return "add " + part.key + " " + number_text(part.value);
-  }
-  return "";
+  const std::string text = boost::describe::enum_to_string(part.function, "") + (' ' + part.key);
+  if (part.function == MicroFunction::read) return text;
+  return text + (part.function == MicroFunction::write ? " = " : " ") + std::to_string(part.value);
 }
 
 // Returns `text` as a YAML scalar. Single quotes are used if necessary, because they leave the
@@ -75,12 +65,8 @@ std::string scalar_with_strings(const std::string& text) {
   return quoted + '\'';
 }
 
-std::string list_text(const std::vector<std::int64_t>& numbers) {
-  std::string text = "[";
-  for (const std::int64_t number : numbers) {
-    text += (text.size() > 1 ? ", " : "") + number_text(number);
-  }
-  return text + "]";
+protocols::Value integer_list(const std::vector<std::int64_t>& numbers) {
+  return protocols::Value::List(numbers.begin(), numbers.end());
 }
 
 std::string fault_step_text(const sim::PlannedFault& fault, std::string_view duration_key) {
@@ -118,30 +104,22 @@ std::string comparable_text(const protocols::Value& value) {
 
 std::string observed_value_text(const Operation& operation, const Outcome& outcome) {
   if (!outcome.result.is_nil()) return comparable_text(outcome.result);
+  protocols::Value::List parts;
   if (operation.function == Function::transaction) {
-    std::string text = "[";
     for (std::size_t i = 0; i < operation.parts.size(); ++i) {
       if (operation.parts[i].function != MicroFunction::read) continue;
       const bool is_seen = i < outcome.parts.size() && !outcome.parts[i].empty();
-      text += text.size() > 1 ? ", " : "";
-      text += is_seen ? list_text(outcome.parts[i]) : "nil";
+      parts.push_back(is_seen ? integer_list(outcome.parts[i]) : protocols::Value());
     }
-    return text + "]";
+    return protocols::Value(std::move(parts)).to_text();
   }
   if (!protocols::function_spec(operation).returns) return "ok";
   if (operation.function == Function::poll) {
-    // The parser normalizes `[]` to nil, so do the same here.
-    if (outcome.parts.empty()) return "nil";
-    std::string text = "[";
-    for (const std::vector<std::int64_t>& message : outcome.parts) {
-      text += (text.size() > 1 ? ", " : "") + list_text(message);
-    }
-    return text + "]";
+    for (const auto& message : outcome.parts) parts.push_back(integer_list(message));
+    return comparable_text(std::move(parts));
   }
-  if (outcome.values.size() > 1) return list_text(outcome.values);
-  // The parser normalizes a script's `[3]` to `3`, so do the same here.
-  if (!outcome.value && !outcome.values.empty()) return number_text(outcome.values.front());
-  return outcome.value ? number_text(*outcome.value) : "nil";
+  if (outcome.value && outcome.values.size() <= 1) return std::to_string(*outcome.value);
+  return comparable_text(integer_list(outcome.values));
 }
 
 bool matches_expected(const ExpectedResult& expected, const Operation& operation,
@@ -156,11 +134,9 @@ std::string script_operation_text(const Operation& operation) {
   if (is_user_command(operation)) return yaml_quoted(protocols::operation_text(operation));
   if (operation.has_text_values()) return scalar_with_strings(protocols::operation_text(operation));
   if (operation.function != Function::transaction) return protocols::operation_text(operation);
-  std::string text = "[";
-  for (const MicroOperation& part : operation.parts) {
-    text += (text.size() > 1 ? ", " : "") + part_text(part);
-  }
-  return text + "]";
+  Strings parts;
+  for (const MicroOperation& part : operation.parts) parts.push_back(part_text(part));
+  return '[' + join_with(parts, ", ") + ']';
 }
 
 std::string step_text(const Step& step) {

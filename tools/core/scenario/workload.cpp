@@ -15,9 +15,7 @@ namespace ordeal::tools {
 namespace {
 
 bool is_unserved(const ParseContext& context, const std::string& part) {
-  if (context.spec == nullptr) return false;
-  const Strings& unsupported = context.spec->clients.unsupported_functions;
-  return std::find(unsupported.begin(), unsupported.end(), part) != unsupported.end();
+  return context.spec != nullptr && contains(context.spec->clients.unsupported_functions, part);
 }
 
 // Returns the workload with its defaults. If the protocol does not support an operation, its share
