@@ -135,32 +135,16 @@ struct Signature<Returned(Parameters...)> {
 
 }  // namespace
 
-// ORDEAL_ENTRY_N(MODULE, FUNCTION) defines FUNCTION, which has N parameters.
-// clang-format off
-#define ORDEAL_PARAMETER(f, i) Signature<decltype(f)>::Parameter<i> p##i
-#define ORDEAL_ARGUMENT(i) std::forward<decltype(p##i)>(p##i)
-#define ORDEAL_ENTRY(module, f, parameters, arguments)                                   \
-  Signature<decltype(f)>::Result f parameters {                                          \
-    static void* const function = find_entry_point(module, reinterpret_cast<void*>(&f)); \
-    return reinterpret_cast<decltype(&f)>(function) arguments;                           \
+// ORDEAL_ENTRY(MODULE, FUNCTION, N) defines FUNCTION, which has N parameters.
+#define ORDEAL_PARAMETER(z, i, f) Signature<decltype(f)>::Parameter<i> p##i
+#define ORDEAL_ARGUMENT(z, i, f) std::forward<decltype(p##i)>(p##i)
+#define ORDEAL_ENTRY(module, f, n)                                                         \
+  Signature<decltype(f)>::Result f(BOOST_PP_ENUM(n, ORDEAL_PARAMETER, f)) {                \
+    static void* const function = find_entry_point(module, reinterpret_cast<void*>(&f));   \
+    return reinterpret_cast<decltype(&f)>(function)(BOOST_PP_ENUM(n, ORDEAL_ARGUMENT, f)); \
   }
-#define ORDEAL_PARAMETERS_1(f) ORDEAL_PARAMETER(f, 0)
-#define ORDEAL_PARAMETERS_2(f) ORDEAL_PARAMETERS_1(f), ORDEAL_PARAMETER(f, 1)
-#define ORDEAL_PARAMETERS_3(f) ORDEAL_PARAMETERS_2(f), ORDEAL_PARAMETER(f, 2)
-#define ORDEAL_PARAMETERS_4(f) ORDEAL_PARAMETERS_3(f), ORDEAL_PARAMETER(f, 3)
-#define ORDEAL_PARAMETERS_5(f) ORDEAL_PARAMETERS_4(f), ORDEAL_PARAMETER(f, 4)
-#define ORDEAL_ARGUMENTS_1 ORDEAL_ARGUMENT(0)
-#define ORDEAL_ARGUMENTS_2 ORDEAL_ARGUMENTS_1, ORDEAL_ARGUMENT(1)
-#define ORDEAL_ARGUMENTS_3 ORDEAL_ARGUMENTS_2, ORDEAL_ARGUMENT(2)
-#define ORDEAL_ARGUMENTS_4 ORDEAL_ARGUMENTS_3, ORDEAL_ARGUMENT(3)
-#define ORDEAL_ARGUMENTS_5 ORDEAL_ARGUMENTS_4, ORDEAL_ARGUMENT(4)
-#define ORDEAL_ENTRY_0(m, f) ORDEAL_ENTRY(m, f, (), ())
-#define ORDEAL_ENTRY_1(m, f) ORDEAL_ENTRY(m, f, (ORDEAL_PARAMETERS_1(f)), (ORDEAL_ARGUMENTS_1))
-#define ORDEAL_ENTRY_2(m, f) ORDEAL_ENTRY(m, f, (ORDEAL_PARAMETERS_2(f)), (ORDEAL_ARGUMENTS_2))
-#define ORDEAL_ENTRY_3(m, f) ORDEAL_ENTRY(m, f, (ORDEAL_PARAMETERS_3(f)), (ORDEAL_ARGUMENTS_3))
-#define ORDEAL_ENTRY_4(m, f) ORDEAL_ENTRY(m, f, (ORDEAL_PARAMETERS_4(f)), (ORDEAL_ARGUMENTS_4))
-#define ORDEAL_ENTRY_5(m, f) ORDEAL_ENTRY(m, f, (ORDEAL_PARAMETERS_5(f)), (ORDEAL_ARGUMENTS_5))
-// clang-format on
+
+#include <boost/preprocessor/repetition/enum.hpp>
 
 #include "tools/main/entry_points.inc"
 
