@@ -1,6 +1,6 @@
 // Tests child processes: their output is read completely, and we detect when they have become idle.
 
-#include "tools/core/support/child_process.hpp"
+#include "tools/backends/host/child_process.hpp"
 
 #include <doctest/doctest.h>
 #include <sys/resource.h>

@@ -12,8 +12,8 @@
 #include <optional>
 #include <string>
 
+#include "tools/backends/host/child_process.hpp"
 #include "tools/backends/maelstrom/exec_program.hpp"
-#include "tools/core/support/child_process.hpp"
 
 namespace ordeal::tools {
 

@@ -1,4 +1,4 @@
-#include "tools/core/support/thread_monitor.hpp"
+#include "tools/backends/host/thread_monitor.hpp"
 
 #include <dirent.h>
 #include <fcntl.h>

@@ -1,4 +1,4 @@
-#include "tools/core/support/child_process.hpp"
+#include "tools/backends/host/child_process.hpp"
 
 #include <fcntl.h>
 #include <poll.h>

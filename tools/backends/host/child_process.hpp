@@ -10,8 +10,8 @@
 #include <string_view>
 #include <vector>
 
+#include "tools/backends/host/thread_monitor.hpp"
 #include "tools/core/support/descriptor.hpp"
-#include "tools/core/support/thread_monitor.hpp"
 
 namespace ordeal::tools {
 
