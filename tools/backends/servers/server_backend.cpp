@@ -24,6 +24,7 @@ class ServerBackend final : public NodeBackend {
                .starts_slowly = true,
                .has_fixed_configuration = true,
                .rewinding = Rewinding::replay,
+               .stall_seconds_min = 100,  // The tracer's watchdog names the thread.
                .has_default_clients = false,
                .kills_clients = true,
                .checks_all_properties = true,

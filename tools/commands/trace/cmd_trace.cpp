@@ -166,7 +166,9 @@ Result<ExitCode> show_nodes(const ReferencedRun& run, sim::Time at,
                                               sim::seconds_text(failure->time.time_since_epoch()));
     }
   }
-  options.on_world = &Watchdog::watch;
+  options.on_world = [&run](sim::World* world) {
+    Watchdog::watch(world, run.scenario.scenario.traits().stall_seconds_min);
+  };
   const std::vector<std::string> nodes =
       node_statuses_at(at, run.scenario.scenario, *run.scenario.spec, options, only);
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);

@@ -29,6 +29,7 @@ volatile std::sig_atomic_t interrupt_signal = 0;  // signal number, or 0
 volatile std::int64_t interrupted_at = 0;         // monotonic seconds; 0 if never
 volatile std::sig_atomic_t is_watching = 0;
 volatile std::sig_atomic_t seconds_without_event = 0;
+volatile std::sig_atomic_t world_stall_limit = 0;
 volatile std::sig_atomic_t is_ending = 0;  // `fatal_error` is set, and the process is reporting it
 FatalError fatal_error;
 void (*probe_hook)(const FatalError&) = nullptr;  // set in a probe
@@ -154,12 +155,7 @@ void on_alarm(int, siginfo_t*, void* context) {
     seconds_without_event = 0;
     return;
   }
-  // The tracer has its own watchdog for unmodified servers, which names the thread and needs
-  // longer.
-  constexpr int kServerStallSeconds = 100;
-  const bool has_servers = world != nullptr && world->node_count() > 0 &&
-                           !world->kernel().machine({0}).group.empty() && world->node({0}).host();
-  const int limit = has_servers ? std::max(stall_limit, kServerStallSeconds) : stall_limit;
+  const int limit = std::max(stall_limit, int{world_stall_limit});
   seconds_without_event = seconds_without_event + 1;
   if (seconds_without_event < limit) return;
   end_process(
@@ -345,8 +341,9 @@ void Watchdog::enter_probe(void (*on_error)(const FatalError& error), bool wants
   prints_sanitizer_report = wants_sanitizer_report && !is_worker;
 }
 
-void Watchdog::watch(sim::World* world) {
+void Watchdog::watch(sim::World* world, int stall_seconds_min) {
   live_world = nullptr;
+  world_stall_limit = world != nullptr ? stall_seconds_min : 0;
   seen_count = 0;
   seconds_without_event = 0;
   live_world = world;

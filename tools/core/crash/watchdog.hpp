@@ -50,8 +50,9 @@ class Watchdog {
   /// Suppresses a worker's line, because its parent will repeat the run and report the error.
   static void exit_quietly(bool quiet);
 
-  /// Registers the world to watch, or none. Suitable for `RunOptions::on_world`.
-  static void watch(sim::World* world);
+  /// Registers the world to watch, or none. A stall of this world must also last at least
+  /// `stall_seconds_min`.
+  static void watch(sim::World* world, int stall_seconds_min = 0);
   /// Restarts the stall timer. For a process that waits for a legitimate reason during a run.
   static void keep_alive();
 

@@ -50,6 +50,9 @@ struct BackendTraits {
   /// scenario must therefore keep its nodes, its clients and the durations of its faults.
   bool has_fixed_configuration = false;
   Rewinding rewinding = Rewinding::snapshot;
+  /// The watchdog waits at least this long for the next trace event, so that a backend's own
+  /// watchdog can report a stall first.
+  int stall_seconds_min = 0;
 
   bool has_default_clients = true;      ///< A scenario without the section `clients` has clients.
   bool has_pinned_clients = false;      ///< A client sends each request once, to its own node.
