@@ -174,6 +174,11 @@ steps:
   CHECK(step_text(first.steps[5]) == "{perform: read x, client: c1, result: 7}");
   CHECK(step_text(first.steps[6]) == "{drop: RequestVote, from: n1, nth: all, id: s7}");
   CHECK(first.steps[2].location.line == 9);
+
+  Step edited = first.steps[5];  // The text that the loader cached does not outlast a change.
+  CHECK(edited.cached_text == step_text(edited));
+  edited.operation.key = "y";
+  CHECK(step_text(edited) == "{perform: read y, client: c1, result: 7}");
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include <array>
 #include <vector>
 
+#include "sim/core/described.hpp"
 #include "sim/faults/registry.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/print.hpp"
@@ -76,6 +77,19 @@ std::string fault_step_text(const sim::PlannedFault& fault, std::string_view dur
          '}';
 }
 
+// Hashes all that the text of a step other than a fault depends on. The structured binding fails to
+// compile if Step gets a new field.
+std::uint64_t step_fields_hash(const Step& step) {
+  const auto& [kind, location, at, client, operation, result, until, message, name, node, nth,
+               duration, fault, command, is_awaited, cached_text, cached_fields_hash] = step;
+  sim::Hasher hasher;
+  const auto add = [&hasher](const auto&... fields) { (sim::add_to_hash(hasher, fields), ...); };
+  add(kind, at ? at->time_since_epoch().count() : -1, client, script_operation_text(operation),
+      operation.through, result_text(result), until, message.type, message.from, message.to, name,
+      node, nth, duration, command.name, command.args, is_awaited);
+  return hasher.finish();
+}
+
 }  // namespace
 
 std::string SourceLocation::text() const {
@@ -141,7 +155,14 @@ std::string script_operation_text(const Operation& operation) {
 
 std::string step_text(const Step& step) {
   if (step.kind == StepKind::fault) return fault_step_text(step.fault, "for");
+  if (step.cached_fields_hash == step_fields_hash(step)) return step.cached_text;
   return step_keys(for_printing(step)).flow();
+}
+
+void cache_step_text(Step& step) {
+  if (step.kind == StepKind::fault) return;
+  step.cached_text = step_text(step);
+  step.cached_fields_hash = step_fields_hash(step);
 }
 
 std::string hashed_step_text(const Step& step) {

@@ -73,6 +73,10 @@ struct Step {
   sim::PlannedFault fault;   ///< has no start time
   protocols::Command command;
   bool is_awaited = true;  ///< commands only
+
+  /// Set by cache_step_text(): the text, and a hash of the fields that it was made from.
+  std::string cached_text = {};
+  std::uint64_t cached_fields_hash = 0;
 };
 
 /// The default client of a step, and the name of the node that runs operator commands.
@@ -95,6 +99,10 @@ std::string script_operation_text(const protocols::Operation& operation);
 /// Formats `step` as YAML with all defaults explicit, e.g. "{begin: write x = 2, client: c1}".
 /// Parsing the text yields an equal step.
 std::string step_text(const Step& step);
+
+/// Stores the text in `step`, because every run needs it and it is slow to make. step_text() uses
+/// the stored text until a field changes.
+void cache_step_text(Step& step);
 
 /// Returns the text of `step` that enters the trace digest. It differs from step_text() in naming
 /// a fault's duration as version 0.2 did, so that the digests of that version remain valid.

@@ -90,6 +90,7 @@ class StepReader {
     } else {
       read_keys(Fields(document_, item, "the step " + keyword, step_keys(step)), step);
     }
+    if (document_.error_count() == 0) cache_step_text(step);
     context_.scenario.steps.push_back(std::move(step));
   }
 
