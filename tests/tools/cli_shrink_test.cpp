@@ -113,7 +113,7 @@ TEST_CASE("sim run stops a sweep at --max-failures") {
 TEST_CASE("a passing run cannot be shrunk") {
   TestDirectory directory;
   const Result result = directory.sim({"shrink", directory.scenario("good")});
-  CHECK(result.exit == 66);
+  CHECK(result.exit == 64);
   CHECK(contains(result.err, "error[RUN002]: good.yaml ends in pass: there is no violation"));
 }
 

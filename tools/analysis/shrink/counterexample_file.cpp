@@ -41,7 +41,7 @@ Result<RunRecord> failure_of(const ReferencedRun& run, const std::string& refere
   FinishedRun failure = execute_run(run.scenario, {run.seed, {}, false, false}, stacks);
   if (Watchdog::interrupted() != 0) return interrupted_search(env);
   if (is_shrinkable(failure.record)) return std::move(failure.record);
-  return Error{ExitCode::not_found,
+  return Error{ExitCode::usage,
                reference + " ends in " + run_verdict_text(failure.record.verdict) +
                    ": there is no violation or crash to shrink",
                "RUN002"};
