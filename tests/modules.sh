@@ -34,6 +34,7 @@ builds '' 0 help
 builds '' 0 fuzz --help
 builds '' 0 help LIN001
 builds '' 64 fuzz --no-such-flag
+builds '' 64 check history.edn --fail maybe
 for topic in protocols scenarios checkers faults workloads; do builds '' 0 list "$topic"; done
 builds '' 65 run "$root/tools/examples/templates/python/broadcast.yaml" --no-exec
 builds algorithms/raft 0 run raft/deposed_leader_cannot_commit

@@ -70,12 +70,8 @@ Status read_switches(const Invocation& call, CheckRequest& request) {
        {flag::kFail, flag::kFailedCas, flag::kNilRead, flag::kNegativeBalance, flag::kFailedAdds,
         flag::kDuplicates, flag::kUnseenMessages, flag::kSessions, flag::kWfrKeys,
         flag::kSequentialKeys, flag::kLinearizableKeys}) {
-    const auto meaning = call.value(flag);
-    if (!meaning) continue;
-    const std::string_view name = flag.name.substr(2);
-    const auto meanings = checkers::switch_values(name);
-    ORDEAL_TRY(check_choice(flag.name, *meaning, Args(meanings.begin(), meanings.end())));
-    request.switches.emplace_back(name, *meaning);
+    if (const auto meaning = call.value(flag))
+      request.switches.emplace_back(flag.name.substr(2), *meaning);
   }
   request.info = call.value(flag::kInfo).value_or(request.info);
   if (request.info != "never-happened" || call.value(flag::kFail) != "in-doubt") return {};

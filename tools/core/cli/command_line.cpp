@@ -5,6 +5,7 @@
 #include <array>
 #include <string_view>
 
+#include "checkers/options/semantics.hpp"
 #include "tools/core/cli/help.hpp"
 #include "tools/core/support/log.hpp"
 #include "tools/core/support/suggest.hpp"
@@ -121,9 +122,12 @@ Status check_declaration(const Invocation& call) {
     return unexpected_argument(call.positionals[declared.max_count]);
   }
   for (const FlagUse& use : call.command.flags) {
-    if (use.choices.empty()) continue;
+    Args choices = words_of(use.choices);
+    for (const std::string_view word : checkers::switch_values(use.flag->name.substr(2)))
+      choices.emplace_back(word);
+    if (choices.empty()) continue;
     for (const std::string& word : call.values(*use.flag)) {
-      ORDEAL_TRY(check_choice(use.flag->name, word, words_of(use.choices)));
+      ORDEAL_TRY(check_choice(use.flag->name, word, choices));
     }
   }
   return {};
