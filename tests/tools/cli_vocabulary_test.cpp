@@ -11,6 +11,7 @@
 #include "protocols/registry.hpp"
 #include "tests/tools/cli_fixtures.hpp"
 #include "tools/analysis/export/formats.hpp"
+#include "tools/backends/maelstrom/requests.hpp"
 #include "tools/core/cli/cli.hpp"
 #include "tools/core/cli/codes.hpp"
 #include "tools/core/cli/commands.hpp"
@@ -186,6 +187,15 @@ TEST_CASE("the declared names of formats are those of the readers and writers") 
         lines_of_names(ordeal::checkers::history_formats()));
   CHECK(directory.sim({"--complete", "export", "--format", ""}).out ==
         lines_of_names(cli::export_formats()));
+}
+
+TEST_CASE("completion offers the workloads of sim maelstrom") {
+  std::set<std::string_view> names;
+  for (const cli::ExecWorkload& workload : cli::exec_workloads()) names.insert(workload.maelstrom);
+  std::string lines;
+  for (const std::string_view name : names) lines.append(name) += '\n';
+  const TestDirectory directory;
+  CHECK(directory.sim({"--complete", "maelstrom", "test", "-w", ""}).out == lines);
 }
 
 }  // namespace

@@ -104,7 +104,9 @@ constexpr CommandExample kMaelstromExamples[] = {
     {"maelstrom test -w echo --bin ./echo.py", "a first test"},
     {"maelstrom test --bin ./x.py --nemesis partition", "with partitions"}};
 constexpr FlagUse kMaelstromFlags[] = {
-    FlagUse(flag::kWorkload, "lin-kv (default), broadcast, g-set, ...: as in Maelstrom"),
+    FlagUse(flag::kWorkload, "lin-kv (default), broadcast, g-set, ...: as in Maelstrom")
+        .suggesting("lin-kv g-set broadcast g-counter pn-counter txn-list-append txn-rw-register "
+                    "kafka unique-ids echo write-once lock"),
     flag::kBin,
     flag::kNodeCount,
     flag::kNodes,
