@@ -29,11 +29,6 @@ constexpr std::array kCostFigures = {
 // Adds a copy of `check`, whose limit on `figure` has just been parsed, to the scenario.
 void add_limit(const Input& in, const CostFigure& figure, Check& check) {
   Scenario& scenario = in.context.scenario;
-  if (figure.measure == CostMeasure::stable_latency && !has_stable_latency(scenario.workload)) {
-    return in.error(codes::kCannotCheck,
-                    "the workload " + scenario.workload.kind + " has no stable latency",
-                    "use the workload broadcast or set, or limit `latency`");
-  }
   scenario.checks.push_back(check);
   scenario.checks.back().name = figure.name();
   if (!check.is<CostCheck>()) return;
@@ -56,11 +51,21 @@ void read_cost_limits(ParseContext& context, const Fields& fields) {
                          "add at least one of: " + comma_list(fields.keys().names()));
 }
 
+void read_stable_latency_limits(ParseContext& context, const Fields& fields) {
+  const Workload& workload = context.scenario.workload;
+  if (has_stable_latency(workload)) return read_cost_limits(context, fields);
+  context.document.error(codes::kCannotCheck, fields.location(),
+                         "the workload " + workload.kind + " has no stable latency",
+                         "use the workload broadcast or set, or limit `latency`");
+}
+
 KeySpec percentiles_key(const char* name, CostMeasure measure, Check& check, const char* about) {
   const auto keys = [measure, &check] {
     return percentile_keys(measure, check, check.get_if<CostCheck>()->latency);
   };
-  return key(name, as::map(keys, read_cost_limits), about).printed_if(check.name.starts_with(name));
+  const auto read =
+      measure == CostMeasure::stable_latency ? read_stable_latency_limits : read_cost_limits;
+  return key(name, as::map(keys, read), about).printed_if(check.name.starts_with(name));
 }
 
 }  // namespace
