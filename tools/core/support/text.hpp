@@ -7,7 +7,7 @@
 
 namespace ordeal::tools {
 
-/// Joins `parts` with `separator`.
+/// Joins `parts` with `separator`. Empty parts at the beginning are omitted.
 std::string join_with(const std::vector<std::string>& parts, std::string_view separator);
 
 /// Returns the parts between the separators, including the empty ones. An empty text has no parts.
