@@ -4,6 +4,7 @@
 #include <functional>
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "protocols/api/cluster.hpp"
@@ -42,13 +43,27 @@ struct Command {
   std::map<std::string, std::string> args;
 };
 
+/// The outcome of an admin command: success (`return {};`), or a message that explains why the
+/// command is invalid or was refused.
+class CommandStatus {
+ public:
+  CommandStatus() = default;
+  CommandStatus(std::string error) : error_(std::move(error)) {}  // NOLINT
+  CommandStatus(const char* error) : error_(error) {}             // NOLINT
+
+  bool ok() const { return error_.empty(); }
+  const std::string& error() const { return error_; }
+
+ private:
+  std::string error_;
+};
+
 /// The admin commands of a protocol.
 struct AdminCommands {
   std::vector<CommandSpec> commands;
   /// Executes an admin command on a fiber of `admin`, the admin client's node. Blocks until the
-  /// command has been answered or abandoned. Returns an empty string on success, or a message that
-  /// explains why the command is invalid or was refused. Null if the protocol has no commands.
-  std::function<std::string(const Cluster&, sim::Node& admin, const Command&)> run_command;
+  /// command has been answered or abandoned. Null if the protocol has no commands.
+  std::function<CommandStatus(const Cluster&, sim::Node& admin, const Command&)> run_command;
 };
 
 }  // namespace ordeal::protocols

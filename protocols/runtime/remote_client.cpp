@@ -45,10 +45,10 @@ Outcome RemoteClient::perform(const Operation& operation) {
   return *outcome;
 }
 
-std::string RemoteClient::run_command(const Command& command) {
-  std::string refusal;
-  run_on_fiber([&] { refusal = spec_.admin.run_command(host_.cluster(), host_.node(), command); });
-  return refusal;
+CommandStatus RemoteClient::run_command(const Command& command) {
+  CommandStatus status;
+  run_on_fiber([&] { status = spec_.admin.run_command(host_.cluster(), host_.node(), command); });
+  return status;
 }
 
 void RemoteClient::run_on_fiber(const std::function<void()>& task) {

@@ -26,7 +26,7 @@ class RemoteClient {
 
   /// Issues an admin command, and returns or fails as AdminCommands::run_command and perform() do.
   /// REQUIRES: the command is CommandSpec::is_remote, and has valid arguments.
-  std::string run_command(const Command& command);
+  CommandStatus run_command(const Command& command);
 
   /// A client that keeps a session alive needs calls of Host::turn() between operations.
   Host& host() { return host_; }

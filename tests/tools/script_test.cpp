@@ -23,10 +23,10 @@ protocols::ProtocolSpec spec() {
   spec.vocabulary.messages = {"Do", "Done"};
   spec.vocabulary.failpoints = {"store: asked"};
   spec.admin.run_command = [](const protocols::Cluster&, sim::Node& admin,
-                              const protocols::Command& command) {
+                              const protocols::Command& command) -> protocols::CommandStatus {
     admin.sleep(std::chrono::milliseconds(10));
     if (command.name == "refuse") return "refused: " + command.args.at("what");
-    return std::string();
+    return {};
   };
   return spec;
 }

@@ -82,17 +82,17 @@ std::vector<Setting> settings(Options& options) {
 // Runs `{operator: snapshot, at: n1}` or `{operator: move, at: n1}`. Returns an error message, or
 // an empty string on success.
 template <class AdminRequest>
-std::string call_node(const Cluster& cluster, sim::Node& admin, const Command& command) {
+CommandStatus call_node(const Cluster& cluster, sim::Node& admin, const Command& command) {
   const auto at = command.args.find("at");
   sim::Node* node = at == command.args.end() ? nullptr : cluster.world.find(at->second);
   if (node == nullptr || node->id().value >= cluster.nodes.size()) {
     return command.name + " needs a node: {operator: " + command.name + ", at: n1}";
   }
   const auto reply = admin.call(node->id(), AdminRequest{}, std::chrono::seconds(1));
-  return reply ? "" : node->name() + " did not reply";
+  return reply ? CommandStatus() : node->name() + " did not reply";
 }
 
-std::string run_command(const Cluster& cluster, sim::Node& admin, const Command& command) {
+CommandStatus run_command(const Cluster& cluster, sim::Node& admin, const Command& command) {
   return command.name == "snapshot" ? call_node<TakeSnapshot>(cluster, admin, command)
                                     : call_node<Move>(cluster, admin, command);
 }

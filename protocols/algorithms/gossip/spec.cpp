@@ -117,7 +117,7 @@ std::optional<std::int64_t> number_of(const std::string& text) {
   return number;
 }
 
-std::string run_command(const Cluster& cluster, sim::Node& admin, const Command& command) {
+CommandStatus run_command(const Cluster& cluster, sim::Node& admin, const Command& command) {
   const std::optional<std::int64_t> element = number_of(command.args.at("element"));
   if (!element) return "element must be a number";
   // Give each operator request a process id that no client uses.
@@ -131,7 +131,7 @@ std::string run_command(const Cluster& cluster, sim::Node& admin, const Command&
   }
   const sim::Node* node = cluster.world.find(command.args.at("at"));
   const auto done = admin.call(node->id(), request, std::chrono::seconds(1));
-  return done ? "" : "timeout";
+  return done ? CommandStatus() : "timeout";
 }
 
 // Returns a node's diagram rows: one per key, one for suspected members and one for dead members.

@@ -103,7 +103,7 @@ std::string validate_settings(const Settings& values, std::size_t nodes) {
 
 // Runs `{operator: delete, key: x, through: n1}` with a temporary client, which reads the key and
 // then deletes it. Returns an error message, or an empty string on success.
-std::string run_command(const Cluster& cluster, sim::Node& admin, const Command& command) {
+CommandStatus run_command(const Cluster& cluster, sim::Node& admin, const Command& command) {
   const auto argument = [&](const char* name) {
     const auto found = command.args.find(name);
     return found == command.args.end() ? std::string() : found->second;
@@ -119,7 +119,7 @@ std::string run_command(const Cluster& cluster, sim::Node& admin, const Command&
   report.through = argument("through");
   client.perform(report);
   const Outcome outcome = client.remove(report.key, report.through);
-  return outcome.type == OutcomeType::ok ? "" : "not deleted: " + outcome.error;
+  return outcome.type == OutcomeType::ok ? CommandStatus() : "not deleted: " + outcome.error;
 }
 
 // Returns one display row per key, listing its siblings.

@@ -119,8 +119,8 @@ std::unique_ptr<Properties> properties(const Cluster& cluster) {
   return all;
 }
 
-std::string run_command(const Cluster& cluster, sim::Node& admin,
-                        const protocols::Command& command) {
+CommandStatus run_command(const Cluster& cluster, sim::Node& admin,
+                          const protocols::Command& command) {
   const std::string& name = command.args.at("server");
   const consensus::Group group = view_service_of(cluster);
   rsm::RetryPolicy policy = group.retry_policy();
@@ -131,7 +131,7 @@ std::string run_command(const Cluster& cluster, sim::Node& admin,
   const auto promoted =
       view ? service.call(Promote{cluster.world.find(name)->id(), view->number}) : std::nullopt;
   if (!promoted) return "the view service did not respond";
-  return promoted->is_done ? "" : name + " cannot lead";
+  return promoted->is_done ? CommandStatus() : name + " cannot lead";
 }
 
 // Reports each server's update count, view number and stored values, for diagrams.

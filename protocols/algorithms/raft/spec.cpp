@@ -109,8 +109,8 @@ bool replace(const Cluster& cluster, sim::Node& admin, sim::NodeId server, sim::
   return change_members(cluster, admin, true, by) && change_members(cluster, admin, false, server);
 }
 
-std::string run_command(const Cluster& cluster, sim::Node& admin,
-                        const protocols::Command& command) {
+CommandStatus run_command(const Cluster& cluster, sim::Node& admin,
+                          const protocols::Command& command) {
   const auto server = [&](const char* argument) {
     return cluster.world.find(command.args.at(argument))->id();
   };
@@ -122,7 +122,7 @@ std::string run_command(const Cluster& cluster, sim::Node& admin,
   } else {
     is_done = change_members(cluster, admin, command.name == "add", server("server"));
   }
-  return is_done ? "" : "no leader completed the command: " + command.name;
+  return is_done ? CommandStatus() : "no leader completed the command: " + command.name;
 }
 
 // Returns the smallest number of healthy nodes that always includes a majority of the members.

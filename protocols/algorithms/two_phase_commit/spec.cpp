@@ -103,7 +103,7 @@ std::vector<Setting> settings(Options& options) {
 
 // Runs an operator command such as `{operator: decide, at: n2, outcome: abort}`. Returns an error
 // message, or an empty string on success.
-std::string run_command(const Cluster& cluster, sim::Node& admin, const Command& command) {
+CommandStatus run_command(const Cluster& cluster, sim::Node& admin, const Command& command) {
   const auto argument = [&](const char* name) {
     const auto found = command.args.find(name);
     return found == command.args.end() ? std::string() : found->second;
@@ -114,7 +114,7 @@ std::string run_command(const Cluster& cluster, sim::Node& admin, const Command&
     return "decide needs a node and an outcome: {operator: decide, at: n2, outcome: abort}";
   }
   const auto forced = admin.call(node->id(), Force{outcome == "commit"}, std::chrono::seconds(1));
-  return forced ? "" : node->name() + " did not reply";
+  return forced ? CommandStatus() : node->name() + " did not reply";
 }
 
 // Returns the node's stored values, in-doubt transactions and lock holders for display.

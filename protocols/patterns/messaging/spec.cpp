@@ -177,7 +177,7 @@ Options options_of(const Cluster& cluster) {
   return options;
 }
 
-std::string flip_bit(const Cluster& cluster, sim::Node& admin, const Command& command) {
+CommandStatus flip_bit(const Cluster& cluster, sim::Node& admin, const Command& command) {
   const Options options = options_of(cluster);
   const sim::Node* node = cluster.world.find(command.args.at("at"));
   const bool forwards = node != nullptr && (cluster.is_in("consumer", node->id()) ||
@@ -185,7 +185,7 @@ std::string flip_bit(const Cluster& cluster, sim::Node& admin, const Command& co
   if (!forwards) return "`at` must name a consumer, or the broker if the transport is a queue";
   const sim::Duration deadline = admin.clock().monotonic() + 5 * options.request_timeout;
   while (admin.clock().monotonic() < deadline) {
-    if (admin.call(node->id(), FlipBit{}, options.request_timeout)) return "";
+    if (admin.call(node->id(), FlipBit{}, options.request_timeout)) return {};
     admin.sleep(kBackoff);
   }
   return node->name() + " did not respond";

@@ -74,15 +74,15 @@ class TenantClient final : public Client {
   std::uint64_t serial_ = 0;
 };
 
-std::string poison(sim::Node& admin, const Options& options, const std::string& tenant) {
+CommandStatus poison(sim::Node& admin, const Options& options, const std::string& tenant) {
   for (const sim::NodeId router : routers_of(options, row_of(tenant))) {
     if (!admin.call(router, Poison{}, options.request_timeout))
       return options.name_of(router) + " did not answer";
   }
-  return "";
+  return {};
 }
 
-std::string change_members(sim::Node& admin, const Options& options, const Change& change) {
+CommandStatus change_members(sim::Node& admin, const Options& options, const Change& change) {
   const std::string& name = options.name_of(change.server);
   const sim::Duration deadline = admin.clock().monotonic() + kCommandTimeout;
   for (bool is_sent = false; admin.clock().monotonic() < deadline;
@@ -91,7 +91,7 @@ std::string change_members(sim::Node& admin, const Options& options, const Chang
     if (!current || !current->is_complete) continue;
     const std::vector<sim::NodeId> members = members_of(options, current->layout);
     if ((std::ranges::count(members, change.server) > 0) == change.joins) {
-      if (is_sent) return "";
+      if (is_sent) return {};
       return name + (change.joins
                          ? " is already a member: lower the setting `members` to keep spare servers"
                          : " is not a member");
@@ -111,7 +111,7 @@ std::unique_ptr<Client> make_client(sim::Node& machine, ProcessNumber process,
   return std::make_unique<TenantClient>(machine, process, options, client);
 }
 
-std::string run_command(sim::Node& admin, const Options& options, const Command& command) {
+CommandStatus run_command(sim::Node& admin, const Options& options, const Command& command) {
   if (command.name == "poison") return poison(admin, options, command.args.at("tenant"));
   const auto server = find_named(options, options.servers, command.args.at("node"));
   if (!server) return command.args.at("node") + " is not a server";

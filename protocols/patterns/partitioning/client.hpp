@@ -11,6 +11,6 @@ std::unique_ptr<Client> make_client(sim::Node& machine, ProcessNumber process,
                                     const Options& options, const ClientOptions& client);
 
 /// Runs `add_node`, `remove_node` or `poison`; see AdminCommands::run_command.
-std::string run_command(sim::Node& admin, const Options& options, const Command& command);
+CommandStatus run_command(sim::Node& admin, const Options& options, const Command& command);
 
 }  // namespace ordeal::protocols::partitioning

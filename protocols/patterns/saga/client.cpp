@@ -85,11 +85,11 @@ std::unique_ptr<Client> make_client(sim::Node& machine, ProcessNumber process,
   return std::make_unique<OrderClient>(machine, process, options, client);
 }
 
-std::string run_reject_command(sim::Node& admin, const Options& options, const Command& command) {
+CommandStatus run_reject_command(sim::Node& admin, const Options& options, const Command& command) {
   const std::string& name = command.args.at("at");
   const std::optional<sim::NodeId> service = find_service(admin, options, name);
   if (!service) return name + " is not a service";
-  return admin.call(*service, RejectNext{}, options.request_timeout) ? ""
+  return admin.call(*service, RejectNext{}, options.request_timeout) ? CommandStatus()
                                                                      : name + " did not respond";
 }
 

@@ -17,8 +17,7 @@ namespace ordeal::protocols::saga {
 std::unique_ptr<Client> make_client(sim::Node& machine, ProcessNumber process,
                                     const Options& options, const ClientOptions& client);
 
-/// Makes the service named by the argument `at` reject its next step. Returns an error message, or
-/// an empty string on success.
-std::string run_reject_command(sim::Node& admin, const Options& options, const Command& command);
+/// Makes the service named by the argument `at` reject its next step.
+CommandStatus run_reject_command(sim::Node& admin, const Options& options, const Command& command);
 
 }  // namespace ordeal::protocols::saga

@@ -79,15 +79,16 @@ std::optional<typename Message::Reply> call_store(sim::Node& admin, const Option
   return call_with_retries(admin, options.store, message, deadline, options.request_timeout);
 }
 
-std::string finalize(sim::Node& admin, const Options& options, const std::string& text) {
+CommandStatus finalize(sim::Node& admin, const Options& options, const std::string& text) {
   const std::optional<Release> release = Release::parse(text);
   if (!release) return "release must be a version such as 4.1.2, not " + text;
   const std::optional<Ack> ack = call_store(admin, options, Finalize{*release});
   if (!ack) return "the store did not respond";
-  return ack->succeeded ? "" : "the cluster release is later already, and cannot be lowered";
+  return ack->succeeded ? CommandStatus()
+                        : "the cluster release is later already, and cannot be lowered";
 }
 
-std::string backfill(sim::Node& admin, const Options& options) {
+CommandStatus backfill(sim::Node& admin, const Options& options) {
   admin.emit(Backfill{false});
   const std::optional<Keys> listed = call_store(admin, options, ListKeys{});
   if (!listed) return "the store did not respond";
@@ -99,7 +100,7 @@ std::string backfill(sim::Node& admin, const Options& options) {
     if (response.failure) return "cannot rewrite " + key + ": " + response.failure->reason;
   }
   admin.emit(Backfill{true});
-  return "";
+  return {};
 }
 
 }  // namespace
@@ -118,7 +119,7 @@ std::vector<CommandSpec> command_specs() {
            "{operator: backfill}"}};
 }
 
-std::string run_command(sim::Node& admin, const Options& options, const Command& command) {
+CommandStatus run_command(sim::Node& admin, const Options& options, const Command& command) {
   if (command.name == "finalize") return finalize(admin, options, command.args.at("release"));
   return command.args.empty() ? backfill(admin, options) : "backfill has no arguments";
 }

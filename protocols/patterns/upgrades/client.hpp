@@ -18,7 +18,7 @@ std::unique_ptr<Client> make_client(sim::Node& machine, ProcessNumber process, O
 
 std::vector<CommandSpec> command_specs();
 
-/// Executes a command of command_specs(). Returns an error message, or an empty string on success.
-std::string run_command(sim::Node& admin, const Options& options, const Command& command);
+/// Executes a command of command_specs().
+CommandStatus run_command(sim::Node& admin, const Options& options, const Command& command);
 
 }  // namespace ordeal::protocols::upgrades

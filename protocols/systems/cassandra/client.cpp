@@ -132,7 +132,7 @@ std::string argument(const Command& command, const char* name) {
   return found == command.args.end() ? "" : found->second;
 }
 
-std::string change_ring(sim::Node& admin, const Options& options, const Command& command) {
+CommandStatus change_ring(sim::Node& admin, const Options& options, const Command& command) {
   constexpr int kPolls = 30;
   const std::string name = argument(command, "node");
   const sim::Node* node = admin.world().find(name);
@@ -144,7 +144,7 @@ std::string change_ring(sim::Node& admin, const Options& options, const Command&
   for (int poll = 0; poll < kPolls; ++poll) {
     const auto status = admin.call(options.nodes.front(), request, options.rpc_timeout);
     if (status && !status->error.empty()) return status->error;
-    if (status && status->is_done && poll > 0) return "";
+    if (status && status->is_done && poll > 0) return {};
     if (status && status->is_done) {
       return name + (request.change == RingChange::join ? " is already" : " is not") + " a member";
     }
@@ -153,7 +153,7 @@ std::string change_ring(sim::Node& admin, const Options& options, const Command&
   return "the change has not finished; it needs the seed and all remaining members";
 }
 
-std::string select_by_digit(sim::Node& admin, const Options& options, const Command& command) {
+CommandStatus select_by_digit(sim::Node& admin, const Options& options, const Command& command) {
   const bool uses_view = argument(command, "using") == "view";
   if (uses_view && !options.has_view) return "there is no view; add the setting `view: on`";
   const std::int64_t digit = argument(command, "digit").front() - '0';
@@ -171,7 +171,8 @@ std::string select_by_digit(sim::Node& admin, const Options& options, const Comm
   }
   if (keys.empty()) keys = "none";
   const std::string expected = argument(command, "returns");
-  return expected.empty() || expected == keys ? "" : "returned " + keys + ", not " + expected;
+  return expected.empty() || expected == keys ? CommandStatus()
+                                              : "returned " + keys + ", not " + expected;
 }
 
 }  // namespace
@@ -200,7 +201,7 @@ std::vector<CommandSpec> command_specs() {
         {"through", "node", false}}}};
 }
 
-std::string run_command(sim::Node& admin, const Options& options, const Command& command) {
+CommandStatus run_command(sim::Node& admin, const Options& options, const Command& command) {
   return command.name == "select" ? select_by_digit(admin, options, command)
                                   : change_ring(admin, options, command);
 }

@@ -16,7 +16,7 @@ std::unique_ptr<Client> make_client(sim::Node& machine, ProcessNumber process,
 
 std::vector<CommandSpec> command_specs();
 
-/// Runs one of command_specs(), and returns an error message, or an empty string on success.
-std::string run_command(sim::Node& admin, const Options& options, const Command& command);
+/// Runs one of command_specs().
+CommandStatus run_command(sim::Node& admin, const Options& options, const Command& command);
 
 }  // namespace ordeal::protocols::cassandra

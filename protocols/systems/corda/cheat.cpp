@@ -70,7 +70,7 @@ struct Cheater {
                              admin.clock().monotonic() + kTimeout, options.resend_after);
   }
 
-  std::string run(void (Cheater::*fraud)()) {
+  CommandStatus run(void (Cheater::*fraud)()) {
     const auto list = call(from, ListTransactions{});
     if (!list) return "the party of " + from + " did not respond";
     for (const Transaction& transaction : list->transactions) ledger.add(transaction);
@@ -92,7 +92,8 @@ struct Cheater {
     SendTransaction message{ledger.backchain(payment, {})};
     message.chain.push_back(payment);
     const auto verdict = call(to, message);
-    return verdict && verdict->status == Status::accepted ? "" : failure("payee", verdict);
+    return verdict && verdict->status == Status::accepted ? CommandStatus()
+                                                          : failure("payee", verdict);
   }
 
   static std::string failure(const std::string& role, const std::optional<Verdict>& verdict) {
@@ -134,7 +135,7 @@ CommandSpec cheat_spec() {
           {{"by", names}, {"from"}, {"to"}}};
 }
 
-std::string cheat(sim::Node& admin, const Options& options, const Command& command) {
+CommandStatus cheat(sim::Node& admin, const Options& options, const Command& command) {
   const auto fraud = std::ranges::find(kFrauds, command.args.at("by"), &Fraud::name);
   sim::require(fraud != kFrauds.end(), "corda has no such fraud");
   if (fraud->prepare == &Cheater::other_notary && options.notaries < 2)

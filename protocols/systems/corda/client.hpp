@@ -19,7 +19,7 @@ std::unique_ptr<Client> make_client(sim::Node& machine, ProcessNumber process,
 
 CommandSpec cheat_spec();
 /// Acts as a dishonest owner, who has the key and the transactions of the account `from`, and sends
-/// an illegal payment to `to`. Returns an empty string if the payee accepts it, or else the reason.
-std::string cheat(sim::Node& admin, const Options& options, const Command& command);
+/// an illegal payment to `to`. Succeeds if the payee accepts it.
+CommandStatus cheat(sim::Node& admin, const Options& options, const Command& command);
 
 }  // namespace ordeal::protocols::corda

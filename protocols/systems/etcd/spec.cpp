@@ -94,7 +94,7 @@ Config config_of(const Cluster& cluster) {
 }
 
 // Runs the only command, `compact`.
-std::string run_command(const Cluster& cluster, sim::Node& admin, const Command& command) {
+CommandStatus run_command(const Cluster& cluster, sim::Node& admin, const Command& command) {
   Client client(admin, config_of(cluster), {.timeout = std::chrono::seconds(5)});
   Revision revision = 0;
   if (const auto given = command.args.find("revision"); given != command.args.end()) {
@@ -108,7 +108,8 @@ std::string run_command(const Cluster& cluster, sim::Node& admin, const Command&
   }
   const auto response = client.compact(revision);
   if (!response) return "no leader completed the compaction";
-  return response->error == Error::none ? "" : boost::describe::enum_to_string(response->error, "");
+  return response->error == Error::none ? CommandStatus()
+                                        : boost::describe::enum_to_string(response->error, "");
 }
 
 // Reports a member's readable revisions, its leases and the values of its first keys.

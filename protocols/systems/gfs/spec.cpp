@@ -100,12 +100,14 @@ Config config_of(const Cluster& cluster) {
   return config;
 }
 
-std::string run_command(const Cluster& cluster, sim::Node& admin, const Command& command) {
+CommandStatus run_command(const Cluster& cluster, sim::Node& admin, const Command& command) {
   const Config config = config_of(cluster);
   if (config.mode != Mode::hdfs) return "only HDFS has file leases: set `mode: hdfs`";
   const Code code =
       FileSystem(admin, config).recover_lease(command.args.at("key"), std::chrono::seconds(3));
-  return code == Code::ok ? "" : code == Code::not_found ? "there is no such file" : "timeout";
+  return code == Code::ok          ? CommandStatus()
+         : code == Code::not_found ? "there is no such file"
+                                   : "timeout";
 }
 
 // Reports the three newest replicas of each chunkserver, and the chunk versions of each master.

@@ -99,13 +99,13 @@ std::shared_ptr<const sim::ProgramFactory> boot(const Cluster& cluster, sim::Nod
                                        : sim::runs<RegionServerHost>(config);
 }
 
-std::string run_command(const Cluster& cluster, sim::Node& admin, const Command& command) {
+CommandStatus run_command(const Cluster& cluster, sim::Node& admin, const Command& command) {
   const sim::Node* to = cluster.world.find(command.args.at("to"));
   if (to == nullptr || !cluster.is_in("regionserver", to->id()))
     return "`to` must be a region server";
   const Move request{region_of(config_of(cluster), command.args.at("key")), to->id()};
   for (const sim::NodeId master : cluster.group("master")) {
-    if (admin.call(master, request, kStorageTimeout).value_or(Result{}).code == Code::ok) return "";
+    if (admin.call(master, request, kStorageTimeout).value_or(Result{}).code == Code::ok) return {};
   }
   return "no master completed the move";
 }

@@ -76,13 +76,13 @@ class WorkloadClient final : public Client {
   sim::Duration deadline_{};
 };
 
-// One admin command in progress. Each method returns an error message, or an empty string.
+// One admin command in progress.
 struct Kubectl {
   static constexpr std::int64_t kReplicasMax = 1000;
   static constexpr sim::Duration kPollInterval = std::chrono::milliseconds(100);
   static constexpr const char* kNoResponse = "no API server responded";
 
-  std::string scale() {
+  CommandStatus scale() {
     const std::string& text = command.args.at("replicas");
     std::int64_t replicas = 0;
     std::from_chars(text.data(), text.data() + text.size(), replicas);
@@ -96,21 +96,21 @@ struct Kubectl {
       result->object->replicas = replicas;
       result = api.save(*result->object);
     }
-    return !result ? kNoResponse : result->object ? "" : missing(options.kind);
+    return !result ? kNoResponse : result->object ? CommandStatus() : missing(options.kind);
   }
 
   // Reads the UID first, so that a retry cannot delete the pod's successor.
-  std::string delete_pod() {
+  CommandStatus delete_pod() {
     const auto found = api.list({{{Kind::pod}, name}});
     if (!found) return kNoResponse;
     if (found->objects.empty()) return missing(Kind::pod);
     const Object& pod = found->objects.front();
     const auto force = command.args.find("force");
     const bool is_graceful = force == command.args.end() || force->second == "false";
-    return api.remove({pod.key(), pod.uid, is_graceful}) ? "" : kNoResponse;
+    return api.remove({pod.key(), pod.uid, is_graceful}) ? CommandStatus() : kNoResponse;
   }
 
-  std::string rollout_status() {
+  CommandStatus rollout_status() {
     const sim::Duration deadline = admin.clock().monotonic() + 2 * options.lease_duration +
                                    options.node_grace + options.job_time;
     std::string problem = kNoResponse;
@@ -121,9 +121,10 @@ struct Kubectl {
       for (const Object& object : found->objects) objects[object.key()] = object;
       const Object* application = find_object(objects, options.kind, name);
       if (application == nullptr) return missing(options.kind);
-      problem =
-          find_discrepancy(*application, pods_by_owner(objects)[application->uid]).value_or("");
-      if (problem.empty()) break;
+      const auto discrepancy =
+          find_discrepancy(*application, pods_by_owner(objects)[application->uid]);
+      if (!discrepancy) return {};
+      problem = *discrepancy;
     }
     return problem;
   }
@@ -139,7 +140,7 @@ struct Kubectl {
 
 struct KubectlCommand {
   CommandSpec spec;
-  std::string (Kubectl::*run)();
+  CommandStatus (Kubectl::*run)();
 };
 
 const std::vector<KubectlCommand>& kubectl_commands() {
@@ -177,7 +178,7 @@ std::vector<CommandSpec> command_specs() {
   return specs;
 }
 
-std::string run_command(sim::Node& admin, const Options& options, const Command& command) {
+CommandStatus run_command(sim::Node& admin, const Options& options, const Command& command) {
   const auto found = std::ranges::find(kubectl_commands(), command.name,
                                        [](const KubectlCommand& known) { return known.spec.name; });
   sim::require(found != kubectl_commands().end(), "kubernetes has no such command");

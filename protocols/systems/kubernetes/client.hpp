@@ -20,6 +20,6 @@ std::unique_ptr<Client> make_client(sim::Node& machine, ProcessNumber process,
 /// Returns the admin commands `scale`, `delete_pod` and `rollout_status`.
 std::vector<CommandSpec> command_specs();
 /// Runs one of these commands, as AdminCommands::run_command does.
-std::string run_command(sim::Node& admin, const Options& options, const Command& command);
+CommandStatus run_command(sim::Node& admin, const Options& options, const Command& command);
 
 }  // namespace ordeal::protocols::kubernetes

@@ -124,11 +124,12 @@ sim::Duration RoutingClient::until(sim::Duration deadline) const {
   return deadline - machine_.clock().monotonic();
 }
 
-std::string run_command(sim::Node& admin, const Layout& layout, const Command& command) {
+CommandStatus run_command(sim::Node& admin, const Layout& layout, const Command& command) {
   rsm::ServiceClient directory = layout.map.client(admin);
   const std::string& key = command.args.at("key");
   if (command.name == "split")
-    return directory.call(Split{key}, kCommandTimeout) ? "" : "the shard map is unavailable";
+    return directory.call(Split{key}, kCommandTimeout) ? CommandStatus()
+                                                       : "the shard map is unavailable";
   const std::string& name = command.args.at("to");
   const auto target = std::ranges::find(layout.shards, name, &consensus::Group::component);
   if (target == layout.shards.end()) {
@@ -140,7 +141,7 @@ std::string run_command(sim::Node& admin, const Layout& layout, const Command& c
   while (admin.clock().monotonic() < deadline) {
     const std::optional<ShardMap> map = directory.call(GetMap{});
     const bool is_leaving = map && map->moving && map->moving->range.contains(key);
-    if (map && !is_leaving && map->ranges.owner(key) == to) return "";
+    if (map && !is_leaving && map->ranges.owner(key) == to) return {};
     if (map && !map->moving) directory.call(BeginMove{key, to});
     admin.sleep(layout.map.options.heartbeat);
   }

@@ -42,6 +42,6 @@ class RoutingClient final : public Client {
 };
 
 /// Runs the operator's command `split` or `move`; see AdminCommands::run_command.
-std::string run_command(sim::Node& admin, const Layout& layout, const Command& command);
+CommandStatus run_command(sim::Node& admin, const Layout& layout, const Command& command);
 
 }  // namespace ordeal::protocols::sharded_store

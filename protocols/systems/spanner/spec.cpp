@@ -119,7 +119,7 @@ std::unique_ptr<Properties> make_properties(const Cluster& cluster) {
   return properties;
 }
 
-std::string partitioned_update(const Cluster& cluster, sim::Node& admin, const Command& command) {
+CommandStatus partitioned_update(const Cluster& cluster, sim::Node& admin, const Command& command) {
   MicroOperation statement;
   statement.function =
       command.args.at("statement") == "add" ? MicroFunction::add : MicroFunction::write;
@@ -130,7 +130,8 @@ std::string partitioned_update(const Cluster& cluster, sim::Node& admin, const C
   // The sessions of the workload's processes are small numbers.
   const auto session = static_cast<std::uint64_t>(wall_time(admin));
   SpannerClient client(admin, session, {std::chrono::seconds(1)}, options_of(cluster));
-  return client.update_all(statement) ? "" : "timeout: only some of the shards may be updated";
+  return client.update_all(statement) ? CommandStatus()
+                                      : "timeout: only some of the shards may be updated";
 }
 
 void report_store(const sim::Node& node, const StateCallback& report_state) {

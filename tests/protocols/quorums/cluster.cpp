@@ -97,7 +97,7 @@ std::string Cluster::operate(const protocols::Command& command) {
   sim::Node& admin = client_machine(99);
   std::optional<std::string> error_message;
   admin.spawn("operator",
-              [&] { error_message = spec_.admin.run_command(cluster_, admin, command); });
+              [&] { error_message = spec_.admin.run_command(cluster_, admin, command).error(); });
   run_until([&] { return error_message.has_value(); }, 3600s);
   return error_message.value_or("no end");
 }

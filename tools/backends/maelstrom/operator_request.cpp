@@ -17,7 +17,7 @@ std::string argument_or(const protocols::Command& command, const std::string& na
 }
 
 // A malformed argument is a mistake in the scenario, even if the step accepts any result.
-std::string reject_argument(sim::Node& admin, const std::string& message) {
+protocols::CommandStatus reject_argument(sim::Node& admin, const std::string& message) {
   admin.kernel().fail(sim::FailureKind::script, "operator: request: " + message);
   return message;
 }
@@ -31,8 +31,8 @@ protocols::CommandSpec operator_request_spec() {
           {{"to", "node"}, {"body"}, {"response", "text", false}, {"timeout", "text", false}}};
 }
 
-std::string run_operator_request(sim::Node& admin, const protocols::Command& command,
-                                 std::int64_t msg_id) {
+protocols::CommandStatus run_operator_request(sim::Node& admin, const protocols::Command& command,
+                                              std::int64_t msg_id) {
   const std::string& text = command.args.at("body");
   Json request = Json::parse(text, nullptr, false);
   if (!request.is_object() || !request.value("type", Json()).is_string()) {
@@ -60,7 +60,7 @@ std::string run_operator_request(sim::Node& admin, const protocols::Command& com
     if (!received) continue;
     const Json response = Json::parse(received->message.body);
     const std::optional<std::int64_t> answered = integer_field(response, "in_reply_to");
-    if (response.at("type") == expected && answered.value_or(msg_id) == msg_id) return "";
+    if (response.at("type") == expected && answered.value_or(msg_id) == msg_id) return {};
     if (answered == msg_id) {
       return node.name() + " answered " + text + " with " + received->message.body +
              ", but the expected type is \"" + expected + '"';

@@ -13,10 +13,10 @@ protocols::CommandSpec operator_request_spec();
 
 /// Sends the request with `msg_id`, and repeats it every 100 ms until it is answered or the timeout
 /// has passed. A message without `in_reply_to` is a response if it has the expected type.
-/// Returns an empty string on success, and otherwise a description of the response or its absence.
+/// An error describes the response or its absence.
 /// Fails the run if an argument is malformed.
 /// REQUIRES: called from a fiber of `admin`.
-std::string run_operator_request(sim::Node& admin, const protocols::Command& command,
-                                 std::int64_t msg_id);
+protocols::CommandStatus run_operator_request(sim::Node& admin, const protocols::Command& command,
+                                              std::int64_t msg_id);
 
 }  // namespace ordeal::tools

@@ -76,9 +76,9 @@ ClientResponse command_response(const Args& tokens, const protocols::ProtocolSpe
            std::ranges::count(client.host().cluster().all_nodes(), node->id()) == 0))
         return refusal("there is no server " + value);
     }
-    const std::string problem = client.run_command(command);
-    if (problem.empty()) return {protocols::OutcomeType::ok, "ok"};
-    return {protocols::OutcomeType::info, "unknown " + problem};
+    const protocols::CommandStatus status = client.run_command(command);
+    if (status.ok()) return {protocols::OutcomeType::ok, "ok"};
+    return {protocols::OutcomeType::info, "unknown " + status.error()};
   }
   return refusal(usages.empty() ? spec.name + " has no commands for real servers"
                                 : "expected one of: " + comma_list(usages));

@@ -345,10 +345,10 @@ void Script::run_command(const Step& step) {
   }
   is_command_running_ = true;
   admin_->spawn("operator", [this, &step] {
-    error_message_ = spec_.admin.run_command(cluster_, *admin_, step.command);
+    command_status_ = spec_.admin.run_command(cluster_, *admin_, step.command);
     is_command_running_ = false;
-    if (!error_message_.empty() && !is_command_awaited(step)) {
-      break_run(step, error_message_);
+    if (!command_status_.ok() && !is_command_awaited(step)) {
+      break_run(step, command_status_.error());
       return;
     }
     schedule_resume();
@@ -367,12 +367,12 @@ bool Script::is_command_awaited(const Step& command) const {
 bool Script::has_command_finished(const Step& step) {
   if (is_command_running_) return false;
   protocols::Outcome outcome;
-  outcome.type = error_message_.empty() ? protocols::OutcomeType::ok : protocols::OutcomeType::fail;
-  outcome.error = error_message_;
+  outcome.type = command_status_.ok() ? protocols::OutcomeType::ok : protocols::OutcomeType::fail;
+  outcome.error = command_status_.error();
   if (matches_expected(step.result, {}, outcome)) return true;
   const bool expects_ok = step.result.type == protocols::OutcomeType::ok;
   break_run(step, expects_ok
-                      ? error_message_
+                      ? command_status_.error()
                       : "the command " + unmet_expectation_text(step.result, nullptr, outcome));
   return false;
 }

@@ -102,7 +102,7 @@ class Script {
   std::map<std::string, ScriptedOperation> last_operations_;  // last operation, by client name
   std::uint64_t stated_ = 0;
   bool is_command_running_ = false;
-  std::string error_message_;  // error of the last operator command; empty on success
+  protocols::CommandStatus command_status_;  // of the last operator command
 };
 
 }  // namespace ordeal::tools
