@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "protocols/api/cluster.hpp"
+#include "sim/core/failure.hpp"
 
 namespace ordeal::protocols {
 
@@ -48,8 +49,11 @@ struct Command {
 class CommandStatus {
  public:
   CommandStatus() = default;
-  CommandStatus(std::string error) : error_(std::move(error)) {}  // NOLINT
-  CommandStatus(const char* error) : error_(error) {}             // NOLINT
+  /// A failure. REQUIRES: `message` is not empty.
+  CommandStatus(std::string message) : error_(std::move(message)) {  // NOLINT
+    sim::require(!error_.empty(), "a command returns {} for success, or an error message");
+  }
+  CommandStatus(const char* message) : CommandStatus(std::string(message)) {}  // NOLINT
 
   bool ok() const { return error_.empty(); }
   const std::string& error() const { return error_; }

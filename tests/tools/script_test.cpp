@@ -62,6 +62,12 @@ std::vector<std::string> story(const RunResult& result) {
 }
 using Lines = std::vector<std::string>;
 
+TEST_CASE("an empty string is not the status of a command") {
+  CHECK(protocols::CommandStatus().ok());
+  CHECK_FALSE(protocols::CommandStatus("refused").ok());
+  CHECK_THROWS_AS(protocols::CommandStatus(""), sim::ContractFailed);
+}
+
 TEST_CASE("operations run in order, with the client and node that the step specifies") {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     CAPTURE(seed);

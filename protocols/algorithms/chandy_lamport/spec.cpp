@@ -79,8 +79,7 @@ std::vector<Setting> settings(Options& options) {
   };
 }
 
-// Runs `{operator: snapshot, at: n1}` or `{operator: move, at: n1}`. Returns an error message, or
-// an empty string on success.
+// Runs `{operator: snapshot, at: n1}` or `{operator: move, at: n1}`.
 template <class AdminRequest>
 CommandStatus call_node(const Cluster& cluster, sim::Node& admin, const Command& command) {
   const auto at = command.args.find("at");

@@ -102,7 +102,7 @@ std::string validate_settings(const Settings& values, std::size_t nodes) {
 }
 
 // Runs `{operator: delete, key: x, through: n1}` with a temporary client, which reads the key and
-// then deletes it. Returns an error message, or an empty string on success.
+// then deletes it.
 CommandStatus run_command(const Cluster& cluster, sim::Node& admin, const Command& command) {
   const auto argument = [&](const char* name) {
     const auto found = command.args.find(name);

@@ -101,8 +101,7 @@ std::vector<Setting> settings(Options& options) {
   };
 }
 
-// Runs an operator command such as `{operator: decide, at: n2, outcome: abort}`. Returns an error
-// message, or an empty string on success.
+// Runs an operator command such as `{operator: decide, at: n2, outcome: abort}`.
 CommandStatus run_command(const Cluster& cluster, sim::Node& admin, const Command& command) {
   const auto argument = [&](const char* name) {
     const auto found = command.args.find(name);
