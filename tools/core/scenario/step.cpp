@@ -77,16 +77,18 @@ std::string fault_step_text(const sim::PlannedFault& fault, std::string_view dur
          '}';
 }
 
-// Hashes all that the text of a step other than a fault depends on. The structured binding fails to
-// compile if Step gets a new field.
+// Hashes all that the text of a step other than a fault depends on. The structured bindings fail to
+// compile if one of the structures gets a new field.
 std::uint64_t step_fields_hash(const Step& step) {
   const auto& [kind, location, at, client, operation, result, until, message, name, node, nth,
                duration, fault, command, is_awaited, cached_text, cached_fields_hash] = step;
+  const auto& [type, from, to] = message;
+  const auto& [command_name, arguments] = command;
   sim::Hasher hasher;
   const auto add = [&hasher](const auto&... fields) { (sim::add_to_hash(hasher, fields), ...); };
   add(kind, at ? at->time_since_epoch().count() : -1, client, script_operation_text(operation),
-      operation.through, result_text(result), until, message.type, message.from, message.to, name,
-      node, nth, duration, command.name, command.args, is_awaited);
+      operation.through, result_text(result), until, type, from, to, name, node, nth, duration,
+      command_name, arguments, is_awaited);
   return hasher.finish();
 }
 

@@ -1,4 +1,5 @@
-// Declares the keys of each kind of step, except the faults.
+// Declares the keys of each kind of step, except the faults. step_fields_hash() in step.cpp must
+// cover every value that a key prints, or an edited step keeps its old text and trace digest.
 #include <algorithm>
 
 #include "tools/core/scenario/codes.hpp"
