@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <boost/preprocessor/repetition/enum.hpp>
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
@@ -143,8 +144,6 @@ struct Signature<Returned(Parameters...)> {
     static void* const function = find_entry_point(module, reinterpret_cast<void*>(&f));   \
     return reinterpret_cast<decltype(&f)>(function)(BOOST_PP_ENUM(n, ORDEAL_ARGUMENT, f)); \
   }
-
-#include <boost/preprocessor/repetition/enum.hpp>
 
 #include "tools/main/entry_points.inc"
 
