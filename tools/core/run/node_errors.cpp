@@ -6,10 +6,22 @@
 namespace ordeal::tools {
 namespace {
 
-// In the order of NodeError.
-constexpr std::array kNodeErrorCodes = {"NODE001", "NODE002", "NODE003", "NODE004",
-                                        "NODE005", "NODE006", "NODE010", "RPC001",
-                                        "NODE007", "NODE008", "NODE009"};
+struct NodeErrorCode {
+  NodeError error_kind;
+  const char* code;
+};
+
+constexpr NodeErrorCode kNodeErrorCodes[] = {{NodeError::ended, "NODE001"},
+                                             {NodeError::not_json, "NODE002"},
+                                             {NodeError::no_newline, "NODE003"},
+                                             {NodeError::not_flushed, "NODE004"},
+                                             {NodeError::no_init_response, "NODE005"},
+                                             {NodeError::no_destination, "NODE006"},
+                                             {NodeError::never_waits, "NODE007"},
+                                             {NodeError::cannot_start, "NODE008"},
+                                             {NodeError::message_storm, "NODE009"},
+                                             {NodeError::invalid_report, "NODE010"},
+                                             {NodeError::wrong_response, "RPC001"}};
 
 struct Language {
   std::string_view name;
@@ -75,7 +87,9 @@ std::string fixes(NodeError error_kind, const std::vector<std::string>& command)
 std::string node_error_text(NodeError error_kind, const std::string& title,
                             const std::vector<std::string>& details,
                             const std::vector<std::string>& command) {
-  std::string text = kNodeErrorCodes[static_cast<std::size_t>(error_kind)] + (": " + title);
+  std::string text =
+      std::ranges::find(kNodeErrorCodes, error_kind, &NodeErrorCode::error_kind)->code +
+      (": " + title);
   for (const std::string& line : details) text += "\n  " + line;
   return text + fixes(error_kind, command);
 }
