@@ -154,7 +154,7 @@ checkers::History sample_history(const Scenario& scenario) {
   RequestContext context{world.add_node("c1")};
   SequentialObject object;
   checkers::HistoryBuilder history;
-  const auto& generator = find_workload(scenario.workload.kind)->make(scenario.workload, 1);
+  const auto generator = find_workload(scenario.workload.kind)->make(scenario.workload, 1);
   const checkers::Value process = checkers::Value::integer(1);
   std::int64_t now_ns = 0;
   const auto perform = [&](const Operation& asked) {
