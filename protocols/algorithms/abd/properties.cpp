@@ -10,16 +10,7 @@ std::string text(Tag tag) { return std::to_string(tag.number) + "." + std::to_st
 }  // namespace
 
 AbdProperties::AbdProperties(const Cluster& cluster)
-    : WorldProperties(cluster.world),
-      majority_(cluster.nodes.size() / 2 + 1),
-      tags_are_monotonic_(declare("tags-are-monotonic", PropertyKind::always)),
-      tags_are_unique_(declare("tags-are-unique", PropertyKind::always)),
-      finished_is_on_majority_(declare("finished-is-on-majority", PropertyKind::always)),
-      tags_follow_real_time_(declare("tags-follow-real-time", PropertyKind::always)),
-      value_was_written_(declare("value-was-written", PropertyKind::always)),
-      replicas_disagreed_(declare("replicas-disagreed", PropertyKind::sometimes)),
-      writers_tied_(declare("writers-tied", PropertyKind::sometimes)),
-      newer_was_kept_(declare("newer-was-kept", PropertyKind::sometimes)) {
+    : WorldProperties(cluster.world), majority_(cluster.nodes.size() / 2 + 1) {
   world_.watch<QueryAnswered>(
       [this](const QueryAnswered& event, sim::Node& node) { on_query_answered(event, node); });
   world_.watch<UpdateAcknowledged>([this](const UpdateAcknowledged& event, sim::Node& node) {

@@ -34,14 +34,15 @@ class AbdProperties final : public WorldProperties {
   void on_finished(const OperationFinished& event, sim::Node& process);
 
   const std::size_t majority_;
-  std::size_t tags_are_monotonic_;
-  std::size_t tags_are_unique_;
-  std::size_t finished_is_on_majority_;
-  std::size_t tags_follow_real_time_;
-  std::size_t value_was_written_;
-  std::size_t replicas_disagreed_;
-  std::size_t writers_tied_;
-  std::size_t newer_was_kept_;
+  const std::size_t tags_are_monotonic_ = declare("tags-are-monotonic", PropertyKind::always);
+  const std::size_t tags_are_unique_ = declare("tags-are-unique", PropertyKind::always);
+  const std::size_t finished_is_on_majority_ =
+      declare("finished-is-on-majority", PropertyKind::always);
+  const std::size_t tags_follow_real_time_ = declare("tags-follow-real-time", PropertyKind::always);
+  const std::size_t value_was_written_ = declare("value-was-written", PropertyKind::always);
+  const std::size_t replicas_disagreed_ = declare("replicas-disagreed", PropertyKind::sometimes);
+  const std::size_t writers_tied_ = declare("writers-tied", PropertyKind::sometimes);
+  const std::size_t newer_was_kept_ = declare("newer-was-kept", PropertyKind::sometimes);
 
   std::map<std::string, Register> registers_;
 };

@@ -18,17 +18,7 @@ std::string transaction_name(const sim::World& world, const TransactionId& trans
          "." + std::to_string(transaction.number);
 }
 
-CommitProperties::CommitProperties(sim::World& world)
-    : WorldProperties(world),
-      agreement_(declare("agreement", PropertyKind::always)),
-      no_reversal_(declare("no-reversal", PropertyKind::always)),
-      commit_needs_every_yes_(declare("commit-needs-every-yes", PropertyKind::always)),
-      all_nodes_decide_(declare("all-nodes-decide", PropertyKind::eventually)),
-      multi_node_commit_(declare("multi-node-commit", PropertyKind::sometimes)),
-      takeover_committed_(declare("takeover-committed", PropertyKind::sometimes)),
-      takeover_aborted_(declare("takeover-aborted", PropertyKind::sometimes)),
-      several_took_over_(declare("several-took-over", PropertyKind::sometimes)),
-      participant_blocked_(declare("participant-blocked", PropertyKind::sometimes)) {
+CommitProperties::CommitProperties(sim::World& world) : WorldProperties(world) {
   world.watch<TransactionStarted>([this](const TransactionStarted& event, sim::Node&) {
     state_of_transaction(event.transaction).participants = event.participants;
   });

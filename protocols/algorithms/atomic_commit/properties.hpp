@@ -62,15 +62,16 @@ class CommitProperties final : public WorldProperties {
   TransactionState& state_of_transaction(const TransactionId& transaction);
   void on_outcome(const TransactionId& transaction, bool commit, const sim::Node& node);
 
-  std::size_t agreement_;
-  std::size_t no_reversal_;
-  std::size_t commit_needs_every_yes_;
-  std::size_t all_nodes_decide_;
-  std::size_t multi_node_commit_;
-  std::size_t takeover_committed_;
-  std::size_t takeover_aborted_;
-  std::size_t several_took_over_;
-  std::size_t participant_blocked_;
+  const std::size_t agreement_ = declare("agreement", PropertyKind::always);
+  const std::size_t no_reversal_ = declare("no-reversal", PropertyKind::always);
+  const std::size_t commit_needs_every_yes_ =
+      declare("commit-needs-every-yes", PropertyKind::always);
+  const std::size_t all_nodes_decide_ = declare("all-nodes-decide", PropertyKind::eventually);
+  const std::size_t multi_node_commit_ = declare("multi-node-commit", PropertyKind::sometimes);
+  const std::size_t takeover_committed_ = declare("takeover-committed", PropertyKind::sometimes);
+  const std::size_t takeover_aborted_ = declare("takeover-aborted", PropertyKind::sometimes);
+  const std::size_t several_took_over_ = declare("several-took-over", PropertyKind::sometimes);
+  const std::size_t participant_blocked_ = declare("participant-blocked", PropertyKind::sometimes);
   std::deque<TransactionState> transactions_;  // in order of transaction start
   ByTransaction<std::size_t> indexes_;         // index into `transactions_`
   sim::Time healed_at_{};

@@ -17,25 +17,7 @@ SnapshotProperties::SnapshotProperties(const Cluster& cluster, const Options& op
     : WorldProperties(cluster.world),
       options_(options),
       oracle_(options),
-      amount_(options.app.amount(first_state(options))),
-      received_was_sent_(declare("received-was-sent", PropertyKind::always)),
-      recorded_once_(declare("recorded-once", PropertyKind::always)),
-      state_is_exact_(declare("state-is-exact", PropertyKind::always)),
-      cut_is_consistent_(declare("cut-is-consistent", PropertyKind::always)),
-      cut_checks_agree_(declare("cut-checks-agree", PropertyKind::always)),
-      channels_are_exact_(declare("channels-are-exact", PropertyKind::always)),
-      start_reaches_snapshot_(declare("start-reaches-snapshot", PropertyKind::always)),
-      snapshot_reaches_end_(declare("snapshot-reaches-end", PropertyKind::always)),
-      amount_is_conserved_(declare("amount-is-conserved", PropertyKind::always)),
-      application_is_safe_(declare("application-is-safe", PropertyKind::always)),
-      detection_is_sound_(declare("detection-is-sound", PropertyKind::always)),
-      detection_is_complete_(declare("detection-is-complete", PropertyKind::always)),
-      snapshots_complete_(declare("snapshots-complete", PropertyKind::eventually)),
-      no_starvation_(declare("no-starvation", PropertyKind::eventually)),
-      channels_held_messages_(declare("channels-held-messages", PropertyKind::sometimes)),
-      snapshots_overlapped_(declare("snapshots-overlapped", PropertyKind::sometimes)),
-      cut_not_instantaneous_(declare("cut-not-instantaneous", PropertyKind::sometimes)),
-      stable_was_detected_(declare("stable-was-detected", PropertyKind::sometimes)) {
+      amount_(options.app.amount(first_state(options))) {
   watch_application();
   watch_snapshots();
 }

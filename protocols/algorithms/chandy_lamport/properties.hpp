@@ -29,24 +29,28 @@ class SnapshotProperties final : public WorldProperties {
   const Options options_;
   Oracle oracle_;
   const std::int64_t amount_;  ///< the conserved quantity in the initial state
-  const std::size_t received_was_sent_;
-  const std::size_t recorded_once_;
-  const std::size_t state_is_exact_;
-  const std::size_t cut_is_consistent_;
-  const std::size_t cut_checks_agree_;
-  const std::size_t channels_are_exact_;
-  const std::size_t start_reaches_snapshot_;
-  const std::size_t snapshot_reaches_end_;
-  const std::size_t amount_is_conserved_;
-  const std::size_t application_is_safe_;
-  const std::size_t detection_is_sound_;
-  const std::size_t detection_is_complete_;
-  const std::size_t snapshots_complete_;
-  const std::size_t no_starvation_;
-  const std::size_t channels_held_messages_;
-  const std::size_t snapshots_overlapped_;
-  const std::size_t cut_not_instantaneous_;
-  const std::size_t stable_was_detected_;
+  const std::size_t received_was_sent_ = declare("received-was-sent", PropertyKind::always);
+  const std::size_t recorded_once_ = declare("recorded-once", PropertyKind::always);
+  const std::size_t state_is_exact_ = declare("state-is-exact", PropertyKind::always);
+  const std::size_t cut_is_consistent_ = declare("cut-is-consistent", PropertyKind::always);
+  const std::size_t cut_checks_agree_ = declare("cut-checks-agree", PropertyKind::always);
+  const std::size_t channels_are_exact_ = declare("channels-are-exact", PropertyKind::always);
+  const std::size_t start_reaches_snapshot_ =
+      declare("start-reaches-snapshot", PropertyKind::always);
+  const std::size_t snapshot_reaches_end_ = declare("snapshot-reaches-end", PropertyKind::always);
+  const std::size_t amount_is_conserved_ = declare("amount-is-conserved", PropertyKind::always);
+  const std::size_t application_is_safe_ = declare("application-is-safe", PropertyKind::always);
+  const std::size_t detection_is_sound_ = declare("detection-is-sound", PropertyKind::always);
+  const std::size_t detection_is_complete_ = declare("detection-is-complete", PropertyKind::always);
+  const std::size_t snapshots_complete_ = declare("snapshots-complete", PropertyKind::eventually);
+  const std::size_t no_starvation_ = declare("no-starvation", PropertyKind::eventually);
+  const std::size_t channels_held_messages_ =
+      declare("channels-held-messages", PropertyKind::sometimes);
+  const std::size_t snapshots_overlapped_ =
+      declare("snapshots-overlapped", PropertyKind::sometimes);
+  const std::size_t cut_not_instantaneous_ =
+      declare("cut-not-instantaneous", PropertyKind::sometimes);
+  const std::size_t stable_was_detected_ = declare("stable-was-detected", PropertyKind::sometimes);
 
   sim::Time healed_at_{};
   bool has_begun_any_ = false;

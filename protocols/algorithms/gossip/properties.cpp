@@ -7,20 +7,7 @@
 namespace ordeal::protocols::gossip {
 
 GossipProperties::GossipProperties(const Cluster& cluster, const Options& options)
-    : WorldProperties(cluster.world),
-      options_(options),
-      dots_are_unique_(declare("dots-are-unique", PropertyKind::always)),
-      requests_count_once_(declare("requests-count-once", PropertyKind::always)),
-      writes_follow_observed_state_(declare("writes-follow-observed-state", PropertyKind::always)),
-      acknowledged_writes_survive_(
-          declare("acknowledged-writes-survive", PropertyKind::eventually)),
-      no_spurious_updates_(declare("no-spurious-updates", PropertyKind::eventually)),
-      nodes_converge_(declare("nodes-converge", PropertyKind::eventually)),
-      detector_completeness_(declare("detector-completeness", PropertyKind::eventually)),
-      detector_accuracy_(declare("detector-accuracy", PropertyKind::eventually)),
-      anti_entropy_repaired_(declare("anti-entropy-repaired", PropertyKind::sometimes)),
-      node_declared_dead_(declare("node-declared-dead", PropertyKind::sometimes)),
-      suspicion_was_refuted_(declare("suspicion-was-refuted", PropertyKind::sometimes)) {
+    : WorldProperties(cluster.world), options_(options) {
   watch_data();
   watch_members();
 }

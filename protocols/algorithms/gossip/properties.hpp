@@ -58,17 +58,22 @@ class GossipProperties final : public WorldProperties {
   const Peer* peer(sim::NodeId node) const { return world_.node(node).program<Peer>(); }
 
   const Options options_;
-  std::size_t dots_are_unique_;
-  std::size_t requests_count_once_;
-  std::size_t writes_follow_observed_state_;
-  std::size_t acknowledged_writes_survive_;
-  std::size_t no_spurious_updates_;
-  std::size_t nodes_converge_;
-  std::size_t detector_completeness_;
-  std::size_t detector_accuracy_;
-  std::size_t anti_entropy_repaired_;
-  std::size_t node_declared_dead_;
-  std::size_t suspicion_was_refuted_;
+  const std::size_t dots_are_unique_ = declare("dots-are-unique", PropertyKind::always);
+  const std::size_t requests_count_once_ = declare("requests-count-once", PropertyKind::always);
+  const std::size_t writes_follow_observed_state_ =
+      declare("writes-follow-observed-state", PropertyKind::always);
+  const std::size_t acknowledged_writes_survive_ =
+      declare("acknowledged-writes-survive", PropertyKind::eventually);
+  const std::size_t no_spurious_updates_ = declare("no-spurious-updates", PropertyKind::eventually);
+  const std::size_t nodes_converge_ = declare("nodes-converge", PropertyKind::eventually);
+  const std::size_t detector_completeness_ =
+      declare("detector-completeness", PropertyKind::eventually);
+  const std::size_t detector_accuracy_ = declare("detector-accuracy", PropertyKind::eventually);
+  const std::size_t anti_entropy_repaired_ =
+      declare("anti-entropy-repaired", PropertyKind::sometimes);
+  const std::size_t node_declared_dead_ = declare("node-declared-dead", PropertyKind::sometimes);
+  const std::size_t suspicion_was_refuted_ =
+      declare("suspicion-was-refuted", PropertyKind::sometimes);
 
   Store acknowledged_;                                          // merge of all acknowledged updates
   Store attempted_;                                             // merge of all attempted updates

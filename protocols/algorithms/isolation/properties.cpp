@@ -16,19 +16,7 @@ const Store& store(const sim::Node& node) { return *node.program<Store>(); }
 }  // namespace
 
 IsolationProperties::IsolationProperties(sim::World& world, const Options& options)
-    : WorldProperties(world),
-      options_(options),
-      consistent_reads_(declare("consistent-reads", PropertyKind::always)),
-      no_lost_updates_(declare("no-lost-updates", PropertyKind::always)),
-      no_dirty_writes_(declare("no-dirty-writes", PropertyKind::always)),
-      reported_outcome_is_stable_(declare("acknowledged-commits-survive", PropertyKind::always)),
-      commit_is_reported_(declare("commit-is-reported", PropertyKind::always)),
-      no_deadlock_(declare("no-deadlock", PropertyKind::always)),
-      idle_transactions_abort_(declare("idle-transactions-abort", PropertyKind::eventually)),
-      waited_for_a_lock_(declare("waited-for-a-lock", PropertyKind::sometimes)),
-      deadlock_was_broken_(declare("deadlock-was-broken", PropertyKind::sometimes)),
-      conflict_was_found_(declare("conflict-was-found", PropertyKind::sometimes)),
-      pivot_was_found_(declare("pivot-was-found", PropertyKind::sometimes)) {
+    : WorldProperties(world), options_(options) {
   world.watch<Committed>(
       [this](const Committed& event, sim::Node& node) { on_committed(event, node); });
   world.watch<OutcomeReported>(

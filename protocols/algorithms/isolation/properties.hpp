@@ -44,17 +44,19 @@ class IsolationProperties final : public WorldProperties {
   std::map<Status, std::uint64_t> ended_;
   std::uint64_t blocked_ = 0;
 
-  const std::size_t consistent_reads_;
-  const std::size_t no_lost_updates_;
-  const std::size_t no_dirty_writes_;
-  const std::size_t reported_outcome_is_stable_;
-  const std::size_t commit_is_reported_;
-  const std::size_t no_deadlock_;
-  const std::size_t idle_transactions_abort_;
-  const std::size_t waited_for_a_lock_;
-  const std::size_t deadlock_was_broken_;
-  const std::size_t conflict_was_found_;
-  const std::size_t pivot_was_found_;
+  const std::size_t consistent_reads_ = declare("consistent-reads", PropertyKind::always);
+  const std::size_t no_lost_updates_ = declare("no-lost-updates", PropertyKind::always);
+  const std::size_t no_dirty_writes_ = declare("no-dirty-writes", PropertyKind::always);
+  const std::size_t reported_outcome_is_stable_ =
+      declare("acknowledged-commits-survive", PropertyKind::always);
+  const std::size_t commit_is_reported_ = declare("commit-is-reported", PropertyKind::always);
+  const std::size_t no_deadlock_ = declare("no-deadlock", PropertyKind::always);
+  const std::size_t idle_transactions_abort_ =
+      declare("idle-transactions-abort", PropertyKind::eventually);
+  const std::size_t waited_for_a_lock_ = declare("waited-for-a-lock", PropertyKind::sometimes);
+  const std::size_t deadlock_was_broken_ = declare("deadlock-was-broken", PropertyKind::sometimes);
+  const std::size_t conflict_was_found_ = declare("conflict-was-found", PropertyKind::sometimes);
+  const std::size_t pivot_was_found_ = declare("pivot-was-found", PropertyKind::sometimes);
 };
 
 }  // namespace ordeal::protocols::isolation

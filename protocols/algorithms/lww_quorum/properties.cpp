@@ -27,20 +27,7 @@ StoreProperties::StoreProperties(const Cluster& cluster, const Options& options)
     : WorldProperties(cluster.world),
       options_(options),
       precedence_{options.order, true},
-      ring_(options.nodes, options.tokens, options.replicas),
-      write_quorum_reached_(declare("write-quorum-reached", PropertyKind::always)),
-      replica_acks_are_durable_(declare("replica-acks-are-durable", PropertyKind::always)),
-      siblings_are_not_lost_(declare("siblings-are-not-lost", PropertyKind::always)),
-      newest_timestamp_wins_(declare("newest-timestamp-wins", PropertyKind::always)),
-      causal_order_respected_(declare("causal-order-respected", PropertyKind::always)),
-      dots_are_unique_(declare("dots-are-unique", PropertyKind::always)),
-      quorums_intersect_(declare("quorums-intersect", PropertyKind::always)),
-      value_was_written_(declare("value-was-written", PropertyKind::always)),
-      keys_only_on_replicas_(declare("keys-only-on-replicas", PropertyKind::always)),
-      no_resurrection_(declare("no-resurrection", PropertyKind::always)),
-      replicas_converge_(declare("replicas-converge", PropertyKind::eventually)),
-      hints_are_handed_off_(declare("hints-are-handed-off", PropertyKind::eventually)),
-      siblings_observed_(declare("siblings-observed", PropertyKind::sometimes)) {
+      ring_(options.nodes, options.tokens, options.replicas) {
   world_.watch<WriteInvoked>(
       [this](const WriteInvoked& event, sim::Node&) { on_write_invoked(event); });
   world_.watch<VersionCreated>(

@@ -73,19 +73,22 @@ class StoreProperties final : public WorldProperties {
   const Options options_;
   const Precedence precedence_;
   const Ring ring_;
-  std::size_t write_quorum_reached_;
-  std::size_t replica_acks_are_durable_;
-  std::size_t siblings_are_not_lost_;
-  std::size_t newest_timestamp_wins_;
-  std::size_t causal_order_respected_;
-  std::size_t dots_are_unique_;
-  std::size_t quorums_intersect_;
-  std::size_t value_was_written_;
-  std::size_t keys_only_on_replicas_;
-  std::size_t no_resurrection_;
-  std::size_t replicas_converge_;
-  std::size_t hints_are_handed_off_;
-  std::size_t siblings_observed_;
+  const std::size_t write_quorum_reached_ = declare("write-quorum-reached", PropertyKind::always);
+  const std::size_t replica_acks_are_durable_ =
+      declare("replica-acks-are-durable", PropertyKind::always);
+  const std::size_t siblings_are_not_lost_ = declare("siblings-are-not-lost", PropertyKind::always);
+  const std::size_t newest_timestamp_wins_ = declare("newest-timestamp-wins", PropertyKind::always);
+  const std::size_t causal_order_respected_ =
+      declare("causal-order-respected", PropertyKind::always);
+  const std::size_t dots_are_unique_ = declare("dots-are-unique", PropertyKind::always);
+  const std::size_t quorums_intersect_ = declare("quorums-intersect", PropertyKind::always);
+  const std::size_t value_was_written_ = declare("value-was-written", PropertyKind::always);
+  const std::size_t keys_only_on_replicas_ = declare("keys-only-on-replicas", PropertyKind::always);
+  const std::size_t no_resurrection_ = declare("no-resurrection", PropertyKind::always);
+  const std::size_t replicas_converge_ = declare("replicas-converge", PropertyKind::eventually);
+  const std::size_t hints_are_handed_off_ =
+      declare("hints-are-handed-off", PropertyKind::eventually);
+  const std::size_t siblings_observed_ = declare("siblings-observed", PropertyKind::sometimes);
 
   sim::Time last_write_at_{};
   sim::Time healed_at_{};

@@ -17,22 +17,7 @@ PaxosProperties::PaxosProperties(sim::World& world, const Options& options, std:
     : WorldProperties(world),
       component_(std::move(component)),
       servers_(options.servers),
-      accept_quorum_(options.accept_quorum),
-      one_value_is_chosen_(declare("one-value-is-chosen", PropertyKind::always)),
-      chosen_value_is_stable_(declare("chosen-value-is-stable", PropertyKind::always)),
-      value_was_requested_(declare("value-was-requested", PropertyKind::always)),
-      ballots_are_unique_(declare("ballots-are-unique", PropertyKind::always)),
-      promises_are_kept_(declare("promises-are-kept", PropertyKind::always)),
-      votes_are_remembered_(declare("votes-are-remembered", PropertyKind::always)),
-      chosen_is_applied_(declare("chosen-is-applied", PropertyKind::always)),
-      states_agree_(declare("states-agree", PropertyKind::always)),
-      all_nodes_learn_(declare("all-nodes-learn", PropertyKind::eventually)),
-      leader_changed_(declare("leader-changed", PropertyKind::sometimes)),
-      proposer_preempted_(declare("proposer-preempted", PropertyKind::sometimes)),
-      value_adopted_(declare("value-adopted", PropertyKind::sometimes)),
-      gap_filled_(declare("gap-filled", PropertyKind::sometimes)),
-      command_chosen_twice_(declare("command-chosen-twice", PropertyKind::sometimes)),
-      read_under_lease_(declare("read-under-lease", PropertyKind::sometimes)) {
+      accept_quorum_(options.accept_quorum) {
   watch_events();
 }
 

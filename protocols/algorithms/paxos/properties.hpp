@@ -64,21 +64,23 @@ class PaxosProperties final : public WorldProperties {
   const std::string component_;
   const std::vector<sim::NodeId> servers_;
   const std::size_t accept_quorum_;
-  std::size_t one_value_is_chosen_;
-  std::size_t chosen_value_is_stable_;
-  std::size_t value_was_requested_;
-  std::size_t ballots_are_unique_;
-  std::size_t promises_are_kept_;
-  std::size_t votes_are_remembered_;
-  std::size_t chosen_is_applied_;
-  std::size_t states_agree_;
-  std::size_t all_nodes_learn_;
-  std::size_t leader_changed_;
-  std::size_t proposer_preempted_;
-  std::size_t value_adopted_;
-  std::size_t gap_filled_;
-  std::size_t command_chosen_twice_;
-  std::size_t read_under_lease_;
+  const std::size_t one_value_is_chosen_ = declare("one-value-is-chosen", PropertyKind::always);
+  const std::size_t chosen_value_is_stable_ =
+      declare("chosen-value-is-stable", PropertyKind::always);
+  const std::size_t value_was_requested_ = declare("value-was-requested", PropertyKind::always);
+  const std::size_t ballots_are_unique_ = declare("ballots-are-unique", PropertyKind::always);
+  const std::size_t promises_are_kept_ = declare("promises-are-kept", PropertyKind::always);
+  const std::size_t votes_are_remembered_ = declare("votes-are-remembered", PropertyKind::always);
+  const std::size_t chosen_is_applied_ = declare("chosen-is-applied", PropertyKind::always);
+  const std::size_t states_agree_ = declare("states-agree", PropertyKind::always);
+  const std::size_t all_nodes_learn_ = declare("all-nodes-learn", PropertyKind::eventually);
+  const std::size_t leader_changed_ = declare("leader-changed", PropertyKind::sometimes);
+  const std::size_t proposer_preempted_ = declare("proposer-preempted", PropertyKind::sometimes);
+  const std::size_t value_adopted_ = declare("value-adopted", PropertyKind::sometimes);
+  const std::size_t gap_filled_ = declare("gap-filled", PropertyKind::sometimes);
+  const std::size_t command_chosen_twice_ =
+      declare("command-chosen-twice", PropertyKind::sometimes);
+  const std::size_t read_under_lease_ = declare("read-under-lease", PropertyKind::sometimes);
 
   boost::unordered_flat_set<std::uint64_t> requested_;  // hashes of the commands received
   std::map<Ballot, sim::NodeId> ballot_owners_;

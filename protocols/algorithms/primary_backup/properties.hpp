@@ -46,14 +46,16 @@ class PrimaryBackupProperties final : public WorldProperties {
   static constexpr sim::Duration kCatchUpTimeout = std::chrono::seconds(2);
 
   const std::size_t servers_;
-  std::size_t one_command_per_position_;
-  std::size_t acknowledged_writes_survive_;
-  std::size_t backups_match_primary_;
-  std::size_t one_view_per_number_;
-  std::size_t all_servers_rejoin_;
-  std::size_t leader_replaced_;
-  std::size_t server_rejoined_;
-  std::size_t retry_detected_;
+  const std::size_t one_command_per_position_ =
+      declare("one-command-per-position", PropertyKind::always);
+  const std::size_t acknowledged_writes_survive_ =
+      declare("acknowledged-writes-survive", PropertyKind::always);
+  const std::size_t backups_match_primary_ = declare("backups-match-primary", PropertyKind::always);
+  const std::size_t one_view_per_number_ = declare("one-view-per-number", PropertyKind::always);
+  const std::size_t all_servers_rejoin_ = declare("all-servers-rejoin", PropertyKind::eventually);
+  const std::size_t leader_replaced_ = declare("leader-replaced", PropertyKind::sometimes);
+  const std::size_t server_rejoined_ = declare("server-rejoined", PropertyKind::sometimes);
+  const std::size_t retry_detected_ = declare("retry-detected", PropertyKind::sometimes);
 
   boost::unordered_flat_map<std::uint64_t, Link> written_;  // by fingerprint; never iterated
   // Acknowledged fingerprints by position, or 0 where none was acknowledged. Ends at the highest

@@ -87,23 +87,24 @@ class RaftProperties final : public WorldProperties {
   const std::string component_;
   const std::vector<sim::NodeId> servers_;
 
-  std::size_t one_vote_per_term_;
-  std::size_t election_safety_;
-  std::size_t leader_append_only_;
-  std::size_t log_matching_;
-  std::size_t leader_completeness_;
-  std::size_t state_machine_safety_;
-  std::size_t committed_is_on_majority_;
+  const std::size_t one_vote_per_term_ = declare("one-vote-per-term", PropertyKind::always);
+  const std::size_t election_safety_ = declare("election-safety", PropertyKind::always);
+  const std::size_t leader_append_only_ = declare("leader-append-only", PropertyKind::always);
+  const std::size_t log_matching_ = declare("log-matching", PropertyKind::always);
+  const std::size_t leader_completeness_ = declare("leader-completeness", PropertyKind::always);
+  const std::size_t state_machine_safety_ = declare("state-machine-safety", PropertyKind::always);
+  const std::size_t committed_is_on_majority_ =
+      declare("committed-is-on-majority", PropertyKind::always);
   std::optional<std::size_t> no_disruptive_election_;  // only with pre-vote
   std::optional<std::size_t> leader_has_majority_;     // only with check quorum
   std::optional<std::size_t> lease_excludes_others_;   // only with leases
-  std::size_t replicas_catch_up_;
-  std::size_t leader_elected_;
-  std::size_t entry_committed_;
-  std::size_t leadership_changed_;
-  std::size_t suffix_truncated_;
-  std::size_t retry_deduplicated_;
-  std::size_t snapshot_installed_;
+  const std::size_t replicas_catch_up_ = declare("replicas-catch-up", PropertyKind::eventually);
+  const std::size_t leader_elected_ = declare("leader-elected", PropertyKind::sometimes);
+  const std::size_t entry_committed_ = declare("entry-committed", PropertyKind::sometimes);
+  const std::size_t leadership_changed_ = declare("leadership-changed", PropertyKind::sometimes);
+  const std::size_t suffix_truncated_ = declare("suffix-truncated", PropertyKind::sometimes);
+  const std::size_t retry_deduplicated_ = declare("retry-deduplicated", PropertyKind::sometimes);
+  const std::size_t snapshot_installed_ = declare("snapshot-installed", PropertyKind::sometimes);
 
   std::map<sim::NodeId, Voted> votes_;                                  // each server's latest vote
   std::map<std::pair<Term, sim::NodeId>, Membership::Members> voters_;  // by term and candidate

@@ -22,32 +22,7 @@ std::string text(const Value& value) {
 }  // namespace
 
 CommitProperties::CommitProperties(const Cluster& cluster, const Options& options)
-    : WorldProperties(cluster.world),
-      options_(options),
-      blocking_(cluster.world),
-      agreement_(declare("agreement", PropertyKind::always)),
-      no_reversal_(declare("no-reversal", PropertyKind::always)),
-      commit_needs_every_yes_(declare("commit-needs-every-yes", PropertyKind::always)),
-      all_yes_commits_(declare("all-yes-commits", PropertyKind::always)),
-      all_nodes_decide_(declare("all-nodes-decide", PropertyKind::eventually)),
-      locks_exclude_(declare("locks-exclude", PropertyKind::always)),
-      serial_at_lock_point_(declare("serial-at-lock-point", PropertyKind::always)),
-      ack_implies_commit_(declare("ack-implies-commit", PropertyKind::always)),
-      stores_match_commits_(declare("stores-match-commits", PropertyKind::eventually)),
-      damage_needs_heuristic_decision_(
-          declare("damage-needs-heuristic-decision", PropertyKind::always)),
-      deadlocks_are_resolved_(declare("deadlocks-are-resolved", PropertyKind::eventually)),
-      commits_are_forgotten_(declare("commits-are-forgotten", PropertyKind::eventually)),
-      log_space_is_released_(declare("log-space-is-released", PropertyKind::eventually)),
-      multi_node_commit_(declare("multi-node-commit", PropertyKind::sometimes)),
-      aborted_by_no_vote_(declare("aborted-by-no-vote", PropertyKind::sometimes)),
-      in_doubt_across_restart_(declare("in-doubt-across-restart", PropertyKind::sometimes)),
-      coordinator_resumed_(declare("coordinator-resumed", PropertyKind::sometimes)),
-      learned_by_inquiry_(declare("learned-by-inquiry", PropertyKind::sometimes)),
-      learned_from_a_peer_(declare("learned-from-a-peer", PropertyKind::sometimes)),
-      blocked_by_in_doubt_(declare("blocked-by-in-doubt", PropertyKind::sometimes)),
-      deadlock_was_broken_(declare("deadlock-was-broken", PropertyKind::sometimes)),
-      heuristic_damage_(declare("heuristic-damage", PropertyKind::sometimes)) {
+    : WorldProperties(cluster.world), options_(options), blocking_(cluster.world) {
   watch_commitment();
   watch_locks();
 }

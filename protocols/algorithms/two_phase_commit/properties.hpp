@@ -65,28 +65,35 @@ class CommitProperties final : public WorldProperties {
 
   const Options options_;
   BlockingWindows blocking_;
-  std::size_t agreement_;
-  std::size_t no_reversal_;
-  std::size_t commit_needs_every_yes_;
-  std::size_t all_yes_commits_;
-  std::size_t all_nodes_decide_;
-  std::size_t locks_exclude_;
-  std::size_t serial_at_lock_point_;
-  std::size_t ack_implies_commit_;
-  std::size_t stores_match_commits_;
-  std::size_t damage_needs_heuristic_decision_;
-  std::size_t deadlocks_are_resolved_;
-  std::size_t commits_are_forgotten_;
-  std::size_t log_space_is_released_;
-  std::size_t multi_node_commit_;
-  std::size_t aborted_by_no_vote_;
-  std::size_t in_doubt_across_restart_;
-  std::size_t coordinator_resumed_;
-  std::size_t learned_by_inquiry_;
-  std::size_t learned_from_a_peer_;
-  std::size_t blocked_by_in_doubt_;
-  std::size_t deadlock_was_broken_;
-  std::size_t heuristic_damage_;
+  const std::size_t agreement_ = declare("agreement", PropertyKind::always);
+  const std::size_t no_reversal_ = declare("no-reversal", PropertyKind::always);
+  const std::size_t commit_needs_every_yes_ =
+      declare("commit-needs-every-yes", PropertyKind::always);
+  const std::size_t all_yes_commits_ = declare("all-yes-commits", PropertyKind::always);
+  const std::size_t all_nodes_decide_ = declare("all-nodes-decide", PropertyKind::eventually);
+  const std::size_t locks_exclude_ = declare("locks-exclude", PropertyKind::always);
+  const std::size_t serial_at_lock_point_ = declare("serial-at-lock-point", PropertyKind::always);
+  const std::size_t ack_implies_commit_ = declare("ack-implies-commit", PropertyKind::always);
+  const std::size_t stores_match_commits_ =
+      declare("stores-match-commits", PropertyKind::eventually);
+  const std::size_t damage_needs_heuristic_decision_ =
+      declare("damage-needs-heuristic-decision", PropertyKind::always);
+  const std::size_t deadlocks_are_resolved_ =
+      declare("deadlocks-are-resolved", PropertyKind::eventually);
+  const std::size_t commits_are_forgotten_ =
+      declare("commits-are-forgotten", PropertyKind::eventually);
+  const std::size_t log_space_is_released_ =
+      declare("log-space-is-released", PropertyKind::eventually);
+  const std::size_t multi_node_commit_ = declare("multi-node-commit", PropertyKind::sometimes);
+  const std::size_t aborted_by_no_vote_ = declare("aborted-by-no-vote", PropertyKind::sometimes);
+  const std::size_t in_doubt_across_restart_ =
+      declare("in-doubt-across-restart", PropertyKind::sometimes);
+  const std::size_t coordinator_resumed_ = declare("coordinator-resumed", PropertyKind::sometimes);
+  const std::size_t learned_by_inquiry_ = declare("learned-by-inquiry", PropertyKind::sometimes);
+  const std::size_t learned_from_a_peer_ = declare("learned-from-a-peer", PropertyKind::sometimes);
+  const std::size_t blocked_by_in_doubt_ = declare("blocked-by-in-doubt", PropertyKind::sometimes);
+  const std::size_t deadlock_was_broken_ = declare("deadlock-was-broken", PropertyKind::sometimes);
+  const std::size_t heuristic_damage_ = declare("heuristic-damage", PropertyKind::sometimes);
 
   std::map<TransactionId, TransactionState> transactions_;
   std::map<std::string, Value> store_;  // committed state, applied in decision order

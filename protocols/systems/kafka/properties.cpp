@@ -17,22 +17,7 @@ std::string text(std::uint64_t partition) { return "partition " + std::to_string
 }  // namespace
 
 KafkaProperties::KafkaProperties(sim::World& world, const Options& options)
-    : WorldProperties(world),
-      options_(options),
-      acknowledged_writes_survive_(declare("acknowledged-writes-survive", PropertyKind::always)),
-      committed_records_are_stable_(declare("committed-records-are-stable", PropertyKind::always)),
-      min_insync_enforced_(declare("min-insync-enforced", PropertyKind::always)),
-      one_leader_per_epoch_(declare("one-leader-per-epoch", PropertyKind::always)),
-      all_replicas_in_sync_(declare("all-replicas-in-sync", PropertyKind::eventually)),
-      leader_changed_(declare("leader-changed", PropertyKind::sometimes)),
-      in_sync_shrank_(declare("in-sync-shrank", PropertyKind::sometimes)),
-      in_sync_grew_(declare("in-sync-grew", PropertyKind::sometimes)),
-      eligible_elected_(declare("eligible-elected", PropertyKind::sometimes)),
-      log_truncated_(declare("log-truncated", PropertyKind::sometimes)),
-      retry_detected_(declare("retry-detected", PropertyKind::sometimes)),
-      controller_changed_(declare("controller-changed", PropertyKind::sometimes)),
-      coordinator_changed_(declare("coordinator-changed", PropertyKind::sometimes)),
-      partitions_(options.all_partitions()) {
+    : WorldProperties(world), options_(options), partitions_(options.all_partitions()) {
   for (std::uint64_t i = 0; i < options.all_partitions(); ++i) {
     partitions_[i].in_sync = replicas_of(options, i).size();
   }

@@ -61,19 +61,22 @@ class KafkaProperties final : public WorldProperties {
   static constexpr sim::Duration kWatermarkTimeout = std::chrono::seconds(3);
 
   const Options options_;
-  std::size_t acknowledged_writes_survive_;
-  std::size_t committed_records_are_stable_;
-  std::size_t min_insync_enforced_;
-  std::size_t one_leader_per_epoch_;
-  std::size_t all_replicas_in_sync_;
-  std::size_t leader_changed_;
-  std::size_t in_sync_shrank_;
-  std::size_t in_sync_grew_;
-  std::size_t eligible_elected_;
-  std::size_t log_truncated_;
-  std::size_t retry_detected_;
-  std::size_t controller_changed_;
-  std::size_t coordinator_changed_;
+  const std::size_t acknowledged_writes_survive_ =
+      declare("acknowledged-writes-survive", PropertyKind::always);
+  const std::size_t committed_records_are_stable_ =
+      declare("committed-records-are-stable", PropertyKind::always);
+  const std::size_t min_insync_enforced_ = declare("min-insync-enforced", PropertyKind::always);
+  const std::size_t one_leader_per_epoch_ = declare("one-leader-per-epoch", PropertyKind::always);
+  const std::size_t all_replicas_in_sync_ =
+      declare("all-replicas-in-sync", PropertyKind::eventually);
+  const std::size_t leader_changed_ = declare("leader-changed", PropertyKind::sometimes);
+  const std::size_t in_sync_shrank_ = declare("in-sync-shrank", PropertyKind::sometimes);
+  const std::size_t in_sync_grew_ = declare("in-sync-grew", PropertyKind::sometimes);
+  const std::size_t eligible_elected_ = declare("eligible-elected", PropertyKind::sometimes);
+  const std::size_t log_truncated_ = declare("log-truncated", PropertyKind::sometimes);
+  const std::size_t retry_detected_ = declare("retry-detected", PropertyKind::sometimes);
+  const std::size_t controller_changed_ = declare("controller-changed", PropertyKind::sometimes);
+  const std::size_t coordinator_changed_ = declare("coordinator-changed", PropertyKind::sometimes);
 
   std::vector<Observed> partitions_;
   std::map<std::pair<std::uint64_t, Epoch>, sim::NodeId> leaders_;  // by (partition, leader epoch)

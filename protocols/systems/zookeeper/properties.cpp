@@ -15,21 +15,7 @@ std::string text(const HistorySummary& summary) {
 
 }  // namespace
 
-ZabProperties::ZabProperties(sim::World& world)
-    : WorldProperties(world),
-      one_leader_per_epoch_(declare("one-leader-per-epoch", PropertyKind::always)),
-      promises_are_kept_(declare("promises-are-kept", PropertyKind::always)),
-      acknowledged_writes_survive_(declare("acknowledged-writes-survive", PropertyKind::always)),
-      leader_completeness_(declare("leader-completeness", PropertyKind::always)),
-      same_order_(declare("total-order", PropertyKind::always)),
-      exclusive_write_lock_(declare("exclusive-write-lock", PropertyKind::always)),
-      barrier_opens_for_all_(declare("barrier-opens-for-all", PropertyKind::always)),
-      all_servers_deliver_(declare("all-servers-deliver", PropertyKind::eventually)),
-      trees_agree_(declare("trees-agree", PropertyKind::eventually)),
-      leader_changed_(declare("leader-changed", PropertyKind::sometimes)),
-      history_truncated_(declare("history-truncated", PropertyKind::sometimes)),
-      client_was_ahead_(declare("client-was-ahead", PropertyKind::sometimes)),
-      session_expired_(declare("session-expired", PropertyKind::sometimes)) {
+ZabProperties::ZabProperties(sim::World& world) : WorldProperties(world) {
   world.watch<SessionExpired>(
       [this](const SessionExpired&, sim::Node&) { held(session_expired_); });
   world.watch<Promised>(

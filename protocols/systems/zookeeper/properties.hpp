@@ -46,19 +46,20 @@ class ZabProperties final : public WorldProperties {
   void on_lock_acquired(const LockAcquired& event, const sim::Node& client);
   void on_barrier(const BarrierChecked& event, const sim::Node& client);
 
-  std::size_t one_leader_per_epoch_;
-  std::size_t promises_are_kept_;
-  std::size_t acknowledged_writes_survive_;
-  std::size_t leader_completeness_;
-  std::size_t same_order_;
-  std::size_t exclusive_write_lock_;
-  std::size_t barrier_opens_for_all_;
-  std::size_t all_servers_deliver_;
-  std::size_t trees_agree_;
-  std::size_t leader_changed_;
-  std::size_t history_truncated_;
-  std::size_t client_was_ahead_;
-  std::size_t session_expired_;
+  const std::size_t one_leader_per_epoch_ = declare("one-leader-per-epoch", PropertyKind::always);
+  const std::size_t promises_are_kept_ = declare("promises-are-kept", PropertyKind::always);
+  const std::size_t acknowledged_writes_survive_ =
+      declare("acknowledged-writes-survive", PropertyKind::always);
+  const std::size_t leader_completeness_ = declare("leader-completeness", PropertyKind::always);
+  const std::size_t same_order_ = declare("total-order", PropertyKind::always);
+  const std::size_t exclusive_write_lock_ = declare("exclusive-write-lock", PropertyKind::always);
+  const std::size_t barrier_opens_for_all_ = declare("barrier-opens-for-all", PropertyKind::always);
+  const std::size_t all_servers_deliver_ = declare("all-servers-deliver", PropertyKind::eventually);
+  const std::size_t trees_agree_ = declare("trees-agree", PropertyKind::eventually);
+  const std::size_t leader_changed_ = declare("leader-changed", PropertyKind::sometimes);
+  const std::size_t history_truncated_ = declare("history-truncated", PropertyKind::sometimes);
+  const std::size_t client_was_ahead_ = declare("client-was-ahead", PropertyKind::sometimes);
+  const std::size_t session_expired_ = declare("session-expired", PropertyKind::sometimes);
 
   std::map<Epoch, sim::NodeId> leaders_;
   std::map<sim::NodeId, ReportedState> reported_;
