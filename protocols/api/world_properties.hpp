@@ -3,7 +3,10 @@
 // current simulation time and trace index.
 
 #include <cstddef>
+#include <optional>
 #include <string>
+#include <type_traits>
+#include <utility>
 
 #include "protocols/api/property.hpp"
 #include "sim/world.hpp"
@@ -12,8 +15,35 @@ namespace ordeal::protocols {
 
 class WorldProperties : public Properties {
  protected:
-  /// REQUIRES: `world` outlives this object.
-  explicit WorldProperties(sim::World& world) : world_(world) {}
+  /// If `component` is given, watch() ignores the events of all other components; the empty name
+  /// selects the machines. REQUIRES: `world` outlives this object.
+  explicit WorldProperties(sim::World& world, std::optional<std::string> component = std::nullopt)
+      : world_(world), watched_component_(std::move(component)) {}
+
+  /// Calls callback(event, node), or callback(event), whenever a node emits an `Event`.
+  template <class Event, class Callback>
+  void watch(Callback callback) {
+    const auto call = [callback](const Event& event, [[maybe_unused]] sim::Node& node) {
+      if constexpr (std::is_invocable_v<Callback, const Event&>) {
+        callback(event);
+      } else {
+        callback(event, node);
+      }
+    };
+    watched_component_ ? world_.watch<Event>(*watched_component_, call) : world_.watch<Event>(call);
+  }
+  /// As above, for a member function of the derived class: watch(&RaftProperties::on_voted).
+  template <class Self, class Event, class... Node>
+  void watch(void (Self::*handler)(const Event&, Node&...)) {
+    watch<Event>([self = static_cast<Self*>(this), handler](const Event& event, Node&... node) {
+      (self->*handler)(event, node...);
+    });
+  }
+  /// Records that `property` held whenever a node emits an `Event`.
+  template <class Event>
+  void held_on(std::size_t property) {
+    watch<Event>([this, property](const Event&) { held(property); });
+  }
 
   /// Records one check of `property`. If `holds` is false, records a violation described by
   /// describe(), which is called only in that case.
@@ -38,6 +68,9 @@ class WorldProperties : public Properties {
   }
 
   sim::World& world_;
+
+ private:
+  std::optional<std::string> watched_component_;
 };
 
 }  // namespace ordeal::protocols

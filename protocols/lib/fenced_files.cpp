@@ -39,14 +39,14 @@ Outcome write(sim::Node& machine, const std::vector<sim::NodeId>& servers, const
 }
 
 FileProperties::FileProperties(sim::World& world) : WorldProperties(world) {
-  world_.watch<WriteAccepted>([this](const WriteAccepted& event, sim::Node& file_server) {
+  watch<WriteAccepted>([this](const WriteAccepted& event, sim::Node& file_server) {
     const Token greatest = greatest_synced_token_[event.file];
     expect(files_are_fenced_, event.token >= greatest, [&] {
       return file_server.name() + " let token " + std::to_string(event.token) + " write " +
              event.file + " after token " + std::to_string(greatest);
     });
   });
-  world_.watch<WriteSynced>([this](const WriteSynced& event, sim::Node&) {
+  watch<WriteSynced>([this](const WriteSynced& event) {
     Token& greatest = greatest_synced_token_[event.file];
     greatest = std::max(greatest, event.token);
   });

@@ -38,8 +38,7 @@ class LogProperties : public WorldProperties {
  public:
   explicit LogProperties(sim::World& world) : WorldProperties(world) {
     world.watch_roles([this](sim::Node& node) { on_role(node); });
-    world.watch<AppliedEntry>(
-        [this](const AppliedEntry& entry, sim::Node& node) { on_applied(entry, node); });
+    watch(&LogProperties::on_applied);
   }
 
  private:

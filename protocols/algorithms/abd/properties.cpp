@@ -11,24 +11,19 @@ std::string text(Tag tag) { return std::to_string(tag.number) + "." + std::to_st
 
 AbdProperties::AbdProperties(const Cluster& cluster)
     : WorldProperties(cluster.world), majority_(cluster.nodes.size() / 2 + 1) {
-  world_.watch<QueryAnswered>(
-      [this](const QueryAnswered& event, sim::Node& node) { on_query_answered(event, node); });
-  world_.watch<UpdateAcknowledged>([this](const UpdateAcknowledged& event, sim::Node& node) {
+  watch(&AbdProperties::on_query_answered);
+  watch<UpdateAcknowledged>([this](const UpdateAcknowledged& event, sim::Node& node) {
     Tag& promised = registers_[event.key].acknowledged[node.id()];
     promised = std::max(promised, event.tag);
   });
-  world_.watch<OperationStarted>([this](const OperationStarted& event, sim::Node& node) {
+  watch<OperationStarted>([this](const OperationStarted& event, sim::Node& node) {
     Register& state = registers_[event.key];
     state.floor[node.id()] = state.finished;
   });
-  world_.watch<TagChosen>(
-      [this](const TagChosen& event, sim::Node& node) { on_tag_chosen(event, node); });
-  world_.watch<OperationFinished>(
-      [this](const OperationFinished& event, sim::Node& node) { on_finished(event, node); });
-  world_.watch<QuorumDisagreed>(
-      [this](const QuorumDisagreed&, sim::Node&) { held(replicas_disagreed_); });
-  world_.watch<StaleUpdateIgnored>(
-      [this](const StaleUpdateIgnored&, sim::Node&) { held(newer_was_kept_); });
+  watch(&AbdProperties::on_tag_chosen);
+  watch(&AbdProperties::on_finished);
+  held_on<QuorumDisagreed>(replicas_disagreed_);
+  held_on<StaleUpdateIgnored>(newer_was_kept_);
 }
 
 // Checks that a replica never reports a tag below one it has acknowledged, even after a crash.

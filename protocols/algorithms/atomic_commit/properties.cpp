@@ -19,40 +19,40 @@ std::string transaction_name(const sim::World& world, const TransactionId& trans
 }
 
 CommitProperties::CommitProperties(sim::World& world) : WorldProperties(world) {
-  world.watch<TransactionStarted>([this](const TransactionStarted& event, sim::Node&) {
+  watch<TransactionStarted>([this](const TransactionStarted& event) {
     state_of_transaction(event.transaction).participants = event.participants;
   });
-  world.watch<VotedYes>([this](const VotedYes& event, sim::Node& node) {
+  watch<VotedYes>([this](const VotedYes& event, sim::Node& node) {
     TransactionState& state = state_of_transaction(event.transaction);
     state.yes.insert(node.id());
     if (state.outcomes.contains(node.id())) return;  // the outcome preceded the vote
     state.in_doubt_periods.try_emplace(node.id(),
                                        InDoubtPeriod{world_.now(), std::nullopt, event.keys, {}});
   });
-  world.watch<Recovered>([this](const Recovered& event, sim::Node& node) {
+  watch<Recovered>([this](const Recovered& event, sim::Node& node) {
     // The vote's record may have reached the disk before the vote was sent.
     for (const TransactionId& transaction : event.in_doubt) {
       state_of_transaction(transaction)
           .in_doubt_periods.try_emplace(node.id(), InDoubtPeriod{world_.now(), {}, {}, {}});
     }
   });
-  world.watch<LockConflict>([this](const LockConflict& event, sim::Node& node) {
+  watch<LockConflict>([this](const LockConflict& event, sim::Node& node) {
     auto& in_doubt_periods = state_of_transaction(event.holder).in_doubt_periods;
     const auto doubt = in_doubt_periods.find(node.id());
     if (doubt != in_doubt_periods.end()) doubt->second.rejected.insert(event.transaction);
   });
-  world.watch<TookOver>([this](const TookOver& event, sim::Node& node) {
+  watch<TookOver>([this](const TookOver& event, sim::Node& node) {
     TransactionState& state = state_of_transaction(event.transaction);
     state.leaders.insert(node.id());
     if (state.leaders.size() > 1) held(several_took_over_);
   });
-  world.watch<Decided>([this](const Decided& event, sim::Node& node) {
+  watch<Decided>([this](const Decided& event, sim::Node& node) {
     if (event.took_over) held(event.commit ? takeover_committed_ : takeover_aborted_);
     // A participant's decision is recorded later, by its Resolved event.
     if (node.id() == event.transaction.coordinator)
       on_outcome(event.transaction, event.commit, node);
   });
-  world.watch<Resolved>([this](const Resolved& event, sim::Node& node) {
+  watch<Resolved>([this](const Resolved& event, sim::Node& node) {
     TransactionState& state = state_of_transaction(event.transaction);
     const auto doubt = state.in_doubt_periods.find(node.id());
     if (doubt != state.in_doubt_periods.end() && !doubt->second.until) {

@@ -23,14 +23,14 @@ SnapshotProperties::SnapshotProperties(const Cluster& cluster, const Options& op
 }
 
 void SnapshotProperties::watch_application() {
-  world_.watch<Started>([this](const Started& event, sim::Node& node) {
+  watch<Started>([this](const Started& event, sim::Node& node) {
     oracle_.on_started(options_.process_of(node.id()), event.state);
   });
-  world_.watch<LocalStep>([this](const LocalStep& event, sim::Node& node) {
+  watch<LocalStep>([this](const LocalStep& event, sim::Node& node) {
     oracle_.on_local_step(options_.process_of(node.id()), event.choice, event.state);
     check_application(options_.process_of(node.id()), event.state);
   });
-  world_.watch<Received>([this](const Received& event, sim::Node& node) {
+  watch<Received>([this](const Received& event, sim::Node& node) {
     const bool was_sent =
         oracle_.on_received(options_.process_of(node.id()), options_.process_of(event.from),
                             event.message, event.state);
@@ -39,7 +39,7 @@ void SnapshotProperties::watch_application() {
                                               ", which that channel did not hold");
     check_application(options_.process_of(node.id()), event.state);
   });
-  world_.watch<Sending>([this](const Sending& event, sim::Node& node) {
+  watch<Sending>([this](const Sending& event, sim::Node& node) {
     oracle_.on_sending(options_.process_of(node.id()), options_.process_of(event.to),
                        event.message);
   });
@@ -53,12 +53,9 @@ void SnapshotProperties::check_application(ProcessId process, const sim::Payload
 }
 
 void SnapshotProperties::watch_snapshots() {
-  world_.watch<Recorded>(
-      [this](const Recorded& event, sim::Node& node) { on_recorded(event, node); });
-  world_.watch<Finished>(
-      [this](const Finished& event, sim::Node& node) { on_finished(event, node); });
-  world_.watch<Assembled>(
-      [this](const Assembled& event, sim::Node& node) { on_assembled(event, node); });
+  watch(&SnapshotProperties::on_recorded);
+  watch(&SnapshotProperties::on_finished);
+  watch(&SnapshotProperties::on_assembled);
 }
 
 void SnapshotProperties::on_recorded(const Recorded& event, sim::Node& node) {

@@ -15,17 +15,16 @@ GossipProperties::GossipProperties(const Cluster& cluster, const Options& option
 // Replicated data
 
 void GossipProperties::watch_data() {
-  world_.watch<UpdateStarted>(
+  watch<UpdateStarted>(
       [this](const UpdateStarted& event, sim::Node& node) { on_update(event.record, node); });
-  world_.watch<UpdateAcknowledged>([this](const UpdateAcknowledged& event, sim::Node&) {
+  watch<UpdateAcknowledged>([this](const UpdateAcknowledged& event) {
     const Delta& delta = event.record.delta;
     std::uint64_t& last = last_dot_[delta.dot.node];
     last = std::max(last, delta.dot.count);
     requests_.emplace(event.record.process, event.record.serial);
     merge(acknowledged_[delta.key], delta.value);
   });
-  world_.watch<StateReceived>(
-      [this](const StateReceived&, sim::Node&) { held(anti_entropy_repaired_); });
+  held_on<StateReceived>(anti_entropy_repaired_);
 }
 
 void GossipProperties::on_update(const Record& record, const sim::Node& node) {
@@ -167,9 +166,7 @@ void GossipProperties::DurationStats::add(sim::Duration span) {
 }
 
 void GossipProperties::watch_members() {
-  world_.watch<MemberStatusChanged>([this](const MemberStatusChanged& event, sim::Node& node) {
-    on_status_changed(event, node);
-  });
+  watch(&GossipProperties::on_status_changed);
   world_.watch_lifecycle([this](sim::NodeId id) {
     last_transition_[id] = world_.now();
     if (world_.is_up(id)) return;

@@ -17,13 +17,11 @@ const Store& store(const sim::Node& node) { return *node.program<Store>(); }
 
 IsolationProperties::IsolationProperties(sim::World& world, const Options& options)
     : WorldProperties(world), options_(options) {
-  world.watch<Committed>(
-      [this](const Committed& event, sim::Node& node) { on_committed(event, node); });
-  world.watch<OutcomeReported>(
-      [this](const OutcomeReported& event, sim::Node&) { on_outcome_reported(event); });
-  world.watch<Recovered>([this](const Recovered& event, sim::Node&) { on_recovered(event); });
-  world.watch<Blocked>([this](const Blocked& event, sim::Node& node) { on_blocked(event, node); });
-  world.watch<Aborted>([this](const Aborted& event, sim::Node&) {
+  watch(&IsolationProperties::on_committed);
+  watch(&IsolationProperties::on_outcome_reported);
+  watch(&IsolationProperties::on_recovered);
+  watch(&IsolationProperties::on_blocked);
+  watch<Aborted>([this](const Aborted& event) {
     ++ended_[event.reason];
     if (event.reason == Status::deadlock) held(deadlock_was_broken_);
     if (event.reason == Status::conflict) held(conflict_was_found_);

@@ -9,14 +9,14 @@ std::string text(Token token) { return "token " + std::to_string(token); }
 
 LockProperties::LockProperties(sim::World& world, std::vector<sim::NodeId> servers)
     : WorldProperties(world), servers_(std::move(servers)) {
-  world_.watch<LeaseStarted>([this](const LeaseStarted& event, sim::Node& server) {
+  watch<LeaseStarted>([this](const LeaseStarted& event, sim::Node& server) {
     Lease& lease = last_started_[{server.id(), event.lock}];
     for (const sim::NodeId id : servers_) lease.began[id] = world_.node(id).clock().monotonic();
     lease.duration = event.duration;
   });
-  world_.watch<Granted>(
+  watch<Granted>(
       [this](const Granted& event, sim::Node& server) { on_granted(event, server.id()); });
-  world_.watch<LockReleased>([this](const LockReleased& event, sim::Node&) {
+  watch<LockReleased>([this](const LockReleased& event) {
     released_.insert({event.lock, event.token});
     Lease& last = last_granted_[event.lock];
     if (event.token >= last.grant.token) last.duration = {};

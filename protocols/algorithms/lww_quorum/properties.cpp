@@ -28,24 +28,17 @@ StoreProperties::StoreProperties(const Cluster& cluster, const Options& options)
       options_(options),
       precedence_{options.order, true},
       ring_(options.nodes, options.tokens, options.replicas) {
-  world_.watch<WriteInvoked>(
-      [this](const WriteInvoked& event, sim::Node&) { on_write_invoked(event); });
-  world_.watch<VersionCreated>(
-      [this](const VersionCreated& event, sim::Node& node) { on_version_created(event, node); });
-  world_.watch<Acknowledged>(
-      [this](const Acknowledged& event, sim::Node& node) { on_acknowledged(event, node); });
-  world_.watch<ReadBegan>([this](const ReadBegan& event, sim::Node& node) {
+  watch(&StoreProperties::on_write_invoked);
+  watch(&StoreProperties::on_version_created);
+  watch(&StoreProperties::on_acknowledged);
+  watch<ReadBegan>([this](const ReadBegan& event, sim::Node& node) {
     reads_[{node.id(), event.number}] = keys_[event.key].acknowledged;
   });
-  world_.watch<ReadQuorumReached>(
-      [this](const ReadQuorumReached& event, sim::Node& node) { on_read_quorum(event, node); });
-  world_.watch<VersionAdded>(
-      [this](const VersionAdded& event, sim::Node& node) { on_version_added(event, node); });
-  world_.watch<VersionReplaced>(
-      [this](const VersionReplaced& event, sim::Node& node) { on_version_replaced(event, node); });
-  world_.watch<VersionsStored>(
-      [this](const VersionsStored& event, sim::Node& node) { on_versions_stored(event, node); });
-  world_.watch<FetchServed>(
+  watch(&StoreProperties::on_read_quorum);
+  watch(&StoreProperties::on_version_added);
+  watch(&StoreProperties::on_version_replaced);
+  watch(&StoreProperties::on_versions_stored);
+  watch<FetchServed>(
       [this](const FetchServed& event, sim::Node& node) { check_promises(event.key, node.id()); });
   watch_sometimes();
 }
@@ -54,21 +47,17 @@ void StoreProperties::watch_sometimes() {
   const auto count = [this](std::string_view name) {
     return declare(name, PropertyKind::sometimes);
   };
-  world_.watch<Repaired>(
-      [this, at = count("read-repaired")](const Repaired&, sim::Node&) { held(at); });
-  world_.watch<HandedOff>(
-      [this, at = count("hint-handed-off")](const HandedOff&, sim::Node&) { held(at); });
-  world_.watch<WriteQuorumMissed>([this, at = count("write-quorum-missed")](
-                                      const WriteQuorumMissed&, sim::Node&) { held(at); });
-  world_.watch<DuplicateWriteIgnored>([this, at = count("duplicate-write-ignored")](
-                                          const DuplicateWriteIgnored&, sim::Node&) { held(at); });
-  world_.watch<AntiEntropyCompleted>(
-      [this, differed = count("ranges-differed"), saved = count("anti-entropy-skipped-keys")](
-          const AntiEntropyCompleted& event, sim::Node&) {
+  held_on<Repaired>(count("read-repaired"));
+  held_on<HandedOff>(count("hint-handed-off"));
+  held_on<WriteQuorumMissed>(count("write-quorum-missed"));
+  held_on<DuplicateWriteIgnored>(count("duplicate-write-ignored"));
+  watch<AntiEntropyCompleted>(
+      [this, differed = count("ranges-differed"),
+       saved = count("anti-entropy-skipped-keys")](const AntiEntropyCompleted& event) {
         if (event.ranges_differed > 0) held(differed);
         if (event.keys_sent < event.keys_stored) held(saved);
       });
-  world_.watch<TombstonesPurged>(
+  watch<TombstonesPurged>(
       [this, at = count("tombstones-purged")](const TombstonesPurged& event, sim::Node& node) {
         held(at);
         on_tombstones_purged(event, node);

@@ -7,14 +7,14 @@ namespace ordeal::protocols::nakamoto {
 
 ChainProperties::ChainProperties(sim::World& world, Options options)
     : WorldProperties(world), options_(std::move(options)) {
-  world.watch<Published>([this](const Published& event, sim::Node&) { on_published(event.block); });
-  world.watch<TipChanged>([this](const TipChanged& event, sim::Node&) {
+  watch<Published>([this](const Published& event) { on_published(event.block); });
+  watch<TipChanged>([this](const TipChanged& event) {
     if (event.replaced > 0) held(reorganized_);
     if (event.replaced >= options_.confirmations) held(reversed_);
   });
-  world.watch<PaymentConfirmed>(
+  watch<PaymentConfirmed>(
       [this](const PaymentConfirmed& event, sim::Node& node) { on_confirmed(event.coin, node); });
-  world.watch<AttackEnded>([this](const AttackEnded& event, sim::Node&) {
+  watch<AttackEnded>([this](const AttackEnded& event) {
     ++attacks_;
     reversals_ += event.is_reversed ? 1 : 0;
   });

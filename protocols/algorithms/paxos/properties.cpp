@@ -14,41 +14,26 @@ bool is_same(const Proposal& a, const Proposal& b) {
 }  // namespace
 
 PaxosProperties::PaxosProperties(sim::World& world, const Options& options, std::string component)
-    : WorldProperties(world),
+    : WorldProperties(world, component),
       component_(std::move(component)),
       servers_(options.servers),
       accept_quorum_(options.accept_quorum) {
-  watch_events();
-}
-
-void PaxosProperties::watch_events() {
-  world_.watch<CommandReceived>(component_, [this](const CommandReceived& event, sim::Node&) {
-    requested_.insert(sim::hash_of(event.command));
-  });
-  world_.watch<BallotStarted>(component_, [this](const BallotStarted& event, sim::Node& node) {
-    on_ballot_started(event, node);
-  });
-  world_.watch<Promised>(
-      component_, [this](const Promised& event, sim::Node& node) { on_promised(event, node); });
-  world_.watch<Accepting>(
-      component_, [this](const Accepting& event, sim::Node& node) { on_accepting(event, node); });
-  world_.watch<Proposed>(
-      component_, [this](const Proposed& event, sim::Node& node) { on_proposed(event, node); });
-  world_.watch<Voted>(component_,
-                      [this](const Voted& event, sim::Node& node) { on_voted(event, node); });
-  world_.watch<Applied>(component_,
-                        [this](const Applied& event, sim::Node& node) { on_applied(event, node); });
-  world_.watch<BecameLeader>(component_, [this](const BecameLeader& event, sim::Node&) {
+  watch<CommandReceived>(
+      [this](const CommandReceived& event) { requested_.insert(sim::hash_of(event.command)); });
+  watch(&PaxosProperties::on_ballot_started);
+  watch(&PaxosProperties::on_promised);
+  watch(&PaxosProperties::on_accepting);
+  watch(&PaxosProperties::on_proposed);
+  watch(&PaxosProperties::on_voted);
+  watch(&PaxosProperties::on_applied);
+  watch<BecameLeader>([this](const BecameLeader& event) {
     if (event.ballot.number > 1) held(leader_changed_);
     if (event.unfinished > event.no_ops) held(value_adopted_);
     if (event.no_ops > 0) held(gap_filled_);
   });
-  world_.watch<rsm::Deduplicated>(
-      component_, [this](const rsm::Deduplicated&, sim::Node&) { held(command_chosen_twice_); });
-  world_.watch<Preempted>(component_,
-                          [this](const Preempted&, sim::Node&) { held(proposer_preempted_); });
-  world_.watch<ReadUnderLease>(
-      component_, [this](const ReadUnderLease&, sim::Node&) { held(read_under_lease_); });
+  held_on<rsm::Deduplicated>(command_chosen_twice_);
+  held_on<Preempted>(proposer_preempted_);
+  held_on<ReadUnderLease>(read_under_lease_);
 }
 
 // Checks that no ballot is used twice, by different proposers or by one proposer across a crash.

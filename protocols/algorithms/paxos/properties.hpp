@@ -45,7 +45,6 @@ class PaxosProperties final : public WorldProperties {
     Instance voted_instance = 0;  // highest instance accepted
   };
 
-  void watch_events();
   void on_ballot_started(const BallotStarted& event, sim::Node& node);
   void on_promised(const Promised& event, sim::Node& node);
   void on_accepting(const Accepting& event, sim::Node& node);

@@ -10,13 +10,13 @@ std::string request_text(const std::optional<Request>& request) {
 
 PbftProperties::PbftProperties(sim::World& world, Options options)
     : WorldProperties(world), options_(std::move(options)) {
-  world.watch<Executed>([this](const Executed& event, sim::Node& node) {
+  watch<Executed>([this](const Executed& event, sim::Node& node) {
     if (byzantine_->is_correct(node.id())) on_executed(event.proposal, node);
   });
-  world.watch<CheckpointStable>([this](const CheckpointStable& event, sim::Node& node) {
+  watch<CheckpointStable>([this](const CheckpointStable& event, sim::Node& node) {
     if (byzantine_->is_correct(node.id())) on_stable(event, node);
   });
-  world.watch<Rejected>([this](const Rejected&, sim::Node&) { held(message_rejected_); });
+  held_on<Rejected>(message_rejected_);
   world.watch_roles([this](const sim::Node& node) {
     if (node.role() == "backup" && node.role_number() > 0) held(view_changed_);
   });

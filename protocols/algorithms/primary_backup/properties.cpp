@@ -12,23 +12,19 @@ PrimaryBackupProperties::PrimaryBackupProperties(sim::World& world,
       written_{{0, {}}},
       acknowledged_(1),
       installed_{1, servers} {
-  world.watch<ViewInstalled>([this](const ViewInstalled& event, sim::Node& node) {
+  watch<ViewInstalled>([this](const ViewInstalled& event, sim::Node& node) {
     check_view(event.view, node);
     if (event.view.number > installed_.number) on_view_installed(event.view);
   });
-  world.watch<ViewAdopted>(
+  watch<ViewAdopted>(
       [this](const ViewAdopted& event, sim::Node& node) { check_view(event.view, node); });
-  world.watch<CommandApplied>([this](const CommandApplied& event, sim::Node&) {
+  watch<CommandApplied>([this](const CommandApplied& event) {
     written_[event.after] = {event.position, event.before};
   });
-  world.watch<BecameLeader>(
-      [this](const BecameLeader& event, sim::Node& node) { on_became_leader(event, node); });
-  world.watch<BackupUpdated>(
-      [this](const BackupUpdated& event, sim::Node& node) { on_backup_updated(event, node); });
-  world.watch<ClientAcknowledged>([this](const ClientAcknowledged& event, sim::Node& node) {
-    on_client_acknowledged(event, node);
-  });
-  world.watch<RetryDetected>([this](const RetryDetected&, sim::Node&) { held(retry_detected_); });
+  watch(&PrimaryBackupProperties::on_became_leader);
+  watch(&PrimaryBackupProperties::on_backup_updated);
+  watch(&PrimaryBackupProperties::on_client_acknowledged);
+  held_on<RetryDetected>(retry_detected_);
 }
 
 void PrimaryBackupProperties::on_view_installed(const View& view) {

@@ -12,7 +12,7 @@ std::string number(std::uint64_t value) { return std::to_string(value); }
 }  // namespace
 
 RaftProperties::RaftProperties(sim::World& world, const Options& options, std::string component)
-    : WorldProperties(world),
+    : WorldProperties(world, component),
       component_(std::move(component)),
       servers_(options.servers),
       committed_members_(0, options.members.empty() ? options.servers : options.members),
@@ -27,16 +27,6 @@ RaftProperties::RaftProperties(sim::World& world, const Options& options, std::s
   if (options.leases) {
     lease_excludes_others_ = declare("lease-excludes-others", PropertyKind::always);
   }
-  watch_events();
-}
-
-void RaftProperties::watch_events() {
-  const auto watch =
-      [this]<class Event, class Node>(void (RaftProperties::*check)(const Event&, Node&)) {
-        world_.watch<Event>(component_, [=, this](const Event& event, sim::Node& node) {
-          (this->*check)(event, node);
-        });
-      };
   watch(&RaftProperties::on_voted);
   watch(&RaftProperties::on_won_pre_vote);
   watch(&RaftProperties::on_became_leader);
@@ -45,15 +35,13 @@ void RaftProperties::watch_events() {
   watch(&RaftProperties::on_committed);
   watch(&RaftProperties::on_compacted);
   watch(&RaftProperties::on_change_answered);
-  world_.watch<Repaired>(component_, [this](const auto&, auto& node) { check_retained(node); });
+  watch<Repaired>([this](const auto&, auto& node) { check_retained(node); });
   world_.watch_roles([this](const sim::Node& node) {
     const Raft* server = node.program<Raft>();
     if (server != nullptr && server == server_on(node.id())) check_retained(node);
   });
-  world_.watch<rsm::Deduplicated>(component_,
-                                  [this](const auto&, auto&) { held(retry_deduplicated_); });
-  world_.watch<SnapshotInstalled>(component_,
-                                  [this](const auto&, auto&) { held(snapshot_installed_); });
+  held_on<rsm::Deduplicated>(retry_deduplicated_);
+  held_on<SnapshotInstalled>(snapshot_installed_);
 }
 
 // Returns the group's server on the node `id`, or null while it is down.

@@ -56,7 +56,6 @@ class RaftProperties final : public WorldProperties {
     bool is_joint = false;
   };
 
-  void watch_events();
   void on_voted(const Voted& event, sim::Node& node);
   void on_won_pre_vote(const WonPreVote& event, const sim::Node& node);
   void on_became_leader(const BecameLeader& event, sim::Node& node);

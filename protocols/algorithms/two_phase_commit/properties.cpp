@@ -28,13 +28,11 @@ CommitProperties::CommitProperties(const Cluster& cluster, const Options& option
 }
 
 void CommitProperties::watch_commitment() {
-  world_.watch<Voted>([this](const Voted& event, sim::Node& node) { on_voted(event, node); });
-  world_.watch<Decided>([this](const Decided& event, sim::Node& node) { on_decided(event, node); });
-  world_.watch<Resolved>(
-      [this](const Resolved& event, sim::Node& node) { on_resolved(event, node); });
-  world_.watch<Recovered>(
-      [this](const Recovered& event, sim::Node& node) { on_recovered(event, node); });
-  world_.watch<CommitAcknowledged>([this](const CommitAcknowledged& event, sim::Node& node) {
+  watch(&CommitProperties::on_voted);
+  watch(&CommitProperties::on_decided);
+  watch(&CommitProperties::on_resolved);
+  watch(&CommitProperties::on_recovered);
+  watch<CommitAcknowledged>([this](const CommitAcknowledged& event, sim::Node& node) {
     const TransactionState& state = transactions_[event.transaction];
     const auto outcome = state.outcomes.find(node.id());
     expect(ack_implies_commit_, outcome != state.outcomes.end() && outcome->second, [&] {
@@ -42,7 +40,7 @@ void CommitProperties::watch_commitment() {
              " is committed there, but never committed it";
     });
   });
-  world_.watch<HeuristicDamage>([this](const HeuristicDamage& event, sim::Node& node) {
+  watch<HeuristicDamage>([this](const HeuristicDamage& event, sim::Node& node) {
     held(heuristic_damage_);
     expect(damage_needs_heuristic_decision_,
            transactions_[event.transaction].forced.contains(node.id()), [&] {
@@ -53,17 +51,15 @@ void CommitProperties::watch_commitment() {
 }
 
 void CommitProperties::watch_locks() {
-  world_.watch<LockPoint>([this](const LockPoint& event, sim::Node&) { on_lock_point(event); });
-  world_.watch<Locked>([this](const Locked& event, sim::Node& node) { on_locked(event, node); });
-  world_.watch<Unlocked>(
-      [this](const Unlocked& event, sim::Node& node) { on_unlocked(event, node); });
-  world_.watch<Blocked>([this](const Blocked& event, sim::Node& node) {
+  watch(&CommitProperties::on_lock_point);
+  watch(&CommitProperties::on_locked);
+  watch(&CommitProperties::on_unlocked);
+  watch<Blocked>([this](const Blocked& event, sim::Node& node) {
     for (const TransactionId& holder : event.holders) {
       if (transactions_[holder].in_doubt.contains(node.id())) held(blocked_by_in_doubt_);
     }
   });
-  world_.watch<DeadlockVictim>(
-      [this](const DeadlockVictim&, sim::Node&) { held(deadlock_was_broken_); });
+  held_on<DeadlockVictim>(deadlock_was_broken_);
 }
 
 std::vector<Diagnostic> CommitProperties::diagnostics() const {

@@ -29,31 +29,30 @@ SyncProperties::SyncProperties(sim::World& world, Options options)
   if (options_.staleness_max > sim::Duration::zero())
     bounded_ = declare("staleness-is-bounded", PropertyKind::always);
 
-  world.watch<Logged>([this](const Logged& record, sim::Node& node) {
+  watch<Logged>([this](const Logged& record, sim::Node& node) {
     Log& log = logs_[node.id()];
     log.records.resize(record.position - 1);  // a crash may have cut the log
     log.flushed = std::min(log.flushed, log.records.size());
     log.records.push_back(record);
   });
-  world.watch<Flushed>([this](const Flushed& event, sim::Node& node) {
+  watch<Flushed>([this](const Flushed& event, sim::Node& node) {
     Log& log = logs_[node.id()];
     while (log.flushed < std::min<std::size_t>(event.position, log.records.size()))
       on_durable(log.records[log.flushed++], node.id());
   });
-  world.watch<Applied>(
-      [this](const Applied& event, sim::Node& node) { on_applied(event.row, node); });
-  world.watch<Restored>([this](const Restored& event, sim::Node& node) {
+  watch<Applied>([this](const Applied& event, sim::Node& node) { on_applied(event.row, node); });
+  watch<Restored>([this](const Restored& event, sim::Node& node) {
     progress_[node.id()].current.clear();
     if (event.offset > 0) held(restored_);
   });
-  world.watch<Filled>([this](const Filled& event, sim::Node&) { on_fill(event); });
-  world.watch<WriteReturned>([this](const WriteReturned& event, sim::Node& node) {
+  watch(&SyncProperties::on_fill);
+  watch<WriteReturned>([this](const WriteReturned& event, sim::Node& node) {
     check_committed(event.row, node, " gets an acknowledgment for ");
   });
-  world.watch<DanglingHit>([this](const DanglingHit&, sim::Node&) { held(dangling_); });
-  world.watch<ReadStarted>(
+  held_on<DanglingHit>(dangling_);
+  watch<ReadStarted>(
       [this](const ReadStarted&, sim::Node& node) { read_started_at_[node.id()] = world_.now(); });
-  world.watch<ReadReturned>(
+  watch<ReadReturned>(
       [this](const ReadReturned& event, sim::Node& node) { on_read(event.row, node); });
 }
 

@@ -21,8 +21,8 @@ DeliveryProperties::DeliveryProperties(sim::World& world, const Options& options
     at_least_once_ = declare("processed-at-least-once", PropertyKind::eventually);
   if (options.requires_order) in_order_ = declare("processed-in-order", PropertyKind::always);
   if (!options.is_direct) drains_ = declare("queues-drain", PropertyKind::eventually);
-  world.watch<Progress>([this](const Progress& event, sim::Node& at) { on_progress(event, at); });
-  world.watch<Recovered>([this](const Recovered&, sim::Node& node) { check_new_records(node); });
+  watch(&DeliveryProperties::on_progress);
+  watch<Recovered>([this](const Recovered&, sim::Node& node) { check_new_records(node); });
 }
 
 void DeliveryProperties::on_progress(const Progress& progress, const sim::Node& node) {

@@ -20,18 +20,18 @@ std::string limit_text(const char* setting, std::uint64_t percent) {
 
 PartitionProperties::PartitionProperties(sim::World& world, const Options& options)
     : WorldProperties(world), options_(options) {
-  world.watch<Served>([this](const Served& event, sim::Node& node) {
+  watch<Served>([this](const Served& event, sim::Node& node) {
     check_version(event.key, event.found_version, node.id());
     Acknowledged& latest = acknowledged_[event.key];
     if (event.version > latest.version) latest = {event.version, node.id()};
     ++requests_[node.id()];
     if (event.is_retry) held(retry_recognized_);
   });
-  world.watch<RowsChanged>([this](const RowsChanged& event, sim::Node&) {
+  watch<RowsChanged>([this](const RowsChanged& event) {
     if (event.acquired > 0) held(row_moved_);
   });
-  world.watch<Redirected>([this](const Redirected&, sim::Node&) { held(redirected_); });
-  world.watch<CurrentLayout>([this](const CurrentLayout& event, sim::Node&) { on_layout(event); });
+  held_on<Redirected>(redirected_);
+  watch(&PartitionProperties::on_layout);
 }
 
 void PartitionProperties::check_version(const std::string& key, std::uint64_t version,

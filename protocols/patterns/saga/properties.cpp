@@ -19,11 +19,11 @@ SagaProperties::SagaProperties(sim::World& world, const Options& options)
     no_dirty_read_ = declare("no-dirty-read", PropertyKind::always);
     no_false_rejection_ = declare("no-false-rejection", PropertyKind::always);
   }
-  world.watch<Committed>([this](const Committed& record, sim::Node& service) {
+  watch<Committed>([this](const Committed& record, sim::Node& service) {
     on_commit(record, options_.step_of(service.id()));
   });
-  world.watch<Ended>([this](const Ended& event, sim::Node&) { on_end(event); });
-  world.watch<TotalRead>([this](const TotalRead& event, sim::Node& service) {
+  watch(&SagaProperties::on_end);
+  watch<TotalRead>([this](const TotalRead& event, sim::Node& service) {
     Row& row = services_[options_.step_of(service.id())].rows[event.key];
     ++row.reads;
     row.last_read = event.total;

@@ -11,19 +11,19 @@ ServiceProperties::ServiceProperties(sim::World& world, const Graph& graph)
   for (const Service& service : graph.services) {
     for (const sim::NodeId replica : service.replicas) services_[replica.value] = &service;
   }
-  world.watch<LoadChanged>([this](const auto& event, sim::Node& node) { on_load(event, node); });
-  world.watch<AttemptSent>([this](const auto& event, sim::Node& node) { on_attempt(event, node); });
-  world.watch<DeadlineReceived>([this](const DeadlineReceived& event, sim::Node& node) {
+  watch(&ServiceProperties::on_load);
+  watch(&ServiceProperties::on_attempt);
+  watch<DeadlineReceived>([this](const DeadlineReceived& event, sim::Node& node) {
     deadlines_[event.span] = node.clock().monotonic() + event.time_left;
   });
-  world.watch<Responded>([this](const Responded& event, sim::Node&) {
+  watch<Responded>([this](const Responded& event) {
     if (!deadlines_.empty()) deadlines_.erase(event.span.id);
     if (event.span.status == Status::shed) held(shed_);
   });
-  world.watch<RequestEnded>([this](const RequestEnded& event, sim::Node&) {
+  watch<RequestEnded>([this](const RequestEnded& event) {
     if (is_success(event.span.status)) held(succeeded_);
   });
-  world.watch<BreakerChanged>([this](const BreakerChanged& event, sim::Node& node) {
+  watch<BreakerChanged>([this](const BreakerChanged& event, sim::Node& node) {
     history(node, event.edge).is_open = event.state == BreakerState::open;
     if (event.state == BreakerState::open) held(opened_);
   });

@@ -21,15 +21,15 @@ std::string instant_text(sim::Time time) { return sim::seconds_text(time.time_si
 }  // namespace
 
 UpgradeProperties::UpgradeProperties(sim::World& world) : WorldProperties(world) {
-  world.watch<Decoded>([this](const Decoded& event, sim::Node& node) { on_decoded(event, node); });
-  world.watch<Stored>([this](const Stored& event, sim::Node&) {
+  watch(&UpgradeProperties::on_decoded);
+  watch<Stored>([this](const Stored& event) {
     held(accepted_);
     on_stored(event);
   });
-  world.watch<Backfill>([this](const Backfill& event, sim::Node&) { on_backfill(event); });
-  world.watch<Suspected>(
+  watch(&UpgradeProperties::on_backfill);
+  watch<Suspected>(
       [this](const Suspected& event, sim::Node& node) { on_suspected(event.peer, node); });
-  world.watch<Refused>([this](const Refused& event, sim::Node& node) {
+  watch<Refused>([this](const Refused& event, sim::Node& node) {
     expect(accepted_, node.name() + " does not serve: " + event.reason);
   });
 }

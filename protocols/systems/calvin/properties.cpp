@@ -8,20 +8,20 @@ namespace ordeal::protocols::calvin {
 
 CalvinProperties::CalvinProperties(sim::World& world, const Options& options)
     : WorldProperties(world), schedulers_(options.schedulers), partitions_(options) {
-  world.watch<EpochCommitted>([this](const EpochCommitted& event, sim::Node&) {
+  watch<EpochCommitted>([this](const EpochCommitted& event) {
     if (event.count > 1) held(batched_);
   });
-  world.watch<Sequenced>([this](const Sequenced& event, sim::Node& node) {
+  watch<Sequenced>([this](const Sequenced& event, sim::Node& node) {
     check_position(event.index, event.id, node);
     if (event.is_inherited) held(inherited_);
   });
-  world.watch<Finished>([this](const Finished& event, sim::Node& node) {
+  watch<Finished>([this](const Finished& event, sim::Node& node) {
     check_position(event.index, event.id, node);
     check_order(event, node);
     check_result(event, node);
     if (event.index <= backlog_end_) backlog_advanced_at_ = world_.now();
   });
-  world.watch<ReplayStarted>([this](const ReplayStarted& event, sim::Node& node) {
+  watch<ReplayStarted>([this](const ReplayStarted& event, sim::Node& node) {
     if (progress_[node.id()].finished >= event.from) held(replayed_);
     if (event.from > 1) held(restored_);
     progress_[node.id()] = {};

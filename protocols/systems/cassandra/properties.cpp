@@ -13,14 +13,14 @@ ClusterProperties::ClusterProperties(sim::World& world, const Options& options)
     : WorldProperties(world), options_(options) {
   if (options.has_view && options.repair > sim::Duration::zero())
     view_ = declare("view-matches-base", PropertyKind::eventually);
-  world.watch<BallotWon>([this](const BallotWon& event, sim::Node&) { on_ballot(event); });
-  world.watch<RowStored>([this](const RowStored& event, sim::Node&) { on_stored(event); });
-  world.watch<RingChanged>([this](const RingChanged& event, sim::Node&) {
+  watch(&ClusterProperties::on_ballot);
+  watch(&ClusterProperties::on_stored);
+  watch<RingChanged>([this](const RingChanged& event) {
     has_ring_changed_ = true;
     has_dead_member_ = has_dead_member_ || event.topology.dead;
     if (event.topology.next.empty()) held(ring_changed_);
   });
-  world.watch<QueryProgress>([this](const QueryProgress& event, sim::Node& client) {
+  watch<QueryProgress>([this](const QueryProgress& event, sim::Node& client) {
     if (event.result) return on_result(event.query, *event.result, client);
     began_[client.id()] = world_.trace().count();
     if (event.query.statement == Statement::logged_batch) {

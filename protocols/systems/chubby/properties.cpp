@@ -14,24 +14,21 @@ std::string session_text(SessionId session) { return "session " + std::to_string
 }  // namespace
 
 CellProperties::CellProperties(sim::World& world, Cell cell)
-    : WorldProperties(world), cell_(std::move(cell)) {
-  const std::string& component = cell_.group.component;
+    : WorldProperties(world, cell.group.component), cell_(std::move(cell)) {
   world_.watch_clocks([this](const sim::Node& node) { on_clock(node); });
-  world_.watch<FileChanged>(component, [this](const FileChanged& event, sim::Node&) {
+  watch<FileChanged>([this](const FileChanged& event) {
     for (const std::string& name : {event.name, directory_of(event.name)})
       last_change_[name] = std::max(last_change_[name], event.change);
   });
-  world_.watch<CacheHit>(
-      component, [this](const CacheHit& hit, sim::Node& client) { on_cache_hit(hit, client); });
-  world_.watch<LeaseGranted>(component, [this](const LeaseGranted& event, sim::Node&) {
-    sessions_[event.session].granted_at = world_.now();
-  });
-  world_.watch<SessionEnded>(component, [this](const SessionEnded& event, sim::Node&) {
+  watch(&CellProperties::on_cache_hit);
+  watch<LeaseGranted>(
+      [this](const LeaseGranted& event) { sessions_[event.session].granted_at = world_.now(); });
+  watch<SessionEnded>([this](const SessionEnded& event) {
     SessionHistory& session = sessions_[event.session];
     if (!session.ended_at) session.ended_at = world_.now();
     check_lease(event.session);
   });
-  world_.watch<SessionChanged>(component, [this](const SessionChanged& view, sim::Node& client) {
+  watch<SessionChanged>([this](const SessionChanged& view, sim::Node& client) {
     SessionHistory& session = sessions_[view.session];
     if (session.client != nullptr && view.state == SessionState::safe) {
       if (session.view.state == SessionState::jeopardy) held(survived_jeopardy_);
@@ -41,12 +38,9 @@ CellProperties::CellProperties(sim::World& world, Cell cell)
     session.view = view;
     check_lease(view.session);
   });
-  world_.watch<LockAcquired>(component, [this](const LockAcquired& event, sim::Node& client) {
-    on_acquired(event, client);
-  });
-  world_.watch<LockReleased>(component, [this](const LockReleased& event, sim::Node&) {
-    holders_[event.name].erase(event.session);
-  });
+  watch(&CellProperties::on_acquired);
+  watch<LockReleased>(
+      [this](const LockReleased& event) { holders_[event.name].erase(event.session); });
 }
 
 // A replica whose clock stops only keeps sessions and locks for longer.

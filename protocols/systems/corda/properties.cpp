@@ -20,11 +20,11 @@ std::string state_text(const StateRef& ref, const Cash& state) {
 
 LedgerProperties::LedgerProperties(sim::World& world, Options options)
     : WorldProperties(world), options_(std::move(options)) {
-  world.watch<Recorded>([this](const Recorded& event, sim::Node& party) {
+  watch<Recorded>([this](const Recorded& event, sim::Node& party) {
     if (progress_at_) progress_at_ = world_.now();
     on_recorded(party.program<Party>()->ledger().transactions().at(event.transaction), party);
   });
-  world.watch<Finalized>([this](const Finalized& event, sim::Node& party) {
+  watch<Finalized>([this](const Finalized& event, sim::Node& party) {
     const TransactionId& first =
         finalized_.try_emplace(event.request, event.transaction).first->second;
     expect(runs_once_, first == event.transaction, [&] {
@@ -32,13 +32,13 @@ LedgerProperties::LedgerProperties(sim::World& world, Options options)
              " and " + event.transaction;
     });
   });
-  world.watch<Rejected>([this](const Rejected& event, sim::Node& party) {
+  watch<Rejected>([this](const Rejected& event, sim::Node& party) {
     expect(no_split_, !recorded_.contains(event.transaction), [&] {
       return party.name() + " rejected the final transaction " + event.transaction + " from " +
              world_.node(event.sender).name() + ": " + status_text(event.status);
     });
   });
-  world.watch<Decided>([this](const Decided& event, sim::Node&) {
+  watch<Decided>([this](const Decided& event) {
     if (progress_at_) progress_at_ = world_.now();
     if (event.status == Status::conflict) held(conflict_);
   });

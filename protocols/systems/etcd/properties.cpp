@@ -12,17 +12,10 @@ constexpr sim::Duration kExpiryDelayMax = std::chrono::seconds(2);
 
 }  // namespace
 
-template <class Event>
-void EtcdProperties::watch(void (EtcdProperties::*handler)(const Event&, sim::Node&)) {
-  world_.watch<Event>([this, handler](const Event& event, sim::Node& node) {
-    if (node.component_name() == group_.component) (this->*handler)(event, node);
-  });
-}
-
 EtcdProperties::EtcdProperties(sim::World& world, consensus::Group group)
-    : WorldProperties(world), group_(std::move(group)) {
+    : WorldProperties(world, group.component), group_(std::move(group)) {
   watch(&EtcdProperties::on_revision);
-  watch(&EtcdProperties::on_compacted);
+  held_on<HistoryCompacted>(history_compacted_);
   watch(&EtcdProperties::on_granted);
   watch(&EtcdProperties::on_ended);
   watch(&EtcdProperties::on_sent);

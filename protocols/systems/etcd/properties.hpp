@@ -46,10 +46,7 @@ class EtcdProperties final : public WorldProperties {
     bool has_ended = false;
   };
 
-  template <class Event>
-  void watch(void (EtcdProperties::*handler)(const Event&, sim::Node&));
   void on_revision(const RevisionApplied& event, sim::Node& member);
-  void on_compacted(const HistoryCompacted&, sim::Node&) { held(history_compacted_); }
   void on_granted(const LeaseGranted& event, sim::Node& member);
   void on_ended(const LeaseEnded& event, sim::Node& member);
   void on_sent(const RenewalSent& event, sim::Node& client);

@@ -39,13 +39,13 @@ JobProperties::JobProperties(sim::World& world, const Options& options)
       world, [this](kafka::Partition partition, kafka::Offset, const kafka::Record& record) {
         on_record(partition, record);
       });
-  world.watch<CheckpointCompleted>(
-      [this](const CheckpointCompleted& event, sim::Node&) { on_checkpoint(event.checkpoint); });
-  world.watch<RecordLate>([this](const RecordLate& event, sim::Node&) { on_late(event); });
-  world.watch<AttemptStarted>([this](const AttemptStarted& event, sim::Node&) {
+  watch<CheckpointCompleted>(
+      [this](const CheckpointCompleted& event) { on_checkpoint(event.checkpoint); });
+  watch(&JobProperties::on_late);
+  watch<AttemptStarted>([this](const AttemptStarted& event) {
     if (event.restored != 0) held(restored_);
   });
-  world.watch<OutputRead>([this](const OutputRead& event, sim::Node&) {
+  watch<OutputRead>([this](const OutputRead& event) {
     counts_[event.key].second = std::max(counts_[event.key].second, event.count);
   });
 }

@@ -16,21 +16,15 @@ std::string cell_text(std::string_view cell) {
 }  // namespace
 
 FileProperties::FileProperties(sim::World& world, Config config)
-    : WorldProperties(world), config_(std::move(config)) {
-  const std::string& name = config_.masters.component;
+    : WorldProperties(world, config.masters.component), config_(std::move(config)) {
   world_.watch_clocks([this](const sim::Node&) { clock_was_wrong_ = !clocks_are_bounded(); });
-  world_.watch<ChunkChanged>(
-      name, [this](const ChunkChanged& event, sim::Node&) { on_chunk_changed(event); });
-  world_.watch<FileClosed>(name, [this](const FileClosed& event, sim::Node&) { on_closed(event); });
-  world_.watch<ReplicasLoaded>(name,
-                               [this](const ReplicasLoaded&, sim::Node& node) { on_loaded(node); });
-  world_.watch<Edit>(name, [this](const Edit& event, sim::Node& node) { on_edit(event, node); });
-  world_.watch<LeaseHeld>(
-      name, [this](const LeaseHeld& event, sim::Node& node) { on_lease(event, node); });
-  world_.watch<Acknowledged>(
-      name, [this](const Acknowledged& event, sim::Node& node) { on_acknowledged(event, node); });
-  world_.watch<Written>(name,
-                        [this](const Written& event, sim::Node& node) { on_written(event, node); });
+  watch(&FileProperties::on_chunk_changed);
+  watch(&FileProperties::on_closed);
+  watch<ReplicasLoaded>([this](const ReplicasLoaded&, sim::Node& node) { on_loaded(node); });
+  watch(&FileProperties::on_edit);
+  watch(&FileProperties::on_lease);
+  watch(&FileProperties::on_acknowledged);
+  watch(&FileProperties::on_written);
 }
 
 std::string FileProperties::chunk_text(Handle handle) const {

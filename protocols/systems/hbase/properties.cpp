@@ -17,10 +17,8 @@ constexpr sim::Duration kRecoveryTimeout = std::chrono::seconds(12);
 RegionProperties::RegionProperties(sim::World& world, Config config,
                                    std::vector<sim::NodeId> masters)
     : WorldProperties(world), config_(std::move(config)), masters_(std::move(masters)) {
-  world.watch<EditReached>(
-      [this](const EditReached& event, sim::Node& node) { on_edit(event, node); });
-  world.watch<RegionChanged>(
-      [this](const RegionChanged& event, sim::Node& node) { on_region(event, node); });
+  watch(&RegionProperties::on_edit);
+  watch(&RegionProperties::on_region);
   world.watch<gfs::FileClosed>(
       config_.hdfs.masters.component,
       [this](const gfs::FileClosed& event, sim::Node&) { ended_leases_.insert(event.writer); });

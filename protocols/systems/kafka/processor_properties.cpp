@@ -15,14 +15,13 @@ ProcessorProperties::ProcessorProperties(sim::World& world, const ProcessorOptio
   watch_committed_records(world, [this](Partition partition, Offset offset, const Record& record) {
     on_record(partition, offset, record);
   });
-  world.watch<OwnershipChanged>(
-      [this](const OwnershipChanged& event, sim::Node&) { on_ownership_changed(event); });
-  world.watch<OutputRead>([this](const OutputRead& event, sim::Node&) {
+  watch(&ProcessorProperties::on_ownership_changed);
+  watch<OutputRead>([this](const OutputRead& event) {
     const auto end = unread_.find(event.key);
     if (end != unread_.end() && end->second <= event.end) unread_.erase(end);
   });
-  world.watch<Fenced>([this](const Fenced&, sim::Node&) { held(fenced_); });
-  world.watch<Expelled>([this](const Expelled& event, sim::Node&) {
+  held_on<Fenced>(fenced_);
+  watch<Expelled>([this](const Expelled& event) {
     held(expelled_);
     expelled_in_[event.member] = std::max(expelled_in_[event.member], event.generation);
     owned_.erase(event.member);

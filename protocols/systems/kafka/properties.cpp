@@ -21,26 +21,22 @@ KafkaProperties::KafkaProperties(sim::World& world, const Options& options)
   for (std::uint64_t i = 0; i < options.all_partitions(); ++i) {
     partitions_[i].in_sync = replicas_of(options, i).size();
   }
-  world.watch<PartitionChanged>(
-      [this](const PartitionChanged& event, sim::Node&) { on_partition_changed(event); });
-  world.watch<BecameLeader>(
-      [this](const BecameLeader& event, sim::Node& node) { on_became_leader(event, node); });
-  world.watch<Committed>(
-      [this](const Committed& event, sim::Node& node) { on_committed(event, node); });
-  world.watch<Acknowledged>(
-      [this](const Acknowledged& event, sim::Node& node) { on_acknowledged(event, node); });
-  world.watch<ControllerActivated>([this](const ControllerActivated&, sim::Node& node) {
+  watch(&KafkaProperties::on_partition_changed);
+  watch(&KafkaProperties::on_became_leader);
+  watch(&KafkaProperties::on_committed);
+  watch(&KafkaProperties::on_acknowledged);
+  watch<ControllerActivated>([this](const ControllerActivated&, sim::Node& node) {
     if (active_controller_ && active_controller_ != node.id()) held(controller_changed_);
     active_controller_ = node.id();
   });
-  world.watch<CoordinatorLoaded>([this](const CoordinatorLoaded& event, sim::Node&) {
+  watch<CoordinatorLoaded>([this](const CoordinatorLoaded& event) {
     if (event.epoch > 1) held(coordinator_changed_);
   });
-  world.watch<Appended>([this](const Appended& event, sim::Node&) {
+  watch<Appended>([this](const Appended& event) {
     note_watermark_lag(event.partition);  // a send may still be in flight during the final reads
   });
-  world.watch<Truncated>([this](const Truncated&, sim::Node&) { held(log_truncated_); });
-  world.watch<RetryDetected>([this](const RetryDetected&, sim::Node&) { held(retry_detected_); });
+  held_on<Truncated>(log_truncated_);
+  held_on<RetryDetected>(retry_detected_);
 }
 
 void KafkaProperties::on_partition_changed(const PartitionChanged& event) {

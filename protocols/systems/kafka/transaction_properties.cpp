@@ -32,11 +32,9 @@ TransactionProperties::TransactionProperties(sim::World& world, const Options& o
     records_[{partition, offset}] = {record.producer};
     open_[{partition, record.producer.id}].push_back(offset);
   });
-  world.watch<Consumed>(
-      [this](const Consumed& event, sim::Node& node) { on_consumed(event, node); });
-  world.watch<TransactionTimedOut>(
-      [this](const TransactionTimedOut&, sim::Node&) { held(timed_out_); });
-  world.watch<ProducerFenced>([this](const ProducerFenced&, sim::Node&) { held(fenced_); });
+  watch(&TransactionProperties::on_consumed);
+  held_on<TransactionTimedOut>(timed_out_);
+  held_on<ProducerFenced>(fenced_);
 }
 
 void TransactionProperties::on_marker(Partition partition, const Record& marker) {

@@ -14,14 +14,12 @@ constexpr int kRequestTimeoutsPerPod = 8;
 
 ClusterProperties::ClusterProperties(sim::World& world, const Options& options)
     : WorldProperties(world), options_(options) {
-  world.watch<etcd::RevisionApplied>([this](const auto& event, sim::Node&) { on_revision(event); });
-  world.watch<PodCreated>([this](const auto& event, auto& node) { on_pod_created(event, node); });
-  world.watch<ContainerChanged>(
-      [this](const auto& event, auto& node) { on_container(event, node); });
-  world.watch<PodEvicted>([this](const auto&, sim::Node&) { held(pod_evicted_); });
-  world.watch<Informed>(
-      [this](const auto& event, auto& node) { on_informed(event.version, node); });
-  world.watch<Listed>([this](const Listed& event, sim::Node& node) {
+  watch(&ClusterProperties::on_revision);
+  watch<PodCreated>([this](const auto& event, auto& node) { on_pod_created(event, node); });
+  watch<ContainerChanged>([this](const auto& event, auto& node) { on_container(event, node); });
+  held_on<PodEvicted>(pod_evicted_);
+  watch<Informed>([this](const auto& event, auto& node) { on_informed(event.version, node); });
+  watch<Listed>([this](const Listed& event, sim::Node& node) {
     on_informed(event.version, node);
     if (event.after_expiry) held(watch_expired_);
   });

@@ -43,16 +43,15 @@ std::string difference(Counts actual, Counts expected) {
 
 JobProperties::JobProperties(sim::World& world, const Options& options)
     : WorldProperties(world), options_(options), plan_(plan_of(options)) {
-  world.watch<JobChanged>([this](const JobChanged& event, sim::Node&) { on_job(event); });
-  world.watch<AttemptChanged>(
-      [this](const AttemptChanged& event, sim::Node&) { on_attempt(event); });
-  world.watch<PathChanged>([this](const PathChanged& event, sim::Node&) {
+  watch(&JobProperties::on_job);
+  watch(&JobProperties::on_attempt);
+  watch<PathChanged>([this](const PathChanged& event) {
     if (event.is_refused) held(refused_);
     check_deferred();
     const auto job = succeeded_.find(top_directory(event.path));
     if (job != succeeded_.end()) check_output(job->second);
   });
-  world.watch<Fetched>([this](const Fetched& event, sim::Node&) {
+  watch<Fetched>([this](const Fetched& event) {
     fetched_.local += event.local;
     fetched_.remote += event.remote;
   });
@@ -62,8 +61,8 @@ JobProperties::JobProperties(sim::World& world, const Options& options)
   if (options.iterations == 0) return;
   rolled_back_ = declare("stages-were-rolled-back", PropertyKind::sometimes);
   spilled_ = declare("block-was-spilled", PropertyKind::sometimes);
-  world.watch<RolledBack>([this](const RolledBack&, sim::Node&) { held(rolled_back_); });
-  world.watch<Spilled>([this](const Spilled&, sim::Node&) { held(spilled_); });
+  held_on<RolledBack>(rolled_back_);
+  held_on<Spilled>(spilled_);
 }
 
 void JobProperties::on_job(const JobChanged& event) {

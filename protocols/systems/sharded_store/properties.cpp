@@ -33,13 +33,13 @@ StoreProperties::StoreProperties(sim::World& world, const Layout& layout)
       layout_(layout),
       owners_(layout.initial_ranges),
       applied_(layout.shards.size()) {
-  world.watch<Ended>([this](const Ended& event, sim::Node& node) {
+  watch<Ended>([this](const Ended& event, sim::Node& node) {
     if (const auto shard = first_to_apply(node)) on_ended(event, *shard);
   });
-  world.watch<MoveAdvanced>([this](const MoveAdvanced& event, sim::Node& node) {
+  watch<MoveAdvanced>([this](const MoveAdvanced& event, sim::Node& node) {
     if (first_to_apply(node)) on_move_advanced(event, node);
   });
-  world.watch<Redirected>([this](const Redirected&, sim::Node&) { held(client_redirected_); });
+  held_on<Redirected>(client_redirected_);
 }
 
 // Returns the shard of `component` if no replica has applied its current command before.

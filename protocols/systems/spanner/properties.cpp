@@ -25,14 +25,14 @@ std::string text_of(const Decision& decision) {
 }  // namespace
 
 template <class... Events>
-void SpannerProperties::watch() {
-  (world_.watch<Events>([this](const Events& event, sim::Node& node) { on(event, node); }), ...);
+void SpannerProperties::watch_all() {
+  (watch<Events>([this](const Events& event, sim::Node& node) { on(event, node); }), ...);
 }
 
 SpannerProperties::SpannerProperties(sim::World& world, const Options& options)
     : WorldProperties(world), options_(options) {
-  watch<TimePolled, LeaseHeld, Wounded, LocksRestored, CommitStarted, Decided, PrepareApplied,
-        OutcomeApplied, SnapshotRead>();
+  watch_all<TimePolled, LeaseHeld, Wounded, LocksRestored, CommitStarted, Decided, PrepareApplied,
+            OutcomeApplied, SnapshotRead>();
 }
 
 Timestamp SpannerProperties::true_time() const {

@@ -54,7 +54,7 @@ class SpannerProperties final : public WorldProperties {
   void on(const SnapshotRead& event, const sim::Node& node);
   void check_decision(const TransactionId& id, const Decision& decision, const sim::Node& node);
   template <class... Events>
-  void watch();
+  void watch_all();
 
   const Options options_;
   std::map<TransactionId, Transaction> transactions_;

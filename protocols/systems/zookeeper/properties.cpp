@@ -16,23 +16,15 @@ std::string text(const HistorySummary& summary) {
 }  // namespace
 
 ZabProperties::ZabProperties(sim::World& world) : WorldProperties(world) {
-  world.watch<SessionExpired>(
-      [this](const SessionExpired&, sim::Node&) { held(session_expired_); });
-  world.watch<Promised>(
-      [this](const Promised& event, sim::Node& node) { on_promised(event, node); });
-  world.watch<HistoryReported>(
-      [this](const HistoryReported& event, sim::Node& node) { on_history_reported(event, node); });
-  world.watch<BecameLeader>(
-      [this](const BecameLeader& event, sim::Node& node) { on_became_leader(event, node); });
-  world.watch<Delivered>(
-      [this](const Delivered& event, sim::Node& node) { on_delivered(event, node); });
-  world.watch<LockAcquired>(
-      [this](const LockAcquired& event, sim::Node& node) { on_lock_acquired(event, node); });
-  world.watch<BarrierChecked>(
-      [this](const BarrierChecked& event, sim::Node& node) { on_barrier(event, node); });
-  world.watch<HistoryTruncated>(
-      [this](const HistoryTruncated&, sim::Node&) { held(history_truncated_); });
-  world.watch<BehindClient>([this](const BehindClient&, sim::Node&) { held(client_was_ahead_); });
+  held_on<SessionExpired>(session_expired_);
+  watch(&ZabProperties::on_promised);
+  watch(&ZabProperties::on_history_reported);
+  watch(&ZabProperties::on_became_leader);
+  watch(&ZabProperties::on_delivered);
+  watch(&ZabProperties::on_lock_acquired);
+  watch(&ZabProperties::on_barrier);
+  held_on<HistoryTruncated>(history_truncated_);
+  held_on<BehindClient>(client_was_ahead_);
 }
 
 void ZabProperties::on_promised(const Promised& event, const sim::Node& node) {
