@@ -19,21 +19,11 @@ Outcome served(std::optional<std::int64_t> value = std::nullopt) {
 
 }  // namespace
 
-Process::Process(sim::Node& machine, ProcessNumber number, const Options& options,
-                 const ClientOptions& client)
-    : machine_(machine),
-      number_(static_cast<std::uint64_t>(number)),
-      options_(options),
-      client_(client),
-      quorum_(options.rules.quorum_is_majority
-                  ? options.replicas.size() / 2 + 1
-                  : std::max<std::size_t>(options.replicas.size() / 2, 1)) {}
-
 Outcome Process::perform(const Operation& operation) {
   sim::require(operation.function == Function::read || operation.function == Function::write,
                "ABD supports only reads and writes");
   if (!operation.through.empty()) return Outcome::failed("asks all replicas, not one");
-  deadline_ = machine_.clock().monotonic() + client_.timeout;
+  start_timeout();
   machine_.emit(OperationStarted{operation.key});
   return operation.function == Function::read ? read(operation.key)
                                               : write(operation.key, operation.value);
@@ -55,7 +45,7 @@ Outcome Process::write(const std::string& key, std::int64_t value) {
     // Reusing its tag would give two values the same tag.
     last_tag_number_ = std::max(newest->tag.number, in_doubt_[key]);
   }
-  const Tagged tagged{{++last_tag_number_, number_}, value};
+  const Tagged tagged{{++last_tag_number_, id_}, value};
   machine_.emit(TagChosen{key, tagged});
   if (!update(key, tagged)) {
     in_doubt_[key] = tagged.tag.number;

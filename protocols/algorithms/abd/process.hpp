@@ -8,6 +8,7 @@
 // Without the write-back, the returned value might be on only a minority. A later read from a
 // different majority could then return an older value.
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -17,8 +18,8 @@
 
 #include "protocols/algorithms/abd/messages.hpp"
 #include "protocols/algorithms/abd/replica.hpp"
-#include "protocols/api/client.hpp"
 #include "protocols/api/protocol_spec.hpp"
+#include "protocols/lib/protocol_client.hpp"
 #include "protocols/lib/round.hpp"
 #include "sim/node.hpp"
 
@@ -32,12 +33,10 @@ struct Options {
   Rules rules;
 };
 
-/// A client process that reads and writes ABD registers.
-class Process final : public Client {
+/// A client process that reads and writes ABD registers. Its number is the writer id in its tags.
+class Process final : public ProtocolClient<Options> {
  public:
-  /// `number` is the writer id in this process's tags and must be unique within the run.
-  Process(sim::Node& machine, ProcessNumber number, const Options& options,
-          const ClientOptions& client);
+  using ProtocolClient::ProtocolClient;
 
   /// Performs `operation` and blocks until it completes or times out.
   /// - A read that gets no majority is `fail`: its write-back only propagates an existing write.
@@ -56,12 +55,9 @@ class Process final : public Client {
   template <class Request>
   std::shared_ptr<Round<Request>> call_majority(const Request& request);
 
-  sim::Node& machine_;
-  const std::uint64_t number_;
-  const Options options_;
-  const ClientOptions client_;
-  const std::size_t quorum_;
-  sim::Duration deadline_{};
+  const std::size_t quorum_ = options_.rules.quorum_is_majority
+                                  ? options_.replicas.size() / 2 + 1
+                                  : std::max<std::size_t>(options_.replicas.size() / 2, 1);
   std::uint64_t last_tag_number_ = 0;              // number of the last tag chosen
   std::map<std::string, std::uint64_t> in_doubt_;  // by key: tag number of the last write in doubt
 };

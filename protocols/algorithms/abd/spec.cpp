@@ -3,6 +3,7 @@
 #include <memory>
 
 #include "protocols/algorithms/abd/properties.hpp"
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 
 namespace ordeal::protocols::abd {
@@ -53,17 +54,12 @@ ProtocolSpec spec() {
   spec.vocabulary.roles.emplace();  // the protocol has no roles
   spec.vocabulary.messages = messages_of<Replica>();
   spec.vocabulary.failpoints = {"update_unsynced"};
-  spec.availability.min_healthy_nodes = [](const Settings&, std::size_t nodes) {
-    return nodes / 2 + 1;
-  };
+  spec.availability.min_healthy_nodes = majority_of;
   spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Replica>(options_of(cluster).rules);
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-                   const ClientOptions& client) -> std::unique_ptr<Client> {
-    return std::make_unique<Process>(machine, process, options_of(cluster), client);
-  };
+  spec.client = client_factory<Process>(options_of);
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<AbdProperties>(cluster);
   };

@@ -30,13 +30,6 @@ AttemptResult aborted(const Round<Prepare>& votes) {
 
 }  // namespace
 
-Coordinator::Coordinator(sim::Node& machine, ProcessNumber process, const ClientOptions& client,
-                         const Options& options)
-    : machine_(machine),
-      client_(client),
-      options_(options),
-      process_(static_cast<std::uint64_t>(process)) {}
-
 Outcome Coordinator::perform(const Operation& operation) {
   sim::require(operation.function == Function::transaction, "the nodes support only transactions");
   // Base the retry backoff on the takeover timeout, because an in-doubt transaction holds its locks
@@ -49,7 +42,7 @@ Outcome Coordinator::perform(const Operation& operation) {
 
 AttemptResult Coordinator::attempt(const std::vector<MicroOperation>& parts,
                                    sim::Duration deadline) {
-  Prepare request{{machine_.id(), process_, ++begun_}, {}, {}};
+  Prepare request{{machine_.id(), id_, ++begun_}, {}, {}};
   std::map<sim::NodeId, std::vector<MicroOperation>> by_owner;
   for (const MicroOperation& part : parts) by_owner[options_.owner_of(part.key)].push_back(part);
   for (const auto& [owner, node_parts] : by_owner) request.participants.push_back(owner);

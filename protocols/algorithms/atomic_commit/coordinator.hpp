@@ -7,19 +7,17 @@
 
 #include "protocols/algorithms/atomic_commit/leader.hpp"
 #include "protocols/algorithms/atomic_commit/options.hpp"
-#include "protocols/api/client.hpp"
 #include "protocols/api/protocol_spec.hpp"
+#include "protocols/lib/protocol_client.hpp"
 #include "protocols/lib/retry_transaction.hpp"
 #include "sim/inbox.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::atomic_commit {
 
-class Coordinator final : public Client {
+class Coordinator final : public ProtocolClient<Options> {
  public:
-  /// `process` must be unique within the run.
-  Coordinator(sim::Node& machine, ProcessNumber process, const ClientOptions& client,
-              const Options& options);
+  using ProtocolClient::ProtocolClient;
 
   /// Executes a transaction. An attempt that aborts on a lock conflict or a missing vote may be
   /// retried until the timeout. The result is `fail` for an abort. It is `info` if the outcome is
@@ -35,10 +33,6 @@ class Coordinator final : public Client {
   AttemptResult committed(const std::vector<MicroOperation>& parts,
                           const Round<Prepare>& votes) const;
 
-  sim::Node& machine_;
-  const ClientOptions client_;
-  const Options options_;
-  const std::uint64_t process_;
   std::uint64_t begun_ = 0;
 };
 

@@ -6,6 +6,7 @@
 #include "protocols/algorithms/atomic_commit/coordinator.hpp"
 #include "protocols/algorithms/atomic_commit/properties.hpp"
 #include "protocols/algorithms/atomic_commit/site.hpp"
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/lib/state_cell.hpp"
 
@@ -98,7 +99,7 @@ std::string validate_settings(const Settings& values, std::size_t nodes) {
          (nodes == 1 ? " node" : " nodes");
 }
 
-std::vector<StateRow> state_of(const sim::World& world, const Site& site) {
+std::vector<StateRow> state_of(const Site& site, const sim::World& world) {
   StateRow stored{"stored", {}, site.store().size()};
   for (const auto& [key, value] : site.store()) stored.cells.push_back(state_cell(key, value));
   StateRow doubt{"in doubt", {}, 0};
@@ -106,15 +107,6 @@ std::vector<StateRow> state_of(const sim::World& world, const Site& site) {
     doubt.cells.push_back(transaction_name(world, transaction));
   }
   return {stored, doubt};
-}
-
-void watch_states(sim::World& world, const StateCallback& report_state) {
-  const auto report_node = [report_state, &world](const auto&, sim::Node& node) {
-    if (const Site* site = node.program<Site>()) report_state(node, state_of(world, *site));
-  };
-  world.watch<VotedYes>(report_node);
-  world.watch<Resolved>(report_node);
-  world.watch<Recovered>(report_node);
 }
 
 // Groups the events that end one transaction on all nodes, for diagrams.
@@ -151,17 +143,12 @@ ProtocolSpec spec() {
   spec.vocabulary.failpoints = {"voted_yes", "all_voted_yes"};
   spec.validate_settings = validate_settings;
   spec.fuzz = fuzz_spec;
-  spec.boot = [](const Cluster& cluster, sim::NodeId) {
-    return sim::runs<Site>(options_of(cluster));
-  };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-                   const ClientOptions& client) -> std::unique_ptr<Client> {
-    return std::make_unique<Coordinator>(machine, process, client, options_of(cluster));
-  };
+  spec.boot = program_factory<Site>(options_of);
+  spec.client = client_factory<Coordinator>(options_of);
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<CommitProperties>(cluster.world);
   };
-  spec.diagrams.watch_states = watch_states;
+  spec.diagrams.watch_states = states_after<VotedYes, Resolved, Recovered>(state_of);
   spec.diagrams.watch_cuts = watch_cuts;
   return spec;
 }

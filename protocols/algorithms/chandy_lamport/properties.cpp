@@ -13,8 +13,8 @@ GlobalState first_state(const Options& options) {
 
 }  // namespace
 
-SnapshotProperties::SnapshotProperties(const Cluster& cluster, const Options& options)
-    : WorldProperties(cluster.world),
+SnapshotProperties::SnapshotProperties(sim::World& world, const Options& options)
+    : WorldProperties(world),
       options_(options),
       oracle_(options),
       amount_(options.app.amount(first_state(options))) {

@@ -14,7 +14,7 @@ namespace ordeal::protocols::chandy_lamport {
 
 class SnapshotProperties final : public WorldProperties {
  public:
-  SnapshotProperties(const Cluster& cluster, const Options& options);
+  SnapshotProperties(sim::World& world, const Options& options);
   void before_healing() override { healed_at_ = world_.now(); }
   void check_liveness() override;
 

@@ -9,6 +9,7 @@
 #include "protocols/algorithms/chandy_lamport/apps/transfers.hpp"
 #include "protocols/algorithms/chandy_lamport/apps/work.hpp"
 #include "protocols/algorithms/chandy_lamport/properties.hpp"
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 
 namespace ordeal::protocols::chandy_lamport {
@@ -149,9 +150,7 @@ ProtocolSpec spec() {
     return apps()[options.app_index].boot(options);
   };
   spec.admin.run_command = run_command;
-  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
-    return std::make_unique<SnapshotProperties>(cluster, options_of(cluster));
-  };
+  spec.properties = properties_factory<SnapshotProperties>(options_of);
   spec.diagrams.watch_cuts = watch_cuts;
   return spec;
 }

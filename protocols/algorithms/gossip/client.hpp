@@ -5,18 +5,15 @@
 #include <string>
 
 #include "protocols/algorithms/gossip/messages.hpp"
-#include "protocols/api/client.hpp"
 #include "protocols/api/protocol_spec.hpp"
+#include "protocols/lib/protocol_client.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::gossip {
 
-class GossipClient final : public Client {
+class GossipClient final : public ProtocolClient<Options> {
  public:
-  /// `process` must be unique within the run. `options.type` selects the CRDT stored under each
-  /// key.
-  GossipClient(const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-               const Options& options, const ClientOptions& client);
+  using ProtocolClient::ProtocolClient;
 
   /// Runs one operation, retrying until the node responds or the client's timeout expires. Retries
   /// are safe because the node deduplicates requests. Fails if the data type does not support the
@@ -26,14 +23,7 @@ class GossipClient final : public Client {
  private:
   Outcome read(sim::NodeId node, const std::string& key);
   Outcome update(sim::NodeId node, Action action, const Operation& operation);
-  template <class Request>
-  std::optional<typename Request::Reply> call_replica(sim::NodeId node, const Request& request);
 
-  const Cluster& cluster_;
-  sim::Node& machine_;
-  const Options options_;
-  const ClientOptions client_;
-  const std::uint64_t process_;
   std::uint64_t requests_ = 0;
 };
 

@@ -6,8 +6,8 @@
 
 namespace ordeal::protocols::gossip {
 
-GossipProperties::GossipProperties(const Cluster& cluster, const Options& options)
-    : WorldProperties(cluster.world), options_(options) {
+GossipProperties::GossipProperties(sim::World& world, const Options& options)
+    : WorldProperties(world), options_(options) {
   watch_data();
   watch_members();
 }

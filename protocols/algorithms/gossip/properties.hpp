@@ -22,7 +22,7 @@ class GossipProperties final : public WorldProperties {
  public:
   /// Observes the nodes of the cluster.
   /// REQUIRES: the nodes have not started yet.
-  GossipProperties(const Cluster& cluster, const Options& options);
+  GossipProperties(sim::World& world, const Options& options);
   void before_healing() override;
   void check_liveness() override;
   bool had_time_to_converge() const override { return is_overdue_since(healed_at_); }

@@ -6,6 +6,7 @@
 #include "protocols/algorithms/gossip/client.hpp"
 #include "protocols/algorithms/gossip/peer.hpp"
 #include "protocols/algorithms/gossip/properties.hpp"
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 
 namespace ordeal::protocols::gossip {
@@ -135,7 +136,7 @@ std::string run_command(const Cluster& cluster, sim::Node& admin, const Command&
 }
 
 // Returns a node's diagram rows: one per key, one for suspected members and one for dead members.
-std::vector<StateRow> state_of(const sim::World& world, const Peer& peer) {
+std::vector<StateRow> state_of(const Peer& peer, const sim::World& world) {
   std::vector<StateRow> rows;
   for (const auto& [key, value] : peer.replica().store()) {
     const Shown visible = Replica::visible_value(value, peer.replica().type());
@@ -153,15 +154,6 @@ std::vector<StateRow> state_of(const sim::World& world, const Peer& peer) {
   rows.push_back(suspected);
   rows.push_back(dead);
   return rows;
-}
-
-void watch_states(sim::World& world, const StateCallback& report_state) {
-  const auto report = [report_state, &world](const auto&, sim::Node& node) {
-    if (const Peer* peer = node.program<Peer>()) report_state(node, state_of(world, *peer));
-  };
-  world.watch<UpdateAcknowledged>(report);
-  world.watch<StateReceived>(report);
-  world.watch<MemberStatusChanged>(report);
 }
 
 }  // namespace
@@ -194,18 +186,12 @@ ProtocolSpec spec() {
   spec.vocabulary.failpoints = {"change_unsynced"};
   spec.admin.commands = commands();
   spec.fuzz = fuzz_spec;
-  spec.boot = [](const Cluster& cluster, sim::NodeId) {
-    return sim::runs<Peer>(options_of(cluster));
-  };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-                   const ClientOptions& client) -> std::unique_ptr<Client> {
-    return std::make_unique<GossipClient>(cluster, machine, process, options_of(cluster), client);
-  };
+  spec.boot = program_factory<Peer>(options_of);
+  spec.client = client_factory<GossipClient>(options_of);
   spec.admin.run_command = run_command;
-  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
-    return std::make_unique<GossipProperties>(cluster, options_of(cluster));
-  };
-  spec.diagrams.watch_states = watch_states;
+  spec.properties = properties_factory<GossipProperties>(options_of);
+  spec.diagrams.watch_states =
+      states_after<UpdateAcknowledged, StateReceived, MemberStatusChanged>(state_of);
   return spec;
 }
 

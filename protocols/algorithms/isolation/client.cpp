@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "protocols/lib/call_with_retries.hpp"
 #include "sim/world.hpp"
 
 namespace ordeal::protocols::isolation {
@@ -30,26 +29,19 @@ AttemptResult refused(Status status) {
 
 }  // namespace
 
-TransactionClient::TransactionClient(const Cluster& cluster, sim::Node& machine,
-                                     const ClientOptions& options, sim::Duration response_timeout,
-                                     bool has_dirty_reads)
-    : machine_(machine),
-      store_(cluster.nodes.front()),
-      options_(options),
-      response_timeout_(response_timeout),
-      has_dirty_reads_(has_dirty_reads) {}
-
 Outcome TransactionClient::perform(const Operation& operation) {
   sim::require(operation.function == Function::transaction, "the store executes transactions");
   // The history records all attempts as one transaction. If an aborted attempt can be read, a retry
   // would write the same values again, and their readers would seem to depend on a commit that
   // happened later. The abort must then be reported.
-  ClientOptions options = options_;
+  ClientOptions options = client_;
+  const bool has_dirty_reads = options_.isolation.view == ReadView::in_place &&
+                               options_.isolation.read_rows == LockDuration::never;
   const auto is_read = [](const MicroOperation& part) {
     return part.function == MicroFunction::read;
   };
-  if (has_dirty_reads_ && !std::ranges::all_of(operation.parts, is_read)) options.retries = false;
-  return retry_transaction(machine_, options, response_timeout_, [&](sim::Duration deadline) {
+  if (has_dirty_reads && !std::ranges::all_of(operation.parts, is_read)) options.retries = false;
+  return retry_transaction(machine_, options, options_.rpc_timeout, [&](sim::Duration deadline) {
     deadline_ = deadline;
     return attempt(operation.parts);
   });
@@ -63,7 +55,7 @@ AttemptResult TransactionClient::attempt(const std::vector<MicroOperation>& part
   for (const MicroOperation& part : parts) {
     const auto response = run_statement(*id, outcome.parts.size() + 1, part);
     if (!response) {
-      machine_.send(store_, Rollback{*id});
+      machine_.send(options_.store, Rollback{*id});
       return {Outcome::failed("timeout")};
     }
     seen_ = response->latest;
@@ -86,12 +78,6 @@ std::optional<Answer> TransactionClient::run_statement(const TransactionId& id, 
                               : call_store(Write{id, step, part});
     if (!response || response->status != Status::waiting) return response;
   }
-}
-
-template <class M>
-std::optional<typename M::Reply> TransactionClient::call_store(const M& request) {
-  return call_with_retries(machine_, store_, request, deadline_,
-                           options_.retries ? response_timeout_ : options_.timeout);
 }
 
 }  // namespace ordeal::protocols::isolation

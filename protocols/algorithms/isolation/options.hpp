@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "sim/core/time.hpp"
+#include "sim/node.hpp"
 
 namespace ordeal::protocols::isolation {
 
@@ -81,6 +82,7 @@ struct Rules {
 };
 
 struct Options {
+  sim::NodeId store;
   Isolation isolation = kDefaultIsolation;
   /// The store responds with `Status::waiting` after a request has waited this long for a lock.
   sim::Duration lock_poll_timeout = std::chrono::milliseconds(20);

@@ -6,6 +6,7 @@
 #include "protocols/algorithms/isolation/client.hpp"
 #include "protocols/algorithms/isolation/properties.hpp"
 #include "protocols/algorithms/isolation/store.hpp"
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/lib/state_cell.hpp"
 
@@ -106,19 +107,11 @@ std::vector<StateRow> state_of(const Store& store) {
   return rows;
 }
 
-void watch_states(sim::World& world, const StateCallback& report_state) {
-  const auto report = [report_state](const auto&, sim::Node& node) {
-    if (const Store* store = node.program<Store>()) report_state(node, state_of(*store));
-  };
-  world.watch<Committed>(report);
-  world.watch<Aborted>(report);
-  world.watch<Blocked>(report);
-}
-
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
   Options options = parse_options(settings, variants, cluster);
+  options.store = cluster.nodes.front();
   return options;
 }
 
@@ -137,21 +130,10 @@ ProtocolSpec spec() {
                       : "the store needs exactly one node, but there are " + std::to_string(nodes);
   };
   spec.fuzz = fuzz_spec;
-  spec.boot = [](const Cluster& cluster, sim::NodeId) {
-    return sim::runs<Store>(options_of(cluster));
-  };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber,
-                   const ClientOptions& client) -> std::unique_ptr<Client> {
-    const Options options = options_of(cluster);
-    const bool has_dirty_reads = options.isolation.view == ReadView::in_place &&
-                                 options.isolation.read_rows == LockDuration::never;
-    return std::make_unique<TransactionClient>(cluster, machine, client, options.rpc_timeout,
-                                               has_dirty_reads);
-  };
-  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
-    return std::make_unique<IsolationProperties>(cluster.world, options_of(cluster));
-  };
-  spec.diagrams.watch_states = watch_states;
+  spec.boot = program_factory<Store>(options_of);
+  spec.client = client_factory<TransactionClient>(options_of);
+  spec.properties = properties_factory<IsolationProperties>(options_of);
+  spec.diagrams.watch_states = states_after<Committed, Aborted, Blocked>(state_of);
   return spec;
 }
 

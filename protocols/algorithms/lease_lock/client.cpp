@@ -7,14 +7,6 @@ constexpr sim::Duration kBackoff = std::chrono::milliseconds(20);  // delay betw
 
 }  // namespace
 
-LockClient::LockClient(sim::Node& machine, ProcessNumber number, const Options& options,
-                       const ClientOptions& client)
-    : machine_(machine),
-      number_(static_cast<std::uint64_t>(number)),
-      options_(options),
-      client_(client),
-      service_(options.group.client(machine, number, client)) {}
-
 Outcome LockClient::perform(const Operation& operation) {
   service_.pin(operation.through);
   if (operation.function == Function::acquire) return acquire(operation.key);
@@ -29,7 +21,7 @@ Outcome LockClient::perform(const Operation& operation) {
 // can be later than the server's.
 Outcome LockClient::acquire(const std::string& lock) {
   const sim::Duration deadline = machine_.clock().monotonic() + client_.timeout;
-  const Acquire acquire_request{lock, number_, ++acquire_count_};
+  const Acquire acquire_request{lock, id_, ++acquire_count_};
   while (true) {
     const sim::Duration now = machine_.clock().monotonic();
     const auto grant = service_.call(acquire_request, deadline - now);

@@ -7,17 +7,15 @@
 #include <string>
 
 #include "protocols/algorithms/lease_lock/lock_server.hpp"
-#include "protocols/api/client.hpp"
 #include "protocols/api/protocol_spec.hpp"
+#include "protocols/lib/protocol_client.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::lease_lock {
 
-class LockClient final : public Client {
+class LockClient final : public ProtocolClient<Options> {
  public:
-  /// `number` identifies the client and must be unique within the run.
-  LockClient(sim::Node& machine, ProcessNumber number, const Options& options,
-             const ClientOptions& client);
+  using ProtocolClient::ProtocolClient;
 
   /// Performs an acquire, a release or a write. A write first reads, then writes, the file that has
   /// the same name as the lock.
@@ -34,11 +32,7 @@ class LockClient final : public Client {
   Outcome write(const Operation& operation);
   bool holds(const std::string& lock) const;
 
-  sim::Node& machine_;
-  const std::uint64_t number_;
-  const Options options_;
-  const ClientOptions client_;
-  rsm::ServiceClient service_;
+  rsm::ServiceClient service_ = options_.group.client(machine_, process_, client_);
   std::uint64_t acquire_count_ = 0;  // serial number of the last Acquire
   std::map<std::string, HeldLease> held_;
 };

@@ -4,6 +4,7 @@
 
 #include "protocols/algorithms/lease_lock/client.hpp"
 #include "protocols/algorithms/lease_lock/properties.hpp"
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 
 namespace ordeal::protocols::lease_lock {
@@ -110,10 +111,7 @@ ProtocolSpec spec() {
     return options.group.has(node) ? sim::runs<LockServer>(options)
                                    : sim::runs<fenced_files::FileServer>(options.rules);
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-                   const ClientOptions& client) -> std::unique_ptr<Client> {
-    return std::make_unique<LockClient>(machine, process, options_of(cluster), client);
-  };
+  spec.client = client_factory<LockClient>(options_of);
   spec.properties = properties_of;
   spec.diagrams.watch_states = watch_states;
   consensus::add_to_spec(spec);

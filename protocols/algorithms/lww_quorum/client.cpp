@@ -20,16 +20,6 @@ std::vector<std::int64_t> merged_elements(const Siblings& siblings) {
 
 }  // namespace
 
-StoreClient::StoreClient(const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-                         const Options& options, const ClientOptions& client)
-    : cluster_(cluster),
-      machine_(machine),
-      options_(options),
-      client_(client),
-      precedence_{options.order, options.rules.dot_is_separate},
-      ring_(options.nodes, options.tokens, options.replicas),
-      writer_id_(static_cast<std::uint64_t>(process)) {}
-
 Outcome StoreClient::perform(const Operation& operation) {
   if (operation.function == Function::remove) return remove(operation.key, operation.through);
   begin(operation.key, operation.through);
@@ -54,22 +44,21 @@ Outcome StoreClient::remove(const std::string& key, const std::string& through) 
 // Sets the deadline and the candidate coordinators. The client knows the ring and contacts the
 // key's replicas directly; different clients start at different replicas.
 void StoreClient::begin(const std::string& key, const std::string& through) {
-  deadline_ = machine_.clock().monotonic() + client_.timeout;
+  start_timeout();
   coordinator_index_ = 0;
-  const sim::Node* named = through.empty() ? nullptr : cluster_.world.find(through);
+  const sim::Node* named = machine_.world().find(through);
   if (named != nullptr) {
     coordinators_ = {named->id()};
     return;
   }
   coordinators_ = ring_.replicas_of(key);
-  const auto first = static_cast<std::ptrdiff_t>(writer_id_ % coordinators_.size());
+  const auto first = static_cast<std::ptrdiff_t>(id_ % coordinators_.size());
   std::rotate(coordinators_.begin(), coordinators_.begin() + first, coordinators_.end());
 }
 
 std::optional<Siblings> StoreClient::get(const std::string& key) {
-  while (true) {
-    const sim::Duration left = deadline_ - machine_.clock().monotonic();
-    if (left <= sim::Duration::zero()) return std::nullopt;
+  while (has_time()) {
+    const sim::Duration left = time_left();
     const sim::Duration response_timeout = 3 * options_.rpc_timeout;
     const auto reply =
         machine_.call(coordinators_[coordinator_index_], Get{key, options_.read_quorum},
@@ -79,18 +68,18 @@ std::optional<Siblings> StoreClient::get(const std::string& key) {
     coordinator_index_ = (coordinator_index_ + 1) % coordinators_.size();
     if (reply) machine_.sleep(options_.rpc_timeout);
   }
+  return std::nullopt;
 }
 
 Outcome StoreClient::put(const std::string& key, std::vector<std::int64_t> elements, bool deleted,
                          const KeyContext& key_context) {
-  const Put request{{writer_id_, ++serial_}, key,
-                    std::move(elements),     deleted,
-                    key_context.context,     key_context.timestamp,
+  const Put request{{id_, ++serial_},     key,
+                    std::move(elements),  deleted,
+                    key_context.context,  key_context.timestamp,
                     options_.write_quorum};
   machine_.emit(
       WriteInvoked{key, request.id, {key_context.writes.begin(), key_context.writes.end()}});
-  const auto reply = machine_.call(coordinators_[coordinator_index_], request,
-                                   deadline_ - machine_.clock().monotonic());
+  const auto reply = machine_.call(coordinators_[coordinator_index_], request, time_left());
   if (!reply) return Outcome::in_doubt("timeout");
   if (reply->status == Status::no_quorum) {
     const std::string why = "on " + std::to_string(reply->replicas) + " of " +
@@ -151,7 +140,7 @@ void StoreClient::observe(KeyContext& key_context, const Siblings& siblings) {
 }
 
 std::string StoreClient::served_by() const {
-  return cluster_.world.node(coordinators_[coordinator_index_]).name() + ", coordinator";
+  return machine_.world().node(coordinators_[coordinator_index_]).name() + ", coordinator";
 }
 
 }  // namespace ordeal::protocols::lww_quorum

@@ -11,17 +11,15 @@
 #include <vector>
 
 #include "protocols/algorithms/lww_quorum/peer.hpp"
-#include "protocols/api/client.hpp"
 #include "protocols/api/protocol_spec.hpp"
+#include "protocols/lib/protocol_client.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::lww_quorum {
 
-class StoreClient final : public Client {
+class StoreClient final : public ProtocolClient<Options> {
  public:
-  /// `process` is the writer id in this client's writes and must be unique within the run.
-  StoreClient(const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-              const Options& options, const ClientOptions& client);
+  using ProtocolClient::ProtocolClient;
 
   /// Performs `operation`. A register write supersedes every version of the key that this client
   /// has seen. A set add works like Dynamo's shopping cart: it reads the set, merges all siblings,
@@ -53,18 +51,12 @@ class StoreClient final : public Client {
   static void observe(KeyContext& key_context, const Siblings& siblings);
   std::string served_by() const;
 
-  const Cluster& cluster_;
-  sim::Node& machine_;
-  const Options options_;
-  const ClientOptions client_;
-  const Precedence precedence_;
-  const Ring ring_;
-  const std::uint64_t writer_id_;
+  const Precedence precedence_{options_.order, options_.rules.dot_is_separate};
+  const Ring ring_{options_.nodes, options_.tokens, options_.replicas};
   std::uint64_t serial_ = 0;
   std::map<std::string, KeyContext> contexts_;
 
   // State of the current operation
-  sim::Duration deadline_{};
   std::vector<sim::NodeId> coordinators_;  // candidates, in the order to try
   std::size_t coordinator_index_ = 0;
 };

@@ -23,8 +23,8 @@ void insert_all(CausalPast& past, const CausalPast& other) {
 
 }  // namespace
 
-StoreProperties::StoreProperties(const Cluster& cluster, const Options& options)
-    : WorldProperties(cluster.world),
+StoreProperties::StoreProperties(sim::World& world, const Options& options)
+    : WorldProperties(world),
       options_(options),
       precedence_{options.order, true},
       ring_(options.nodes, options.tokens, options.replicas) {

@@ -20,7 +20,7 @@ namespace ordeal::protocols::lww_quorum {
 class StoreProperties final : public WorldProperties {
  public:
   /// Watches the cluster's nodes and clients. REQUIRES: they have not started yet.
-  StoreProperties(const Cluster& cluster, const Options& options);
+  StoreProperties(sim::World& world, const Options& options);
 
   void before_healing() override { healed_at_ = world_.now(); }
   void check_liveness() override;

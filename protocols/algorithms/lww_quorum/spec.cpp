@@ -8,6 +8,7 @@
 
 #include "protocols/algorithms/lww_quorum/client.hpp"
 #include "protocols/algorithms/lww_quorum/properties.hpp"
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 
 namespace ordeal::protocols::lww_quorum {
@@ -112,7 +113,7 @@ std::string run_command(const Cluster& cluster, sim::Node& admin, const Command&
   // The writer id must differ from those of the workload's clients, which are all below this value.
   static constexpr int kOperator = 1'000'000;
   const int serial = static_cast<int>(admin.kernel().trace().count() % kOperator);
-  StoreClient client(cluster, admin, kOperator + serial, options_of(cluster),
+  StoreClient client(admin, kOperator + serial, options_of(cluster),
                      {std::chrono::seconds(1), true});
   Operation report;
   report.key = argument("key");
@@ -137,15 +138,6 @@ std::vector<StateRow> state_of(const Peer& peer) {
     if (rows.size() == kMaxDisplayed) break;
   }
   return rows;
-}
-
-void watch_states(sim::World& world, const StateCallback& report_state) {
-  const auto report = [report_state](const auto&, sim::Node& node) {
-    if (const Peer* peer = node.program<Peer>()) report_state(node, state_of(*peer));
-  };
-  world.watch<VersionAdded>(report);
-  world.watch<VersionReplaced>(report);
-  world.watch<TombstonesPurged>(report);
 }
 
 }  // namespace
@@ -179,18 +171,12 @@ ProtocolSpec spec() {
     return nodes + quorum - std::min(options.replicas, nodes);
   };
   spec.fuzz = fuzz_spec;
-  spec.boot = [](const Cluster& cluster, sim::NodeId) {
-    return sim::runs<Peer>(options_of(cluster));
-  };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-                   const ClientOptions& client) -> std::unique_ptr<Client> {
-    return std::make_unique<StoreClient>(cluster, machine, process, options_of(cluster), client);
-  };
+  spec.boot = program_factory<Peer>(options_of);
+  spec.client = client_factory<StoreClient>(options_of);
   spec.admin.run_command = run_command;
-  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
-    return std::make_unique<StoreProperties>(cluster, options_of(cluster));
-  };
-  spec.diagrams.watch_states = watch_states;
+  spec.properties = properties_factory<StoreProperties>(options_of);
+  spec.diagrams.watch_states =
+      states_after<VersionAdded, VersionReplaced, TombstonesPurged>(state_of);
   return spec;
 }
 

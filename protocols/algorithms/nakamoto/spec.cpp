@@ -4,7 +4,9 @@
 #include <memory>
 
 #include "protocols/algorithms/nakamoto/properties.hpp"
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
+#include "protocols/lib/protocol_client.hpp"
 
 namespace ordeal::protocols::nakamoto {
 namespace {
@@ -60,13 +62,9 @@ std::string validate(const Settings& values, std::size_t nodes) {
 }
 
 // `add x 7` pays with coin 7 and waits for the confirmation. `read x` lists the confirmed payments.
-class Wallet final : public Client {
+class Wallet final : public ProtocolClient<Options> {
  public:
-  Wallet(sim::Node& machine, ProcessNumber process, Options options, sim::Duration timeout)
-      : machine_(machine),
-        options_(std::move(options)),
-        timeout_(timeout),
-        next_(static_cast<std::size_t>(process - 1)) {}
+  using ProtocolClient::ProtocolClient;
 
   Outcome perform(const Operation& operation) override {
     const bool is_read = operation.function == Function::read;
@@ -74,11 +72,11 @@ class Wallet final : public Client {
     if (!is_read && is_attackers(operation.value))
       return Outcome::failed("the coin is the attacker's");
     const sim::Node* chosen = machine_.world().find(operation.through);
-    const sim::Duration deadline = machine_.clock().monotonic() + timeout_;
-    while (machine_.clock().monotonic() < deadline) {
+    start_timeout();
+    while (has_time()) {
       const sim::NodeId miner =
           chosen ? chosen->id() : options_.miners[next_ % options_.miners.size()];
-      const sim::Duration limit = std::min(timeout_ / 4, deadline - machine_.clock().monotonic());
+      const sim::Duration limit = std::min(client_.timeout / 4, time_left());
       const auto response = is_read ? machine_.call(miner, Read{}, limit)
                                     : machine_.call(miner, Pay{operation.value}, limit);
       if (response && (is_read || !response->coins.empty())) {
@@ -88,16 +86,13 @@ class Wallet final : public Client {
         return outcome;
       }
       if (!response) ++next_;
-      machine_.sleep(std::min(options_.block_interval, timeout_ / 4));
+      machine_.sleep(std::min(options_.block_interval, client_.timeout / 4));
     }
     return is_read ? Outcome::failed("timeout") : Outcome::in_doubt("timeout");
   }
 
  private:
-  sim::Node& machine_;
-  const Options options_;
-  const sim::Duration timeout_;
-  std::size_t next_;
+  std::size_t next_ = id_ - 1;
 };
 
 void watch_chains(sim::World& world, const StateCallback& report) {
@@ -129,16 +124,9 @@ ProtocolSpec spec() {
   spec.vocabulary.roles = {"miner", "attacker"};
   spec.vocabulary.messages = messages_of<Miner>();
   spec.fuzz = fuzz_spec;
-  spec.boot = [](const Cluster& cluster, sim::NodeId) {
-    return sim::runs<Miner>(options_of(cluster));
-  };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-                   const ClientOptions& client) -> std::unique_ptr<Client> {
-    return std::make_unique<Wallet>(machine, process, options_of(cluster), client.timeout);
-  };
-  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
-    return std::make_unique<ChainProperties>(cluster.world, options_of(cluster));
-  };
+  spec.boot = program_factory<Miner>(options_of);
+  spec.client = client_factory<Wallet>(options_of);
+  spec.properties = properties_factory<ChainProperties>(options_of);
   spec.diagrams.watch_states = watch_chains;
   return spec;
 }

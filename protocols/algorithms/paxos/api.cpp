@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "protocols/api/factories.hpp"
+
 namespace ordeal::protocols::paxos {
 namespace {
 
@@ -30,11 +32,7 @@ rsm::ReplicaOptions replica_options(const Options& options) {
 }
 
 void watch_states(sim::World& world, const StateCallback& report_state) {
-  const auto report_node = [report_state](const auto&, sim::Node& node) {
-    if (const Paxos* server = node.program<Paxos>()) report_state(node, state_of(*server));
-  };
-  world.watch<Voted>(report_node);
-  world.watch<Applied>(report_node);
+  states_after<Voted, Applied>(state_of)(world, report_state);
 }
 
 }  // namespace ordeal::protocols::paxos

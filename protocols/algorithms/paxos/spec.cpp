@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "protocols/algorithms/paxos/api.hpp"
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/lib/key_value.hpp"
 
@@ -163,9 +164,7 @@ ProtocolSpec spec() {
     return std::make_unique<key_value::StoreClient>(
         rsm::ServiceClient(machine, cluster.nodes, policy, process), "ballot");
   };
-  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
-    return std::make_unique<PaxosProperties>(cluster.world, options_of(cluster));
-  };
+  spec.properties = properties_factory<PaxosProperties>(options_of);
   spec.diagrams.watch_states = watch_states;
   return spec;
 }

@@ -9,21 +9,21 @@
 namespace ordeal::protocols::pbft {
 
 Outcome QuorumClient::perform(const Operation& operation) {
-  const auto now = [this] { return node_.clock().monotonic(); };
+  const auto now = [this] { return machine_.clock().monotonic(); };
   // The clock keeps the timestamps increasing after a restart.
   timestamp_ = std::max(timestamp_ + 1, static_cast<std::uint64_t>(now().count() / 1000));
   const key_value::Command command{operation.function, operation.key, operation.value,
                                    operation.expected};
-  const Request request = signed_by(PrivateKey(node_), Request{timestamp_, command, {}});
+  const Request request = signed_by(PrivateKey(machine_), Request{timestamp_, command, {}});
   const std::size_t needed = options_.rules.client_compares_replies ? options_.faulty() + 1 : 1;
   std::map<Digest, std::set<sim::NodeId>> signers;  // by result
-  sim::Inbox<Reply> inbox(node_);
+  sim::Inbox<Reply> inbox(machine_);
   const sim::Duration deadline = now() + client_.timeout;
   for (sim::Duration send_at = now(); now() < deadline;) {
     if (now() >= send_at) {
       for (const sim::NodeId replica : options_.replicas) {
-        if (operation.through.empty() || operation.through == node_.kernel().name_of(replica)) {
-          node_.send(replica, request);
+        if (operation.through.empty() || operation.through == machine_.kernel().name_of(replica)) {
+          machine_.send(replica, request);
         }
       }
       send_at = client_.retries ? now() + 2 * options_.retransmit : deadline;
@@ -32,7 +32,7 @@ Outcome QuorumClient::perform(const Operation& operation) {
     if (!received) continue;
     const Reply& reply = received->message;
     const Statement statement = reply.statement();
-    if (reply.client != node_.id() || reply.timestamp != timestamp_ ||
+    if (reply.client != machine_.id() || reply.timestamp != timestamp_ ||
         !options_.is_replica(reply.signature.signer) ||
         (options_.rules.checks_signatures && !PrivateKey::verify(statement, reply.signature))) {
       continue;
@@ -44,7 +44,8 @@ Outcome QuorumClient::perform(const Operation& operation) {
                       : operation.function == Function::read ? Outcome::ok(reply.result.value)
                                                              : Outcome::ok();
     for (const sim::NodeId signer : agreeing) {
-      outcome.served_by += (outcome.served_by.empty() ? "" : ", ") + node_.kernel().name_of(signer);
+      outcome.served_by +=
+          (outcome.served_by.empty() ? "" : ", ") + machine_.kernel().name_of(signer);
     }
     return outcome;
   }

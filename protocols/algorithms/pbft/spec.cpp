@@ -2,6 +2,7 @@
 
 #include "protocols/algorithms/pbft/client.hpp"
 #include "protocols/algorithms/pbft/properties.hpp"
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/lib/state_cell.hpp"
 
@@ -76,14 +77,6 @@ std::vector<StateRow> state_of(const Replica& replica) {
   return {log, store};
 }
 
-void watch_states(sim::World& world, const StateCallback& report_state) {
-  const auto report = [report_state](const auto&, sim::Node& node) {
-    if (const auto* replica = node.program<Replica>()) report_state(node, state_of(*replica));
-  };
-  world.watch<Executed>(report);
-  world.watch<CheckpointStable>(report);
-}
-
 }  // namespace
 
 ProtocolSpec spec() {
@@ -108,14 +101,9 @@ ProtocolSpec spec() {
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Replica>(options_of(cluster), sim::ByzantineNodes::watch(cluster.world));
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber,
-                   const ClientOptions& client) -> std::unique_ptr<Client> {
-    return std::make_unique<QuorumClient>(machine, options_of(cluster), client);
-  };
-  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
-    return std::make_unique<PbftProperties>(cluster.world, options_of(cluster));
-  };
-  spec.diagrams.watch_states = watch_states;
+  spec.client = client_factory<QuorumClient>(options_of);
+  spec.properties = properties_factory<PbftProperties>(options_of);
+  spec.diagrams.watch_states = states_after<Executed, CheckpointStable>(state_of);
   return spec;
 }
 

@@ -5,6 +5,7 @@
 
 #include "protocols/algorithms/primary_backup/properties.hpp"
 #include "protocols/algorithms/primary_backup/view_service.hpp"
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 
 namespace ordeal::protocols::primary_backup {
@@ -134,22 +135,16 @@ std::string run_command(const Cluster& cluster, sim::Node& admin,
   return promoted->is_done ? "" : name + " cannot lead";
 }
 
-// Reports each server's update count, view number and stored values, for diagrams.
-void watch_servers(sim::World& world, const StateCallback& report_state) {
-  const auto report = [report_state](const auto&, sim::Node& node) {
-    const Server* server = node.program<Server>();
-    if (server == nullptr) return;
-    std::vector<StateRow> rows = {
-        {"updates", {std::to_string(server->store().position())}},
-        {"view", {std::to_string(server->view().number)}},
-    };
-    for (const auto& [key, value] : server->store().snapshot().values) {
-      rows.push_back({key, {std::to_string(value)}});
-    }
-    report_state(node, rows);
+// Returns a server's update count, view number and stored values, for diagrams.
+std::vector<StateRow> state_of(const Server& server) {
+  std::vector<StateRow> rows = {
+      {"updates", {std::to_string(server.store().position())}},
+      {"view", {std::to_string(server.view().number)}},
   };
-  world.watch<CommandApplied>(report);
-  world.watch<BackupUpdated>(report);
+  for (const auto& [key, value] : server.store().snapshot().values) {
+    rows.push_back({key, {std::to_string(value)}});
+  }
+  return rows;
 }
 
 }  // namespace
@@ -193,11 +188,7 @@ ProtocolSpec spec() {
   spec.admin.run_command = run_command;
   spec.properties = properties;
   consensus::add_to_spec(spec);
-  spec.diagrams.watch_states = [watch_logs = spec.diagrams.watch_states](
-                                   sim::World& world, const StateCallback& report_state) {
-    watch_logs(world, report_state);
-    watch_servers(world, report_state);
-  };
+  add_states(spec.diagrams, states_after<CommandApplied, BackupUpdated>(state_of));
   return spec;
 }
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "protocols/api/factories.hpp"
+
 namespace ordeal::protocols::raft {
 namespace {
 
@@ -32,12 +34,7 @@ rsm::ReplicaOptions replica_options(const Options& options) {
 }
 
 void watch_states(sim::World& world, const StateCallback& report_state) {
-  const auto report_node = [report_state](const auto&, sim::Node& node) {
-    if (const Raft* server = node.program<Raft>()) report_state(node, state_of(*server));
-  };
-  world.watch<Appended>(report_node);
-  world.watch<Truncated>(report_node);
-  world.watch<Committed>(report_node);
+  states_after<Appended, Truncated, Committed>(state_of)(world, report_state);
 }
 
 }  // namespace ordeal::protocols::raft

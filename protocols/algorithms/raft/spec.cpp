@@ -5,6 +5,7 @@
 
 #include "protocols/algorithms/raft/api.hpp"
 #include "protocols/algorithms/raft/variants.hpp"
+#include "protocols/api/factories.hpp"
 #include "protocols/api/settings.hpp"
 #include "protocols/lib/key_value.hpp"
 
@@ -230,9 +231,7 @@ ProtocolSpec spec() {
   };
   spec.client = client_of;
   spec.admin.run_command = run_command;
-  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
-    return std::make_unique<RaftProperties>(cluster.world, options_of(cluster));
-  };
+  spec.properties = properties_factory<RaftProperties>(options_of);
   spec.diagrams.watch_states = watch_states;
   return spec;
 }

@@ -24,20 +24,9 @@ const char* why(ExecutionStatus status) {
 
 }  // namespace
 
-TransactionClient::TransactionClient(const Cluster& cluster, sim::Node& machine,
-                                     ProcessNumber process, std::vector<sim::NodeId> coordinators,
-                                     sim::Duration response_timeout, const ClientOptions& options)
-    : cluster_(cluster),
-      machine_(machine),
-      coordinators_(std::move(coordinators)),
-      response_timeout_(response_timeout),
-      options_(options),
-      process_(static_cast<std::uint64_t>(process)),
-      target_(process_ % coordinators_.size()) {}
-
 Outcome TransactionClient::perform(const Operation& operation) {
   sim::require(operation.function == Function::transaction, "the store supports only transactions");
-  return retry_transaction(machine_, options_, response_timeout_,
+  return retry_transaction(machine_, client_, options_.rpc_timeout,
                            [&](sim::Duration deadline) { return attempt(operation, deadline); });
 }
 
@@ -54,7 +43,7 @@ AttemptResult TransactionClient::attempt(const Operation& operation, sim::Durati
     return {only_reads ? Outcome::failed("timeout") : Outcome::in_doubt("timeout")};
   }
   Outcome outcome = Outcome::failed(why(executed->status));
-  outcome.served_by = cluster_.world.node(transaction->coordinator).name() + ", coordinator";
+  outcome.served_by = machine_.world().node(transaction->coordinator).name() + ", coordinator";
   outcome.is_refusal = executed->status == ExecutionStatus::overdrawn;
   if (executed->status != ExecutionStatus::committed) {
     return {std::move(outcome), executed->status != ExecutionStatus::overdrawn};
@@ -68,15 +57,15 @@ AttemptResult TransactionClient::attempt(const Operation& operation, sim::Durati
 // Begin commits the client to nothing, so it is safe to retry.
 std::optional<TransactionId> TransactionClient::begin(const std::string& through,
                                                       sim::Duration deadline) {
-  const sim::Node* named = through.empty() ? nullptr : cluster_.world.find(through);
+  const sim::Node* named = machine_.world().find(through);
   while (true) {
     const sim::Duration left = deadline - machine_.clock().monotonic();
     if (left <= sim::Duration::zero()) return std::nullopt;
-    const sim::NodeId target = named != nullptr ? named->id() : coordinators_[target_];
-    const auto begun = machine_.call(target, Begin{process_}, std::min(left, response_timeout_));
+    const sim::NodeId target = named != nullptr ? named->id() : options_.coordinators[target_];
+    const auto begun = machine_.call(target, Begin{id_}, std::min(left, options_.rpc_timeout));
     if (begun) return begun;
-    if (!options_.retries) return std::nullopt;
-    target_ = (target_ + 1) % coordinators_.size();
+    if (!client_.retries) return std::nullopt;
+    target_ = (target_ + 1) % options_.coordinators.size();
   }
 }
 

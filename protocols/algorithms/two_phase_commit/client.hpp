@@ -8,20 +8,19 @@
 #include <vector>
 
 #include "protocols/algorithms/two_phase_commit/messages.hpp"
-#include "protocols/api/client.hpp"
+#include "protocols/algorithms/two_phase_commit/options.hpp"
 #include "protocols/api/protocol_spec.hpp"
+#include "protocols/lib/protocol_client.hpp"
 #include "protocols/lib/retry_transaction.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::two_phase_commit {
 
-class TransactionClient final : public Client {
+/// If a coordinator does not reply to Begin within `rpc_timeout`, the client tries the next one. It
+/// never switches after sending Execute.
+class TransactionClient final : public ProtocolClient<Options> {
  public:
-  /// `process` must be unique within the run. If a coordinator does not reply to Begin within
-  /// `response_timeout`, the client tries the next one. It never switches after sending Execute.
-  TransactionClient(const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-                    std::vector<sim::NodeId> coordinators, sim::Duration response_timeout,
-                    const ClientOptions& options);
+  using ProtocolClient::ProtocolClient;
 
   /// Executes a transaction. If the client options allow retries, an aborted transaction is retried
   /// until the timeout, unless it would overdraw an account. The result is `fail` if the last
@@ -34,13 +33,8 @@ class TransactionClient final : public Client {
   AttemptResult attempt(const Operation& operation, sim::Duration deadline);
   std::optional<TransactionId> begin(const std::string& through, sim::Duration deadline);
 
-  const Cluster& cluster_;
-  sim::Node& machine_;
-  const std::vector<sim::NodeId> coordinators_;
-  const sim::Duration response_timeout_;
-  const ClientOptions options_;
-  const std::uint64_t process_;
-  std::size_t target_;  // index of the coordinator to contact next
+  std::size_t target_ =
+      id_ % options_.coordinators.size();  // index of the coordinator to contact next
 };
 
 }  // namespace ordeal::protocols::two_phase_commit

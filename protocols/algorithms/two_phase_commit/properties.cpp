@@ -21,8 +21,8 @@ std::string text(const Value& value) {
 
 }  // namespace
 
-CommitProperties::CommitProperties(const Cluster& cluster, const Options& options)
-    : WorldProperties(cluster.world), options_(options), blocking_(cluster.world) {
+CommitProperties::CommitProperties(sim::World& world, const Options& options)
+    : WorldProperties(world), options_(options), blocking_(world) {
   watch_commitment();
   watch_locks();
 }

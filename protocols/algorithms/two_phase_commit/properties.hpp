@@ -23,7 +23,7 @@ namespace ordeal::protocols::two_phase_commit {
 class CommitProperties final : public WorldProperties {
  public:
   /// Watches the nodes of `cluster`. REQUIRES: the nodes have not started yet.
-  CommitProperties(const Cluster& cluster, const Options& options);
+  CommitProperties(sim::World& world, const Options& options);
   void before_healing() override;
   void check_liveness() override;
   /// Returns the longest in-doubt periods, with the locked keys and the blocked transactions.

@@ -7,6 +7,7 @@
 #include "protocols/algorithms/two_phase_commit/client.hpp"
 #include "protocols/algorithms/two_phase_commit/properties.hpp"
 #include "protocols/algorithms/two_phase_commit/site.hpp"
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/lib/state_cell.hpp"
 
@@ -118,7 +119,7 @@ std::string run_command(const Cluster& cluster, sim::Node& admin, const Command&
 }
 
 // Returns the node's stored values, in-doubt transactions and lock holders for display.
-std::vector<StateRow> state_of(const sim::World& world, const Site& site) {
+std::vector<StateRow> state_of(const Site& site, const sim::World& world) {
   StateRow stored{"stored", {}, site.store().size()};
   for (const auto& [key, value] : site.store()) {
     stored.cells.push_back(state_cell(key, value));
@@ -137,17 +138,6 @@ std::vector<StateRow> state_of(const sim::World& world, const Site& site) {
     }
   }
   return {stored, doubt, locked};
-}
-
-void watch_states(sim::World& world, const StateCallback& report_state) {
-  const auto report_node = [report_state, &world](const auto&, sim::Node& node) {
-    if (const Site* site = node.program<Site>()) report_state(node, state_of(world, *site));
-  };
-  world.watch<Locked>(report_node);
-  world.watch<Unlocked>(report_node);
-  world.watch<Voted>(report_node);
-  world.watch<Resolved>(report_node);
-  world.watch<Recovered>(report_node);
 }
 
 // Groups the events that end one transaction on all nodes, for diagrams.
@@ -196,25 +186,16 @@ ProtocolSpec spec() {
     return parse_settings(settings, values).log_max < Options().log_max ? nodes + 1 : nodes;
   };
   spec.fuzz = fuzz_spec;
-  spec.boot = [](const Cluster& cluster, sim::NodeId) {
-    return sim::runs<Site>(options_of(cluster));
-  };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-                   const ClientOptions& client) -> std::unique_ptr<Client> {
-    const Options options = options_of(cluster);
-    return std::make_unique<TransactionClient>(cluster, machine, process, options.coordinators,
-                                               options.rpc_timeout, client);
-  };
+  spec.boot = program_factory<Site>(options_of);
+  spec.client = client_factory<TransactionClient>(options_of);
   spec.validate_settings = [](const Settings& values, std::size_t nodes) -> std::string {
     return parse_settings(settings, values).has_dedicated_coordinator && nodes < 2
                ? "roles: separate needs at least two nodes, a coordinator and a participant"
                : "";
   };
   spec.admin.run_command = run_command;
-  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
-    return std::make_unique<CommitProperties>(cluster, options_of(cluster));
-  };
-  spec.diagrams.watch_states = watch_states;
+  spec.properties = properties_factory<CommitProperties>(options_of);
+  spec.diagrams.watch_states = states_after<Locked, Unlocked, Voted, Resolved, Recovered>(state_of);
   spec.diagrams.watch_cuts = watch_cuts;
   return spec;
 }

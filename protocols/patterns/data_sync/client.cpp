@@ -2,25 +2,16 @@
 
 namespace ordeal::protocols::data_sync {
 
-ApplicationClient::ApplicationClient(sim::Node& machine, ProcessNumber process, Options options,
-                                     const ClientOptions& client)
-    : machine_(machine),
-      options_(std::move(options)),
-      client_(client),
-      last_id_{static_cast<std::uint64_t>(process)},
-      server_(last_id_.process % options_.applications.size()) {}
-
 template <class Request>
 std::optional<typename Request::Reply> ApplicationClient::call(const Request& request,
                                                                const std::string& through) {
-  const sim::Duration deadline = machine_.clock().monotonic() + client_.timeout;
+  start_timeout();
   const sim::Duration attempt = 4 * options_.request_timeout;
   do {
-    const sim::Duration left = deadline - machine_.clock().monotonic();
-    if (left <= sim::Duration::zero()) break;
+    if (!has_time()) break;
     const sim::NodeId to =
         through.empty() ? options_.applications[server_] : machine_.world().find(through)->id();
-    if (auto reply = machine_.call(to, request, std::min(left, attempt))) return reply;
+    if (auto reply = machine_.call(to, request, std::min(time_left(), attempt))) return reply;
     server_ = (server_ + 1) % options_.applications.size();
   } while (client_.retries);
   return std::nullopt;

@@ -5,15 +5,15 @@
 #include <map>
 
 #include "protocols/api/protocol_spec.hpp"
+#include "protocols/lib/protocol_client.hpp"
 #include "protocols/patterns/data_sync/messages.hpp"
 #include "protocols/patterns/data_sync/options.hpp"
 
 namespace ordeal::protocols::data_sync {
 
-class ApplicationClient final : public Client {
+class ApplicationClient final : public ProtocolClient<Options> {
  public:
-  ApplicationClient(sim::Node& machine, ProcessNumber process, Options options,
-                    const ClientOptions& client);
+  using ProtocolClient::ProtocolClient;
   Outcome perform(const Operation& operation) override;
 
  private:
@@ -23,11 +23,8 @@ class ApplicationClient final : public Client {
   Outcome write(const Operation& operation);
   void observe(const Row& row);
 
-  sim::Node& machine_;
-  const Options options_;
-  const ClientOptions client_;
-  WriteId last_id_;
-  std::size_t server_;                     // an index into Options::applications
+  WriteId last_id_{id_};
+  std::size_t server_ = id_ % options_.applications.size();  // an index into Options::applications
   std::map<std::string, Version> tokens_;  // the highest version read or written, by key
 };
 

@@ -1,5 +1,6 @@
 #include "protocols/patterns/data_sync/spec.hpp"
 
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/patterns/data_sync/application.hpp"
 #include "protocols/patterns/data_sync/broker.hpp"
@@ -203,13 +204,8 @@ ProtocolSpec spec() {
   };
   spec.fuzz = fuzz_spec;
   spec.boot = boot;
-  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-                   const ClientOptions& client) {
-    return std::make_unique<ApplicationClient>(machine, process, options_of(cluster), client);
-  };
-  spec.properties = [](const Cluster& cluster) {
-    return std::make_unique<SyncProperties>(cluster.world, options_of(cluster));
-  };
+  spec.client = client_factory<ApplicationClient>(options_of);
+  spec.properties = properties_factory<SyncProperties>(options_of);
   spec.diagrams.watch_states = watch_states;
   return spec;
 }

@@ -56,11 +56,10 @@ Outcome Producer::read(const std::string& key, sim::NodeId consumer) {
 // Calls `attempt` until it returns true or the client's timeout ends; only once without retries.
 bool Producer::retry(const std::function<bool(sim::Duration)>& attempt) {
   if (!client_.retries) return attempt(client_.timeout);
-  const sim::Duration deadline = machine_.clock().monotonic() + client_.timeout;
-  const auto left = [&] { return deadline - machine_.clock().monotonic(); };
-  while (left() > sim::Duration::zero()) {
-    if (attempt(std::min(left(), options_.request_timeout))) return true;
-    if (left() <= kBackoff) break;
+  start_timeout();
+  while (has_time()) {
+    if (attempt(std::min(time_left(), options_.request_timeout))) return true;
+    if (time_left() <= kBackoff) break;
     machine_.sleep(kBackoff);
   }
   return false;

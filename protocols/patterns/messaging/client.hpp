@@ -4,15 +4,14 @@
 // consumer named by `through`.
 
 #include "protocols/api/protocol_spec.hpp"
+#include "protocols/lib/protocol_client.hpp"
 #include "protocols/patterns/messaging/messages.hpp"
 
 namespace ordeal::protocols::messaging {
 
-class Producer final : public Client {
+class Producer final : public ProtocolClient<Options> {
  public:
-  Producer(sim::Node& machine, ProcessNumber process, const Options& options,
-           const ClientOptions& client)
-      : machine_(machine), process_(process), options_(options), client_(client) {}
+  using ProtocolClient::ProtocolClient;
   Outcome perform(const Operation& operation) override;
 
  private:
@@ -20,12 +19,8 @@ class Producer final : public Client {
   Outcome read(const std::string& key, sim::NodeId consumer);
   bool retry(const std::function<bool(sim::Duration timeout)>& attempt);
 
-  sim::Node& machine_;
-  const ProcessNumber process_;
-  const Options options_;
-  const ClientOptions client_;
   std::uint64_t sequence_ = 0;
-  std::size_t target_ = static_cast<std::size_t>(process_);  // with `transport: direct`
+  std::size_t target_ = id_;  // with `transport: direct`
 };
 
 }  // namespace ordeal::protocols::messaging

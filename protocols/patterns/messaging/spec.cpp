@@ -1,5 +1,6 @@
 #include "protocols/patterns/messaging/spec.hpp"
 
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/lib/state_cell.hpp"
 #include "protocols/patterns/messaging/broker.hpp"
@@ -267,14 +268,9 @@ ProtocolSpec spec() {
     if (node == options.broker) return sim::runs<Broker>(options);
     return node == options.database ? sim::runs<Database>(options) : sim::runs<Consumer>(options);
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-                   const ClientOptions& client) {
-    return std::make_unique<Producer>(machine, process, options_of(cluster), client);
-  };
+  spec.client = client_factory<Producer>(options_of);
   spec.admin.run_command = flip_bit;
-  spec.properties = [](const Cluster& cluster) {
-    return std::make_unique<DeliveryProperties>(cluster.world, options_of(cluster));
-  };
+  spec.properties = properties_factory<DeliveryProperties>(options_of);
   spec.diagrams.watch_states = watch_states;
   return spec;
 }

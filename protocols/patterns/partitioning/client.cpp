@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "protocols/lib/protocol_client.hpp"
 #include "protocols/patterns/partitioning/messages.hpp"
 
 namespace ordeal::protocols::partitioning {
@@ -18,15 +19,9 @@ std::optional<sim::NodeId> find_named(const Options& options, const std::vector<
   return std::nullopt;
 }
 
-class TenantClient final : public Client {
+class TenantClient final : public ProtocolClient<Options> {
  public:
-  TenantClient(sim::Node& machine, ProcessNumber process, const Options& options,
-               const ClientOptions& client)
-      : machine_(machine),
-        options_(options),
-        client_(client),
-        process_(process),
-        next_router_(static_cast<std::size_t>(process)) {}
+  using ProtocolClient::ProtocolClient;
 
   Outcome perform(const Operation& operation) override {
     std::vector<sim::NodeId> routers = routers_of(options_, row_of(operation.key));
@@ -52,9 +47,9 @@ class TenantClient final : public Client {
  private:
   // Returns the owner's answer, or nullopt if there is none in time.
   std::optional<Accessed> send(const Access& access, const std::vector<sim::NodeId>& routers) {
-    const sim::Duration deadline = machine_.clock().monotonic() + client_.timeout;
+    start_timeout();
     const auto at_most = [&](sim::Duration span) {
-      return std::clamp(deadline - machine_.clock().monotonic(), sim::Duration::zero(), span);
+      return std::clamp(time_left(), sim::Duration::zero(), span);
     };
     do {
       const auto result = machine_.call(routers[next_router_ % routers.size()], access,
@@ -62,15 +57,11 @@ class TenantClient final : public Client {
       if (result && result->status != Status::unavailable) return result;
       ++next_router_;
       machine_.sleep(at_most(options_.request_timeout / 4));
-    } while (client_.retries && machine_.clock().monotonic() < deadline);
+    } while (client_.retries && has_time());
     return std::nullopt;
   }
 
-  sim::Node& machine_;
-  const Options options_;
-  const ClientOptions client_;
-  const ProcessNumber process_;
-  std::size_t next_router_;
+  std::size_t next_router_ = id_;
   std::uint64_t serial_ = 0;
 };
 

@@ -1,5 +1,6 @@
 #include "protocols/patterns/partitioning/spec.hpp"
 
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/patterns/partitioning/client.hpp"
 #include "protocols/patterns/partitioning/controller.hpp"
@@ -119,19 +120,14 @@ Options options_of(const Cluster& cluster) {
   return options;
 }
 
-// Reports the rows that each server serves, and those that it has frozen.
-void watch_states(sim::World& world, const StateCallback& report_state) {
-  const auto report = [report_state](const auto&, sim::Node& node) {
-    const Server& server = *node.program<Server>();
-    std::vector<StateRow> rows = {{"serves", {}}, {"frozen", {}}};
-    for (const auto& [key, row] : server.rows()) {
-      if (row.value)
-        rows[server.serves(key) ? 0 : 1].cells.push_back(key + '=' + std::to_string(*row.value));
-    }
-    report_state(node, rows);
-  };
-  world.watch<Served>(report);
-  world.watch<RowsChanged>(report);
+// Returns the rows that a server serves, and those that it has frozen.
+std::vector<StateRow> state_of(const Server& server) {
+  std::vector<StateRow> rows = {{"serves", {}}, {"frozen", {}}};
+  for (const auto& [key, row] : server.rows()) {
+    if (row.value)
+      rows[server.serves(key) ? 0 : 1].cells.push_back(key + '=' + std::to_string(*row.value));
+  }
+  return rows;
 }
 
 void add_names(ProtocolSpec& spec) {
@@ -173,17 +169,12 @@ ProtocolSpec spec() {
     if (cluster.is_in("router", node)) return sim::runs<Router>(options);
     return node == options.controller ? sim::runs<Controller>(options) : sim::runs<Server>(options);
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-                   const ClientOptions& client) {
-    return make_client(machine, process, options_of(cluster), client);
-  };
+  spec.client = client_factory(options_of, make_client);
   spec.admin.run_command = [](const Cluster& cluster, sim::Node& admin, const Command& command) {
     return run_command(admin, options_of(cluster), command);
   };
-  spec.properties = [](const Cluster& cluster) {
-    return std::make_unique<PartitionProperties>(cluster.world, options_of(cluster));
-  };
-  spec.diagrams.watch_states = watch_states;
+  spec.properties = properties_factory<PartitionProperties>(options_of);
+  spec.diagrams.watch_states = states_after<Served, RowsChanged>(state_of);
   add_names(spec);
   return spec;
 }

@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "protocols/lib/protocol_client.hpp"
 #include "protocols/patterns/saga/messages.hpp"
 
 namespace ordeal::protocols::saga {
@@ -16,13 +17,9 @@ std::optional<sim::NodeId> find_service(sim::Node& machine, const Options& optio
   return node->id();
 }
 
-class OrderClient final : public Client {
+class OrderClient final : public ProtocolClient<Options> {
  public:
-  OrderClient(sim::Node& machine, ProcessNumber process, Options options, ClientOptions client)
-      : node_(machine),
-        process_(process),
-        options_(std::move(options)),
-        client_(std::move(client)) {}
+  using ProtocolClient::ProtocolClient;
 
   Outcome perform(const Operation& operation) override {
     return operation.function == Function::read ? read(operation) : run_saga(operation);
@@ -32,12 +29,12 @@ class OrderClient final : public Client {
   Outcome read(const Operation& operation) {
     const std::optional<sim::NodeId> service =
         operation.through.empty() ? options_.service_of(1)
-                                  : find_service(node_, options_, operation.through);
+                                  : find_service(machine_, options_, operation.through);
     if (!service) return Outcome::failed(operation.through + " is not a service");
     const auto response = call(*service, Read{operation.key});
     if (!response) return Outcome::failed("timeout");
     Outcome outcome = Outcome::ok(response->total);
-    outcome.served_by = node_.kernel().name_of(*service);
+    outcome.served_by = machine_.kernel().name_of(*service);
     return outcome;
   }
 
@@ -57,24 +54,20 @@ class OrderClient final : public Client {
   // Returns the response, or nullopt at the client's timeout.
   template <class Request>
   std::optional<typename Request::Reply> call(sim::NodeId to, const Request& request) {
-    if (!client_.retries) return node_.call(to, request, client_.timeout);
-    const sim::Duration deadline = node_.clock().monotonic() + client_.timeout;
+    if (!client_.retries) return machine_.call(to, request, client_.timeout);
+    start_timeout();
     const auto at_most = [&](sim::Duration span) {
-      return std::clamp(deadline - node_.clock().monotonic(), sim::Duration::zero(), span);
+      return std::clamp(time_left(), sim::Duration::zero(), span);
     };
-    while (node_.clock().monotonic() < deadline) {
-      if (auto response = node_.call(to, request, at_most(options_.request_timeout))) {
+    while (has_time()) {
+      if (auto response = machine_.call(to, request, at_most(options_.request_timeout))) {
         return response;
       }
-      node_.sleep(at_most(options_.retry_delay));
+      machine_.sleep(at_most(options_.retry_delay));
     }
     return std::nullopt;
   }
 
-  sim::Node& node_;
-  const ProcessNumber process_;
-  const Options options_;
-  const ClientOptions client_;
   std::uint64_t orders_ = 0;
 };
 

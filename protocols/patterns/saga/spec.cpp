@@ -7,6 +7,7 @@
 #include <memory>
 #include <utility>
 
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/patterns/saga/client.hpp"
 #include "protocols/patterns/saga/orchestrator.hpp"
@@ -190,16 +191,11 @@ ProtocolSpec spec() {
     return cluster.is_in("orchestrator", node) ? sim::runs<Orchestrator>(options_of(cluster))
                                                : sim::runs<Service>(options_of(cluster));
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-                   const ClientOptions& client) {
-    return make_client(machine, process, options_of(cluster), client);
-  };
+  spec.client = client_factory(options_of, make_client);
   spec.admin.run_command = [](const Cluster& cluster, sim::Node& admin, const Command& command) {
     return run_reject_command(admin, options_of(cluster), command);
   };
-  spec.properties = [](const Cluster& cluster) {
-    return std::make_unique<SagaProperties>(cluster.world, options_of(cluster));
-  };
+  spec.properties = properties_factory<SagaProperties>(options_of);
   spec.diagrams.watch_states = watch_states;
   return spec;
 }

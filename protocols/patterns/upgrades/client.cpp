@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "protocols/lib/call_with_retries.hpp"
+#include "protocols/lib/protocol_client.hpp"
 #include "protocols/patterns/upgrades/messages.hpp"
 
 namespace ordeal::protocols::upgrades {
@@ -33,11 +34,9 @@ Response send_request(sim::Node& machine, const std::vector<sim::NodeId>& nodes,
   }
 }
 
-class RecordClient final : public Client {
+class RecordClient final : public ProtocolClient<Options> {
  public:
-  RecordClient(sim::Node& machine, ProcessNumber process, Options options,
-               const ClientOptions& client)
-      : machine_(machine), options_(std::move(options)), client_(client), last_write_{process} {}
+  using ProtocolClient::ProtocolClient;
 
   Outcome perform(const Operation& operation) override {
     const bool reads = operation.function == Function::read;
@@ -65,10 +64,7 @@ class RecordClient final : public Client {
     return options_.callers.empty() ? options_.servers : options_.callers;
   }
 
-  sim::Node& machine_;
-  const Options options_;
-  const ClientOptions client_;
-  WriteId last_write_;
+  WriteId last_write_{process_};
 };
 
 template <class Message>

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <memory>
 
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/patterns/upgrades/client.hpp"
 #include "protocols/patterns/upgrades/properties.hpp"
@@ -196,10 +197,7 @@ ProtocolSpec spec() {
   spec.availability.min_healthy_nodes = any_one;
   spec.fuzz = fuzz_spec;
   spec.boot = boot;
-  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-                   const ClientOptions& client) {
-    return make_client(machine, process, options_of(cluster), client);
-  };
+  spec.client = client_factory(options_of, make_client);
   spec.admin.run_command = [](const Cluster& cluster, sim::Node& admin, const Command& command) {
     return run_command(admin, options_of(cluster), command);
   };

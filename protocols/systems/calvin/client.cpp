@@ -48,16 +48,14 @@ rsm::RetryPolicy submit_policy(const consensus::Group& sequencers, const Options
 
 CalvinClient::CalvinClient(sim::Node& machine, ProcessNumber process, const ClientOptions& client,
                            const Options& options, const consensus::Group& sequencers)
-    : machine_(machine),
-      timeout_(client.timeout),
-      options_(options),
+    : ProtocolClient(machine, process, options, client),
       partitions_(options),
       sequencers_(machine, sequencers.servers, submit_policy(sequencers, options, client), process),
       schedulers_(machine, options, static_cast<std::size_t>(process)) {}
 
 Outcome CalvinClient::perform(const Operation& operation) {
   sim::require(operation.function == Function::transaction, "the nodes execute transactions");
-  deadline_ = machine_.clock().monotonic() + timeout_;
+  start_timeout();
   sequencers_.pin(operation.through);
   const sim::Node* through = machine_.world().find(operation.through);
   const bool is_scheduler =
@@ -136,8 +134,7 @@ bool CalvinClient::read(const std::set<std::string>& keys, Snapshot& snapshot) {
 // Submits `transaction` and returns its result, or nullopt on timeout. All participants reach the
 // same decision, so the client waits only for one of them, and for those that it reads from.
 std::optional<Executed> CalvinClient::execute(const Transaction& transaction) {
-  const auto ordered =
-      sequencers_.execute(Submit{transaction}, deadline_ - machine_.clock().monotonic());
+  const auto ordered = sequencers_.execute(Submit{transaction}, time_left());
   if (!ordered) return std::nullopt;
   timestamp_ = std::max(timestamp_, ordered->index);
   const Parts& parts = transaction.parts;

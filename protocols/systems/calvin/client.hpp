@@ -20,13 +20,13 @@
 #include <string>
 #include <vector>
 
-#include "protocols/api/client.hpp"
+#include "protocols/lib/protocol_client.hpp"
 #include "protocols/systems/calvin/messages.hpp"
 #include "protocols/systems/calvin/partitions.hpp"
 
 namespace ordeal::protocols::calvin {
 
-class CalvinClient final : public Client {
+class CalvinClient final : public ProtocolClient<Options> {
  public:
   /// `process` must be unique within the run, because the client's session id is derived from it.
   CalvinClient(sim::Node& machine, ProcessNumber process, const ClientOptions& client,
@@ -54,14 +54,10 @@ class CalvinClient final : public Client {
   bool read(const std::set<std::string>& keys, Snapshot& snapshot);
   std::optional<Executed> execute(const Transaction& transaction);
 
-  sim::Node& machine_;
-  const sim::Duration timeout_;
-  const Options options_;
   const Partitions partitions_;
   rsm::ServiceClient sequencers_;
   PartitionClient schedulers_;
-  Index timestamp_ = 0;       // the highest log position that this client has observed
-  sim::Duration deadline_{};  // of the current operation
+  Index timestamp_ = 0;  // the highest log position that this client has observed
 };
 
 }  // namespace ordeal::protocols::calvin

@@ -3,6 +3,7 @@
 #include <memory>
 #include <utility>
 
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/lib/state_cell.hpp"
 #include "protocols/systems/calvin/client.hpp"
@@ -105,12 +106,6 @@ std::vector<StateRow> state_of(const Scheduler& scheduler) {
   return {row};
 }
 
-void watch_schedulers(sim::World& world, const StateCallback& report_state) {
-  world.watch<Finished>([report_state](const Finished&, sim::Node& node) {
-    if (const auto* scheduler = node.program<Scheduler>()) report_state(node, state_of(*scheduler));
-  });
-}
-
 // Groups each transaction's commit or abort events across all nodes, for diagrams.
 void watch_cuts(sim::World& world, const CutCallback& report_state) {
   world.watch<Finished>([report_state](const Finished& event, const sim::Node&) {
@@ -155,11 +150,7 @@ ProtocolSpec spec() {
   };
   spec.properties = properties;
   consensus::add_to_spec(spec);
-  spec.diagrams.watch_states = [watch_logs = spec.diagrams.watch_states](
-                                   sim::World& world, const StateCallback& report_state) {
-    watch_logs(world, report_state);
-    watch_schedulers(world, report_state);
-  };
+  add_states(spec.diagrams, states_after<Finished>(state_of));
   spec.diagrams.watch_cuts = watch_cuts;
   return spec;
 }

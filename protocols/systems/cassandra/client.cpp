@@ -2,21 +2,17 @@
 
 #include <boost/describe/enum_from_string.hpp>
 
+#include "protocols/lib/protocol_client.hpp"
+
 namespace ordeal::protocols::cassandra {
 namespace {
 
 // Batches, indexes and views cannot use Paxos, which covers only one key.
 Level without_paxos(Level level) { return level == Level::serial ? Level::quorum : level; }
 
-class Driver final : public Client {
+class Driver final : public ProtocolClient<Options> {
  public:
-  Driver(sim::Node& machine, ProcessNumber process, const Options& options,
-         const ClientOptions& client)
-      : machine_(machine),
-        options_(options),
-        client_(client),
-        session_(static_cast<std::uint64_t>(process)),
-        turn_(session_) {}
+  using ProtocolClient::ProtocolClient;
 
   Outcome perform(const Operation& operation) override {
     begin(operation.through);
@@ -34,19 +30,19 @@ class Driver final : public Client {
 
   // Starts the timeout of an operation. If `through` names a node, it is the only coordinator.
   void begin(const std::string& through) {
-    deadline_ = machine_.clock().monotonic() + client_.timeout;
+    start_timeout();
     pinned_ = through.empty() ? nullptr : machine_.world().find(through);
   }
 
   // Sends `query`, and moves on to the next coordinator after a failure. A lightweight transaction
   // that may have taken effect is not repeated.
   QueryResult execute(Query query) {
-    query.session = session_;
+    query.session = id_;
     machine_.emit(QueryProgress{query, {}});
     const bool writes = !query.rows.empty();
     const bool is_idempotent = !writes || query.level != Level::serial;
     Status status = Status::unavailable;
-    while (time_left() > sim::Duration::zero()) {
+    while (has_time()) {
       query.sequence = ++sequence_;
       const sim::Duration timeout = client_.retries && is_idempotent
                                         ? std::min(time_left(), 5 * options_.rpc_timeout)
@@ -111,19 +107,13 @@ class Driver final : public Client {
   Timestamp next_timestamp() {
     return last_timestamp_ = std::max(last_timestamp_ + 1, timestamp_of(machine_.clock()));
   }
-  sim::Duration time_left() const { return deadline_ - machine_.clock().monotonic(); }
   sim::NodeId coordinator() const {
     return pinned_ != nullptr ? pinned_->id() : options_.nodes[turn_ % options_.nodes.size()];
   }
 
-  sim::Node& machine_;
-  const Options options_;
-  const ClientOptions client_;
-  const std::uint64_t session_;
-  std::uint64_t turn_;  // selects the coordinator
+  std::uint64_t turn_ = id_;  // selects the coordinator
   std::uint64_t sequence_ = 0;
   Timestamp last_timestamp_ = 0;
-  sim::Duration deadline_{};
   const sim::Node* pinned_ = nullptr;
 };
 

@@ -1,5 +1,6 @@
 #include "protocols/systems/cassandra/spec.hpp"
 
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/systems/cassandra/client.hpp"
 #include "protocols/systems/cassandra/properties.hpp"
@@ -92,29 +93,25 @@ Options options_of(const Cluster& cluster) {
   return options;
 }
 
-// Reports each node's ring, in which "+" marks a joining and "-" a leaving member, and its rows.
-void watch_states(sim::World& world, const StateCallback& report_state) {
-  const auto report = [report_state](const auto&, sim::Node& node) {
-    constexpr std::size_t kMaxDisplayed = 8;
-    const State& state = node.program<Server>()->storage.state();
-    const Topology& topology = state.topology;
-    const bool grows = topology.next.size() > topology.members.size();
-    StateRow ring{"ring", {}};
-    for (const sim::NodeId member : grows ? topology.next : topology.members) {
-      const bool stays = topology.next.empty() || contains(topology.next, member);
-      const char* sign = !contains(topology.members, member) ? "+" : stays ? "" : "-";
-      ring.cells.push_back(sign + node.world().node(member).name());
+// Returns a node's ring, in which "+" marks a joining and "-" a leaving member, and its rows.
+std::vector<StateRow> state_of(const Server& server, const sim::World& world) {
+  constexpr std::size_t kMaxDisplayed = 8;
+  const State& state = server.storage.state();
+  const Topology& topology = state.topology;
+  const bool grows = topology.next.size() > topology.members.size();
+  StateRow ring{"ring", {}};
+  for (const sim::NodeId member : grows ? topology.next : topology.members) {
+    const bool stays = topology.next.empty() || contains(topology.next, member);
+    const char* sign = !contains(topology.members, member) ? "+" : stays ? "" : "-";
+    ring.cells.push_back(sign + world.node(member).name());
+  }
+  StateRow rows{"rows", {}};
+  for (const auto& [key, cell] : state.rows) {
+    if (cell.value && rows.cells.size() < kMaxDisplayed) {
+      rows.cells.push_back(key + '=' + std::to_string(*cell.value));
     }
-    StateRow rows{"rows", {}};
-    for (const auto& [key, cell] : state.rows) {
-      if (cell.value && rows.cells.size() < kMaxDisplayed) {
-        rows.cells.push_back(key + '=' + std::to_string(*cell.value));
-      }
-    }
-    report_state(node, {ring, rows});
-  };
-  world.watch<RowStored>(report);
-  world.watch<RingChanged>(report);
+  }
+  return {ring, rows};
 }
 
 }  // namespace
@@ -140,20 +137,13 @@ ProtocolSpec spec() {
                      options.required(Level::serial)});
   };
   spec.fuzz = fuzz_spec;
-  spec.boot = [](const Cluster& cluster, sim::NodeId) {
-    return sim::runs<Server>(options_of(cluster));
-  };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-                   const ClientOptions& client) {
-    return make_client(machine, process, options_of(cluster), client);
-  };
+  spec.boot = program_factory<Server>(options_of);
+  spec.client = client_factory(options_of, make_client);
   spec.admin.run_command = [](const Cluster& cluster, sim::Node& admin, const Command& command) {
     return run_command(admin, options_of(cluster), command);
   };
-  spec.properties = [](const Cluster& cluster) {
-    return std::make_unique<ClusterProperties>(cluster.world, options_of(cluster));
-  };
-  spec.diagrams.watch_states = watch_states;
+  spec.properties = properties_factory<ClusterProperties>(options_of);
+  spec.diagrams.watch_states = states_after<RowStored, RingChanged>(state_of);
   return spec;
 }
 

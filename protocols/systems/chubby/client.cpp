@@ -25,20 +25,17 @@ Outcome outcome_of(const std::optional<Done>& done) {
 
 ChubbyClient::ChubbyClient(sim::Node& machine, ProcessNumber process, Cell cell,
                            std::vector<sim::NodeId> file_servers, ClientOptions options)
-    : machine_(machine),
-      process_(process),
-      cell_(std::move(cell)),
-      file_servers_(std::move(file_servers)),
-      options_(std::move(options)) {}
+    : ProtocolClient(machine, process, std::move(cell), std::move(options)),
+      file_servers_(std::move(file_servers)) {}
 
 ChubbyClient::~ChubbyClient() {
   if (session_) session_->close();
 }
 
 Outcome ChubbyClient::perform(const Operation& operation) {
-  deadline_ = machine_.clock().monotonic() + options_.timeout;
+  start_timeout();
   if (!session_ || session_->state() == SessionState::expired) {
-    session_ = Session::open(machine_, cell_, options_.retries);
+    session_ = Session::open(machine_, options_, client_.retries);
     held_.clear();
   }
   session_->pin(operation.through);
@@ -83,7 +80,7 @@ Outcome ChubbyClient::compare_and_set(const Operation& operation) {
 }
 
 Outcome ChubbyClient::acquire(const std::string& name, LockMode mode) {
-  const sim::Duration round_trip = cell_.group.retry_policy().attempt_timeout;
+  const sim::Duration round_trip = options_.group.retry_policy().attempt_timeout;
   do {
     const sim::Duration wait = std::clamp(time_left() - round_trip, sim::Duration{}, kLockWaitMax);
     const std::optional<Done> done = session_->try_acquire(name, mode, wait, time_left());
@@ -92,7 +89,7 @@ Outcome ChubbyClient::acquire(const std::string& name, LockMode mode) {
       held_[name] = Held::lock;
       return Outcome::ok(static_cast<std::int64_t>(done->generation));
     }
-    options_.on_blocked();
+    client_.on_blocked();
   } while (time_left() > round_trip);
   return Outcome::refused("somebody else has it");
 }
@@ -120,8 +117,7 @@ Outcome ChubbyClient::release(const std::string& name) {
 Outcome ChubbyClient::write_fenced(const Operation& operation) {
   if (!held_.contains(operation.key)) return Outcome::refused("the session has expired");
   return fenced_files::write(machine_, file_servers_,
-                             {operation.key, operation.expected, operation.value},
-                             options_.timeout);
+                             {operation.key, operation.expected, operation.value}, client_.timeout);
 }
 
 }  // namespace ordeal::protocols::chubby

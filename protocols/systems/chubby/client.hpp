@@ -7,12 +7,12 @@
 #include <string>
 #include <vector>
 
-#include "protocols/api/client.hpp"
+#include "protocols/lib/protocol_client.hpp"
 #include "protocols/systems/chubby/api.hpp"
 
 namespace ordeal::protocols::chubby {
 
-class ChubbyClient final : public Client {
+class ChubbyClient final : public ProtocolClient<Cell> {
  public:
   ChubbyClient(sim::Node& machine, ProcessNumber process, Cell cell,
                std::vector<sim::NodeId> file_servers, ClientOptions options);
@@ -29,16 +29,10 @@ class ChubbyClient final : public Client {
   Outcome release(const std::string& name);
   Outcome write_fenced(const Operation& operation);
   std::string member_file(const std::string& group) const;
-  sim::Duration time_left() const { return deadline_ - machine_.clock().monotonic(); }
 
-  sim::Node& machine_;
-  const ProcessNumber process_;
-  const Cell cell_;
   const std::vector<sim::NodeId> file_servers_;
-  const ClientOptions options_;
   std::shared_ptr<Session> session_;
   std::map<std::string, Held> held_;  // in this session
-  sim::Duration deadline_{};          // of the current operation
 };
 
 }  // namespace ordeal::protocols::chubby

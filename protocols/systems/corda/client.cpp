@@ -4,24 +4,20 @@
 #include <map>
 #include <utility>
 
-#include "protocols/lib/call_with_retries.hpp"
+#include "protocols/lib/protocol_client.hpp"
 #include "protocols/systems/corda/messages.hpp"
 
 namespace ordeal::protocols::corda {
 namespace {
 
-class BankClient final : public Client {
+class BankClient final : public ProtocolClient<Options> {
  public:
-  BankClient(sim::Node& machine, ProcessNumber process, Options options, ClientOptions client)
-      : node_(machine),
-        process_(process),
-        options_(std::move(options)),
-        client_(std::move(client)) {}
+  using ProtocolClient::ProtocolClient;
 
   Outcome perform(const Operation& operation) override {
     if (!operation.through.empty())
       return Outcome::failed("corda does not support `through`: each account has one party");
-    deadline_ = node_.clock().monotonic() + client_.timeout;
+    start_timeout();
     const std::vector<MicroOperation>& parts = operation.parts;
     const auto are_all = [&](MicroFunction function) {
       return std::ranges::all_of(parts, [&](const MicroOperation& part) {
@@ -41,10 +37,8 @@ class BankClient final : public Client {
  private:
   template <class M>
   std::optional<typename M::Reply> call(sim::NodeId party, const M& request) {
-    if (client_.retries)
-      return call_with_retries(node_, party, request, deadline_, options_.resend_after);
-    const sim::Duration left = deadline_ - node_.clock().monotonic();
-    return left > sim::Duration::zero() ? node_.call(party, request, left) : std::nullopt;
+    if (client_.retries) return call_until_deadline(party, request, options_.resend_after);
+    return has_time() ? machine_.call(party, request, time_left()) : std::nullopt;
   }
 
   Outcome issue(const std::vector<MicroOperation>& parts) {
@@ -62,7 +56,7 @@ class BankClient final : public Client {
     const bool is_ok = verdict->status == Status::accepted;
     Outcome outcome = is_ok ? Outcome::ok() : Outcome::refused(status_text(verdict->status));
     if (is_ok) outcome.parts.resize(request.payer.empty() ? request.outputs.size() : 2);
-    outcome.served_by = node_.kernel().name_of(party);
+    outcome.served_by = machine_.kernel().name_of(party);
     return outcome;
   }
 
@@ -86,11 +80,6 @@ class BankClient final : public Client {
     return outcome;
   }
 
-  sim::Node& node_;
-  const ProcessNumber process_;
-  const Options options_;
-  const ClientOptions client_;
-  sim::Duration deadline_{};
   std::uint64_t payments_ = 0;
   Ledger seen_;
   std::map<sim::NodeId, std::uint64_t> fetched_;  // the number of transactions from each party

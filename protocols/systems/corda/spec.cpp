@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <memory>
 
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/systems/corda/client.hpp"
 #include "protocols/systems/corda/notary.hpp"
@@ -104,10 +105,7 @@ void add_factories(ProtocolSpec& spec) {
     return cluster.is_in("notary", node) ? sim::runs<NotaryServer>(options_of(cluster))
                                          : sim::runs<Party>(options_of(cluster));
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-                   const ClientOptions& client) {
-    return make_client(machine, process, options_of(cluster), client);
-  };
+  spec.client = client_factory(options_of, make_client);
   spec.admin.run_command = [](const Cluster& cluster, sim::Node& admin, const Command& command) {
     return cheat(admin, options_of(cluster), command);
   };

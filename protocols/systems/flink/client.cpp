@@ -2,14 +2,6 @@
 
 namespace ordeal::protocols::flink {
 
-JobClient::JobClient(sim::Node& machine, ProcessNumber process, const Options& options,
-                     const ClientOptions& client)
-    : machine_(machine),
-      options_(options),
-      timeout_(client.timeout),
-      kafka_(machine, options.kafka, client.retries),
-      producer_(kafka_, static_cast<std::uint64_t>(process) + 1) {}
-
 Outcome JobClient::perform(const Operation& operation) {
   return operation.function == Function::add ? produce(operation.key, operation.value)
                                              : consume(operation.key);
@@ -18,12 +10,13 @@ Outcome JobClient::perform(const Operation& operation) {
 Outcome JobClient::produce(const std::string& key, std::int64_t value) {
   const kafka::Partition partition = static_cast<std::uint64_t>(value) % options_.sources;
   const kafka::Record record{key, value, kafka::to_content(wall_ms(machine_))};
-  if (producer_.send(partition, {record}, kafka_.after(timeout_))) return Outcome::ok();
+  if (producer_.send(partition, {record}, kafka_.after(client_.timeout))) return Outcome::ok();
   return Outcome::in_doubt("timeout");
 }
 
 Outcome JobClient::consume(const std::string& key) {
-  const auto batch = kafka::fetch(kafka_, options_.output(), position_, {}, kafka_.after(timeout_));
+  const auto batch =
+      kafka::fetch(kafka_, options_.output(), position_, {}, kafka_.after(client_.timeout));
   if (!batch) return Outcome::failed("timeout");
   position_ = batch->end;
   for (const auto& [offset, record] : batch->records) {

@@ -1,5 +1,6 @@
 #include "protocols/systems/flink/spec.hpp"
 
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/systems/flink/client.hpp"
 #include "protocols/systems/flink/job_master.hpp"
@@ -178,10 +179,7 @@ ProtocolSpec spec() {
     if (options.job_managers.has(node)) return sim::runs<JobMaster>(options);
     return kafka::server_program(options.kafka, node);
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-                   const ClientOptions& client) {
-    return std::make_unique<JobClient>(machine, process, options_of(cluster), client);
-  };
+  spec.client = client_factory<JobClient>(options_of);
   spec.properties = [](const Cluster& cluster) {
     const Options options = options_of(cluster);
     auto properties = std::make_unique<CombinedProperties>();

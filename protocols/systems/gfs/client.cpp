@@ -17,14 +17,8 @@ Outcome outcome_of(Code code) {
 
 }  // namespace
 
-WorkloadClient::WorkloadClient(sim::Node& machine, const Config& config, ClientOptions options)
-    : machine_(machine),
-      config_(config),
-      options_(std::move(options)),
-      fs_(machine, config, options_.retries) {}
-
 Outcome WorkloadClient::perform(const Operation& operation) {
-  deadline_ = machine_.clock().monotonic() + options_.timeout;
+  start_timeout();
   const std::string& path = operation.key;
   fs_.read_through(operation.through);
   if (operation.function == Function::read) return read(path);
@@ -33,11 +27,12 @@ Outcome WorkloadClient::perform(const Operation& operation) {
   if (operation.function == Function::remove) return outcome_of(fs_.remove(path, time_left()));
   const Cells record(kRecordSize, std::to_string(operation.value));
   if (operation.function == Function::write) {
-    if (config_.mode == Mode::hdfs) return Outcome::failed("HDFS files are append-only");
-    return outcome_of(fs_.write(path, config_.chunk_size - 1, record, time_left()));
+    if (options_.mode == Mode::hdfs) return Outcome::failed("HDFS files are append-only");
+    return outcome_of(fs_.write(path, options_.chunk_size - 1, record, time_left()));
   }
-  return outcome_of(config_.mode == Mode::hdfs ? append_as_writer(path, record)
-                                               : fs_.record_append(path, record, time_left()).code);
+  return outcome_of(options_.mode == Mode::hdfs
+                        ? append_as_writer(path, record)
+                        : fs_.record_append(path, record, time_left()).code);
 }
 
 // Values are unique, so they serve as the records' identifiers.
@@ -49,7 +44,7 @@ Outcome WorkloadClient::read(const std::string& path) {
   for (std::size_t i = 0; i < file.cells.size(); ++i) {
     const std::string& cell = file.cells[i];
     if (cell.empty()) continue;
-    if (seen.insert(cell).second || !config_.rules.reader_drops_duplicates)
+    if (seen.insert(cell).second || !options_.rules.reader_drops_duplicates)
       outcome.values.push_back(std::stoll(cell));
     if (i + 1 < file.cells.size() && file.cells[i + 1] == cell) ++i;  // the record's second cell
   }
@@ -68,19 +63,19 @@ Code WorkloadClient::append_as_writer(const std::string& path, const Cells& reco
     if (code == Code::ok && ++file.appends < kAppendsPerOpen) break;
     file.writer->close(time_left());
     file = {};
-  } while (code == Code::lease_lost && options_.retries);
+  } while (code == Code::lease_lost && client_.retries);
   return code;
 }
 
 // Gives the present writer some time to close the file, and then recovers its lease.
 std::shared_ptr<Writer> WorkloadClient::take_over(const std::string& path) {
-  for (int attempt = 1; time_left() > sim::Duration::zero(); ++attempt) {
+  for (int attempt = 1; has_time(); ++attempt) {
     if (Opened opened = fs_.open(path, time_left()); opened.writer) return opened.writer;
     if (attempt % 2 == 0) {
       fs_.recover_lease(path, time_left());
     } else {
       machine_.sleep(
-          machine_.draw("backoff", sim::Distribution::uniform({}, config_.chain_timeout(3))));
+          machine_.draw("backoff", sim::Distribution::uniform({}, options_.chain_timeout(3))));
     }
   }
   return nullptr;

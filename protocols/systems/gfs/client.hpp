@@ -7,7 +7,7 @@
 //   read    Returns the file's values without padding and duplicates (section 2.7.2).
 //   delete  Removes the file.
 
-#include "protocols/api/client.hpp"
+#include "protocols/lib/protocol_client.hpp"
 #include "protocols/systems/gfs/api.hpp"
 
 namespace ordeal::protocols::gfs {
@@ -15,9 +15,9 @@ namespace ordeal::protocols::gfs {
 /// The number of cells in a record.
 inline constexpr std::uint64_t kRecordSize = 2;
 
-class WorkloadClient final : public Client {
+class WorkloadClient final : public ProtocolClient<Config> {
  public:
-  WorkloadClient(sim::Node& machine, const Config& config, ClientOptions options);
+  using ProtocolClient::ProtocolClient;
   Outcome perform(const Operation& operation) override;
 
  private:
@@ -29,14 +29,9 @@ class WorkloadClient final : public Client {
   Outcome read(const std::string& path);
   Code append_as_writer(const std::string& path, const Cells& record);
   std::shared_ptr<Writer> take_over(const std::string& path);
-  sim::Duration time_left() const { return deadline_ - machine_.clock().monotonic(); }
 
-  sim::Node& machine_;
-  const Config config_;
-  const ClientOptions options_;
-  FileSystem fs_;
+  FileSystem fs_{machine_, options_, client_.retries};
   std::map<std::string, OpenFile> open_files_;
-  sim::Duration deadline_{};  // of the current operation
 };
 
 }  // namespace ordeal::protocols::gfs

@@ -1,5 +1,6 @@
 #include "protocols/systems/gfs/spec.hpp"
 
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/systems/gfs/chunkserver.hpp"
 #include "protocols/systems/gfs/client.hpp"
@@ -194,10 +195,7 @@ ProtocolSpec spec() {
     return cluster.is_in("master", node) ? master(config_of(cluster))
                                          : chunkserver(config_of(cluster));
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber,
-                   const ClientOptions& options) -> std::unique_ptr<Client> {
-    return std::make_unique<WorkloadClient>(machine, config_of(cluster), options);
-  };
+  spec.client = client_factory<WorkloadClient>(config_of);
   spec.admin.run_command = run_command;
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     auto properties = std::make_unique<CombinedProperties>();

@@ -5,30 +5,21 @@
 // HBase has no transactions. The client sends one as a batch, with one request for each sequence of
 // reads or writes of the same row, so only those are atomic.
 
-#include "protocols/api/client.hpp"
+#include "protocols/lib/protocol_client.hpp"
 #include "protocols/systems/hbase/table.hpp"
 
 namespace ordeal::protocols::hbase {
 
-class WorkloadClient final : public Client {
+class WorkloadClient final : public ProtocolClient<Config> {
  public:
-  WorkloadClient(sim::Node& machine, Config config, ProcessNumber process,
-                 const ClientOptions& options)
-      : machine_(machine),
-        config_(std::move(config)),
-        timeout_(options.timeout),
-        session_(machine, config_.zookeeper, 0),
-        table_(machine, config_, session_, process, options.retries) {}
+  using ProtocolClient::ProtocolClient;
   Outcome perform(const Operation& operation) override;
 
  private:
-  Outcome batch(const std::vector<MicroOperation>& parts, sim::Duration deadline);
+  Outcome batch(const std::vector<MicroOperation>& parts);
 
-  sim::Node& machine_;
-  const Config config_;
-  const sim::Duration timeout_;
-  zookeeper::Session session_;
-  Table table_;
+  zookeeper::Session session_{machine_, options_.zookeeper, 0};
+  Table table_{machine_, options_, session_, process_, client_.retries};
 };
 
 }  // namespace ordeal::protocols::hbase

@@ -1,5 +1,6 @@
 #include "protocols/systems/hbase/spec.hpp"
 
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/systems/hbase/client.hpp"
 #include "protocols/systems/hbase/master.hpp"
@@ -121,21 +122,17 @@ StateRow state_row(std::string name, const Region::Versions& versions, bool is_f
   return row;
 }
 
-// Reports the memstore and the store files of each online region of the user table.
-void watch_states(sim::World& world, const StateCallback& report_state) {
-  const auto report = [report_state](const auto&, sim::Node& node) {
-    std::vector<StateRow> rows;
-    for (RegionId id = 1; id <= std::size(kSplitRows) + 1; ++id) {
-      const auto region = node.program<RegionServerHost>()->server().online(id);
-      if (!region) continue;
-      rows.push_back(state_row(region_name(id) + " memstore", region->memstore(), false));
-      for (const Region::StoreFile& file : region->files())
-        rows.push_back(state_row(file.path.substr(file.path.rfind('/') + 1), file.versions, true));
-    }
-    report_state(node, std::move(rows));
-  };
-  world.watch<EditReached>(report);
-  world.watch<RegionChanged>(report);
+// Returns the memstore and the store files of each online region of the user table.
+std::vector<StateRow> state_of(const RegionServerHost& host) {
+  std::vector<StateRow> rows;
+  for (RegionId id = 1; id <= std::size(kSplitRows) + 1; ++id) {
+    const auto region = host.server().online(id);
+    if (!region) continue;
+    rows.push_back(state_row(region_name(id) + " memstore", region->memstore(), false));
+    for (const Region::StoreFile& file : region->files())
+      rows.push_back(state_row(file.path.substr(file.path.rfind('/') + 1), file.versions, true));
+  }
+  return rows;
 }
 
 void add_names(ProtocolSpec& spec) {
@@ -182,10 +179,7 @@ ProtocolSpec spec() {
   spec.validate_settings = validate_settings;
   spec.fuzz = fuzz_spec;
   spec.boot = boot;
-  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-                   const ClientOptions& options) -> std::unique_ptr<Client> {
-    return std::make_unique<WorkloadClient>(machine, config_of(cluster), process, options);
-  };
+  spec.client = client_factory<WorkloadClient>(config_of);
   spec.admin.run_command = run_command;
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     const Config config = config_of(cluster);
@@ -196,7 +190,7 @@ ProtocolSpec spec() {
     gfs::add_properties(*properties, cluster.world, config.hdfs);
     return properties;
   };
-  spec.diagrams.watch_states = watch_states;
+  spec.diagrams.watch_states = states_after<EditReached, RegionChanged>(state_of);
   add_names(spec);
   return spec;
 }

@@ -1,5 +1,6 @@
 #include "protocols/systems/kafka/api.hpp"
 
+#include "protocols/api/factories.hpp"
 #include "protocols/systems/kafka/controller.hpp"
 #include "protocols/systems/kafka/properties.hpp"
 #include "protocols/systems/kafka/transaction_properties.hpp"
@@ -31,15 +32,6 @@ std::vector<StateRow> state_of(const Broker& broker) {
     rows.push_back(row);
   }
   return rows;
-}
-
-void watch_logs(sim::World& world, const StateCallback& report_state) {
-  const auto report = [report_state](const auto&, sim::Node& node) {
-    if (const Broker* broker = node.program<Broker>()) report_state(node, state_of(*broker));
-  };
-  world.watch<Appended>(report);
-  world.watch<Committed>(report);
-  world.watch<BecameLeader>(report);
 }
 
 void add_names(ProtocolSpec& spec, bool has_groups, ConditionalNames transactions) {
@@ -115,12 +107,9 @@ void add_to_spec(ProtocolSpec& spec, bool has_groups, ConditionalNames transacti
   add_names(spec, has_groups, std::move(transactions));
   const auto watch_own = std::exchange(spec.diagrams.watch_states, nullptr);
   consensus::add_to_spec(spec);
-  spec.diagrams.watch_states = [watch_own, watch_consensus = spec.diagrams.watch_states](
-                                   sim::World& world, const StateCallback& report_state) {
-    if (watch_own) watch_own(world, report_state);
-    watch_consensus(world, report_state);
-    watch_logs(world, report_state);
-  };
+  const auto watch_consensus = std::exchange(spec.diagrams.watch_states, watch_own);
+  add_states(spec.diagrams, watch_consensus);
+  add_states(spec.diagrams, states_after<Appended, Committed, BecameLeader>(state_of));
 }
 
 void locate_servers(const Cluster& cluster, Options& options) {

@@ -1,6 +1,8 @@
 // Describes the `consumer_group` protocol, whose main node group runs StreamTask on a Kafka
 // cluster.
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
+#include "protocols/lib/protocol_client.hpp"
 #include "protocols/systems/kafka/api.hpp"
 #include "protocols/systems/kafka/processor_properties.hpp"
 #include "protocols/systems/kafka/spec.hpp"
@@ -74,39 +76,31 @@ ProcessorOptions located_options(const Cluster& cluster) {
 }
 
 // Produces the group's input and reads its output, so a read returns the processed records.
-class SetClient final : public Client {
+class SetClient final : public ProtocolClient<ProcessorOptions> {
  public:
-  SetClient(sim::Node& machine, ProcessNumber process, const ProcessorOptions& options,
-            const ClientOptions& client)
-      : connection_(machine, options.kafka, client.retries),
-        producer_(connection_, static_cast<std::uint64_t>(process) + 1),
-        inputs_(options.inputs),
-        output_(options.output()),
-        timeout_(client.timeout) {}
+  using ProtocolClient::ProtocolClient;
 
   Outcome perform(const Operation& operation) override {
-    const Deadline deadline = connection_.after(timeout_);
+    const Deadline deadline = connection_.after(client_.timeout);
     if (operation.function == Function::add) {
-      const Partition partition = static_cast<std::uint64_t>(operation.value) % inputs_;
+      const Partition partition = static_cast<std::uint64_t>(operation.value) % options_.inputs;
       const auto offset = producer_.send(partition, {{operation.key, operation.value}}, deadline);
       return offset ? Outcome::ok() : Outcome::in_doubt("timeout");
     }
-    const std::optional<Batch> batch = fetch(connection_, output_, position_, {}, deadline);
+    const std::optional<Batch> batch =
+        fetch(connection_, options_.output(), position_, {}, deadline);
     if (!batch) return Outcome::failed("timeout");
     position_ = batch->end;
     for (const auto& [offset, record] : batch->records) read_[record.key].push_back(record.value);
-    connection_.machine().emit(OutputRead{operation.key, position_});
+    machine_.emit(OutputRead{operation.key, position_});
     Outcome outcome = Outcome::ok();
     outcome.values = read_[operation.key];
     return outcome;
   }
 
  private:
-  Connection connection_;
-  Producer producer_;
-  const std::uint64_t inputs_;
-  const Partition output_;
-  const sim::Duration timeout_;
+  Connection connection_{machine_, options_.kafka, client_.retries};
+  Producer producer_{connection_, id_ + 1};
   Offset position_ = 0;
   std::map<std::string, std::vector<std::int64_t>> read_;  // the output below `position_`
 };
@@ -158,10 +152,7 @@ ProtocolSpec consumer_group_spec() {
     return cluster.is_in("member", node) ? sim::runs<StreamTask>(options)
                                          : server_program(options.kafka, node);
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-                   const ClientOptions& client) {
-    return std::make_unique<SetClient>(machine, process, located_options(cluster), client);
-  };
+  spec.client = client_factory<SetClient>(located_options);
   spec.properties = [](const Cluster& cluster) {
     const ProcessorOptions options = located_options(cluster);
     auto properties = std::make_unique<CombinedProperties>();

@@ -4,42 +4,36 @@
 #include <charconv>
 #include <optional>
 
+#include "protocols/lib/protocol_client.hpp"
 #include "protocols/systems/kubernetes/control_loop.hpp"
 
 namespace ordeal::protocols::kubernetes {
 namespace {
 
 // Sends its writes in a session, so that a conflict always means that the write had no effect.
-class WorkloadClient final : public Client {
+class WorkloadClient final : public ProtocolClient<Options> {
  public:
-  WorkloadClient(sim::Node& machine, ProcessNumber process, const Options& options,
-                 const ClientOptions& client)
-      : node_(machine),
-        options_(options),
-        client_(client),
-        api_(machine, options.api_servers,
-             {.attempt_timeout = client.retries ? options.request_timeout : sim::Duration::max(),
-              .retries = client.retries},
-             process) {}
+  using ProtocolClient::ProtocolClient;
 
   Outcome perform(const Operation& operation) override {
     api_.pin(operation.through);
-    deadline_ = node_.clock().monotonic() + client_.timeout;
+    start_timeout();
     Outcome outcome = dispatch(operation);
     if (outcome.type == OutcomeType::ok || outcome.is_refusal)
-      outcome.served_by = node_.kernel().name_of(api_.server());
+      outcome.served_by = machine_.kernel().name_of(api_.server());
     return outcome;
   }
 
  private:
   Outcome dispatch(const Operation& operation) {
     if (operation.function == Function::remove) {
-      const auto result = api_.execute(Delete{Object{options_.kind, operation.key}.key()}, left());
+      const auto result =
+          api_.execute(Delete{Object{options_.kind, operation.key}.key()}, time_left());
       return result ? Outcome::ok() : Outcome::in_doubt("timeout");
     }
     const bool reads = operation.function == Function::read;
     const Selector selector{{options_.kind}, operation.key};
-    const auto found = api_.call(List{selector, reads && options_.reads_from_cache}, left());
+    const auto found = api_.call(List{selector, reads && options_.reads_from_cache}, time_left());
     if (!found) return Outcome::failed("timeout");
     std::optional<Object> current;
     if (!found->objects.empty()) current = found->objects.front();
@@ -52,13 +46,13 @@ class WorkloadClient final : public Client {
     const Object created{.kind = options_.kind,
                          .name = operation.key,
                          .replicas = static_cast<std::int64_t>(options_.replicas)};
-    while (left() > sim::Duration::zero()) {
+    while (has_time()) {
       if (operation.function == Function::cas && (!current || current->image != operation.expected))
         return Outcome::refused("not the expected value");
       Object next = current.value_or(created);
       next.image = operation.value;
-      const auto result =
-          current ? api_.execute(Update{next}, left()) : api_.execute(Create{next}, left());
+      const auto result = current ? api_.execute(Update{next}, time_left())
+                                  : api_.execute(Create{next}, time_left());
       if (!result) return Outcome::in_doubt("timeout");
       if (result->succeeded) return Outcome::ok();
       client_.on_blocked();
@@ -67,13 +61,12 @@ class WorkloadClient final : public Client {
     return Outcome::failed("timeout");
   }
 
-  sim::Duration left() const { return deadline_ - node_.clock().monotonic(); }
-
-  sim::Node& node_;
-  const Options options_;
-  const ClientOptions client_;
-  rsm::ServiceClient api_;
-  sim::Duration deadline_{};
+  rsm::ServiceClient api_{
+      machine_,
+      options_.api_servers,
+      {.attempt_timeout = client_.retries ? options_.request_timeout : sim::Duration::max(),
+       .retries = client_.retries},
+      process_};
 };
 
 // One admin command in progress. Each method returns an error message, or an empty string.

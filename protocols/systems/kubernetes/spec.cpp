@@ -2,6 +2,7 @@
 
 #include <memory>
 
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/systems/kubernetes/api_server.hpp"
 #include "protocols/systems/kubernetes/client.hpp"
@@ -148,10 +149,7 @@ ProtocolSpec spec() {
   spec.availability.min_healthy_nodes = needs_nodes<1>;
   spec.fuzz = fuzz_spec;
   spec.boot = boot;
-  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-                   const ClientOptions& client) {
-    return make_client(machine, process, options_of(cluster), client);
-  };
+  spec.client = client_factory(options_of, make_client);
   spec.admin.run_command = [](const Cluster& cluster, sim::Node& admin, const Command& command) {
     return run_command(admin, options_of(cluster), command);
   };

@@ -2,7 +2,6 @@
 
 #include <array>
 
-#include "protocols/lib/call_with_retries.hpp"
 #include "protocols/systems/mapreduce/file_system.hpp"
 
 namespace ordeal::protocols::mapreduce {
@@ -24,17 +23,16 @@ Files input_files(const Options& options, const std::string& directory) {
 Outcome JobClient::perform(const Operation& operation) {
   if (!operation.through.empty())
     return Outcome::failed("`through` has no effect: every job is submitted to the same node");
-  const sim::Duration deadline = machine_.clock().monotonic() + client_.timeout;
-  const auto left = [&] { return deadline - machine_.clock().monotonic(); };
+  start_timeout();
   const std::string input =
       "input" + std::to_string(process_) + '.' + std::to_string(++inputs_) + '/';
-  if (!call_with_retries(machine_, server_of(options_, input), Write{input_files(options_, input)},
-                         deadline, client_.retries ? options_.rpc_timeout : client_.timeout))
+  if (!call_until_deadline(server_of(options_, input), Write{input_files(options_, input)},
+                           options_.rpc_timeout))
     return Outcome::failed("the input could not be written");
 
-  while (left() > sim::Duration::zero()) {
-    const auto status =
-        machine_.call(options_.master, Submit{input}, std::min(left(), 2 * options_.rpc_timeout));
+  while (has_time()) {
+    const auto status = machine_.call(options_.master, Submit{input},
+                                      std::min(time_left(), 2 * options_.rpc_timeout));
     if (!status && !client_.retries) break;
     if (!status) continue;
     if (status->state == JobState::aborted) return Outcome::refused("the job was aborted");

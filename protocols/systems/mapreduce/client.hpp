@@ -3,6 +3,7 @@
 // new input, runs a job on it, and returns the job's id.
 
 #include "protocols/api/protocol_spec.hpp"
+#include "protocols/lib/protocol_client.hpp"
 #include "protocols/systems/mapreduce/messages.hpp"
 
 namespace ordeal::protocols::mapreduce {
@@ -11,21 +12,15 @@ namespace ordeal::protocols::mapreduce {
 /// words are a pseudorandom function of the name.
 Files input_files(const Options& options, const std::string& directory);
 
-class JobClient final : public Client {
+class JobClient final : public ProtocolClient<Options> {
  public:
-  /// `process` must be unique within the run, because it names the inputs.
-  JobClient(sim::Node& machine, ProcessNumber process, const ClientOptions& client, Options options)
-      : machine_(machine), process_(process), client_(client), options_(std::move(options)) {}
+  using ProtocolClient::ProtocolClient;
 
   /// Returns `fail` if the job was aborted or never submitted, and `info` if it has not ended
   /// within the timeout. With retries, a job that is lost with the master is submitted again.
   Outcome perform(const Operation& operation) override;
 
  private:
-  sim::Node& machine_;
-  const ProcessNumber process_;
-  const ClientOptions client_;
-  const Options options_;
   std::uint64_t inputs_ = 0;
 };
 

@@ -2,6 +2,7 @@
 
 #include <memory>
 
+#include "protocols/api/factories.hpp"
 #include "protocols/api/fuzz_spec.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/systems/mapreduce/client.hpp"
@@ -137,7 +138,7 @@ std::vector<StateRow> state_of(const Master& master, const sim::World& world) {
 }
 
 // The rows of a file server show the files in each output partition of the job that changed last.
-std::vector<StateRow> state_of(const FileServer& server, const std::string& path) {
+std::vector<StateRow> output_rows(const FileServer& server, const std::string& path) {
   const std::string output = top_directory(path) + "output/";
   std::vector<StateRow> rows;
   for (const auto& [file, records] : server.list(output)) {
@@ -150,14 +151,10 @@ std::vector<StateRow> state_of(const FileServer& server, const std::string& path
 }
 
 void watch_states(sim::World& world, const StateCallback& report_state) {
-  const auto report_master = [&world, report_state](const auto&, sim::Node& node) {
-    if (const auto* master = node.program<Master>()) report_state(node, state_of(*master, world));
-  };
-  world.watch<AttemptChanged>(report_master);
-  world.watch<WorkerLost>(report_master);
+  states_after<AttemptChanged, WorkerLost>(state_of)(world, report_state);
   world.watch<PathChanged>([report_state](const PathChanged& event, sim::Node& node) {
     const auto* server = node.program<FileServer>();
-    if (server != nullptr) report_state(node, state_of(*server, event.path));
+    if (server != nullptr) report_state(node, output_rows(*server, event.path));
   });
 }
 
@@ -184,13 +181,8 @@ void add_engine(ProtocolSpec& spec, SettingsTable<Options> settings,
     if (cluster.is_in("files", node)) return sim::runs<FileServer>(options.rules);
     return node == options.master ? sim::runs<Master>(options) : sim::runs<Worker>(options);
   };
-  spec.client = [options_of](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-                             const ClientOptions& client) -> std::unique_ptr<Client> {
-    return std::make_unique<JobClient>(machine, process, client, options_of(cluster));
-  };
-  spec.properties = [options_of](const Cluster& cluster) -> std::unique_ptr<Properties> {
-    return std::make_unique<JobProperties>(cluster.world, options_of(cluster));
-  };
+  spec.client = client_factory<JobClient>(options_of);
+  spec.properties = properties_factory<JobProperties>(options_of);
   spec.diagrams.watch_states = watch_states;
 }
 

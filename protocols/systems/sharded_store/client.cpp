@@ -48,11 +48,9 @@ Outcome outcome_of(const Operation& operation, const RangeMap& ranges,
 
 RoutingClient::RoutingClient(sim::Node& machine, ProcessNumber process, const ClientOptions& client,
                              const Layout& layout, const Options& options)
-    : machine_(machine),
-      client_(client),
-      options_(options),
+    : ProtocolClient(machine, process, options, client),
       map_(layout.map.client(machine)),
-      last_transaction_{static_cast<std::uint64_t>(process) + 1, 0} {
+      last_transaction_{id_ + 1, 0} {
   for (const consensus::Group& group : layout.shards) {
     rsm::RetryPolicy policy = group.retry_policy();
     policy.attempt_timeout *= 2;  // A commit takes two consecutive log entries.
@@ -63,13 +61,16 @@ RoutingClient::RoutingClient(sim::Node& machine, ProcessNumber process, const Cl
 
 Outcome RoutingClient::perform(const Operation& operation) {
   return retry_transaction(machine_, client_, options_.consensus.rpc_timeout,
-                           [&](sim::Duration deadline) { return attempt(operation, deadline); });
+                           [&](sim::Duration deadline) {
+                             deadline_ = deadline;
+                             return attempt(operation);
+                           });
 }
 
-AttemptResult RoutingClient::attempt(const Operation& operation, sim::Duration deadline) {
+AttemptResult RoutingClient::attempt(const Operation& operation) {
   if (!ranges_ || is_stale_) {
     // If the map is unavailable, the cached copy may still be right for these keys.
-    const sim::Duration timeout = std::min(until(deadline), options_.commit.request_timeout);
+    const sim::Duration timeout = std::min(time_left(), options_.commit.request_timeout);
     if (auto map = map_.call(GetMap{}, timeout)) ranges_ = std::move(map->ranges);
     if (!ranges_) return {Outcome::failed("the shard map is unavailable"), true};
     is_stale_ = false;
@@ -82,7 +83,7 @@ AttemptResult RoutingClient::attempt(const Operation& operation, sim::Duration d
   shards_[first].pin(operation.through);
   if (!operation.through.empty() && !shards_[first].is_pinned())
     return {Outcome::failed(operation.through + " has no replica of " + shard_name(first))};
-  std::optional<Executed> result = send(parts, deadline);
+  std::optional<Executed> result = send(parts);
   if (!result)
     return {only_reads(steps) ? Outcome::failed("timeout") : Outcome::in_doubt("timeout")};
   if (result->verdict == Verdict::aborted) return {Outcome::failed("aborted"), true};
@@ -100,28 +101,23 @@ AttemptResult RoutingClient::attempt(const Operation& operation, sim::Duration d
 }
 
 // Returns the result of the transaction, or nullopt if it is unknown.
-std::optional<Executed> RoutingClient::send(const Parts& parts, sim::Duration deadline) {
+std::optional<Executed> RoutingClient::send(const Parts& parts) {
   if (parts.size() > 1 && options_.rules.commit_is_atomic) {
     ++last_transaction_.number;
-    return shards_[parts.begin()->first].call(Commit{last_transaction_, parts}, until(deadline));
+    return shards_[parts.begin()->first].call(Commit{last_transaction_, parts}, time_left());
   }
   Executed total;
   for (const auto& [shard, steps] : parts) {
-    const std::optional<Executed> result = send_to(shard, steps, deadline);
+    const std::optional<Executed> result = send_to(shard, steps);
     if (!result || result->verdict != Verdict::ok) return result;
     total.reads.insert(total.reads.end(), result->reads.begin(), result->reads.end());
   }
   return total;
 }
 
-std::optional<Executed> RoutingClient::send_to(ShardIndex shard, const std::vector<Step>& steps,
-                                               sim::Duration deadline) {
-  return only_reads(steps) ? shards_[shard].call(Read{steps}, until(deadline))
-                           : shards_[shard].execute(Execute{steps}, until(deadline));
-}
-
-sim::Duration RoutingClient::until(sim::Duration deadline) const {
-  return deadline - machine_.clock().monotonic();
+std::optional<Executed> RoutingClient::send_to(ShardIndex shard, const std::vector<Step>& steps) {
+  return only_reads(steps) ? shards_[shard].call(Read{steps}, time_left())
+                           : shards_[shard].execute(Execute{steps}, time_left());
 }
 
 std::string run_command(sim::Node& admin, const Layout& layout, const Command& command) {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/api/client.hpp"
+#include "protocols/lib/protocol_client.hpp"
 #include "protocols/lib/retry_transaction.hpp"
 #include "protocols/systems/sharded_store/messages.hpp"
 #include "protocols/systems/sharded_store/options.hpp"
@@ -16,7 +16,7 @@ namespace ordeal::protocols::sharded_store {
 
 /// Performs transactions and the operations of the register workload. Operation::through names a
 /// replica of the first shard that the operation involves.
-class RoutingClient final : public Client {
+class RoutingClient final : public ProtocolClient<Options> {
  public:
   RoutingClient(sim::Node& machine, ProcessNumber process, const ClientOptions& client,
                 const Layout& layout, const Options& options);
@@ -25,15 +25,10 @@ class RoutingClient final : public Client {
  private:
   using Parts = std::map<ShardIndex, std::vector<Step>>;
 
-  AttemptResult attempt(const Operation& operation, sim::Duration deadline);
-  std::optional<Executed> send(const Parts& parts, sim::Duration deadline);
-  std::optional<Executed> send_to(ShardIndex shard, const std::vector<Step>& steps,
-                                  sim::Duration deadline);
-  sim::Duration until(sim::Duration deadline) const;
+  AttemptResult attempt(const Operation& operation);
+  std::optional<Executed> send(const Parts& parts);
+  std::optional<Executed> send_to(ShardIndex shard, const std::vector<Step>& steps);
 
-  sim::Node& machine_;
-  const ClientOptions client_;
-  const Options options_;
   rsm::ServiceClient map_;
   std::vector<rsm::ServiceClient> shards_;
   commit::TransactionId last_transaction_;

@@ -6,16 +6,8 @@
 
 namespace ordeal::protocols::zookeeper {
 
-ZooKeeperClient::ZooKeeperClient(sim::Node& machine, ProcessNumber process, const Options& settings,
-                                 const ClientOptions& options)
-    : machine_(machine),
-      settings_(settings),
-      options_(options),
-      target_(static_cast<std::size_t>(process) % settings.servers.size()),
-      session_(static_cast<std::uint64_t>(process) + 1) {}
-
 Outcome ZooKeeperClient::perform(const Operation& operation) {
-  const sim::Duration deadline = machine_.clock().monotonic() + options_.timeout;
+  const sim::Duration deadline = machine_.clock().monotonic() + client_.timeout;
   const sim::Node* through = machine_.world().find(operation.through);
   pinned_server_ = through != nullptr ? through->id() : sim::kNoNode;
   switch (operation.function) {
@@ -55,29 +47,29 @@ Request ZooKeeperClient::make_request(const Operation& operation, Action action)
   request.action = action;
   request.path = "/" + operation.key;
   request.value = operation.value;
-  request.sync_first = action == Action::get && settings_.reads_sync;
+  request.sync_first = action == Action::get && options_.reads_sync;
   return request;
 }
 
 Response ZooKeeperClient::call_server(Request request, sim::Duration deadline) {
   static constexpr sim::Duration kRetryDelay = std::chrono::milliseconds(10);
   // Allow time for the server to forward the request to the leader.
-  const sim::Duration response_timeout = 3 * settings_.rpc_timeout;
+  const sim::Duration response_timeout = 3 * options_.rpc_timeout;
   request.session = session_;
   request.xid = ++xid_;
   request.last_seen_zxid = last_seen_zxid_;
   while (true) {
     const sim::Duration left = deadline - machine_.clock().monotonic();
     if (left <= sim::Duration::zero()) return {};
-    server_ = pinned_server_ != sim::kNoNode ? pinned_server_ : settings_.servers[target_];
+    server_ = pinned_server_ != sim::kNoNode ? pinned_server_ : options_.servers[target_];
     const auto response = machine_.call(server_, request, std::min(left, response_timeout));
     if (response && response->status != Status::not_served) {
       last_seen_zxid_ = std::max(last_seen_zxid_, response->last_seen_zxid);
       if (response->status == Status::session_ended) end_session();
       return *response;
     }
-    if (!response && !options_.retries) return {};
-    target_ = (target_ + 1) % settings_.servers.size();
+    if (!response && !client_.retries) return {};
+    target_ = (target_ + 1) % options_.servers.size();
     if (response) machine_.sleep(kRetryDelay);
   }
 }

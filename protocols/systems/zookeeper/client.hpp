@@ -8,18 +8,16 @@
 #include <memory>
 #include <string>
 
-#include "protocols/api/client.hpp"
 #include "protocols/api/protocol_spec.hpp"
+#include "protocols/lib/protocol_client.hpp"
 #include "protocols/systems/zookeeper/server.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::zookeeper {
 
-class ZooKeeperClient final : public Client {
+class ZooKeeperClient final : public ProtocolClient<Options> {
  public:
-  /// `process` must be unique within the run, because the session id is derived from it.
-  ZooKeeperClient(sim::Node& machine, ProcessNumber process, const Options& settings,
-                  const ClientOptions& options);
+  using ProtocolClient::ProtocolClient;
   ~ZooKeeperClient() override { end_session(); }
 
   /// Runs one operation. On timeout, a read returns `fail` because it has no effect. An update
@@ -53,13 +51,10 @@ class ZooKeeperClient final : public Client {
   Outcome read(const Operation& operation, sim::Duration deadline);
   Outcome enter(const Operation& operation, sim::Duration deadline);
 
-  sim::Node& machine_;
-  const Options settings_;
-  const ClientOptions options_;
-  std::size_t target_;         // index of the server to contact
+  std::size_t target_ = id_ % options_.servers.size();  // index of the server to contact
   sim::NodeId pinned_server_;  // server named by a script; overrides `target_`
   sim::NodeId server_;         // server contacted last
-  std::uint64_t session_;
+  std::uint64_t session_ = id_ + 1;
   std::uint64_t xid_ = 0;
   Zxid last_seen_zxid_;
   std::shared_ptr<bool> is_pinging_;          // the ping fiber runs while true; null if not pinging

@@ -24,7 +24,7 @@ Outcome ZooKeeperClient::acquire(const Operation& operation, sim::Duration deadl
       return Outcome::refused("the session has ended");
     const std::int64_t before = blocking_predecessor(lock, number, is_shared);
     if (before == 0) break;
-    options_.on_blocked();
+    client_.on_blocked();
     // Check again after the predecessor is deleted: it may have abandoned its request without ever
     // holding the lock, in which case another client still holds it.
     Request watch = get_request;
@@ -32,7 +32,7 @@ Outcome ZooKeeperClient::acquire(const Operation& operation, sim::Duration deadl
     watch.watch_after = 1;  // change 1 was its creation; the next is its deletion
     const Response predecessor = call_server(watch, deadline);
     if (predecessor.status != Status::ok) return abandon(operation);
-    if (!predecessor.value && !settings_.rules.recheck_lock_queue) break;
+    if (!predecessor.value && !options_.rules.recheck_lock_queue) break;
   }
   machine_.emit(LockAcquired{get_request.path, number, is_shared});
   return Outcome::ok(number);
@@ -41,7 +41,7 @@ Outcome ZooKeeperClient::acquire(const Operation& operation, sim::Duration deadl
 // Deletes the znode of an acquire that timed out. Left to expire with its session, it would make
 // the next waiters time out and leave their znodes too, and the lock would never be granted again.
 Outcome ZooKeeperClient::abandon(const Operation& operation) {
-  release(operation, machine_.clock().monotonic() + settings_.rpc_timeout);
+  release(operation, machine_.clock().monotonic() + options_.rpc_timeout);
   return Outcome::in_doubt("timeout");
 }
 
@@ -54,7 +54,7 @@ std::int64_t ZooKeeperClient::blocking_predecessor(const Response& lock, std::in
     if (other >= number) break;
     const bool both_read = is_shared && std::ranges::count(lock.readers, other) != 0;
     if (!both_read) before = other;
-    if (both_read && !settings_.rules.reader_waits_for_all_writers) before = 0;
+    if (both_read && !options_.rules.reader_waits_for_all_writers) before = 0;
   }
   return before;
 }
@@ -62,9 +62,8 @@ std::int64_t ZooKeeperClient::blocking_predecessor(const Response& lock, std::in
 // Writes to the protected storage with a fencing token. A paused client cannot know that its
 // session has expired and that another client holds the lock, so the storage must check the token.
 Outcome ZooKeeperClient::write_fenced(const Operation& operation) {
-  return fenced_files::write(machine_, {settings_.files},
-                             {operation.key, operation.expected, operation.value},
-                             options_.timeout);
+  return fenced_files::write(machine_, {options_.files},
+                             {operation.key, operation.expected, operation.value}, client_.timeout);
 }
 
 // Deletes the lock znode. If the outcome is unknown, the client falls back on session expiry to
@@ -81,14 +80,13 @@ Outcome ZooKeeperClient::release(const Operation& operation, sim::Duration deadl
 void ZooKeeperClient::start_pings() {
   if (is_pinging_) return;
   is_pinging_ = std::make_shared<bool>(true);
-  machine_.spawn("ping",
-                 [&machine = machine_, servers = settings_.servers, is_pinging = is_pinging_,
-                  ping = Ping{session_}, pause = settings_.session_timeout / 4] {
-                   while (*is_pinging) {
-                     for (const sim::NodeId server : servers) machine.send(server, ping);
-                     machine.sleep(pause);
-                   }
-                 });
+  machine_.spawn("ping", [&machine = machine_, servers = options_.servers, is_pinging = is_pinging_,
+                          ping = Ping{session_}, pause = options_.session_timeout / 4] {
+    while (*is_pinging) {
+      for (const sim::NodeId server : servers) machine.send(server, ping);
+      machine.sleep(pause);
+    }
+  });
 }
 
 void ZooKeeperClient::end_session() {

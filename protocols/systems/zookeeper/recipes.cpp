@@ -33,7 +33,7 @@ Outcome ZooKeeperClient::read(const Operation& operation, sim::Duration deadline
     const Response response = call_server(request, deadline);
     if (response.status != Status::ok) return Outcome::failed("timeout");
     if (request.watch_after && response.changes <= *request.watch_after) {
-      options_.on_blocked();
+      client_.on_blocked();
       continue;
     }
     changes_seen_[operation.key] = response.changes;
@@ -55,14 +55,14 @@ Outcome ZooKeeperClient::enter(const Operation& operation, sim::Duration deadlin
     const Response barrier = call_server(get_request, deadline);
     if (barrier.status != Status::ok) return Outcome::in_doubt("timeout");
     const bool opens = !barrier.value && std::ssize(barrier.children) >= operation.value;
-    if (opens && settings_.rules.barrier_stays_open) {
+    if (opens && options_.rules.barrier_stays_open) {
       const Response opened = call_server(make_request(operation, Action::set), deadline);
       if (opened.status != Status::ok) return outcome_of(opened);
     }
     const bool passes = opens || barrier.value.has_value();
     machine_.emit(BarrierChecked{get_request.path, operation.value, last_seen_zxid_, passes});
     if (passes) return Outcome::ok();
-    options_.on_blocked();
+    client_.on_blocked();
     get_request.watch_after = barrier.changes;
   }
 }

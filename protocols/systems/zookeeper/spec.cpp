@@ -2,6 +2,7 @@
 
 #include <memory>
 
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/lib/fenced_files.hpp"
 #include "protocols/systems/zookeeper/api.hpp"
@@ -104,14 +105,6 @@ std::vector<StateRow> state_of(const Server& server) {
   return {row};
 }
 
-void watch_states(sim::World& world, const StateCallback& report_state) {
-  const auto report = [report_state](const auto&, sim::Node& node) {
-    if (const Server* server = node.program<Server>()) report_state(node, state_of(*server));
-  };
-  world.watch<HistoryReported>(report);
-  world.watch<Delivered>(report);
-}
-
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
@@ -137,9 +130,7 @@ ProtocolSpec spec() {
   spec.vocabulary.add_messages(messages_of<fenced_files::WriteFile>());
   spec.vocabulary.role_number = "epoch";
   spec.validate_settings = validate_settings;
-  spec.availability.min_healthy_nodes = [](const Settings&, std::size_t nodes) {
-    return nodes / 2 + 1;
-  };
+  spec.availability.min_healthy_nodes = majority_of;
   // A looking server with the newest history attracts the votes, however bad its links are,
   // and even if it fails again before it can lead.
   spec.availability.leader_condition = [](const Settings&) {
@@ -164,7 +155,7 @@ ProtocolSpec spec() {
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<ZabProperties>(cluster.world);
   };
-  spec.diagrams.watch_states = watch_states;
+  spec.diagrams.watch_states = states_after<HistoryReported, Delivered>(state_of);
   return spec;
 }
 
