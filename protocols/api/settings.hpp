@@ -29,6 +29,7 @@
 
 #include "protocols/api/needs.hpp"
 #include "protocols/api/setting_spec.hpp"
+#include "sim/core/described.hpp"
 #include "sim/core/distribution.hpp"
 #include "sim/core/time.hpp"
 
@@ -74,6 +75,15 @@ class Setting : public WithNeeds<Setting> {
       variable = list[index].value;
     };
     return setting;
+  }
+  /// Returns a choice among the enumerators that BOOST_DESCRIBE_ENUM lists, under their own names.
+  template <class Enum>
+  static Setting choice(std::string_view name, Enum& variable, std::string_view about) {
+    std::vector<Alternative<Enum>> alternatives;
+    boost::mp11::mp_for_each<boost::describe::describe_enumerators<Enum>>([&](auto enumerator) {
+      alternatives.push_back({enumerator.name, enumerator.value});
+    });
+    return choice(name, variable, std::move(alternatives), about);
   }
 
   /// Declares that the setting affects neither quorums nor the meaning of stored data, so that a

@@ -41,9 +41,11 @@ enum class Protocol : std::uint8_t {
   consensus,     ///< Paxos chooses the coordinator's decision
   paxos_commit,  ///< Paxos chooses each participant's vote
 };
+BOOST_DESCRIBE_ENUM(Protocol, three_phase, quorum, consensus, paxos_commit)
 
 /// The size of a commit quorum, in participants.
 enum class CommitQuorum : std::uint8_t { one, majority, all };
+BOOST_DESCRIBE_ENUM(CommitQuorum, one, majority, all)
 
 struct Options {
   std::vector<sim::NodeId> nodes;      ///< every node stores keys

@@ -66,10 +66,6 @@ std::vector<Variant> variants(Options& options) {
 std::vector<Setting> settings(Options& options) {
   return {
       Setting::choice("protocol", options.protocol,
-                      {{"three_phase", Protocol::three_phase},
-                       {"quorum", Protocol::quorum},
-                       {"consensus", Protocol::consensus},
-                       {"paxos_commit", Protocol::paxos_commit}},
                       "the commit protocol, which determines how participants finish without "
                       "their coordinator"),
       Setting::count("acceptors", options.acceptor_count,
@@ -77,9 +73,6 @@ std::vector<Setting> settings(Options& options) {
                      "the decisions of consensus; 1: two-phase commit")
           .needs(options.protocol, {Protocol::consensus, Protocol::paxos_commit}),
       Setting::choice("commit_quorum", options.commit_quorum,
-                      {{"one", CommitQuorum::one},
-                       {"majority", CommitQuorum::majority},
-                       {"all", CommitQuorum::all}},
                       "number of prepared participants in a commit quorum; an abort quorum "
                       "intersects every commit quorum")
           .needs(options.protocol, Protocol::quorum),

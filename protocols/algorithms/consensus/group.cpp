@@ -81,9 +81,7 @@ void add_conditional(ProtocolSpec& spec, std::vector<std::string>& declared,
 std::vector<Setting> with_settings(std::vector<Setting> own, Options& options) {
   own.insert(
       own.end(),
-      {Setting::choice("consensus", options.algorithm,
-                       {{"raft", Algorithm::raft}, {"paxos", Algorithm::paxos}},
-                       "the algorithm that replicates the log"),
+      {Setting::choice("consensus", options.algorithm, "the algorithm that replicates the log"),
        Setting::timeout_range("election_timeout", options.election_timeout,
                               "a replica starts an election after this long without hearing from "
                               "a leader; randomized each time"),

@@ -20,6 +20,7 @@
 namespace ordeal::protocols::consensus {
 
 enum class Algorithm : std::uint8_t { raft, paxos };
+BOOST_DESCRIBE_ENUM(Algorithm, raft, paxos)
 
 struct Options {
   Algorithm algorithm = Algorithm::raft;

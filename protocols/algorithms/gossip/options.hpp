@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "sim/core/described.hpp"
 #include "sim/core/node_id.hpp"
 #include "sim/core/time.hpp"
 
@@ -33,6 +34,7 @@ enum class DataType : std::uint8_t { counter, set, register_, sequence };
 
 /// The failure detector: SWIM probing, or heartbeats with either a fixed timeout or phi accrual.
 enum class Detector : std::uint8_t { swim, timeout, phi };
+BOOST_DESCRIBE_ENUM(Detector, swim, timeout, phi)
 
 struct Options {
   std::vector<sim::NodeId> nodes;

@@ -75,11 +75,9 @@ std::vector<Setting> settings(Options& options) {
       Setting::duration("anti_entropy", options.anti_entropy,
                         "how often a node compares its full state with a peer (anti-entropy); 0s: "
                         "never"),
-      Setting::choice(
-          "detector", options.detector,
-          {{"swim", Detector::swim}, {"timeout", Detector::timeout}, {"phi", Detector::phi}},
-          "the failure detector: SWIM probes, or heartbeats with a fixed timeout "
-          "(`suspicion`) or an adaptive one (phi accrual)"),
+      Setting::choice("detector", options.detector,
+                      "the failure detector: SWIM probes, or heartbeats with a fixed timeout "
+                      "(`suspicion`) or an adaptive one (phi accrual)"),
       Setting::count("phi", options.phi,
                      "a node is declared dead when a live node would be silent for this long "
                      "with probability 10^-phi")

@@ -62,6 +62,7 @@ struct Rules {
 
 /// When read repair runs: never, after the reply to the client, or before it.
 enum class ReadRepair : std::uint8_t { none, after, before };
+BOOST_DESCRIBE_ENUM(ReadRepair, none, after, before)
 
 struct Options {
   std::vector<sim::NodeId> nodes;

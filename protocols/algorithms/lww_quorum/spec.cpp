@@ -57,10 +57,6 @@ std::vector<Variant> variants(Options& options) {
 std::vector<Setting> settings(Options& options) {
   return {
       Setting::choice("order", options.order,
-                      {{"wall", Order::wall},
-                       {"lamport", Order::lamport},
-                       {"siblings", Order::siblings},
-                       {"clients", Order::clients}},
                       "conflict resolution: last writer wins, by wall clock or Lamport clock; "
                       "or a write replaces only the versions that it has seen, by dotted "
                       "version vectors or per-client version vectors"),
@@ -70,9 +66,6 @@ std::vector<Setting> settings(Options& options) {
                      "replicas that must have a write before it is acknowledged"),
       Setting::count("tokens", options.tokens, "virtual nodes per node on the hash ring"),
       Setting::choice("read_repair", options.read_repair,
-                      {{"none", ReadRepair::none},
-                       {"after", ReadRepair::after},
-                       {"before", ReadRepair::before}},
                       "whether a read repairs stale replicas, and whether before or after it "
                       "replies")
           .tunable(),

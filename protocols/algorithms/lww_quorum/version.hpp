@@ -20,6 +20,7 @@ namespace ordeal::protocols::lww_quorum {
 /// The versioning scheme: last-writer-wins by `wall` or `lamport` timestamp, dotted version vectors
 /// (`siblings`), or per-client version vectors (`clients`).
 enum class Order : std::uint8_t { wall, lamport, siblings, clients };
+BOOST_DESCRIBE_ENUM(Order, wall, lamport, siblings, clients)
 
 /// The id in a dot or vector entry: a replica, or the writing client under `Order::clients`.
 using Actor = std::uint64_t;

@@ -47,9 +47,11 @@ namespace ordeal::protocols::primary_backup {
 /// How many backups must acknowledge a command before the primary responds: synchronous,
 /// semi-synchronous or asynchronous replication.
 enum class AcknowledgedBy : std::uint8_t { all, one, none };
+BOOST_DESCRIBE_ENUM(AcknowledgedBy, all, one, none)
 /// Selects how reads are served. With `in_order`, the primary orders and replicates a read like an
 /// update. With `tail` or `any`, the tail of the chain or any server responds from local state.
 enum class Reads : std::uint8_t { in_order, tail, any };
+BOOST_DESCRIBE_ENUM(Reads, in_order, tail, any)
 
 struct Options {
   std::vector<sim::NodeId> servers;

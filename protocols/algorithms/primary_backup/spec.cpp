@@ -54,12 +54,8 @@ std::vector<Setting> settings(Options& options) {
                       "the leader sends updates to all backups (primary-backup), or each server "
                       "forwards them to the next (chain replication)"),
       Setting::choice("acknowledged_by", options.acknowledged_by,
-                      {{"all", AcknowledgedBy::all},
-                       {"one", AcknowledgedBy::one},
-                       {"none", AcknowledgedBy::none}},
                       "the backups that must have a command before the client gets a reply"),
       Setting::choice("reads", options.reads,
-                      {{"in_order", Reads::in_order}, {"tail", Reads::tail}, {"any", Reads::any}},
                       "reads are ordered with the updates, or served from the local state of "
                       "the chain's tail or of any server"),
       Setting::choice("failover", options.fails_over, {{"automatic", true}, {"manual", false}},

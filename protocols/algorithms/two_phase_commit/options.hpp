@@ -45,6 +45,7 @@ enum class Deadlocks : std::uint8_t {
   wound_wait,  ///< an older transaction aborts a younger holder; a younger one waits
   ordered,     ///< acquire locks in key order
 };
+BOOST_DESCRIBE_ENUM(Deadlocks, detection, wound_wait, ordered)
 
 struct Options {
   std::vector<sim::NodeId> coordinators;

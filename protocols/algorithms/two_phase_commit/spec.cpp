@@ -77,9 +77,6 @@ std::vector<Setting> settings(Options& options) {
                       "every node coordinates and stores keys, or the first node coordinates "
                       "and the others store keys"),
       Setting::choice("deadlocks", options.deadlocks,
-                      {{"detection", Deadlocks::detection},
-                       {"wound_wait", Deadlocks::wound_wait},
-                       {"ordered", Deadlocks::ordered}},
                       "deadlock handling: detect cycles in the wait-for graph and abort the "
                       "youngest transaction; wound-wait; or acquire locks in key order"),
       Setting::choice("termination", options.uses_cooperative_termination,

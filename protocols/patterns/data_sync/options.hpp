@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "sim/core/described.hpp"
 #include "sim/core/distribution.hpp"
 #include "sim/core/node_id.hpp"
 
@@ -32,11 +33,15 @@ struct Rules {
 };
 
 enum class Sync : std::uint8_t { dual_write, outbox, cdc, event_sourcing };
+BOOST_DESCRIBE_ENUM(Sync, dual_write, outbox, cdc, event_sourcing)
 /// The step after the commit in a dual write: an update of each view, or an event for the broker.
 enum class SecondWrite : std::uint8_t { unversioned, versioned, event };
+BOOST_DESCRIBE_ENUM(SecondWrite, unversioned, versioned, event)
 enum class Reads : std::uint8_t { database, cache, index, search };
+BOOST_DESCRIBE_ENUM(Reads, database, cache, index, search)
 /// The condition under which the cache accepts a row that was read from the database after a miss.
 enum class CacheFill : std::uint8_t { versioned, leased, unchecked };
+BOOST_DESCRIBE_ENUM(CacheFill, versioned, leased, unchecked)
 
 struct Options {
   Sync sync = Sync::cdc;

@@ -46,16 +46,9 @@ std::vector<Variant> variants(Options& options) {
 std::vector<Setting> design_settings(Options& options) {
   return {
       Setting::choice("sync", options.sync,
-                      {{"dual_write", Sync::dual_write},
-                       {"outbox", Sync::outbox},
-                       {"cdc", Sync::cdc},
-                       {"event_sourcing", Sync::event_sourcing}},
                       "changes reach the views from the application, an outbox table or the "
                       "database's log, or are appended to the broker in the first place"),
       Setting::choice("second_write", options.second_write,
-                      {{"unversioned", SecondWrite::unversioned},
-                       {"versioned", SecondWrite::versioned},
-                       {"event", SecondWrite::event}},
                       "after its commit, a dual write overwrites the views, updates them if its "
                       "version is newer, or publishes an event")
           .needs(options.sync, Sync::dual_write),
@@ -68,10 +61,6 @@ std::vector<Setting> design_settings(Options& options) {
                       "store's expected version; Kafka has none)")
           .needs(options.sync, Sync::event_sourcing),
       Setting::choice("reads", options.reads,
-                      {{"database", Reads::database},
-                       {"cache", Reads::cache},
-                       {"index", Reads::index},
-                       {"search", Reads::search}},
                       "the store that serves reads; a search loads the index's hit from the "
                       "database"),
       Setting::on_off("session_tokens", options.session_tokens,
@@ -81,9 +70,6 @@ std::vector<Setting> design_settings(Options& options) {
                       "a change removes the cached value, or replaces it")
           .needs(options.reads, Reads::cache),
       Setting::choice("cache_fill", options.cache_fill,
-                      {{"versioned", CacheFill::versioned},
-                       {"leased", CacheFill::leased},
-                       {"unchecked", CacheFill::unchecked}},
                       "after a miss, the cache accepts a row unless it knows a newer version, "
                       "unless the key has changed since the miss (memcache's leases), or always")
           .needs(options.reads, Reads::cache),

@@ -5,6 +5,7 @@
 #include <chrono>
 #include <vector>
 
+#include "sim/core/described.hpp"
 #include "sim/core/node_id.hpp"
 #include "sim/core/time.hpp"
 
@@ -30,11 +31,17 @@ struct Rules {
 };
 
 enum class Guarantee : std::uint8_t { exactly_once, at_least_once, at_most_once };
+BOOST_DESCRIBE_ENUM(Guarantee, exactly_once, at_least_once, at_most_once)
 enum class Dedup : std::uint8_t { consumer, broker, both, off };
+BOOST_DESCRIBE_ENUM(Dedup, consumer, broker, both, off)
 enum class IdRecorded : std::uint8_t { with_effect, before_effect, after_effect };
+BOOST_DESCRIBE_ENUM(IdRecorded, with_effect, before_effect, after_effect)
 enum class Requeue : std::uint8_t { original, front, back };
+BOOST_DESCRIBE_ENUM(Requeue, original, front, back)
 enum class Overflow : std::uint8_t { reject, drop_newest, drop_oldest };
+BOOST_DESCRIBE_ENUM(Overflow, reject, drop_newest, drop_oldest)
 enum class Checksum : std::uint8_t { end_to_end, per_hop, none };
+BOOST_DESCRIBE_ENUM(Checksum, end_to_end, per_hop, none)
 
 /// The default of the limits that are counts.
 inline constexpr std::uint64_t kUnlimited = 1'000'000'000;

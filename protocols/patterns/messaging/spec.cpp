@@ -52,9 +52,6 @@ std::vector<Variant> variants(Options& options) {
 std::vector<Setting> delivery_settings(Options& options) {
   return {
       Setting::choice("guarantee", options.guarantee,
-                      {{"exactly_once", Guarantee::exactly_once},
-                       {"at_least_once", Guarantee::at_least_once},
-                       {"at_most_once", Guarantee::at_most_once}},
                       "how often a message must take effect; selects the properties and changes "
                       "no behavior"),
       Setting::on_off("require_order", options.requires_order,
@@ -69,15 +66,8 @@ std::vector<Setting> delivery_settings(Options& options) {
           "request_timeout", options.request_timeout,
           "a producer retries, and a consumer gives up a transaction, after this time"),
       Setting::choice("dedup", options.dedup,
-                      {{"consumer", Dedup::consumer},
-                       {"broker", Dedup::broker},
-                       {"both", Dedup::both},
-                       {"off", Dedup::off}},
                       "the receivers that drop a message whose id they know"),
       Setting::choice("id_recorded", options.id_recorded,
-                      {{"with_effect", IdRecorded::with_effect},
-                       {"before_effect", IdRecorded::before_effect},
-                       {"after_effect", IdRecorded::after_effect}},
                       "a consumer stores the id in the effect's transaction, or in a separate one")
           .needs(options.dedup, {Dedup::consumer, Dedup::both}),
       Setting::duration("dedup_window", options.dedup_window,
@@ -110,7 +100,6 @@ std::vector<Setting> queue_settings(Options& options) {
           .needs(options.acks_first, false),
       Setting::choice(
           "requeue", options.requeue,
-          {{"original", Requeue::original}, {"front", Requeue::front}, {"back", Requeue::back}},
           "a returned message keeps its position, or precedes or follows all undelivered ones")
           .needs(options.is_direct, false)
           .needs(options.acks_first, false),
@@ -122,9 +111,6 @@ std::vector<Setting> queue_settings(Options& options) {
                      "messages in one queue, including those in flight")
           .needs(options.is_direct, false),
       Setting::choice("overflow", options.overflow,
-                      {{"reject", Overflow::reject},
-                       {"drop_newest", Overflow::drop_newest},
-                       {"drop_oldest", Overflow::drop_oldest}},
                       "a full queue makes the producer retry, or silently drops a message")
           .needs(options.is_direct, false)
           .needs_non_default(options.capacity),
@@ -137,9 +123,6 @@ std::vector<Setting> queue_settings(Options& options) {
 std::vector<Setting> integrity_settings(Options& options) {
   return {
       Setting::choice("checksum", options.checksum,
-                      {{"end_to_end", Checksum::end_to_end},
-                       {"per_hop", Checksum::per_hop},
-                       {"none", Checksum::none}},
                       "a message's checksum is computed by the producer, by each sender, or never"),
       Setting::on_off("error_correction", options.corrects_errors,
                       "a receiver corrects one flipped bit of the value with a Hamming code")

@@ -5,6 +5,8 @@
 #include <cstdint>
 #include <string_view>
 
+#include "sim/core/described.hpp"
+
 namespace ordeal::protocols::partitioning {
 
 inline constexpr std::uint32_t kRedisSlots = 16384;
@@ -16,6 +18,7 @@ enum class KeyHash : std::uint8_t {
   crc32,             ///< librdkafka's `consistent`.
   fnv1a,             ///< librdkafka's `fnv1a`: the absolute value of the signed hash.
 };
+BOOST_DESCRIBE_ENUM(KeyHash, murmur2, murmur2_unsigned, crc32, fnv1a)
 
 /// Returns the number that a Kafka client divides by the number of partitions.
 std::uint32_t hash_key(KeyHash hash, std::string_view key);

@@ -39,12 +39,15 @@ enum class Scheme : std::uint8_t {
 
 /// The part of a key of the form "row_column" that determines its server.
 enum class PartitionBy : std::uint8_t { key, row, column };
+BOOST_DESCRIBE_ENUM(PartitionBy, key, row, column)
 
 /// The assignment of routers to tenants.
 enum class Isolation : std::uint8_t { none, fixed, shuffle };
+BOOST_DESCRIBE_ENUM(Isolation, none, fixed, shuffle)
 
 /// The names of the rows over which the report's figures are computed.
 enum class Sample : std::uint8_t { words, surnames, sequential };
+BOOST_DESCRIBE_ENUM(Sample, words, surnames, sequential)
 
 struct Options {
   Scheme scheme = Scheme::ring;

@@ -57,10 +57,6 @@ std::vector<Setting> settings(Options& options) {
       Setting::count("probes", options.probes, "hashes per key in multi-probe hashing")
           .needs(options.scheme, Scheme::multi_probe),
       Setting::choice("hash", options.hash,
-                      {{"murmur2", KeyHash::murmur2},
-                       {"murmur2_unsigned", KeyHash::murmur2_unsigned},
-                       {"crc32", KeyHash::crc32},
-                       {"fnv1a", KeyHash::fnv1a}},
                       "the hash function of modulo; each is that of some Kafka clients")
           .needs(options.scheme, Scheme::modulo),
       Setting::choice("identity", options.identifies_by_position,
@@ -68,13 +64,10 @@ std::vector<Setting> settings(Options& options) {
                       "hash the server itself, or its position in the list, as HAProxy does")
           .needs(options.scheme,
                  {Scheme::ring, Scheme::ketama, Scheme::rendezvous, Scheme::multi_probe}),
-      Setting::choice(
-          "partition_by", options.partition_by,
-          {{"key", PartitionBy::key}, {"row", PartitionBy::row}, {"column", PartitionBy::column}},
-          "the part of a key ROW_COLUMN that determines its server"),
+      Setting::choice("partition_by", options.partition_by,
+                      "the part of a key ROW_COLUMN that determines its server"),
       Setting::choice(
           "isolation", options.isolation,
-          {{"none", Isolation::none}, {"fixed", Isolation::fixed}, {"shuffle", Isolation::shuffle}},
           "a tenant (a row) uses all routers, one of several disjoint shards, or a shuffle shard"),
       Setting::count("routers_per_tenant", options.routers_per_tenant, "the size of such a shard")
           .needs_other_than(options.isolation, Isolation::none),
@@ -84,9 +77,6 @@ std::vector<Setting> settings(Options& options) {
                        "timeout of a request to a server; a client waits three times as long"),
       Setting::choice(
           "sample", options.sample,
-          {{"words", Sample::words},
-           {"surnames", Sample::surnames},
-           {"sequential", Sample::sequential}},
           "the rows behind the figures: random letters, surnames, or user-0, user-1, ..."),
       Setting::count("sample_rows", options.sample_rows, "the number of rows in the sample"),
       Setting::count("sample_columns", options.sample_columns, "the number of keys in each row"),

@@ -27,6 +27,7 @@ struct Rules {
 
 /// How a client turns an operation of the workload into a transaction; see client.hpp.
 enum class Transactions : std::uint8_t { declared, dependent, interactive };
+BOOST_DESCRIBE_ENUM(Transactions, declared, dependent, interactive)
 
 struct Options {
   std::vector<sim::NodeId> schedulers;

@@ -49,9 +49,6 @@ std::vector<Setting> settings(Options& options) {
   std::vector<Setting> own = {
       Setting::count("replicas", options.replicas, "the number of schedulers for each partition"),
       Setting::choice("transactions", options.transactions,
-                      {{"declared", Transactions::declared},
-                       {"dependent", Transactions::dependent},
-                       {"interactive", Transactions::interactive}},
                       "a transaction names its records, finds them with a reconnaissance read of "
                       "an index (OLLP), or reads a snapshot and then submits conditional writes"),
       Setting::choice("reads", options.reads_bypass_log, {{"log", false}, {"snapshot", true}},

@@ -33,9 +33,12 @@ struct Rules {
 
 /// How an operator treats the records that arrive between the first and the last barrier.
 enum class Checkpoints : std::uint8_t { aligned, unaligned, at_least_once };
+BOOST_DESCRIBE_ENUM(Checkpoints, aligned, unaligned, at_least_once)
 enum class WindowBy : std::uint8_t { event_time, processing_time, count };
+BOOST_DESCRIBE_ENUM(WindowBy, event_time, processing_time, count)
 /// The origin of event timestamps: the producer's clock, the record's value or the source's clock.
 enum class Timestamps : std::uint8_t { producer, value, ingestion };
+BOOST_DESCRIBE_ENUM(Timestamps, producer, value, ingestion)
 
 struct Options {
   /// The transaction timeout must exceed the longest outage; see sink.hpp.

@@ -47,9 +47,6 @@ std::vector<Variant> variants(Options& options) {
 std::vector<Setting> window_settings(Options& options) {
   return {
       Setting::choice("window_by", options.window_by,
-                      {{"event_time", WindowBy::event_time},
-                       {"processing_time", WindowBy::processing_time},
-                       {"count", WindowBy::count}},
                       "windows follow the records' timestamps, the operator's clock, or the number "
                       "of records"),
       Setting::timeout("window", options.window, "length of a tumbling time window")
@@ -58,9 +55,6 @@ std::vector<Setting> window_settings(Options& options) {
       Setting::count("window_records", options.window_records, "records in a count window")
           .needs(options.window_by, WindowBy::count),
       Setting::choice("timestamps", options.timestamps,
-                      {{"producer", Timestamps::producer},
-                       {"value", Timestamps::value},
-                       {"ingestion", Timestamps::ingestion}},
                       "a record's event time is the client's clock, its value in milliseconds, or "
                       "the source's clock")
           .needs(options.window_by, WindowBy::event_time),
@@ -88,9 +82,6 @@ std::vector<Setting> settings(Options& options) {
                      "modulo this number"),
       Setting::count("parallelism", options.operators, "instances of the window operator and sink"),
       Setting::choice("checkpoints", options.checkpoints,
-                      {{"aligned", Checkpoints::aligned},
-                       {"unaligned", Checkpoints::unaligned},
-                       {"at_least_once", Checkpoints::at_least_once}},
                       "a barrier blocks its input until the others arrive, overtakes queued "
                       "records and stores them, or does neither"),
       Setting::timeout("checkpoint_interval", options.checkpoint_interval,

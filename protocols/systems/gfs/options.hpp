@@ -30,6 +30,7 @@ struct Rules {
 };
 
 enum class Mode : std::uint8_t { gfs, hdfs };
+BOOST_DESCRIBE_ENUM(Mode, gfs, hdfs)
 
 /// The largest error in the rate of a clock that chunk leases tolerate, in parts per million.
 inline constexpr std::int64_t kDriftMaxPpm = 10'000;

@@ -65,7 +65,7 @@ std::vector<Variant> variants(Config& config) {
 std::vector<Setting> settings(Config& config) {
   return consensus::with_settings(
       {Setting::choice(
-           "mode", config.mode, {{"gfs", Mode::gfs}, {"hdfs", Mode::hdfs}},
+           "mode", config.mode,
            "gfs has concurrent writes and record appends; hdfs has one appending writer per file"),
        Setting::count("replication", config.replication, "the number of replicas of a chunk"),
        Setting::count("chunk_size", config.chunk_size,

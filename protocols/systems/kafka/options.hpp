@@ -17,6 +17,7 @@ namespace ordeal::protocols::kafka {
 /// Kafka's `acks` setting: a record is acknowledged once all in-sync replicas have it, once the
 /// leader has it, or never.
 enum class Acks : std::uint8_t { all, leader, none };
+BOOST_DESCRIBE_ENUM(Acks, all, leader, none)
 
 /// The names of the components in which the controllers and the coordinators run.
 inline constexpr const char* kControllerComponent = "kraft";

@@ -16,6 +16,7 @@ enum class CommitPoint : std::uint8_t {
   after,        ///< after writing the output: at least once
   with_output,  ///< in one transaction with the output: exactly once
 };
+BOOST_DESCRIBE_ENUM(CommitPoint, before, after, with_output)
 
 struct ProcessorOptions {
   Options kafka = {.is_flushed = true, .request_timeout = std::chrono::milliseconds(100)};

@@ -42,9 +42,6 @@ std::vector<Setting> processor_settings(ProcessorOptions& options) {
   return with_settings(
       {
           Setting::choice("commit", options.commit,
-                          {{"before", CommitPoint::before},
-                           {"after", CommitPoint::after},
-                           {"with_output", CommitPoint::with_output}},
                           "the offset is committed before a batch is processed (at most once), "
                           "after its output is written (at least once), or in one transaction with "
                           "it (exactly once)"),

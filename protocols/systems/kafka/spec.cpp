@@ -98,7 +98,6 @@ std::vector<Setting> settings(KafkaSettings& all) {
           Setting::count("partitions", options.partitions,
                          "number of partitions, each with its own log and leader"),
           Setting::choice("acks", options.acks,
-                          {{"all", Acks::all}, {"leader", Acks::leader}, {"none", Acks::none}},
                           "a record is acknowledged when all in-sync replicas have it, when the "
                           "leader has it, or never"),
           Setting::timeout(

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "sim/core/described.hpp"
 #include "sim/core/node_id.hpp"
 #include "sim/core/time.hpp"
 
@@ -30,6 +31,7 @@ struct Rules {
 
 /// The transformation that follows the `map` of each iteration of the Spark program.
 enum class Step : std::uint8_t { persist, partition_by, repartition, random_key };
+BOOST_DESCRIBE_ENUM(Step, persist, partition_by, repartition, random_key)
 
 struct Options {
   // The cluster

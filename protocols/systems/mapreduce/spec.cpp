@@ -100,10 +100,6 @@ std::vector<Setting> spark_settings(Options& options) {
       {Setting::count("iterations", options.iterations,
                       "the number of times that the program applies a map and then `step`"),
        Setting::choice("step", options.step,
-                       {{"persist", Step::persist},
-                        {"partition_by", Step::partition_by},
-                        {"repartition", Step::repartition},
-                        {"random_key", Step::random_key}},
                        "an iteration caches its result (a narrow dependency), or shuffles it by "
                        "hash, round robin or a random key (wide dependencies)"),
        Setting::count("checkpoint_every", options.checkpoint_every,

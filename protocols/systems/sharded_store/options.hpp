@@ -25,6 +25,7 @@ struct Rules {
 };
 
 enum class Balancer : std::uint8_t { off, size, random };
+BOOST_DESCRIBE_ENUM(Balancer, off, size, random)
 
 struct Options {
   std::uint64_t shards = 3;

@@ -53,10 +53,8 @@ std::vector<Setting> settings(Options& options) {
   return consensus::with_settings(
       {Setting::count("shards", options.shards, "the number of shards, each a consensus group"),
        Setting::count("replicas", options.replicas, "the number of servers in each shard"),
-       Setting::choice(
-           "balancer", options.balancer,
-           {{"off", Balancer::off}, {"size", Balancer::size}, {"random", Balancer::random}},
-           "splits and moves ranges: to even out the number of keys, or at random"),
+       Setting::choice("balancer", options.balancer,
+                       "splits and moves ranges: to even out the number of keys, or at random"),
        Setting::timeout("balance_every", options.balance_every,
                         "the balancer's pause between moves")
            .needs_other_than(options.balancer, Balancer::off),
