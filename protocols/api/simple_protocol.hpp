@@ -80,28 +80,7 @@ class FunctionClient final : public Client {
   sim::Duration timeout_;
 };
 
-template <class... Messages>
-std::vector<std::string> names_of(sim::Handles<Messages...>) {
-  std::vector<std::string> names;
-  const auto add = [&](std::string_view name) {
-    if (std::ranges::find(names, name) == names.end()) names.emplace_back(name);
-  };
-  const auto add_reply = [&]<class Message>(std::type_identity<Message>) {
-    if constexpr (sim::RpcRequest<Message>) add(sim::type_name<typename Message::Reply>());
-  };
-  (add(sim::type_name<Messages>()), ...);
-  (add_reply(std::type_identity<Messages>{}), ...);
-  return names;
-}
-
 }  // namespace simple_protocol_detail
-
-/// Returns the names of the messages that `Program` handles, followed by those of their replies.
-/// Assign them to Vocabulary::messages, so that `timing: triggers` injects faults at messages.
-template <class Program>
-std::vector<std::string> handled_messages() {
-  return simple_protocol_detail::names_of(typename Program::Handles{});
-}
 
 /// Returns the specification of a protocol whose nodes run `Program` and whose clients call
 /// `perform`. `Program` must be constructible from (Node&) or (Node&, const ClusterInfo&).

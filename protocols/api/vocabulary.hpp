@@ -63,17 +63,27 @@ struct MessageName {
   std::string_view name;
   std::string_view reply = {};  // Empty for a one-way message.
 };
+template <class T>
+inline constexpr MessageName kName{};  // Of a program or a state machine.
 template <sim::Described M>
-inline constexpr MessageName kName{sim::type_name<M>()};
+inline constexpr MessageName kName<M>{sim::type_name<M>()};
 template <sim::Described M>
 requires sim::Described<typename M::Reply>
 inline constexpr MessageName kName<M>{sim::type_name<M>(), sim::type_name<typename M::Reply>()};
 
-std::vector<std::string> with_replies(std::initializer_list<MessageName> messages);
+// Returns the names of `messages` and of their replies. A reply that is one of `placed` does not
+// follow its request: it has its own position in `messages`, or else comes last.
+std::vector<std::string> with_replies(std::initializer_list<MessageName> messages,
+                                      std::initializer_list<std::string_view> placed);
 
+template <sim::Described... M>
+std::vector<std::string> with_replies(sim::Handles<M...>,
+                                      std::initializer_list<std::string_view> placed) {
+  return with_replies({kName<M>...}, placed);
+}
 template <class... M>
-std::vector<std::string> with_replies(sim::Handles<M...>) {
-  return with_replies({kName<M>...});
+std::vector<std::string> with_replies_last(sim::Handles<M...> handles) {
+  return with_replies(handles, {kName<M>.reply...});
 }
 
 template <class T>
@@ -94,13 +104,23 @@ using HandledBy = boost::mp11::mp_append<sim::Handles<>, decltype(handled_by<T>(
 }  // namespace vocabulary_detail
 
 /// Returns the names of messages and of their replies, each once and in the order given. A reply
-/// follows its request, or the last of consecutive requests that share it. Each T is one of:
+/// follows its request, or the last of consecutive requests that share it, unless it is a T itself.
+/// A list that fixes an order should end with the programs, so that it misses none of their
+/// messages. Each T is one of:
 /// - a program, which stands for its `Handles`;
 /// - a replicated state machine, which stands for its `Commands` and `Queries`;
 /// - a message type, such as one that rsm::Replica::serve() or an Inbox receives.
 template <class... T>
 std::vector<std::string> messages_of() {
-  return vocabulary_detail::with_replies(vocabulary_detail::HandledBy<T...>{});
+  return vocabulary_detail::with_replies(vocabulary_detail::HandledBy<T...>{},
+                                         {vocabulary_detail::kName<T>.name...});
+}
+
+/// Like messages_of(), but all replies follow all requests. The seeds of projects that began with
+/// this order depend on it.
+template <class Program>
+std::vector<std::string> handled_messages() {
+  return vocabulary_detail::with_replies_last(vocabulary_detail::HandledBy<Program>{});
 }
 
 /// Returns the names of exactly these message types, without their replies.

@@ -64,6 +64,14 @@ void AnyReplica::add_route(const sim::PayloadType& body, const sim::PayloadType&
   routes_.push_back({&body, &response, std::move(handler)});
 }
 
+std::vector<std::string_view> AnyReplica::handled_names() const {
+  std::vector<std::string_view> names;
+  for (std::size_t i = kOwnCommands; i < commands_.size(); ++i)
+    names.push_back(commands_[i].body->name);
+  for (const Route& route : routes_) names.push_back(route.body->name);
+  return names;
+}
+
 sim::Payload AnyReplica::on(const Request& request, sim::NodeId from) {
   for (const Route& route : routes_) {
     if (route.body == &request.body.type())

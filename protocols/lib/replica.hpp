@@ -84,6 +84,8 @@ class AnyReplica : private StateMachine {
   /// Returns the encoding of the state machine's `state`.
   virtual std::string encoded_state() const = 0;
   const CommandCodec& codec() const { return *this; }
+  /// Returns the names of the state machine's commands, and of the other requests that are served.
+  std::vector<std::string_view> handled_names() const;
 
  protected:
   struct Serializer {

@@ -23,7 +23,16 @@ TEST_CASE("messages_of() lists each handled message and each reply once") {
   CHECK(type_names<WriteFile>() == Names{"WriteFile"});
 }
 
+TEST_CASE("a reply that is listed keeps its position, and a program adds the missing messages") {
+  using namespace fenced_files;
+  CHECK(messages_of<ReadFile, WriteFile, Content>() ==
+        Names{"ReadFile", "WriteFile", "Written", "Content"});
+  CHECK(messages_of<Written, FileServer>() == Names{"Written", "ReadFile", "Content", "WriteFile"});
+  CHECK(handled_messages<FileServer>() == Names{"ReadFile", "WriteFile", "Content", "Written"});
+}
+
 enum class Reads : std::uint8_t { leader, follower, any };
+BOOST_DESCRIBE_ENUM(Reads, leader, follower, any)
 
 struct Options {
   bool leases = false;
@@ -38,10 +47,7 @@ std::vector<Setting> settings(Options& options) {
   return {
       Setting::duration("drift", options.drift, "").needs(options.leases),
       Setting::on_off("leases", options.leases, "").needs(options.reads, Reads::leader),
-      Setting::choice(
-          "reads", options.reads,
-          {{"leader", Reads::leader}, {"follower", Reads::follower}, {"any", Reads::any}}, "")
-          .needs_workload("register"),
+      Setting::choice("reads", options.reads, "").needs_workload("register"),
       Setting::count("copies", options.copies, ""),
   };
 }

@@ -146,10 +146,17 @@ TEST_CASE("conditional names refer to declared names and settings of their proto
   };
   for (const ProtocolSpec& spec : registry()) {
     for (const ConditionalNames& conditional : spec.vocabulary.conditional_names) {
+      CAPTURE(spec.name);
+      CAPTURE(conditional.setting);
       const auto found = std::ranges::find(spec.settings, conditional.setting, &SettingSpec::name);
-      CHECK((conditional.setting.empty() || conditional.setting == protocols::kNeedsDamage ||
-             found != spec.settings.end()));
-      CHECK((conditional.value.empty() || found->accepts(conditional.value)));
+      if (conditional.setting == kNeedsAnyCommand) {
+        CHECK_FALSE(spec.admin.commands.empty());
+      } else if (conditional.setting != kNeedsDamage) {
+        REQUIRE(found != spec.settings.end());
+      }
+      // A value is compared as text, so it must be an alternative: "on|off" or "1s" never matches.
+      CHECK((conditional.value.empty() ||
+             (found != spec.settings.end() && has(found->choices, conditional.value))));
       for (const std::string& name : conditional.names) {
         CAPTURE(name);
         CHECK((has(spec.vocabulary.messages, name) || has(spec.vocabulary.failpoints, name)));

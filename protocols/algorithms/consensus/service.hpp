@@ -36,10 +36,7 @@ template <class Machine>
 ProtocolSpec service(std::string name, std::string about, std::vector<std::string> workloads,
                      ServiceFunction perform) {
   std::vector<std::string> messages;
-  if constexpr (rsm::require_machine<Machine>()) {
-    messages = simple_protocol_detail::names_of(
-        boost::mp11::mp_append<typename Machine::Commands, rsm::QueriesOf<Machine>>{});
-  }
+  if constexpr (rsm::require_machine<Machine>()) messages = handled_messages<Machine>();
   ProtocolSpec spec = service_spec(std::move(name), std::move(about), std::move(workloads), perform,
                                    std::move(messages));
   spec.boot = [](const Cluster& cluster, sim::NodeId) {

@@ -162,14 +162,12 @@ std::vector<CommandSpec> commands() {
   return all;
 }
 
-// Not messages_of<Raft, key_value::Store>(): another order would change the faults of every seed.
+// Another order would change the faults of every seed. `Raft` adds the remaining messages.
 std::vector<std::string> messages() {
-  return type_names<RequestVote, Vote, RequestPreVote, RequestTransferVote, TimeoutNow,
-                    TransferLeadership, ChangeMembers, ReplaceMember, AppendEntries,
-                    AppendEntriesReply, InstallSnapshot, InstallSnapshotReply, ReadIndex,
-                    ReadIndexReply, key_value::Command, key_value::Read, key_value::ClientReply,
-                    rsm::RegisterClient, rsm::Registered, FetchEntries, FetchEntriesReply,
-                    FetchSnapshot, FetchSnapshotReply>();
+  return messages_of<RequestVote, Vote, RequestPreVote, RequestTransferVote, TimeoutNow,
+                     TransferLeadership, ChangeMembers, ReplaceMember, AppendEntries,
+                     InstallSnapshot, ReadIndex, key_value::Store, key_value::ClientReply,
+                     rsm::RegisterClient, Raft>();
 }
 
 std::unique_ptr<Client> client_of(const Cluster& cluster, sim::Node& machine, ProcessNumber process,

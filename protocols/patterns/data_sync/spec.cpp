@@ -178,8 +178,9 @@ ProtocolSpec spec() {
   declare_options(spec, settings, variants);
   spec.clients.workloads.emplace_back("register");
   spec.clients.checkers = {{"register", ""}};  // the settings decide which consistency model holds
-  spec.vocabulary.messages = type_names<Write, Written, Append, Put, Read, Found, Fill, Poll,
-                                        Changes, Publish, Confirm, Fetch, Events, Ack>();
+  spec.vocabulary.messages =
+      messages_of<Write, Written, Append, Put, Read, Fill, Poll, Publish, Confirm, Fetch, Ack,
+                  Application, Database, Broker, View>();
   spec.vocabulary.failpoints = {"commit_unsynced", "committed", "published", "event_unsynced",
                                 "snapshot_unsynced"};
   spec.vocabulary.conditional_names = {{type_names<Append>(), "sync", "event_sourcing"},

@@ -131,8 +131,8 @@ void add_properties(CombinedProperties& properties, sim::World& world, const Cel
 }
 
 void add_to_spec(ProtocolSpec& spec) {
-  spec.vocabulary.add_messages(type_names<OpenSession, KeepAlive, Lease, EndSession, GetContents,
-                                          FileData, SetContents, Delete, Acquire, Release, Done>());
+  spec.vocabulary.add_messages(messages_of<OpenSession, KeepAlive, EndSession, GetContents,
+                                           SetContents, Delete, Acquire, Release, Done>());
   spec.vocabulary.failpoints.insert(spec.vocabulary.failpoints.end(),
                                     {"lease_extended", "caches_invalidated"});
 }

@@ -41,12 +41,6 @@ void add_properties(CombinedProperties& properties, sim::World& world, const Con
   properties.add(std::make_unique<EtcdProperties>(world, config.group), config.group.component);
 }
 
-std::vector<std::string> message_names() {
-  return type_names<Range, RangeResponse, Put, DeleteRange, WriteResponse, Txn, TxnResponse,
-                    Compact, Watch, WatchResponse, LeaseGrant, LeaseKeepAlive, LeaseRevoke,
-                    LeaseResponse, GetReadIndex, ReadIndexResponse>();
-}
-
 // Client
 
 Client::Client(sim::Node& machine, const Config& config, const ClientConfig& client)

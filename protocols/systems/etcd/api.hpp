@@ -31,8 +31,6 @@ namespace ordeal::protocols::etcd {
 std::shared_ptr<const sim::ProgramFactory> member_program(const Config& config);
 /// Adds the properties of the consensus group, and those of properties.hpp.
 void add_properties(CombinedProperties& properties, sim::World& world, const Config& config);
-/// Returns the names of etcd's own message types, for Vocabulary::messages.
-std::vector<std::string> message_names();
 
 /// The time limit of one call, including retries. If empty, ClientConfig::timeout applies.
 using Timeout = std::optional<sim::Duration>;

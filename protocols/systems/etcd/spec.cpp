@@ -146,7 +146,9 @@ ProtocolSpec spec() {
   declare_options(spec, settings, variants);
   spec.clients.workloads = {"register", "watch", "lock", "list-append", "rw-register", "bank"};
   spec.clients.accepts_text_values = true;
-  spec.vocabulary.messages = message_names();
+  spec.vocabulary.messages =
+      messages_of<Range, Put, DeleteRange, Txn, Compact, Watch, LeaseGrant, LeaseKeepAlive,
+                  LeaseRevoke, LeaseResponse, GetReadIndex, Store>();
   spec.admin.commands = {
       {"compact",
        "discards the history before a revision; by default, before the current one",

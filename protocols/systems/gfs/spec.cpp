@@ -156,10 +156,8 @@ void add_properties(CombinedProperties& properties, sim::World& world, const Con
 }
 
 void add_to_spec(ProtocolSpec& spec) {
-  spec.vocabulary.add_messages(
-      type_names<Lookup, FileInfo, GetLease, RenewLease, Lease, Open, Close, RecoverLease, Remove,
-                 Heartbeat, Garbage, SetVersion, Clone, Read, ChunkData, PushData, Write, Apply,
-                 Packet, Done>());
+  spec.vocabulary.add_messages(messages_of<Lookup, GetLease, RenewLease, Open, Close, RecoverLease,
+                                           Remove, MasterServer, Chunkserver, Done>());
   spec.vocabulary.failpoints.insert(spec.vocabulary.failpoints.end(),
                                     {"mutation_unsynced", "mutation_ordered", "lease_granted",
                                      "lease_revoked", "version_set", "version_uncommitted"});

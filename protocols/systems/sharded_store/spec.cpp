@@ -145,9 +145,8 @@ void add_names(ProtocolSpec& spec) {
        "moves the range that contains a key to a shard",
        "{operator: move, key: x, to: shard2}",
        {{"key"}, {"to"}}}};
-  spec.vocabulary.messages =
-      type_names<Read, Execute, Executed, Commit, Lock, Locked, GetMap, ShardMap, Split, BeginMove,
-                 ListKeys, Keys, HandOff, HandOffStatus, Copy, Install, Done>();
+  spec.vocabulary.messages = messages_of<Read, Execute, Executed, Commit, Lock, GetMap, Split,
+                                         BeginMove, ListKeys, HandOff, Copy, Install, Done>();
   spec.vocabulary.failpoints = {"range_copied", "range_frozen", "range_installed",
                                 "hand_off_complete"};
   spec.vocabulary.conditional_names = {

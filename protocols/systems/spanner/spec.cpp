@@ -167,9 +167,9 @@ void add_vocabulary(ProtocolSpec& spec) {
                           "{operator: partitioned_update, statement: add, value: 1}",
                           {{"statement", "add|set"}, {"value"}},
                           true}};
-  spec.vocabulary.messages =
-      type_names<Read, Locked, Release, ReadAt, Seen, AdvanceSafeTime, Done, Commit, PrepareCommit,
-                 Prepared, commit::Decide, GetTime, Interval, ListKeys, Keys>();
+  spec.vocabulary.messages = messages_of<Read, Release, ReadAt, AdvanceSafeTime, Done, Commit,
+                                         PrepareCommit, commit::Decide, TimeMaster, ListKeys,
+                                         commit::Finish, commit::Inquire, commit::Decision>();
   spec.vocabulary.failpoints = {"prepare_logged"};
   spec.vocabulary.conditional_names = {{messages_of<ListKeys>(), kNeedsAnyCommand}};
   spec.diagrams.watch_states = watch_states;
