@@ -2,7 +2,6 @@
 // Runs one node of a real cluster in this process: a World that is paced by the real clock, and
 // whose network leads to other processes. Servers and clients are built on it.
 
-#include <memory>
 #include <optional>
 #include <string>
 

@@ -5,9 +5,7 @@
 
 #include <cstdint>
 #include <map>
-#include <set>
 #include <string>
-#include <utility>
 
 #include "protocols/algorithms/abd/events.hpp"
 #include "protocols/api/protocol_spec.hpp"

@@ -1,7 +1,5 @@
 #include "protocols/algorithms/abd/replica.hpp"
 
-#include <utility>
-
 #include "protocols/algorithms/abd/events.hpp"
 
 namespace ordeal::protocols::abd {

@@ -2,7 +2,6 @@
 // Implements the participant, which stores keys, votes, and is in doubt from its yes vote until it
 // learns the outcome (Skeen 1981). Locking is no-wait: on a conflict, the participant votes no.
 
-#include <cstdint>
 #include <map>
 #include <set>
 #include <string>

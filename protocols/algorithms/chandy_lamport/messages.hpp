@@ -4,7 +4,6 @@
 // Distributed Systems", ACM TOCS 3(1), 1985.
 
 #include <compare>
-#include <utility>
 #include <vector>
 
 #include "sim/core/payload_field.hpp"

@@ -1,6 +1,5 @@
 #include "protocols/algorithms/chandy_lamport/spec.hpp"
 
-#include <algorithm>
 #include <memory>
 
 #include "protocols/algorithms/chandy_lamport/apps/locks.hpp"

@@ -5,7 +5,6 @@
 // their entire state, is slow but reliable.
 
 #include <map>
-#include <string>
 #include <vector>
 
 #include "protocols/algorithms/gossip/events.hpp"

@@ -1,7 +1,6 @@
 #include "protocols/algorithms/gossip/spec.hpp"
 
 #include <charconv>
-#include <memory>
 
 #include "protocols/algorithms/gossip/client.hpp"
 #include "protocols/algorithms/gossip/peer.hpp"

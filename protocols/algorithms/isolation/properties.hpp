@@ -4,7 +4,6 @@
 // own per-key commit order, which crashes of the store do not erase.
 
 #include <map>
-#include <set>
 #include <string>
 #include <vector>
 

@@ -1,8 +1,5 @@
 #include "protocols/algorithms/isolation/spec.hpp"
 
-#include <algorithm>
-#include <memory>
-
 #include "protocols/algorithms/isolation/client.hpp"
 #include "protocols/algorithms/isolation/properties.hpp"
 #include "protocols/algorithms/isolation/store.hpp"

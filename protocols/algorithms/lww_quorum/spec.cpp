@@ -1,9 +1,6 @@
 #include "protocols/algorithms/lww_quorum/spec.hpp"
 
 #include <algorithm>
-#include <array>
-#include <memory>
-#include <string_view>
 #include <utility>
 
 #include "protocols/algorithms/lww_quorum/client.hpp"

@@ -1,7 +1,6 @@
 #include "protocols/algorithms/nakamoto/spec.hpp"
 
 #include <algorithm>
-#include <memory>
 
 #include "protocols/algorithms/nakamoto/properties.hpp"
 #include "protocols/api/factories.hpp"

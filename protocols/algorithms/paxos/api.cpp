@@ -1,7 +1,5 @@
 #include "protocols/algorithms/paxos/api.hpp"
 
-#include <algorithm>
-
 #include "protocols/api/factories.hpp"
 
 namespace ordeal::protocols::paxos {

@@ -24,7 +24,6 @@
 // still current.
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <vector>
 

@@ -1,9 +1,6 @@
 #pragma once
 // Defines the PBFT client for the register workload (Castro and Liskov 1999, section 4.1).
 
-#include <optional>
-#include <utility>
-
 #include "protocols/algorithms/pbft/messages.hpp"
 #include "protocols/algorithms/pbft/options.hpp"
 #include "protocols/api/protocol_spec.hpp"

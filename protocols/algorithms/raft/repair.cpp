@@ -13,7 +13,6 @@
 // Unlike in the paper, positions are not stored apart from the entries. If the last entry is
 // damaged, its position is unknown and only a leader can end the repair.
 #include <algorithm>
-#include <utility>
 
 #include "protocols/algorithms/raft/events.hpp"
 #include "protocols/algorithms/raft/raft.hpp"

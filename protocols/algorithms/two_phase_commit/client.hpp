@@ -2,7 +2,6 @@
 // Implements the client of the transactional store. It begins each transaction at one coordinator
 // and uses that coordinator until the transaction ends.
 
-#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>

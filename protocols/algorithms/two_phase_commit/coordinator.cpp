@@ -1,7 +1,6 @@
 // Implements the coordinator: client requests and both phases of the commit protocol (Gray 1978,
 // section 5.8.3.3; Mohan, Lindsay and Obermarck 1986, sections 2 and 3).
 #include <algorithm>
-#include <utility>
 
 #include "protocols/algorithms/two_phase_commit/site.hpp"
 

@@ -1,8 +1,5 @@
 #include "protocols/algorithms/two_phase_commit/spec.hpp"
 
-#include <algorithm>
-#include <memory>
-
 #include "protocols/algorithms/two_phase_commit/blocking.hpp"
 #include "protocols/algorithms/two_phase_commit/client.hpp"
 #include "protocols/algorithms/two_phase_commit/properties.hpp"

@@ -1,7 +1,6 @@
 // Implements distributed deadlock detection and the termination protocol, by which a participant
 // learns an outcome that it missed (Bernstein, Hadzilacos and Goodman 1987, sections 3.11 and 7.4).
 #include <algorithm>
-#include <utility>
 
 #include "protocols/algorithms/two_phase_commit/site.hpp"
 

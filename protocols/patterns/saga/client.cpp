@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <optional>
-#include <utility>
 
 #include "protocols/lib/protocol_client.hpp"
 #include "protocols/patterns/saga/messages.hpp"

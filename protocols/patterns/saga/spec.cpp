@@ -4,7 +4,6 @@
 #include <array>
 #include <boost/describe/enum_to_string.hpp>
 #include <map>
-#include <memory>
 #include <utility>
 
 #include "protocols/api/factories.hpp"

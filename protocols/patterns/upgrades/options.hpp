@@ -2,7 +2,6 @@
 // Defines the configuration of one version of the software, and its safety rules.
 
 #include <chrono>
-#include <cstdint>
 #include <optional>
 #include <vector>
 

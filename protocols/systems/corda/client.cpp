@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <utility>
 
 #include "protocols/lib/protocol_client.hpp"
 #include "protocols/systems/corda/messages.hpp"

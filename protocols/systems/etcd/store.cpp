@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <compare>
-#include <functional>
 #include <iterator>
 #include <limits>
 

@@ -9,7 +9,6 @@
 // producers and visible to consumers, and the next leader has them because it is elected from the
 // ISR.
 
-#include <cstdint>
 #include <functional>
 #include <map>
 #include <optional>

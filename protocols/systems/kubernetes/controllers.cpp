@@ -1,7 +1,6 @@
 #include "protocols/systems/kubernetes/controllers.hpp"
 
 #include <algorithm>
-#include <functional>
 
 namespace ordeal::protocols::kubernetes {
 namespace {

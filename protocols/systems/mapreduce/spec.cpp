@@ -1,7 +1,5 @@
 #include "protocols/systems/mapreduce/spec.hpp"
 
-#include <memory>
-
 #include "protocols/api/factories.hpp"
 #include "protocols/api/fuzz_spec.hpp"
 #include "protocols/api/variant.hpp"

@@ -2,7 +2,6 @@
 // Defines Spanner's configuration and the rules that its broken variants disable.
 
 #include <cstdint>
-#include <string>
 #include <string_view>
 #include <vector>
 

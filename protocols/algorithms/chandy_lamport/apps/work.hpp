@@ -5,8 +5,6 @@
 // idle and all channels are empty. Observing each process idle at a different time does not prove
 // that.
 
-#include <algorithm>
-
 #include "protocols/algorithms/chandy_lamport/app.hpp"
 
 namespace ordeal::protocols::chandy_lamport {
