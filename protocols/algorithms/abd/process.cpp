@@ -19,6 +19,13 @@ Outcome served(std::optional<std::int64_t> value = std::nullopt) {
 
 }  // namespace
 
+Process::Process(sim::Node& machine, ProcessNumber number, const Options& options,
+                 const ClientOptions& client)
+    : ProtocolClient(machine, number, options, client),
+      quorum_(options.rules.quorum_is_majority
+                  ? options.replicas.size() / 2 + 1
+                  : std::max<std::size_t>(options.replicas.size() / 2, 1)) {}
+
 Outcome Process::perform(const Operation& operation) {
   sim::require(operation.function == Function::read || operation.function == Function::write,
                "ABD supports only reads and writes");

@@ -8,7 +8,6 @@
 // Without the write-back, the returned value might be on only a minority. A later read from a
 // different majority could then return an older value.
 
-#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -36,7 +35,8 @@ struct Options {
 /// A client process that reads and writes ABD registers. Its number is the writer id in its tags.
 class Process final : public ProtocolClient<Options> {
  public:
-  using ProtocolClient::ProtocolClient;
+  Process(sim::Node& machine, ProcessNumber number, const Options& options,
+          const ClientOptions& client);
 
   /// Performs `operation` and blocks until it completes or times out.
   /// - A read that gets no majority is `fail`: its write-back only propagates an existing write.
@@ -55,9 +55,7 @@ class Process final : public ProtocolClient<Options> {
   template <class Request>
   std::shared_ptr<Round<Request>> call_majority(const Request& request);
 
-  const std::size_t quorum_ = options_.rules.quorum_is_majority
-                                  ? options_.replicas.size() / 2 + 1
-                                  : std::max<std::size_t>(options_.replicas.size() / 2, 1);
+  const std::size_t quorum_;
   std::uint64_t last_tag_number_ = 0;              // number of the last tag chosen
   std::map<std::string, std::uint64_t> in_doubt_;  // by key: tag number of the last write in doubt
 };
