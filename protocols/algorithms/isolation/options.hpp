@@ -7,8 +7,8 @@
 #include <cstdint>
 #include <string_view>
 
+#include "sim/core/node_id.hpp"
 #include "sim/core/time.hpp"
-#include "sim/node.hpp"
 
 namespace ordeal::protocols::isolation {
 

@@ -32,8 +32,8 @@ class TransactionClient final : public ProtocolClient<Options> {
   AttemptResult attempt(const Operation& operation, sim::Duration deadline);
   std::optional<TransactionId> begin(const std::string& through, sim::Duration deadline);
 
-  std::size_t target_ =
-      id_ % options_.coordinators.size();  // index of the coordinator to contact next
+  // The index of the coordinator to contact next.
+  std::size_t target_ = id_ % options_.coordinators.size();
 };
 
 }  // namespace ordeal::protocols::two_phase_commit

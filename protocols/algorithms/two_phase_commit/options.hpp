@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "protocols/lib/key_owner.hpp"
+#include "sim/core/described.hpp"
 #include "sim/core/node_id.hpp"
 #include "sim/core/time.hpp"
 

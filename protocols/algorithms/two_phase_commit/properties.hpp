@@ -22,7 +22,7 @@ namespace ordeal::protocols::two_phase_commit {
 
 class CommitProperties final : public WorldProperties {
  public:
-  /// Watches the nodes of `cluster`. REQUIRES: the nodes have not started yet.
+  /// Watches the nodes of `world`. REQUIRES: the nodes have not started yet.
   CommitProperties(sim::World& world, const Options& options);
   void before_healing() override;
   void check_liveness() override;
