@@ -17,8 +17,8 @@
 
 #include "protocols/algorithms/abd/messages.hpp"
 #include "protocols/algorithms/abd/replica.hpp"
-#include "protocols/api/client.hpp"
 #include "protocols/api/protocol_spec.hpp"
+#include "protocols/lib/protocol_client.hpp"
 #include "protocols/lib/round.hpp"
 #include "sim/node.hpp"
 
@@ -32,10 +32,9 @@ struct Options {
   Rules rules;
 };
 
-/// A client process that reads and writes ABD registers.
-class Process final : public Client {
+/// A client process that reads and writes ABD registers. Its number is the writer id in its tags.
+class Process final : public ProtocolClient<Options> {
  public:
-  /// `number` is the writer id in this process's tags and must be unique within the run.
   Process(sim::Node& machine, ProcessNumber number, const Options& options,
           const ClientOptions& client);
 
@@ -56,12 +55,7 @@ class Process final : public Client {
   template <class Request>
   std::shared_ptr<Round<Request>> call_majority(const Request& request);
 
-  sim::Node& machine_;
-  const std::uint64_t number_;
-  const Options options_;
-  const ClientOptions client_;
   const std::size_t quorum_;
-  sim::Duration deadline_{};
   std::uint64_t last_tag_number_ = 0;              // number of the last tag chosen
   std::map<std::string, std::uint64_t> in_doubt_;  // by key: tag number of the last write in doubt
 };

@@ -13,42 +13,24 @@ GlobalState first_state(const Options& options) {
 
 }  // namespace
 
-SnapshotProperties::SnapshotProperties(const Cluster& cluster, const Options& options)
-    : WorldProperties(cluster.world),
+SnapshotProperties::SnapshotProperties(sim::World& world, const Options& options)
+    : WorldProperties(world),
       options_(options),
       oracle_(options),
-      amount_(options.app.amount(first_state(options))),
-      received_was_sent_(declare("received-was-sent", PropertyKind::always)),
-      recorded_once_(declare("recorded-once", PropertyKind::always)),
-      state_is_exact_(declare("state-is-exact", PropertyKind::always)),
-      cut_is_consistent_(declare("cut-is-consistent", PropertyKind::always)),
-      cut_checks_agree_(declare("cut-checks-agree", PropertyKind::always)),
-      channels_are_exact_(declare("channels-are-exact", PropertyKind::always)),
-      start_reaches_snapshot_(declare("start-reaches-snapshot", PropertyKind::always)),
-      snapshot_reaches_end_(declare("snapshot-reaches-end", PropertyKind::always)),
-      amount_is_conserved_(declare("amount-is-conserved", PropertyKind::always)),
-      application_is_safe_(declare("application-is-safe", PropertyKind::always)),
-      detection_is_sound_(declare("detection-is-sound", PropertyKind::always)),
-      detection_is_complete_(declare("detection-is-complete", PropertyKind::always)),
-      snapshots_complete_(declare("snapshots-complete", PropertyKind::eventually)),
-      no_starvation_(declare("no-starvation", PropertyKind::eventually)),
-      channels_held_messages_(declare("channels-held-messages", PropertyKind::sometimes)),
-      snapshots_overlapped_(declare("snapshots-overlapped", PropertyKind::sometimes)),
-      cut_not_instantaneous_(declare("cut-not-instantaneous", PropertyKind::sometimes)),
-      stable_was_detected_(declare("stable-was-detected", PropertyKind::sometimes)) {
+      amount_(options.app.amount(first_state(options))) {
   watch_application();
   watch_snapshots();
 }
 
 void SnapshotProperties::watch_application() {
-  world_.watch<Started>([this](const Started& event, sim::Node& node) {
+  watch<Started>([this](const Started& event, sim::Node& node) {
     oracle_.on_started(options_.process_of(node.id()), event.state);
   });
-  world_.watch<LocalStep>([this](const LocalStep& event, sim::Node& node) {
+  watch<LocalStep>([this](const LocalStep& event, sim::Node& node) {
     oracle_.on_local_step(options_.process_of(node.id()), event.choice, event.state);
     check_application(options_.process_of(node.id()), event.state);
   });
-  world_.watch<Received>([this](const Received& event, sim::Node& node) {
+  watch<Received>([this](const Received& event, sim::Node& node) {
     const bool was_sent =
         oracle_.on_received(options_.process_of(node.id()), options_.process_of(event.from),
                             event.message, event.state);
@@ -57,7 +39,7 @@ void SnapshotProperties::watch_application() {
                                               ", which that channel did not hold");
     check_application(options_.process_of(node.id()), event.state);
   });
-  world_.watch<Sending>([this](const Sending& event, sim::Node& node) {
+  watch<Sending>([this](const Sending& event, sim::Node& node) {
     oracle_.on_sending(options_.process_of(node.id()), options_.process_of(event.to),
                        event.message);
   });
@@ -71,12 +53,9 @@ void SnapshotProperties::check_application(ProcessId process, const sim::Payload
 }
 
 void SnapshotProperties::watch_snapshots() {
-  world_.watch<Recorded>(
-      [this](const Recorded& event, sim::Node& node) { on_recorded(event, node); });
-  world_.watch<Finished>(
-      [this](const Finished& event, sim::Node& node) { on_finished(event, node); });
-  world_.watch<Assembled>(
-      [this](const Assembled& event, sim::Node& node) { on_assembled(event, node); });
+  watch(&SnapshotProperties::on_recorded);
+  watch(&SnapshotProperties::on_finished);
+  watch(&SnapshotProperties::on_assembled);
 }
 
 void SnapshotProperties::on_recorded(const Recorded& event, sim::Node& node) {

@@ -6,21 +6,8 @@
 
 namespace ordeal::protocols::gossip {
 
-GossipProperties::GossipProperties(const Cluster& cluster, const Options& options)
-    : WorldProperties(cluster.world),
-      options_(options),
-      dots_are_unique_(declare("dots-are-unique", PropertyKind::always)),
-      requests_count_once_(declare("requests-count-once", PropertyKind::always)),
-      writes_follow_observed_state_(declare("writes-follow-observed-state", PropertyKind::always)),
-      acknowledged_writes_survive_(
-          declare("acknowledged-writes-survive", PropertyKind::eventually)),
-      no_spurious_updates_(declare("no-spurious-updates", PropertyKind::eventually)),
-      nodes_converge_(declare("nodes-converge", PropertyKind::eventually)),
-      detector_completeness_(declare("detector-completeness", PropertyKind::eventually)),
-      detector_accuracy_(declare("detector-accuracy", PropertyKind::eventually)),
-      anti_entropy_repaired_(declare("anti-entropy-repaired", PropertyKind::sometimes)),
-      node_declared_dead_(declare("node-declared-dead", PropertyKind::sometimes)),
-      suspicion_was_refuted_(declare("suspicion-was-refuted", PropertyKind::sometimes)) {
+GossipProperties::GossipProperties(sim::World& world, const Options& options)
+    : WorldProperties(world), options_(options) {
   watch_data();
   watch_members();
 }
@@ -28,17 +15,16 @@ GossipProperties::GossipProperties(const Cluster& cluster, const Options& option
 // Replicated data
 
 void GossipProperties::watch_data() {
-  world_.watch<UpdateStarted>(
+  watch<UpdateStarted>(
       [this](const UpdateStarted& event, sim::Node& node) { on_update(event.record, node); });
-  world_.watch<UpdateAcknowledged>([this](const UpdateAcknowledged& event, sim::Node&) {
+  watch<UpdateAcknowledged>([this](const UpdateAcknowledged& event) {
     const Delta& delta = event.record.delta;
     std::uint64_t& last = last_dot_[delta.dot.node];
     last = std::max(last, delta.dot.count);
     requests_.emplace(event.record.process, event.record.serial);
     merge(acknowledged_[delta.key], delta.value);
   });
-  world_.watch<StateReceived>(
-      [this](const StateReceived&, sim::Node&) { held(anti_entropy_repaired_); });
+  held_on<StateReceived>(anti_entropy_repaired_);
 }
 
 void GossipProperties::on_update(const Record& record, const sim::Node& node) {
@@ -180,9 +166,7 @@ void GossipProperties::DurationStats::add(sim::Duration span) {
 }
 
 void GossipProperties::watch_members() {
-  world_.watch<MemberStatusChanged>([this](const MemberStatusChanged& event, sim::Node& node) {
-    on_status_changed(event, node);
-  });
+  watch(&GossipProperties::on_status_changed);
   world_.watch_lifecycle([this](sim::NodeId id) {
     last_transition_[id] = world_.now();
     if (world_.is_up(id)) return;

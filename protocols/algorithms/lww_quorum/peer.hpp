@@ -28,7 +28,6 @@
 
 #include <cstdint>
 #include <map>
-#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -62,6 +61,7 @@ struct Rules {
 
 /// When read repair runs: never, after the reply to the client, or before it.
 enum class ReadRepair : std::uint8_t { none, after, before };
+BOOST_DESCRIBE_ENUM(ReadRepair, none, after, before)
 
 struct Options {
   std::vector<sim::NodeId> nodes;

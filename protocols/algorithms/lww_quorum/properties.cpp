@@ -23,42 +23,22 @@ void insert_all(CausalPast& past, const CausalPast& other) {
 
 }  // namespace
 
-StoreProperties::StoreProperties(const Cluster& cluster, const Options& options)
-    : WorldProperties(cluster.world),
+StoreProperties::StoreProperties(sim::World& world, const Options& options)
+    : WorldProperties(world),
       options_(options),
       precedence_{options.order, true},
-      ring_(options.nodes, options.tokens, options.replicas),
-      write_quorum_reached_(declare("write-quorum-reached", PropertyKind::always)),
-      replica_acks_are_durable_(declare("replica-acks-are-durable", PropertyKind::always)),
-      siblings_are_not_lost_(declare("siblings-are-not-lost", PropertyKind::always)),
-      newest_timestamp_wins_(declare("newest-timestamp-wins", PropertyKind::always)),
-      causal_order_respected_(declare("causal-order-respected", PropertyKind::always)),
-      dots_are_unique_(declare("dots-are-unique", PropertyKind::always)),
-      quorums_intersect_(declare("quorums-intersect", PropertyKind::always)),
-      value_was_written_(declare("value-was-written", PropertyKind::always)),
-      keys_only_on_replicas_(declare("keys-only-on-replicas", PropertyKind::always)),
-      no_resurrection_(declare("no-resurrection", PropertyKind::always)),
-      replicas_converge_(declare("replicas-converge", PropertyKind::eventually)),
-      hints_are_handed_off_(declare("hints-are-handed-off", PropertyKind::eventually)),
-      siblings_observed_(declare("siblings-observed", PropertyKind::sometimes)) {
-  world_.watch<WriteInvoked>(
-      [this](const WriteInvoked& event, sim::Node&) { on_write_invoked(event); });
-  world_.watch<VersionCreated>(
-      [this](const VersionCreated& event, sim::Node& node) { on_version_created(event, node); });
-  world_.watch<Acknowledged>(
-      [this](const Acknowledged& event, sim::Node& node) { on_acknowledged(event, node); });
-  world_.watch<ReadBegan>([this](const ReadBegan& event, sim::Node& node) {
+      ring_(options.nodes, options.tokens, options.replicas) {
+  watch(&StoreProperties::on_write_invoked);
+  watch(&StoreProperties::on_version_created);
+  watch(&StoreProperties::on_acknowledged);
+  watch<ReadBegan>([this](const ReadBegan& event, sim::Node& node) {
     reads_[{node.id(), event.number}] = keys_[event.key].acknowledged;
   });
-  world_.watch<ReadQuorumReached>(
-      [this](const ReadQuorumReached& event, sim::Node& node) { on_read_quorum(event, node); });
-  world_.watch<VersionAdded>(
-      [this](const VersionAdded& event, sim::Node& node) { on_version_added(event, node); });
-  world_.watch<VersionReplaced>(
-      [this](const VersionReplaced& event, sim::Node& node) { on_version_replaced(event, node); });
-  world_.watch<VersionsStored>(
-      [this](const VersionsStored& event, sim::Node& node) { on_versions_stored(event, node); });
-  world_.watch<FetchServed>(
+  watch(&StoreProperties::on_read_quorum);
+  watch(&StoreProperties::on_version_added);
+  watch(&StoreProperties::on_version_replaced);
+  watch(&StoreProperties::on_versions_stored);
+  watch<FetchServed>(
       [this](const FetchServed& event, sim::Node& node) { check_promises(event.key, node.id()); });
   watch_sometimes();
 }
@@ -67,21 +47,17 @@ void StoreProperties::watch_sometimes() {
   const auto count = [this](std::string_view name) {
     return declare(name, PropertyKind::sometimes);
   };
-  world_.watch<Repaired>(
-      [this, at = count("read-repaired")](const Repaired&, sim::Node&) { held(at); });
-  world_.watch<HandedOff>(
-      [this, at = count("hint-handed-off")](const HandedOff&, sim::Node&) { held(at); });
-  world_.watch<WriteQuorumMissed>([this, at = count("write-quorum-missed")](
-                                      const WriteQuorumMissed&, sim::Node&) { held(at); });
-  world_.watch<DuplicateWriteIgnored>([this, at = count("duplicate-write-ignored")](
-                                          const DuplicateWriteIgnored&, sim::Node&) { held(at); });
-  world_.watch<AntiEntropyCompleted>(
-      [this, differed = count("ranges-differed"), saved = count("anti-entropy-skipped-keys")](
-          const AntiEntropyCompleted& event, sim::Node&) {
+  held_on<Repaired>(count("read-repaired"));
+  held_on<HandedOff>(count("hint-handed-off"));
+  held_on<WriteQuorumMissed>(count("write-quorum-missed"));
+  held_on<DuplicateWriteIgnored>(count("duplicate-write-ignored"));
+  watch<AntiEntropyCompleted>(
+      [this, differed = count("ranges-differed"),
+       saved = count("anti-entropy-skipped-keys")](const AntiEntropyCompleted& event) {
         if (event.ranges_differed > 0) held(differed);
         if (event.keys_sent < event.keys_stored) held(saved);
       });
-  world_.watch<TombstonesPurged>(
+  watch<TombstonesPurged>(
       [this, at = count("tombstones-purged")](const TombstonesPurged& event, sim::Node& node) {
         held(at);
         on_tombstones_purged(event, node);

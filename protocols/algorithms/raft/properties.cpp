@@ -12,23 +12,9 @@ std::string number(std::uint64_t value) { return std::to_string(value); }
 }  // namespace
 
 RaftProperties::RaftProperties(sim::World& world, const Options& options, std::string component)
-    : WorldProperties(world),
+    : WorldProperties(world, component),
       component_(std::move(component)),
       servers_(options.servers),
-      one_vote_per_term_(declare("one-vote-per-term", PropertyKind::always)),
-      election_safety_(declare("election-safety", PropertyKind::always)),
-      leader_append_only_(declare("leader-append-only", PropertyKind::always)),
-      log_matching_(declare("log-matching", PropertyKind::always)),
-      leader_completeness_(declare("leader-completeness", PropertyKind::always)),
-      state_machine_safety_(declare("state-machine-safety", PropertyKind::always)),
-      committed_is_on_majority_(declare("committed-is-on-majority", PropertyKind::always)),
-      replicas_catch_up_(declare("replicas-catch-up", PropertyKind::eventually)),
-      leader_elected_(declare("leader-elected", PropertyKind::sometimes)),
-      entry_committed_(declare("entry-committed", PropertyKind::sometimes)),
-      leadership_changed_(declare("leadership-changed", PropertyKind::sometimes)),
-      suffix_truncated_(declare("suffix-truncated", PropertyKind::sometimes)),
-      retry_deduplicated_(declare("retry-deduplicated", PropertyKind::sometimes)),
-      snapshot_installed_(declare("snapshot-installed", PropertyKind::sometimes)),
       committed_members_(0, options.members.empty() ? options.servers : options.members),
       configurations_{{{}, committed_members_.members()}} {
   if (options.pre_vote) {
@@ -41,16 +27,6 @@ RaftProperties::RaftProperties(sim::World& world, const Options& options, std::s
   if (options.leases) {
     lease_excludes_others_ = declare("lease-excludes-others", PropertyKind::always);
   }
-  watch_events();
-}
-
-void RaftProperties::watch_events() {
-  const auto watch =
-      [this]<class Event, class Node>(void (RaftProperties::*check)(const Event&, Node&)) {
-        world_.watch<Event>(component_, [=, this](const Event& event, sim::Node& node) {
-          (this->*check)(event, node);
-        });
-      };
   watch(&RaftProperties::on_voted);
   watch(&RaftProperties::on_won_pre_vote);
   watch(&RaftProperties::on_became_leader);
@@ -59,15 +35,13 @@ void RaftProperties::watch_events() {
   watch(&RaftProperties::on_committed);
   watch(&RaftProperties::on_compacted);
   watch(&RaftProperties::on_change_answered);
-  world_.watch<Repaired>(component_, [this](const auto&, auto& node) { check_retained(node); });
+  watch<Repaired>([this](const auto&, auto& node) { check_retained(node); });
   world_.watch_roles([this](const sim::Node& node) {
     const Raft* server = node.program<Raft>();
     if (server != nullptr && server == server_on(node.id())) check_retained(node);
   });
-  world_.watch<rsm::Deduplicated>(component_,
-                                  [this](const auto&, auto&) { held(retry_deduplicated_); });
-  world_.watch<SnapshotInstalled>(component_,
-                                  [this](const auto&, auto&) { held(snapshot_installed_); });
+  held_on<rsm::Deduplicated>(retry_deduplicated_);
+  held_on<SnapshotInstalled>(snapshot_installed_);
 }
 
 // Returns the group's server on the node `id`, or null while it is down.

@@ -5,6 +5,7 @@
 
 #include "protocols/algorithms/raft/api.hpp"
 #include "protocols/algorithms/raft/variants.hpp"
+#include "protocols/api/factories.hpp"
 #include "protocols/api/settings.hpp"
 #include "protocols/lib/key_value.hpp"
 
@@ -161,14 +162,12 @@ std::vector<CommandSpec> commands() {
   return all;
 }
 
-// Not messages_of<Raft, key_value::Store>(): another order would change the faults of every seed.
+// Another order would change the faults of every seed. `Raft` adds the remaining messages.
 std::vector<std::string> messages() {
-  return type_names<RequestVote, Vote, RequestPreVote, RequestTransferVote, TimeoutNow,
-                    TransferLeadership, ChangeMembers, ReplaceMember, AppendEntries,
-                    AppendEntriesReply, InstallSnapshot, InstallSnapshotReply, ReadIndex,
-                    ReadIndexReply, key_value::Command, key_value::Read, key_value::ClientReply,
-                    rsm::RegisterClient, rsm::Registered, FetchEntries, FetchEntriesReply,
-                    FetchSnapshot, FetchSnapshotReply>();
+  return messages_of<RequestVote, Vote, RequestPreVote, RequestTransferVote, TimeoutNow,
+                     TransferLeadership, ChangeMembers, ReplaceMember, AppendEntries,
+                     InstallSnapshot, ReadIndex, key_value::Store, key_value::ClientReply,
+                     rsm::RegisterClient, Raft>();
 }
 
 std::unique_ptr<Client> client_of(const Cluster& cluster, sim::Node& machine, ProcessNumber process,
@@ -230,9 +229,7 @@ ProtocolSpec spec() {
   };
   spec.client = client_of;
   spec.admin.run_command = run_command;
-  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
-    return std::make_unique<RaftProperties>(cluster.world, options_of(cluster));
-  };
+  spec.properties = properties_factory<RaftProperties>(options_of);
   spec.diagrams.watch_states = watch_states;
   return spec;
 }

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "protocols/lib/key_owner.hpp"
+#include "sim/core/described.hpp"
 #include "sim/core/node_id.hpp"
 #include "sim/core/time.hpp"
 
@@ -45,6 +46,7 @@ enum class Deadlocks : std::uint8_t {
   wound_wait,  ///< an older transaction aborts a younger holder; a younger one waits
   ordered,     ///< acquire locks in key order
 };
+BOOST_DESCRIBE_ENUM(Deadlocks, detection, wound_wait, ordered)
 
 struct Options {
   std::vector<sim::NodeId> coordinators;

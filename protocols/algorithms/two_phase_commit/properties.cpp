@@ -21,45 +21,18 @@ std::string text(const Value& value) {
 
 }  // namespace
 
-CommitProperties::CommitProperties(const Cluster& cluster, const Options& options)
-    : WorldProperties(cluster.world),
-      options_(options),
-      blocking_(cluster.world),
-      agreement_(declare("agreement", PropertyKind::always)),
-      no_reversal_(declare("no-reversal", PropertyKind::always)),
-      commit_needs_every_yes_(declare("commit-needs-every-yes", PropertyKind::always)),
-      all_yes_commits_(declare("all-yes-commits", PropertyKind::always)),
-      all_nodes_decide_(declare("all-nodes-decide", PropertyKind::eventually)),
-      locks_exclude_(declare("locks-exclude", PropertyKind::always)),
-      serial_at_lock_point_(declare("serial-at-lock-point", PropertyKind::always)),
-      ack_implies_commit_(declare("ack-implies-commit", PropertyKind::always)),
-      stores_match_commits_(declare("stores-match-commits", PropertyKind::eventually)),
-      damage_needs_heuristic_decision_(
-          declare("damage-needs-heuristic-decision", PropertyKind::always)),
-      deadlocks_are_resolved_(declare("deadlocks-are-resolved", PropertyKind::eventually)),
-      commits_are_forgotten_(declare("commits-are-forgotten", PropertyKind::eventually)),
-      log_space_is_released_(declare("log-space-is-released", PropertyKind::eventually)),
-      multi_node_commit_(declare("multi-node-commit", PropertyKind::sometimes)),
-      aborted_by_no_vote_(declare("aborted-by-no-vote", PropertyKind::sometimes)),
-      in_doubt_across_restart_(declare("in-doubt-across-restart", PropertyKind::sometimes)),
-      coordinator_resumed_(declare("coordinator-resumed", PropertyKind::sometimes)),
-      learned_by_inquiry_(declare("learned-by-inquiry", PropertyKind::sometimes)),
-      learned_from_a_peer_(declare("learned-from-a-peer", PropertyKind::sometimes)),
-      blocked_by_in_doubt_(declare("blocked-by-in-doubt", PropertyKind::sometimes)),
-      deadlock_was_broken_(declare("deadlock-was-broken", PropertyKind::sometimes)),
-      heuristic_damage_(declare("heuristic-damage", PropertyKind::sometimes)) {
+CommitProperties::CommitProperties(sim::World& world, const Options& options)
+    : WorldProperties(world), options_(options), blocking_(world) {
   watch_commitment();
   watch_locks();
 }
 
 void CommitProperties::watch_commitment() {
-  world_.watch<Voted>([this](const Voted& event, sim::Node& node) { on_voted(event, node); });
-  world_.watch<Decided>([this](const Decided& event, sim::Node& node) { on_decided(event, node); });
-  world_.watch<Resolved>(
-      [this](const Resolved& event, sim::Node& node) { on_resolved(event, node); });
-  world_.watch<Recovered>(
-      [this](const Recovered& event, sim::Node& node) { on_recovered(event, node); });
-  world_.watch<CommitAcknowledged>([this](const CommitAcknowledged& event, sim::Node& node) {
+  watch(&CommitProperties::on_voted);
+  watch(&CommitProperties::on_decided);
+  watch(&CommitProperties::on_resolved);
+  watch(&CommitProperties::on_recovered);
+  watch<CommitAcknowledged>([this](const CommitAcknowledged& event, sim::Node& node) {
     const TransactionState& state = transactions_[event.transaction];
     const auto outcome = state.outcomes.find(node.id());
     expect(ack_implies_commit_, outcome != state.outcomes.end() && outcome->second, [&] {
@@ -67,7 +40,7 @@ void CommitProperties::watch_commitment() {
              " is committed there, but never committed it";
     });
   });
-  world_.watch<HeuristicDamage>([this](const HeuristicDamage& event, sim::Node& node) {
+  watch<HeuristicDamage>([this](const HeuristicDamage& event, sim::Node& node) {
     held(heuristic_damage_);
     expect(damage_needs_heuristic_decision_,
            transactions_[event.transaction].forced.contains(node.id()), [&] {
@@ -78,17 +51,15 @@ void CommitProperties::watch_commitment() {
 }
 
 void CommitProperties::watch_locks() {
-  world_.watch<LockPoint>([this](const LockPoint& event, sim::Node&) { on_lock_point(event); });
-  world_.watch<Locked>([this](const Locked& event, sim::Node& node) { on_locked(event, node); });
-  world_.watch<Unlocked>(
-      [this](const Unlocked& event, sim::Node& node) { on_unlocked(event, node); });
-  world_.watch<Blocked>([this](const Blocked& event, sim::Node& node) {
+  watch(&CommitProperties::on_lock_point);
+  watch(&CommitProperties::on_locked);
+  watch(&CommitProperties::on_unlocked);
+  watch<Blocked>([this](const Blocked& event, sim::Node& node) {
     for (const TransactionId& holder : event.holders) {
       if (transactions_[holder].in_doubt.contains(node.id())) held(blocked_by_in_doubt_);
     }
   });
-  world_.watch<DeadlockVictim>(
-      [this](const DeadlockVictim&, sim::Node&) { held(deadlock_was_broken_); });
+  held_on<DeadlockVictim>(deadlock_was_broken_);
 }
 
 std::vector<Diagnostic> CommitProperties::diagnostics() const {

@@ -1,12 +1,10 @@
 #include "protocols/algorithms/two_phase_commit/spec.hpp"
 
-#include <algorithm>
-#include <memory>
-
 #include "protocols/algorithms/two_phase_commit/blocking.hpp"
 #include "protocols/algorithms/two_phase_commit/client.hpp"
 #include "protocols/algorithms/two_phase_commit/properties.hpp"
 #include "protocols/algorithms/two_phase_commit/site.hpp"
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/lib/state_cell.hpp"
 
@@ -76,9 +74,6 @@ std::vector<Setting> settings(Options& options) {
                       "every node coordinates and stores keys, or the first node coordinates "
                       "and the others store keys"),
       Setting::choice("deadlocks", options.deadlocks,
-                      {{"detection", Deadlocks::detection},
-                       {"wound_wait", Deadlocks::wound_wait},
-                       {"ordered", Deadlocks::ordered}},
                       "deadlock handling: detect cycles in the wait-for graph and abort the "
                       "youngest transaction; wound-wait; or acquire locks in key order"),
       Setting::choice("termination", options.uses_cooperative_termination,
@@ -117,7 +112,7 @@ CommandStatus run_command(const Cluster& cluster, sim::Node& admin, const Comman
 }
 
 // Returns the node's stored values, in-doubt transactions and lock holders for display.
-std::vector<StateRow> state_of(const sim::World& world, const Site& site) {
+std::vector<StateRow> state_of(const Site& site, const sim::World& world) {
   StateRow stored{"stored", {}, site.store().size()};
   for (const auto& [key, value] : site.store()) {
     stored.cells.push_back(state_cell(key, value));
@@ -136,17 +131,6 @@ std::vector<StateRow> state_of(const sim::World& world, const Site& site) {
     }
   }
   return {stored, doubt, locked};
-}
-
-void watch_states(sim::World& world, const StateCallback& report_state) {
-  const auto report_node = [report_state, &world](const auto&, sim::Node& node) {
-    if (const Site* site = node.program<Site>()) report_state(node, state_of(world, *site));
-  };
-  world.watch<Locked>(report_node);
-  world.watch<Unlocked>(report_node);
-  world.watch<Voted>(report_node);
-  world.watch<Resolved>(report_node);
-  world.watch<Recovered>(report_node);
 }
 
 // Groups the events that end one transaction on all nodes, for diagrams.
@@ -195,25 +179,16 @@ ProtocolSpec spec() {
     return parse_settings(settings, values).log_max < Options().log_max ? nodes + 1 : nodes;
   };
   spec.fuzz = fuzz_spec;
-  spec.boot = [](const Cluster& cluster, sim::NodeId) {
-    return sim::runs<Site>(options_of(cluster));
-  };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-                   const ClientOptions& client) -> std::unique_ptr<Client> {
-    const Options options = options_of(cluster);
-    return std::make_unique<TransactionClient>(cluster, machine, process, options.coordinators,
-                                               options.rpc_timeout, client);
-  };
+  spec.boot = program_factory<Site>(options_of);
+  spec.client = client_factory<TransactionClient>(options_of);
   spec.validate_settings = [](const Settings& values, std::size_t nodes) -> std::string {
     return parse_settings(settings, values).has_dedicated_coordinator && nodes < 2
                ? "roles: separate needs at least two nodes, a coordinator and a participant"
                : "";
   };
   spec.admin.run_command = run_command;
-  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
-    return std::make_unique<CommitProperties>(cluster, options_of(cluster));
-  };
-  spec.diagrams.watch_states = watch_states;
+  spec.properties = properties_factory<CommitProperties>(options_of);
+  spec.diagrams.watch_states = states_after<Locked, Unlocked, Voted, Resolved, Recovered>(state_of);
   spec.diagrams.watch_cuts = watch_cuts;
   return spec;
 }

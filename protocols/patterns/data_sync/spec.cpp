@@ -1,5 +1,6 @@
 #include "protocols/patterns/data_sync/spec.hpp"
 
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/patterns/data_sync/application.hpp"
 #include "protocols/patterns/data_sync/broker.hpp"
@@ -45,16 +46,9 @@ std::vector<Variant> variants(Options& options) {
 std::vector<Setting> design_settings(Options& options) {
   return {
       Setting::choice("sync", options.sync,
-                      {{"dual_write", Sync::dual_write},
-                       {"outbox", Sync::outbox},
-                       {"cdc", Sync::cdc},
-                       {"event_sourcing", Sync::event_sourcing}},
                       "changes reach the views from the application, an outbox table or the "
                       "database's log, or are appended to the broker in the first place"),
       Setting::choice("second_write", options.second_write,
-                      {{"unversioned", SecondWrite::unversioned},
-                       {"versioned", SecondWrite::versioned},
-                       {"event", SecondWrite::event}},
                       "after its commit, a dual write overwrites the views, updates them if its "
                       "version is newer, or publishes an event")
           .needs(options.sync, Sync::dual_write),
@@ -67,10 +61,6 @@ std::vector<Setting> design_settings(Options& options) {
                       "store's expected version; Kafka has none)")
           .needs(options.sync, Sync::event_sourcing),
       Setting::choice("reads", options.reads,
-                      {{"database", Reads::database},
-                       {"cache", Reads::cache},
-                       {"index", Reads::index},
-                       {"search", Reads::search}},
                       "the store that serves reads; a search loads the index's hit from the "
                       "database"),
       Setting::on_off("session_tokens", options.session_tokens,
@@ -80,9 +70,6 @@ std::vector<Setting> design_settings(Options& options) {
                       "a change removes the cached value, or replaces it")
           .needs(options.reads, Reads::cache),
       Setting::choice("cache_fill", options.cache_fill,
-                      {{"versioned", CacheFill::versioned},
-                       {"leased", CacheFill::leased},
-                       {"unchecked", CacheFill::unchecked}},
                       "after a miss, the cache accepts a row unless it knows a newer version, "
                       "unless the key has changed since the miss (memcache's leases), or always")
           .needs(options.reads, Reads::cache),
@@ -191,8 +178,9 @@ ProtocolSpec spec() {
   declare_options(spec, settings, variants);
   spec.clients.workloads.emplace_back("register");
   spec.clients.checkers = {{"register", ""}};  // the settings decide which consistency model holds
-  spec.vocabulary.messages = type_names<Write, Written, Append, Put, Read, Found, Fill, Poll,
-                                        Changes, Publish, Confirm, Fetch, Events, Ack>();
+  spec.vocabulary.messages =
+      messages_of<Write, Written, Append, Put, Read, Fill, Poll, Publish, Confirm, Fetch, Ack,
+                  Application, Database, Broker, View>();
   spec.vocabulary.failpoints = {"commit_unsynced", "committed", "published", "event_unsynced",
                                 "snapshot_unsynced"};
   spec.vocabulary.conditional_names = {{type_names<Append>(), "sync", "event_sourcing"},
@@ -203,13 +191,8 @@ ProtocolSpec spec() {
   };
   spec.fuzz = fuzz_spec;
   spec.boot = boot;
-  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-                   const ClientOptions& client) {
-    return std::make_unique<ApplicationClient>(machine, process, options_of(cluster), client);
-  };
-  spec.properties = [](const Cluster& cluster) {
-    return std::make_unique<SyncProperties>(cluster.world, options_of(cluster));
-  };
+  spec.client = client_factory<ApplicationClient>(options_of);
+  spec.properties = properties_factory<SyncProperties>(options_of);
   spec.diagrams.watch_states = watch_states;
   return spec;
 }

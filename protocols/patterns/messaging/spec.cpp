@@ -1,5 +1,6 @@
 #include "protocols/patterns/messaging/spec.hpp"
 
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/lib/state_cell.hpp"
 #include "protocols/patterns/messaging/broker.hpp"
@@ -51,9 +52,6 @@ std::vector<Variant> variants(Options& options) {
 std::vector<Setting> delivery_settings(Options& options) {
   return {
       Setting::choice("guarantee", options.guarantee,
-                      {{"exactly_once", Guarantee::exactly_once},
-                       {"at_least_once", Guarantee::at_least_once},
-                       {"at_most_once", Guarantee::at_most_once}},
                       "how often a message must take effect; selects the properties and changes "
                       "no behavior"),
       Setting::on_off("require_order", options.requires_order,
@@ -68,15 +66,8 @@ std::vector<Setting> delivery_settings(Options& options) {
           "request_timeout", options.request_timeout,
           "a producer retries, and a consumer gives up a transaction, after this time"),
       Setting::choice("dedup", options.dedup,
-                      {{"consumer", Dedup::consumer},
-                       {"broker", Dedup::broker},
-                       {"both", Dedup::both},
-                       {"off", Dedup::off}},
                       "the receivers that drop a message whose id they know"),
       Setting::choice("id_recorded", options.id_recorded,
-                      {{"with_effect", IdRecorded::with_effect},
-                       {"before_effect", IdRecorded::before_effect},
-                       {"after_effect", IdRecorded::after_effect}},
                       "a consumer stores the id in the effect's transaction, or in a separate one")
           .needs(options.dedup, {Dedup::consumer, Dedup::both}),
       Setting::duration("dedup_window", options.dedup_window,
@@ -109,7 +100,6 @@ std::vector<Setting> queue_settings(Options& options) {
           .needs(options.acks_first, false),
       Setting::choice(
           "requeue", options.requeue,
-          {{"original", Requeue::original}, {"front", Requeue::front}, {"back", Requeue::back}},
           "a returned message keeps its position, or precedes or follows all undelivered ones")
           .needs(options.is_direct, false)
           .needs(options.acks_first, false),
@@ -121,9 +111,6 @@ std::vector<Setting> queue_settings(Options& options) {
                      "messages in one queue, including those in flight")
           .needs(options.is_direct, false),
       Setting::choice("overflow", options.overflow,
-                      {{"reject", Overflow::reject},
-                       {"drop_newest", Overflow::drop_newest},
-                       {"drop_oldest", Overflow::drop_oldest}},
                       "a full queue makes the producer retry, or silently drops a message")
           .needs(options.is_direct, false)
           .needs_non_default(options.capacity),
@@ -136,9 +123,6 @@ std::vector<Setting> queue_settings(Options& options) {
 std::vector<Setting> integrity_settings(Options& options) {
   return {
       Setting::choice("checksum", options.checksum,
-                      {{"end_to_end", Checksum::end_to_end},
-                       {"per_hop", Checksum::per_hop},
-                       {"none", Checksum::none}},
                       "a message's checksum is computed by the producer, by each sender, or never"),
       Setting::on_off("error_correction", options.corrects_errors,
                       "a receiver corrects one flipped bit of the value with a Hamming code")
@@ -267,14 +251,9 @@ ProtocolSpec spec() {
     if (node == options.broker) return sim::runs<Broker>(options);
     return node == options.database ? sim::runs<Database>(options) : sim::runs<Consumer>(options);
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-                   const ClientOptions& client) {
-    return std::make_unique<Producer>(machine, process, options_of(cluster), client);
-  };
+  spec.client = client_factory<Producer>(options_of);
   spec.admin.run_command = flip_bit;
-  spec.properties = [](const Cluster& cluster) {
-    return std::make_unique<DeliveryProperties>(cluster.world, options_of(cluster));
-  };
+  spec.properties = properties_factory<DeliveryProperties>(options_of);
   spec.diagrams.watch_states = watch_states;
   return spec;
 }

@@ -1,5 +1,6 @@
 #include "protocols/patterns/partitioning/spec.hpp"
 
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/patterns/partitioning/client.hpp"
 #include "protocols/patterns/partitioning/controller.hpp"
@@ -56,10 +57,6 @@ std::vector<Setting> settings(Options& options) {
       Setting::count("probes", options.probes, "hashes per key in multi-probe hashing")
           .needs(options.scheme, Scheme::multi_probe),
       Setting::choice("hash", options.hash,
-                      {{"murmur2", KeyHash::murmur2},
-                       {"murmur2_unsigned", KeyHash::murmur2_unsigned},
-                       {"crc32", KeyHash::crc32},
-                       {"fnv1a", KeyHash::fnv1a}},
                       "the hash function of modulo; each is that of some Kafka clients")
           .needs(options.scheme, Scheme::modulo),
       Setting::choice("identity", options.identifies_by_position,
@@ -67,13 +64,10 @@ std::vector<Setting> settings(Options& options) {
                       "hash the server itself, or its position in the list, as HAProxy does")
           .needs(options.scheme,
                  {Scheme::ring, Scheme::ketama, Scheme::rendezvous, Scheme::multi_probe}),
-      Setting::choice(
-          "partition_by", options.partition_by,
-          {{"key", PartitionBy::key}, {"row", PartitionBy::row}, {"column", PartitionBy::column}},
-          "the part of a key ROW_COLUMN that determines its server"),
+      Setting::choice("partition_by", options.partition_by,
+                      "the part of a key ROW_COLUMN that determines its server"),
       Setting::choice(
           "isolation", options.isolation,
-          {{"none", Isolation::none}, {"fixed", Isolation::fixed}, {"shuffle", Isolation::shuffle}},
           "a tenant (a row) uses all routers, one of several disjoint shards, or a shuffle shard"),
       Setting::count("routers_per_tenant", options.routers_per_tenant, "the size of such a shard")
           .needs_other_than(options.isolation, Isolation::none),
@@ -83,9 +77,6 @@ std::vector<Setting> settings(Options& options) {
                        "timeout of a request to a server; a client waits three times as long"),
       Setting::choice(
           "sample", options.sample,
-          {{"words", Sample::words},
-           {"surnames", Sample::surnames},
-           {"sequential", Sample::sequential}},
           "the rows behind the figures: random letters, surnames, or user-0, user-1, ..."),
       Setting::count("sample_rows", options.sample_rows, "the number of rows in the sample"),
       Setting::count("sample_columns", options.sample_columns, "the number of keys in each row"),
@@ -119,19 +110,14 @@ Options options_of(const Cluster& cluster) {
   return options;
 }
 
-// Reports the rows that each server serves, and those that it has frozen.
-void watch_states(sim::World& world, const StateCallback& report_state) {
-  const auto report = [report_state](const auto&, sim::Node& node) {
-    const Server& server = *node.program<Server>();
-    std::vector<StateRow> rows = {{"serves", {}}, {"frozen", {}}};
-    for (const auto& [key, row] : server.rows()) {
-      if (row.value)
-        rows[server.serves(key) ? 0 : 1].cells.push_back(key + '=' + std::to_string(*row.value));
-    }
-    report_state(node, rows);
-  };
-  world.watch<Served>(report);
-  world.watch<RowsChanged>(report);
+// Returns the rows that a server serves, and those that it has frozen.
+std::vector<StateRow> state_of(const Server& server) {
+  std::vector<StateRow> rows = {{"serves", {}}, {"frozen", {}}};
+  for (const auto& [key, row] : server.rows()) {
+    if (row.value)
+      rows[server.serves(key) ? 0 : 1].cells.push_back(key + '=' + std::to_string(*row.value));
+  }
+  return rows;
 }
 
 void add_names(ProtocolSpec& spec) {
@@ -173,17 +159,12 @@ ProtocolSpec spec() {
     if (cluster.is_in("router", node)) return sim::runs<Router>(options);
     return node == options.controller ? sim::runs<Controller>(options) : sim::runs<Server>(options);
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
-                   const ClientOptions& client) {
-    return make_client(machine, process, options_of(cluster), client);
-  };
+  spec.client = client_factory(options_of, make_client);
   spec.admin.run_command = [](const Cluster& cluster, sim::Node& admin, const Command& command) {
     return run_command(admin, options_of(cluster), command);
   };
-  spec.properties = [](const Cluster& cluster) {
-    return std::make_unique<PartitionProperties>(cluster.world, options_of(cluster));
-  };
-  spec.diagrams.watch_states = watch_states;
+  spec.properties = properties_factory<PartitionProperties>(options_of);
+  spec.diagrams.watch_states = states_after<Served, RowsChanged>(state_of);
   add_names(spec);
   return spec;
 }

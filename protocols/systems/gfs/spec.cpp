@@ -1,5 +1,6 @@
 #include "protocols/systems/gfs/spec.hpp"
 
+#include "protocols/api/factories.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/systems/gfs/chunkserver.hpp"
 #include "protocols/systems/gfs/client.hpp"
@@ -64,7 +65,7 @@ std::vector<Variant> variants(Config& config) {
 std::vector<Setting> settings(Config& config) {
   return consensus::with_settings(
       {Setting::choice(
-           "mode", config.mode, {{"gfs", Mode::gfs}, {"hdfs", Mode::hdfs}},
+           "mode", config.mode,
            "gfs has concurrent writes and record appends; hdfs has one appending writer per file"),
        Setting::count("replication", config.replication, "the number of replicas of a chunk"),
        Setting::count("chunk_size", config.chunk_size,
@@ -157,10 +158,8 @@ void add_properties(CombinedProperties& properties, sim::World& world, const Con
 }
 
 void add_to_spec(ProtocolSpec& spec) {
-  spec.vocabulary.add_messages(
-      type_names<Lookup, FileInfo, GetLease, RenewLease, Lease, Open, Close, RecoverLease, Remove,
-                 Heartbeat, Garbage, SetVersion, Clone, Read, ChunkData, PushData, Write, Apply,
-                 Packet, Done>());
+  spec.vocabulary.add_messages(messages_of<Lookup, GetLease, RenewLease, Open, Close, RecoverLease,
+                                           Remove, MasterServer, Chunkserver, Done>());
   spec.vocabulary.failpoints.insert(spec.vocabulary.failpoints.end(),
                                     {"mutation_unsynced", "mutation_ordered", "lease_granted",
                                      "lease_revoked", "version_set", "version_uncommitted"});
@@ -196,10 +195,7 @@ ProtocolSpec spec() {
     return cluster.is_in("master", node) ? master(config_of(cluster))
                                          : chunkserver(config_of(cluster));
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber,
-                   const ClientOptions& options) -> std::unique_ptr<Client> {
-    return std::make_unique<WorkloadClient>(machine, config_of(cluster), options);
-  };
+  spec.client = client_factory<WorkloadClient>(config_of);
   spec.admin.run_command = run_command;
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     auto properties = std::make_unique<CombinedProperties>();

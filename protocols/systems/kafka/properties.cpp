@@ -17,45 +17,26 @@ std::string text(std::uint64_t partition) { return "partition " + std::to_string
 }  // namespace
 
 KafkaProperties::KafkaProperties(sim::World& world, const Options& options)
-    : WorldProperties(world),
-      options_(options),
-      acknowledged_writes_survive_(declare("acknowledged-writes-survive", PropertyKind::always)),
-      committed_records_are_stable_(declare("committed-records-are-stable", PropertyKind::always)),
-      min_insync_enforced_(declare("min-insync-enforced", PropertyKind::always)),
-      one_leader_per_epoch_(declare("one-leader-per-epoch", PropertyKind::always)),
-      all_replicas_in_sync_(declare("all-replicas-in-sync", PropertyKind::eventually)),
-      leader_changed_(declare("leader-changed", PropertyKind::sometimes)),
-      in_sync_shrank_(declare("in-sync-shrank", PropertyKind::sometimes)),
-      in_sync_grew_(declare("in-sync-grew", PropertyKind::sometimes)),
-      eligible_elected_(declare("eligible-elected", PropertyKind::sometimes)),
-      log_truncated_(declare("log-truncated", PropertyKind::sometimes)),
-      retry_detected_(declare("retry-detected", PropertyKind::sometimes)),
-      controller_changed_(declare("controller-changed", PropertyKind::sometimes)),
-      coordinator_changed_(declare("coordinator-changed", PropertyKind::sometimes)),
-      partitions_(options.all_partitions()) {
+    : WorldProperties(world), options_(options), partitions_(options.all_partitions()) {
   for (std::uint64_t i = 0; i < options.all_partitions(); ++i) {
     partitions_[i].in_sync = replicas_of(options, i).size();
   }
-  world.watch<PartitionChanged>(
-      [this](const PartitionChanged& event, sim::Node&) { on_partition_changed(event); });
-  world.watch<BecameLeader>(
-      [this](const BecameLeader& event, sim::Node& node) { on_became_leader(event, node); });
-  world.watch<Committed>(
-      [this](const Committed& event, sim::Node& node) { on_committed(event, node); });
-  world.watch<Acknowledged>(
-      [this](const Acknowledged& event, sim::Node& node) { on_acknowledged(event, node); });
-  world.watch<ControllerActivated>([this](const ControllerActivated&, sim::Node& node) {
+  watch(&KafkaProperties::on_partition_changed);
+  watch(&KafkaProperties::on_became_leader);
+  watch(&KafkaProperties::on_committed);
+  watch(&KafkaProperties::on_acknowledged);
+  watch<ControllerActivated>([this](const ControllerActivated&, sim::Node& node) {
     if (active_controller_ && active_controller_ != node.id()) held(controller_changed_);
     active_controller_ = node.id();
   });
-  world.watch<CoordinatorLoaded>([this](const CoordinatorLoaded& event, sim::Node&) {
+  watch<CoordinatorLoaded>([this](const CoordinatorLoaded& event) {
     if (event.epoch > 1) held(coordinator_changed_);
   });
-  world.watch<Appended>([this](const Appended& event, sim::Node&) {
+  watch<Appended>([this](const Appended& event) {
     note_watermark_lag(event.partition);  // a send may still be in flight during the final reads
   });
-  world.watch<Truncated>([this](const Truncated&, sim::Node&) { held(log_truncated_); });
-  world.watch<RetryDetected>([this](const RetryDetected&, sim::Node&) { held(retry_detected_); });
+  held_on<Truncated>(log_truncated_);
+  held_on<RetryDetected>(retry_detected_);
 }
 
 void KafkaProperties::on_partition_changed(const PartitionChanged& event) {

@@ -53,10 +53,8 @@ std::vector<Setting> settings(Options& options) {
   return consensus::with_settings(
       {Setting::count("shards", options.shards, "the number of shards, each a consensus group"),
        Setting::count("replicas", options.replicas, "the number of servers in each shard"),
-       Setting::choice(
-           "balancer", options.balancer,
-           {{"off", Balancer::off}, {"size", Balancer::size}, {"random", Balancer::random}},
-           "splits and moves ranges: to even out the number of keys, or at random"),
+       Setting::choice("balancer", options.balancer,
+                       "splits and moves ranges: to even out the number of keys, or at random"),
        Setting::timeout("balance_every", options.balance_every,
                         "the balancer's pause between moves")
            .needs_other_than(options.balancer, Balancer::off),
@@ -147,9 +145,8 @@ void add_names(ProtocolSpec& spec) {
        "moves the range that contains a key to a shard",
        "{operator: move, key: x, to: shard2}",
        {{"key"}, {"to"}}}};
-  spec.vocabulary.messages =
-      type_names<Read, Execute, Executed, Commit, Lock, Locked, GetMap, ShardMap, Split, BeginMove,
-                 ListKeys, Keys, HandOff, HandOffStatus, Copy, Install, Done>();
+  spec.vocabulary.messages = messages_of<Read, Execute, Executed, Commit, Lock, GetMap, Split,
+                                         BeginMove, ListKeys, HandOff, Copy, Install, Done>();
   spec.vocabulary.failpoints = {"range_copied", "range_frozen", "range_installed",
                                 "hand_off_complete"};
   spec.vocabulary.conditional_names = {

@@ -15,38 +15,16 @@ std::string text(const HistorySummary& summary) {
 
 }  // namespace
 
-ZabProperties::ZabProperties(sim::World& world)
-    : WorldProperties(world),
-      one_leader_per_epoch_(declare("one-leader-per-epoch", PropertyKind::always)),
-      promises_are_kept_(declare("promises-are-kept", PropertyKind::always)),
-      acknowledged_writes_survive_(declare("acknowledged-writes-survive", PropertyKind::always)),
-      leader_completeness_(declare("leader-completeness", PropertyKind::always)),
-      same_order_(declare("total-order", PropertyKind::always)),
-      exclusive_write_lock_(declare("exclusive-write-lock", PropertyKind::always)),
-      barrier_opens_for_all_(declare("barrier-opens-for-all", PropertyKind::always)),
-      all_servers_deliver_(declare("all-servers-deliver", PropertyKind::eventually)),
-      trees_agree_(declare("trees-agree", PropertyKind::eventually)),
-      leader_changed_(declare("leader-changed", PropertyKind::sometimes)),
-      history_truncated_(declare("history-truncated", PropertyKind::sometimes)),
-      client_was_ahead_(declare("client-was-ahead", PropertyKind::sometimes)),
-      session_expired_(declare("session-expired", PropertyKind::sometimes)) {
-  world.watch<SessionExpired>(
-      [this](const SessionExpired&, sim::Node&) { held(session_expired_); });
-  world.watch<Promised>(
-      [this](const Promised& event, sim::Node& node) { on_promised(event, node); });
-  world.watch<HistoryReported>(
-      [this](const HistoryReported& event, sim::Node& node) { on_history_reported(event, node); });
-  world.watch<BecameLeader>(
-      [this](const BecameLeader& event, sim::Node& node) { on_became_leader(event, node); });
-  world.watch<Delivered>(
-      [this](const Delivered& event, sim::Node& node) { on_delivered(event, node); });
-  world.watch<LockAcquired>(
-      [this](const LockAcquired& event, sim::Node& node) { on_lock_acquired(event, node); });
-  world.watch<BarrierChecked>(
-      [this](const BarrierChecked& event, sim::Node& node) { on_barrier(event, node); });
-  world.watch<HistoryTruncated>(
-      [this](const HistoryTruncated&, sim::Node&) { held(history_truncated_); });
-  world.watch<BehindClient>([this](const BehindClient&, sim::Node&) { held(client_was_ahead_); });
+ZabProperties::ZabProperties(sim::World& world) : WorldProperties(world) {
+  held_on<SessionExpired>(session_expired_);
+  watch(&ZabProperties::on_promised);
+  watch(&ZabProperties::on_history_reported);
+  watch(&ZabProperties::on_became_leader);
+  watch(&ZabProperties::on_delivered);
+  watch(&ZabProperties::on_lock_acquired);
+  watch(&ZabProperties::on_barrier);
+  held_on<HistoryTruncated>(history_truncated_);
+  held_on<BehindClient>(client_was_ahead_);
 }
 
 void ZabProperties::on_promised(const Promised& event, const sim::Node& node) {
