@@ -6,55 +6,37 @@
 namespace ordeal::sim {
 namespace {
 
-class ActiveRules final : public ActiveFault {
- public:
-  ActiveRules(std::vector<LinkRule> rules, Victims victims)
-      : rules_(std::move(rules)), victims_(std::move(victims)) {}
-  Victims victims() const override { return victims_; }
-  void begin(FaultContext& context) override {
-    for (LinkRule& rule : rules_) {
-      handles_.push_back(context.world().network().add_rule(std::move(rule)));
-    }
-  }
-  bool has_acted(const FaultContext& context) const override {
-    return std::ranges::any_of(handles_, [&](std::uint32_t handle) {
-      return context.world().network().rule_has_acted(handle);
-    });
-  }
-  void end(FaultContext& context) override {
-    for (const std::uint32_t handle : handles_) context.world().network().remove_rule(handle);
-  }
-
- private:
-  std::vector<LinkRule> rules_;
-  Victims victims_;
-  std::vector<std::uint32_t> handles_;
-};
+ActiveFault install_rules(Network& network, const std::vector<LinkRule>& rules) {
+  std::vector<std::uint32_t> handles;
+  for (const LinkRule& rule : rules) handles.push_back(network.add_rule(rule));
+  const auto heal = [=, &network] {
+    for (const std::uint32_t handle : handles) network.remove_rule(handle);
+  };
+  const auto has_acted = [=, &network] {
+    return std::ranges::any_of(
+        handles, [&](std::uint32_t handle) { return network.rule_has_acted(handle); });
+  };
+  return {heal, has_acted};
+}
 
 }  // namespace
 
-std::unique_ptr<ActiveFault> active_rules(std::vector<LinkRule> rules, Victims victims) {
-  return std::make_unique<ActiveRules>(std::move(rules), std::move(victims));
+PreparedFault prepare_rules(std::string text, std::string fault, std::vector<LinkRule> rules,
+                            Victims victims) {
+  std::ranges::replace(fault, '/', '-');
+  for (LinkRule& rule : rules) rule.name = fault;
+  return {std::move(text), std::move(victims), [rules = std::move(rules)](World& world) {
+            return install_rules(world.network(), rules);
+          }};
 }
 
-std::unique_ptr<ActiveFault> active_rules(std::vector<LinkRule> rules) {
-  Victims victims;
-  for (const LinkRule& rule : rules) victims.links.push_back(rule.links);
-  return active_rules(std::move(rules), std::move(victims));
-}
-
-LinkRule cut_rule(const std::string& fault, LinkSet links) {
-  LinkRule rule;
-  rule.name = rule_name(fault);
-  rule.links = std::move(links);
-  rule.cut = true;
-  return rule;
-}
-
-std::string rule_name(const std::string& fault) {
-  std::string name = fault;
-  std::replace(name.begin(), name.end(), '/', '-');
-  return name;
+PreparedFault prepare_cuts(std::string text, const std::string& fault, std::vector<LinkSet> links) {
+  std::vector<LinkRule> rules(links.size());
+  for (std::size_t i = 0; i < rules.size(); ++i) {
+    rules[i].links = links[i];
+    rules[i].cut = true;
+  }
+  return prepare_rules(std::move(text), fault, std::move(rules), {{}, std::move(links)});
 }
 
 }  // namespace ordeal::sim

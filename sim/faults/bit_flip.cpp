@@ -1,54 +1,31 @@
-#include "sim/faults/bit_flip.hpp"
-
 #include <algorithm>
 
 #include "sim/faults/fault_text.hpp"
+#include "sim/faults/kinds.hpp"
 
 namespace ordeal::sim {
 namespace {
 
 constexpr std::uint64_t kEndBits = 512;
 
-class ActiveBitFlip final : public ActiveFault {
- public:
-  ActiveBitFlip(NodeId victim, std::string file, std::uint64_t bit)
-      : victim_(victim), file_(std::move(file)), bit_(bit) {}
-  Victims victims() const override { return {{victim_}, {}}; }
-  void begin(FaultContext& context) override {
-    Disk& disk = context.world().node(victim_).disk();
-    disk.flip(file_, bit_);
-    reads_before_ = disk.read_count(file_);
-  }
-  bool has_acted(const FaultContext& context) const override {
-    return context.world().node(victim_).disk().read_count(file_) > reads_before_;
-  }
-  void end(FaultContext&) override {}
-  bool lasts() const override { return false; }
-
- private:
-  NodeId victim_;
-  std::string file_;
-  std::uint64_t bit_;
-  std::uint64_t reads_before_ = 0;
-};
-
-}  // namespace
-
-FaultFields BitFlip::fields() const {
-  FaultFields fields = {{"bit_flip", target_text(target_)}};
-  if (!file_.empty()) fields.push_back({"file", file_});
-  return fields;
+ActiveFault flip_bit(Disk& disk, const std::string& file, std::uint64_t bit) {
+  disk.flip(file, bit);
+  return {.has_acted = [=, &disk, before = disk.read_count(file)] {
+    return disk.read_count(file) > before;
+  }};
 }
 
-std::unique_ptr<ActiveFault> BitFlip::prepare(FaultContext& context, const std::string& name,
-                                              std::string& text) const {
-  const std::vector<NodeId> victims = context.resolve(target_, name);
-  text = "a bit on the disk of " + target_phrase(target_) + ": no matching node";
-  if (victims.empty()) return nullptr;
+PreparedFault prepare_bit_flip(const FaultContext& context, const std::string& name,
+                               const Target& target, const std::string& only_file) {
+  const std::vector<NodeId> victims = context.resolve(target, name);
+  const std::string no_match =
+      "a bit on the disk of " + target_phrase(target) + ": no matching node";
+  if (victims.empty()) return {no_match};
   Node& victim = context.world().node(victims.front());
   std::vector<std::string> files = victim.disk().files();
-  if (!file_.empty()) std::erase_if(files, [&](const std::string& file) { return file != file_; });
-  if (files.empty()) return nullptr;
+  if (!only_file.empty())
+    std::erase_if(files, [&](const std::string& file) { return file != only_file; });
+  if (files.empty()) return {no_match};
   Decisions& decisions = context.world().decisions();
   const std::string which = name + "/file";
   const std::string file = files[decisions.choice(Name::parse(which), files, which)];
@@ -60,9 +37,20 @@ std::unique_ptr<ActiveFault> BitFlip::prepare(FaultContext& context, const std::
   const std::uint64_t first = is_at_end ? bits - std::min(bits, kEndBits) : 0;
   const std::uint64_t bit =
       first + decisions.index(Name::parse(decision), bits - first, [&] { return decision; });
-  text =
-      "bit " + std::to_string(bit) + " of " + file + " on the disk of " + victim.name() + " flips";
-  return std::make_unique<ActiveBitFlip>(victim.id(), file, bit);
+  return {
+      "bit " + std::to_string(bit) + " of " + file + " on the disk of " + victim.name() + " flips",
+      {{victim.id()}, {}},
+      [=, &victim](World&) { return flip_bit(victim.disk(), file, bit); }};
+}
+
+}  // namespace
+
+FaultPointer bit_flip_fault(Target target, std::string file) {
+  FaultFields fields = {{"bit_flip", target_text(target)}};
+  if (!file.empty()) fields.push_back({"file", file});
+  return make_fault(fields, [=](const FaultContext& context, const std::string& name) {
+    return prepare_bit_flip(context, name, target, file);
+  });
 }
 
 FaultSpec bit_flip_spec() {
@@ -72,12 +60,12 @@ FaultSpec bit_flip_spec() {
       .example = "bit_flip: n1, file: log",
       .options = {{.key = "file", .type = ParameterType::text, .description = "a file on a disk"}},
       .make = [](const FaultArguments& arguments) -> FaultPointer {
-        return std::make_shared<BitFlip>(arguments.value<Target>(),
-                                         arguments.option<std::string>("file").value_or(""));
+        return bit_flip_fault(arguments.value<Target>(),
+                              arguments.option<std::string>("file").value_or(""));
       },
       .draw = [](FaultDraw& draw) -> FaultPointer {
         draw.mark_permanent();
-        return std::make_shared<BitFlip>(draw.choose_target());
+        return bit_flip_fault(draw.choose_target());
       },
       .is_drawn_by_default = false,
       .facility = Facility::disk,

@@ -13,13 +13,10 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
-#include "sim/faults/fault_spec.hpp"
-#include "sim/faults/fault_text.hpp"
+#include "sim/world.hpp"
 
 namespace ordeal::sim {
 
@@ -83,83 +80,5 @@ class ByzantineNodes {
  private:
   std::map<NodeId, std::vector<ByzantineBehavior>> active_;
 };
-
-class Byzantine final : public Fault {
- public:
-  Byzantine(Target target, ByzantineBehavior behavior)
-      : target_(std::move(target)), behavior_(behavior) {}
-  std::string kind() const override { return std::string(kByzantineKind); }
-  FaultFields fields() const override {
-    return {{kind(), target_text(target_)}, {"behavior", behavior_name()}};
-  }
-  /// Returns null if no node matches the target. Clients never match.
-  std::unique_ptr<ActiveFault> prepare(FaultContext& context, const std::string& name,
-                                       std::string& text) const override {
-    std::vector<NodeId> victims = context.resolve(target_, name);
-    std::erase_if(victims, [&](NodeId id) { return std::ranges::count(context.nodes(), id) == 0; });
-    if (victims.empty()) {
-      text = "make " + target_phrase(target_) + " Byzantine: no matching node";
-      return nullptr;
-    }
-    text = "make " + context.text(victims) + " Byzantine (" + behavior_name() + ")";
-    return std::make_unique<Active>(std::move(victims), behavior_);
-  }
-
- private:
-  class Active final : public ActiveFault {
-   public:
-    Active(std::vector<NodeId> victims, ByzantineBehavior behavior)
-        : victims_(std::move(victims)), behavior_(behavior) {}
-    Victims victims() const override { return {victims_, {}}; }
-    void begin(FaultContext& context) override { announce(context.world(), true); }
-    void end(FaultContext& context) override { announce(context.world(), false); }
-    bool has_acted(const FaultContext& /*context*/) const override { return *has_acted_; }
-
-   private:
-    void announce(World& world, bool is_active) {
-      for (const NodeId id : victims_) world.node(id).emit(ByzantineChanged{behavior_, is_active});
-      if (!is_active) return;
-      world.watch<Misbehaved>(
-          [nodes = victims_, acted = has_acted_](const Misbehaved&, Node& node) {
-            if (std::ranges::count(nodes, node.id()) != 0) *acted = true;
-          });
-    }
-
-    std::vector<NodeId> victims_;
-    ByzantineBehavior behavior_;
-    std::shared_ptr<bool> has_acted_ = std::make_shared<bool>(false);  // Shared with the watcher.
-  };
-
-  std::string behavior_name() const { return boost::describe::enum_to_string(behavior_, ""); }
-
-  Target target_;
-  ByzantineBehavior behavior_;
-};
-
-/// Returns the declaration of the fault kind `byzantine`.
-inline FaultSpec byzantine_spec() {
-  static const std::vector<std::string> behaviors = {"equivocate", "lie", "forge", "silent"};
-  return {
-      .kind = kByzantineKind,
-      .about = "makes a node equivocate, lie, forge or stay silent, if its protocol models that",
-      .example = "byzantine: n1, behavior: equivocate, for: 5s",
-      .options = {{.key = "behavior",
-                   .type = ParameterType::choice,
-                   .choices = behaviors,
-                   .required_as_in = "{byzantine: n1, behavior: equivocate}"}},
-      .make = [](const FaultArguments& arguments) -> FaultPointer {
-        return std::make_shared<Byzantine>(arguments.value<Target>(),
-                                           arguments.choice<ByzantineBehavior>("behavior"));
-      },
-      .draw = [](FaultDraw& draw) -> FaultPointer {
-        const Target target = draw.choose_target();
-        const auto behavior = ByzantineBehavior(draw.choose_index("behavior", behaviors));
-        // A fuzzer can afford only a few of these faults per run, so it lets most of them last.
-        if (draw.index("permanent", 4) != 0) draw.mark_permanent();
-        return std::make_shared<Byzantine>(target, behavior);
-      },
-      .is_drawn_by_default = false,
-  };
-}
 
 }  // namespace ordeal::sim

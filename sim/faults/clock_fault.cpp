@@ -1,78 +1,39 @@
-#include "sim/faults/clock_fault.hpp"
-
 #include <algorithm>
 
 #include "sim/faults/fault_text.hpp"
+#include "sim/faults/kinds.hpp"
 
 namespace ordeal::sim {
 namespace {
 
-class ActiveClockFault final : public ActiveFault {
- public:
-  ActiveClockFault(std::vector<NodeId> victims, std::int64_t drift_ppm, Duration step)
-      : victims_(std::move(victims)), drift_ppm_(drift_ppm), step_(step) {}
-  Victims victims() const override { return {victims_, {}}; }
-  void begin(FaultContext& context) override {
-    for (const NodeId victim : victims_) {
-      added_.push_back(add_drift(context, victim, drift_ppm_));
-      if (step_ != Duration::zero()) context.world().step_wall(victim, step_);
-    }
-    reads_before_ = wall_reads(context);
+// Adds `ppm` to the node's drift and returns the amount actually added after clamping.
+std::int64_t add_drift(World& world, NodeId node, std::int64_t ppm) {
+  const std::int64_t before = world.node(node).clock().drift_ppm();
+  const std::int64_t after = std::clamp(before + ppm, -Clock::kDriftMaxPpm, Clock::kDriftMaxPpm);
+  world.set_drift(node, after);
+  return after - before;
+}
+
+ActiveFault adjust_clocks(World& world, const std::vector<NodeId>& victims, std::int64_t drift_ppm,
+                          Duration step) {
+  std::vector<std::int64_t> added;
+  for (const NodeId victim : victims) {
+    added.push_back(add_drift(world, victim, drift_ppm));
+    if (step != Duration::zero()) world.step_wall(victim, step);
   }
-  void end(FaultContext& context) override {
-    for (std::size_t i = 0; i < victims_.size(); ++i) add_drift(context, victims_[i], -added_[i]);
-  }
-  bool lasts() const override { return drift_ppm_ != 0; }
   // A drift changes every timer. A step is visible only to code that reads the wall clock.
-  bool has_acted(const FaultContext& context) const override {
-    return drift_ppm_ != 0 || wall_reads(context) > reads_before_;
+  if (drift_ppm != 0) {
+    return {.heal = [=, &world] {
+      for (std::size_t i = 0; i < victims.size(); ++i) add_drift(world, victims[i], -added[i]);
+    }};
   }
-
- private:
-  std::uint64_t wall_reads(const FaultContext& context) const {
+  const auto wall_reads = [=, &world] {
     std::uint64_t reads = 0;
-    for (const NodeId victim : victims_) reads += context.world().node(victim).clock().wall_reads();
+    for (const NodeId victim : victims) reads += world.node(victim).clock().wall_reads();
     return reads;
-  }
-
-  // Adds `ppm` to the node's drift and returns the amount actually added after clamping.
-  static std::int64_t add_drift(FaultContext& context, NodeId node, std::int64_t ppm) {
-    const std::int64_t before = context.world().node(node).clock().drift_ppm();
-    const std::int64_t after = std::clamp(before + ppm, -Clock::kDriftMaxPpm, Clock::kDriftMaxPpm);
-    context.world().set_drift(node, after);
-    return after - before;
-  }
-
-  std::vector<NodeId> victims_;
-  std::int64_t drift_ppm_;
-  Duration step_;
-  std::vector<std::int64_t> added_;
-  std::uint64_t reads_before_ = 0;
-};
-
-}  // namespace
-
-FaultFields ClockFault::fields() const {
-  FaultFields fields = {{"clock", target_text(target_)}};
-  if (drift_ppm_ != 0) fields.push_back({"drift", std::to_string(drift_ppm_) + "ppm"});
-  if (step_ != Duration::zero()) fields.push_back({"step", duration_text(step_)});
-  return fields;
+  };
+  return {.has_acted = [=, before = wall_reads()] { return wall_reads() > before; }};
 }
-
-std::unique_ptr<ActiveFault> ClockFault::prepare(FaultContext& context, const std::string& name,
-                                                 std::string& text) const {
-  std::vector<NodeId> victims = context.resolve(target_, name);
-  if (victims.empty()) {
-    text = "clock of " + target_phrase(target_) + ": no matching node";
-    return nullptr;
-  }
-  text = "clock of " + context.text(victims);
-  if (drift_ppm_ != 0) text += " drifts by " + std::to_string(drift_ppm_) + " ppm";
-  if (step_ != Duration::zero()) text += " jumps by " + duration_text(step_);
-  return std::make_unique<ActiveClockFault>(std::move(victims), drift_ppm_, step_);
-}
-
-namespace {
 
 std::optional<FaultDiagnostic> validate_clock_fault(const FaultArguments& arguments) {
   if (arguments.option<std::int64_t>("drift").value_or(0) != 0) return std::nullopt;
@@ -93,15 +54,32 @@ FaultPointer draw_clock_fault(FaultDraw& draw) {
     const Duration step =
         draw.duration("step", std::chrono::milliseconds(1), std::chrono::seconds(10));
     draw.mark_permanent();
-    return std::make_shared<ClockFault>(target, 0, back ? -step : step);
+    return clock_fault(target, 0, back ? -step : step);
   }
   // Drift rates range from a poor quartz crystal to a badly broken clock.
   constexpr std::int64_t kPpm[] = {100, 1'000, 10'000, 100'000};
   const std::int64_t drift = kPpm[draw.choose_index("drift", {"100", "1000", "10000", "100000"})];
-  return std::make_shared<ClockFault>(target, back ? -drift : drift, Duration{});
+  return clock_fault(target, back ? -drift : drift, Duration{});
 }
 
 }  // namespace
+
+FaultPointer clock_fault(Target target, std::int64_t drift_ppm, Duration step) {
+  FaultFields fields = {{"clock", target_text(target)}};
+  if (drift_ppm != 0) fields.push_back({"drift", std::to_string(drift_ppm) + "ppm"});
+  if (step != Duration::zero()) fields.push_back({"step", duration_text(step)});
+  const auto prepare = [=](const FaultContext& context, const std::string& name) -> PreparedFault {
+    const std::vector<NodeId> victims = context.resolve(target, name);
+    if (victims.empty()) return {"clock of " + target_phrase(target) + ": no matching node"};
+    std::string text = "clock of " + context.text(victims);
+    if (drift_ppm != 0) text += " drifts by " + std::to_string(drift_ppm) + " ppm";
+    if (step != Duration::zero()) text += " jumps by " + duration_text(step);
+    return {text, {victims, {}}, [=](World& world) {
+              return adjust_clocks(world, victims, drift_ppm, step);
+            }};
+  };
+  return make_fault(fields, prepare);
+}
 
 FaultSpec clock_spec() {
   return {
@@ -112,9 +90,9 @@ FaultSpec clock_spec() {
                   {.key = "step", .type = ParameterType::offset}},
       .validate = validate_clock_fault,
       .make = [](const FaultArguments& arguments) -> FaultPointer {
-        return std::make_shared<ClockFault>(
-            arguments.value<Target>(), arguments.option<std::int64_t>("drift").value_or(0),
-            arguments.option<Duration>("step").value_or(Duration{}));
+        return clock_fault(arguments.value<Target>(),
+                           arguments.option<std::int64_t>("drift").value_or(0),
+                           arguments.option<Duration>("step").value_or(Duration{}));
       },
       .draw = draw_clock_fault,
       .facility = Facility::clock,

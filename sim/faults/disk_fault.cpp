@@ -1,87 +1,60 @@
-#include "sim/faults/disk_fault.hpp"
-
 #include "sim/faults/fault_text.hpp"
+#include "sim/faults/kinds.hpp"
 
 namespace ordeal::sim {
 namespace {
 
-class ActiveDiskFault final : public ActiveFault {
- public:
-  ActiveDiskFault(std::vector<NodeId> victims, SyncFault sync_fault)
-      : victims_(std::move(victims)), sync_fault_(std::move(sync_fault)) {}
-  Victims victims() const override { return {victims_, {}}; }
-  void begin(FaultContext& context) override {
-    for (const NodeId victim : victims_) context.world().node(victim).disk().begin(sync_fault_);
-    disrupted_before_ = disrupted_syncs(context);
-  }
-  bool has_acted(const FaultContext& context) const override {
-    return disrupted_syncs(context) > disrupted_before_;
-  }
-  void end(FaultContext& context) override {
-    for (const NodeId victim : victims_) {
-      Disk& disk = context.world().node(victim).disk();
-      disk.end(sync_fault_);
-      if (disk.crashed_by_failed_sync()) context.world().start(victim);
+ActiveFault disrupt_syncs(World& world, const std::vector<NodeId>& victims,
+                          const SyncFault& sync_fault) {
+  for (const NodeId victim : victims) world.node(victim).disk().begin(sync_fault);
+  const auto heal = [=, &world] {
+    for (const NodeId victim : victims) {
+      Disk& disk = world.node(victim).disk();
+      disk.end(sync_fault);
+      if (disk.crashed_by_failed_sync()) world.start(victim);
     }
-  }
-
- private:
-  std::uint64_t disrupted_syncs(const FaultContext& context) const {
+  };
+  const auto disrupted_syncs = [=, &world] {
     std::uint64_t count = 0;
-    for (const NodeId victim : victims_) {
-      count += context.world().node(victim).disk().disrupted_syncs(sync_fault_.file);
+    for (const NodeId victim : victims) {
+      count += world.node(victim).disk().disrupted_syncs(sync_fault.file);
     }
     return count;
-  }
-
-  std::vector<NodeId> victims_;
-  SyncFault sync_fault_;
-  std::uint64_t disrupted_before_ = 0;
-};
-
-}  // namespace
-
-std::string DiskFault::kind() const {
-  constexpr const char* kKinds[] = {"stall", "write_error", "disk_full"};
-  return kKinds[static_cast<std::size_t>(sync_fault_.kind)];
+  };
+  return {heal, [=, before = disrupted_syncs()] { return disrupted_syncs() > before; }};
 }
-
-FaultFields DiskFault::fields() const {
-  FaultFields fields = {{kind(), target_text(target_)}};
-  if (!sync_fault_.file.empty()) fields.push_back({"file", sync_fault_.file});
-  return fields;
-}
-
-std::unique_ptr<ActiveFault> DiskFault::prepare(FaultContext& context, const std::string& name,
-                                                std::string& text) const {
-  std::vector<NodeId> victims = context.resolve(target_, name);
-  const std::string subject =
-      sync_fault_.file.empty() ? "the disk" : sync_fault_.file + " on the disk";
-  if (victims.empty()) {
-    text = subject + " of " + target_phrase(target_) + ": no matching node";
-    return nullptr;
-  }
-  constexpr const char* kEffects[] = {" stalls", " takes no writes", " is full"};
-  text = subject + " of " + context.text(victims) +
-         kEffects[static_cast<std::size_t>(sync_fault_.kind)];
-  return std::make_unique<ActiveDiskFault>(std::move(victims), sync_fault_);
-}
-
-namespace {
 
 template <SyncFault::Kind kKind>
 FaultPointer make_disk_fault(const FaultArguments& arguments) {
   const std::string file = arguments.option<std::string>("file").value_or("");
-  return std::make_shared<DiskFault>(arguments.value<Target>(), SyncFault{kKind, file});
+  return disk_fault(arguments.value<Target>(), SyncFault{kKind, file});
 }
 
 template <SyncFault::Kind kKind>
 FaultPointer draw_disk_fault(FaultDraw& draw) {
   const std::optional<Target> target = draw.take_down_one(Unavailability::stopped);
-  return target ? std::make_shared<DiskFault>(*target, SyncFault{kKind, ""}) : nullptr;
+  return target ? disk_fault(*target, SyncFault{kKind, ""}) : nullptr;
 }
 
 }  // namespace
+
+FaultPointer disk_fault(Target target, SyncFault sync_fault) {
+  static constexpr const char* kKinds[] = {"stall", "write_error", "disk_full"};
+  static constexpr const char* kEffects[] = {" stalls", " takes no writes", " is full"};
+  const auto kind = static_cast<std::size_t>(sync_fault.kind);
+  FaultFields fields = {{kKinds[kind], target_text(target)}};
+  if (!sync_fault.file.empty()) fields.push_back({"file", sync_fault.file});
+  const auto prepare = [=](const FaultContext& context, const std::string& name) -> PreparedFault {
+    const std::vector<NodeId> victims = context.resolve(target, name);
+    const std::string subject =
+        sync_fault.file.empty() ? "the disk" : sync_fault.file + " on the disk";
+    if (victims.empty()) return {subject + " of " + target_phrase(target) + ": no matching node"};
+    return {subject + " of " + context.text(victims) + kEffects[kind],
+            {victims, {}},
+            [=](World& world) { return disrupt_syncs(world, victims, sync_fault); }};
+  };
+  return make_fault(fields, prepare);
+}
 
 FaultSpec stall_spec() {
   return {

@@ -1,9 +1,10 @@
 #pragma once
-// Defines the interface of injectable faults. Each kind of fault has its own file in this
-// directory, with a FaultSpec that registry.cpp lists. The fault plan (plan.hpp) decides when a
+// Defines the interface of injectable faults. Each kind of fault is a function in kinds.hpp,
+// with a FaultSpec that registry.cpp lists. The fault plan (plan.hpp) decides when a
 // fault occurs, the Fault specifies its effect, and the World applies it. A Fault is plain data
 // that refers to nodes by name, so one plan can be used for any number of runs.
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <utility>
@@ -90,49 +91,65 @@ struct Victims {
   std::vector<LinkSet> links;
 };
 
-/// A fault whose targets have been resolved. Destroying it without calling end() does not heal the
-/// fault.
-class ActiveFault {
- public:
-  virtual ~ActiveFault() = default;
-  /// Returns the affected nodes and links. Called before begin().
-  virtual Victims victims() const = 0;
-  /// Injects the fault. Called once, right after the fault's trace event is recorded.
-  virtual void begin(FaultContext& context) = 0;
-  /// Heals the fault, e.g. restores links or restarts or resumes nodes. Called at most once, after
-  /// begin().
-  virtual void end(FaultContext& context) = 0;
-  /// Returns true if the fault persists until end(), or false for a one-time effect such as a clock
-  /// step.
-  virtual bool lasts() const { return true; }
-  /// Returns true if the fault has changed anything since begin(). For example, a partition has not
-  /// if no message tried to cross it. Must not change the world. REQUIRES: end() was not called.
-  virtual bool has_acted(const FaultContext& /*context*/) const { return true; }
-  /// Returns text that reports append to the fault's description. It is not part of the trace.
-  virtual std::string remark() const { return {}; }
+/// A fault that has been injected. Destroying it does not heal the fault.
+struct ActiveFault {
+  /// Heals the fault, e.g. restores links or restarts or resumes nodes. Called at most once. Null
+  /// for a one-time effect such as a clock step.
+  std::function<void()> heal = {};
+
+  /// Returns true if the fault has changed anything so far. For example, a partition has not if no
+  /// message tried to cross it. Must not change the world, and is not called after `heal`. Null if
+  /// the injection itself is a change.
+  std::function<bool()> has_acted = {};
+};
+
+/// A fault whose targets have been resolved, but that has not been injected yet.
+struct PreparedFault {
+  /// A description with resolved targets, e.g. "partition {n1 n2} | {n3}", or the reason why there
+  /// is nothing to affect.
+  std::string text;
+  Victims victims = {};
+
+  /// Injects the fault. Called once, right after the fault's trace event is recorded. Null if there
+  /// is nothing to affect.
+  std::function<ActiveFault(World&)> inject = {};
+  std::string remark = {};  ///< Reports append it to `text`. It is not part of the trace.
 };
 
 /// A fault in scenario syntax, as key-value pairs: {"crash", "n5"}, {"disk", "lose-unsynced"}.
 /// Values are flow-style YAML. The first key is the fault's kind.
 using FaultFields = std::vector<std::pair<std::string, std::string>>;
 
-/// An immutable description of a fault, independent of any run.
+/// An immutable description of a fault, independent of any run. kinds.hpp creates them.
 class Fault {
  public:
-  virtual ~Fault() = default;
+  using Prepare = std::function<PreparedFault(const FaultContext&, const std::string& name)>;
+
+  Fault(FaultFields fields, Prepare prepare)
+      : fields_(std::move(fields)), prepare_(std::move(prepare)) {}
+
   /// Returns the fault's keyword in scenarios and in fault_table(), e.g. "partition".
-  virtual std::string kind() const = 0;
+  std::string kind() const { return fields_.front().first; }
+
   /// Returns all parameters except the start time and duration. Parsing them as part of a scenario
   /// yields an equal fault.
-  virtual FaultFields fields() const = 0;
+  FaultFields fields() const { return fields_; }
+
   /// Resolves the fault's targets in the current state, without injecting it. `name` (e.g.
-  /// "faults/2") is the prefix of its decisions. Sets `text` to a description with resolved
-  /// targets, e.g. "partition {n1 n2} | {n3}". If there is nothing to affect, returns null and sets
-  /// `text` to the reason.
-  virtual std::unique_ptr<ActiveFault> prepare(FaultContext& context, const std::string& name,
-                                               std::string& text) const = 0;
+  /// "faults/2") is the prefix of its decisions.
+  PreparedFault prepare(const FaultContext& context, const std::string& name) const {
+    return prepare_(context, name);
+  }
+
+ private:
+  FaultFields fields_;
+  Prepare prepare_;
 };
 
 using FaultPointer = std::shared_ptr<const Fault>;
+
+inline FaultPointer make_fault(FaultFields fields, Fault::Prepare prepare) {
+  return std::make_shared<const Fault>(std::move(fields), std::move(prepare));
+}
 
 }  // namespace ordeal::sim

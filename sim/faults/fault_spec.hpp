@@ -1,8 +1,8 @@
 #pragma once
 // Defines FaultSpec, the one declaration of a fault kind: its name, its typed parameters, how
 // random generators draw it, and its traits. The scenario parser, `sim list faults`, the generators
-// and the reports all work from it. Each kind defines its FaultSpec beside its class, and
-// registry.cpp lists them. See throttle.hpp for a small example.
+// and the reports all work from it. Each kind defines its FaultSpec beside its effect, and
+// registry.cpp lists them. See isolate.cpp for a small example.
 
 #include <cstdint>
 #include <functional>

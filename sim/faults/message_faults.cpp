@@ -1,8 +1,5 @@
-#include "sim/faults/message_faults.hpp"
-
-#include <memory>
-
 #include "sim/faults/fault_text.hpp"
+#include "sim/faults/kinds.hpp"
 
 namespace ordeal::sim {
 namespace {
@@ -17,50 +14,25 @@ std::string ordinal(std::uint64_t number) {
   return std::to_string(number) + ending;
 }
 
-FaultFields fields_of(const std::string& kind, const MessageTarget& selector) {
-  FaultFields fields = {{kind, selector.type}};
-  if (selector.from) fields.emplace_back("from", target_text(*selector.from));
-  if (selector.to) fields.emplace_back("to", target_text(*selector.to));
-  fields.emplace_back("nth", selector.nth == 0 ? "all" : std::to_string(selector.nth));
-  return fields;
+Victims victims_of(const MessagePattern& pattern) {
+  if (pattern.from.empty()) return {pattern.to, {}};
+  if (pattern.to.empty()) return {pattern.from, {}};
+  return {{}, {LinkSet::one_way(pattern.from, pattern.to)}};
 }
 
-class Gate final : public ActiveFault {
- public:
-  Gate(MessagePattern pattern, GateAction act, std::uint64_t nth)
-      : pattern_(std::move(pattern)), act_(act), nth_(nth) {}
-
-  Victims victims() const override {
-    if (pattern_.from.empty()) return {pattern_.to, {}};
-    if (pattern_.to.empty()) return {pattern_.from, {}};
-    return {{}, {LinkSet::one_way(pattern_.from, pattern_.to)}};
+ActiveFault close_gate(Network& network, const MessagePattern& pattern, GateAction act,
+                       std::uint64_t nth) {
+  std::uint64_t held = 0;  // The matching messages that a hold had stopped earlier.
+  if (act == GateAction::drop) {
+    held = network.held_count(pattern, HeldSelection::all);
+    network.drop_held(pattern, nth);
   }
-  void begin(FaultContext& context) override {
-    Network& network = context.world().network();
-    std::uint64_t left = nth_;
-    if (act_ == GateAction::drop) {
-      const std::uint64_t waiting = network.held_count(pattern_, HeldSelection::all);
-      network.drop_held(pattern_, nth_);
-      dropped_held_ = waiting > 0 && nth_ <= waiting;
-      if (nth_ != 0 && dropped_held_) return;
-      if (nth_ != 0) left = nth_ - waiting;
-    }
-    gate_ = network.close_gate(pattern_, act_, left);
-  }
-  bool has_acted(const FaultContext& context) const override {
-    return dropped_held_ || context.world().network().gate_has_acted(gate_);
-  }
-  void end(FaultContext& context) override {
-    if (gate_ != 0) context.world().network().open_gate(gate_);
-  }
-
- private:
-  MessagePattern pattern_;
-  GateAction act_;
-  std::uint64_t nth_;
-  std::uint32_t gate_ = 0;
-  bool dropped_held_ = false;  // it dropped a message that a hold had stopped earlier
-};
+  const bool has_dropped_held = held > 0 && nth <= held;
+  if (nth != 0 && has_dropped_held) return {.heal = [] {}};
+  const std::uint32_t gate = network.close_gate(pattern, act, nth == 0 ? 0 : nth - held);
+  return {[=, &network] { network.open_gate(gate); },
+          [=, &network] { return has_dropped_held || network.gate_has_acted(gate); }};
+}
 
 // Returns a description such as "hold every Keep from n1 to n3" or "drop the 2nd Prepare to n2".
 std::string selector_phrase(const std::string& act, const MessageTarget& selector,
@@ -75,45 +47,34 @@ std::string selector_phrase(const std::string& act, const MessageTarget& selecto
 
 // Resolves the sender or receiver `target` into `side` and describes it in `text`. Returns false if
 // a target is given but matches no node.
-bool find_side(FaultContext& context, const std::optional<Target>& target, const std::string& name,
-               std::vector<NodeId>& side, std::string& text) {
+bool find_side(const FaultContext& context, const std::optional<Target>& target,
+               const std::string& name, std::vector<NodeId>& side, std::string& text) {
   if (!target) return true;
   side = context.resolve(*target, name);
   text = side.empty() ? target_phrase(*target) : context.text(side);
   return !side.empty();
 }
 
-std::unique_ptr<ActiveFault> prepare_gate(FaultContext& context, const std::string& name,
-                                          const MessageTarget& selector, GateAction act,
-                                          std::string& text) {
-  MessagePattern pattern;
-  if (selector.type != "all") pattern.type = selector.type;
-  std::string from;
-  std::string to;
-  const bool is_from = find_side(context, selector.from, name + "/from", pattern.from, from);
-  const bool is_to = find_side(context, selector.to, name + "/to", pattern.to, to);
-  text = selector_phrase(act == GateAction::hold ? "hold" : "drop", selector, from, to);
-  if (is_from && is_to) return std::make_unique<Gate>(std::move(pattern), act, selector.nth);
-  text += ": no matching node";
-  return nullptr;
+FaultPointer gate_fault(GateAction act, const MessageTarget& selector) {
+  const std::string kind = act == GateAction::hold ? "hold" : "drop";
+  FaultFields fields = {{kind, selector.type}};
+  if (selector.from) fields.emplace_back("from", target_text(*selector.from));
+  if (selector.to) fields.emplace_back("to", target_text(*selector.to));
+  fields.emplace_back("nth", selector.nth == 0 ? "all" : std::to_string(selector.nth));
+  const auto prepare = [=](const FaultContext& context, const std::string& name) -> PreparedFault {
+    MessagePattern pattern;
+    if (selector.type != "all") pattern.type = selector.type;
+    std::string from;
+    std::string to;
+    const bool is_from = find_side(context, selector.from, name + "/from", pattern.from, from);
+    const bool is_to = find_side(context, selector.to, name + "/to", pattern.to, to);
+    const std::string text = selector_phrase(kind, selector, from, to);
+    if (!is_from || !is_to) return {text + ": no matching node"};
+    return {text, victims_of(pattern),
+            [=](World& world) { return close_gate(world.network(), pattern, act, selector.nth); }};
+  };
+  return make_fault(fields, prepare);
 }
-
-}  // namespace
-
-FaultFields Hold::fields() const { return fields_of("hold", selector_); }
-FaultFields Drop::fields() const { return fields_of("drop", selector_); }
-
-std::unique_ptr<ActiveFault> Hold::prepare(FaultContext& context, const std::string& name,
-                                           std::string& text) const {
-  return prepare_gate(context, name, selector_, GateAction::hold, text);
-}
-
-std::unique_ptr<ActiveFault> Drop::prepare(FaultContext& context, const std::string& name,
-                                           std::string& text) const {
-  return prepare_gate(context, name, selector_, GateAction::drop, text);
-}
-
-namespace {
 
 std::vector<FaultParameter> message_options() {
   return {{.key = "from", .type = ParameterType::target},
@@ -145,6 +106,9 @@ MessageTarget draw_message_target(FaultDraw& draw) {
 
 }  // namespace
 
+FaultPointer hold_fault(MessageTarget selector) { return gate_fault(GateAction::hold, selector); }
+FaultPointer drop_fault(MessageTarget selector) { return gate_fault(GateAction::drop, selector); }
+
 FaultSpec hold_spec() {
   return {
       .kind = "hold",
@@ -155,11 +119,9 @@ FaultSpec hold_spec() {
       .value_type = ParameterType::message_type,
       .options = message_options(),
       .make = [](const FaultArguments& arguments) -> FaultPointer {
-        return std::make_shared<Hold>(message_target(arguments, /*default_nth=*/0));
+        return hold_fault(message_target(arguments, /*default_nth=*/0));
       },
-      .draw = [](FaultDraw& draw) -> FaultPointer {
-        return std::make_shared<Hold>(draw_message_target(draw));
-      },
+      .draw = [](FaultDraw& draw) -> FaultPointer { return hold_fault(draw_message_target(draw)); },
       .is_drawn_by_default = false,
       .idle_reason = IdleReason::no_matching_message,
       .gray_failure = GrayFailure::degradation,
@@ -175,11 +137,9 @@ FaultSpec drop_spec() {
       .value_type = ParameterType::message_type,
       .options = message_options(),
       .make = [](const FaultArguments& arguments) -> FaultPointer {
-        return std::make_shared<Drop>(message_target(arguments, /*default_nth=*/1));
+        return drop_fault(message_target(arguments, /*default_nth=*/1));
       },
-      .draw = [](FaultDraw& draw) -> FaultPointer {
-        return std::make_shared<Drop>(draw_message_target(draw));
-      },
+      .draw = [](FaultDraw& draw) -> FaultPointer { return drop_fault(draw_message_target(draw)); },
       .is_drawn_by_default = false,
       .idle_reason = IdleReason::no_matching_message,
       .gray_failure = GrayFailure::degradation,

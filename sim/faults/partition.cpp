@@ -1,29 +1,25 @@
-#include "sim/faults/partition.hpp"
-
 #include <algorithm>
 
 #include "sim/faults/active_rules.hpp"
 #include "sim/faults/fault_text.hpp"
+#include "sim/faults/kinds.hpp"
 #include "sim/faults/registry.hpp"
 
 namespace ordeal::sim {
 
-FaultFields Partition::fields() const {
-  std::string groups = "[";
-  for (const auto& group : groups_) groups += (groups.size() > 1 ? ", " : "") + names_text(group);
-  return {{"partition", groups + "]"}};
-}
-
-std::unique_ptr<ActiveFault> Partition::prepare(FaultContext& context, const std::string& name,
-                                                std::string& text) const {
-  std::vector<std::vector<NodeId>> groups;
-  for (const auto& group : groups_) {
-    groups.push_back(context.find(group));
-    text += (text.empty() ? "partition " : " | ") + context.text(groups.back());
-  }
-  std::vector<LinkRule> rules;
-  rules.push_back(cut_rule(name, LinkSet::between(groups)));
-  return active_rules(std::move(rules));
+FaultPointer partition_fault(NodeGroups groups) {
+  const auto prepare = [=](const FaultContext& context, const std::string& name) {
+    std::vector<std::vector<NodeId>> sides;
+    std::string text;
+    for (const auto& group : groups) {
+      sides.push_back(context.find(group));
+      text += (text.empty() ? "partition " : " | ") + context.text(sides.back());
+    }
+    return prepare_cuts(text, name, {LinkSet::between(sides)});
+  };
+  std::vector<std::string> lists;
+  for (const auto& group : groups) lists.push_back(names_text(group));
+  return make_fault({{"partition", names_text(lists)}}, prepare);
 }
 
 namespace {
@@ -34,7 +30,7 @@ FaultPointer draw_split(FaultDraw& draw) {
   const std::size_t most = std::max<std::size_t>(1, (draw.nodes().size() - 1) / 2);
   const FaultDraw::Split sides = draw.disconnect(1 + draw.index("size", most));
   if (sides.chosen.empty() || sides.rest.empty()) return nullptr;
-  return std::make_shared<Partition>(NodeGroups{sides.chosen, sides.rest});
+  return partition_fault(NodeGroups{sides.chosen, sides.rest});
 }
 
 // In a generator, `partition` stands for cuts of every shape, and `split` for two groups only.
@@ -55,7 +51,7 @@ FaultSpec partition_spec() {
       .heal_verb = "healed",
       .value_type = ParameterType::groups,
       .make = [](const FaultArguments& arguments) -> FaultPointer {
-        return std::make_shared<Partition>(arguments.value<NodeGroups>());
+        return partition_fault(arguments.value<NodeGroups>());
       },
       .draw = draw_any_cut,
       .alias = "split",

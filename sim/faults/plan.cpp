@@ -182,20 +182,21 @@ void FaultDriver::begin(Position position, bool mid_event, std::uint64_t cause,
   record.began = world.now();
   const FaultSpec* spec = find_fault(record.kind);
   record.heal_verb = spec != nullptr ? spec->heal_verb : "ended";
-  FaultContext context = context_.with_trigger_node(trigger_node);
-  std::unique_ptr<ActiveFault> active = planned.fault->prepare(context, name, record.text);
-  record.affected_any_node = record.has_acted = active != nullptr;
-  if (active) record.victims = active->victims();
+  PreparedFault prepared = planned.fault->prepare(context_.with_trigger_node(trigger_node), name);
+  record.text = prepared.text;
+  record.affected_any_node = record.has_acted = prepared.inject != nullptr;
+  record.victims = std::move(prepared.victims);
   // Within a step, do not make the fault the current event: the fiber continues afterwards, and its
   // actions are not caused by the fault.
   record.began_event =
       mid_event ? world.kernel().record(EventKind::fault, kNoNode, kNoNode, 0, record.text)
                 : trace_fault(record.text, cause);
   records_.push_back(record);
-  if (!active) return;
-  records_.back().text += active->remark();
-  active->begin(context_);
-  if (!active->lasts()) {
+  if (!prepared.inject) return;
+  records_.back().text += prepared.remark;
+  ActiveFault active = prepared.inject(world);
+  if (!active.has_acted) active.has_acted = [] { return true; };
+  if (!active.heal) {
     permanent_.push_back({position, records_.size() - 1, std::move(active), record.text});
     return;
   }
@@ -214,10 +215,10 @@ void FaultDriver::end(Position planned) {
   active_.erase(found);
   FaultRecord& record = records_[injected.record];
   record.ended = context_.world().now();
-  record.has_acted = injected.fault->has_acted(context_);
+  record.has_acted = injected.fault.has_acted();
   record.ended_event =
       trace_fault(injected.traced_text + ": " + record.heal_verb, record.began_event);
-  injected.fault->end(context_);
+  injected.fault.heal();
 }
 
 void FaultDriver::inject_fault(PlannedFault unplanned, bool mid_event) {
@@ -251,7 +252,7 @@ std::vector<const PlannedFault*> FaultDriver::not_begun() const {
 void FaultDriver::update_effects() {
   for (const std::vector<Injected>* faults : {&active_, &permanent_}) {
     for (const Injected& each : *faults) {
-      records_[each.record].has_acted = each.fault->has_acted(context_);
+      records_[each.record].has_acted = each.fault.has_acted();
     }
   }
 }

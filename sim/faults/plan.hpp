@@ -56,7 +56,7 @@ struct FaultRecord {
   Time began{};
   std::optional<Time> ended;
   bool affected_any_node = true;
-  bool has_acted = true;  ///< see ActiveFault::has_acted(); false if it had no target
+  bool has_acted = true;  ///< see ActiveFault::has_acted; false if it had no target
   Victims victims;
   std::uint64_t began_event = 0;  ///< This and `ended_event` are trace indices.
   std::uint64_t ended_event = 0;
@@ -113,8 +113,8 @@ class FaultDriver {
   struct Injected {
     Position planned;
     std::size_t record;
-    std::unique_ptr<ActiveFault> fault;
-    std::string traced_text;  // The description without ActiveFault::remark().
+    ActiveFault fault;
+    std::string traced_text;  // The description without PreparedFault::remark.
   };
 
   Position insert(std::size_t source, PlannedFault planned);

@@ -2,26 +2,7 @@
 
 #include <array>
 
-#include "sim/faults/bit_flip.hpp"
-#include "sim/faults/byzantine.hpp"
-#include "sim/faults/clock_fault.hpp"
-#include "sim/faults/corrupt.hpp"
-#include "sim/faults/crash.hpp"
-#include "sim/faults/disk_fault.hpp"
-#include "sim/faults/duplicate.hpp"
-#include "sim/faults/isolate.hpp"
-#include "sim/faults/loss.hpp"
-#include "sim/faults/message_faults.hpp"
-#include "sim/faults/one_way.hpp"
-#include "sim/faults/partition.hpp"
-#include "sim/faults/pause.hpp"
-#include "sim/faults/reorder.hpp"
-#include "sim/faults/ring.hpp"
-#include "sim/faults/slow.hpp"
-#include "sim/faults/slow_node.hpp"
-#include "sim/faults/slow_work.hpp"
-#include "sim/faults/stop.hpp"
-#include "sim/faults/throttle.hpp"
+#include "sim/faults/kinds.hpp"
 
 namespace ordeal::sim {
 

@@ -1,56 +1,44 @@
-#include "sim/faults/slow_node.hpp"
-
 #include <algorithm>
 
 #include "sim/faults/fault_text.hpp"
+#include "sim/faults/kinds.hpp"
 
 namespace ordeal::sim {
 namespace {
 
-class ActiveSlowNode final : public ActiveFault {
- public:
-  ActiveSlowNode(std::vector<NodeId> victims, Distribution processing_time, std::string name)
-      : victims_(std::move(victims)), processing_time_(processing_time), name_(std::move(name)) {}
-  Victims victims() const override { return {victims_, {}}; }
-  void begin(FaultContext& context) override {
-    Kernel& kernel = context.world().kernel();
-    for (const NodeId node : victims_) {
-      kernel.slow_down(node, processing_time_, name_ + "/" + kernel.name_of(node));
-    }
+ActiveFault slow_down_nodes(Kernel& kernel, const std::vector<NodeId>& victims,
+                            const Distribution& processing_time, const std::string& name) {
+  for (const NodeId node : victims) {
+    kernel.slow_down(node, processing_time, name + "/" + kernel.name_of(node));
   }
-  bool has_acted(const FaultContext& context) const override {
-    return std::ranges::any_of(victims_, [&](NodeId node) {
-      return context.world().kernel().machine(node).slowness->turns > 0;
-    });
-  }
-  void end(FaultContext& context) override {
-    for (const NodeId node : victims_) context.world().kernel().speed_up(node);
-  }
-
- private:
-  std::vector<NodeId> victims_;
-  Distribution processing_time_;
-  std::string name_;
-};
+  const auto heal = [=, &kernel] {
+    for (const NodeId node : victims) kernel.speed_up(node);
+  };
+  const auto has_acted = [=, &kernel] {
+    return std::ranges::any_of(
+        victims, [&](NodeId node) { return kernel.machine(node).slowness->turns > 0; });
+  };
+  return {heal, has_acted};
+}
 
 }  // namespace
 
-FaultFields SlowNode::fields() const {
-  return {{"slow_node", target_text(target_)}, {"by", distribution_text(processing_time_)}};
-}
-
-std::unique_ptr<ActiveFault> SlowNode::prepare(FaultContext& context, const std::string& name,
-                                               std::string& text) const {
-  std::vector<NodeId> victims = context.resolve(target_, name);
-  text = "slow down " + target_phrase(target_) +
-         (victims.empty() ? ": no matching node" : ": slow already");
-  std::erase_if(victims, [&](NodeId node) {
-    return context.world().kernel().machine(node).slowness != nullptr;
-  });
-  if (victims.empty()) return nullptr;
-  text = "slow down " + context.text(victims) + " by " + distribution_text(processing_time_) +
-         " an event";
-  return std::make_unique<ActiveSlowNode>(std::move(victims), processing_time_, name);
+FaultPointer slow_node_fault(Target target, Distribution processing_time) {
+  const std::string by = distribution_text(processing_time);
+  const auto prepare = [=](const FaultContext& context, const std::string& name) -> PreparedFault {
+    std::vector<NodeId> victims = context.resolve(target, name);
+    if (victims.empty()) return {"slow down " + target_phrase(target) + ": no matching node"};
+    std::erase_if(victims, [&](NodeId node) {
+      return context.world().kernel().machine(node).slowness != nullptr;
+    });
+    if (victims.empty()) return {"slow down " + target_phrase(target) + ": slow already"};
+    return {"slow down " + context.text(victims) + " by " + by + " an event",
+            {victims, {}},
+            [=](World& world) {
+              return slow_down_nodes(world.kernel(), victims, processing_time, name);
+            }};
+  };
+  return make_fault({{"slow_node", target_text(target)}, {"by", by}}, prepare);
 }
 
 FaultSpec slow_node_spec() {
@@ -62,14 +50,14 @@ FaultSpec slow_node_spec() {
                    .type = ParameterType::distribution,
                    .required_as_in = "{slow_node: n1, by: 1ms..5ms}"}},
       .make = [](const FaultArguments& arguments) -> FaultPointer {
-        return std::make_shared<SlowNode>(arguments.value<Target>(),
-                                          arguments.option<Distribution>("by").value());
+        return slow_node_fault(arguments.value<Target>(),
+                               arguments.option<Distribution>("by").value());
       },
       .draw = [](FaultDraw& draw) -> FaultPointer {
         const Target target = draw.choose_target();
         const Duration most =
             draw.duration("by", std::chrono::microseconds(100), std::chrono::milliseconds(10));
-        return std::make_shared<SlowNode>(target, Distribution::uniform({}, most));
+        return slow_node_fault(target, Distribution::uniform({}, most));
       },
       .is_drawn_by_default = false,
       .idle_reason = IdleReason::no_event,

@@ -1,63 +1,42 @@
-#include "sim/faults/slow_work.hpp"
-
 #include <algorithm>
 
 #include "sim/faults/fault_text.hpp"
+#include "sim/faults/kinds.hpp"
 
 namespace ordeal::sim {
 namespace {
 
 constexpr std::int64_t kWorkFactorMax = 1000;
 
-class ActiveSlowWork final : public ActiveFault {
- public:
-  ActiveSlowWork(std::vector<NodeId> victims, std::int64_t hundredths)
-      : victims_(std::move(victims)), hundredths_(hundredths) {}
-  Victims victims() const override { return {victims_, {}}; }
-  void begin(FaultContext& context) override {
-    for (const NodeId node : victims_) context.world().kernel().machine(node).work = {hundredths_};
-  }
-  bool has_acted(const FaultContext& context) const override {
-    return std::ranges::any_of(victims_, [&](NodeId node) {
-      return context.world().kernel().machine(node).work.was_applied;
-    });
-  }
-  void end(FaultContext& context) override {
-    for (const NodeId node : victims_) context.world().kernel().machine(node).work = {};
-  }
+ActiveFault slow_down_work(Kernel& kernel, const std::vector<NodeId>& victims,
+                           std::int64_t hundredths) {
+  for (const NodeId node : victims) kernel.machine(node).work = {hundredths};
+  const auto heal = [=, &kernel] {
+    for (const NodeId node : victims) kernel.machine(node).work = {};
+  };
+  const auto has_acted = [=, &kernel] {
+    return std::ranges::any_of(victims,
+                               [&](NodeId node) { return kernel.machine(node).work.was_applied; });
+  };
+  return {heal, has_acted};
+}
 
- private:
-  std::vector<NodeId> victims_;
-  std::int64_t hundredths_;
-};
-
-class SlowWork final : public Fault {
- public:
-  SlowWork(Target target, std::int64_t hundredths)
-      : target_(std::move(target)), hundredths_(hundredths) {}
-  std::string kind() const override { return "slow_work"; }
-  FaultFields fields() const override {
-    return {{"slow_work", target_text(target_)}, {"factor", factor_text(hundredths_)}};
-  }
-
-  std::unique_ptr<ActiveFault> prepare(FaultContext& context, const std::string& name,
-                                       std::string& text) const override {
-    std::vector<NodeId> victims = context.resolve(target_, name);
-    text = "slow down the work of " + target_phrase(target_) +
-           (victims.empty() ? ": no matching node" : ": slow already");
+FaultPointer slow_work_fault(const Target& target, std::int64_t hundredths) {
+  const std::string factor = factor_text(hundredths);
+  const auto prepare = [=](const FaultContext& context, const std::string& name) -> PreparedFault {
+    const std::string attempt = "slow down the work of " + target_phrase(target);
+    std::vector<NodeId> victims = context.resolve(target, name);
+    if (victims.empty()) return {attempt + ": no matching node"};
     std::erase_if(victims, [&](NodeId node) {
       return context.world().kernel().machine(node).work.hundredths != 100;
     });
-    if (victims.empty()) return nullptr;
-    text = "make the work of " + context.text(victims) + " take " + factor_text(hundredths_) +
-           " times as long";
-    return std::make_unique<ActiveSlowWork>(std::move(victims), hundredths_);
-  }
-
- private:
-  Target target_;
-  std::int64_t hundredths_;
-};
+    if (victims.empty()) return {attempt + ": slow already"};
+    return {"make the work of " + context.text(victims) + " take " + factor + " times as long",
+            {victims, {}},
+            [=](World& world) { return slow_down_work(world.kernel(), victims, hundredths); }};
+  };
+  return make_fault({{"slow_work", target_text(target)}, {"factor", factor}}, prepare);
+}
 
 }  // namespace
 
@@ -77,14 +56,13 @@ FaultSpec slow_work_spec() {
                                "for example, `factor: 2.5` turns 10ms of work into 25ms"};
       },
       .make = [](const FaultArguments& arguments) -> FaultPointer {
-        return std::make_shared<SlowWork>(arguments.value<Target>(),
-                                          arguments.option<std::int64_t>("factor").value());
+        return slow_work_fault(arguments.value<Target>(),
+                               arguments.option<std::int64_t>("factor").value());
       },
       .draw = [](FaultDraw& draw) -> FaultPointer {
         constexpr std::int64_t kHundredths[] = {200, 500, 2000};
         const Target target = draw.choose_target();
-        return std::make_shared<SlowWork>(
-            target, kHundredths[draw.choose_index("factor", {"2", "5", "20"})]);
+        return slow_work_fault(target, kHundredths[draw.choose_index("factor", {"2", "5", "20"})]);
       },
       .is_drawn_by_default = false,
       .idle_reason = IdleReason::no_work,

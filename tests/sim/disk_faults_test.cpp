@@ -3,9 +3,7 @@
 
 #include <doctest/doctest.h>
 
-#include "sim/faults/bit_flip.hpp"
-#include "sim/faults/crash.hpp"
-#include "sim/faults/disk_fault.hpp"
+#include "sim/faults/kinds.hpp"
 #include "sim/faults/plan.hpp"
 #include "tests/sim/small_world.hpp"
 
@@ -61,8 +59,7 @@ const Target kWriter = Target::of_node("n1");
 TEST_CASE("a stalled disk completes no sync until it resumes") {
   for (const std::string file : {"", "log", "other"}) {
     CAPTURE(file);
-    OneWriter writer(
-        std::make_shared<DiskFault>(kWriter, SyncFault{SyncFault::Kind::stalls, file}));
+    OneWriter writer(disk_fault(kWriter, SyncFault{SyncFault::Kind::stalls, file}));
     REQUIRE(writer.world.run_for(1005ms));
     const int before = writer.written();
     REQUIRE(writer.world.run_for(900ms));
@@ -74,7 +71,7 @@ TEST_CASE("a stalled disk completes no sync until it resumes") {
 }
 
 TEST_CASE("a machine that crashes while its disk stalls comes back, and waits again") {
-  OneWriter writer(std::make_shared<DiskFault>(kWriter, SyncFault{SyncFault::Kind::stalls, ""}));
+  OneWriter writer(disk_fault(kWriter, SyncFault{SyncFault::Kind::stalls, ""}));
   REQUIRE(writer.world.run_for(1500ms));
   writer.world.crash(writer.node.id(), UnsyncedWrites::lose);
   writer.world.start(writer.node.id());
@@ -85,7 +82,7 @@ TEST_CASE("a machine that crashes while its disk stalls comes back, and waits ag
 }
 
 TEST_CASE("a node stops when a required sync fails and restarts when the disk recovers") {
-  OneWriter writer(std::make_shared<DiskFault>(kWriter, SyncFault{SyncFault::Kind::fails, ""}));
+  OneWriter writer(disk_fault(kWriter, SyncFault{SyncFault::Kind::fails, ""}));
   REQUIRE(writer.world.run_for(999ms));
   const int before = writer.written();
   REQUIRE(writer.world.run_for(500ms));
@@ -140,7 +137,7 @@ TEST_CASE("a torn write is kept by sectors") {
 }
 
 TEST_CASE("replacing the disk loses synced data too") {
-  OneWriter writer(std::make_shared<Crash>(kWriter, UnsyncedWrites::wipe));
+  OneWriter writer(crash_fault(kWriter, UnsyncedWrites::wipe));
   REQUIRE(writer.world.run_for(1500ms));
   CHECK_FALSE(writer.node.disk().exists("log"));
   REQUIRE(writer.world.run_for(1s));
@@ -150,7 +147,7 @@ TEST_CASE("replacing the disk loses synced data too") {
 TEST_CASE("a flipped bit is visible to readers of the file") {
   WorldOptions options;
   options.overrides = {{"faults/1/bit", "9"}};
-  OneWriter writer(std::make_shared<BitFlip>(kWriter, "log"), options);
+  OneWriter writer(bit_flip_fault(kWriter, "log"), options);
   REQUIRE(writer.world.run_for(1500ms));
   CHECK(writer.node.disk().read("log").substr(0, 10) == "lkne line ");
   CHECK(writer.driver.records()[0].text == "bit 9 of log on the disk of n1 flips");

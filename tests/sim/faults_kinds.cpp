@@ -2,25 +2,8 @@
 
 #include <doctest/doctest.h>
 
-#include "sim/faults/bit_flip.hpp"
-#include "sim/faults/clock_fault.hpp"
-#include "sim/faults/corrupt.hpp"
-#include "sim/faults/crash.hpp"
-#include "sim/faults/disk_fault.hpp"
-#include "sim/faults/duplicate.hpp"
-#include "sim/faults/isolate.hpp"
-#include "sim/faults/loss.hpp"
-#include "sim/faults/message_faults.hpp"
-#include "sim/faults/one_way.hpp"
-#include "sim/faults/partition.hpp"
-#include "sim/faults/pause.hpp"
+#include "sim/faults/kinds.hpp"
 #include "sim/faults/registry.hpp"
-#include "sim/faults/reorder.hpp"
-#include "sim/faults/ring.hpp"
-#include "sim/faults/slow.hpp"
-#include "sim/faults/slow_node.hpp"
-#include "sim/faults/stop.hpp"
-#include "sim/faults/throttle.hpp"
 #include "tests/sim/faults_ping.hpp"
 
 namespace faults_test {
@@ -37,7 +20,7 @@ bool is_good(std::size_t pings_in_two_seconds) {
 }
 
 TEST_CASE("a partition cuts between groups, both ways, and heals") {
-  Cluster cluster(3, {planned("1", 2, 2, Partition({{"n1"}, {"n2", "n3"}}))});
+  Cluster cluster(3, {planned("1", 2, 2, partition_fault({{"n1"}, {"n2", "n3"}}))});
   REQUIRE(cluster.run(seconds(6)));
   for (const auto& [from, to] : {std::pair{"n1", "n2"}, {"n2", "n1"}, {"n3", "n1"}, {"n1", "n3"}}) {
     CHECK(is_good(cluster.heard(from, to, 0, 2)));
@@ -54,10 +37,10 @@ TEST_CASE("a partition cuts between groups, both ways, and heals") {
 
 TEST_CASE("a record names the fault's targets: machines, links or the whole cluster") {
   const Links one_link = Links::one("n1", "n2");
-  Cluster cluster(3, {planned("1", 1, 1, Partition({{"n1"}, {"n2", "n3"}})),
-                      planned("2", 1, 1, Pause(Target::of_node("n2"))),
-                      planned("3", 1, 1, Loss(Probability::per_million(1), one_link)),
-                      planned("4", 1, 1, Loss(Probability::per_million(1), Links::all()))});
+  Cluster cluster(3, {planned("1", 1, 1, partition_fault({{"n1"}, {"n2", "n3"}})),
+                      planned("2", 1, 1, pause_fault(Target::of_node("n2"))),
+                      planned("3", 1, 1, loss_fault(Probability::per_million(1), one_link)),
+                      planned("4", 1, 1, loss_fault(Probability::per_million(1), Links::all()))});
   REQUIRE(cluster.run(seconds(3)));
   REQUIRE(cluster.records().size() == 4);
   const auto victims = [&](std::size_t i) { return cluster.records()[i].victims; };
@@ -72,7 +55,7 @@ TEST_CASE("a record names the fault's targets: machines, links or the whole clus
 }
 
 TEST_CASE("a node in no group of a partition keeps all its links") {
-  Cluster cluster(3, {planned("1", 2, 2, Partition({{"n1"}, {"n2"}}))});
+  Cluster cluster(3, {planned("1", 2, 2, partition_fault({{"n1"}, {"n2"}}))});
   REQUIRE(cluster.run(seconds(4)));
   CHECK(cluster.heard("n1", "n2", 2, 4) == 0);
   CHECK(is_good(cluster.heard("n1", "n3", 2, 4)));
@@ -80,7 +63,7 @@ TEST_CASE("a node in no group of a partition keeps all its links") {
 }
 
 TEST_CASE("an isolated node can neither send nor receive") {
-  Cluster cluster(3, {planned("1", 2, 2, Isolate(Target::of_role("leader")))});
+  Cluster cluster(3, {planned("1", 2, 2, isolate_fault(Target::of_role("leader")))});
   REQUIRE(cluster.run(seconds(6)));
   CHECK(cluster.heard("n1", "n2", 2, 4) == 0);
   CHECK(cluster.heard("n3", "n1", 2, 4) == 0);
@@ -90,14 +73,14 @@ TEST_CASE("an isolated node can neither send nor receive") {
 }
 
 TEST_CASE("isolating several cuts them off from each other too") {
-  Cluster cluster(3, {planned("1", 2, 2, Isolate({Target::Kind::all, ""}))});
+  Cluster cluster(3, {planned("1", 2, 2, isolate_fault({Target::Kind::all, ""}))});
   REQUIRE(cluster.run(seconds(4)));
   CHECK(cluster.heard("n1", "n2", 2, 4) == 0);
   CHECK(cluster.heard("n2", "n3", 2, 4) == 0);
 }
 
 TEST_CASE("a one-way cut loses one direction only") {
-  Cluster cluster(2, {planned("1", 2, 2, OneWay({"n1"}, {"n2"}))});
+  Cluster cluster(2, {planned("1", 2, 2, one_way_fault({"n1"}, {"n2"}))});
   REQUIRE(cluster.run(seconds(6)));
   CHECK(cluster.heard("n1", "n2", 2, 4) == 0);
   CHECK(is_good(cluster.heard("n2", "n1", 2, 4)));
@@ -109,7 +92,7 @@ TEST_CASE("in a ring partition every node reaches a different majority") {
     CAPTURE(count);
     Names order;
     for (std::size_t i = 1; i <= count; ++i) order.push_back("n" + std::to_string(i));
-    Cluster cluster(count, {planned("1", 1, 1, Ring(order))});
+    Cluster cluster(count, {planned("1", 1, 1, ring_fault(order))});
     REQUIRE(cluster.run(seconds(3)));
     std::vector<Names> views;
     for (const std::string& to : order) {
@@ -128,7 +111,8 @@ TEST_CASE("in a ring partition every node reaches a different majority") {
 }
 
 TEST_CASE("a crash ends an incarnation and the restart begins another") {
-  Cluster cluster(2, {planned("1", 2, 2, Crash(Target::of_node("n2"), UnsyncedWrites::lose))});
+  Cluster cluster(2,
+                  {planned("1", 2, 2, crash_fault(Target::of_node("n2"), UnsyncedWrites::lose))});
   REQUIRE(cluster.run(seconds(3)));
   CHECK_FALSE(cluster.world().is_up(NodeId{1}));
   REQUIRE(cluster.run(seconds(3)));
@@ -143,7 +127,7 @@ TEST_CASE("a crash ends an incarnation and the restart begins another") {
 
 TEST_CASE("a crash fault specifies the fate of unsynced writes") {
   const auto left = [](UnsyncedWrites rule) {
-    Cluster cluster(1, {planned("1", 2, 1, Crash(Target::of_node("n1"), rule))});
+    Cluster cluster(1, {planned("1", 2, 1, crash_fault(Target::of_node("n1"), rule))});
     CHECK(cluster.run(milliseconds(2500)));
     return cluster.world().node(NodeId{0}).disk().size("pings");
   };
@@ -152,7 +136,7 @@ TEST_CASE("a crash fault specifies the fate of unsynced writes") {
 }
 
 TEST_CASE("a paused node is silent and handles queued messages when it resumes") {
-  Cluster cluster(2, {planned("1", 2, 2, Pause(Target::of_node("n2")))});
+  Cluster cluster(2, {planned("1", 2, 2, pause_fault(Target::of_node("n2")))});
   REQUIRE(cluster.run(seconds(6)));
   CHECK(cluster.heard("n2", "n1", 2, 4) <= 1);
   CHECK(cluster.heard("n1", "n2", 2, 4) == 0);
@@ -162,7 +146,7 @@ TEST_CASE("a paused node is silent and handles queued messages when it resumes")
 
 TEST_CASE("a pause may stop the clocks") {
   for (const ClocksInPause clocks : {ClocksInPause::run, ClocksInPause::freeze}) {
-    Cluster cluster(1, {planned("1", 2, 2, Pause(Target::of_node("n1"), clocks))});
+    Cluster cluster(1, {planned("1", 2, 2, pause_fault(Target::of_node("n1"), clocks))});
     REQUIRE(cluster.run(seconds(6)));
     const Duration passed = cluster.world().node(NodeId{0}).clock().monotonic();
     CHECK(passed == (clocks == ClocksInPause::run ? seconds(6) : seconds(4)));
@@ -170,9 +154,9 @@ TEST_CASE("a pause may stop the clocks") {
 }
 
 TEST_CASE("a pause that outlives its incarnation does not end another pause") {
-  Cluster cluster(1, {planned("1", 1, 4, Pause(Target::of_node("n1"))),
-                      planned("2", 2, 1, Crash(Target::of_node("n1"))),
-                      planned("3", 4, 4, Pause(Target::of_node("n1")))});
+  Cluster cluster(1, {planned("1", 1, 4, pause_fault(Target::of_node("n1"))),
+                      planned("2", 2, 1, crash_fault(Target::of_node("n1"))),
+                      planned("3", 4, 4, pause_fault(Target::of_node("n1")))});
   REQUIRE(cluster.run(seconds(6)));
   CHECK(cluster.world().is_paused(NodeId{0}));
   REQUIRE(cluster.run(seconds(3)));
@@ -194,7 +178,8 @@ std::vector<Duration> delays(Cluster& cluster, Time begin, Time end) {
 
 TEST_CASE("slow links delay messages for the duration of the fault") {
   const Distribution extra = Distribution::uniform(milliseconds(20), milliseconds(30));
-  Cluster cluster(2, {planned("1", 2, 2, Slow(extra, Links::touching(Target::of_node("n1"))))});
+  Cluster cluster(2,
+                  {planned("1", 2, 2, slow_fault(extra, Links::touching(Target::of_node("n1"))))});
   REQUIRE(cluster.run(seconds(6)));
   for (const Duration delay : delays(cluster, Time{}, Time{seconds(2)})) {
     CHECK(delay < milliseconds(2));
@@ -210,7 +195,7 @@ TEST_CASE("slow links delay messages for the duration of the fault") {
 
 TEST_CASE("a loss fault drops a fraction of messages, on one link only if specified") {
   const Probability half = Probability::per_million(500'000);
-  Cluster cluster(2, {planned("1", 10, 40, Loss(half, Links::one("n1", "n2")))});
+  Cluster cluster(2, {planned("1", 10, 40, loss_fault(half, Links::one("n1", "n2")))});
   REQUIRE(cluster.run(seconds(60)));
   CHECK(cluster.heard("n1", "n2", 10, 50) > 140);
   CHECK(cluster.heard("n1", "n2", 10, 50) < 260);
@@ -222,7 +207,7 @@ TEST_CASE("a loss fault drops a fraction of messages, on one link only if specif
 
 TEST_CASE("duplicates arrive twice while it lasts") {
   const Probability always = Probability::per_million(1'000'000);
-  Cluster cluster(2, {planned("1", 2, 2, Duplicate(always, Links::all()))});
+  Cluster cluster(2, {planned("1", 2, 2, duplicate_fault(always, Links::all()))});
   REQUIRE(cluster.run(seconds(6)));
   CHECK(is_good(cluster.heard("n1", "n2", 0, 2)));
   CHECK(is_good(cluster.heard("n1", "n2", 2, 4) / 2));
@@ -232,7 +217,7 @@ TEST_CASE("duplicates arrive twice while it lasts") {
 TEST_CASE("reordering holds a share of messages back") {
   const Probability half = Probability::per_million(500'000);
   const Distribution by = Distribution::constant(milliseconds(250));
-  Cluster cluster(2, {planned("1", 2, 2, Reorder(half, by, Links::all()))});
+  Cluster cluster(2, {planned("1", 2, 2, reorder_fault(half, by, Links::all()))});
   REQUIRE(cluster.run(seconds(6)));
   std::size_t held = 0;
   const std::vector<Duration> during = delays(cluster, Time{seconds(2)}, Time{seconds(4)});
@@ -245,7 +230,8 @@ TEST_CASE("reordering holds a share of messages back") {
 }
 
 TEST_CASE("a clock drifts while it lasts; a step stays") {
-  Cluster cluster(1, {planned("1", 1, 2, ClockFault(Target::of_node("n1"), 100'000, seconds(-5)))});
+  Cluster cluster(1,
+                  {planned("1", 1, 2, clock_fault(Target::of_node("n1"), 100'000, seconds(-5)))});
   REQUIRE(cluster.run(seconds(5)));
   const Clock& clock = cluster.world().node(NodeId{0}).clock();
   CHECK(clock.drift_ppm() == 0);
@@ -255,8 +241,8 @@ TEST_CASE("a clock drifts while it lasts; a step stays") {
 }
 
 TEST_CASE("drifts add up, and ending one takes its own part away") {
-  Cluster cluster(1, {planned("1", 1, 3, ClockFault(Target::of_node("n1"), 200, {})),
-                      planned("2", 2, 3, ClockFault(Target::of_node("n1"), -50, {}))});
+  Cluster cluster(1, {planned("1", 1, 3, clock_fault(Target::of_node("n1"), 200, {})),
+                      planned("2", 2, 3, clock_fault(Target::of_node("n1"), -50, {}))});
   cluster.world().set_drift(NodeId{0}, 7);
   const Clock& clock = cluster.world().node(NodeId{0}).clock();
   REQUIRE(cluster.run(milliseconds(2500)));
@@ -268,7 +254,7 @@ TEST_CASE("drifts add up, and ending one takes its own part away") {
 }
 
 TEST_CASE("a clock step alone leaves nothing to heal") {
-  Cluster cluster(1, {planned("1", 1, 2, ClockFault(Target::of_node("n1"), 0, seconds(5)))});
+  Cluster cluster(1, {planned("1", 1, 2, clock_fault(Target::of_node("n1"), 0, seconds(5)))});
   REQUIRE(cluster.run(seconds(5)));
   CHECK(cluster.records()[0].affected_any_node);
   CHECK_FALSE(cluster.records()[0].ended.has_value());
@@ -279,28 +265,28 @@ TEST_CASE("the fault table finds every kind by its name") {
   on_n1.own_value = Target::of_node("n1");
   on_n1.options["factor"] = std::int64_t{200};
   const std::vector<std::shared_ptr<const Fault>> faults = {
-      std::make_shared<Partition>(std::vector<Names>{{"n1"}, {"n2"}}),
-      std::make_shared<Isolate>(Target::of_node("n1")),
-      std::make_shared<OneWay>(Names{"n1"}, Names{"n2"}),
-      std::make_shared<Ring>(Names{"n1", "n2", "n3"}),
-      std::make_shared<Crash>(Target::of_node("n1")),
-      std::make_shared<Pause>(Target::of_node("n1")),
-      std::make_shared<Slow>(Distribution::constant(seconds(1)), Links::all()),
-      std::make_shared<Loss>(Probability::per_million(1), Links::all()),
-      std::make_shared<Duplicate>(Probability::per_million(1), Links::all()),
-      std::make_shared<Reorder>(Probability::per_million(1), Distribution{}, Links::all()),
-      std::make_shared<ClockFault>(Target::of_node("n1"), 5, Duration{}),
-      std::make_shared<DiskFault>(Target::of_node("n1"), SyncFault{SyncFault::Kind::stalls, ""}),
-      std::make_shared<DiskFault>(Target::of_node("n1"), SyncFault{SyncFault::Kind::fails, ""}),
-      std::make_shared<BitFlip>(Target::of_node("n1")),
-      std::make_shared<SlowNode>(Target::of_node("n1"), Distribution{}),
-      std::make_shared<Throttle>(1000, Links::all()),
-      std::make_shared<Corrupt>(Corruption{}, Links::all()),
-      std::make_shared<Hold>(MessageTarget{"Ping", {}, {}, 0}),
-      std::make_shared<Drop>(MessageTarget{"Ping", {}, {}, 1}),
+      partition_fault(std::vector<Names>{{"n1"}, {"n2"}}),
+      isolate_fault(Target::of_node("n1")),
+      one_way_fault(Names{"n1"}, Names{"n2"}),
+      ring_fault(Names{"n1", "n2", "n3"}),
+      crash_fault(Target::of_node("n1")),
+      pause_fault(Target::of_node("n1")),
+      slow_fault(Distribution::constant(seconds(1)), Links::all()),
+      loss_fault(Probability::per_million(1), Links::all()),
+      duplicate_fault(Probability::per_million(1), Links::all()),
+      reorder_fault(Probability::per_million(1), Distribution{}, Links::all()),
+      clock_fault(Target::of_node("n1"), 5, Duration{}),
+      disk_fault(Target::of_node("n1"), SyncFault{SyncFault::Kind::stalls, ""}),
+      disk_fault(Target::of_node("n1"), SyncFault{SyncFault::Kind::fails, ""}),
+      bit_flip_fault(Target::of_node("n1")),
+      slow_node_fault(Target::of_node("n1"), Distribution{}),
+      throttle_fault(1000, Links::all()),
+      corrupt_fault(Corruption{}, Links::all()),
+      hold_fault(MessageTarget{"Ping", {}, {}, 0}),
+      drop_fault(MessageTarget{"Ping", {}, {}, 1}),
       kill_spec().make(on_n1),
       shutdown_spec().make(on_n1),
-      std::make_shared<DiskFault>(Target::of_node("n1"), SyncFault{SyncFault::Kind::full, ""}),
+      disk_fault(Target::of_node("n1"), SyncFault{SyncFault::Kind::full, ""}),
       find_fault("byzantine")->make(on_n1),
       find_fault("slow_work")->make(on_n1)};
   REQUIRE(fault_table().size() == faults.size());

@@ -104,13 +104,12 @@ class Cluster {
 };
 
 /// Returns a fault that starts at `at` seconds and lasts `lasts` seconds.
-template <class F>
-PlannedFault planned(const std::string& id, int at, int lasts, F fault) {
+inline PlannedFault planned(const std::string& id, int at, int lasts, FaultPointer fault) {
   PlannedFault result;
   result.id = id;
   result.at = Time{std::chrono::seconds(at)};
   result.lasts = std::chrono::seconds(lasts);
-  result.fault = std::make_shared<F>(std::move(fault));
+  result.fault = std::move(fault);
   return result;
 }
 

@@ -5,11 +5,7 @@
 
 #include <algorithm>
 
-#include "sim/faults/crash.hpp"
-#include "sim/faults/isolate.hpp"
-#include "sim/faults/loss.hpp"
-#include "sim/faults/partition.hpp"
-#include "sim/faults/pause.hpp"
+#include "sim/faults/kinds.hpp"
 #include "tests/sim/faults_ping.hpp"
 
 namespace faults_test {
@@ -19,9 +15,9 @@ using std::chrono::milliseconds;
 using std::chrono::seconds;
 
 std::vector<PlannedFault> three_faults() {
-  return {planned("1", 2, 2, Partition({{"n1"}, {"n2", "n3"}})),
-          planned("2", 3, 2, Crash({Target::Kind::any, ""})),
-          planned("3", 6, 1, Loss(Probability::per_million(300'000), Links::all()))};
+  return {planned("1", 2, 2, partition_fault({{"n1"}, {"n2", "n3"}})),
+          planned("2", 3, 2, crash_fault({Target::Kind::any, ""})),
+          planned("3", 6, 1, loss_fault(Probability::per_million(300'000), Links::all()))};
 }
 
 // Returns the chained hashes of the events before `until`.
@@ -88,7 +84,7 @@ TEST_CASE("adding a fault leaves every other decision unchanged") {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     CAPTURE(seed);
     std::vector<PlannedFault> more = three_faults();
-    more.insert(more.begin() + 1, planned("extra", 4, 1, Pause(Target::of_node("n2"))));
+    more.insert(more.begin() + 1, planned("extra", 4, 1, pause_fault(Target::of_node("n2"))));
     Cluster few(3, three_faults(), seed);
     Cluster many(3, more, seed);
     few.world().decisions().start_recording();
@@ -110,9 +106,9 @@ TEST_CASE("adding a fault leaves every other decision unchanged") {
 }
 
 TEST_CASE("at one instant, faults end before others start, in plan order") {
-  Cluster cluster(3, {planned("b", 2, 2, Isolate(Target::of_node("n1"))),
-                      planned("c", 4, 2, Isolate(Target::of_node("n2"))),
-                      planned("a", 2, 2, Isolate(Target::of_node("n3")))});
+  Cluster cluster(3, {planned("b", 2, 2, isolate_fault(Target::of_node("n1"))),
+                      planned("c", 4, 2, isolate_fault(Target::of_node("n2"))),
+                      planned("a", 2, 2, isolate_fault(Target::of_node("n3")))});
   REQUIRE(cluster.run(seconds(5)));
   std::vector<std::string> labels;
   for (const TraceEvent& event : cluster.world().trace().events()) {
@@ -124,7 +120,7 @@ TEST_CASE("at one instant, faults end before others start, in plan order") {
 
 TEST_CASE("a fault acts first in its instant and is the cause of its effects") {
   // The nodes wake at every multiple of 100 ms, including the instant of the fault.
-  Cluster cluster(3, {planned("1", 2, 1, Crash(Target::of_node("n1")))});
+  Cluster cluster(3, {planned("1", 2, 1, crash_fault(Target::of_node("n1")))});
   REQUIRE(cluster.run(seconds(4)));
   const auto& events = cluster.world().trace().events();
   const auto first = std::find_if(events.begin(), events.end(), [](const TraceEvent& event) {
@@ -144,8 +140,8 @@ TEST_CASE("a fault acts first in its instant and is the cause of its effects") {
 }
 
 TEST_CASE("a fault that targets a vacant role is recorded and has no effect") {
-  Cluster cluster(3, {planned("1", 2, 2, Isolate(Target::of_role("captain"))),
-                      planned("2", 3, 2, Crash(Target::of_role("captain")))});
+  Cluster cluster(3, {planned("1", 2, 2, isolate_fault(Target::of_role("captain"))),
+                      planned("2", 3, 2, crash_fault(Target::of_role("captain")))});
   Cluster quiet(3, {});
   REQUIRE(cluster.run(seconds(6)));
   REQUIRE(quiet.run(seconds(6)));
@@ -158,8 +154,8 @@ TEST_CASE("a fault that targets a vacant role is recorded and has no effect") {
 }
 
 TEST_CASE("a machine that is down already is not crashed again") {
-  Cluster cluster(2, {planned("1", 1, 3, Crash(Target::of_node("n1"))),
-                      planned("2", 2, 1, Crash(Target::of_node("n1")))});
+  Cluster cluster(2, {planned("1", 1, 3, crash_fault(Target::of_node("n1"))),
+                      planned("2", 2, 1, crash_fault(Target::of_node("n1")))});
   REQUIRE(cluster.run(milliseconds(3500)));
   CHECK(cluster.records()[1].text == "crash n1: down already");
   CHECK_FALSE(cluster.world().is_up(NodeId{0}));
@@ -167,13 +163,13 @@ TEST_CASE("a machine that is down already is not crashed again") {
 
 TEST_CASE("a role resolves to its holder with the highest term; a decision breaks ties") {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
-    Cluster cluster(4, {planned("1", 1, 1, Isolate(Target::of_role("follower")))}, seed);
+    Cluster cluster(4, {planned("1", 1, 1, isolate_fault(Target::of_role("follower")))}, seed);
     REQUIRE(cluster.run(seconds(2)));
     CHECK(cluster.records()[0].text == "isolate n4");
   }
 
   const auto chosen = [](const Overrides& overrides) {
-    Cluster equals(4, {planned("x", 1, 1, Isolate(Target::of_role("peer")))}, 3, overrides);
+    Cluster equals(4, {planned("x", 1, 1, isolate_fault(Target::of_role("peer")))}, 3, overrides);
     REQUIRE(equals.run(milliseconds(500)));
     for (std::uint32_t i = 0; i < 4; ++i) equals.world().node(NodeId{i}).take_role("peer", 1);
     REQUIRE(equals.run(seconds(1)));
@@ -187,8 +183,8 @@ TEST_CASE("named decisions pick one node for any and the largest minority for mi
   for (std::uint64_t seed = 1; seed <= 50; ++seed) {
     CAPTURE(seed);
     Cluster cluster(5,
-                    {planned("1", 1, 1, Crash({Target::Kind::any, ""})),
-                     planned("2", 3, 1, Crash({Target::Kind::minority, ""}))},
+                    {planned("1", 1, 1, crash_fault({Target::Kind::any, ""})),
+                     planned("2", 3, 1, crash_fault({Target::Kind::minority, ""}))},
                     seed);
     cluster.world().decisions().start_recording();
     REQUIRE(cluster.run(milliseconds(1500)));
@@ -212,7 +208,7 @@ PlannedFault at_failpoint(const std::string& failpoint, std::uint64_t count, Tar
   fault.id = "marked";
   fault.trigger = Trigger{Trigger::Kind::failpoint, failpoint, "", count};
   fault.lasts = seconds(1);
-  fault.fault = std::make_shared<Crash>(std::move(target));
+  fault.fault = crash_fault(std::move(target));
   return fault;
 }
 
@@ -247,7 +243,7 @@ TEST_CASE("an unreached failpoint starts no fault, and watching it changes nothi
 
 // Returns an event-triggered crash that is armed at 2 s.
 PlannedFault at_trigger(Trigger trigger, std::optional<Duration> trigger_timeout) {
-  PlannedFault fault = planned("1", 2, 1, Crash({Target::Kind::trigger_node, ""}));
+  PlannedFault fault = planned("1", 2, 1, crash_fault({Target::Kind::trigger_node, ""}));
   fault.trigger = std::move(trigger);
   fault.trigger_timeout = trigger_timeout;
   return fault;
@@ -284,10 +280,10 @@ TEST_CASE("a fault whose trigger never fires times out or waits forever") {
 }
 
 TEST_CASE("end_all heals active faults, and no fault starts afterwards") {
-  PlannedFault forever = planned("1", 1, 1, Crash(Target::of_node("n1")));
+  PlannedFault forever = planned("1", 1, 1, crash_fault(Target::of_node("n1")));
   forever.lasts.reset();
-  Cluster cluster(3, {forever, planned("2", 2, 60, Partition({{"n2"}, {"n3"}})),
-                      planned("3", 5, 1, Crash(Target::of_node("n2"))),
+  Cluster cluster(3, {forever, planned("2", 2, 60, partition_fault({{"n2"}, {"n3"}})),
+                      planned("3", 5, 1, crash_fault(Target::of_node("n2"))),
                       at_failpoint("pinged", 1'000, Target::of_node("n3"))});
   REQUIRE(cluster.run(seconds(4)));
   CHECK_FALSE(cluster.world().is_up(NodeId{0}));
@@ -302,8 +298,8 @@ TEST_CASE("end_all heals active faults, and no fault starts afterwards") {
 }
 
 TEST_CASE("two faults of one id are refused") {
-  CHECK_THROWS_AS(Cluster(2, {planned("1", 1, 1, Crash(Target::of_node("n1"))),
-                              planned("1", 2, 1, Crash(Target::of_node("n1")))}),
+  CHECK_THROWS_AS(Cluster(2, {planned("1", 1, 1, crash_fault(Target::of_node("n1"))),
+                              planned("1", 2, 1, crash_fault(Target::of_node("n1")))}),
                   ContractFailed);
 }
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/faults/message_faults.hpp"
+#include "sim/faults/kinds.hpp"
 #include "tests/sim/faults_ping.hpp"
 
 namespace faults_test {
@@ -59,7 +59,7 @@ std::uint64_t waiting(const Line& line, HeldSelection which = HeldSelection::all
 }
 
 TEST_CASE("a hold buffers messages until it ends, then releases them in order") {
-  Cluster cluster(3, {planned("1", 2, 2, Hold({"Ping", kOne, kTwo, 0}))});
+  Cluster cluster(3, {planned("1", 2, 2, hold_fault({"Ping", kOne, kTwo, 0}))});
   REQUIRE(cluster.run(seconds(6)));
   CHECK(cluster.heard("n1", "n2", 0, 2) >= 18);
   CHECK(cluster.heard("n1", "n2", 2, 4) == 0);
@@ -71,24 +71,24 @@ TEST_CASE("a hold buffers messages until it ends, then releases them in order") 
 }
 
 TEST_CASE("only the nth message is held or lost") {
-  Cluster held(2, {planned("1", 2, 2, Hold({"Ping", kOne, kTwo, 3}))});
+  Cluster held(2, {planned("1", 2, 2, hold_fault({"Ping", kOne, kTwo, 3}))});
   REQUIRE(held.run(seconds(6)));
   CHECK(held.heard("n1", "n2", 2, 4) == 19);
   CHECK(held.heard("n1", "n2", 4, 6) == 21);
-  Cluster lost(2, {planned("1", 2, 2, Drop({"all", {}, kTwo, 3}))});
+  Cluster lost(2, {planned("1", 2, 2, drop_fault({"all", {}, kTwo, 3}))});
   REQUIRE(lost.run(seconds(6)));
   CHECK(lost.heard("n1", "n2", 2, 4) == 19);
   CHECK(lost.heard("n1", "n2", 4, 6) == 20);
   CHECK(lost.records()[0].text == "drop the 3rd message to n2");
-  Cluster every(2, {planned("1", 2, 2, Drop({"Ping", kOne, {}, 0}))});
+  Cluster every(2, {planned("1", 2, 2, drop_fault({"Ping", kOne, {}, 0}))});
   REQUIRE(every.run(seconds(6)));
   CHECK(every.heard("n1", "n2", 2, 4) == 0);
   CHECK(every.heard("n1", "n2", 4, 6) == 20);
 }
 
 TEST_CASE("a fault does not match other message types or nonexistent nodes") {
-  Cluster cluster(2, {planned("1", 2, 2, Drop({"Pong", {}, {}, 0})),
-                      planned("2", 2, 2, Drop({"Ping", Target::of_role("king"), {}, 0}))});
+  Cluster cluster(2, {planned("1", 2, 2, drop_fault({"Pong", {}, {}, 0})),
+                      planned("2", 2, 2, drop_fault({"Ping", Target::of_role("king"), {}, 0}))});
   REQUIRE(cluster.run(seconds(4)));
   CHECK(cluster.heard("n1", "n2", 2, 4) >= 19);
   CHECK(cluster.records()[1].text == "drop every Ping from the king: no matching node");
@@ -96,7 +96,7 @@ TEST_CASE("a fault does not match other message types or nonexistent nodes") {
 }
 
 TEST_CASE("disabling a message fault by override gives the run without it") {
-  Cluster with(2, {planned("1", 2, 2, Drop({"Ping", {}, {}, 0}))}, 7,
+  Cluster with(2, {planned("1", 2, 2, drop_fault({"Ping", {}, {}, 0}))}, 7,
                {{"faults/1/happens", "false"}});
   Cluster without(2, {}, 7);
   REQUIRE(with.run(seconds(5)));
@@ -211,21 +211,21 @@ TEST_CASE("a message queued at a paused machine has left its link and cannot be 
 }
 
 TEST_CASE("a drop counts held messages first, then new messages") {
-  const auto fault = [](const char* id, auto kind) {
+  const auto fault = [](const char* id, FaultPointer kind) {
     PlannedFault unplanned;
     unplanned.id = id;
-    unplanned.fault = std::make_shared<decltype(kind)>(kind);
+    unplanned.fault = std::move(kind);
     return unplanned;
   };
   for (const std::uint64_t nth : {2U, 3U}) {
     CAPTURE(nth);
     Line line(true);
     FaultDriver driver(*line.world, {NodeId{0}, NodeId{1}, NodeId{2}}, {});
-    driver.inject_fault(fault("s1", Hold({"Ping", kOne, kTwo, 0})), false);
+    driver.inject_fault(fault("s1", hold_fault({"Ping", kOne, kTwo, 0})), false);
     line.send(0, 1, 1);
     line.send(0, 1, 2);
     line.world->run_for(seconds(1));
-    driver.inject_fault(fault("s2", Drop({"Ping", kOne, kTwo, nth})), false);
+    driver.inject_fault(fault("s2", drop_fault({"Ping", kOne, kTwo, nth})), false);
     CHECK(line.traced(EventKind::drop) == (nth == 2 ? Numbers{2} : Numbers{}));
     driver.heal_fault("s1");
     line.send(0, 1, 3);
@@ -240,7 +240,7 @@ TEST_CASE("an unplanned fault starts immediately and is healed by its id") {
   REQUIRE(cluster.run(seconds(2)));
   PlannedFault fault;
   fault.id = "s1";
-  fault.fault = std::make_shared<Hold>(MessageTarget{"Ping", kOne, kTwo, 0});
+  fault.fault = hold_fault(MessageTarget{"Ping", kOne, kTwo, 0});
   cluster.driver().inject_fault(fault, false);
   REQUIRE(cluster.run(seconds(2)));
   CHECK(cluster.heard("n1", "n2", 2, 4) == 0);

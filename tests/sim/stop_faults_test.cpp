@@ -2,8 +2,7 @@
 
 #include <doctest/doctest.h>
 
-#include "sim/faults/crash.hpp"
-#include "sim/faults/stop.hpp"
+#include "sim/faults/kinds.hpp"
 #include "tests/sim/faults_ping.hpp"
 
 namespace faults_test {
@@ -40,7 +39,7 @@ TEST_CASE("a power cut hits the machine of a killed program") {
   plan.push_back(plan.front());
   plan.back().id = "2";
   plan.back().at = Time{std::chrono::seconds(3)};
-  plan.back().fault = std::make_shared<Crash>(Target::of_node("n2"), UnsyncedWrites::lose);
+  plan.back().fault = crash_fault(Target::of_node("n2"), UnsyncedWrites::lose);
   Cluster cluster(2, plan);
   REQUIRE(cluster.run(std::chrono::milliseconds(3500)));
   CHECK(cluster.world().node(NodeId{1}).disk().size("pings") == 0);

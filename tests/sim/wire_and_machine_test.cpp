@@ -4,12 +4,8 @@
 #include <doctest/doctest.h>
 
 #include "sim/core/bytes.hpp"
-#include "sim/faults/corrupt.hpp"
-#include "sim/faults/crash.hpp"
-#include "sim/faults/pause.hpp"
+#include "sim/faults/kinds.hpp"
 #include "sim/faults/plan.hpp"
-#include "sim/faults/slow_node.hpp"
-#include "sim/faults/throttle.hpp"
 
 namespace ordeal::sim::wire_and_machine {
 
@@ -59,12 +55,11 @@ struct Post {
     options.network.latency = Distribution::constant(1ms);
     return options;
   }
-  template <class F>
-  void inject_fault(F fault, Duration lasts = 1h) {
+  void inject_fault(FaultPointer fault, Duration lasts = 1h) {
     PlannedFault planned;
     planned.id = std::to_string(driver.records().size() + 1);
     planned.lasts = lasts;
-    planned.fault = std::make_shared<F>(std::move(fault));
+    planned.fault = std::move(fault);
     driver.inject_fault(planned, false);
   }
   // Sends one message per millisecond, each 100 bytes long including headers.
@@ -109,7 +104,8 @@ TEST_CASE("a corrupted message is dropped with a checksum and accepted without o
   const auto heard = [](bool has_checksum, const std::string& field) {
     Post post(Overrides{{"net/from>to/Parcel/1/faults-1/bit", "3"}});
     post.inject_fault(
-        Corrupt({Probability::per_million(1'000'000), has_checksum, field}, Links::all()), 1us);
+        corrupt_fault({Probability::per_million(1'000'000), has_checksum, field}, Links::all()),
+        1us);
     post.send(2);
     CHECK(post.driver.records().front().has_acted == field.empty());
     return post.heard();
@@ -121,28 +117,28 @@ TEST_CASE("a corrupted message is dropped with a checksum and accepted without o
 
 TEST_CASE("throttled messages queue for up to a second") {
   Post post;
-  post.inject_fault(Throttle(250, Links::all()));
+  post.inject_fault(throttle_fault(250, Links::all()));
   post.send(5);
   CHECK(post.heard() == Lines{"1 at 401ms", "2 at 801ms", "3 at 1201ms"});
 }
 
 TEST_CASE("work piles up at a slow node") {
   Post post;
-  post.inject_fault(SlowNode(kTo, Distribution::constant(10ms)), 25ms);
+  post.inject_fault(slow_node_fault(kTo, Distribution::constant(10ms)), 25ms);
   post.send(4);
   SUBCASE("queued work runs in order when the node recovers") {
     CHECK(post.heard() == Lines{"1 at 11ms", "2 at 21ms", "3 at 25ms", "4 at 25ms"});
   }
   SUBCASE("queued work waits through a pause") {
-    post.inject_fault(Pause(kTo), 30ms);
+    post.inject_fault(pause_fault(kTo), 30ms);
     CHECK(post.heard() == Lines{"1 at 34ms", "2 at 34ms", "3 at 34ms", "4 at 34ms"});
   }
   SUBCASE("a short pause does not reduce queued work") {
-    post.inject_fault(Pause(kTo), 10ms);
+    post.inject_fault(pause_fault(kTo), 10ms);
     CHECK(post.heard() == Lines{"1 at 24ms", "2 at 25ms", "3 at 25ms", "4 at 25ms"});
   }
   SUBCASE("a crash discards queued work") {
-    post.inject_fault(Crash(kTo), 1ms);
+    post.inject_fault(crash_fault(kTo), 1ms);
     CHECK(post.heard().empty());
   }
 }
@@ -151,7 +147,7 @@ TEST_CASE("a paused node wakes to its timers first, or to its messages") {
   const auto heard = [](ResumeOrder resume_order) {
     Post post;
     post.to.after(1500us, [&post] { post.lines.emplace_back("timer"); });
-    post.inject_fault(Pause(kTo, ClocksInPause::run, resume_order), 1s);
+    post.inject_fault(pause_fault(kTo, ClocksInPause::run, resume_order), 1s);
     post.send(2);
     return post.heard();
   };
@@ -162,13 +158,13 @@ TEST_CASE("a paused node wakes to its timers first, or to its messages") {
 
 TEST_CASE("a dead program refuses a call at once, and a paused one swallows it") {
   Post post;
-  post.inject_fault(Crash(kTo, UnsyncedWrites::keep, {.refuses_calls = true}), 1s);
+  post.inject_fault(crash_fault(kTo, UnsyncedWrites::keep, {.refuses_calls = true}), 1s);
   post.call();
   CHECK(post.heard().back() == "nothing at 2ms");
-  post.inject_fault(Crash(kTo), 1s);  // A powered-off machine sends no refusal.
+  post.inject_fault(crash_fault(kTo), 1s);  // A powered-off machine sends no refusal.
   post.call();
   CHECK(post.heard().back() == "nothing at 10050ms");
-  post.inject_fault(Pause(kTo));
+  post.inject_fault(pause_fault(kTo));
   post.call();
   CHECK(post.heard().back() == "nothing at 20050ms");
 }
@@ -176,10 +172,10 @@ TEST_CASE("a dead program refuses a call at once, and a paused one swallows it")
 TEST_CASE("a node restarts as another version and keeps that version") {
   Post post;
   SUBCASE("the node is running") {}
-  SUBCASE("the node is already down") { post.inject_fault(Crash(kTo)); }
-  post.inject_fault(Crash(kTo, UnsyncedWrites::keep, {.version = "new"}), 1us);
+  SUBCASE("the node is already down") { post.inject_fault(crash_fault(kTo)); }
+  post.inject_fault(crash_fault(kTo, UnsyncedWrites::keep, {.version = "new"}), 1us);
   post.send(1);
-  post.inject_fault(Crash(kTo), 1us);
+  post.inject_fault(crash_fault(kTo), 1us);
   post.send(1);
   CHECK(post.heard() == Lines{"new 1 at 1ms", "new 1 at 2ms"});
 }

@@ -8,8 +8,7 @@
 #include <string>
 
 #include "protocols/registry.hpp"
-#include "sim/faults/crash.hpp"
-#include "sim/faults/isolate.hpp"
+#include "sim/faults/kinds.hpp"
 #include "tools/core/run/run.hpp"
 
 namespace ordeal::tools {
@@ -39,9 +38,9 @@ Scenario small_raft() {
   scenario.workload.operations_per_minute = 600;
   scenario.run_time = 4s;
   scenario.recovery_time = 1s;
-  scenario.faults.push_back(fault("1", 1500ms, 500ms, std::make_shared<sim::Isolate>(any_node())));
-  scenario.faults.push_back(fault(
-      "2", 2500ms, 300ms, std::make_shared<sim::Crash>(any_node(), sim::UnsyncedWrites::random)));
+  scenario.faults.push_back(fault("1", 1500ms, 500ms, sim::isolate_fault(any_node())));
+  scenario.faults.push_back(
+      fault("2", 2500ms, 300ms, sim::crash_fault(any_node(), sim::UnsyncedWrites::random)));
   return scenario;
 }
 
@@ -104,7 +103,7 @@ TEST_CASE("adding a fault preserves all decisions and earlier events") {
     CAPTURE(seed);
     Scenario more = small_raft();
     more.faults.insert(more.faults.begin(),
-                       fault("extra", 2s, 100ms, std::make_shared<sim::Isolate>(any_node())));
+                       fault("extra", 2s, 100ms, sim::isolate_fault(any_node())));
     const RunResult before = run(small_raft(), seed);
     const RunResult after = run(more, seed);
     CHECK(after.faults.size() == before.faults.size() + 1);

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/faults/crash.hpp"
+#include "sim/faults/kinds.hpp"
 #include "tools/core/scenario/topology.hpp"
 
 namespace ordeal::tools {
@@ -55,8 +55,7 @@ void draw_rollout(const Chooser& choose, Scenario& scenario) {
     restart.id = "rollout/" + std::to_string(k);
     restart.at = sim::Time{own.between("at", (k - 1) * gap, k * gap)};
     restart.lasts = own.between("lasts", gap / 50, gap / 5);
-    restart.fault =
-        std::make_shared<sim::Crash>(sim::Target::of_node(node), sim::UnsyncedWrites::random,
+    restart.fault = sim::crash_fault(sim::Target::of_node(node), sim::UnsyncedWrites::random,
                                      sim::CrashOptions{.version = version});
   }
 }

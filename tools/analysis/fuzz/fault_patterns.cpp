@@ -5,7 +5,7 @@
 #include <map>
 #include <optional>
 
-#include "sim/faults/crash.hpp"
+#include "sim/faults/kinds.hpp"
 #include "sim/faults/registry.hpp"
 
 namespace ordeal::tools {
@@ -280,7 +280,7 @@ class Pattern {
       crash.id = damage.id + "/restart" + std::to_string(k);
       crash.at = at;
       crash.lasts = each.between("lasts", {}, space_.time_scale / 20);
-      crash.fault = std::make_shared<sim::Crash>(target, sim::UnsyncedWrites::random);
+      crash.fault = sim::crash_fault(target, sim::UnsyncedWrites::random);
       at += *crash.lasts + each.between("runs", {}, pause);
     }
   }

@@ -2,7 +2,7 @@
 
 #include <map>
 
-#include "sim/faults/message_faults.hpp"
+#include "sim/faults/kinds.hpp"
 #include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/run/run.hpp"
 #include "tools/core/scenario/topology.hpp"
@@ -74,9 +74,9 @@ class Look {
     late.fault.id = "m" + std::to_string(found_.size() + 1);
     late.fault.at = message.due;
     if (is_lost) {
-      late.fault.fault = std::make_shared<sim::Drop>(message.message_target);
+      late.fault.fault = sim::drop_fault(message.message_target);
     } else {
-      late.fault.fault = std::make_shared<sim::Hold>(message.message_target);
+      late.fault.fault = sim::hold_fault(message.message_target);
       late.fault.lasts = arrived - message.due;
     }
     return late;

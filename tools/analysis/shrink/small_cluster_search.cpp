@@ -2,13 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/faults/clock_fault.hpp"
-#include "sim/faults/crash.hpp"
-#include "sim/faults/duplicate.hpp"
-#include "sim/faults/isolate.hpp"
-#include "sim/faults/message_faults.hpp"
-#include "sim/faults/one_way.hpp"
-#include "sim/faults/pause.hpp"
+#include "sim/faults/kinds.hpp"
 #include "sim/faults/registry.hpp"
 
 namespace ordeal::tools {
@@ -123,25 +117,24 @@ class Draw {
     const sim::FaultSpec* fault = sim::find_fault(kind);  // Null for an alias, such as "split".
     switch (fault != nullptr ? fault->substitute : sim::Substitute::isolate) {
       case sim::Substitute::crash:
-        return std::make_shared<sim::Crash>(target(), sim::UnsyncedWrites::lose);
+        return sim::crash_fault(target(), sim::UnsyncedWrites::lose);
       case sim::Substitute::pause:
-        return std::make_shared<sim::Pause>(target());
+        return sim::pause_fault(target());
       case sim::Substitute::clock_step: {
         const sim::Duration step = span(1, 2'000);
         const bool is_back = below(2) == 0;
-        return std::make_shared<sim::ClockFault>(target(), 0, is_back ? -step : step);
+        return sim::clock_fault(target(), 0, is_back ? -step : step);
       }
       case sim::Substitute::drop:
-        return std::make_shared<sim::Drop>(message_target());
+        return sim::drop_fault(message_target());
       case sim::Substitute::hold:
-        return std::make_shared<sim::Hold>(message_target());
+        return sim::hold_fault(message_target());
       case sim::Substitute::duplicate:
-        return std::make_shared<sim::Duplicate>(sim::Probability::per_million(1'000'000),
-                                                sim::Links::all());
+        return sim::duplicate_fault(sim::Probability::per_million(1'000'000), sim::Links::all());
       case sim::Substitute::isolate:
         break;
     }
-    return std::make_shared<sim::Isolate>(target());
+    return sim::isolate_fault(target());
   }
 
   const Scenario& world_;

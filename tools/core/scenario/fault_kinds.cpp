@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <memory>
 
-#include "sim/faults/partition.hpp"
+#include "sim/faults/kinds.hpp"
 #include "sim/faults/registry.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
@@ -74,10 +74,10 @@ std::optional<sim::NodeGroups> read_groups(ParseContext& context, const Value& v
                    "a partition needs at least two groups", help);
     return std::nullopt;
   }
-  if (groups.size() > sim::Partition::kGroupsMax) {
+  if (groups.size() > sim::kPartitionGroupsMax) {
     document.error(
         codes::kOutOfBounds, value.location,
-        "a partition has at most " + std::to_string(sim::Partition::kGroupsMax) + " groups",
+        "a partition has at most " + std::to_string(sim::kPartitionGroupsMax) + " groups",
         "to cut nodes off one by one, use isolate");
     return std::nullopt;
   }
