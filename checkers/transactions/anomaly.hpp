@@ -54,7 +54,6 @@ enum class CycleVariant : std::uint8_t { dependencies_only, process, realtime };
 constexpr Anomaly cycle_anomaly(Anomaly base_class, CycleVariant variant) {
   return static_cast<Anomaly>(static_cast<int>(base_class) + 5 * static_cast<int>(variant));
 }
-constexpr bool is_cycle(Anomaly anomaly) { return anomaly <= Anomaly::g2_realtime; }
 
 /// The name and diagnostic code of an anomaly.
 struct AnomalySpec {

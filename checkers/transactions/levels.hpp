@@ -55,9 +55,6 @@ bool implies(Level a, Level b, bool sessions);
 /// unknown, such a level can be violated without any named anomaly.
 bool requires_order(Level level);
 
-/// Returns true if `level` allows stale reads. A commit order proves such a level.
-constexpr bool level_allows_stale_reads(Level level) { return level <= Level::causal; }
-
 /// Returns true for the levels at which a transaction observes every write that it overwrites, but
 /// transactions may disagree on the order of other writes.
 constexpr bool observes_overwritten_writes(Level level) {

@@ -12,27 +12,12 @@ AccessTable::AccessTable(const History& history, Semantics switches, Kind kind)
 }
 
 AccessTable::AccessTable(const History& subhistory, const AccessTable& full,
-                         const std::vector<OperationId>& part)
-    : history_(subhistory), switches_(full.switches_), kind_(full.kind_), is_subhistory_(true) {
-  for (const OperationId id : part) {
-    for (const KeyAccess& read : full.reads(id)) {
-      const auto writer = full.writer(read.key, read.value);
-      const bool is_specified =
-          writer && (*writer == kNoWriter || std::ranges::find(part, *writer) != part.end());
-      if (!is_specified) ignored_reads_.emplace(read.key, read.value);
-    }
-  }
-  build_steps();
-}
-
-AccessTable::AccessTable(const History& subhistory, const AccessTable& full,
                          std::map<OperationId, OperationId> sources)
     : history_(subhistory),
       switches_(full.switches_),
       kind_(full.kind_),
       is_subhistory_(true),
-      sources_(std::move(sources)),
-      has_all_sources_(true) {
+      sources_(std::move(sources)) {
   build_steps();
 }
 
@@ -97,11 +82,9 @@ std::vector<OccurrenceCount> AccessTable::occurrences(std::size_t count) const {
 
 void AccessTable::add_steps(OperationId id) {
   const Operation& op = operation(id);
-  const bool is_ignored = has_all_sources_ && !sources_.contains(id);
+  const bool is_ignored = is_subhistory_ && !sources_.contains(id);
   const auto add = [&](const KeyAccess& step) {
-    const bool counts =
-        step.writes || (!is_ignored && !ignored_reads_.contains(std::pair(step.key, step.value)));
-    if (counts) all_.push_back(step);
+    if (step.writes || !is_ignored) all_.push_back(step);
   };
   if (kind_ != Kind::registers) {
     const std::size_t first = all_.size();

@@ -34,15 +34,9 @@ class AccessTable {
 
   /// REQUIRES: `history` outlives this object.
   AccessTable(const History& history, Semantics switches, Kind kind);
-  /// Constructs the table of `subhistory`, which was extracted from the history of `full`.
-  /// All its operations count as having taken effect, and a read counts only if its source is known
-  /// and in the sub-history. Any valid order of the full history thus restricts to a valid order of
-  /// the sub-history.
-  /// REQUIRES: `part` lists the ids that the operations of `subhistory` have in `full`.
-  AccessTable(const History& subhistory, const AccessTable& full,
-              const std::vector<OperationId>& part);
-  /// Like the constructor above, but for registers with given `sources` of reads (`kNoWriter` for
-  /// the initial value). Reads without an entry are ignored.
+  /// Constructs the table of `subhistory`, which was extracted from the register history of `full`.
+  /// All its operations count as having taken effect. `sources` gives the sources of reads
+  /// (`kNoWriter` for the initial value), and reads without an entry are ignored.
   AccessTable(const History& subhistory, const AccessTable& full,
               std::map<OperationId, OperationId> sources);
   /// Sets the assumed sources of register reads that have several possible sources.
@@ -140,11 +134,8 @@ class AccessTable {
   bool is_subhistory_ = false;
   std::vector<KeyAccess> all_;            // the steps of all operations, concatenated
   std::vector<std::size_t> first_ = {0};  // by operation: offset into `all_`, then the end
-  // In a sub-history: the (key, value) pairs whose reads are ignored.
-  std::set<std::pair<Value, Value>> ignored_reads_;
   mutable std::optional<std::vector<Written>> written_;
   std::map<OperationId, OperationId> sources_;  // assumed sources of register reads
-  bool has_all_sources_ = false;                // reads missing from `sources_` are ignored
 };
 
 }  // namespace ordeal::checkers
