@@ -49,8 +49,7 @@ file(STRINGS checkers/workloads/workloads.hpp workload_entries REGEX "^(Report c
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS checkers/workloads/workloads.hpp)
 list(TRANSFORM workload_entries REPLACE "^Report ([a-z_]+).*" "checkers::\\1/2")
 list(TRANSFORM workload_entries REPLACE "^bool ([a-z_]+).*" "checkers::\\1/1")
-ordeal_module(checkers/workloads NEEDS checkers/graphs
-  ENTRY ${workload_entries} checkers::check_saga/2 checkers::fits_saga/1)
+ordeal_module(checkers/workloads NEEDS checkers/graphs ENTRY ${workload_entries})
 ordeal_module(checkers/classification NEEDS checkers/transactions ENTRY checkers::find_model_bounds/3)
 ordeal_module(checkers/atlas NEEDS checkers/formats checkers/transactions)
 

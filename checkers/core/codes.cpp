@@ -52,25 +52,6 @@ constexpr std::array kCodes = {
     CodeSpec{"TXN203", "stale read (G-single) against real time: a read missed a completed write"},
     CodeSpec{"TXN204", "long fork (G-nonadjacent) against real time"},
     CodeSpec{"TXN205", "anti-dependency cycle (G2) against real time"},
-    CodeSpec{
-        "SAG001",
-        "not compensated: a saga ended as compensated, but one of its steps is still in effect",
-        "not compensated"},
-    CodeSpec{"SAG002",
-             "step after its compensation: a step took effect after its compensation had returned",
-             "step after its compensation"},
-    CodeSpec{"SAG003",
-             "missing step: a saga ended as completed, but a required step did not take effect",
-             "missing step"},
-    CodeSpec{"SAG004",
-             "completed and undone: a saga ended as completed, but a required step was compensated",
-             "completed and undone"},
-    CodeSpec{"SAG005", "repeated effect: a step or a compensation took effect twice",
-             "repeated effect"},
-    CodeSpec{"SAG006", "two results: one saga ended as completed and as compensated",
-             "two results"},
-    CodeSpec{"SAG007", "compensation out of order: a step was compensated before a later step",
-             "compensation out of order"},
     ORDEAL_CODES_OF_SESSIONS_AND_WORKLOADS(ORDEAL_CODE_SPEC)};
 
 #undef ORDEAL_CODE_SPEC

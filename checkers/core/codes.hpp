@@ -34,6 +34,19 @@ namespace ordeal::checkers {
   CODE(kHeldTwice, "LIN017", "held twice", "a lock had two holders at the same time")
 
 #define ORDEAL_CODES_OF_SESSIONS_AND_WORKLOADS(CODE)                                               \
+  CODE(kSagaNotCompensated, "SAG001", "not compensated",                                           \
+       "a saga ended as compensated, but one of its steps is still in effect")                     \
+  CODE(kSagaLateStep, "SAG002", "step after its compensation",                                     \
+       "a step took effect after its compensation had returned")                                   \
+  CODE(kSagaMissingStep, "SAG003", "missing step",                                                 \
+       "a saga ended as completed, but a required step did not take effect")                       \
+  CODE(kSagaUndoneStep, "SAG004", "completed and undone",                                          \
+       "a saga ended as completed, but a required step was compensated")                           \
+  CODE(kSagaRepeatedEffect, "SAG005", "repeated effect",                                           \
+       "a step or a compensation took effect twice")                                               \
+  CODE(kSagaTwoResults, "SAG006", "two results", "one saga ended as completed and as compensated") \
+  CODE(kSagaCompensationOrder, "SAG007", "compensation out of order",                              \
+       "a step was compensated before a later step")                                               \
   CODE(kUnwrittenRegister, "SES001", "unwritten value", "a read saw a value never written")        \
   CODE(kFailedRegister, "SES002", "failed write seen", "a read saw a value whose write failed")    \
   CODE(kMissedOwnWrite, "SES003", "own write missed",                                              \

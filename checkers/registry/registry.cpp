@@ -8,7 +8,6 @@
 #include "checkers/registry/checker_names.hpp"
 #include "checkers/sessions/sessions.hpp"
 #include "checkers/transactions/check_level.hpp"
-#include "checkers/workloads/saga.hpp"
 #include "checkers/workloads/workloads.hpp"
 
 namespace ordeal::checkers {

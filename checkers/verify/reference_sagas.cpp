@@ -1,8 +1,8 @@
-#include "checkers/verify/reference_sagas.hpp"
-
 #include <algorithm>
 #include <string_view>
 #include <vector>
+
+#include "checkers/verify/reference_workloads.hpp"
 
 namespace ordeal::checkers {
 namespace {

@@ -1,5 +1,4 @@
 #include "checkers/verify/order_checks.hpp"
-#include "checkers/verify/reference_sagas.hpp"
 #include "checkers/verify/reference_workloads.hpp"
 #include "checkers/verify/verify_sessions.hpp"
 

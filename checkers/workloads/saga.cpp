@@ -1,19 +1,10 @@
-#include "checkers/workloads/saga.hpp"
-
 #include <optional>
 
 #include "checkers/workloads/workload_check.hpp"
+#include "checkers/workloads/workloads.hpp"
 
 namespace ordeal::checkers {
 namespace {
-
-constexpr std::string_view kSagaNotCompensated = "SAG001";
-constexpr std::string_view kSagaLateStep = "SAG002";
-constexpr std::string_view kSagaMissingStep = "SAG003";
-constexpr std::string_view kSagaUndoneStep = "SAG004";
-constexpr std::string_view kSagaRepeatedEffect = "SAG005";
-constexpr std::string_view kSagaTwoResults = "SAG006";
-constexpr std::string_view kSagaCompensationOrder = "SAG007";
 
 bool is_saga_step(const History& history, const Operation& operation) {
   return has_function(history, operation, "step") || has_function(history, operation, "compensate");

@@ -121,6 +121,14 @@ bool fits_write_skew(const History& history);
 Report check_atomic_commit(const History& history, const CheckOptions& options);
 bool fits_atomic_commit(const History& history);
 
+/// Checks that every saga is completed or compensated (Garcia-Molina and Salem 1987). The key
+/// identifies the saga. `begin` lists its required steps, `step` and `compensate` name one step and
+/// may return the id of their effect, and `end` reports "completed" or "compensated". The verdict
+/// is unknown if a saga has not ended, or if its result depends on an indeterminate operation.
+/// docs/reference/sagas.md has the details.
+Report check_saga(const History& history, const CheckOptions& options);
+bool fits_saga(const History& history);
+
 /// Checks eventual convergence for registers, sets, counters and lists. All reads of a key that
 /// began after its last update completed must agree, with lists compared regardless of order. If
 /// the history marks final reads, only those are compared. The verdict is unknown if no key has two

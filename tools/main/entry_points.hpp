@@ -6,7 +6,6 @@
 #include "checkers/sessions/sessions.hpp"
 #include "checkers/transactions/check_level.hpp"
 #include "checkers/verify/verify.hpp"
-#include "checkers/workloads/saga.hpp"
 #include "checkers/workloads/workloads.hpp"
 #include "protocols/built_in.hpp"
 #include "sim/log/log.hpp"
