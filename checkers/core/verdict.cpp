@@ -3,15 +3,8 @@
 namespace ordeal::checkers {
 
 std::string_view verdict_name(Verdict verdict) {
-  switch (verdict) {
-    case Verdict::valid:
-      return "valid";
-    case Verdict::unknown:
-      return "unknown";
-    case Verdict::invalid:
-      break;
-  }
-  return "invalid";
+  constexpr std::string_view kNames[] = {"valid", "unknown", "invalid"};
+  return kNames[static_cast<std::size_t>(verdict)];
 }
 
 std::string_view dependency_name(Dependency kind) {

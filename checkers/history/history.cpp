@@ -58,15 +58,8 @@ std::string_view known_function_name(Function function) {
 }
 
 std::string_view completion_name(Completion completion) {
-  switch (completion) {
-    case Completion::ok:
-      return "ok";
-    case Completion::fail:
-      return "fail";
-    case Completion::info:
-      break;
-  }
-  return "info";
+  static constexpr std::string_view kNames[] = {"ok", "fail", "info"};
+  return kNames[static_cast<std::size_t>(completion)];
 }
 
 std::uint32_t ValueIndex::id_of(Value value) {
