@@ -12,6 +12,7 @@
 #include "checkers/formats/history_observer.hpp"
 #include "checkers/formats/micro_operations.hpp"
 #include "checkers/formats/reading.hpp"
+#include "checkers/formats/recorded_times.hpp"
 
 namespace ordeal::checkers {
 

@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "checkers/formats/read_history.hpp"
-#include "checkers/history/recorded_times.hpp"
+#include "checkers/history/field_names.hpp"
 
 namespace ordeal::checkers {
 

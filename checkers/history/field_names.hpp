@@ -5,8 +5,6 @@
 #include <string>
 #include <string_view>
 
-#include "checkers/history/recorded_times.hpp"
-
 namespace ordeal::checkers {
 
 /// The role of a field in a recorded operation, as inferred from the field's name.
@@ -29,6 +27,15 @@ enum class OperationField : std::uint8_t {
   phase,    ///< whether the line is an invocation or a completion
   time,     ///< time of an invocation or completion line
   ignored,  ///< an ignored field
+};
+
+/// The unit of a time field, if its name gives one, as in start_ms.
+enum class TimeUnit : std::uint8_t {
+  unspecified,
+  nanoseconds,
+  microseconds,
+  milliseconds,
+  seconds
 };
 
 /// The information that the name of a field conveys.

@@ -4,18 +4,10 @@
 #include <optional>
 #include <string>
 
+#include "checkers/history/field_names.hpp"
 #include "checkers/history/history.hpp"
 
 namespace ordeal::checkers {
-
-/// The unit of a time field, if its name gives one, as in start_ms.
-enum class TimeUnit : std::uint8_t {
-  unspecified,
-  nanoseconds,
-  microseconds,
-  milliseconds,
-  seconds
-};
 
 /// Converts the timestamps of a file to nanoseconds.
 ///   12, 15: nanoseconds.     1.5, 2: seconds.     "2026-12-18T17:40:24Z": a date.

@@ -1,9 +1,12 @@
-#include "checkers/history/recorded_times.hpp"
+#include "checkers/formats/recorded_times.hpp"
 
 #include <array>
 #include <charconv>
+#include <chrono>
 #include <string_view>
 #include <system_error>
+
+#include "checkers/formats/text.hpp"
 
 namespace ordeal::checkers {
 namespace {
@@ -33,25 +36,6 @@ std::optional<std::int64_t> rounded_down(double nanoseconds) {
   constexpr double kMax = 9.2e18;
   if (!(nanoseconds > -kMax && nanoseconds < kMax)) return std::nullopt;
   return static_cast<std::int64_t>(nanoseconds);
-}
-
-template <class Number>
-std::optional<Number> number_in(std::string_view text) {
-  Number number{};
-  const auto [end, failure] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (failure != std::errc() || end != text.data() + text.size()) return std::nullopt;
-  return number;
-}
-
-// Returns the number of days since 1970 in the Gregorian calendar (Howard Hinnant's
-// days_from_civil).
-std::int64_t days_until(std::int64_t year, std::int64_t month, std::int64_t day) {
-  year -= month <= 2 ? 1 : 0;
-  const std::int64_t era = year / 400;
-  const std::int64_t year_of_era = year % 400;
-  const std::int64_t day_of_year = (153 * (month + (month > 2 ? -3 : 9)) + 2) / 5 + day - 1;
-  return era * 146097 + year_of_era * 365 + year_of_era / 4 - year_of_era / 100 + day_of_year -
-         719468;
 }
 
 // Consumes a number of exactly `digits` digits, followed by one character from `separators` unless
@@ -123,7 +107,9 @@ std::optional<std::int64_t> date_in(std::string_view text) {
   const std::int64_t fraction = take_fraction(text);
   const auto offset = offset_in(text);
   if (!offset) return std::nullopt;
-  const std::int64_t day_begins = days_until(year, month, day) * 86400;
+  const std::chrono::sys_days first_of_month =
+      std::chrono::year(static_cast<int>(year)) / static_cast<int>(month) / 1;
+  const std::int64_t day_begins = (first_of_month.time_since_epoch().count() + day - 1) * 86400;
   return (day_begins + hour * 3600 + minute * 60 + second - *offset) * kSecond + fraction;
 }
 
