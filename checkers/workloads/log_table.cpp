@@ -28,7 +28,9 @@ LogTable::LogTable(const History& history, FailMeaning fail) : history_(history)
       if (!read_part(id, elements(part)) && operation.is_ok() && !first_malformed_)
         first_malformed_ = id;
     }
-    ranges_.push_back({sends_.size(), polls_.size(), rebalanced_.size()});
+    sends_.end_row();
+    polls_.end_row();
+    rebalanced_.end_row();
   }
   find_senders(fail);
   compute_offset_ranges();
@@ -52,7 +54,7 @@ bool LogTable::read_part(OperationId id, std::span<const Value> items) {
   if (items.empty()) return false;
   if (is_token(items[0], "poll")) return items.size() < 2 || read_poll(id, items[1]);
   if (is_token(items[0], "rebalanced")) {
-    rebalanced_.insert(rebalanced_.end(), items.begin() + 1, items.end());
+    for (const Value key : items.subspan(1)) rebalanced_.add(key);
     return true;
   }
   if (!is_token(items[0], "send") || items.size() != 3) return false;
@@ -62,7 +64,7 @@ bool LogTable::read_part(OperationId id, std::span<const Value> items) {
     entry.value = placed[1];
     if (placed[0].is_integer()) entry.offset = placed[0].as_integer();
   }
-  sends_.push_back(entry);
+  sends_.add(entry);
   return placed.size() != 2 || is_log_offset(placed[0]);
 }
 
@@ -76,7 +78,7 @@ bool LogTable::read_poll(OperationId id, Value messages) {
       if (placed.size() != 2 || !is_log_offset(placed[0])) return false;
       LogEntry entry{id, pair[0], placed[1], std::nullopt};
       if (placed[0].is_integer()) entry.offset = placed[0].as_integer();
-      polls_.push_back(entry);
+      polls_.add(entry);
       if (history_.operation(id).is_ok()) polled_.emplace(Message(pair[0], placed[1]), entry);
     }
   }
@@ -85,7 +87,7 @@ bool LogTable::read_poll(OperationId id, Value messages) {
 
 void LogTable::find_senders(FailMeaning fail) {
   is_committed_.assign(history_.operations().size(), false);
-  for (const LogEntry& send : sends_) {
+  for (const LogEntry& send : sends()) {
     const Operation& operation = history_.operation(send.id);
     const bool never = operation.is_fail() && fail == FailMeaning::never_happened;
     const SendOutcome sending = operation.is_ok() ? SendOutcome::sent
@@ -103,10 +105,10 @@ void LogTable::find_senders(FailMeaning fail) {
 }
 
 void LogTable::compute_offset_ranges() {
-  for (const LogEntry& send : sends_) {
+  for (const LogEntry& send : sends()) {
     if (send.offset && is_committed_[send.id]) sightings_.push_back(send);
   }
-  for (const LogEntry& poll : polls_) {
+  for (const LogEntry& poll : polls()) {
     if (poll.offset) sightings_.push_back(poll);
   }
   std::ranges::stable_sort(sightings_, [](const LogEntry& a, const LogEntry& b) {
@@ -117,14 +119,6 @@ void LogTable::compute_offset_ranges() {
         Message(sighting.key, sighting.value), OffsetRange{*sighting.offset, *sighting.offset});
     if (!is_first) range->second.last = *sighting.offset;
   }
-}
-
-LogOperation LogTable::of(OperationId id) const {
-  const Range& from = ranges_[id];
-  const Range& to = ranges_[id + 1];
-  return {std::span(sends_).subspan(from.sends, to.sends - from.sends),
-          std::span(polls_).subspan(from.polls, to.polls - from.polls),
-          std::span(rebalanced_).subspan(from.rebalanced, to.rebalanced - from.rebalanced)};
 }
 
 const LogTable::Sender* LogTable::sender_of(const LogEntry& entry) const {
@@ -166,7 +160,7 @@ bool LogTable::changes_assignment(const Operation& operation) const {
 
 std::map<Value, OperationId> LogTable::empty_final_polls(const std::set<Value>& keys) const {
   EventNumber last_send = 0;
-  for (const LogEntry& send : sends_) {
+  for (const LogEntry& send : sends()) {
     const Operation& sender = history_.operation(send.id);
     if (sender.is_ok()) last_send = std::max(last_send, sender.complete_event);
   }

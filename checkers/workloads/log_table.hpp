@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/graphs/flat_rows.hpp"
 #include "checkers/options/semantics.hpp"
 
 namespace ordeal::checkers {
@@ -60,13 +61,13 @@ class LogTable {
 
   /// Returns true for `send`, `poll` and `txn` operations.
   bool is_kafka_operation(const Operation& operation) const;
-  LogOperation of(OperationId id) const;
+  LogOperation of(OperationId id) const { return {sends_[id], polls_[id], rebalanced_[id]}; }
   /// Returns true if the operation's sends took effect: it is ok, or an ok poll returned one of
   /// them.
   bool is_committed(OperationId id) const { return is_committed_[id]; }
 
-  std::span<const LogEntry> sends() const { return sends_; }
-  std::span<const LogEntry> polls() const { return polls_; }
+  std::span<const LogEntry> sends() const { return sends_.all(); }
+  std::span<const LogEntry> polls() const { return polls_.all(); }
   /// Returns the most likely sender of the message, preferring ok over indeterminate over failed
   /// operations. Returns null if the message was never sent.
   const Sender* sender_of(const LogEntry& entry) const;
@@ -91,10 +92,6 @@ class LogTable {
   std::map<Value, OperationId> empty_final_polls(const std::set<Value>& keys) const;
 
  private:
-  struct Range {
-    std::size_t sends, polls, rebalanced;  // start indexes
-  };
-
   std::span<const Value> elements(Value list) const;
   bool is_token(Value value, std::string_view token) const;
   bool read_part(OperationId id, std::span<const Value> items);
@@ -106,9 +103,9 @@ class LogTable {
 
   const History& history_;
   std::optional<OperationId> first_malformed_;
-  std::vector<LogEntry> sends_, polls_, sightings_;
-  std::vector<Value> rebalanced_;
-  std::vector<Range> ranges_ = {{0, 0, 0}};  // by operation, plus an end sentinel
+  FlatRows<LogEntry> sends_, polls_;  // by operation
+  FlatRows<Value> rebalanced_;        // by operation
+  std::vector<LogEntry> sightings_;
   std::vector<bool> is_committed_;
   std::map<Message, Sender> senders_;
   std::map<Message, LogEntry> polled_;
