@@ -251,8 +251,6 @@ class Kernel {
   /// Runs `action` in the hub. May be called from the hub or a fiber. Does not return if the action
   /// ends the calling fiber's incarnation.
   void in_hub(Task action);
-  /// Returns the running fiber, or null in the hub.
-  Fiber* running_fiber() const { return fibers_.running(); }
   const FiberPool& fibers() const { return fibers_; }
 
   // Running
