@@ -1,8 +1,8 @@
 #pragma once
 // Defines the interface of injectable faults. Each kind of fault is a function in kinds.hpp,
 // with a FaultSpec that registry.cpp lists. The fault plan (plan.hpp) decides when a
-// fault occurs, the Fault specifies its effect, and the World applies it. A Fault is plain data
-// that refers to nodes by name, so one plan can be used for any number of runs.
+// fault occurs, the Fault specifies its effect, and the World applies it. A Fault is immutable
+// and refers to nodes by name, so one plan can be used for any number of runs.
 
 #include <functional>
 #include <memory>
@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/core/failure.hpp"
 #include "sim/core/node_id.hpp"
 #include "sim/core/time.hpp"
 #include "sim/world.hpp"
@@ -120,13 +121,15 @@ struct PreparedFault {
 /// Values are flow-style YAML. The first key is the fault's kind.
 using FaultFields = std::vector<std::pair<std::string, std::string>>;
 
-/// An immutable description of a fault, independent of any run. kinds.hpp creates them.
+/// An immutable description of a fault, independent of any run. See make_fault().
 class Fault {
  public:
   using Prepare = std::function<PreparedFault(const FaultContext&, const std::string& name)>;
 
   Fault(FaultFields fields, Prepare prepare)
-      : fields_(std::move(fields)), prepare_(std::move(prepare)) {}
+      : fields_(std::move(fields)), prepare_(std::move(prepare)) {
+    require(!fields_.empty(), "a fault needs at least one field, whose key is its kind");
+  }
 
   /// Returns the fault's keyword in scenarios and in fault_table(), e.g. "partition".
   std::string kind() const { return fields_.front().first; }
@@ -148,6 +151,10 @@ class Fault {
 
 using FaultPointer = std::shared_ptr<const Fault>;
 
+/// Returns a fault of any kind, including one that scenario files do not know. `prepare` is shared
+/// by all runs of a plan, so it must keep no state. It and the functions that it returns are called
+/// later, and must capture by value everything but the World and its parts.
+/// REQUIRES: `fields` is not empty.
 inline FaultPointer make_fault(FaultFields fields, Fault::Prepare prepare) {
   return std::make_shared<const Fault>(std::move(fields), std::move(prepare));
 }

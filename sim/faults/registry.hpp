@@ -1,5 +1,5 @@
 #pragma once
-// Lists all fault kinds. Each is declared by a FaultSpec in its own file.
+// Lists all fault kinds. Each is declared by a FaultSpec beside its effect; see kinds.hpp.
 
 #include <span>
 #include <string>

@@ -297,6 +297,26 @@ TEST_CASE("end_all heals active faults, and no fault starts afterwards") {
   CHECK(cluster.heard("n2", "n3", 4, 6) >= 18);
 }
 
+TEST_CASE("a fault that is not in the table is injected and healed like any other") {
+  const auto prepare = [](const FaultContext& context, const std::string&) -> PreparedFault {
+    const NodeId victim = context.nodes().front();
+    const auto inject = [victim](World& world) -> ActiveFault {
+      world.kill(victim);
+      return {.heal = [victim, &world] { world.start(victim); }};
+    };
+    return {"unplug " + context.text({victim}), {{victim}, {}}, inject};
+  };
+  Cluster cluster(2, {planned("1", 1, 2, make_fault({{"unplug", "n1"}}, prepare))});
+  REQUIRE(cluster.run(seconds(2)));
+  CHECK_FALSE(cluster.world().is_up(NodeId{0}));
+  REQUIRE(cluster.run(seconds(2)));
+  CHECK(cluster.world().is_up(NodeId{0}));
+  CHECK(cluster.records()[0].kind == "unplug");
+  CHECK(cluster.records()[0].heal_verb == "ended");
+  CHECK(cluster.records()[0].has_acted);
+  CHECK_THROWS_AS(make_fault({}, prepare), ContractFailed);
+}
+
 TEST_CASE("two faults of one id are refused") {
   CHECK_THROWS_AS(Cluster(2, {planned("1", 1, 1, crash_fault(Target::of_node("n1"))),
                               planned("1", 2, 1, crash_fault(Target::of_node("n1")))}),
