@@ -1,5 +1,6 @@
 #pragma once
 
+#include <compare>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -73,6 +74,15 @@ struct ReasonStep {
   std::string key;  ///< the dependency's key; "" if the reason names none
 };
 
+/// An operation that a reason names, or whose time of invocation or completion it gives.
+struct Mention {
+  enum class At : std::uint8_t { operation, invocation, completion };
+  std::size_t reason = 0;  ///< index into the reasons of the same report
+  OperationId id = 0;
+  At at = At::operation;
+  auto operator<=>(const Mention&) const = default;
+};
+
 /// One type of anomaly, with the shortest occurrence found.
 struct AnomalyReport {
   std::string name;  ///< the standard name, e.g. "G-single-item"
@@ -119,6 +129,7 @@ struct Report {
   /// where the previous one ends, and the last closes the cycle.
   std::vector<OperationId> named;
   std::vector<ReasonStep> steps;
+  std::vector<Mention> mentions;  ///< may repeat, and may include operations outside the witness
 
   /// Transaction checkers list every anomaly found, including those that the checked level allows.
   std::vector<AnomalyReport> anomalies;

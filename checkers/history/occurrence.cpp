@@ -7,6 +7,18 @@
 
 namespace ordeal::checkers {
 
+Sentence& Sentence::operator+=(const Sentence& more) {
+  text += more.text;
+  mentions.insert(mentions.end(), more.mentions.begin(), more.mentions.end());
+  return *this;
+}
+
+void add_reason(Report& report, const Sentence& sentence) {
+  for (const Mention& each : sentence.mentions)
+    report.mentions.push_back({report.reasons.size(), each.id, each.at});
+  report.reasons.push_back(sentence.text);
+}
+
 void report_occurrence(const History& history, const Occurrence& occurrence, Report& report) {
   report.verdict = Verdict::invalid;
   report.code = occurrence.code;
@@ -14,7 +26,7 @@ void report_occurrence(const History& history, const Occurrence& occurrence, Rep
   report.culprit = occurrence.operations.front();
   report.key = occurrence.key.value_or(history.key_text(history.operation(*report.culprit).key));
   report.witness = ascending(occurrence.operations);
-  report.reasons = occurrence.reasons;
+  for (const Sentence& reason : occurrence.reasons) add_reason(report, reason);
   report.named = occurrence.named;
   report.steps = occurrence.steps;
 }

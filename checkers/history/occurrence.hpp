@@ -3,6 +3,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "checkers/core/verdict.hpp"
@@ -10,11 +11,29 @@
 
 namespace ordeal::checkers {
 
+/// A reason or a part of one, with the operations that it mentions. It is joined like a string.
+struct Sentence {
+  Sentence(std::string words = {}) : text(std::move(words)) {}  // NOLINT: implicit
+  Sentence(const char* words) : text(words) {}                  // NOLINT: implicit
+  Sentence(std::string words, OperationId id, Mention::At at = Mention::At::operation)
+      : text(std::move(words)), mentions{{0, id, at}} {}
+
+  Sentence& operator+=(const Sentence& more);
+  friend Sentence operator+(Sentence left, const Sentence& right) { return left += right; }
+  friend Sentence operator+(Sentence left, char right) { return left += std::string(1, right); }
+
+  std::string text;
+  std::vector<Mention> mentions;
+};
+
+/// Appends `sentence` to the reasons of `report`, with its mentions.
+void add_reason(Report& report, const Sentence& sentence);
+
 /// One occurrence of an anomaly: operations that demonstrate it on their own, with an explanation.
 struct Occurrence {
   std::string_view code;
   std::vector<OperationId> operations;  ///< the culprit comes first; may contain duplicates
-  std::vector<std::string> reasons = {};
+  std::vector<Sentence> reasons = {};
   std::vector<ReasonStep> steps = {};   ///< for a cycle, the steps that the reasons describe
   std::vector<OperationId> named = {};  ///< the operations called T1, T2, ... in the reasons
   std::optional<std::string> key = {};  ///< defaults to the key of the first operation

@@ -5,10 +5,12 @@
 
 #include "checkers/core/codes.hpp"
 #include "checkers/history/describe.hpp"
+#include "checkers/history/occurrence.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
+using At = Mention::At;
 using Naming = ObjectExplanation::Naming;
 
 std::string name_of(const History& history, const Operation& operation, Naming naming) {
@@ -32,8 +34,8 @@ std::string quoted_from(const History& history, Value value, std::int64_t from) 
 }
 
 // Expands one placeholder, given as "0" or "0:how".
-std::string filled(const History& history, const ObjectReason& reason, std::string_view gap,
-                   Naming naming) {
+Sentence filled(const History& history, const ObjectReason& reason, std::string_view gap,
+                Naming naming) {
   const ObjectReason::Argument& argument =
       reason.arguments.at(static_cast<std::size_t>(gap[0] - '0'));
   const std::string_view how = gap.substr(std::min<std::size_t>(gap.size(), 2));
@@ -45,8 +47,8 @@ std::string filled(const History& history, const ObjectReason& reason, std::stri
   }
   if (argument.id == kNoOperationId) return history.value_text(argument.value);
   const Operation& operation = history.operation(argument.id);
-  if (how == "began") return invoked_text(history, operation);
-  if (how == "ended") return completed_text(history, operation);
+  if (how == "began") return {invoked_text(history, operation), argument.id, At::invocation};
+  if (how == "ended") return {completed_text(history, operation), argument.id, At::completion};
   if (how == "input") return history.value_text(operation.input);
   if (how == "output") return history.value_text(operation.output);
   if (how == "text") return quoted_from(history, operation.output, 0);
@@ -57,27 +59,28 @@ std::string filled(const History& history, const ObjectReason& reason, std::stri
   const bool begins_sentence = gap.data() == reason.form + 1;
   // capitalize "the read"
   if (begins_sentence && operation.function == Function::read) name[0] = 'T';
-  return name;
+  return {name, argument.id};
 }
 
-std::string sentence_of(const History& history, const ObjectReason& reason, Naming naming) {
-  std::string sentence;
+Sentence sentence_of(const History& history, const ObjectReason& reason, Naming naming) {
+  Sentence sentence;
   std::string_view rest = reason.form;
   for (auto open = rest.find('{'); open != rest.npos; open = rest.find('{')) {
     const std::size_t close = rest.find('}');
-    sentence += rest.substr(0, open);
+    sentence += std::string(rest.substr(0, open));
     sentence += filled(history, reason, rest.substr(open + 1, close - open - 1), naming);
     rest.remove_prefix(close + 1);
   }
-  return sentence += rest;
+  return sentence + std::string(rest);
 }
 
-std::string list_of(const History& history, std::span<const OperationId> ids,
-                    bool names_processes = false) {
-  std::string text;
+Sentence list_of(const History& history, std::span<const OperationId> ids,
+                 bool names_processes = false) {
+  Sentence text;
   for (const OperationId id : ids) {
-    if (!text.empty()) text += ", ";
+    if (!text.mentions.empty()) text += ", ";
     const Operation& operation = history.operation(id);
+    text.mentions.push_back({.id = id});
     const bool is_transaction = operation.function == Function::txn && operation.input.is_list();
     text += is_transaction ? '(' + transaction_text(history, operation) + ')'
                            : operation_text(history, operation);
@@ -105,20 +108,20 @@ void explain_by_dead_end(const ObjectWitness& witness, Report& report) {
     return task.model.replay(task.operations, order, task.semantics, history.values());
   };
   const std::string state = replay().value_or("");
-  const std::string furthest = list_of(history, order, !task.model.is_anonymous(task.semantics));
-  report.reasons.push_back((order.empty()
-                                ? "No operation that real time allows to come first can come first"
-                                : "One order that gets furthest: " + furthest) +
-                           (state.empty() ? "." : ". The value is " + state + " then."));
+  const Sentence furthest = list_of(history, order, !task.model.is_anonymous(task.semantics));
+  add_reason(report,
+             (order.empty() ? "No operation that real time allows to come first can come first"
+                            : "One order that gets furthest: " + furthest) +
+                 (state.empty() ? "." : ". The value is " + state + " then."));
   EventNumber deadline = kNever;
   for (const Participant& next : task.participants) {
     if (next.invoked > deadline) break;
     if (std::ranges::count(order, next.id) > 0) continue;
     deadline = std::min(deadline, next.completed);
     order.push_back(next.id);
-    report.reasons.push_back(
-        list_of(history, std::span(&next.id, 1), true) + ", which real time allows next, " +
-        (replay() ? "leads to no complete order either." : "is not possible there."));
+    add_reason(report,
+               list_of(history, std::span(&next.id, 1), true) + ", which real time allows next, " +
+                   (replay() ? "leads to no complete order either." : "is not possible there."));
     order.pop_back();
   }
   report.reasons.emplace_back("Every other order was tried; none explains all of them.");
@@ -136,7 +139,7 @@ void explain_witness(const ObjectWitness& witness, Report& report) {
   if (found.code.empty()) return explain_by_dead_end(witness, report);
   report.culprit = found.culprit;
   for (const ObjectReason& reason : found.reasons) {
-    report.reasons.push_back(sentence_of(witness.history, reason, found.naming));
+    add_reason(report, sentence_of(witness.history, reason, found.naming));
   }
 }
 

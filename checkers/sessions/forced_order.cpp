@@ -35,7 +35,7 @@ Path short_cycle(const Digraph& graph) {
 // Appends `reason`, the dependency that it describes and the dependency's two operations to
 // `explained`.
 void report_step(const SessionTable& table, NodeId from, NodeId to, Dependency kind,
-                 std::string reason, Occurrence& explained) {
+                 Sentence reason, Occurrence& explained) {
   const DependencyStep step = {table.node(from).id, table.node(to).id, kind};
   const std::string key = table.history().key_text(KeyId{table.node(to).key});
   explained.steps.push_back(

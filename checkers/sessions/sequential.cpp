@@ -123,8 +123,11 @@ SessionResult decide_sequential(const SessionTable& table, const SessionQuery& q
   // isolation levels applies only to transactions.
   for (const AnomalyReport& anomaly : report.anomalies) {
     if (anomaly.code != report.code) continue;
-    decision.violation = {
-        query.code, {ids[*report.culprit]}, anomaly.reasons, anomaly.steps, report.named};
+    decision.violation = {query.code,
+                          {ids[*report.culprit]},
+                          {anomaly.reasons.begin(), anomaly.reasons.end()},
+                          anomaly.steps,
+                          report.named};
     for (const OperationId id : report.witness) decision.violation->operations.push_back(ids[id]);
   }
   return decision;

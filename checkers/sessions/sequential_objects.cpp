@@ -10,6 +10,7 @@
 #include "checkers/core/codes.hpp"
 #include "checkers/history/describe.hpp"
 #include "checkers/history/evidence.hpp"
+#include "checkers/history/occurrence.hpp"
 #include "checkers/linearizability/linearizable.hpp"
 #include "checkers/linearizability/proof.hpp"
 #include "checkers/linearizability/shrink_witness.hpp"
@@ -139,9 +140,8 @@ class SequentialObjects {
     report_.code = kNotSequential;
     report_.title = title_of(kNotSequential);
     const Ids order = search(report_.witness, options_.steps_max).order;
-    report_.reasons.push_back(order.empty()
-                                  ? "No operation can be the first."
-                                  : "One order that gets furthest: " + list_of(order) + '.');
+    add_reason(report_, order.empty() ? "No operation can be the first."
+                                      : "One order that gets furthest: " + list_of(order) + '.');
     std::vector<bool> is_specified(history_.process_count());
     for (const OperationId id : report_.witness) {
       const Operation& operation = history_.operation(id);
@@ -150,8 +150,7 @@ class SequentialObjects {
       if (is_specified[process] || std::ranges::count(order, id) > 0) continue;
       is_specified[process] = true;
       if (!report_.culprit) report_.culprit = id;
-      report_.reasons.push_back(list_of({&id, 1}) +
-                                ", the next of its process, does not fit there.");
+      add_reason(report_, list_of({&id, 1}) + ", the next of its process, does not fit there.");
     }
     report_.reasons.emplace_back(
         "Every other order that respects process order was tried; none explains all of them.");
@@ -159,12 +158,12 @@ class SequentialObjects {
     report_.key = history_.key_text(history_.operation(*report_.culprit).key);
   }
 
-  std::string list_of(std::span<const OperationId> ids) const {
-    std::string text = ids.size() > kDescribedMax ? "..." : "";
+  Sentence list_of(std::span<const OperationId> ids) const {
+    Sentence text = ids.size() > kDescribedMax ? "..." : "";
     for (const OperationId id : ids.last(std::min(ids.size(), kDescribedMax))) {
       const Operation& operation = history_.operation(id);
-      if (!text.empty()) text += ", ";
-      text += operation_text(history_, operation);
+      if (!text.text.empty()) text += ", ";
+      text += Sentence(operation_text(history_, operation), id);
       if (operation.is_ok() && !operation.output.is_nil())
         text += ' ' + result_text(history_, operation);
       text += " by " + history_.process_text(operation.process);

@@ -114,8 +114,8 @@ class GuaranteeScan {
   }
 
   void report(const VersionBound& bound, NodeId read) {
-    const std::string first = table_.opening(bound.because) + " came first";
-    std::vector<std::string> reasons = {first + '.'};
+    const Sentence first = table_.opening(bound.because) + " came first";
+    std::vector<Sentence> reasons = {first + '.'};
     if (bound.because != bound.seen) {
       reasons = {first + ", in the process of " + table_.ending(table_.node(bound.seen).writer),
                  table_.opening(bound.seen) + " saw that."};
@@ -130,7 +130,7 @@ class GuaranteeScan {
   }
 
   // Records a violation whose witness consists of `nodes` and their sources.
-  void found(std::initializer_list<NodeId> nodes, std::vector<std::string> reasons) {
+  void found(std::initializer_list<NodeId> nodes, std::vector<Sentence> reasons) {
     violation_ = {code_, {}, std::move(reasons)};
     for (const NodeId node : nodes) {
       violation_->operations.push_back(table_.node(node).id);

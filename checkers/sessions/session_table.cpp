@@ -88,16 +88,19 @@ std::string SessionTable::result(NodeId id, const char* comma) const {
   return ", which returned " + history_.value_text(operation.output) + comma;
 }
 
-std::string SessionTable::opening(NodeId id) const {
-  return opening_text(history_, history_.operation(nodes_[id].id)) + result(id, ",");
+Sentence SessionTable::opening(NodeId id) const {
+  return {opening_text(history_, history_.operation(nodes_[id].id)) + result(id, ","),
+          nodes_[id].id};
 }
 
-std::string SessionTable::inside(NodeId id) const {
-  return subject_text(history_, history_.operation(nodes_[id].id)) + result(id, ",");
+Sentence SessionTable::inside(NodeId id) const {
+  return {subject_text(history_, history_.operation(nodes_[id].id)) + result(id, ","),
+          nodes_[id].id};
 }
 
-std::string SessionTable::ending(NodeId id) const {
-  return subject_text(history_, history_.operation(nodes_[id].id)) + result(id, "") + '.';
+Sentence SessionTable::ending(NodeId id) const {
+  return {subject_text(history_, history_.operation(nodes_[id].id)) + result(id, "") + '.',
+          nodes_[id].id};
 }
 
 }  // namespace ordeal::checkers

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "checkers/graphs/digraph.hpp"
+#include "checkers/history/occurrence.hpp"
 #include "checkers/sessions/session_sources.hpp"
 
 namespace ordeal::checkers {
@@ -60,9 +61,9 @@ class SessionTable {
   ///   opening: "The read by c1, which returned 1,"
   ///   inside:  "the read by c1, which returned 1,"
   ///   ending:  "the read by c1, which returned 1."
-  std::string opening(NodeId id) const;
-  std::string inside(NodeId id) const;
-  std::string ending(NodeId id) const;
+  Sentence opening(NodeId id) const;
+  Sentence inside(NodeId id) const;
+  Sentence ending(NodeId id) const;
 
  private:
   void find_observers();

@@ -21,10 +21,10 @@ constexpr std::size_t kCasesShown = 8;
 Occurrence explain_unwritten(const SessionSources& sources, OperationId id) {
   const History& history = sources.history();
   const Operation& read = history.operation(id);
-  const std::string seen =
-      opening_text(history, read) + (read.function == Function::cas
-                                         ? " succeeded."
-                                         : " returned " + history.value_text(read.output) + '.');
+  const Sentence seen =
+      Sentence(opening_text(history, read), id) +
+      (read.function == Function::cas ? " succeeded."
+                                      : " returned " + history.value_text(read.output) + '.');
   const OperationId failed = sources.failed_write(id);
   if (failed == kNoNode) {
     return {kUnwrittenRegister,
@@ -34,7 +34,7 @@ Occurrence explain_unwritten(const SessionSources& sources, OperationId id) {
   return {kFailedRegister,
           {id, failed},
           {seen, "The only write of that value failed: " +
-                     subject_text(history, history.operation(failed)) + '.'}};
+                     Sentence(subject_text(history, history.operation(failed)), failed) + '.'}};
 }
 
 SessionResult result_of_assignment(const SessionSources& sources, const SessionTable& table,
@@ -250,18 +250,18 @@ class SourceCases {
     return id == kInitialSource ? "the initial value" : "operation " + std::to_string(id);
   }
 
-  std::string named(OperationId id) const {
+  Sentence named(OperationId id) const {
     if (id == kInitialSource) return numbered(id);
     const History& history = sources_.history();
-    return subject_text(history, history.operation(id)) + " (" + numbered(id) + ')';
+    return {subject_text(history, history.operation(id)) + " (" + numbered(id) + ')', id};
   }
 
   void introduce(OperationId read) {
     if (std::ranges::find(introduced_, read) != introduced_.end()) return;
     introduced_.push_back(read);
-    std::string sources;
+    Sentence sources;
     for (const OperationId source : sources_.candidates(read)) {
-      sources += (sources.empty() ? "" : ", or ") + named(source);
+      sources += (sources.text.empty() ? "" : ", or ") + named(source);
     }
     opening_.push_back("The source of " + named(read) + " is ambiguous: " + sources + '.');
   }
@@ -271,8 +271,8 @@ class SourceCases {
   const SessionQuery& query_;
   std::vector<std::uint32_t> ambiguous_;
   std::vector<OperationId> introduced_;  // reads whose candidates have been listed
-  std::vector<std::string> opening_;     // one sentence per read in `introduced_`
-  std::vector<std::string> reasons_;     // explanations of the cases
+  std::vector<Sentence> opening_;        // one sentence per read in `introduced_`
+  std::vector<Sentence> reasons_;        // explanations of the cases
   Occurrence first_;                     // the violation of the first case
   std::size_t cases_ = 0;
   std::uint64_t steps_ = 0;

@@ -33,7 +33,8 @@ void mention_forgotten(std::uint64_t count, const Register& model, StreamViolati
   const std::string earlier =
       "The first " + count_text(count, "operation") +
       " on this key had no anomaly and were discarded. They left the value " + start;
-  const Operation& culprit = history.operation(report.culprit.value_or(report.witness.back()));
+  const OperationId id = report.culprit.value_or(report.witness.back());
+  const Operation& culprit = history.operation(id);
   const auto seen = model.observed(culprit);
   const bool has_no_source = seen && *seen != model.initial() &&
                              std::ranges::none_of(history.operations(), [&](const Operation& each) {
@@ -41,6 +42,7 @@ void mention_forgotten(std::uint64_t count, const Register& model, StreamViolati
                              });
   if (!has_no_source) {
     report.reasons.insert(report.reasons.begin(), earlier + ", which counts as the initial value.");
+    for (Mention& mention : report.mentions) ++mention.reason;
     return;
   }
   const std::string value = history.value_text(*seen);
@@ -52,6 +54,7 @@ void mention_forgotten(std::uint64_t count, const Register& model, StreamViolati
                     "So " + value + " had been overwritten or was never written, yet " +
                         subject_text(history, culprit) + " found it (" +
                         completed_text(history, culprit) + ")."};
+  report.mentions = {{2, id, Mention::At::completion}};
 }
 
 }  // namespace

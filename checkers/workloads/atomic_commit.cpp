@@ -29,7 +29,7 @@ bool check_decisions(const History& history, const std::vector<OperationId>& ids
     if (!same || end_of(id) < end_of(*same)) same = id;
   }
   if (!commit) return abort.has_value();
-  const std::string committed = check.text(*commit) + " came to commit";
+  const Sentence committed = check.text(*commit) + " came to commit";
   if (abort) {
     check.found(kSplitDecision, {*abort, *commit},
                 {committed + '.', check.text(*abort) + " came to abort.",

@@ -107,7 +107,7 @@ class ConvergenceCheck : WorkloadCheck {
     return odd;
   }
 
-  std::string returned(OperationId read) const {
+  Sentence returned(OperationId read) const {
     return opening(read) + " returned " + history_.value_text(operation(read).output) + '.';
   }
 

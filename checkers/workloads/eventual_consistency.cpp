@@ -245,7 +245,7 @@ class EventualConsistencyCheck : WorkloadCheck {
     });
   }
 
-  std::string returned(const Access& read) const {
+  Sentence returned(const Access& read) const {
     return opening(read.id) + " returned " + short_text(history_, read.value) + '.';
   }
 

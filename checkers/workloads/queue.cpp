@@ -146,7 +146,7 @@ class QueueCheck : WorkloadCheck {
     }
   }
 
-  void report(std::string_view code, const Element& element, std::vector<std::string> reasons) {
+  void report(std::string_view code, const Element& element, std::vector<Sentence> reasons) {
     Ids shown = element.dequeues;
     shown.insert(shown.end(), element.enqueues.begin(), element.enqueues.end());
     shown.insert(shown.end(), element.failed.begin(), element.failed.end());

@@ -129,13 +129,13 @@ class RateLimitCheck : WorkloadCheck {
       occurrence.operations.push_back(first = *id);
       granted += permits_of(request);
     }
-    occurrence.reasons = {
-        "The requests of the witness were all granted within " +
-            exact_duration_text(span_ns(first, last)) + ", from the invocation of " + text(first) +
-            " (" + invoked_text(history_, operation(first)) + ") to the return of " + text(last) +
-            " (" + completed(last) + ").",
-        "They received " + std::to_string(granted) + " permits. The limit allows at most " +
-            decimal_text(allowed_in(span_ns(first, last))) + " in that time."};
+    occurrence.reasons = {"The requests of the witness were all granted within " +
+                              exact_duration_text(span_ns(first, last)) +
+                              ", from the invocation of " + text(first) + " (" + invoked(first) +
+                              ") to the return of " + text(last) + " (" + completed(last) + ").",
+                          "They received " + std::to_string(granted) +
+                              " permits. The limit allows at most " +
+                              decimal_text(allowed_in(span_ns(first, last))) + " in that time."};
     return occurrence;
   }
 

@@ -233,7 +233,7 @@ class ReplicatedSetCheck : WorkloadCheck {
   }
 
   void report_never_added(OperationId read, const Element& element) {
-    const std::string returned = opening(read) + " returned " + history_.value_text(element.value);
+    const Sentence returned = opening(read) + " returned " + history_.value_text(element.value);
     if (!element.failed_add) {
       return found(kSetUnexpectedElement, {read},
                    {returned + '.', "No add of that element had begun."});
@@ -242,7 +242,7 @@ class ReplicatedSetCheck : WorkloadCheck {
           {text(*element.failed_add) + " failed.", returned + " all the same."});
   }
 
-  std::string sighting_text(OperationId add, OperationId seen_in) const {
+  Sentence sighting_text(OperationId add, OperationId seen_in) const {
     if (add == seen_in) return text(add) + " returned (" + completed(add) + ").";
     return opening(seen_in) + " (" + completed(seen_in) + ") saw " + text(add) +
            ": no other add explains its result.";
@@ -271,7 +271,7 @@ class ReplicatedSetCheck : WorkloadCheck {
     Occurrence occurrence{kSetRemoveLost,
                           {read, add, cause.by, cause.seen_in.value_or(add)},
                           {sighting_text(add, cause.seen_in.value_or(add))}};
-    const std::string when = " (" + completed(cause.by) + ") ";
+    const Sentence when = " (" + completed(cause.by) + ") ";
     occurrence.reasons.push_back(
         operation(cause.by).function == Function::read
             ? opening(cause.by) + when + "then missed the element, so a remove cancelled that add."

@@ -98,7 +98,7 @@ class CausalReverseCheck : WorkloadCheck {
       if (std::ranges::binary_search(seen, before)) continue;
       return found(kCausalReverse, {read, before, seen.back()},
                    {text(before) + " was over (" + completed(before) + ") before " +
-                        text(seen.back()) + " began (" + invoked_text(history_, newest) + ").",
+                        text(seen.back()) + " began (" + invoked(seen.back()) + ").",
                     opening(read) + " returned " + history_.value_text(newest.input) +
                         ", and not " + history_.value_text(operation(before).input) + '.'});
     }

@@ -136,9 +136,8 @@ class SemaphoreCheck : WorkloadCheck {
     const std::size_t unnamed = occurrence.operations.size() - 1 - occurrence.reasons.size();
     if (unnamed > 0)
       occurrence.reasons.push_back(count_text(unnamed, "more acquire") + " still held permits.");
-    std::string last = text(id) + " then returned (" + completed(id) + "), so " +
-                       permits_text(sum) + " were held. The semaphore has " +
-                       std::to_string(quota_.permits);
+    Sentence last = text(id) + " then returned (" + completed(id) + "), so " + permits_text(sum) +
+                    " were held. The semaphore has " + std::to_string(quota_.permits);
     if (semaphore.surplus > 0)
       last += ", and other releases returned at most " + std::to_string(semaphore.surplus);
     occurrence.reasons.push_back(last + '.');

@@ -194,7 +194,7 @@ class SetCheck : WorkloadCheck {
     }
   }
 
-  std::string known_text(const Element& element, OperationId proof) const {
+  Sentence known_text(const Element& element, OperationId proof) const {
     const std::string shows = proof == element.known_add
                                   ? " was ok ("
                                   : " saw the element " + history_.value_text(element.value) + " (";
@@ -202,10 +202,9 @@ class SetCheck : WorkloadCheck {
   }
 
   void report_miss(const Element& element, OperationId proof, OperationId miss, bool is_lost) {
-    const std::string known = known_text(element, proof);
-    const std::string missed = opening(miss) + " began after that (" +
-                               invoked_text(history_, operation(miss)) +
-                               ") and did not see the element.";
+    const Sentence known = known_text(element, proof);
+    const Sentence missed =
+        opening(miss) + " began after that (" + invoked(miss) + ") and did not see the element.";
     if (is_lost) {
       return report(kSetLostElement, element, {miss, proof},
                     {known, missed, "No read that began later saw it."});
@@ -218,12 +217,12 @@ class SetCheck : WorkloadCheck {
             "It was not lost: " + text(element.last_seen) + " began later and saw it."});
   }
 
-  std::string returned(OperationId read, const Element& element) const {
+  Sentence returned(OperationId read, const Element& element) const {
     return opening(read) + " returned " + history_.value_text(element.value);
   }
 
   void report(std::string_view code, const Element& element, Ids shown,
-              std::vector<std::string> reasons) {
+              std::vector<Sentence> reasons) {
     if (element.first_add != kNoOperationId) shown.push_back(element.first_add);
     found(code, std::move(shown), std::move(reasons));
   }

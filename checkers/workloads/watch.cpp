@@ -84,7 +84,7 @@ class WatchCheck : WorkloadCheck {
     return update.second.is_nil() ? "the deletion of " + key
                                   : key + " = " + history_.value_text(update.second);
   }
-  std::string report_text(OperationId id, Revision revision, const Update& update) const {
+  Sentence report_text(OperationId id, Revision revision, const Update& update) const {
     return text(id) + (is_watch(history_, operation(id)) ? " delivered " : " acknowledged ") +
            update_text(update) + " at revision " + std::to_string(revision) + '.';
   }

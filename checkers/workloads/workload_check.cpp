@@ -96,7 +96,7 @@ void WorkloadCheck::found(std::string_view code, const std::function<Occurrence(
   if (is_by_key_ && kind.is_forbidden) report_.keys.back().verdict = Verdict::invalid;
 }
 
-void WorkloadCheck::found(std::string_view code, Ids operations, std::vector<std::string> reasons) {
+void WorkloadCheck::found(std::string_view code, Ids operations, std::vector<Sentence> reasons) {
   found(code, [&] { return Occurrence{code, std::move(operations), std::move(reasons)}; });
 }
 
@@ -112,9 +112,16 @@ Report WorkloadCheck::finish(const std::string& missing) {
   for (const Kind& kind : kinds_) {
     if (kind.count == 0) continue;
     const CodeSpec& spec = code_spec(kind.code);
-    report_.anomalies.push_back({std::string(spec.name), std::string(spec.code),
-                                 std::string(spec.title), kind.count, kind.is_forbidden,
-                                 kind.first.operations, kind.first.reasons, kind.first.steps});
+    report_.anomalies.push_back({std::string(spec.name),
+                                 std::string(spec.code),
+                                 std::string(spec.title),
+                                 kind.count,
+                                 kind.is_forbidden,
+                                 kind.first.operations,
+                                 {},
+                                 kind.first.steps});
+    for (const Sentence& reason : kind.first.reasons)
+      report_.anomalies.back().reasons.push_back(reason.text);
     if (!kind.is_forbidden || report_.verdict == Verdict::invalid) continue;
     report_occurrence(history_, kind.first, report_);
     report_.witness_is_minimal = true;

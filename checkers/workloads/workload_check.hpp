@@ -103,7 +103,7 @@ class WorkloadCheck {
   /// Counts an occurrence of anomaly `code`. Calls `describe` only for the first occurrence.
   /// REQUIRES: `code` is in `WorkloadRules::codes`.
   void found(std::string_view code, const std::function<Occurrence()>& describe);
-  void found(std::string_view code, Ids operations, std::vector<std::string> reasons);
+  void found(std::string_view code, Ids operations, std::vector<Sentence> reasons);
 
   /// Adds a warning (EVD050) to a valid report: the checker tests only necessary conditions of its
   /// model. `missed_violation` describes a violation that it misses.
@@ -122,11 +122,16 @@ class WorkloadCheck {
   bool may_have_happened(const Operation& operation) const;
 
   /// These format an operation for explanations: "the read by c1", "The read by c1", "operation 4
-  /// by c1", and its completion time.
-  std::string text(OperationId id) const { return subject_text(history_, operation(id)); }
-  std::string opening(OperationId id) const { return opening_text(history_, operation(id)); }
+  /// by c1", and its times of invocation and completion.
+  Sentence text(OperationId id) const { return {subject_text(history_, operation(id)), id}; }
+  Sentence opening(OperationId id) const { return {opening_text(history_, operation(id)), id}; }
   std::string process_label(OperationId id) const;
-  std::string completed(OperationId id) const { return completed_text(history_, operation(id)); }
+  Sentence invoked(OperationId id) const {
+    return {invoked_text(history_, operation(id)), id, Mention::At::invocation};
+  }
+  Sentence completed(OperationId id) const {
+    return {completed_text(history_, operation(id)), id, Mention::At::completion};
+  }
 
  protected:
   const History& history_;

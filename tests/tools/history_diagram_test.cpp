@@ -64,6 +64,23 @@ TEST_CASE("an invalid history: the witness is highlighted and annotated with its
                  "concurrent."));
 }
 
+TEST_CASE("the badges of reasons do not depend on their wording, for any family of checkers") {
+  constexpr const char* kSameId =
+      "{:index 0 :process 0 :type :invoke :f :generate :value nil}\n"
+      "{:index 1 :process 0 :type :ok :f :generate :value 7}\n"
+      "{:index 2 :process 0 :type :invoke :f :generate :value nil}\n"
+      "{:index 3 :process 0 :type :ok :f :generate :value 7}\n";
+  Evaluated ids = evaluate_text(kSameId, "unique-ids");
+  for (std::string& reason : ids.report.reasons) reason = "?";
+  CHECK(find_references(ids.evaluated()).mentions == std::vector<Mention>{{0, 0}, {1, 1}});
+
+  Evaluated stale = evaluate_text(kStale, "linearizable");
+  for (std::string& reason : stale.report.reasons) reason = "?";
+  const std::vector<Mention> mentions = find_references(stale.evaluated()).mentions;
+  CHECK(std::ranges::count(mentions, Mention{0, 1, Mention::At::completion}) == 1);
+  CHECK(std::ranges::count(mentions, Mention{0, 3, Mention::At::invocation}) == 1);
+}
+
 // Checks that bars in one lane do not overlap and that earlier operations are drawn to the left.
 void check_places(const Evaluated& evaluated, const DiagramLayout& layout) {
   for (const Bar& a : layout.bars) {

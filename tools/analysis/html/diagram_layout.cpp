@@ -96,8 +96,8 @@ class LayoutBuilder {
       }
       layout_.bars.push_back(std::move(bar));
     }
-    for (const OperationReference& pointer : references_.operations_referenced) {
-      if (Bar* bar = bar_of(pointer.id)) bar->badges.push_back({pointer.reason, 0});
+    for (const checkers::Mention& mention : references_.mentions) {
+      if (Bar* bar = bar_of(mention.id)) bar->badges.push_back({mention.reason + 1, 0});
     }
   }
 
@@ -222,11 +222,12 @@ class LayoutBuilder {
       int from_left = bar.begin + kBadgeWidth / 2;
       int from_right = bar.end - kBadgeWidth / 2;
       std::size_t next = 0;
-      for (const OperationReference& pointer : references_.operations_referenced) {
-        if (pointer.id != bar.id) continue;
-        int& x = pointer.at == OperationReference::At::end ? from_right : from_left;
-        bar.badges[next++] = {pointer.reason, x};
-        x += pointer.at == OperationReference::At::end ? -kBadgeWidth : kBadgeWidth;
+      for (const checkers::Mention& mention : references_.mentions) {
+        if (mention.id != bar.id) continue;
+        const bool is_at_end = mention.at == checkers::Mention::At::completion;
+        int& x = is_at_end ? from_right : from_left;
+        bar.badges[next++] = {mention.reason + 1, x};
+        x += is_at_end ? -kBadgeWidth : kBadgeWidth;
       }
     }
   }

@@ -224,7 +224,7 @@ class Section {
     add(failed, "failed", "failed");
     add(open, "open", "end unknown");
     add(!order_.positions.empty(), "place", "position in the order");
-    add(!references_.operations_referenced.empty() || !references_.precedences.empty(), "number",
+    add(!references_.mentions.empty() || !references_.precedences.empty(), "number",
         "reason, numbered below");
     return out.ends_with("</span> ") ? out + "</p>\n" : "";
   }

@@ -12,14 +12,6 @@
 
 namespace ordeal::tools {
 
-/// A reference from a reason to an operation, or to its invocation or completion.
-struct OperationReference {
-  enum class At : std::uint8_t { operation, begin, end };
-  std::size_t reason = 0;  ///< 1-based number of the reason.
-  checkers::OperationId id = 0;
-  At at = At::operation;
-};
-
 /// An ordering constraint between two operations, drawn as an arrow.
 struct Precedence {
   checkers::OperationId from = 0;
@@ -32,14 +24,13 @@ struct Precedence {
 
 /// All diagram elements that the reasons of one verdict refer to.
 struct ReasonReferences {
-  std::map<checkers::OperationId, std::string> names;     ///< Transaction names, such as "T1".
-  std::vector<OperationReference> operations_referenced;  ///< Into the witness, ordered by reason.
-  std::vector<Precedence> precedences;                    ///< Ordered by reason.
+  std::map<checkers::OperationId, std::string> names;  ///< Transaction names, such as "T1".
+  std::vector<checkers::Mention> mentions;             ///< Of the witness, sorted and distinct.
+  std::vector<Precedence> precedences;                 ///< Ordered by reason.
 };
 
-/// Returns the elements that the reasons refer to. For a dependency cycle, they come from the
-/// report's structured steps. Otherwise the text of the reasons is searched, and only unambiguous
-/// matches are used: a timestamp shared by two operations of the witness is ignored.
+/// Returns the elements that the reasons refer to: the steps of a dependency cycle, the operations
+/// that are mentioned, and the real-time order of two operations that one reason states.
 ReasonReferences find_references(const CheckedHistory& evaluated);
 
 /// Returns the label of an edge, such as "rw x" or "process".
