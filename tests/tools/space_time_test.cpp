@@ -4,11 +4,12 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <chrono>
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "tools/analysis/html/static_diagram.hpp"
+#include "tools/analysis/html/explanation.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -161,13 +162,9 @@ TEST_CASE("messages whose times print alike are all drawn at distinct positions"
   }
   CHECK(space_time.last_arrows(9).size() == 4);
   CHECK(space_time.last_arrows(3).size() == 3);
-  const std::string drawn = static_diagram(space_time, {"n1", "n2"}, 2);
-  std::set<std::string> arrows;
-  const std::string begin = "<line class=\"message\"";
-  for (std::size_t at = 0; (at = drawn.find(begin, at)) != std::string::npos; ++at) {
-    arrows.insert(drawn.substr(at, drawn.find('>', at) - at));
-  }
-  CHECK(arrows.size() == 4);
+  const Explanation drawn = last_messages(space_time, {"n1", "n2"}, 2);
+  CHECK(std::ranges::count(drawn.rows, SequenceRow::Kind::message, &SequenceRow::kind) == 4);
+  CHECK(drawn.lane_names == std::vector<std::string>{"n1", "n2"});
   CHECK(data_of(space_time)["at"] == json({1'000'000'000, 1, 1, 1, 1, 1, 1, 1}));
 }
 

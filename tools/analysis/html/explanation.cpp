@@ -64,7 +64,35 @@ void choose_steps(std::vector<RowCandidate>& rows) {
   }
 }
 
+// Puts the clients first, as the interactive diagram does.
+void set_lanes(const std::set<sim::NodeId>& lanes, const std::vector<std::string>& names,
+               std::size_t nodes, Explanation& out) {
+  out.lanes.assign(lanes.begin(), lanes.end());
+  std::stable_partition(out.lanes.begin(), out.lanes.end(),
+                        [&](sim::NodeId lane) { return lane.value >= nodes; });
+  for (const sim::NodeId lane : out.lanes) out.lane_names.push_back(names[lane.value]);
+}
+
 }  // namespace
+
+Explanation last_messages(const SpaceTime& space_time, const std::vector<std::string>& names,
+                          std::size_t nodes) {
+  constexpr std::size_t kMessagesMax = 7;
+  Explanation out;
+  std::set<sim::NodeId> lanes;
+  for (const auto& [ended, from, to, type, is_lost] : space_time.last_arrows(kMessagesMax)) {
+    out.rows.push_back({SequenceRow::Kind::message, ended, from, to, type, is_lost});
+    lanes.insert({from, to});
+  }
+  if (out.rows.empty()) return out;
+  const sim::TraceEvent& focus = *space_time.focus_event();
+  out.rows.push_back(
+      {SequenceRow::Kind::state, focus.time, focus.node, sim::kNoNode, "point of interest"});
+  std::ranges::stable_sort(out.rows, {}, &SequenceRow::time);
+  if (focus.node != sim::kNoNode) lanes.insert(focus.node);
+  set_lanes(lanes, names, nodes, out);
+  return out;
+}
 
 bool is_explainable(const FailedRun& run) {
   const bool has_failed = run.result.verdict == RunVerdict::violation || run.result.has_crashed();
@@ -92,11 +120,8 @@ Explanation explanation_of(const FailedRun& run) {
     if (each.row.to != sim::kNoNode && out.messages_omitted > 0) --out.messages_omitted;
     out.rows.push_back(std::move(each.row));
   }
-  out.lanes.assign(lanes.begin(), lanes.end());
-  std::stable_partition(out.lanes.begin(), out.lanes.end(),
-                        [&](sim::NodeId lane) { return lane.value >= run.scenario.nodes.size(); });
+  set_lanes(lanes, run.result.node_names, run.scenario.nodes.size(), out);
   for (const sim::NodeId lane : out.lanes) {
-    out.lane_names.push_back(run.result.node_names[lane.value]);
     NodeSnapshot& snapshot = candidates.snapshots[lane];
     if (!snapshot.role.empty() || !snapshot.lines.empty()) out.snapshots.push_back(snapshot);
   }

@@ -72,4 +72,9 @@ bool is_explainable(const FailedRun& run);
 /// REQUIRES: `is_explainable(run)`.
 Explanation explanation_of(const FailedRun& run);
 
+/// Returns the last messages before the focus point of any run, for readers without JavaScript. It
+/// has no rows if there are no messages. The first `nodes` of `names` are not clients.
+Explanation last_messages(const SpaceTime& space_time, const std::vector<std::string>& names,
+                          std::size_t nodes);
+
 }  // namespace ordeal::tools

@@ -8,7 +8,6 @@
 #include "tools/analysis/html/history_report.hpp"
 #include "tools/analysis/html/sequence_diagram.hpp"
 #include "tools/analysis/html/space_time_text.hpp"
-#include "tools/analysis/html/static_diagram.hpp"
 #include "tools/analysis/html/violation_summary.hpp"
 #include "tools/analysis/shrink/counterexample_text.hpp"
 #include "tools/core/report/violation_context.hpp"
@@ -116,9 +115,12 @@ std::string summary_section(const RunHtmlInput& run) {
 }
 
 std::string space_time_of(const RunHtmlInput& run) {
+  constexpr const char* kTitle = "The last messages before the point of interest";
+  const Explanation last =
+      last_messages(run.space_time, run.result.node_names, run.scenario.nodes.size());
   return "<div id=\"space-time\">\n<div class=\"still\">" +
-         static_diagram(run.space_time, run.result.node_names, run.scenario.nodes.size()) +
-         "</div>\n" + std::string(kSpaceTime) + "</div>\n";
+         (last.rows.empty() ? "" : sequence_diagram(last, 720, "last", kTitle)) + "</div>\n" +
+         std::string(kSpaceTime) + "</div>\n";
 }
 
 std::string counterexample_section(const RunHtmlInput& run) {

@@ -192,11 +192,12 @@ class SequenceDrawing {
 
 }  // namespace
 
-std::string sequence_diagram(const Explanation& explanation, int width, const std::string& name) {
+std::string sequence_diagram(const Explanation& explanation, int width, const std::string& name,
+                             const std::string& title) {
   const SequenceDrawing drawing(explanation, width, name);
   SvgCanvas canvas;
   drawing.draw(canvas);
-  return canvas.image(name, width, drawing.height(), "The events that led to the failure");
+  return canvas.image(name, width, drawing.height(), title);
 }
 
 std::string cycle_diagram(const Explanation& explanation) {

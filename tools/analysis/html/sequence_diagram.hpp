@@ -10,9 +10,10 @@
 namespace ordeal::tools {
 
 /// Returns an inline SVG element that is `width` pixels wide and needs the styles of
-/// explanation.css. The row of step N has the ID `name` + "-N", and the element has the class
+/// sequence.css. The row of step N has the ID `name` + "-N", and the element has the class
 /// `name`.
-std::string sequence_diagram(const Explanation& explanation, int width, const std::string& name);
+std::string sequence_diagram(const Explanation& explanation, int width, const std::string& name,
+                             const std::string& title = "The events that led to the failure");
 
 /// Returns an inline SVG element that shows the dependency cycle.
 /// REQUIRES: `explanation.cycle` is not empty.

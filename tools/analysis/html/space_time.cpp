@@ -311,12 +311,8 @@ std::optional<SpaceTime::Arrow> SpaceTime::arrow_to(std::size_t position) const 
   const bool is_lost = event.kind == sim::EventKind::drop;
   const bool is_end = is_lost || event.kind == sim::EventKind::deliver;
   if (!is_end || !cause || event.node == event.peer) return {};
-  return Arrow{events_[*cause].event.time,
-               event.time,
-               event.peer,
-               event.node,
-               std::string(event.payload ? event.payload.type().name : ""),
-               is_lost};
+  return Arrow{event.time, event.peer, event.node,
+               std::string(event.payload ? event.payload.type().name : ""), is_lost};
 }
 
 std::string SpaceTime::data(const Scenario& scenario, const protocols::ProtocolSpec& spec,

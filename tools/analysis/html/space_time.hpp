@@ -43,7 +43,7 @@ class SpaceTime {
   void add_cut(std::uint64_t index, const std::string& cut, const std::string& cut_label);
   /// A message shown in the static diagram.
   struct Arrow {
-    sim::Time sent, ended;
+    sim::Time ended;
     sim::NodeId from, to;
     std::string type;
     bool is_lost;
