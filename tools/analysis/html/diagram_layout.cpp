@@ -301,8 +301,8 @@ std::string bar_text(const checkers::History& history, const checkers::Operation
   const Style style;
   if (is_transaction(operation)) return micro_operations_text(style, history, operation);
   std::string text = checkers::operation_text(history, operation);
-  const std::string result = operation_cells(style, history, operation)[4];
-  return result == "ok" ? text : text + ' ' + result;
+  if (operation.is_ok() && !returns_value(operation)) return text;
+  return text + ' ' + operation_cells(style, history, operation)[4];
 }
 
 DiagramLayout lay_out(const CheckedHistory& evaluated, const Selection& selection,

@@ -37,11 +37,6 @@ struct SequenceRow {
   std::size_t step = 0;                          ///< 1-based number of its step, or 0.
 };
 
-/// One row of a node's state; see `protocols::StateRow`. Cells are separated by spaces.
-struct StateLine {
-  std::string name, settled, unsettled;
-};
-
 /// The role and the most recently changed state of a node at the time of the failure.
 struct NodeSnapshot {
   std::string name, role;

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <optional>
 #include <set>
-#include <sstream>
 #include <tuple>
 
 #include "tools/analysis/html/failed_run_events.hpp"
 #include "tools/analysis/html/reason_references.hpp"
+#include "tools/analysis/html/selection.hpp"
 #include "tools/core/report/violation_context.hpp"
 #include "tools/core/run/operation_cells.hpp"
 #include "tools/core/support/markup.hpp"
@@ -131,7 +131,7 @@ class CandidateSearch : FailedRunEvents {
                      ? micro_operations_text(Style{}, result_.history, operation)
                      : function);
     const bool has_ended = !operation.is_pending() && ended <= end_time_;
-    const bool is_value = outcome.starts_with(Style{}.right_arrow());
+    const bool is_value = returns_value(operation);
     const std::string result = !has_ended ? ", still pending" : (is_value ? " " : ", ") + outcome;
     const std::string sentence = process + (title.empty() ? ": " : " runs ") +
                                  shortened(summary + result, 140) +
@@ -257,26 +257,13 @@ class CandidateSearch : FailedRunEvents {
     if (has_trigger_) rank_chain(deliveries_before(end_, {}), kContext + 1);
   }
 
-  static std::vector<StateLine> state_lines(const std::string& encoded) {
-    std::vector<StateLine> lines;
-    std::istringstream in(encoded);
-    for (std::string line; std::getline(in, line);) {
-      std::istringstream fields(line);
-      StateLine& state = lines.emplace_back();
-      std::getline(fields, state.name, '\t');
-      std::getline(fields, state.settled, '\t');
-      std::getline(fields, state.unsettled);
-    }
-    return lines;
-  }
-
   // Returns a row for each change of a node's state since the first cause, and fills its snapshot.
   std::vector<RowCandidate> state_changes_of(sim::NodeId node) {
     std::vector<RowCandidate> changes;
     std::vector<StateLine>& known = out_.snapshots[node].lines;
     for (const SpaceTime::State& state : run_.space_time.states()[node.value]) {
       if (state.index > events_[end_].index) break;
-      const std::vector<StateLine> lines = state_lines(state.text);
+      const std::vector<StateLine>& lines = state.lines;
       std::erase_if(known, [&](const StateLine& old) {
         return std::ranges::find(lines, old.name, &StateLine::name) == lines.end();
       });
@@ -284,7 +271,7 @@ class CandidateSearch : FailedRunEvents {
       for (const StateLine& line : lines) {
         const auto old = std::ranges::find(known, line.name, &StateLine::name);
         const bool is_new = old == known.end();
-        if (!is_new && old->settled == line.settled && old->unsettled == line.unsettled) continue;
+        if (!is_new && *old == line) continue;
         // Cells that only become settled are no news.
         if (cells_text(line) != (is_new ? "" : cells_text(*old))) {
           label += (label.empty() ? "" : "; ") + line.name + ": " + last_cells(cells_text(line));

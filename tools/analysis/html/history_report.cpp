@@ -8,6 +8,7 @@
 #include "tools/analysis/html/svg_renderer.hpp"
 #include "tools/core/report/exhaustion_text.hpp"
 #include "tools/core/run/operation_cells.hpp"
+#include "tools/core/support/joined.hpp"
 #include "tools/core/support/markup.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/version.hpp"
@@ -17,12 +18,6 @@ namespace {
 
 using checkers::Verdict;
 using Part = DrawnOperation::Part;
-
-std::string joined(const std::vector<std::string>& words, const std::string& between) {
-  std::string out;
-  for (const std::string& word : words) out += (out.empty() ? "" : between) + word;
-  return out;
-}
 
 std::string element(std::string_view tag, std::string_view css, std::string_view text) {
   return '<' + std::string(tag) + (css.empty() ? "" : attribute("class", css)) + '>' +

@@ -29,6 +29,12 @@ inline constexpr std::size_t kWitnessDrawnMax = 200;
 inline constexpr std::size_t kNeighboursDrawnMax = 24;
 inline constexpr std::size_t kWindowMax = 100;
 
+/// Returns true if the operation succeeded and its result is a value, and not just "ok".
+inline bool returns_value(const checkers::Operation& operation) {
+  return operation.is_ok() && operation.function != checkers::Function::txn &&
+         (operation.function == checkers::Function::read || !operation.output.is_nil());
+}
+
 struct DrawnOperation {
   enum class Part : std::uint8_t {
     witness,    ///< Belongs to the witness of a violation.

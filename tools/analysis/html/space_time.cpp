@@ -3,12 +3,14 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <set>
+#include <span>
 #include <unordered_map>
 
 #include "checkers/history/describe.hpp"
 #include "sim/net/segment.hpp"
 #include "tools/core/run/operation_cells.hpp"
 #include "tools/core/run/run_record.hpp"
+#include "tools/core/support/joined.hpp"
 #include "tools/core/support/parse_integer.hpp"
 #include "tools/core/support/printable.hpp"
 
@@ -156,6 +158,11 @@ Json operations_of(const Scenario& scenario, const RunResult& result, std::int64
   return all;
 }
 
+// Encodes a row of a node's state for script/details.js.
+std::string tab_separated(const StateLine& line) {
+  return line.name + '\t' + line.settled + (line.unsettled.empty() ? "" : '\t' + line.unsettled);
+}
+
 // Returns the side of each lane and the affected pairs of sides. See `LinkSet`.
 Json links_of(const sim::LinkSet& links) {
   Json hit = Json::array();
@@ -207,25 +214,22 @@ void SpaceTime::add(std::uint64_t index, const sim::TraceEvent& event) {
   if (!is_over_ && events_.size() > kKeptBeforeMax) drop_oldest();
 }
 
-// Encodes each row as one line with tab-separated fields: name, settled cells, unsettled cells.
 void SpaceTime::add_state(std::uint64_t index, const sim::Node& node,
                           const std::vector<protocols::StateRow>& rows) {
-  std::string text;
-  for (const protocols::StateRow& row : rows) {
-    text += (text.empty() ? "" : "\n") + row_name(node, row) + '\t';
-    for (std::size_t i = 0; i < row.cells.size(); ++i) {
-      if (i == row.settled) text += '\t';
-      text += (text.back() == '\t' ? "" : " ") + row.cells[i];
-    }
-  }
   if (states_.size() <= node.id().value) states_.resize(node.id().value + 1);
-  latest_states_.resize(states_.size());
-  ByComponent& components = latest_states_[node.id().value];
-  components[node.component_name()] = std::move(text);
-  text = join_components(components, "\n");
+  auto& components = latest_states_[node.id()];
+  std::vector<StateLine>& own = components[node.component_name()] = {};
+  for (const protocols::StateRow& row : rows) {
+    const std::span cells(row.cells);
+    const std::size_t settled = std::min<std::size_t>(row.settled, cells.size());
+    own.push_back({row_name(node, row), joined(cells.first(settled), " "),
+                   joined(cells.subspan(settled), " ")});
+  }
+  std::vector<StateLine> lines;
+  for (const auto& [name, part] : components) lines.insert(lines.end(), part.begin(), part.end());
   std::deque<State>& states = states_[node.id().value];
-  if (is_full() || (!states.empty() && states.back().text == text)) return;
-  states.push_back({index, std::move(text)});
+  if (is_full() || (!states.empty() && states.back().lines == lines)) return;
+  states.push_back({index, std::move(lines)});
 }
 
 void SpaceTime::add_clock(sim::Time now, const sim::Node& node) {
@@ -361,7 +365,8 @@ std::string SpaceTime::data(const Scenario& scenario, const protocols::ProtocolS
   out["states"] = Json::array();
   for (std::size_t node = 0; node < states_.size(); ++node) {
     for (const State& state : states_[node]) {
-      out["states"].push_back({node, state.index, columns.number_of(state.text)});
+      out["states"].push_back(
+          {node, state.index, columns.number_of(joined(state.lines, "\n", tab_separated))});
     }
   }
   out["clocks"] = Json::array();

@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -21,6 +22,12 @@ struct FocusPoint {
   sim::Time time;
   std::uint64_t event = 0;          ///< Trace index; 0 means the last event up to `time`.
   sim::NodeId node = sim::kNoNode;  ///< Node of the event; `kNoNode` means any node.
+};
+
+/// One row of a node's state; see `protocols::StateRow`. Cells are separated by spaces.
+struct StateLine {
+  std::string name, settled, unsettled;
+  bool operator==(const StateLine&) const = default;
 };
 
 /// Consumes the events of one run in order and keeps those around the focus point. A long run is
@@ -62,11 +69,10 @@ class SpaceTime {
     std::uint64_t index;
     sim::TraceEvent event;
   };
-  /// The state of a node from the event `index` on. Each line of `text` has a row's name, settled
-  /// cells and unsettled cells, separated by tabs.
+  /// The state of a node from the event `index` on.
   struct State {
     std::uint64_t index;
-    std::string text;
+    std::vector<StateLine> lines;
   };
   const std::deque<Kept>& events() const { return events_; }
   /// Returns the successive states of each node, indexed by node.
@@ -114,9 +120,10 @@ class SpaceTime {
   std::vector<Before> before_;  // Indexed by node.
   // Indexed by node: the last state before the first kept event, and all later states.
   std::vector<std::deque<State>> states_;
-  std::vector<ByComponent> latest_states_;  // Indexed by node.
-  std::vector<ClockReading> clocks_;        // In time order.
-  std::deque<CutPart> cuts_;                // In event order.
+  // By node and component.
+  std::map<sim::NodeId, std::map<std::string, std::vector<StateLine>>> latest_states_;
+  std::vector<ClockReading> clocks_;  // In time order.
+  std::deque<CutPart> cuts_;          // In event order.
 };
 
 }  // namespace ordeal::tools

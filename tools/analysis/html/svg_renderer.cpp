@@ -270,7 +270,7 @@ std::string accessible_description(const checkers::History& history,
   const OperationCells cells = operation_cells(Style{}, history, operation);
   const bool in_doubt = operation.is_info() || operation.is_pending();
   std::string text = bar_text(history, operation) + ", by " + cells[0];
-  if (is_transaction(operation) && cells[4] != "ok") text += " (" + cells[4] + ')';
+  if (is_transaction(operation) && !operation.is_ok()) text += " (" + cells[4] + ')';
   if (!cells[5].empty()) text += ", served by " + cells[5];
   return text + ", from " + cells[1] + (in_doubt ? ", end unknown" : " to " + cells[2]);
 }

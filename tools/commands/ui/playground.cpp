@@ -94,6 +94,12 @@ std::optional<Json> Playground::describe(const std::string& protocol) const {
   return Json{{"about", spec->about}, {"count", default_node_count(*spec)}, {"variants", variants}};
 }
 
+bool Playground::has_clients(const Json& request) const {
+  if (base_) return base_->scenario.clients.count > 0;
+  const auto* spec = protocols::find_protocol(specs_, request.at("protocol").get<std::string>());
+  return spec != nullptr && spec->client;
+}
+
 std::string Playground::base_text(const Json& request) const {
   if (base_) {
     Scenario scenario = base_->scenario;
@@ -112,11 +118,8 @@ std::string Playground::base_text(const Json& request) const {
   const Json nodes = {{"count", request.at("count").get<std::uint64_t>()},
                       {"run", request.at("protocol").get<std::string>()},
                       {"variant", request.value("variant", "none")}};
-  const protocols::ProtocolSpec* spec =
-      protocols::find_protocol(specs_, nodes["run"].get<std::string>());
   return "sim: 1\nscenario: playground\nnodes: " + compact_json(nodes) +
-         "\nnetwork: {latency: 4ms..8ms}\n" +
-         (spec != nullptr && spec->client ? "clients: {count: 2}\n" : "");
+         "\nnetwork: {latency: 4ms..8ms}\n" + (has_clients(request) ? "clients: {count: 2}\n" : "");
 }
 
 ValidatedScenario Playground::load(const Json& request, const std::vector<SetOption>& more) const {
@@ -124,9 +127,7 @@ ValidatedScenario Playground::load(const Json& request, const std::vector<SetOpt
   std::vector<SetOption> sets = {{"scenario", "playground"},
                                  {"seeds", yaml_quoted(seed + ".." + seed)}};
   const std::string text = base_text(request);
-  const bool has_clients =
-      base_ ? base_->scenario.clients.count > 0 : text.find("clients:") != std::string::npos;
-  if (has_clients && !request.value("workload", false))
+  if (has_clients(request) && !request.value("workload", false))
     sets.push_back({"workload.operations", "0"});
   for (const char* key : {"faults", "steps", "override"}) {
     if (request.contains(key) && !request[key].empty())

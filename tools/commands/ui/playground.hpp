@@ -42,6 +42,7 @@ class Playground {
 
  private:
   ValidatedScenario load(const Json& request, const std::vector<SetOption>& more) const;
+  bool has_clients(const Json& request) const;
   std::string base_text(const Json& request) const;
 
   protocols::ProtocolCatalog specs_;
