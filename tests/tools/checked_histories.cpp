@@ -32,8 +32,7 @@ const char* const kSkew =
     "{:index 5 :process 0 :type :ok :f :txn :value [[:r x [1]] [:r y [1]]]}\n";
 
 std::string Evaluated::html(const std::string& file) const {
-  ordeal::tools::DiagramSize size;
-  return history_report_html({file, "jepsen-edn", {evaluated()}}, size);
+  return ordeal::tools::history_report_html({file, "jepsen-edn", {evaluated()}});
 }
 
 Evaluated evaluate(History history, std::string_view checker, CheckOptions options,

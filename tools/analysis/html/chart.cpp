@@ -60,11 +60,15 @@ std::string line_path(const std::vector<ChartPoint>& points) {
   return path;
 }
 
-std::string table_row_markup(const std::vector<std::string>& texts, const std::string& element) {
-  std::string out = "<tr>";
-  for (const std::string& text : texts)
-    out += '<' + element + '>' + escaped(text) + "</" + element + '>';
-  return out + "</tr>\n";
+std::string table_markup(const std::vector<std::vector<std::string>>& rows, bool has_headings) {
+  std::string out = "<div class=\"table numbers\"><table>\n";
+  for (const std::vector<std::string>& row : rows) {
+    const std::string tag = has_headings && &row == &rows.front() ? "th" : "td";
+    out += "<tr>";
+    for (const std::string& text : row) out += '<' + tag + '>' + escaped(text) + "</" + tag + '>';
+    out += "</tr>\n";
+  }
+  return out + "</table></div>";
 }
 
 std::string chart_markup(const Chart& chart) {

@@ -45,8 +45,8 @@ std::string dots_path(const std::set<ChartPoint>& dots);
 /// Returns the SVG path data of a line through `points`.
 std::string line_path(const std::vector<ChartPoint>& points);
 
-/// Returns the HTML of a table row. `element` is "td" or "th".
-std::string table_row_markup(const std::vector<std::string>& texts, const std::string& element);
+/// Returns the HTML of a table of numbers. If `has_headings` is set, they are its first row.
+std::string table_markup(const std::vector<std::vector<std::string>>& rows, bool has_headings);
 /// Returns the HTML of the chart and its axes.
 std::string chart_markup(const Chart& chart);
 /// Returns the HTML of a legend for the series.

@@ -314,18 +314,15 @@ std::string table_of(const std::vector<ChartedRun>& runs) {
   const auto numbers = [&](std::size_t i) {
     return metrics_of(runs[i].scenario, runs[i].result, runs[i].counts);
   };
-  std::string rows;
+  std::vector<std::vector<std::string>> rows;
   if (runs.size() == 1) {
-    for (const Metric& number : numbers(0))
-      rows += table_row_markup({number.name, number_text(number)}, "td");
+    for (const Metric& number : numbers(0)) rows.push_back({number.name, number_text(number)});
   } else {
-    rows = table_row_markup({"", runs[0].name, runs[1].name, ""}, "th");
-    for (const ComparedMetric& number : compare_metrics({numbers(0)}, {numbers(1)})) {
-      rows +=
-          table_row_markup({number.name, number.values[0], number.values[1], number.ratio}, "td");
-    }
+    rows.push_back({"", runs[0].name, runs[1].name, ""});
+    for (const ComparedMetric& number : compare_metrics({numbers(0)}, {numbers(1)}))
+      rows.push_back({number.name, number.values[0], number.values[1], number.ratio});
   }
-  return "<div class=\"table numbers\"><table>\n" + rows + "</table></div>\n";
+  return table_markup(rows, runs.size() > 1) + '\n';
 }
 
 }  // namespace

@@ -3,26 +3,20 @@
 #include <algorithm>
 
 #include "tools/analysis/html/check_report.hpp"
-#include "tools/analysis/html/common_assets.hpp"
 #include "tools/analysis/html/diagram_layout.hpp"
+#include "tools/analysis/html/html_page.hpp"
 #include "tools/analysis/html/svg_renderer.hpp"
 #include "tools/core/report/exhaustion_text.hpp"
 #include "tools/core/run/operation_cells.hpp"
 #include "tools/core/support/joined.hpp"
 #include "tools/core/support/markup.hpp"
 #include "tools/core/support/numbers.hpp"
-#include "tools/core/support/version.hpp"
 
 namespace ordeal::tools {
 namespace {
 
 using checkers::Verdict;
 using Part = DrawnOperation::Part;
-
-std::string element(std::string_view tag, std::string_view css, std::string_view text) {
-  return '<' + std::string(tag) + (css.empty() ? "" : attribute("class", css)) + '>' +
-         escaped(text) + "</" + std::string(tag) + ">\n";
-}
 
 // Renders one verdict: the heading, the diagram, the reasons, and a table of the operations.
 class Section {
@@ -38,53 +32,31 @@ class Section {
         order_(drawn_order(evaluated_, selection_)) {}
 
   std::string run() {
-    std::string out = "<section" + attribute("class", verdict()) + ">\n" + heading();
+    std::string out = verdict_heading(report_.verdict, title(), diagram_.file) +
+                      text_element("p", "lead", lead_text()) + facts_paragraph(facts());
     if (selection_.operations.empty()) {
-      out += element("p", "", "The history has no operations: there is nothing to draw.");
+      out += text_element("p", "", "The history has no operations: there is nothing to draw.");
     } else {
       out += render_svg(evaluated_, lay_out(evaluated_, selection_, references_, order_), number_,
-                        short_title(), description());
-      out += legend() + element("p", "scope", scope());
+                        title() + ", " + diagram_.file, description());
+      out += legend() + text_element("p", "scope", scope());
     }
     out += why() + tables() + printed();
     return out + "</section>\n";
   }
 
+ private:
   std::size_t drawn() const { return selection_.operations.size(); }
 
- private:
-  std::string verdict() const { return std::string(checkers::verdict_name(report_.verdict)); }
-  bool has(Part part) const {
-    return std::ranges::any_of(selection_.operations, [&](const DrawnOperation& selected) {
-      return selected.part == part;
-    });
-  }
+  bool has(Part part) const { return count(part) != 0; }
   std::size_t count(Part part) const {
     return static_cast<std::size_t>(
         std::ranges::count(selection_.operations, part, &DrawnOperation::part));
   }
-  std::string key() const {
-    return selection_.key ? "key \"" + history_.key_text(*selection_.key) + '"' : "";
-  }
 
-  std::string short_title() const {
+  std::string title() const {
     const std::string checker = report_.checker.empty() ? "no checker" : report_.checker;
-    return checker + ": " + verdict() + ", " + diagram_.file;
-  }
-
-  std::string heading() const {
-    const char* sign = report_.verdict == Verdict::valid     ? "\xE2\x9C\x93"
-                       : report_.verdict == Verdict::invalid ? "\xE2\x9C\x97"
-                                                             : "?";
-    const std::string checker = report_.checker.empty() ? "no checker" : report_.checker;
-    std::string out = "<h1><span class=\"sign\" aria-hidden=\"true\">" + std::string(sign) +
-                      "</span> " + escaped(checker + ": " + verdict()) + " <span class=\"file\">" +
-                      escaped(diagram_.file) + "</span></h1>\n";
-    const std::string lead = lead_text();
-    if (!lead.empty()) out += element("p", "lead", lead);
-    out += "<p class=\"facts\">";
-    for (const std::string& fact : facts()) out += "<span>" + escaped(fact) + "</span> ";
-    return out + "</p>\n";
+    return checker + ": " + std::string(checkers::verdict_name(report_.verdict));
   }
 
   // Summarizes the verdict in a sentence, naming the impossible operation if there is one.
@@ -147,7 +119,7 @@ class Section {
                 (count(Part::neighbour) == 1 ? "was" : "were") + " concurrent";
       }
     } else if (selection_.key) {
-      text += ", all of " + key();
+      text += ", all of key \"" + history_.key_text(*selection_.key) + '"';
     }
     text += '.';
     if (drawn() < all) text += " Not drawn: " + omitted() + '.';
@@ -249,11 +221,12 @@ class Section {
     if (selection_.operations.empty()) return {};
     std::string out;
     if (has(Part::witness)) {
-      out += element("h2", "", "Witness");
+      out += text_element("h2", "", "Witness");
       out += table([](Part part) { return part == Part::witness; });
       if (!report_.witness_is_minimal) {
-        out += element("p", "scope",
-                       "The witness may not be minimal: the budget ran out during minimization.");
+        out +=
+            text_element("p", "scope",
+                         "The witness may not be minimal: the budget ran out during minimization.");
       }
     }
     if (count(Part::witness) == drawn()) return out;
@@ -328,32 +301,14 @@ class Section {
 
 }  // namespace
 
-std::string history_report_sections(const HistoryDiagramInput& diagram, DiagramSize& size) {
-  size = {};
+std::string history_report_sections(const HistoryDiagramInput& diagram) {
   std::string sections;
-  for (std::size_t i = 0; i < diagram.verdicts.size(); ++i) {
-    Section section(diagram, i);
-    sections += section.run();
-    if (i == 0) size.drawn = section.drawn();
-  }
-  size.all = diagram.verdicts.front().history.operations().size();
+  for (std::size_t i = 0; i < diagram.verdicts.size(); ++i) sections += Section(diagram, i).run();
   return sections;
 }
 
-std::string html_document(const std::string& title, const std::string& main, std::string_view style,
-                          std::string_view script) {
-  return "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\"/>\n"
-         "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\"/>\n"
-         "<meta name=\"generator\"" +
-         attribute("content", "sim " + sim_version()) + "/>\n<title>" + escaped(title) +
-         "</title>\n<style>\n" + common_css() + std::string(style) +
-         "</style>\n</head>\n<body>\n<main>\n" + main + "</main>\n<script>\n" +
-         std::string(common_javascript()) + std::string(script) + "</script>\n</body>\n</html>\n";
-}
-
-std::string history_report_html(const HistoryDiagramInput& diagram, DiagramSize& size) {
-  const std::string sections = history_report_sections(diagram, size);
-  return html_document(diagram.file, sections, "", "");
+std::string history_report_html(const HistoryDiagramInput& diagram) {
+  return html_document(diagram.file, history_report_sections(diagram));
 }
 
 }  // namespace ordeal::tools

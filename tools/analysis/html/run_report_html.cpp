@@ -6,6 +6,7 @@
 #include "tools/analysis/html/charts.hpp"
 #include "tools/analysis/html/explanation_html.hpp"
 #include "tools/analysis/html/history_report.hpp"
+#include "tools/analysis/html/html_page.hpp"
 #include "tools/analysis/html/sequence_diagram.hpp"
 #include "tools/analysis/html/space_time_text.hpp"
 #include "tools/analysis/html/violation_summary.hpp"
@@ -17,23 +18,10 @@
 namespace ordeal::tools {
 namespace {
 
-struct Heading {
-  const char* css;
-  const char* sign;
-  std::string text;
-};
-
-Heading heading_of(const RunHtmlInput& run) {
-  const std::string verdict = run_verdict_text(run.record.verdict);
-  const std::string name = run.scenario.name + ": " + verdict;
-  switch (run.record.verdict) {
-    case RunVerdict::pass:
-      return {"valid", "\xE2\x9C\x93", name};
-    case RunVerdict::violation:
-      return {"invalid", "\xE2\x9C\x97", name};
-    default:
-      return {"unknown", "?", name};
-  }
+// Returns the verdict whose sign and colors a run with this verdict gets.
+checkers::Verdict look_of(RunVerdict verdict) {
+  if (verdict == RunVerdict::pass) return checkers::Verdict::valid;
+  return verdict == RunVerdict::violation ? checkers::Verdict::invalid : checkers::Verdict::unknown;
 }
 
 std::string facts_of(const RunHtmlInput& run) {
@@ -46,22 +34,19 @@ std::string facts_of(const RunHtmlInput& run) {
                       : "the diagram shows the " + grouped(drawn.kept()) + " of " +
                             counted(drawn.all(), "event") + " around the point of interest");
   facts.push_back("trace " + short_digest(run.record.digest));
-  std::string out;
-  for (const std::string& fact : facts) out += "<span>" + escaped(fact) + "</span> ";
-  return "<p class=\"facts\">" + out + "</p>\n";
+  return facts_paragraph(facts);
 }
 
 // Returns the outcome of each check, with its evidence.
 std::string checks_of(const RunResult& result) {
-  std::string out;
+  std::vector<std::string> facts;
   for (const CheckResult& check : result.checks) {
     if (check.is_about_run) continue;
-    out += "<span>" + escaped(check.name) + ": " + evaluation_text(check.evaluation());
+    facts.push_back(check.name + ": " + evaluation_text(check.evaluation()));
     if (check.evaluation() == Evaluation::held)
-      out += " (" + counted(check.evidence, "observation") + ')';
-    out += "</span> ";
+      facts.back() += " (" + counted(check.evidence, "observation") + ')';
   }
-  return out.empty() ? out : "<p class=\"facts\" aria-label=\"checks\">" + out + "</p>\n";
+  return facts_paragraph(facts, attribute("aria-label", "checks"));
 }
 
 constexpr std::string_view kSpaceTime = R"html(<div class="live">
@@ -90,9 +75,9 @@ FailedRun explained_run(const RunHtmlInput& run) {
 std::string explanation_section(const RunHtmlInput& run) {
   const FailedRun explained = explained_run(run);
   const Explanation explanation = explanation_of(explained);
-  std::string out = "<p class=\"lead\">" + escaped(explanation.title) + "</p>\n";
-  const std::string brief = explanation.cycle.empty() ? violation_summary(explained.record) : "";
-  if (!brief.empty()) out += "<p class=\"brief\">" + escaped(brief) + "</p>\n";
+  std::string out = text_element("p", "lead", explanation.title);
+  if (explanation.cycle.empty())
+    out += text_element("p", "brief", violation_summary(explained.record));
   out += "<div class=\"actions\">";
   if (run.minimal_run != nullptr) {
     out += "<span>" + counterexample_heading(*run.counterexample) + "</span> ";
@@ -105,13 +90,9 @@ std::string explanation_section(const RunHtmlInput& run) {
 
 // Returns the summary of the original run: its failure, if any, and the replay command.
 std::string summary_section(const RunHtmlInput& run) {
-  std::string out;
-  if (!run.record.title.empty()) {
-    out += "<p class=\"lead\">" + escaped(run.record.title) + "</p>\n";
-  }
-  const std::string brief = violation_summary(run.record);
-  if (!brief.empty()) out += "<p class=\"brief\">" + escaped(brief) + "</p>\n";
-  return out + "<p class=\"command\">" + escaped(run.replay) + "</p>\n" + facts_of(run);
+  return text_element("p", "lead", run.record.title) +
+         text_element("p", "brief", violation_summary(run.record)) +
+         text_element("p", "command", run.replay) + facts_of(run);
 }
 
 std::string space_time_of(const RunHtmlInput& run) {
@@ -121,11 +102,6 @@ std::string space_time_of(const RunHtmlInput& run) {
   return "<div id=\"space-time\">\n<div class=\"still\">" +
          (last.rows.empty() ? "" : sequence_diagram(last, 720, "last", kTitle)) + "</div>\n" +
          std::string(kSpaceTime) + "</div>\n";
-}
-
-std::string counterexample_section(const RunHtmlInput& run) {
-  if (run.counterexample == nullptr) return "";
-  return "<pre class=\"reading\">" + escaped(counterexample_text(*run.counterexample)) + "</pre>\n";
 }
 
 // Returns the log of each program, collapsed. Only the end of a long log is included.
@@ -153,8 +129,7 @@ std::string operations_of(const RunHtmlInput& run) {
       diagram.verdicts.push_back({run.result.history, *check.report, nullptr});
     }
   }
-  DiagramSize size;
-  return diagram.verdicts.empty() ? "" : history_report_sections(diagram, size);
+  return history_report_sections(diagram);
 }
 
 }  // namespace
@@ -180,24 +155,26 @@ FocusPoint focus_point(const RunResult& result) {
 }
 
 std::string run_report_html(const RunHtmlInput& run) {
-  const Heading heading = heading_of(run);
-  const std::string title = heading.text + ", seed " + std::to_string(run.record.seed);
-  std::string out = "<section" + attribute("class", heading.css) +
-                    ">\n<h1><span class=\"sign\" aria-hidden=\"true\">" + heading.sign +
-                    "</span> " + escaped(heading.text) + " <span class=\"file\">seed " +
-                    std::to_string(run.record.seed) + "</span></h1>\n";
+  const checkers::Verdict look = look_of(run.record.verdict);
+  const std::string title = run.scenario.name + ": " + run_verdict_text(run.record.verdict);
+  const std::string seed = "seed " + std::to_string(run.record.seed);
+  std::string out = verdict_heading(look, title, seed);
   if (is_explainable(explained_run(run))) {
-    out += explanation_section(run) + counterexample_section(run) + "</section>\n<section" +
-           attribute("class", heading.css) + " id=\"original\">\n<h2>" +
-           (run.minimal_run != nullptr ? "Original" : "Complete") + " run</h2>\n";
+    out += explanation_section(run);
+    if (run.counterexample != nullptr)
+      out += text_element("pre", "reading", counterexample_text(*run.counterexample));
+    out += "</section>\n<section" + attribute("class", checkers::verdict_name(look)) +
+           " id=\"original\">\n<h2>" + (run.minimal_run != nullptr ? "Original" : "Complete") +
+           " run</h2>\n";
   }
   out += summary_section(run) + space_time_of(run) + checks_of(run.result) + "</section>\n";
   out += operations_of(run) + charts_section({{"", run.scenario, run.result, run.counts}});
-  if (!run.result.protocol.logs.empty()) out += logs_section(run.result);
+  out += logs_section(run.result);
   out += "<section><h2>Text report</h2>\n<pre class=\"reading\">" + escaped(run.report) +
          "</pre></section>\n<script type=\"application/json\" id=\"run\">" +
          run.space_time.data(run.scenario, run.spec, run.result) + "</script>\n";
-  return html_document(title, out, std::string(kSpaceTimeStyle) + std::string(kSequenceStyle),
+  return html_document(title + ", " + seed, out,
+                       std::string(kSpaceTimeStyle) + std::string(kSequenceStyle),
                        kSpaceTimeScript);
 }
 

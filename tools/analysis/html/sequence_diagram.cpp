@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "tools/analysis/html/common_assets.hpp"
+#include "tools/analysis/html/html_page.hpp"
 #include "tools/analysis/html/space_time_text.hpp"
 #include "tools/core/support/markup.hpp"
 #include "tools/core/support/style.hpp"

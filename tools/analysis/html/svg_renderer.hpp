@@ -1,6 +1,6 @@
 #pragma once
 // Renders a `DiagramLayout` as inline SVG. Colors and font sizes come from the page's style sheet
-// (common_assets.hpp).
+// (html_page.hpp).
 
 #include <string>
 

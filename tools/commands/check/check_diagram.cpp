@@ -40,12 +40,11 @@ Result<std::string> write_diagram(const CheckedFile& file, const std::string& pa
     }
     diagram.verdicts.push_back({*file.history, file.reports[i], certification, file.faults});
   }
-  DiagramSize size;
-  ORDEAL_TRY(write_file_atomically(path, history_report_html(diagram, size)));
-  return "  diagram  " + path + "   " +
-         (size.drawn == size.all ? counted(size.all, "operation")
-                                 : grouped(size.drawn) + " of " + counted(size.all, "operation")) +
-         '\n';
+  ORDEAL_TRY(write_file_atomically(path, history_report_html(diagram)));
+  const std::size_t drawn = select_operations(diagram.verdicts.front()).operations.size();
+  const std::size_t all = file.history->operations().size();
+  return "  diagram  " + path + "   " + (drawn == all ? "" : grouped(drawn) + " of ") +
+         counted(all, "operation") + '\n';
 }
 
 }  // namespace ordeal::tools

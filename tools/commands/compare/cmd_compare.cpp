@@ -1,7 +1,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tools/analysis/html/charts.hpp"
-#include "tools/analysis/html/history_report.hpp"
+#include "tools/analysis/html/html_page.hpp"
 #include "tools/commands/compare/comparison_json.hpp"
 #include "tools/commands/compare/measured_run.hpp"
 #include "tools/commands/compare/sweep_curves.hpp"
@@ -59,8 +59,7 @@ std::string report_of(const Sides& sides, const std::array<MeasuredRun, 2>& runs
   }
   return html_document(sides[0].name + " and " + sides[1].name,
                        "<section><h1>Two runs compared</h1>\n" + args(before) + args(after) +
-                           "</section>\n" + charts_section(charted),
-                       "", "");
+                           "</section>\n" + charts_section(charted));
 }
 
 std::string runs_document(const Sides& sides, const std::array<MeasuredRun, 2>& runs, Json json,

@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "tools/analysis/html/chart.hpp"
-#include "tools/analysis/html/history_report.hpp"
+#include "tools/analysis/html/html_page.hpp"
 #include "tools/core/support/markup.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/parse_integer.hpp"
@@ -137,10 +137,6 @@ std::string curve_figure(const std::string& title, const std::vector<Tick>& axis
 
 std::string parameter_sweep_html(const ParameterSweep& sweep) {
   const std::vector<Tick> axis = swept_axis(sweep);
-  std::string rows;
-  for (const std::vector<std::string>& cells : sweep.cells()) {
-    rows += table_row_markup(cells, rows.empty() ? "th" : "td");
-  }
   std::vector<Estimate> passed;
   std::vector<const Estimate*> points;
   for (const ParameterSweep::Row& row : sweep.rows) {
@@ -155,11 +151,11 @@ std::string parameter_sweep_html(const ParameterSweep& sweep) {
     charts += curve_figure(name, axis, points);
   }
   return html_document(sweep.scenario + " by " + sweep.key,
-                       "<section><h1>" + escaped(sweep.title()) +
-                           "</h1>\n<div class=\"table numbers\"><table>\n" + rows +
-                           "</table></div></section>\n<section><h2>Metrics by " +
-                           escaped(sweep.key) + "</h2>\n" + charts + "</section>\n",
-                       kCurveStyle, "");
+                       "<section><h1>" + escaped(sweep.title()) + "</h1>\n" +
+                           table_markup(sweep.cells(), true) +
+                           "</section>\n<section><h2>Metrics by " + escaped(sweep.key) + "</h2>\n" +
+                           charts + "</section>\n",
+                       kCurveStyle);
 }
 
 }  // namespace ordeal::tools

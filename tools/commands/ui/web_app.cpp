@@ -14,7 +14,7 @@
 #include "sim/trace/trace.hpp"
 #include "tools/analysis/campaign/campaign.hpp"
 #include "tools/analysis/failure/html_report.hpp"
-#include "tools/analysis/html/common_assets.hpp"
+#include "tools/analysis/html/html_page.hpp"
 #include "tools/commands/ui/assets.hpp"
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/support/atomic_file.hpp"

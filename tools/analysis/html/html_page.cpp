@@ -1,4 +1,7 @@
-#include "tools/analysis/html/common_assets.hpp"
+#include "tools/analysis/html/html_page.hpp"
+
+#include "tools/core/support/markup.hpp"
+#include "tools/core/support/version.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -252,6 +255,37 @@ std::string common_css() {
   return style;
 }
 
-std::string_view common_javascript() { return kScript; }
+std::string html_document(const std::string& title, const std::string& main, std::string_view style,
+                          std::string_view script) {
+  return "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\"/>\n"
+         "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\"/>\n"
+         "<meta name=\"generator\"" +
+         attribute("content", "sim " + sim_version()) + "/>\n<title>" + escaped(title) +
+         "</title>\n<style>\n" + common_css() + std::string(style) +
+         "</style>\n</head>\n<body>\n<main>\n" + main + "</main>\n<script>\n" +
+         std::string(kScript) + std::string(script) + "</script>\n</body>\n</html>\n";
+}
+
+std::string text_element(const std::string& tag, std::string_view css, std::string_view text) {
+  if (text.empty()) return "";
+  return '<' + tag + (css.empty() ? "" : attribute("class", css)) + '>' + escaped(text) + "</" +
+         tag + ">\n";
+}
+
+std::string verdict_heading(checkers::Verdict verdict, const std::string& title,
+                            const std::string& subtitle) {
+  const char* sign = verdict == checkers::Verdict::valid     ? "\xE2\x9C\x93"
+                     : verdict == checkers::Verdict::invalid ? "\xE2\x9C\x97"
+                                                             : "?";
+  return "<section" + attribute("class", checkers::verdict_name(verdict)) +
+         ">\n<h1><span class=\"sign\" aria-hidden=\"true\">" + sign + "</span> " + escaped(title) +
+         " <span class=\"file\">" + escaped(subtitle) + "</span></h1>\n";
+}
+
+std::string facts_paragraph(const std::vector<std::string>& facts, const std::string& attributes) {
+  std::string spans;
+  for (const std::string& fact : facts) spans += "<span>" + escaped(fact) + "</span> ";
+  return facts.empty() ? "" : "<p class=\"facts\"" + attributes + '>' + spans + "</p>\n";
+}
 
 }  // namespace ordeal::tools
