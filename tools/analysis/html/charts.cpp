@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <functional>
 #include <map>
 #include <set>
 
@@ -23,8 +24,7 @@ constexpr std::array kOutcomes = {"ok", "indeterminate", "failed"};
 
 // Event counts per time bucket of a run.
 using ByPart = std::vector<std::uint64_t>;
-// Stacked series in the order of `kMarkColours`. After `pile_up()`, each layer includes the layers
-// before it.
+// Stacked series in the order of `kMarkColours`.
 using Layers = std::array<ByPart, kMarkColours.size()>;
 using LayerNames = std::array<std::string, kMarkColours.size()>;
 
@@ -37,8 +37,10 @@ void add_to(ByPart& counts, const ByPart& more) {
   for (std::size_t part = 0; part < more.size(); ++part) counts[part] += more[part];
 }
 
-void pile_up(Layers& layers) {
-  for (std::size_t i = 1; i < layers.size(); ++i) add_to(layers[i], layers[i - 1]);
+void count_at(const ChartedRun& run, sim::Duration time, ByPart& counts) {
+  const auto part = static_cast<std::size_t>(time / run.counts.bucket_width());
+  if (counts.size() <= part) counts.resize(part + 1);
+  ++counts[part];
 }
 
 // Converts a bucket's count to a rate per second, in hundredths.
@@ -107,7 +109,7 @@ class Charts {
   std::string bars(const ChartedRun& run, const ByPart& from, const ByPart& to,
                    std::int64_t top) const;
   std::string rates(const std::string& title, const LayerNames& names,
-                    const std::vector<Layers>& of_runs) const;
+                    const std::function<void(const ChartedRun&, Layers&)>& count) const;
 
   const std::vector<ChartedRun>& runs_;
   std::int64_t end_ = 1;
@@ -193,13 +195,16 @@ std::string Charts::bars(const ChartedRun& run, const ByPart& from, const ByPart
   return path;
 }
 
+// Stacks the layers that `count` fills for each run.
 std::string Charts::rates(const std::string& title, const LayerNames& names,
-                          const std::vector<Layers>& of_runs) const {
+                          const std::function<void(const ChartedRun&, Layers&)>& count) const {
+  std::vector<Layers> of_runs;  // Each layer includes the layers before it.
   std::int64_t most = 1;
-  for (std::size_t i = 0; i < runs_.size(); ++i) {
-    for (const std::uint64_t all : of_runs[i].back()) {
-      most = std::max(most, per_second(runs_[i], all));
-    }
+  for (const ChartedRun& run : runs_) {
+    Layers& layers = of_runs.emplace_back();
+    count(run, layers);
+    for (std::size_t i = 1; i < layers.size(); ++i) add_to(layers[i], layers[i - 1]);
+    for (const std::uint64_t all : layers.back()) most = std::max(most, per_second(run, all));
   }
   const std::int64_t step = round_number((most + 2) / 3);
   const std::int64_t top = (most + step - 1) / step * step;
@@ -224,42 +229,28 @@ std::string Charts::rates(const std::string& title, const LayerNames& names,
 }
 
 std::string Charts::operations() const {
-  std::vector<Layers> of_runs;
-  for (const ChartedRun& run : runs_) {
-    Layers& layers = of_runs.emplace_back();
-    for (const checkers::Operation& operation : run.result.history.operations()) {
-      ByPart& counts = layers[outcome_of(operation)];
-      const auto part =
-          static_cast<std::size_t>(operation.invoked_ns / run.counts.bucket_width().count());
-      if (counts.size() <= part) counts.resize(part + 1);
-      ++counts[part];
-    }
-    pile_up(layers);
-  }
-  return rates("Operations per second, by start time",
-               {kOutcomes.front(), kOutcomes[1], kOutcomes.back()}, of_runs);
+  const auto count = [](const ChartedRun& run, Layers& layers) {
+    for (const checkers::Operation& operation : run.result.history.operations())
+      count_at(run, sim::Duration(operation.invoked_ns), layers[outcome_of(operation)]);
+  };
+  return rates("Operations per second, by start time", {kOutcomes[0], kOutcomes[1], kOutcomes[2]},
+               count);
 }
 
 // Stacks the requests by their fate, so that the top is the offered load.
 std::string Charts::load() const {
   const sim::Duration deadline = goodput_deadline(runs_.front().scenario);
-  std::vector<Layers> of_runs;
-  for (const ChartedRun& run : runs_) {
-    Layers& layers = of_runs.emplace_back();
+  const auto count = [&](const ChartedRun& run, Layers& layers) {
     for (const LoggedRequest& request : run.result.clients.request_log.requests) {
       const RequestFate fate = fate_of(request, deadline);
       ByPart& counts = layers[fate == RequestFate::good ? 0 : fate == RequestFate::late ? 1 : 2];
-      const auto part =
-          static_cast<std::size_t>(request.arrived.time_since_epoch() / run.counts.bucket_width());
-      if (counts.size() <= part) counts.resize(part + 1);
-      ++counts[part];
+      count_at(run, request.arrived.time_since_epoch(), counts);
     }
-    pile_up(layers);
-  }
+  };
   return rates(
       "Offered load and goodput per second, by time of arrival",
       {"goodput: served within " + sim::duration_text(deadline), "served later", "not served"},
-      of_runs);
+      count);
 }
 
 std::string Charts::messages() const {
@@ -274,17 +265,13 @@ std::string Charts::messages() const {
   LayerNames names;
   for (std::size_t i = 0; i < std::min(types.size(), names.size()); ++i) names[i] = types[i];
   if (types.size() > names.size()) names.back() = "others";
-  std::vector<Layers> of_runs;
-  for (const ChartedRun& run : runs_) {
-    Layers& layers = of_runs.emplace_back();
+  return rates("Messages per second", names, [&](const ChartedRun& run, Layers& layers) {
     for (const EventCounts::Sent& type : run.counts.sent()) {
       const auto rank =
           static_cast<std::size_t>(std::ranges::find(types, type.type) - types.begin());
       add_to(layers[std::min(rank, layers.size() - 1)], type.by_bucket);
     }
-    pile_up(layers);
-  }
-  return rates("Messages per second", names, of_runs);
+  });
 }
 
 // Plots one row per role, with a dot whenever a node takes that role.

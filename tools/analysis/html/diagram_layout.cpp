@@ -97,13 +97,8 @@ class LayoutBuilder {
       layout_.bars.push_back(std::move(bar));
     }
     for (const checkers::Mention& mention : references_.mentions) {
-      if (Bar* bar = bar_of(mention.id)) bar->badges.push_back({mention.reason + 1, 0});
+      if (Bar* bar = layout_.bar_of(mention.id)) bar->badges.push_back({mention.reason + 1, 0});
     }
-  }
-
-  Bar* bar_of(checkers::OperationId id) {
-    const auto bar = std::ranges::lower_bound(layout_.bars, id, {}, &Bar::id);
-    return bar == layout_.bars.end() || bar->id != id ? nullptr : &*bar;
   }
 
   // Assigns lanes. The processes of the witness come first, in order of appearance. The others are
@@ -146,15 +141,14 @@ class LayoutBuilder {
       const int badges = static_cast<int>(bar.badges.size()) * kBadgeWidth;
       widths.push_back(std::max(width_of(least_columns(bar)) + 2 * kLabelEdge, badges));
     }
-    std::vector<int> dots(timeline_.last() + 1);
+    dots_.resize(timeline_.last() + 1);
     if (order_.respects_real_time) {
       for (const OrderPosition& place : order_.positions) {
         slots_.push_back(timeline_.endpoint_at(place.after));
-        ++dots[slots_.back()];
+        ++dots_[slots_.back()];
       }
     }
-    dots_ = dots;
-    places_ = timeline_.places(widths, dots);
+    places_ = timeline_.places(widths, dots_);
     for (std::size_t i = 0; i < layout_.bars.size(); ++i) {
       layout_.bars[i].begin = places_[timeline_.begin_of(i)];
       layout_.bars[i].end = places_[timeline_.end_of(i)];
@@ -166,8 +160,8 @@ class LayoutBuilder {
   // above and below the lane.
   bool steps_in_lane(std::size_t lane) {
     return std::ranges::any_of(references_.precedences, [&](const Precedence& order) {
-      const Bar* from = bar_of(order.from);
-      const Bar* to = bar_of(order.to);
+      const Bar* from = layout_.bar_of(order.from);
+      const Bar* to = layout_.bar_of(order.to);
       return order.is_in_cycle && from != nullptr && to != nullptr && from->lane == lane &&
              to->lane == lane;
     });
@@ -183,7 +177,6 @@ class LayoutBuilder {
       has_badges[bar.lane] = has_badges[bar.lane] || !bar.badges.empty();
     }
     int top = kAxis;
-    layout_.lanes_top = top;
     for (std::size_t i = 0; i < layout_.lanes.size(); ++i) {
       if (i == witness_lanes_ && i > 0) {
         top += kOthersGap;
@@ -236,7 +229,7 @@ class LayoutBuilder {
     std::vector<int> placed(places_.size());
     for (std::size_t i = 0; i < order_.positions.size(); ++i) {
       const OrderPosition& place = order_.positions[i];
-      const Bar* bar = bar_of(place.id);
+      const Bar* bar = layout_.bar_of(place.id);
       Dot dot;
       dot.number = place.label;
       dot.is_joined = place.is_predecessor_drawn;
@@ -296,6 +289,11 @@ class LayoutBuilder {
 };
 
 }  // namespace
+
+Bar* DiagramLayout::bar_of(checkers::OperationId id) {
+  const auto bar = std::ranges::lower_bound(bars, id, {}, &Bar::id);
+  return bar == bars.end() || bar->id != id ? nullptr : &*bar;
+}
 
 std::string bar_text(const checkers::History& history, const checkers::Operation& operation) {
   const Style style;

@@ -72,13 +72,15 @@ struct AxisLabel {
 
 struct DiagramLayout {
   int width = 0, height = 0;
-  int lanes_top = 0;
   int others_top = 0;  ///< Top of the first lane without witness operations; 0 if none.
   std::vector<Lane> lanes;
   std::vector<Bar> bars;  ///< In the order of `Selection::operations`.
   std::vector<Dot> dots;
   std::vector<Arrow> arrows;
   std::vector<AxisLabel> axis;
+
+  /// Returns the bar of an operation, or null if it is not drawn.
+  Bar* bar_of(checkers::OperationId id);
 };
 
 /// Computes the layout of the selected operations.

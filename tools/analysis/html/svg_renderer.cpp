@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "tools/core/run/operation_cells.hpp"
+#include "tools/core/support/joined.hpp"
 #include "tools/core/support/markup.hpp"
 
 namespace ordeal::tools {
@@ -24,9 +25,10 @@ std::string text_at(int x, int y, std::string_view css, std::string_view text) {
          escaped(text) + "</text>";
 }
 
-std::string line_from(int x1, int y1, int x2, int y2, std::string_view css) {
+std::string line_from(int x1, int y1, int x2, int y2, std::string_view css,
+                      const std::string& more = "") {
   return "<line" + attribute("x1", x1) + attribute("y1", y1) + attribute("x2", x2) +
-         attribute("y2", y2) + attribute("class", css) + "/>";
+         attribute("y2", y2) + attribute("class", css) + more + "/>";
 }
 
 bool is_update(const Operation& operation) {
@@ -168,10 +170,8 @@ class Drawing {
     const Operation& operation = history_.operation(bar.id);
     const std::string spoken =
         accessible_description(history_, operation) + (bar.is_culprit ? " (impossible)" : "");
-    std::string reasons;
-    for (const Badge& badge : bar.badges) {
-      reasons += (reasons.empty() ? "" : " ") + std::to_string(badge.reason);
-    }
+    const std::string reasons =
+        joined(bar.badges, " ", [](const Badge& each) { return std::to_string(each.reason); });
     std::string out = "<a" + attribute("href", "#op" + number_ + '-' + std::to_string(bar.id)) +
                       attribute("class", classes_of(bar, operation)) +
                       attribute("data-b", bar.begin) + attribute("data-e", bar.end);
@@ -196,10 +196,9 @@ class Drawing {
 
   std::string arrow_line(const Arrow& arrow) const {
     const std::string head = (arrow.order.is_in_cycle ? "url(#head" : "url(#head-before") + number_;
-    return "<line" + attribute("x1", arrow.from_x) + attribute("y1", arrow.from_y) +
-           attribute("x2", arrow.to_x) + attribute("y2", arrow.to_y) +
-           attribute("class", "arrow " + css_of(arrow)) + attribute("marker-end", head + ')') +
-           "/>\n";
+    return line_from(arrow.from_x, arrow.from_y, arrow.to_x, arrow.to_y, "arrow " + css_of(arrow),
+                     attribute("marker-end", head + ')')) +
+           '\n';
   }
 
   std::string arrow_label(const Arrow& arrow) const {

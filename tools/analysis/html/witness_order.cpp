@@ -54,9 +54,7 @@ DrawnOrder drawn_order(const CheckedHistory& evaluated, const Selection& selecti
       }
       drawn.positions.push_back(std::move(position));
     }
-    if (drawn.positions.size() == first) continue;
-    ++drawn.order_count;
-    drawn.total_length += order.size();
+    if (drawn.positions.size() != first) ++drawn.order_count;
   }
   return drawn;
 }

@@ -29,8 +29,6 @@ struct OrderPosition {
 struct DrawnOrder {
   std::vector<OrderPosition> positions;  ///< Grouped by order, and ascending within each order.
   std::uint64_t order_count = 0;         ///< Number of orders with an operation in the diagram.
-  /// The total length of those orders, including the operations that the diagram omits.
-  std::uint64_t total_length = 0;
   /// True if the order gives only the order of commits, so that reads may be stale.
   bool is_commit_order = false;
   /// True if the order lets every operation take effect between its invocation and completion.
