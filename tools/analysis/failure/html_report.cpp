@@ -1,84 +1,194 @@
+// Analyzes a run and renders its report, for `sim run` and on demand.
+
 #include "tools/analysis/failure/html_report.hpp"
 
 #include "tools/analysis/failure/causes.hpp"
-#include "tools/analysis/failure/minimal_run.hpp"
 #include "tools/analysis/html/run_report_html.hpp"
 #include "tools/analysis/shrink/counterexample_file.hpp"
+#include "tools/analysis/shrink/counterexample_text.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/report/violation_context.hpp"
+#include "tools/core/run/run_metrics.hpp"
+#include "tools/core/scenario/print.hpp"
+#include "tools/core/session/run_analysis.hpp"
 #include "tools/core/store/run_folder.hpp"
 #include "tools/core/support/shell_quote.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-// Returns `shrunk` as a counterexample if it still fails like `original`.
-std::optional<ShrinkResult> confirmed(const ValidatedScenario& validated, const Scenario& shrunk,
-                                      const RunRecord& original, sim::StackPool& stacks) {
-  const RunRecord record =
-      execute_run({validated.file, shrunk, validated.spec}, {shrunk.seeds.first, {}}, stacks)
-          .record;
-  if (!FailureIdentity::of(original).is_reproduced_by(record)) return {};
-  return ShrinkResult{shrunk, record};
+// The data collected from a run's events for its diagram.
+struct TracedRun {
+  SpaceTime space_time;
+  EventCounts counts;
+  std::uint64_t digest = 0;  // of the events that were collected
+};
+
+// Installs observers that add to `space_time` the diagram data that trace events lack: node states,
+// clock readings and cuts. A cut is a set of events on different nodes that the diagram connects
+// with a line, such as a global snapshot (see protocols::CutCallback).
+void record_node_states(const protocols::ProtocolSpec& spec, sim::World& world,
+                        SpaceTime& space_time) {
+  if (spec.diagrams.watch_states) {
+    spec.diagrams.watch_states(world, [&](const sim::Node& node, const auto& rows) {
+      space_time.add_state(world.trace().count(), node, rows);
+    });
+  }
+  if (spec.diagrams.watch_cuts) {
+    spec.diagrams.watch_cuts(world, [&](const std::string& cut, const std::string& words) {
+      space_time.add_cut(world.trace().count(), cut, words);
+    });
+  }
+  const auto look = [&](const sim::Node& node) { space_time.add_clock(world.now(), node); };
+  world.watch_clocks(look);
+  for (std::uint32_t id = 0; id < world.node_count(); ++id) look(world.node(sim::NodeId{id}));
 }
 
-// For a violation or a crash, tries to find a minimal counterexample. If the scenario has no
-// randomness, and so is already reduced, instead marks the necessary faults in `run.record` and
-// returns nullopt.
-std::optional<ShrinkResult> find_need(const ValidatedScenario& validated, FinishedRun& run,
-                                      const std::optional<Scenario>& shrunk, int processes,
-                                      sim::StackPool& stacks) {
-  if (!is_quickly_shrinkable(run.record) || Watchdog::interrupted()) return {};
-  if (validated.scenario.traits().runs_processes) {
-    return shrunk ? confirmed(validated, *shrunk, run.record, stacks) : std::nullopt;
-  }
-  if (validated.scenario.randomness == sim::Randomness::drawn) {
-    return quick_shrink(single_run_scenario(validated.scenario, run.result.seed, {}),
-                        *validated.spec, run.record, shrunk, processes);
-  }
-  if (run.result.faults.size() > attributed_faults_max(validated.scenario)) return {};
-  RunOptions options;
-  options.seed = run.result.seed;
-  options.stacks = &stacks;
-  const std::vector<FaultAttribution> attributions =
-      blame_faults(validated.scenario, *validated.spec, run.result, options);
-  for (std::size_t i = 0; i < attributions.size(); ++i)
-    run.record.faults[i].needed = attributions[i].needed;
-  return {};
+// Repeats the run that produced `result`, or reads its stored events if `uses_stored_events` is set
+// or the run is nondeterministic. Passes each event to `on_event`, if set.
+TracedRun traced(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                 const RunResult& result, sim::StackPool& stacks, const OnEvent& on_event = nullptr,
+                 bool uses_stored_events = false) {
+  TracedRun run{SpaceTime(focus_point(result), validated.scenario.traits().has_transport_events),
+                EventCounts(bucket_width_of(validated.scenario))};
+  const auto add = [&](std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names) {
+    run.space_time.add(index, event);
+    run.counts.add(event);
+    if (on_event) on_event(index, event, names);
+  };
+  const auto watch = [&](sim::World* world) {
+    if (world != nullptr) record_node_states(*validated.spec, *world, run.space_time);
+  };
+  run.digest = uses_stored_events || result.determinism == protocols::Determinism::nondeterministic
+                   ? replay_stored_events(result, add)
+                   : retrace(validated, requested, result, add, stacks, watch);
+  return run;
 }
 
-// Runs the scenario and returns the result of `render` for the inputs of its report.
-template <typename Render>
-auto render_report(const ValidatedScenario& validated, std::uint64_t seed,
-                   const std::optional<Scenario>& shrunk, int processes, Render render) {
+class FailureAnalysis final : public RunAnalysis {
+ public:
+  FailureAnalysis(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                  FinishedRun& run, sim::StackPool& stacks)
+      : validated_(validated), requested_(requested), run_(run), stacks_(stacks) {}
+
+  std::uint64_t trace(const OnEvent& on_event) override {
+    traced_ = traced(validated_, requested_, run_.result, stacks_, on_event,
+                     validated_.scenario.determinism() == protocols::Determinism::unchecked);
+    return traced_->digest;
+  }
+
+  void explain() override {
+    find_causes(validated_, requested_, run_, stacks_);
+    find_waits(validated_, requested_, run_, stacks_);
+  }
+
+  std::string shrink(RunFolder* folder, int processes) override {
+    if (!is_quickly_shrinkable(run_.record)) return "";
+    const protocols::ProtocolSpec& spec = *validated_.spec;
+    // `sim shrink` searches for longer, so its file is replaced only by a better one.
+    std::optional<Scenario> known;
+    if (folder != nullptr)
+      known = read_counterexample_file(folder->path() / kCounterexampleFile, spec);
+    counterexample_ = quick_shrink(
+        single_run_scenario(validated_.scenario, requested_.seed, requested_.overrides), spec,
+        run_.record, known, processes);
+    if (!counterexample_) return "";
+    const bool is_new = !known || known->resolved != resolved_text(counterexample_->scenario);
+    if (folder != nullptr && is_new) {
+      folder->add_file(kCounterexampleFile, counterexample_file_text(*counterexample_, spec));
+    }
+    return counterexample_text(*counterexample_);
+  }
+
+  std::string html_report(const std::string& again, const std::string& report_text) override {
+    return render(&run_report_html, again, report_text);
+  }
+
+  // For a violation or a crash, tries to find a minimal counterexample. If the scenario has no
+  // randomness, and so is already reduced, instead marks the necessary faults in the record.
+  void find_need(const std::optional<Scenario>& shrunk, int processes) {
+    if (!is_quickly_shrinkable(run_.record) || Watchdog::interrupted()) return;
+    const Scenario& scenario = validated_.scenario;
+    if (scenario.traits().runs_processes) {
+      if (!shrunk) return;
+      const RunRecord record = execute_run({validated_.file, *shrunk, validated_.spec},
+                                           {shrunk->seeds.first, {}}, stacks_)
+                                   .record;
+      if (FailureIdentity::of(run_.record).is_reproduced_by(record))
+        counterexample_ = ShrinkResult{*shrunk, record};
+    } else if (scenario.randomness == sim::Randomness::drawn) {
+      counterexample_ = quick_shrink(single_run_scenario(scenario, run_.result.seed, {}),
+                                     *validated_.spec, run_.record, shrunk, processes);
+    } else if (run_.result.faults.size() <= attributed_faults_max(scenario)) {
+      RunOptions options;
+      options.seed = run_.result.seed;
+      options.stacks = &stacks_;
+      const auto attributions = blame_faults(scenario, *validated_.spec, run_.result, options);
+      for (std::size_t i = 0; i < attributions.size(); ++i)
+        run_.record.faults[i].needed = attributions[i].needed;
+    }
+  }
+
+  // Calls `write` with the inputs of the report. They include the run of the counterexample, if
+  // that fails again in the same way.
+  template <class Text>
+  Text render(Text (*write)(const RunHtmlInput&), const std::string& again,
+              const std::string& text) {
+    if (!traced_) traced_ = traced(validated_, requested_, run_.result, stacks_);
+    RunHtmlInput input{validated_.scenario,
+                       *validated_.spec,
+                       run_.result,
+                       run_.record,
+                       traced_->space_time,
+                       again,
+                       text,
+                       counterexample_ ? &*counterexample_ : nullptr,
+                       traced_->counts};
+    if (!counterexample_ || Watchdog::interrupted()) return write(input);
+    const ValidatedScenario small{validated_.file, counterexample_->scenario, validated_.spec};
+    const ExecuteOptions options{small.scenario.seeds.first, {}};
+    const FinishedRun run = execute_run(small, options, stacks_);
+    if (run.record.code != counterexample_->record.code || Watchdog::interrupted())
+      return write(input);
+    const TracedRun events = traced(small, options, run.result, stacks_);
+    const FailedRun minimal{small.scenario, run.result, run.record, events.space_time};
+    if (is_explainable(minimal)) input.minimal_run = &minimal;
+    return write(input);
+  }
+
+ private:
+  const ValidatedScenario& validated_;
+  const ExecuteOptions& requested_;
+  FinishedRun& run_;
+  sim::StackPool& stacks_;
+  std::optional<ShrinkResult> counterexample_;
+  std::optional<TracedRun> traced_;
+};
+
+}  // namespace
+
+std::optional<std::string> render_run_report(ReportFormat format,
+                                             const ValidatedScenario& validated, std::uint64_t seed,
+                                             const std::optional<Scenario>& shrunk, int processes) {
   sim::StackPool stacks(validated.scenario.stack_size);
   const ExecuteOptions requested{seed, {}, false, false, true};
   FinishedRun run = execute_run(validated, requested, stacks);
   find_causes(validated, requested, run, stacks);
   classify_histories(validated, run);
-  const std::optional<ShrinkResult> counterexample =
-      find_need(validated, run, shrunk, processes, stacks);
-  const TracedRun traced_run = traced(validated, requested, run.result, stacks);
+  FailureAnalysis analysis(validated, requested, run, stacks);
+  analysis.find_need(shrunk, processes);
+  if (format == ReportFormat::svg) return analysis.render(&run_report_svg, "", "");
   const Style plain{.color = false, .unicode = true};
-  const std::string again =
-      sim_command("run " + shell_quote(validated.file) + " --seed " + std::to_string(seed));
-  const MinimalRun minimal(validated, counterexample, stacks);
-  return render({validated.scenario, *validated.spec, run.result, run.record, traced_run.space_time,
-                 again, run_report({plain, validated.scenario, run.result, run.record, {}, {}, ""}),
-                 counterexample ? &*counterexample : nullptr, traced_run.counts, minimal.get()});
+  return analysis.html_report(
+      sim_command("run " + shell_quote(validated.file) + " --seed " + std::to_string(seed)),
+      run_report({plain, validated.scenario, run.result, run.record, {}, {}, ""}));
 }
 
-}  // namespace
-
-std::string html_report_of(const ValidatedScenario& validated, std::uint64_t seed,
-                           const std::optional<Scenario>& shrunk, int processes) {
-  return render_report(validated, seed, shrunk, processes, &run_report_html);
-}
-
-std::optional<std::string> svg_report_of(const ValidatedScenario& validated, std::uint64_t seed,
-                                         const std::optional<Scenario>& shrunk, int processes) {
-  return render_report(validated, seed, shrunk, processes, &run_report_svg);
+std::unique_ptr<RunAnalysis> analyze_run(const ValidatedScenario& validated,
+                                         const ExecuteOptions& requested, FinishedRun& run,
+                                         sim::StackPool& stacks) {
+  return std::make_unique<FailureAnalysis>(validated, requested, run, stacks);
 }
 
 }  // namespace ordeal::tools

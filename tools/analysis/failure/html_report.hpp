@@ -9,18 +9,16 @@
 
 namespace ordeal::tools {
 
-/// Runs the scenario with `seed` and returns its HTML report, as `sim run` would generate it.
+/// The complete page, or only the diagram that explains the failure.
+enum class ReportFormat : std::uint8_t { html, svg };
+
+/// Runs the scenario with `seed` and returns its report, as `sim run` would generate it.
 /// `shrunk` is the result of an earlier `sim shrink`, if any. External programs are too slow to be
 /// shrunk here, so without it their report explains the original run. Other failures are shrunk
-/// with `processes` worker processes.
-std::string html_report_of(const ValidatedScenario& validated, std::uint64_t seed,
-                           const std::optional<Scenario>& shrunk = {},
-                           int processes = processor_count());
-
-/// Like html_report_of(), but returns only the diagram that explains the failure, as an SVG file.
-/// Returns nullopt if the run has neither a violation nor a crash.
-std::optional<std::string> svg_report_of(const ValidatedScenario& validated, std::uint64_t seed,
-                                         const std::optional<Scenario>& shrunk = {},
-                                         int processes = processor_count());
+/// with `processes` worker processes. There is no SVG diagram without a violation or a crash.
+std::optional<std::string> render_run_report(ReportFormat format,
+                                             const ValidatedScenario& validated, std::uint64_t seed,
+                                             const std::optional<Scenario>& shrunk = {},
+                                             int processes = processor_count());
 
 }  // namespace ordeal::tools

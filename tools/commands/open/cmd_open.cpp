@@ -40,9 +40,8 @@ Result<ExitCode> cmd_open(const Invocation& call) {
   const std::string file = call.value(flag::kOutput).value_or(default_report_path(run));
   const std::optional<Scenario> shrunk =
       read_counterexample_file(counterexample_path(run), *run.scenario.spec);
-  const std::optional<std::string> diagram =
-      file.ends_with(".svg") ? svg_report_of(run.scenario, run.seed, shrunk, flags.jobs)
-                             : html_report_of(run.scenario, run.seed, shrunk, flags.jobs);
+  const ReportFormat format = file.ends_with(".svg") ? ReportFormat::svg : ReportFormat::html;
+  const auto diagram = render_run_report(format, run.scenario, run.seed, shrunk, flags.jobs);
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
   if (!diagram) {
     return Error{ExitCode::usage,
