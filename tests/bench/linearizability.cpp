@@ -43,17 +43,18 @@ void measure_diagram(Table& table, const std::string& name, const Workload& work
   options.model = workload.model;
   options.keep_order = true;
   constexpr int kTimes = 5;
-  tools::DiagramSize size;
   std::size_t bytes = 0;
   const double begin = processor_seconds();
   for (int i = 0; i < kTimes; ++i) {
-    const Report report = check_linearizable(history, options);
-    bytes = tools::history_report_html({"history", "jsonl", {{history, report}}}, size).size();
+    const Report timed = check_linearizable(history, options);
+    bytes = tools::history_report_html({"history", "jsonl", {{history, timed}}}).size();
   }
   const double seconds = (processor_seconds() - begin) / kTimes;
+  const Report report = check_linearizable(history, options);
+  const std::size_t drawn = tools::select_operations({history, report}).operations.size();
   table.add("linearizability/" + name + "/with diagram", seconds * 1e3, "ms", beside);
   table.add("linearizability/" + name + "/diagram", static_cast<double>(bytes), "bytes",
-            std::to_string(size.drawn) + " operations drawn");
+            std::to_string(drawn) + " operations drawn");
 }
 
 constexpr std::array<std::string_view, 6> kContainers = {"queue", "stack",   "priority-queue",
