@@ -20,6 +20,12 @@ std::optional<CandidateRunner::Failure> CandidateRunner::first(std::uint64_t cou
   return found;
 }
 
+std::optional<ShrinkResult> CandidateRunner::first(const std::vector<Scenario>& candidates) {
+  const auto found = first(candidates.size(), [&](std::uint64_t i) { return candidates[i]; });
+  if (!found) return std::nullopt;
+  return ShrinkResult{candidates[found->number], found->record};
+}
+
 // Returns a sweep over `count` candidates, without `run`, `take` and `tick`.
 SweepOptions CandidateRunner::sweep_of(std::uint64_t count) const {
   constexpr int kCandidateStallSeconds = 2;

@@ -6,11 +6,22 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <vector>
 
 #include "tools/analysis/shrink/failure_cause.hpp"
 #include "tools/core/sweep/sweep.hpp"
 
 namespace ordeal::tools {
+
+/// A counterexample found by shrink(), and the cost of the search.
+struct ShrinkResult {
+  Scenario scenario;
+  RunRecord record;  ///< the result of running `scenario`
+  /// True if the search finished, and removing any single fault, step or override loses the
+  /// failure. False if a budget or an interrupt ended it.
+  bool is_minimal = false;
+  std::uint64_t runs = 0;  ///< candidates that the whole search ran
+};
 
 /// Tests candidates against one violation, within a budget shared by all calls.
 class CandidateRunner {
@@ -33,10 +44,11 @@ class CandidateRunner {
   CandidateRunner(const FailureCause& cause, Limits limits, OnProgress on_progress = {})
       : cause_(cause), limits_(limits), on_progress_(std::move(on_progress)) {}
 
-  /// Returns the first of `count` candidates that fails with the same cause, or nullopt.
+  /// Returns the first of `candidates` that fails with the same cause, or nullopt.
+  std::optional<ShrinkResult> first(const std::vector<Scenario>& candidates);
   std::optional<Failure> first(std::uint64_t count, const Make& make);
   /// Calls `take` for each candidate that fails with the same cause, in order, until `take` returns
-  /// false or events() reaches `events_max`.
+  /// false or the events of all runs reach `events_max`.
   void each(std::uint64_t count, const Make& make, const std::function<bool(const Failure&)>& take,
             std::uint64_t events_max = UINT64_MAX);
   /// Returns false if `candidate` fails only because it has lost its randomness, for example
@@ -49,7 +61,6 @@ class CandidateRunner {
   /// Returns true if the user interrupted or a budget is exhausted.
   bool is_over() const;
   std::uint64_t runs() const { return runs_; }
-  std::uint64_t events() const { return events_; }
 
  private:
   SweepOptions sweep_of(std::uint64_t count) const;

@@ -26,82 +26,66 @@ std::string message_prefix(const std::string& decision) {
 
 namespace {
 
-// Observes the trace of one run and collects the late and lost messages.
-class Look {
- public:
-  explicit Look(const Scenario& scenario) : scenario_(scenario) {
-    for (const auto& [name, value] : scenario.overrides) {
-      const std::string message = message_prefix(name);
-      if (!message.empty()) named_[message].push_back(name);
-    }
-  }
-
-  bool is_needed() const { return !named_.empty(); }
-  std::vector<MessageFault> found() { return std::move(found_); }
-
-  void at(std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names) {
-    if (event.kind == sim::EventKind::send) {
-      const std::string type(event.payload.type().name);
-      const std::string from = names.of(event.node);
-      const std::string to = names.of(event.peer);
-      const std::string link = "net/" + from + ">" + to + "/" + type;
-      const auto overrides = named_.find(link + "/" + std::to_string(++sent_[link]));
-      if (overrides == named_.end()) return;
-      const sim::MessageTarget message_target{type, sim::Target::of_node(from),
-                                              sim::Target::of_node(to), 1};
-      in_flight_[index] = {overrides->second, message_target,
-                           event.time + latency_between(scenario_, from, to).middle()};
-      return;
-    }
-    const auto message = in_flight_.find(event.cause);
-    if (message == in_flight_.end()) return;
-    const bool is_lost = event.kind == sim::EventKind::drop && event.label == "lost";
-    const bool is_late = event.kind == sim::EventKind::deliver && event.time > message->second.due;
-    if (is_lost || is_late) found_.push_back(as_fault(message->second, event.time, is_lost));
-    if (is_lost || event.kind == sim::EventKind::deliver) in_flight_.erase(message);
-  }
-
- private:
-  struct Message {
-    Names overrides;
-    sim::MessageTarget message_target;
-    sim::Time due;
-  };
-
-  MessageFault as_fault(const Message& message, sim::Time arrived, bool is_lost) const {
-    MessageFault late;
-    late.overrides = message.overrides;
-    late.fault.id = "m" + std::to_string(found_.size() + 1);
-    late.fault.at = message.due;
-    if (is_lost) {
-      late.fault.fault = std::make_shared<sim::Drop>(message.message_target);
-    } else {
-      late.fault.fault = std::make_shared<sim::Hold>(message.message_target);
-      late.fault.lasts = arrived - message.due;
-    }
-    return late;
-  }
-
-  const Scenario& scenario_;
-  std::map<std::string, Names> named_;          // override names, by message
-  std::map<std::string, std::uint64_t> sent_;   // count per link and type
-  std::map<std::uint64_t, Message> in_flight_;  // by index of the send event
-  std::vector<MessageFault> found_;
+// A message that overrides name, on its way.
+struct OverriddenMessage {
+  Names overrides;
+  sim::MessageTarget target;
+  sim::Time due;
 };
+
+MessageFault as_fault(const OverriddenMessage& message, std::size_t number, sim::Time arrived,
+                      bool is_lost) {
+  MessageFault late;
+  late.overrides = message.overrides;
+  late.fault.id = "m" + std::to_string(number);
+  late.fault.at = message.due;
+  if (is_lost) {
+    late.fault.fault = std::make_shared<sim::Drop>(message.target);
+  } else {
+    late.fault.fault = std::make_shared<sim::Hold>(message.target);
+    late.fault.lasts = arrived - message.due;
+  }
+  return late;
+}
 
 }  // namespace
 
 std::vector<MessageFault> overrides_as_faults(const Scenario& scenario,
                                               const protocols::ProtocolSpec& spec) {
-  Look look(scenario);
-  if (!look.is_needed()) return {};
+  std::map<std::string, Names> named;  // override names, by message
+  for (const auto& [name, value] : scenario.overrides) {
+    if (const std::string message = message_prefix(name); !message.empty())
+      named[message].push_back(name);
+  }
+  if (named.empty()) return {};
+  std::map<std::string, std::uint64_t> sent;             // count per link and type
+  std::map<std::uint64_t, OverriddenMessage> in_flight;  // by index of the send event
+  std::vector<MessageFault> found;
   RunOptions options;
   options.part = RunPart::trace;
   options.on_event = [&](std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names) {
-    look.at(index, event, names);
+    if (event.kind == sim::EventKind::send) {
+      const std::string type(event.payload.type().name);
+      const std::string from = names.of(event.node), to = names.of(event.peer);
+      const std::string link = "net/" + from + ">" + to + "/" + type;
+      const auto overrides = named.find(link + "/" + std::to_string(++sent[link]));
+      if (overrides == named.end()) return;
+      const sim::MessageTarget target{type, sim::Target::of_node(from), sim::Target::of_node(to),
+                                      1};
+      in_flight[index] = {overrides->second, target,
+                          event.time + latency_between(scenario, from, to).middle()};
+      return;
+    }
+    const auto message = in_flight.find(event.cause);
+    if (message == in_flight.end()) return;
+    const bool is_lost = event.kind == sim::EventKind::drop && event.label == "lost";
+    const bool is_late = event.kind == sim::EventKind::deliver && event.time > message->second.due;
+    if (is_lost || is_late)
+      found.push_back(as_fault(message->second, found.size() + 1, event.time, is_lost));
+    if (is_lost || event.kind == sim::EventKind::deliver) in_flight.erase(message);
   };
   run_guarded(scenario, spec, options);
-  return look.found();
+  return found;
 }
 
 }  // namespace ordeal::tools

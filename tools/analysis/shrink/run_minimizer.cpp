@@ -1,6 +1,7 @@
 #include "tools/analysis/shrink/run_minimizer.hpp"
 
 #include <algorithm>
+#include <type_traits>
 
 #include "tools/analysis/shrink/message_faults.hpp"
 #include "tools/analysis/shrink/rounding.hpp"
@@ -11,7 +12,6 @@ namespace {
 
 // granularity of random fault times
 constexpr sim::Duration kGrain = std::chrono::milliseconds(20);
-constexpr Part kAllParts[] = {Part::faults, Part::steps, Part::overrides};
 
 template <class List>
 void erase_range(List& list, std::size_t first, std::size_t count) {
@@ -37,72 +37,53 @@ void count_down(sim::Overrides& overrides) {
   overrides = std::move(renamed);
 }
 
-Scenario without(Scenario scenario, Part part, std::size_t first, std::size_t count) {
-  if (part == Part::faults) erase_range(scenario.faults, first, count);
-  if (part == Part::steps) erase_range(scenario.steps, first, count);
-  if (part == Part::overrides) erase_range(scenario.overrides, first, count);
-  return scenario;
-}
-
 }  // namespace
 
-std::size_t size_of(const Scenario& scenario, Part part) {
-  switch (part) {
-    case Part::faults:
-      return scenario.faults.size();
-    case Part::steps:
-      return scenario.steps.size();
-    case Part::overrides:
-      return scenario.overrides.size();
-  }
-  return 0;
-}
-
 std::size_t size_of(const Scenario& scenario) {
-  std::size_t size = 0;
-  for (const Part part : kAllParts) size += size_of(scenario, part);
-  return size;
+  return scenario.faults.size() + scenario.steps.size() + scenario.overrides.size();
 }
 
 bool RunMinimizer::shrink() {
   if (scenario_.randomness == sim::Randomness::none) {
     drop_decision_kinds();
-    remove_items(Part::overrides);
+    remove_items(&Scenario::overrides);
     replace_overrides_with_faults();
   }
   while (!runner_.is_over()) {
-    bool is_smaller = false;
-    for (const Part part : kAllParts) is_smaller = remove_items(part) || is_smaller;
-    if (!is_smaller)
-      is_smaller = join_faults() || try_random_variations() || simplify_scenario() || round_times();
+    const bool is_smaller = remove_any_items() || join_faults() || try_random_variations() ||
+                            simplify_scenario() || round_times();
     if (!is_smaller) return !runner_.is_over();
   }
   return false;
 }
 
 void RunMinimizer::remove_unnecessary_items() {
-  const auto remove = [this](Part part) { return remove_items(part); };
-  while (std::ranges::count_if(kAllParts, remove) > 0) continue;
+  while (remove_any_items()) continue;
 }
 
-// Replaces the scenario with the first of `count` candidates that reproduces the violation. Returns
-// false if none does.
-bool RunMinimizer::accept(std::uint64_t count, const CandidateRunner::Make& make,
-                          std::uint64_t* which) {
+bool RunMinimizer::remove_any_items() {
+  const bool has_fewer_faults = remove_items(&Scenario::faults);
+  const bool has_fewer_steps = remove_items(&Scenario::steps);
+  return remove_items(&Scenario::overrides) || has_fewer_faults || has_fewer_steps;
+}
+
+// Replaces the scenario with the first of `count` candidates that reproduces the violation, and
+// returns its number.
+std::optional<std::uint64_t> RunMinimizer::accept(std::uint64_t count,
+                                                  const CandidateRunner::Make& make) {
   const auto found = runner_.first(count, make);
-  if (!found) return false;
+  if (!found) return std::nullopt;
   scenario_ = make(found->number);
   record_ = found->record;
   // The record of a crash ends before the step that crashed, whose overrides thus look unused.
   if (!record_.crash) {
     for (const std::string& name : record_.unused_overrides) scenario_.overrides.erase(name);
   }
-  if (which != nullptr) *which = found->number;
-  return true;
+  return found->number;
 }
 
 bool RunMinimizer::accept(const std::vector<Scenario>& scenarios) {
-  return accept(scenarios.size(), [&](std::uint64_t number) { return scenarios[number]; });
+  return accept(scenarios.size(), [&](std::uint64_t i) { return scenarios[i]; }).has_value();
 }
 
 // Tries to remove all overrides, then all those for same-instant event order, for message loss and
@@ -127,21 +108,24 @@ void RunMinimizer::replace_overrides_with_faults() {
 
 // Tries to remove items in chunks of halving size, down to single items. Returns true if any were
 // removed.
-bool RunMinimizer::remove_items(Part part) {
+template <class List>
+bool RunMinimizer::remove_items(List Scenario::*items) {
+  constexpr bool kAreSteps = std::is_same_v<List, std::vector<Step>>;
   bool is_smaller = false;
-  for (std::size_t chunk = size_of(scenario_, part); chunk > 0; chunk /= 2) {
+  for (std::size_t chunk = (scenario_.*items).size(); chunk > 0; chunk /= 2) {
     std::size_t from = 0;
-    while (from < size_of(scenario_, part)) {
-      const std::size_t left = (size_of(scenario_, part) - from + chunk - 1) / chunk;
-      const std::size_t ways = part == Part::steps && !scenario_.overrides.empty() ? 2 : 1;
+    while (from < (scenario_.*items).size()) {
+      const std::size_t left = ((scenario_.*items).size() - from + chunk - 1) / chunk;
+      const std::size_t ways = kAreSteps && !scenario_.overrides.empty() ? 2 : 1;
       const auto make = [&](std::uint64_t number) {
-        Scenario smaller = without(scenario_, part, from + number / ways * chunk, chunk);
+        Scenario smaller = scenario_;
+        erase_range(smaller.*items, from + number / ways * chunk, chunk);
         if (number % ways == 1) count_down(smaller.overrides);
         return smaller;
       };
-      std::uint64_t which = 0;
-      if (!accept(left * ways, make, &which)) break;
-      from += which / ways * chunk;
+      const auto which = accept(left * ways, make);
+      if (!which) break;
+      from += *which / ways * chunk;
       is_smaller = true;
     }
   }
@@ -151,13 +135,13 @@ bool RunMinimizer::remove_items(Part part) {
 // Tries to replace two faults by one that lasts from the earlier start to the end of the removed
 // fault, or to the end of the run.
 bool RunMinimizer::join_faults() {
-  std::vector<Scenario> joined;
+  std::vector<Scenario> candidates;
   const std::vector<sim::PlannedFault>& faults = scenario_.faults;
   for (std::size_t kept = 0; kept < faults.size(); ++kept) {
     for (std::size_t gone = 0; gone < faults.size(); ++gone) {
       if (gone == kept || !faults[kept].at || !faults[gone].at) continue;
       for (const bool is_to_the_end : {false, true}) {
-        Scenario& changed = joined.emplace_back(scenario_);
+        Scenario& changed = candidates.emplace_back(scenario_);
         sim::PlannedFault& fault = changed.faults[kept];
         const sim::Time end = *faults[gone].at + faults[gone].lasts.value_or(sim::Duration{});
         fault.at = std::min(*fault.at, *faults[gone].at);
@@ -167,7 +151,7 @@ bool RunMinimizer::join_faults() {
       }
     }
   }
-  return accept(joined);
+  return accept(candidates);
 }
 
 // Tries to escape a local minimum by removing two faults at once and randomly retiming some of the
@@ -195,7 +179,7 @@ bool RunMinimizer::try_random_variations() {
     }
     return changed;
   };
-  return accept(kTries, make);
+  return accept(kTries, make).has_value();
 }
 
 bool RunMinimizer::simplify_scenario() {

@@ -92,17 +92,15 @@ class ServerRunMinimizer {
 
   // Continues with the first candidate that reproduces the violation. Returns false if none does.
   bool accept(const std::vector<Scenario>& candidates) {
-    const auto found = runner_.first(candidates.size(), [&](auto i) { return candidates[i]; });
+    auto found = runner_.first(candidates);
     if (!found) return false;
-    best_ = ShrinkResult{candidates[found->number], found->record};
+    best_ = std::move(found);
     report();
     return true;
   }
 
   void remove_items() {
-    RunMinimizer minimizer(runner_, scenario(), best_->record);
-    minimizer.remove_unnecessary_items();
-    best_ = ShrinkResult{minimizer.scenario(), minimizer.record()};
+    RunMinimizer(runner_, *best_).remove_unnecessary_items();
     report();
   }
 

@@ -15,6 +15,7 @@
 namespace ordeal::tools {
 namespace {
 
+constexpr std::size_t kFewNodes = 3;  // of each kind
 constexpr std::uint64_t kFewTried = 5'000;
 constexpr std::uint64_t kSeedsTried = 3'000;
 constexpr std::size_t kFailures = 6;  // failures collected per round of a sweep
@@ -26,15 +27,10 @@ Scenario with_seed(Scenario scenario, std::uint64_t seed) {
   return scenario;
 }
 
-// Returns `run` reduced to three nodes of each kind, if the protocol allows that.
-Scenario with_few_nodes(Scenario run, const protocols::ProtocolSpec& spec) {
-  return with_at_most_nodes(std::move(run), spec, 3);
-}
-
 // Returns a cheaper version of `run` with the same protocol and random faults: three nodes, two
 // clients and a few seconds.
 Scenario small_world(const Scenario& run, const protocols::ProtocolSpec& spec) {
-  Scenario counterexample = with_few_nodes(run, spec);
+  Scenario counterexample = with_at_most_nodes(run, spec, kFewNodes);
   const auto is_of_client = [&](const Scenario::ClockSetting& clock) {
     return std::ranges::count(run.nodes, clock.node) == 0;
   };
@@ -91,19 +87,14 @@ class Search {
       little.network.zone_latencies = world.network.zone_latencies;
       little.disk.sync_latency = world.disk.sync_latency;
     }
-    const FaultPool pool = faults_of(with_few_nodes(run_, runner_.spec()));
-    const std::vector<Step> operations =
-        cause_.needs_workload() ? std::vector<Step>() : operations_of(little);
+    const FaultPool pool = faults_of(with_at_most_nodes(run_, runner_.spec(), kFewNodes));
+    const std::vector<Step> operations = cause_.needs_workload()
+                                             ? std::vector<Step>()
+                                             : listed_run(with_seed(little, 1)).choices.requests;
     sweep(kFewTried, [&](std::uint64_t number) {
       return random_small_scenario(little, runner_.spec(), pool, operations, number + 1);
     });
     sweep(kSeedsTried, [&](std::uint64_t number) { return with_seed(world, number + 1); });
-  }
-
-  std::vector<Step> operations_of(const Scenario& scenario) const {
-    RunOptions options;
-    options.list_decisions = true;
-    return run_guarded(scenario, runner_.spec(), options).choices.requests;
   }
 
   void sweep(std::uint64_t most, const CandidateRunner::Make& make) {
@@ -144,13 +135,11 @@ class Search {
   }
 
   void reduce_original() {
-    const Scenario start = with_effective_faults(run_, listed_run(run_));
-    const auto broken = runner_.first(1, [&](std::uint64_t) { return start; });
-    if (!broken) return;
-    RunMinimizer smaller(runner_, start, broken->record);
-    offer(smaller, false);
-    smaller.remove_unnecessary_items();
-    offer(smaller, false);
+    auto found = runner_.first({with_effective_faults(run_, listed_run(run_))});
+    if (!found) return;
+    offer(*found, false);
+    RunMinimizer(runner_, *found).remove_unnecessary_items();
+    offer(*found, false);
   }
 
   // Shrinks `begin` without randomness if the failure allows that, and otherwise with its seed.
@@ -169,23 +158,21 @@ class Search {
   // Shrinks the first scenario in `starts` that reproduces the failure. Returns false if none does,
   // or if the result fails only because it has no randomness.
   bool minimize(const std::vector<Scenario>& starts) {
-    const auto broken = runner_.first(starts.size(), [&](auto number) { return starts[number]; });
-    if (!broken) return false;
-    RunMinimizer smaller(runner_, starts[broken->number], broken->record);
-    if (!best_ && options_.starts_with_original) offer(smaller, false);
-    const bool is_locally_minimal = smaller.shrink();
-    return offer(smaller, is_locally_minimal);
+    auto found = runner_.first(starts);
+    if (!found) return false;
+    if (!best_ && options_.starts_with_original) offer(*found, false);
+    const bool is_locally_minimal = RunMinimizer(runner_, *found).shrink();
+    return offer(*found, is_locally_minimal);
   }
 
-  // Keeps the minimizer's scenario if it is the best so far. Returns false if it is implausible.
-  bool offer(const RunMinimizer& smaller, bool is_locally_minimal) {
-    ShrinkResult result{smaller.scenario(), smaller.record()};
+  // Keeps `result` if it is the best so far. Returns false if it is implausible.
+  bool offer(const ShrinkResult& result, bool is_locally_minimal) {
     const auto rank = [](const ShrinkResult& each, bool is_finished) {
       return std::pair(total_size(each), !is_finished);
     };
     if (best_ && rank(*best_, is_locally_minimal_) <= rank(result, is_locally_minimal)) return true;
     if (!runner_.is_plausible(result.scenario)) return false;
-    best_ = std::move(result);
+    best_ = result;
     is_locally_minimal_ = is_locally_minimal;
     if (options_.on_smaller) options_.on_smaller(*best_);
     return true;
@@ -249,7 +236,6 @@ std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::Protoco
     result.scenario = cause.completed(std::move(result.scenario), result.record);
     result.record.seed = result.scenario.seeds.first;
     result.runs = runner.runs();
-    result.events = runner.events();
     return result;
   };
   ShrinkOptions inner = options;

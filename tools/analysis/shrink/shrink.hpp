@@ -6,17 +6,6 @@
 
 namespace ordeal::tools {
 
-/// A counterexample found by shrink(), and the cost of the search.
-struct ShrinkResult {
-  Scenario scenario;
-  RunRecord record;  ///< the result of running `scenario`
-  /// True if the search finished, and removing any single fault, step or override loses the
-  /// failure. False if a budget or an interrupt ended it.
-  bool is_minimal = false;
-  std::uint64_t runs = 0;  ///< candidates that the whole search ran
-  std::uint64_t events = 0;
-};
-
 struct ShrinkOptions {
   CandidateRunner::Limits limits;
   /// An earlier counterexample for the same failure. The result is no larger than this.
