@@ -70,26 +70,14 @@ std::string runs_document(const Sides& sides, const std::array<MeasuredRun, 2>& 
   return json_document("sim-compare", json);
 }
 
-Json verdict_counts_json(const SweepSummary& summary) {
-  Json counts = Json::object();
-  for (const RunVerdict verdict :
-       {RunVerdict::pass, RunVerdict::violation, RunVerdict::inconclusive, RunVerdict::broken}) {
-    counts[run_verdict_text(verdict)] = summary.with(verdict);
-  }
-  return counts;
-}
-
 Result<ExitCode> compare_runs(const Sides& sides, const RunFlags& flags, Environment& env) {
   const auto run = [](const Side& side) {
     sim::StackPool stacks(side.scenario().stack_size);
     return measure(side.referenced.scenario, side.referenced.seed, stacks);
   };
   const std::array<MeasuredRun, 2> runs = {run(sides[0]), run(sides[1])};
-  const auto chained = [&](std::size_t i) {
-    return ChainedRun{sides[i].scenario(), *sides[i].referenced.scenario.spec,
-                      sides[i].referenced.seed, runs[i].chain};
-  };
-  const std::optional<Divergence> divergence = find_divergence(chained(0), chained(1));
+  const std::optional<Divergence> divergence =
+      find_divergence(sides[0].referenced, runs[0].chain, sides[1].referenced, runs[1].chain);
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
   for (std::size_t i = 0; i < runs.size(); ++i) {
     warn_if_digest_differs(sides[i].referenced, runs[i].run.result.trace.digest, env);
@@ -130,7 +118,7 @@ ExitCode compare_seeds(const Sides& sides, const RunFlags& flags, Environment& e
     text +=
         head_text(i == 0 ? "A" : "B", sides[i], measured->summary.text(style, wall.count(), false));
     json[i == 0 ? "a" : "b"] = {{"name", sides[i].name},
-                                {"verdicts", verdict_counts_json(measured->summary)}};
+                                {"verdicts", verdicts_json(verdict_counts(measured->summary))}};
     numbers[i] = std::move(measured->numbers);
   }
   const auto differences = differences_of(sides[0].scenario(), sides[1].scenario());
@@ -164,9 +152,15 @@ std::vector<std::string> varied_values(const std::string& text) {
 // Loads all scenarios before it runs any, so that a wrong value is reported at once.
 Result<ExitCode> compare_values(const Invocation& call, const RunFlags& flags) {
   Environment& env = call.env;
+  if (call.positionals.size() != 1)
+    return usage_error("CLI007", "--vary compares one scenario with itself");
   SetOption varied;
-  read_set_option(*call.value(flag::kVary), varied);
+  const bool is_set = read_set_option(*call.value(flag::kVary), varied);
   const std::vector<std::string> values = varied_values(varied.value);
+  if (!is_set || values.size() < 2 || std::ranges::count(values, "") != 0) {
+    return usage_error("CLI006",
+                       "--vary needs a key and at least two values, such as network.loss=0%,5%");
+  }
   std::vector<Side> sides;
   for (const std::string& value : values) {
     Args sets = call.values(flag::kSet);
@@ -182,11 +176,8 @@ Result<ExitCode> compare_values(const Invocation& call, const RunFlags& flags) {
     const auto measured = measure_seeds(sides[i].referenced.scenario, seeds, flags, env,
                                         !measures_load(sides[i].scenario()));
     if (!measured) return interrupted_by(Watchdog::interrupted());
-    ParameterSweep::Row row{values[i], {}, estimates_of(measured->numbers)};
-    for (std::size_t verdict = 0; verdict < row.verdicts.size(); ++verdict) {
-      row.verdicts[verdict] = measured->summary.with(static_cast<RunVerdict>(verdict));
-    }
-    sweep.add(std::move(row), sides[i].scenario());
+    sweep.add({values[i], verdict_counts(measured->summary), estimates_of(measured->numbers)},
+              sides[i].scenario());
   }
   const Style style = style_for(env, flags.color, env.out_is_terminal);
   env.out << (call.has(flag::kJson)
@@ -198,19 +189,7 @@ Result<ExitCode> compare_values(const Invocation& call, const RunFlags& flags) {
   return ExitCode::ok;
 }
 
-Status check_sweep_flags(const Invocation& call) {
-  if (call.positionals.size() != 1)
-    return usage_error("CLI007", "--vary compares one scenario with itself");
-  SetOption varied;
-  const bool is_set = read_set_option(*call.value(flag::kVary), varied);
-  const std::vector<std::string> values = varied_values(varied.value);
-  if (is_set && values.size() > 1 && std::ranges::count(values, "") == 0) return {};
-  return usage_error("CLI006",
-                     "--vary needs a key and at least two values, such as network.loss=0%,5%");
-}
-
 Status check_compare_flags(const Invocation& call) {
-  if (call.has(flag::kVary)) return check_sweep_flags(call);
   if (call.positionals.size() == 1 && !call.has(flag::kSet)) {
     return usage_error("CLI008",
                        "nothing to compare it with: name another run, or change a key with --set");
@@ -230,8 +209,8 @@ Result<ExitCode> cmd_compare(const Invocation& call) {
   if (call.has(flag::kJson)) flags.format = Format::json;
   ORDEAL_TRY(read_seeds(call, std::nullopt, flags));
   ORDEAL_TRY(read_search_flags(call, flags));
-  ORDEAL_TRY(check_compare_flags(call));
   if (call.has(flag::kVary)) return compare_values(call, flags);
+  ORDEAL_TRY(check_compare_flags(call));
   const Side a = ORDEAL_TRY(side_of(call.positionals.front(), {}, call));
   const Side b = ORDEAL_TRY(side_of(call.positionals.back(), call.values(flag::kSet), call));
   Watchdog::clear_interrupt();

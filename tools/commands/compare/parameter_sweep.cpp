@@ -63,8 +63,11 @@ std::string estimate_text(const ParameterSweep::Row& row, const std::string& nam
     const auto count = std::llround(never->mean * static_cast<double>(never->runs));
     return "never in " + std::to_string(count) + " of " + grouped(runs);
   }
-  std::string text = estimate_value_text(*estimate, estimate->mean);
-  if (estimate->margin) text += " +- " + estimate_value_text(*estimate, *estimate->margin);
+  const auto format = [&](double value) {
+    return number_text({name, estimate->unit, std::llround(value)});
+  };
+  std::string text = format(estimate->mean);
+  if (estimate->margin) text += " +- " + format(*estimate->margin);
   return estimate->runs == runs ? text : text + " (" + counted(estimate->runs, "run") + ')';
 }
 
@@ -93,8 +96,17 @@ std::vector<Estimate> estimates_of(const std::vector<std::vector<Metric>>& runs)
   return estimates;
 }
 
-std::string estimate_value_text(const Estimate& estimate, double value) {
-  return number_text({estimate.name, estimate.unit, std::llround(value)});
+VerdictCounts verdict_counts(const SweepSummary& summary) {
+  VerdictCounts counts;
+  for (const RunVerdict verdict : kSweptVerdicts) counts[verdict] = summary.with(verdict);
+  return counts;
+}
+
+Json verdicts_json(const VerdictCounts& counts) {
+  Json json;
+  for (const RunVerdict verdict : kSweptVerdicts)
+    json[run_verdict_text(verdict)] = counts.at(verdict);
+  return json;
 }
 
 const Estimate* ParameterSweep::Row::find(const std::string& name) const {
@@ -122,9 +134,7 @@ std::vector<std::vector<std::string>> ParameterSweep::cells() const {
   };
   add_column(key.substr(key.rfind('.') + 1), [](const Row& row) { return row.value; });
   for (const RunVerdict verdict : kSweptVerdicts) {
-    const auto runs = [verdict](const Row& row) {
-      return row.verdicts[static_cast<std::size_t>(verdict)];
-    };
+    const auto runs = [verdict](const Row& row) { return row.verdicts.at(verdict); };
     const bool is_usual = verdict == RunVerdict::pass || verdict == RunVerdict::violation;
     if (!is_usual && std::ranges::none_of(rows, runs)) continue;
     add_column(run_verdict_text(verdict), [&](const Row& row) { return grouped(runs(row)); });
@@ -160,12 +170,10 @@ std::string parameter_sweep_text(const ParameterSweep& sweep) {
 Json parameter_sweep_json(const ParameterSweep& sweep) {
   Json rows = Json::array();
   for (const ParameterSweep::Row& row : sweep.rows) {
-    Json verdicts = Json::object(), metrics = Json::array();
-    for (const RunVerdict verdict : kSweptVerdicts) {
-      verdicts[run_verdict_text(verdict)] = row.verdicts[static_cast<std::size_t>(verdict)];
-    }
+    Json metrics = Json::array();
     for (const Estimate& estimate : row.estimates) metrics.push_back(estimate_json(estimate));
-    rows.push_back({{"value", row.value}, {"verdicts", verdicts}, {"metrics", metrics}});
+    rows.push_back(
+        {{"value", row.value}, {"verdicts", verdicts_json(row.verdicts)}, {"metrics", metrics}});
   }
   return {{"scenario", sweep.scenario},
           {"key", sweep.key},

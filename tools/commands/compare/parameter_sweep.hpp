@@ -2,12 +2,13 @@
 // Summarizes the runs of `sim compare --vary`: for each value of the key, the verdicts and the mean
 // of each metric over the seeds, with its 95% confidence interval.
 
-#include <array>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "tools/core/report/sweep_summary.hpp"
 #include "tools/core/run/run_metrics.hpp"
 #include "tools/core/support/json.hpp"
 
@@ -27,14 +28,16 @@ struct Estimate {
 /// counter that is missing from a run with other metrics is taken as 0.
 std::vector<Estimate> estimates_of(const std::vector<std::vector<Metric>>& runs);
 
-/// Formats a value of the estimate's unit, as number_text() does.
-std::string estimate_value_text(const Estimate& estimate, double value);
+/// The number of runs with each verdict.
+using VerdictCounts = std::map<RunVerdict, std::uint64_t>;
+VerdictCounts verdict_counts(const SweepSummary& summary);
+Json verdicts_json(const VerdictCounts& counts);
 
 /// The results of a scenario for several values of one key.
 struct ParameterSweep {
   struct Row {
     std::string value;
-    std::array<std::uint64_t, 4> verdicts = {};  ///< the number of runs, by RunVerdict
+    VerdictCounts verdicts;
     std::vector<Estimate> estimates;
 
     /// Returns the estimate called `name`, or null if there is none.

@@ -140,7 +140,7 @@ std::string parameter_sweep_html(const ParameterSweep& sweep) {
   std::vector<Estimate> passed;
   std::vector<const Estimate*> points;
   for (const ParameterSweep::Row& row : sweep.rows) {
-    const auto runs = static_cast<double>(row.verdicts[static_cast<std::size_t>(RunVerdict::pass)]);
+    const auto runs = static_cast<double>(row.verdicts.at(RunVerdict::pass));
     const double share = runs * 10'000 / static_cast<double>(seed_count(sweep.seeds));
     passed.push_back({"", Unit::hundredths, share, {}, 0});
   }

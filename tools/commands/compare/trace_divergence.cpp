@@ -11,58 +11,45 @@ namespace {
 constexpr std::uint64_t kEventsBefore = 3;
 constexpr std::uint64_t kEventsAfter = 3;
 
-// Repeats a run and captures the events and node states around one event.
-class Excerpt {
- public:
-  Excerpt(const ChainedRun& run, std::uint64_t event) : event_(event), standings_(run.spec) {
-    sim::StackPool stacks(run.scenario.stack_size);
-    RunOptions options;
-    options.seed = run.seed;
-    options.stacks = &stacks;
-    options.part = RunPart::trace;
-    options.on_event = [this](std::uint64_t index, const sim::TraceEvent& happened,
-                              sim::NodeNames names) { look(index, happened, names); };
-    options.on_world = [this, &run](sim::World* world) {
-      if (world != nullptr && run.spec.diagrams.watch_states) listen(run.spec, *world);
-    };
-    run_guarded(run.scenario, run.spec, options);
-  }
-
-  std::vector<std::string> before;
-  std::vector<std::string> after;
-
-  std::vector<std::string> nodes() const { return standings_.lines(); }
-
- private:
-  void look(std::uint64_t index, const sim::TraceEvent& happened, sim::NodeNames names) {
-    const std::string text = sim::Trace::text(happened, names);
-    if (index >= event_ && index < event_ + kEventsAfter) after.push_back(text);
-    if (index >= event_ || happened.node == sim::kNoNode) return;
-    if (index + kEventsBefore >= event_) before.push_back(text);
-    standings_.add(happened, names);
-  }
-
+// Repeats a run, and returns the events around `event` and the node states before it. The events
+// from `event` on are in the first side of the result.
+Divergence excerpt_of(const ReferencedRun& run, std::uint64_t event) {
+  const protocols::ProtocolSpec& spec = *run.scenario.spec;
+  Divergence excerpt{event, {}, {}, {}};
+  NodeStatusTracker statuses(spec);
+  RunOptions options;
+  options.seed = run.seed;
+  options.part = RunPart::trace;
+  options.on_event = [&](std::uint64_t index, const sim::TraceEvent& each, sim::NodeNames names) {
+    const std::string text = sim::Trace::text(each, names);
+    if (index >= event && index < event + kEventsAfter) excerpt.after[0].push_back(text);
+    if (index >= event || each.node == sim::kNoNode) return;
+    if (index + kEventsBefore >= event) excerpt.before.push_back(text);
+    statuses.add(each, names);
+  };
   // State changes are reported immediately, whereas events are observed later in batches. The
   // trace's own event count therefore decides which changes to include.
-  void listen(const protocols::ProtocolSpec& spec, sim::World& world) {
-    spec.diagrams.watch_states(world, [this, &world](const sim::Node& node, const auto& rows) {
-      if (world.trace().count() < event_) standings_.set_state(node, rows);
+  options.on_world = [&](sim::World* world) {
+    if (world == nullptr || !spec.diagrams.watch_states) return;
+    spec.diagrams.watch_states(*world, [&, world](const sim::Node& node, const auto& rows) {
+      if (world->trace().count() < event) statuses.set_state(node, rows);
     });
-  }
-
-  std::uint64_t event_;
-  NodeStatusTracker standings_;
-};
+  };
+  run_guarded(run.scenario.scenario, spec, options);
+  excerpt.nodes = statuses.lines();
+  return excerpt;
+}
 
 }  // namespace
 
-std::optional<Divergence> find_divergence(const ChainedRun& a, const ChainedRun& b) {
-  const auto [in_a, in_b] = std::ranges::mismatch(a.chain, b.chain);
-  if (in_a == a.chain.end() && in_b == b.chain.end()) return std::nullopt;
-  const auto event = static_cast<std::uint64_t>(in_a - a.chain.begin()) + 1;
-  Excerpt first(a, event);
-  Excerpt second(b, event);
-  return Divergence{event, std::move(first.before), {first.after, second.after}, first.nodes()};
+std::optional<Divergence> find_divergence(const ReferencedRun& a, const DigestChain& chain_a,
+                                          const ReferencedRun& b, const DigestChain& chain_b) {
+  const auto [in_a, in_b] = std::ranges::mismatch(chain_a, chain_b);
+  if (in_a == chain_a.end() && in_b == chain_b.end()) return std::nullopt;
+  const auto event = static_cast<std::uint64_t>(in_a - chain_a.begin()) + 1;
+  Divergence divergence = excerpt_of(a, event);
+  divergence.after[1] = excerpt_of(b, event).after[0];
+  return divergence;
 }
 
 }  // namespace ordeal::tools

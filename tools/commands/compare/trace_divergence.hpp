@@ -8,9 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/api/protocol_spec.hpp"
-#include "tools/core/run/run.hpp"
-#include "tools/core/scenario/scenario.hpp"
+#include "tools/core/session/referenced_run.hpp"
 
 namespace ordeal::tools {
 
@@ -27,16 +25,9 @@ struct Divergence {
   std::vector<std::string> nodes;
 };
 
-/// The inputs needed to repeat a run, and its digest chain. Does not own its references.
-struct ChainedRun {
-  const Scenario& scenario;
-  const protocols::ProtocolSpec& spec;
-  std::uint64_t seed;
-  const DigestChain& chain;
-};
-
 /// Finds the first difference in the digest chains and repeats both runs to collect the details.
 /// Returns nullopt if the chains are equal.
-std::optional<Divergence> find_divergence(const ChainedRun& a, const ChainedRun& b);
+std::optional<Divergence> find_divergence(const ReferencedRun& a, const DigestChain& chain_a,
+                                          const ReferencedRun& b, const DigestChain& chain_b);
 
 }  // namespace ordeal::tools
