@@ -9,7 +9,6 @@
 #include "tools/commands/shrink/counterexample_json.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/run_flags.hpp"
-#include "tools/core/crash/watchdog.hpp"
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/report/violation_context.hpp"
 #include "tools/core/run/crash_codes.hpp"
@@ -136,9 +135,7 @@ Json explain_json(const CounterexampleFile& found,
 Result<ExitCode> cmd_explain(const Invocation& call) {
   RunFlags flags;
   ORDEAL_TRY(read_search_flags(call, flags));
-  const ReferencedRun run = ORDEAL_TRY(read_reference(call));
-  Watchdog::clear_interrupt();
-  const Watchdog watch(&exit_on_stall);
+  const WatchedRun run = ORDEAL_TRY(read_reference(call));
   const CounterexampleFile found =
       ORDEAL_TRY(shrink_to_file(run, call.positionals[0], "", flags, call.env));
   std::optional<FailureExplanation> explanation;

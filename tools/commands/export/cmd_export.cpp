@@ -1,7 +1,6 @@
 #include "tools/analysis/export/formats.hpp"
 #include "tools/commands/reference/read_reference.hpp"
 #include "tools/core/cli/commands.hpp"
-#include "tools/core/crash/watchdog.hpp"
 #include "tools/core/scenario/fields.hpp"
 #include "tools/core/session/execute_run.hpp"
 #include "tools/core/session/referenced_run.hpp"
@@ -36,9 +35,7 @@ Result<const ExportFormat*> find_format(const std::optional<std::string>& name) 
 Result<ExitCode> cmd_export(const Invocation& call) {
   Environment& env = call.env;
   const ExportFormat* format = ORDEAL_TRY(find_format(call.value(flag::kFormat)));
-  const ReferencedRun run = ORDEAL_TRY(read_reference(call));
-  Watchdog::clear_interrupt();
-  const Watchdog watch(&exit_on_stall);
+  const WatchedRun run = ORDEAL_TRY(read_reference(call));
   const ValidatedScenario& validated = run.scenario;
   sim::StackPool stacks(validated.scenario.stack_size);
   const ExecuteOptions requested{run.seed, {}, false, false};

@@ -8,7 +8,6 @@
 #include "tools/commands/reference/read_reference.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/crash/guarded_run.hpp"
-#include "tools/core/crash/watchdog.hpp"
 #include "tools/core/session/execute_run.hpp"
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/support/json.hpp"
@@ -63,10 +62,8 @@ ExitCode print_outcome(const SavedRegression& kept, const Scenario& regression,
 }  // namespace
 
 Result<ExitCode> cmd_keep(const Invocation& call) {
-  const ReferencedRun run = ORDEAL_TRY(read_reference(call));
+  const WatchedRun run = ORDEAL_TRY(read_reference(call));
   ValidatedScenario validated = ORDEAL_TRY(smallest_of(run, call));
-  Watchdog::clear_interrupt();
-  const Watchdog watch(&exit_on_stall);
   sim::StackPool stacks(validated.scenario.stack_size);
   const RunFirstSeed run_first = [&](const Scenario& scenario) {
     validated.scenario = scenario;

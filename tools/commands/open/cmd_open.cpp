@@ -5,7 +5,6 @@
 #include "tools/commands/reference/read_reference.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/run_flags.hpp"
-#include "tools/core/crash/watchdog.hpp"
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/store/run_folder.hpp"
 #include "tools/core/support/atomic_file.hpp"
@@ -34,9 +33,7 @@ Result<ExitCode> cmd_open(const Invocation& call) {
   Environment& env = call.env;
   RunFlags flags;
   ORDEAL_TRY(read_jobs(call, flags));
-  const ReferencedRun run = ORDEAL_TRY(read_reference(call));
-  Watchdog::clear_interrupt();
-  const Watchdog watch(&exit_on_stall);
+  const WatchedRun run = ORDEAL_TRY(read_reference(call));
   const std::string file = call.value(flag::kOutput).value_or(default_report_path(run));
   const std::optional<Scenario> shrunk =
       read_counterexample_file(counterexample_path(run), *run.scenario.spec);

@@ -4,10 +4,13 @@
 
 namespace ordeal::tools {
 
-Result<ReferencedRun> read_reference(const Invocation& call) {
+Result<WatchedRun> read_reference(const Invocation& call) {
   ReferencedRun run = ORDEAL_TRY(referenced_run(call.positionals[0], call.value(flag::kRunsDir),
                                                 call.color(), call.specs, call.env));
-  if (!run.stored || !run.stored->is_nondeterministic) return run;
+  if (!run.stored || !run.stored->is_nondeterministic) {
+    Watchdog::clear_interrupt();
+    return WatchedRun{std::move(run), std::make_unique<Watchdog>(&exit_on_stall)};
+  }
   const std::filesystem::path diagram = run.stored->folder / kHtmlReportFile;
   const std::string shown =
       std::filesystem::exists(diagram) ? diagram.string() + " shows it; " : "";

@@ -9,7 +9,6 @@
 #include "tools/commands/reference/read_reference.hpp"
 #include "tools/commands/replay/debugger.hpp"
 #include "tools/core/cli/commands.hpp"
-#include "tools/core/crash/watchdog.hpp"
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/session/execute_run.hpp"
 #include "tools/core/session/referenced_run.hpp"
@@ -136,11 +135,12 @@ ExitCode print_outcome(const Comparison& comparison, const ValidatedScenario& va
 }
 
 // Implements --gdb. This program calls it twice: to start gdb, and again as gdb's child.
-Result<ExitCode> debug(const ReferencedRun& run, const Invocation& call) {
+Result<ExitCode> debug(WatchedRun& run, const Invocation& call) {
   Environment& env = call.env;
   const ValidatedScenario& validated = run.scenario;
   if (std::uint64_t slice = 0;
       parse_unsigned(env.variable(kBreakSliceVariable).value_or(""), slice)) {
+    run.watchdog.reset();  // Waiting at a breakpoint is not a stall.
     run_under_debugger(validated, run.seed, slice, env);
     return ExitCode::ok;
   }
@@ -151,17 +151,14 @@ Result<ExitCode> debug(const ReferencedRun& run, const Invocation& call) {
                  "--gdb debugs code in this process, but these nodes are external programs",
                  "CLI007"};
   }
-  std::uint64_t slice = 0;
-  {
-    const Watchdog watch(&exit_on_stall);
-    sim::StackPool stacks(validated.scenario.stack_size);
-    const RunResult result = execute_run(validated, {run.seed, {}, false, false}, stacks).result;
-    if (!has_failed(result)) {
-      return Error{ExitCode::usage,
-                   call.positionals[0] + " does not fail: there is no event to stop at", "RUN002"};
-    }
-    slice = failing_slice(validated, result);
+  sim::StackPool stacks(validated.scenario.stack_size);
+  const RunResult result = execute_run(validated, {run.seed, {}, false, false}, stacks).result;
+  if (!has_failed(result)) {
+    return Error{ExitCode::usage,
+                 call.positionals[0] + " does not fail: there is no event to stop at", "RUN002"};
   }
+  const std::uint64_t slice = failing_slice(validated, result);
+  run.watchdog.reset();
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
   Args arguments = call.arguments;
   arguments.insert(arguments.begin(), "replay");
@@ -173,10 +170,8 @@ Result<ExitCode> debug(const ReferencedRun& run, const Invocation& call) {
 }  // namespace
 
 Result<ExitCode> cmd_replay(const Invocation& call) {
-  const ReferencedRun run = ORDEAL_TRY(read_reference(call));
-  Watchdog::clear_interrupt();
+  WatchedRun run = ORDEAL_TRY(read_reference(call));
   if (call.has(flag::kGdb)) return debug(run, call);
-  const Watchdog watch(&exit_on_stall);
   const Comparison comparison =
       run.stored ? compare_with_stored(run.scenario, *run.stored) : compare_two_runs(run);
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);

@@ -6,7 +6,6 @@
 #include "tools/commands/shrink/counterexample_json.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/run_flags.hpp"
-#include "tools/core/crash/watchdog.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/shell_quote.hpp"
 
@@ -30,9 +29,7 @@ std::string text_of(const CounterexampleFile& found, const std::string& referenc
 Result<ExitCode> cmd_shrink(const Invocation& call) {
   RunFlags flags;
   ORDEAL_TRY(read_search_flags(call, flags));
-  const ReferencedRun run = ORDEAL_TRY(read_reference(call));
-  Watchdog::clear_interrupt();
-  const Watchdog watch(&exit_on_stall);
+  const WatchedRun run = ORDEAL_TRY(read_reference(call));
   const std::string& reference = call.positionals[0];
   const std::string file = call.value(flag::kOutput).value_or("");
   const CounterexampleFile found =

@@ -6,7 +6,6 @@
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/run_flags.hpp"
 #include "tools/core/crash/guarded_run.hpp"
-#include "tools/core/crash/watchdog.hpp"
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/run/node_states.hpp"
 #include "tools/core/scenario/fields.hpp"
@@ -181,9 +180,7 @@ Result<ExitCode> cmd_trace(const Invocation& call) {
   TraceViewOptions requested;
   sim::Time at{};
   ORDEAL_TRY(read_view_options(call, requested, at));
-  const ReferencedRun run = ORDEAL_TRY(read_reference(call));
-  Watchdog::clear_interrupt();
-  const Watchdog watch(&exit_on_stall);
+  const WatchedRun run = ORDEAL_TRY(read_reference(call));
   sim::StackPool stacks(run.scenario.scenario.stack_size);
   if (call.has(flag::kAt)) return show_nodes(run, at, requested.nodes, stacks, call);
   // Print each event on a single line when the output goes to a program, unless a screen width was
