@@ -6,23 +6,15 @@
 #include "checkers/text/json_text.hpp"
 #include "tools/analysis/export/causality.hpp"
 #include "tools/core/store/event_line.hpp"
+#include "tools/core/support/joined.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/style.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-template <class T>
-bool has(const std::vector<T>& list, const T& element) {
-  return std::find(list.begin(), list.end(), element) != list.end();
-}
-
 std::string clock_text(std::span<const std::uint32_t> clock) {
-  std::string text = "[";
-  for (const std::uint32_t entry : clock) {
-    text += (text.size() == 1 ? "" : ",") + std::to_string(entry);
-  }
-  return text + ']';
+  return '[' + joined(clock, ",", [](std::uint32_t entry) { return std::to_string(entry); }) + ']';
 }
 
 class TraceFormatter {
@@ -38,12 +30,14 @@ class TraceFormatter {
     if (requested_.between)
       return between_text(requested_.between->first, requested_.between->second);
     if (requested_.history) return history_text(*requested_.history);
-    return legend() + events_text();
+    const std::vector<std::uint64_t> shown = selected_events();
+    return legend() + lines(shown) + "  " + counted(shown.size(), "event") + " of " +
+           grouped(result_.trace.events.size()) + '\n';
   }
 
  private:
   bool is_requested_kind(sim::EventKind kind) const {
-    return requested_.kinds.empty() || has(requested_.kinds, kind);
+    return requested_.kinds.empty() || std::ranges::count(requested_.kinds, kind) != 0;
   }
   bool is_shown(std::uint64_t index) const {
     const sim::TraceEvent& event = result_.trace.events[index - 1];
@@ -52,30 +46,20 @@ class TraceFormatter {
     if (event.time < requested_.from || event.time > requested_.to) return false;
     if (requested_.nodes.empty()) return true;
     return event.node != sim::kNoNode &&
-           has(requested_.nodes, result_.node_names[event.node.value]);
+           std::ranges::count(requested_.nodes, result_.node_names[event.node.value]) != 0;
   }
 
   std::string legend() const {
     if (!requested_.is_causal) return "";
-    std::string names;
-    for (const std::string& name : result_.node_names) names += (names.empty() ? "" : ",") + name;
-    return hanging("  ", "L: Lamport time; [" + names +
+    return hanging("  ", "L: Lamport time; [" + joined(result_.node_names, ",") +
                              "]: vector clock; both count only the events shown here");
   }
 
-  std::string events_text() const {
-    std::string text;
-    std::uint64_t shown = 0;
-    for (std::uint64_t index = 1; index <= result_.trace.events.size(); ++index) {
-      if (!is_shown(index)) continue;
-      text += line(index);
-      ++shown;
-    }
-    return text + "  " + counted(shown, "event") + " of " + grouped(result_.trace.events.size()) +
-           '\n';
+  std::string lines(const std::vector<std::uint64_t>& events) const {
+    return joined(events, "", [this](std::uint64_t index) { return line(index); });
   }
 
-  // Returns the indices of the events to print as JSON.
+  // Returns the indices of the events to print. For `between`, only JSON has these.
   std::vector<std::uint64_t> selected_events() const {
     if (requested_.between) {
       const auto [first, second] =
@@ -149,22 +133,18 @@ class TraceFormatter {
   }
   std::size_t clock_columns() const { return 11 + 3 * result_.node_names.size(); }
 
-  // Returns an error message if the event has no clock, or an empty string otherwise. Message drops
-  // and fault plan events belong to no process.
-  std::string no_event_of_process(std::uint64_t index) const {
-    return causality_.is_counted(index)
-               ? ""
-               : hanging("  ", "event " + std::to_string(index) +
-                                   " belongs to no process, or its kind is hidden: it has no "
-                                   "happens-before relation");
+  // Message drops and fault plan events belong to no process.
+  static std::string no_clock_text(std::uint64_t index) {
+    return hanging("  ", "event " + std::to_string(index) +
+                             " belongs to no process, or its kind is hidden: it has no "
+                             "happens-before relation");
   }
 
   std::string between_text(std::uint64_t first, std::uint64_t second) const {
     if (first > second) std::swap(first, second);  // In a trace, causes precede their effects.
     std::string text = line(first) + line(second) + '\n';
     for (const std::uint64_t index : {first, second}) {
-      const std::string error_message = no_event_of_process(index);
-      if (!error_message.empty()) return text + error_message;
+      if (!causality_.is_counted(index)) return text + no_clock_text(index);
     }
     const auto number = [](std::uint64_t index) { return std::to_string(index); };
     const std::uint32_t process = result_.trace.events[first - 1].node.value;
@@ -200,19 +180,11 @@ class TraceFormatter {
   }
 
   std::string history_text(std::uint64_t index) const {
-    const std::string error_message = no_event_of_process(index);
-    if (!error_message.empty()) return line(index) + '\n' + error_message;
-    std::string text;
-    const std::vector<std::uint64_t> history = causality_.history(index);
-    std::uint64_t shown = 0;
-    for (const std::uint64_t before : history) {
-      if (!is_shown(before)) continue;
-      text += line(before);
-      ++shown;
-    }
-    return text +
-           hanging("  ",
-                   counted(shown, "event") + " happened before " + std::to_string(index) + ':') +
+    if (!causality_.is_counted(index)) return line(index) + '\n' + no_clock_text(index);
+    const std::vector<std::uint64_t> shown = selected_events();
+    return lines(shown) +
+           hanging("  ", counted(shown.size(), "event") + " happened before " +
+                             std::to_string(index) + ':') +
            line(index);
   }
 
