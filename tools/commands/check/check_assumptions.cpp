@@ -16,15 +16,6 @@ using checkers::NilRead;
 using checkers::Verdict;
 
 constexpr const char* kDependsOnAssumption = "EVD005";
-constexpr std::uint64_t kStepsPerAlternative = 5'000'000;
-
-checkers::Value value_of(const std::string& argument, checkers::History& history) {
-  if (argument == "nil") return checkers::Value::nil();
-  std::int64_t number = 0;
-  if (parse_integer(argument, number)) return checkers::Value::integer(number);
-  const bool quoted = argument.size() >= 2 && argument.front() == '"' && argument.back() == '"';
-  return history.text_value(quoted ? argument.substr(1, argument.size() - 2) : argument);
-}
 
 // Counts the reads that returned nil although a write to their key had completed before they began.
 std::size_t reads_of_nothing(const checkers::History& history) {
@@ -41,17 +32,6 @@ std::size_t reads_of_nothing(const checkers::History& history) {
     }
   }
   return count;
-}
-
-// Returns the verdict under other `semantics`, or unknown if the check exceeds a small step budget.
-Verdict verdict_if(checkers::HistoryChecker& history_checker, const checkers::CheckerSpec& checker,
-                   const checkers::Semantics& semantics) {
-  checkers::CheckOptions options = history_checker.options();
-  options.semantics = semantics;
-  options.shrink = false;
-  options.keep_order = false;
-  options.steps_max = std::min(options.steps_max, kStepsPerAlternative);
-  return checker.check(history_checker.history(), options).verdict;
 }
 
 void report_nil_reads(checkers::HistoryChecker& history_checker,
@@ -164,11 +144,26 @@ bool has_single_id(const checkers::History& history, checkers::Report& report) {
 }  // namespace
 
 checkers::Value parse_history_value(const std::string& argument, checkers::History& history) {
-  return value_of(argument, history);
+  if (argument == "nil") return checkers::Value::nil();
+  std::int64_t number = 0;
+  if (parse_integer(argument, number)) return checkers::Value::integer(number);
+  const bool quoted = argument.size() >= 2 && argument.front() == '"' && argument.back() == '"';
+  return history.text_value(quoted ? argument.substr(1, argument.size() - 2) : argument);
 }
 
 bool accepts_initial_values(const std::string& model) {
   return model.ends_with("register") || model == "counter";
+}
+
+Verdict verdict_if(const checkers::HistoryChecker& history_checker,
+                   const checkers::CheckerSpec& checker, const checkers::Semantics& semantics,
+                   const checkers::History* other) {
+  constexpr std::uint64_t kStepsMax = 5'000'000;
+  checkers::CheckOptions options = history_checker.options();
+  options.semantics = semantics;
+  options.shrink = options.keep_order = false;
+  options.steps_max = std::min(options.steps_max, kStepsMax);
+  return checker.check(other != nullptr ? *other : history_checker.history(), options).verdict;
 }
 
 void set_initial(const std::vector<std::string>& arguments, checkers::History& history,
@@ -183,10 +178,10 @@ void set_initial(const std::vector<std::string>& arguments, checkers::History& h
     const std::size_t sign =
         argument.find('=', argument.starts_with('"') ? argument.find('"', 1) : 0);
     if (sign != std::string::npos) {
-      history.set_initial_value(value_of(argument.substr(0, sign), history),
-                                value_of(argument.substr(sign + 1), history));
+      history.set_initial_value(parse_history_value(argument.substr(0, sign), history),
+                                parse_history_value(argument.substr(sign + 1), history));
     } else {
-      semantics.initial = value_of(argument, history);
+      semantics.initial = parse_history_value(argument, history);
     }
   }
   const bool has_own = !history.initial_values().by_key.empty();

@@ -26,6 +26,13 @@ checkers::Value parse_history_value(const std::string& argument, checkers::Histo
 /// Returns true if `--initial` applies to `model`. Sets, lists and strings always start empty.
 bool accepts_initial_values(const std::string& model);
 
+/// Returns the verdict under other `semantics`, of the `other` history if that is set. It is
+/// unknown if the check exceeds a small step budget.
+checkers::Verdict verdict_if(const checkers::HistoryChecker& history_checker,
+                             const checkers::CheckerSpec& checker,
+                             const checkers::Semantics& semantics,
+                             const checkers::History* other = nullptr);
+
 /// Adds a warning to a valid report if the history has no invocation and completion times, because
 /// real-time anomalies such as stale reads were then not checked.
 void warn_about_missing_times(const checkers::HistoryChecker& history_checker,

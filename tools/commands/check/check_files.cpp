@@ -171,6 +171,22 @@ CheckedFile read_and_check(const CheckInput& input, const CheckRequest& request,
   return file;
 }
 
+CheckedFile check_file(const CheckInput& input, const CheckRequest& request, Environment& env) {
+  Deadline deadline;
+  if (request.time && !request.follows) deadline = std::chrono::steady_clock::now() + *request.time;
+  auto time_limit = stop_at(deadline);
+  const checkers::UseWorkers workers(request.jobs, [&](std::size_t count, const auto& task) {
+    run_on_threads(request.jobs, deadline, count, task);
+  });
+  std::string name = input.name == "-" ? "stdin" : input.name;
+  log_info("reading the history ", name);
+  checkers::FunctionRenaming renaming(request.functions);
+  CheckedFile file = read_and_check(input, request, env, name);
+  file.name = std::move(name);
+  file.renamed_functions = renaming.used();
+  return file;
+}
+
 }  // namespace
 
 void record_info(const std::string& info, checkers::Report& report) {
@@ -233,22 +249,6 @@ bool CheckedFile::has_rejected_certificate() const {
   return std::ranges::any_of(certifications, [](const checkers::Certification& each) {
     return each.verification.outcome == checkers::Verification::Outcome::refused;
   });
-}
-
-CheckedFile check_file(const CheckInput& input, const CheckRequest& request, Environment& env) {
-  Deadline deadline;
-  if (request.time && !request.follows) deadline = std::chrono::steady_clock::now() + *request.time;
-  auto time_limit = stop_at(deadline);
-  const checkers::UseWorkers workers(request.jobs, [&](std::size_t count, const auto& task) {
-    run_on_threads(request.jobs, deadline, count, task);
-  });
-  std::string name = input.name == "-" ? "stdin" : input.name;
-  log_info("reading the history ", name);
-  checkers::FunctionRenaming renaming(request.functions);
-  CheckedFile file = read_and_check(input, request, env, name);
-  file.name = std::move(name);
-  file.renamed_functions = renaming.used();
-  return file;
 }
 
 void check_files(const std::vector<CheckInput>& inputs, const CheckRequest& request,

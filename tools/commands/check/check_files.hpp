@@ -76,11 +76,8 @@ void record_info(const std::string& info, checkers::Report& report);
 /// Checks a file that has already been parsed. `read` holds the history or the parse error.
 CheckedFile check_read_file(const CheckInput& input, const CheckRequest& request,
                             checkers::HistoryFile read);
-/// Reads and checks `input`; the name "-" means stdin. Read errors are reported in the result's
-/// `outcome`.
-CheckedFile check_file(const CheckInput& input, const CheckRequest& request, Environment& env);
 /// Checks up to `request.jobs` inputs at a time, and passes the results to `show` on this thread,
-/// in the order of `inputs`.
+/// in the order of `inputs`. The name "-" means stdin. Read errors are in a result's `outcome`.
 void check_files(const std::vector<CheckInput>& inputs, const CheckRequest& request,
                  Environment& env, const std::function<void(const CheckedFile&)>& show);
 

@@ -50,7 +50,7 @@ ExitCode CheckSession::finish() {
   if (counts_.total_files() == 0) print_error("no history was found in the given paths");
   if (json_) {
     const bool is_single = !has_many_files_ && checks_.size() == 1;
-    if (is_single || !checks_.empty() || !unreadable_.empty() || has_many_files_) {
+    if (!checks_.empty() || !unreadable_.empty() || has_many_files_) {
       const Json document = is_single ? checks_[0]
                                       : Json{{"format", "sim-checks"},
                                              {"version", 1},

@@ -4,12 +4,11 @@
 #include <set>
 
 #include "checkers/core/stop.hpp"
+#include "tools/commands/check/check_assumptions.hpp"
 #include "tools/core/support/shell_quote.hpp"
 
 namespace ordeal::tools {
 namespace {
-
-constexpr std::uint64_t kStepsForSuggestion = 5'000'000;
 
 // Returns the zero values that reads returned. Of transactions it looks at the witness only, since
 // checking them a second time is expensive.
@@ -63,11 +62,10 @@ void suggest_missing_value(const checkers::HistoryChecker& history_checker,
   const checkers::History& history = history_checker.history();
   for (const checkers::Value zero : zero_values_read(history, report)) {
     if (checkers::is_stopped()) return;
-    checkers::CheckOptions options = history_checker.options();
-    options.shrink = options.keep_order = false;
-    options.steps_max = std::min(options.steps_max, kStepsForSuggestion);
-    const checkers::History reread = with_missing(zero, history, options.semantics);
-    if (checker.check(reread, options).verdict != checkers::Verdict::valid) continue;
+    checkers::Semantics semantics = history_checker.options().semantics;
+    const checkers::History reread = with_missing(zero, history, semantics);
+    if (verdict_if(history_checker, checker, semantics, &reread) != checkers::Verdict::valid)
+      continue;
     report.warnings.push_back(
         {"EVD005", "valid if the client returns " + history.value_text(zero) +
                        " for a key that does not exist, as Go does (--missing " +

@@ -26,17 +26,6 @@ std::string run_alone(Scenario scenario) {
   return resolved_text(scenario);
 }
 
-// Returns the file that already stores the same run, or an empty path.
-fs::path same_run_in(const fs::path& folder, const Scenario& regression,
-                     const protocols::ProtocolSpec& spec) {
-  const std::string wanted = run_alone(regression);
-  for (const fs::path& file : list_scenario_files(folder)) {
-    const std::optional<Scenario> loaded = reload_scenario(file, spec);
-    if (loaded && loaded->guards && run_alone(*loaded) == wanted) return file;
-  }
-  return {};
-}
-
 // Returns an unused name: "raft_stale_read", then "raft_stale_read_2", and so on.
 std::string free_name(const fs::path& folder, const std::string& name) {
   std::error_code ignored;
@@ -58,19 +47,21 @@ std::string comment(const std::string& text) {
 Result<SavedRegression> save_regression(const fs::path& folder, Scenario regression,
                                         const std::string& since,
                                         const protocols::ProtocolSpec& spec) {
-  SavedRegression kept;
-  kept.file = same_run_in(folder, regression, spec);
-  kept.already_existed = !kept.file.empty();
-  if (kept.already_existed) return kept;
+  const std::string wanted = run_alone(regression);
+  for (const fs::path& file : list_scenario_files(folder)) {
+    const std::optional<Scenario> loaded = reload_scenario(file, spec);
+    if (loaded && loaded->guards && run_alone(*loaded) == wanted)
+      return SavedRegression{file, true};
+  }
   std::error_code error;
   fs::create_directories(folder, error);
   regression.name = free_name(folder, folder_name(regression.name));
-  kept.file = folder / (regression.name + ".yaml");
+  const fs::path file = folder / (regression.name + ".yaml");
   relocate(regression, folder);
   const std::string head = comment(std::exchange(regression.about, "")) + comment(since) +
-                           comment("Run it: " + sim_command("run " + shell_quote(kept.file)));
-  ORDEAL_TRY(write_file_atomically(kept.file, head + brief_text(regression, spec)));
-  return kept;
+                           comment("Run it: " + sim_command("run " + shell_quote(file)));
+  ORDEAL_TRY(write_file_atomically(file, head + brief_text(regression, spec)));
+  return SavedRegression{file};
 }
 
 }  // namespace ordeal::tools

@@ -43,22 +43,11 @@ Renames template_renames(const fs::path& shared, const std::string& name) {
   return renames;
 }
 
-// Copies the C++ example.
-void copy_example(const fs::path& shared, const std::string& name, FolderDraft& draft) {
-  copy_into(draft, shared / "templates/keeper", "", template_renames(shared, name));
-}
-
 // Copies the build files and the workflow, which all C++ projects share.
 void copy_build_files(const fs::path& shared, const std::string& name, FolderDraft& draft) {
   for (const char* file : {"CMakeLists.txt", ".gitignore", ".github"}) {
     copy_into(draft, shared / "templates/keeper" / file, file, template_renames(shared, name));
   }
-}
-
-// Copies the example of a replicated service.
-void copy_service(const fs::path& shared, const std::string& name, FolderDraft& draft) {
-  copy_into(draft, shared / "templates/service", "", template_renames(shared, name));
-  copy_build_files(shared, name, draft);
 }
 
 // Copies the Python broadcast example and the library that reads and writes its messages.
@@ -172,10 +161,13 @@ Result<ExitCode> cmd_new(const Invocation& call) {
   if (draft.status().ok()) {
     if (const auto from = call.value(flag::kFrom)) {
       copy_protocol(shared, *from, name, draft);
+    } else if (is_python) {
+      copy_python(shared, name, draft);
     } else if (call.value(flag::kTemplate) == "service") {
-      copy_service(shared, name, draft);
+      copy_into(draft, shared / "templates/service", "", template_renames(shared, name));
+      copy_build_files(shared, name, draft);
     } else {
-      (is_python ? copy_python : copy_example)(shared, name, draft);
+      copy_into(draft, shared / "templates/keeper", "", template_renames(shared, name));
     }
     copy_into(draft, shared / "actions", ".github/actions", {});
   }
