@@ -10,14 +10,24 @@
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/report/sweep_summary.hpp"
 #include "tools/core/report/witness_table.hpp"
+#include "tools/core/support/joined.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/style.hpp"
+#include "tools/core/support/utc_text.hpp"
 
 namespace ordeal::tools {
 namespace {
 
 bool contains(const std::string& text, const std::string& part) {
   return text.find(part) != std::string::npos;
+}
+
+TEST_CASE("lists are joined and split, and dates are formatted") {
+  using Items = std::vector<std::string>;
+  CHECK(ordeal::tools::joined(Items{"", "a", "b"}, ", ") == ", a, b");
+  CHECK(ordeal::tools::split_at_commas(" a b ,, c,") == Items{"a b", "c"});
+  CHECK(ordeal::tools::split_at_commas(", ").empty());
+  CHECK(ordeal::tools::utc_text(std::chrono::sys_days(std::chrono::days(31))) == "1970-02-01");
 }
 
 TEST_CASE("columns count characters, not bytes, and no escapes") {

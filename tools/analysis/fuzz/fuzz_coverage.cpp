@@ -8,6 +8,7 @@
 #include "tools/analysis/fuzz/fuzzer.hpp"
 #include "tools/core/scenario/fields.hpp"
 #include "tools/core/session/fuzzing.hpp"
+#include "tools/core/support/joined.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/shell_quote.hpp"
 #include "tools/core/support/style.hpp"
@@ -69,9 +70,8 @@ void describe_draw(const ValidatedScenario& drawn, bool lists_decisions, RunResu
 
 std::string fuzzer_flags(const Fuzzer& fuzzer, sim::Overrides& overrides) {
   overrides.insert(fuzzer.overrides().begin(), fuzzer.overrides().end());
-  std::string kinds;
-  for (const std::string& kind : fuzzer.base().fault_kinds) kinds += ',' + kind;
-  return kinds.empty() ? "" : " --faults " + shell_quote(kinds.substr(1));
+  const std::string kinds = joined(fuzzer.base().fault_kinds, ",");
+  return kinds.empty() ? "" : " --faults " + shell_quote(kinds);
 }
 
 Coverage reachable_by(const Fuzzer& fuzzer) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "tools/core/support/joined.hpp"
 #include "tools/core/support/numbers.hpp"
 
 namespace ordeal::tools {
@@ -10,12 +11,6 @@ namespace {
 
 // Appends a period if needed. Some reasons end with a value and have no final punctuation.
 std::string sentence(const std::string& text) { return text.ends_with('.') ? text : text + '.'; }
-
-std::string with_semicolons(const std::vector<std::string>& words) {
-  std::string out;
-  for (const std::string& word : words) out += (out.empty() ? "" : "; ") + word;
-  return out;
-}
 
 // Returns the check that explains the violation, or null if there is none.
 const RunRecord::CheckSummary* explaining_check(const RunRecord& record) {
@@ -42,7 +37,7 @@ std::string needed_text(const RunRecord& record) {
   }
   if (tried == 0) return "";
   if (needed.empty()) return "The violation persists if any single fault is removed.";
-  return "Faults required for the violation: " + with_semicolons(needed) + '.';
+  return "Faults required for the violation: " + joined(needed, "; ") + '.';
 }
 
 }  // namespace
@@ -68,9 +63,7 @@ std::string violation_details(const RunRecord& record) {
   if (check->witness.size() > kOperationsMax) {
     text += "  and " + counted(check->witness.size() - kOperationsMax, "more operation") + '\n';
   }
-  for (const std::string& reason : check->reasons) text += sentence(reason) + ' ';
-  text.pop_back();
-  return text;
+  return text + joined(check->reasons, " ", sentence);
 }
 
 }  // namespace ordeal::tools

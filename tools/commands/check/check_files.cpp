@@ -20,6 +20,7 @@
 #include "tools/commands/check/missing_value.hpp"
 #include "tools/commands/check/stream_observer.hpp"
 #include "tools/core/support/descriptor.hpp"
+#include "tools/core/support/joined.hpp"
 #include "tools/core/support/log.hpp"
 #include "tools/core/support/shell_quote.hpp"
 
@@ -49,16 +50,12 @@ void suggest_function_flags(const checkers::History& history, checkers::Report& 
       flags += " --function " + shell_quote(name + "=NAME");
   }
   if (flags.empty()) return;
-  report.refusal +=
-      ". If the file has its own names for our functions, add" + flags + ", where NAME is one of";
-  for (const std::string& name : ours)
-    report.refusal += (&name == &ours.front() ? " " : ", ") + name;
+  report.refusal += ". If the file has its own names for our functions, add" + flags +
+                    ", where NAME is one of " + joined(ours, ", ");
 }
 
 checkers::Report no_checker_fits(const checkers::History& history) {
-  std::string list;
-  for (const std::string& name : function_names_in(history))
-    list += (list.empty() ? "" : ", ") + name;
+  const std::string list = joined(function_names_in(history), ", ");
   checkers::Report report;
   report.verdict = checkers::Verdict::unknown;
   report.refusal = "no checker fits a history of " + (list.empty() ? "nothing" : list) +

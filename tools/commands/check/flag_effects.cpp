@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "tools/core/support/joined.hpp"
 #include "tools/core/support/parse_integer.hpp"
 #include "tools/core/support/result.hpp"
 
@@ -72,12 +73,10 @@ Status FlagEffects::check(const CheckRequest& request) const {
       return reads_option(*checkers::find_checker(used.first), used.second, flag);
     };
     if (checkers_.empty() || std::ranges::any_of(checkers_, reads)) continue;
-    std::string text = "--" + flag + " has no effect on";
-    const char* separator = " ";
-    for (const auto& [name, model] : checkers_) {
-      text +=
-          std::exchange(separator, " or ") + name + (model.empty() ? "" : " (model " + model + ')');
-    }
+    const std::string text =
+        "--" + flag + " has no effect on " + joined(checkers_, " or ", [](const auto& used) {
+          return used.first + (used.second.empty() ? "" : " (model " + used.second + ')');
+        });
     const checkers::CheckerSpec& first = *checkers::find_checker(checkers_.begin()->first);
     return usage_error("CLI007", text + "; " + where_option_applies(first, flag) +
                                      ". Remove the flag, or choose one of these");

@@ -1,9 +1,9 @@
-#include <sstream>
 
 #include "tools/analysis/fuzz/fuzz_target.hpp"
 #include "tools/core/cli/cmd_run.hpp"
 #include "tools/core/cli/run_flags.hpp"
 #include "tools/core/store/run_folder.hpp"
+#include "tools/core/support/joined.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -22,15 +22,8 @@ Status read_fuzz_flags(Invocation call, RunFlags& flags) {
     return usage_error("CLI007", "--print and --json exclude each other");
   }
   const auto faults = call.value(flag::kFaults);
-  if (!faults || faults->find_first_not_of(", ") != std::string::npos) return {};
+  if (!faults || !split_at_commas(*faults).empty()) return {};
   return usage_error("CLI006", "--faults takes kinds such as crash,partition");
-}
-
-Args split_at_commas(const std::string& list) {
-  Args items;
-  std::istringstream in(list);
-  for (std::string item; std::getline(in >> std::ws, item, ',');) items.push_back(item);
-  return items;
 }
 
 }  // namespace

@@ -12,20 +12,11 @@
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/support/json.hpp"
 #include "tools/core/support/shell_quote.hpp"
+#include "tools/core/support/utc_text.hpp"
 #include "tools/core/support/version.hpp"
 
 namespace ordeal::tools {
 namespace {
-
-std::string today() {
-  const auto now = std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now());
-  const std::chrono::year_month_day day(now);
-  const auto two = [](unsigned number) {
-    return (number < 10 ? "0" : "") + std::to_string(number);
-  };
-  return std::to_string(static_cast<int>(day.year())) + '-' +
-         two(static_cast<unsigned>(day.month())) + '-' + two(static_cast<unsigned>(day.day()));
-}
 
 // Returns the minimal counterexample that `sim shrink` saved in the run's directory, or else the
 // run's own scenario with its seed.
@@ -77,7 +68,8 @@ Result<ExitCode> cmd_keep(const Invocation& call) {
     return Error{ExitCode::usage, call.positionals[0] + " does not fail: there is nothing to keep",
                  "RUN002"};
   }
-  const std::string since = "Kept " + today() + " with sim " + sim_version() + ", of " +
+  const auto today = std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now());
+  const std::string since = "Kept " + utc_text(today) + " with sim " + sim_version() + ", of " +
                             run.scenario.scenario.name + '@' + std::to_string(run.seed) + '.';
   const std::string folder = call.value(flag::kOutput).value_or("regressions");
   const SavedRegression kept =

@@ -12,6 +12,7 @@
 #include "tools/commands/list/model_difference.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/scenario/fields.hpp"
+#include "tools/core/support/joined.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -127,13 +128,8 @@ std::string cell(const Chapter& chapter, std::string_view row, std::string_view 
 }
 
 std::string table_of(const Chapter& chapter) {
-  std::string text = "\n| allows ↓ forbids → |";
-  std::string rule = "|---|";
-  for (const std::string_view name : chapter.models) {
-    text += ' ' + std::string(name) + " |";
-    rule += "---|";
-  }
-  text += '\n' + rule + '\n';
+  std::string text = "\n| allows ↓ forbids → | " + joined(chapter.models, " | ") + " |\n|---|" +
+                     joined(chapter.models, "", [](std::string_view) { return "---|"; }) + '\n';
   for (const std::string_view name : chapter.models) {
     const std::string_view row = checkers::registered_name(name);
     text += "| **" + std::string(name) + "** " + std::string(row) + " |";
@@ -160,12 +156,9 @@ std::string model_bounds_of(const Chapter& chapter, std::string_view lanes) {
     if (report.verdict == checkers::Verdict::valid) allowing.push_back(model);
     if (report.verdict == checkers::Verdict::invalid) forbidding.push_back(model);
   }
-  const auto model_list = [](const std::vector<std::string_view>& models) {
-    return comma_list({models.begin(), models.end()});
-  };
-  return "\nAllowed by " + model_list(checkers::strongest_models(allowing, false)) +
+  return "\nAllowed by " + joined(checkers::strongest_models(allowing, false), ", ") +
          " and all weaker models; forbidden by " +
-         model_list(checkers::weakest_models(forbidding, false)) + " and all stronger models.\n";
+         joined(checkers::weakest_models(forbidding, false), ", ") + " and all stronger models.\n";
 }
 
 std::string histories_of(const Chapter& chapter) {
@@ -181,12 +174,8 @@ std::string histories_of(const Chapter& chapter) {
 std::string surprises() {
   std::string text(kSurprises);
   for (const checkers::AtlasNonImplication& surprise : checkers::atlas_non_implications()) {
-    std::string together;
-    for (const std::string_view model : surprise.together) {
-      together += (together.empty() ? "" : " + ") + std::string(model);
-    }
-    text += "\n**" + together + " ⇏ " + std::string(surprise.missed) + "**, with " +
-            std::to_string(checkers::size_of(surprise.history.lanes)) +
+    text += "\n**" + joined(surprise.together, " + ") + " ⇏ " + std::string(surprise.missed) +
+            "**, with " + std::to_string(checkers::size_of(surprise.history.lanes)) +
             " reads and writes: " + std::string(surprise.history.shows) + ".\n" +
             diagram_of(surprise.history.lanes);
   }

@@ -1,10 +1,10 @@
 #include "tools/commands/list/campaign_text.hpp"
 
-#include <ctime>
 #include <nlohmann/json.hpp>
 
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/style.hpp"
+#include "tools/core/support/utc_text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -12,10 +12,8 @@ namespace {
 constexpr std::size_t kSweepsShown = 20;
 
 std::string utc_minute(const Json& unix_ms) {
-  const std::time_t seconds = unix_ms.get<std::int64_t>() / 1000;
-  std::tm parts{};
-  char text[32];
-  return {text, std::strftime(text, sizeof text, "%Y-%m-%d %H:%M", ::gmtime_r(&seconds, &parts))};
+  const std::chrono::seconds since(unix_ms.get<std::int64_t>() / 1000);
+  return utc_text(std::chrono::sys_seconds(since), "%Y-%m-%d %H:%M");
 }
 
 std::string sweep_line(const Json& sweep) {

@@ -10,6 +10,7 @@
 #include "tools/core/cli/list_topics.hpp"
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/store/sqlite.hpp"
+#include "tools/core/support/joined.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -19,11 +20,7 @@ ListEntries lattice_entries() {
   ListEntries entries;
   for (const checkers::LatticeSpec& model : checkers::lattice()) {
     ListEntry entry{std::string(model.name), std::string(model.about)};
-    std::string implied;
-    for (const std::string_view weaker : model.implies) {
-      implied += (implied.empty() ? "" : ", ") + std::string(weaker);
-    }
-    if (!implied.empty()) entry.parts.push_back({"implies", implied});
+    if (!model.implies.empty()) entry.parts.push_back({"implies", joined(model.implies, ", ")});
     entries.push_back(std::move(entry));
   }
   return entries;

@@ -4,9 +4,9 @@
 #include <charconv>
 #include <cmath>
 #include <filesystem>
-#include <sstream>
 
 #include "tools/backends/maelstrom/requests.hpp"
+#include "tools/core/support/joined.hpp"
 #include "tools/core/support/json.hpp"
 #include "tools/core/workload/workload_spec.hpp"
 
@@ -52,23 +52,6 @@ class MaelstromArgs {
   const Invocation& call_;
   Status status_;
 };
-
-std::vector<std::string> split_at_commas(const std::string& text) {
-  std::vector<std::string> args;
-  std::istringstream stream(text);
-  for (std::string word; std::getline(stream, word, ',');) {
-    word.erase(0, word.find_first_not_of(' '));
-    word.erase(word.find_last_not_of(' ') + 1);
-    if (!word.empty()) args.push_back(word);
-  }
-  return args;
-}
-
-std::string list_text_of(const std::vector<std::string>& args) {
-  std::string text;
-  for (const std::string& word : args) text += (text.empty() ? "" : ", ") + word;
-  return "[" + text + "]";
-}
 
 std::vector<std::string> node_names(const Invocation& call, MaelstromArgs& args) {
   if (call.has(flag::kNodes) && !call.has(flag::kNodeCount))
@@ -180,10 +163,7 @@ Result<std::string> scenario_of(const Invocation& call) {
   const std::string name = call.value(flag::kWorkload).value_or("lin-kv");
   const ExecWorkload* workload = find_exec_workload(name);
   if (workload == nullptr) {
-    std::string known;
-    for (const ExecWorkload& each : exec_workloads()) {
-      known += (known.empty() ? "" : ", ") + std::string(each.maelstrom);
-    }
+    const std::string known = joined(exec_workloads(), ", ", &ExecWorkload::maelstrom);
     return bad_value(flag::kWorkload.name, "one of " + known, name);
   }
   refuse_flags_without_effect(call, *workload, args);
@@ -193,8 +173,8 @@ Result<std::string> scenario_of(const Invocation& call) {
   const std::vector<std::string> nodes = node_names(call, args);
   const std::int64_t clients = client_count(call, nodes.size(), args);
   const double time = args.number(flag::kTimeLimit, 60);
-  std::string text = "sim: 1\nscenario: " + name + "\nnodes:\n  ids: " + list_text_of(nodes) +
-                     "\n  exec: " + compact_json(Json(command)) + "\n";
+  std::string text = "sim: 1\nscenario: " + name + "\nnodes:\n  ids: [" + joined(nodes, ", ") +
+                     "]\n  exec: " + compact_json(Json(command)) + "\n";
   if (call.has(flag::kTopology))
     text += "  settings: {topology: " + *call.value(flag::kTopology) + "}\n";
   text += "clients: {count: " + std::to_string(clients) + ", timeout: 5s}\n";

@@ -3,6 +3,7 @@
 #include "tools/commands/schema/schema_writer.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/scenario/backends.hpp"
+#include "tools/core/support/joined.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -11,8 +12,7 @@ std::string type_text(const Codec& type) {
   Strings parts;
   for (const Codec& part : type.parts) parts.push_back(type_text(part));
   for (const std::string& choice : type.choices) parts.push_back('`' + choice + '`');
-  std::string text;
-  for (const std::string& part : parts) text += (text.empty() ? "" : " or ") + part;
+  const std::string text = joined(parts, " or ");
   if (type.form == Form::choice || type.form == Form::any_of) return text;
   std::string name = schema::form_name(type.form);
   std::ranges::replace(name, '_', ' ');

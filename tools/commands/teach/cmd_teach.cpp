@@ -9,6 +9,7 @@
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/run_flags.hpp"
 #include "tools/core/support/atomic_file.hpp"
+#include "tools/core/support/joined.hpp"
 #include "tools/core/support/json.hpp"
 #include "tools/core/support/parse_integer.hpp"
 #include "tools/core/support/shell_quote.hpp"
@@ -77,10 +78,8 @@ class Staff {
     if (!due) return Error{ExitCode::usage, "--due takes the first due date, such as 2027-01-18"};
     FolderDraft draft(place);
     const std::vector<int> without_handout = add_course(draft, course_, *due, {call_.specs, env_});
-    std::string numbers;
-    for (const int number : without_handout) {
-      numbers += (numbers.empty() ? "" : ", ") + std::to_string(number);
-    }
+    const std::string numbers =
+        joined(without_handout, ", ", [](int number) { return std::to_string(number); });
     ORDEAL_TRY(draft.publish());
     if (!numbers.empty()) warn_of_missing_package("there are no handouts for exercises " + numbers);
     const std::size_t count = course_.exercises.size();

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "tools/core/support/atomic_file.hpp"
+#include "tools/core/support/joined.hpp"
 #include "tools/core/support/style.hpp"
 
 namespace ordeal::tools {
@@ -103,9 +104,8 @@ std::string class_report(const Exercise& exercise, const std::vector<Grade>& gra
 std::string grade_table(const Exercise& exercise, const std::vector<Grade>& grades) {
   std::string text = "name,points,of,failed\n";
   for (const Grade& grade : grades) {
-    std::string failed;
-    for (const std::string& check : grade.failed) failed += (failed.empty() ? "" : "; ") + check;
-    if (!grade.problem.empty()) failed = "not graded: " + grade.problem;
+    const std::string failed =
+        grade.problem.empty() ? joined(grade.failed, "; ") : "not graded: " + grade.problem;
     text += csv_field(grade.name) + ',' + std::to_string(grade.points) + ',' +
             std::to_string(exercise.points()) + ',' + csv_field(failed) + '\n';
   }

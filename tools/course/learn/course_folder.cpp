@@ -1,11 +1,11 @@
 #include "tools/course/learn/course_folder.hpp"
 
-#include <charconv>
 #include <fstream>
 #include <random>
 #include <sstream>
 
 #include "tools/core/support/copied_folder.hpp"
+#include "tools/core/support/utc_text.hpp"
 #include "tools/course/learn/submission.hpp"
 
 namespace ordeal::tools {
@@ -16,15 +16,6 @@ namespace fs = std::filesystem;
 constexpr const char* kHandouts = "handouts/";
 constexpr const char* kHeldHandouts = "staff/held/";
 constexpr const char* kReleasesFile = "staff/releases.txt";
-
-std::string date_text(std::chrono::sys_days day) {
-  const std::chrono::year_month_day date(day);
-  const auto two = [](unsigned number) {
-    return (number < 10 ? "0" : "") + std::to_string(number);
-  };
-  return std::to_string(static_cast<int>(date.year())) + '-' +
-         two(static_cast<unsigned>(date.month())) + '-' + two(static_cast<unsigned>(date.day()));
-}
 
 void add_handout_folder(FolderDraft& draft, const std::string& name, const Exercise& exercise,
                         const CourseContext& course_context) {
@@ -73,16 +64,11 @@ void add_salt(FolderDraft& draft) {
 }  // namespace
 
 std::optional<std::chrono::sys_days> read_date(const std::string& text) {
-  int year = 0;
-  unsigned month = 0, day = 0;
-  if (text.size() != 10 || text[4] != '-' || text[7] != '-') return std::nullopt;
-  std::from_chars(text.data(), text.data() + 4, year);
-  std::from_chars(text.data() + 5, text.data() + 7, month);
-  std::from_chars(text.data() + 8, text.data() + 10, day);
-  const std::chrono::year_month_day date{std::chrono::year(year), std::chrono::month(month),
-                                         std::chrono::day(day)};
-  return date.ok() && date_text(date) == text ? std::optional(std::chrono::sys_days(date))
-                                              : std::nullopt;
+  std::tm parts{};
+  if (::strptime(text.c_str(), "%Y-%m-%d", &parts) == nullptr) return std::nullopt;
+  const std::chrono::sys_seconds time{std::chrono::seconds(::timegm(&parts))};
+  if (utc_text(time) != text) return std::nullopt;  // timegm() accepts February 30.
+  return std::chrono::floor<std::chrono::days>(time);
 }
 
 std::vector<int> add_course(FolderDraft& draft, const Course& course, std::chrono::sys_days due,
@@ -97,14 +83,14 @@ std::vector<int> add_course(FolderDraft& draft, const Course& course, std::chron
   for (const Exercise& exercise : course.exercises) {
     const std::string number = std::to_string(exercise.number());
     table += "| " + number + " | " + exercise.title + " | " + std::to_string(exercise.points()) +
-             " | " + date_text(due_date(exercise)) + " | `" + sim_command("learn " + number) +
+             " | " + utc_text(due_date(exercise)) + " | `" + sim_command("learn " + number) +
              "` |\n";
     const Exercise* earlier = exercise.continues != 0 ? course.find(exercise.continues) : nullptr;
     if (!add_handouts(draft, earlier ? kHeldHandouts : kHandouts, exercise, course_context)) {
       without_starter.push_back(exercise.number());
     } else if (earlier != nullptr) {
       releases +=
-          date_text(due_date(*earlier) + std::chrono::days(1)) + ' ' + exercise.name() + '\n';
+          utc_text(due_date(*earlier) + std::chrono::days(1)) + ' ' + exercise.name() + '\n';
     }
   }
   write_into(draft, "README.md", "# Distributed systems, by simulation\n\n" + table);

@@ -1,6 +1,7 @@
 #include <stdexcept>
 
 #include "tools/core/support/copied_folder.hpp"
+#include "tools/core/support/joined.hpp"
 #include "tools/core/support/shell_quote.hpp"
 #include "tools/course/learn/kinds.hpp"
 #include "tools/course/learn/submission.hpp"
@@ -15,8 +16,6 @@ namespace fs = std::filesystem;
 std::string begin_program(FolderDraft& draft, const Exercise& exercise,
                           const CourseContext& course_context) {
   const CourseLanguage* language = find_course_language(course_context.language);
-  std::string command;
-  for (const std::string& word : language->command) command += (command.empty() ? "" : ", ") + word;
   if (const auto& earlier = course_context.carried_from) {
     for (const fs::path& file : Submission{*earlier, language}.sources()) {
       copy_into(draft, *earlier / file, file, {});
@@ -27,7 +26,7 @@ std::string begin_program(FolderDraft& draft, const Exercise& exercise,
   copy_into(draft, language->library_of(exercise), language->library, {});
   for (const ExerciseCheck& check : exercise.checks) {
     copy_into(draft, exercise.folder / check.file, check.file,
-              {{"exec: [python3, server.py]", "exec: [" + command + ']'}});
+              {{"exec: [python3, server.py]", "exec: [" + joined(language->command, ", ") + ']'}});
   }
   return language->file;
 }
@@ -37,9 +36,8 @@ std::vector<NextCommand> next_commands(const fs::path& folder, const ExerciseChe
   const std::string scenario = shell_quote((folder / check.file).string());
   const std::string number = std::to_string(seed);
   if (check.fuzz_seeds != 0) {
-    std::string kinds;
-    for (const std::string& kind : check.fault_kinds)
-      kinds += (kinds.empty() ? " --faults " : ",") + kind;
+    const std::string kinds =
+        (check.fault_kinds.empty() ? "" : " --faults ") + joined(check.fault_kinds, ",");
     return {{"again", sim_command("fuzz " + scenario + " --seed " + number + kinds)},
             {"smaller", sim_command("shrink @last")},
             {"see it", sim_command("open @last")}};

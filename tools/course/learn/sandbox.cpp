@@ -6,6 +6,7 @@
 #include <cstdlib>
 
 #include "sim/process/program_limits.hpp"
+#include "tools/core/support/joined.hpp"
 #include "tools/core/support/shell_quote.hpp"
 #include "tools/course/learn/shell.hpp"
 
@@ -82,12 +83,11 @@ Line without_privileges() {
 // listed here. The result is one shell script because the scenario parser would rewrite any
 // separate argument that matches the name of a submitted file. For Go, see untraced_program.cpp.
 Line with_clean_environment(const Line& command, const fs::path& tool) {
-  std::string script =  // the sandbox may hide the folders on the caller's PATH
+  const std::string script =  // the sandbox may hide the folders on the caller's PATH
       R"(exec /usr/bin/env -i PATH="$PATH":)" + shell_quote(tool.parent_path().string()) +
       R"(:/usr/bin:/bin LANG=C.UTF-8 PYTHONHASHSEED=0 SIM_SEED="$SIM_SEED" )"
       "GOGC=off GOMEMLIMIT=256MiB GOMAXPROCS=4";
-  for (const std::string& word : command) script += ' ' + shell_quote(word);
-  return {"/bin/sh", "-c", script};
+  return {"/bin/sh", "-c", script + ' ' + joined(command, " ", shell_quote)};
 }
 
 }  // namespace
@@ -124,9 +124,8 @@ Status Sandbox::use_bubblewrap() {
   if (!run_in_shell("command -v bwrap").succeeded)
     return Error{ExitCode::not_found, "bubblewrap is not installed"};
   has_bubblewrap_ = true;
-  std::string trial = "cd /tmp && ";
-  for (const std::string& word : wrap_command({"env"}, "/usr")) trial += shell_quote(word) + ' ';
-  const ShellResult run = run_in_shell(trial + "2>&1 >/dev/null");
+  const std::string trial = joined(wrap_command({"env"}, "/usr"), " ", shell_quote);
+  const ShellResult run = run_in_shell("cd /tmp && " + trial + " 2>&1 >/dev/null");
   has_bubblewrap_ = run.succeeded;
   if (run.succeeded) return {};
   return Error{ExitCode::not_found,

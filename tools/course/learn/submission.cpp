@@ -8,6 +8,7 @@
 #include "tools/backends/host/node_folder.hpp"
 #include "tools/backends/host/search_path.hpp"
 #include "tools/core/support/atomic_file.hpp"
+#include "tools/core/support/joined.hpp"
 #include "tools/core/support/shell_quote.hpp"
 #include "tools/course/learn/shell.hpp"
 #include "tools/course/learn/submitted_files.hpp"
@@ -44,9 +45,8 @@ ShellResult compile(const Submission& submission, const fs::path& made) {
       R"(export HOME="${HOME:-$PWD}" && output=$PWD/)" + std::string(kOutput) + " && cd " +
           shell_quote(seen.string()) + " && " + submission.language->build};
   if (sandbox != nullptr) words = sandbox->wrap_command(words, folder);
-  std::string command = "cd " + shell_quote(made.string()) + " &&";
-  for (const std::string& word : words) command += ' ' + shell_quote(word);
-  return run_in_shell(command + " </dev/null 2>&1");
+  return run_in_shell("cd " + shell_quote(made.string()) + " && " +
+                      joined(words, " ", shell_quote) + " </dev/null 2>&1");
 }
 
 }  // namespace
