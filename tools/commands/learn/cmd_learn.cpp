@@ -58,7 +58,7 @@ class Lesson {
         call_.value(flag::kFolder).value_or(is_inside ? "." : workspace_ / exercise.name());
     const bool is_new = !call_.has(flag::kGrade) && !fs::exists(folder, ignored);
     const bool chooses_code = call_.has(flag::kReuse) || call_.has(flag::kStarter);
-    if (exercise.kind != "program" && (call_.has(flag::kLanguage) || chooses_code)) {
+    if (!exercise.is_program() && (call_.has(flag::kLanguage) || chooses_code)) {
       warn("--language, --reuse and --starter have no effect: this exercise needs no program");
     } else if (!is_new && chooses_code) {
       warn("--reuse and --starter have no effect, because " + folder.string() + " exists");
@@ -75,7 +75,7 @@ class Lesson {
   void warn(const std::string& text) { env_.err << list_item_line("warning: ", text); }
 
   Result<ExitCode> begin(const Exercise& exercise, const fs::path& folder) {
-    if (exercise.kind == "program") ORDEAL_TRY(choose_code(exercise));
+    if (exercise.is_program()) ORDEAL_TRY(choose_code(exercise));
     FolderDraft draft(folder);
     const std::string file = add_handout(draft, exercise, context_);
     ORDEAL_TRY(draft.publish());
@@ -126,10 +126,10 @@ class Lesson {
   Result<SubmissionChecker> open(const Exercise& exercise, const fs::path& folder) {
     const ExerciseKind& kind = *find_exercise_kind(exercise.kind);
     if (const auto problem = misplacement(folder, kind.files)) {
-      return fail_every_check(*problem, "");
+      return fail_every_check(*problem);
     }
     const auto program =
-        exercise.kind == "program" ? find_submission(folder, context_.language) : std::nullopt;
+        exercise.is_program() ? find_submission(folder, context_.language) : std::nullopt;
     if (program) ORDEAL_TRY(prepare_program(exercise, *program));
     return kind.open(exercise, folder, context_);
   }
@@ -252,8 +252,8 @@ class Lesson {
     if (!fs::exists(folder, ignored)) {
       return Error{ExitCode::not_found, "there is no folder " + folder.string()};
     }
-    const std::string form = *call_.value(flag::kGrade);
-    if (!grade_text(form, exercise, {})) {
+    const GradeFormat form = find_grade_format(*call_.value(flag::kGrade));
+    if (form == nullptr) {
       return Error{ExitCode::usage, "--grade is plain, junit or gradescope"};
     }
     const CommandOutput output =
@@ -307,12 +307,7 @@ Result<ExitCode> cmd_learn(const Invocation& call) {
   const Watchdog watch(&exit_on_stall, nullptr, std::numeric_limits<int>::max());
   Lesson lesson(call, course);
   if (call.positionals.empty()) return lesson.list();
-  std::uint64_t number = 0;
-  if (!parse_unsigned(call.positionals.front(), number)) {
-    return usage_error("CLI006",
-                       "expected an exercise number, not \"" + call.positionals.front() + "\"");
-  }
-  const Exercise* exercise = ORDEAL_TRY(course.get(number));
+  const Exercise* exercise = ORDEAL_TRY(course.get(call.positionals.front()));
   return lesson.study(*exercise);
 }
 

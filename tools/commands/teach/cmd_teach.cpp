@@ -11,7 +11,6 @@
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/joined.hpp"
 #include "tools/core/support/json.hpp"
-#include "tools/core/support/parse_integer.hpp"
 #include "tools/core/support/shell_quote.hpp"
 #include "tools/course/learn/class_report.hpp"
 #include "tools/course/learn/course_folder.hpp"
@@ -109,16 +108,15 @@ class Staff {
     return ExitCode::ok;
   }
 
-  Result<ExitCode> grade(std::uint64_t number, fs::path handed_in, int jobs) {
+  Result<ExitCode> grade(const Exercise& exercise, fs::path handed_in, int jobs) {
     const std::vector<fs::path> folders = submissions_in(handed_in);
     if (folders.empty()) {
       return Error{ExitCode::not_found, "there are no folders in " + handed_in.string()};
     }
-    const Exercise* exercise = ORDEAL_TRY(course_.get(number));
     if (salt_) ORDEAL_TRY(check_salt(*salt_));
     if (!course_.has_solutions()) warn_of_missing_package("the report suggests no likely mistakes");
     if (!handed_in.has_filename()) handed_in = handed_in.parent_path();
-    return grade(*exercise, folders, handed_in.string() + "-grades", jobs);
+    return grade(exercise, folders, handed_in.string() + "-grades", jobs);
   }
 
  private:
@@ -190,14 +188,10 @@ Result<ExitCode> cmd_teach(const Invocation& call) {
   Staff staff(call, course);
   if (has_release) return staff.release(positionals.front());
   if (!is_grading) return staff.make_course(positionals.front());
-  std::uint64_t number = 0;
-  if (!parse_unsigned(positionals.front(), number)) {
-    return usage_error("CLI006",
-                       "expected an exercise number, not \"" + positionals.front() + "\"");
-  }
+  const Exercise* exercise = ORDEAL_TRY(course.get(positionals.front()));
   RunFlags flags;
   ORDEAL_TRY(read_jobs(call, flags));
-  return staff.grade(number, positionals.back(), flags.jobs);
+  return staff.grade(*exercise, positionals.back(), flags.jobs);
 }
 
 }  // namespace ordeal::tools

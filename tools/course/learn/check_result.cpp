@@ -68,8 +68,7 @@ bool is_allowed_by_script(const Scenario& scenario, const FinishedRun& run) {
 // may be so harsh that the clients get no service.
 ExerciseCheckResult run_check(const ValidatedScenario& ready, const ExerciseCheck& check) {
   constexpr std::uint64_t kSampleMin = 12;  // One run in three is not yet a rate.
-  ExerciseCheckResult part;
-  part.check = &check;
+  ExerciseCheckResult part{&check};
   sim::StackPool stacks(ready.scenario.stack_size);
   const std::uint64_t count = seed_count(ready.scenario.seeds);
   std::uint64_t inconclusive = 0;

@@ -16,10 +16,10 @@ struct ExerciseCheckResult {
   const ExerciseCheck* check = nullptr;
   bool is_passed = false;
   std::uint64_t runs = 0;
-  std::optional<std::uint64_t> failed_seed;
-  std::string title;              ///< on failure: a one-line summary
-  std::string details;            ///< on failure: an explanation, if available
-  std::vector<NextCommand> next;  ///< commands the student can run for details
+  std::optional<std::uint64_t> failed_seed = {};
+  std::string title = {};              ///< on failure: a one-line summary
+  std::string details = {};            ///< on failure: an explanation, if available
+  std::vector<NextCommand> next = {};  ///< commands the student can run for details
 };
 
 /// Runs the scenario's seeds in order and stops at the first unexpected result. The scenario's

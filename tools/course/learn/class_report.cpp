@@ -80,7 +80,7 @@ std::string class_report(const Exercise& exercise, const std::vector<Grade>& gra
     all += grade.failed.empty() ? 1U : 0U;
     for (const std::string& check : grade.failed) {
       ++failed[check];
-      if (exercise.kind == "program") break;
+      if (exercise.is_program()) break;
     }
   }
   std::ostringstream text;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "tools/core/support/parse_integer.hpp"
+
 namespace ordeal::tools {
 
 const Exercise* Course::find(std::uint64_t number) const {
@@ -42,7 +44,10 @@ Result<Course> read_course(Environment& env) {
   return course;
 }
 
-Result<const Exercise*> Course::get(std::uint64_t number) const {
+Result<const Exercise*> Course::get(const std::string& argument) const {
+  std::uint64_t number = 0;
+  if (!parse_unsigned(argument, number))
+    return usage_error("CLI006", "expected an exercise number, not \"" + argument + '"');
   if (const Exercise* exercise = find(number)) return exercise;
   return Error{ExitCode::not_found, "there is no exercise " + std::to_string(number) + "; " +
                                         sim_command("learn") + " lists them"};

@@ -21,8 +21,8 @@ struct Course {
 
   /// Returns the exercise with this number, or null.
   const Exercise* find(std::uint64_t number) const;
-  /// Returns the exercise with this number, or an error for the user.
-  Result<const Exercise*> get(std::uint64_t number) const;
+  /// Returns the exercise with the number `argument`, or an error for the user.
+  Result<const Exercise*> get(const std::string& argument) const;
   /// Returns true if the solutions are installed.
   bool has_solutions() const;
 };

@@ -28,7 +28,7 @@ void add_handout_folder(FolderDraft& draft, const std::string& name, const Exerc
 // Adds a handout to `parent` for each language that has starter code. Returns false if none has.
 bool add_handouts(FolderDraft& draft, const std::string& parent, const Exercise& exercise,
                   CourseContext course_context) {
-  if (exercise.kind != "program") {
+  if (!exercise.is_program()) {
     add_handout_folder(draft, parent + exercise.name(), exercise, course_context);
     return true;
   }

@@ -39,6 +39,7 @@ struct Exercise {
 
   std::string name() const { return folder.filename().string(); }
   int number() const { return std::stoi(name()); }
+  bool is_program() const { return kind == "program"; }
   int points() const;  ///< total over all checks
 };
 

@@ -1,5 +1,6 @@
 #include "tools/course/learn/grade.hpp"
 
+#include <map>
 #include <nlohmann/json.hpp>
 
 #include "tools/core/report/test_case.hpp"
@@ -49,7 +50,7 @@ std::string junit_text(const Exercise& exercise, const std::vector<ExerciseCheck
   return junit_xml(cases);
 }
 
-std::string gradescope_text(const std::vector<ExerciseCheckResult>& parts) {
+std::string gradescope_text(const Exercise&, const std::vector<ExerciseCheckResult>& parts) {
   nlohmann::json tests = nlohmann::json::array();
   for (const ExerciseCheckResult& part : parts) {
     tests.push_back({{"name", part.check->name},
@@ -65,12 +66,10 @@ std::string gradescope_text(const std::vector<ExerciseCheckResult>& parts) {
 
 }  // namespace
 
-std::optional<std::string> grade_text(const std::string& form, const Exercise& exercise,
-                                      const std::vector<ExerciseCheckResult>& parts) {
-  if (form == "plain") return plain_text(exercise, parts);
-  if (form == "junit") return junit_text(exercise, parts);
-  if (form == "gradescope") return gradescope_text(parts);
-  return std::nullopt;
+GradeFormat find_grade_format(const std::string& name) {
+  const std::map<std::string, GradeFormat> formats = {
+      {"plain", &plain_text}, {"junit", &junit_text}, {"gradescope", &gradescope_text}};
+  return formats.contains(name) ? formats.at(name) : nullptr;
 }
 
 }  // namespace ordeal::tools

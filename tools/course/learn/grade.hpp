@@ -1,7 +1,6 @@
 #pragma once
 // Formats a grade as plain text, JUnit XML or Gradescope JSON.
 
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -9,9 +8,11 @@
 
 namespace ordeal::tools {
 
-/// Formats the results in `parts`. `form` is "plain", "junit" or "gradescope" (results.json);
-/// returns nullopt for any other value. The output is deterministic.
-std::optional<std::string> grade_text(const std::string& form, const Exercise& exercise,
-                                      const std::vector<ExerciseCheckResult>& parts);
+/// Formats the results of all checks. The output is deterministic.
+using GradeFormat = std::string (*)(const Exercise& exercise,
+                                    const std::vector<ExerciseCheckResult>& parts);
+
+/// Returns the format "plain", "junit" or "gradescope" (results.json), or null for any other name.
+GradeFormat find_grade_format(const std::string& name);
 
 }  // namespace ordeal::tools

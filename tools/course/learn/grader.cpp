@@ -6,7 +6,6 @@
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/course/learn/course.hpp"
-#include "tools/course/learn/grade.hpp"
 #include "tools/course/learn/hidden_seeds.hpp"
 #include "tools/course/learn/submission.hpp"
 #include "tools/course/learn/submitted_files.hpp"
@@ -17,18 +16,18 @@ namespace {
 namespace fs = std::filesystem;
 
 CommandOutput run_all_checks(const Exercise& exercise, const SubmissionChecker& evaluate,
-                             const std::string& form) {
+                             GradeFormat form) {
   std::vector<ExerciseCheckResult> parts;
   for (const ExerciseCheck& each : exercise.checks) {
     parts.push_back(evaluate(each));
     if (const int signal = Watchdog::interrupted()) return {interrupted_by(signal), ""};
   }
   const bool is_full = std::ranges::all_of(parts, &ExerciseCheckResult::is_passed);
-  return {is_full ? ExitCode::ok : ExitCode::violation, grade_text(form, exercise, parts).value()};
+  return {is_full ? ExitCode::ok : ExitCode::violation, form(exercise, parts)};
 }
 
-CommandOutput grade_in_place(const Exercise& exercise, const fs::path& folder,
-                             const std::string& form, const CourseContext& course_context) {
+CommandOutput grade_in_place(const Exercise& exercise, const fs::path& folder, GradeFormat form,
+                             const CourseContext& course_context) {
   const ExerciseKind& kind = *find_exercise_kind(exercise.kind);
   return run_all_checks(exercise, kind.open(exercise, folder, course_context), form);
 }
@@ -47,8 +46,8 @@ FileContents program_files(const Exercise& exercise, const Submission& submissio
 }
 
 // The confined process gets copies of the program and of the exercise without its solutions.
-CommandOutput grade_traced(const Exercise& exercise, const Submission& submission,
-                           const std::string& form, const CourseContext& course_context) {
+CommandOutput grade_traced(const Exercise& exercise, const Submission& submission, GradeFormat form,
+                           const CourseContext& course_context) {
   FileContents files = program_files(exercise, submission, kSandboxedSubmission);
   Exercise copy = exercise;
   copy.folder = "/run/exercises/" + exercise.name();
@@ -63,7 +62,7 @@ CommandOutput grade_traced(const Exercise& exercise, const Submission& submissio
 }
 
 Result<CommandOutput> grade_program(const Exercise& exercise, const Submission& submission,
-                                    const std::string& form, CourseContext course_context,
+                                    GradeFormat form, CourseContext course_context,
                                     const std::optional<fs::path>& salt) {
   Environment& env = course_context.env;
   const fs::path tool = ORDEAL_TRY(submission.language->find_tool());
@@ -106,10 +105,10 @@ std::string lockstep_warning(const std::string& obstacle) {
 }
 
 Result<CommandOutput> grade_submission(const Exercise& exercise, const fs::path& folder,
-                                       const std::string& form, CourseContext course_context,
+                                       GradeFormat form, CourseContext course_context,
                                        const std::optional<fs::path>& salt) {
   if (const auto problem = submission_problem(exercise, folder)) {
-    return run_all_checks(exercise, fail_every_check(*problem, ""), form);
+    return run_all_checks(exercise, fail_every_check(*problem), form);
   }
   for (const ExerciseCheck& check : exercise.checks) {
     if (!salt) break;
@@ -117,7 +116,7 @@ Result<CommandOutput> grade_submission(const Exercise& exercise, const fs::path&
         hidden_seed(*salt, exercise.name() + '/' + check.name);
   }
   const auto program =
-      exercise.kind == "program" ? find_submission(folder, course_context.language) : std::nullopt;
+      exercise.is_program() ? find_submission(folder, course_context.language) : std::nullopt;
   return program ? grade_program(exercise, *program, form, course_context, salt)
                  : grade_in_place(exercise, folder, form, course_context);
 }

@@ -8,6 +8,7 @@
 
 #include "tools/core/support/result.hpp"
 #include "tools/course/learn/confinement.hpp"
+#include "tools/course/learn/grade.hpp"
 #include "tools/course/learn/kinds.hpp"
 
 namespace ordeal::tools {
@@ -20,11 +21,11 @@ std::optional<std::string> submission_problem(const Exercise& exercise,
 /// Returns the warning for programs that run in lockstep because of `obstacle`.
 std::string lockstep_warning(const std::string& obstacle);
 
-/// Runs all checks and returns the grade in `form`, which must be valid for grade_text(), with the
+/// Runs all checks and returns the grade in `form`, with the
 /// exit code `ok` for full marks and `violation` otherwise. Any other exit code means that there is
 /// no grade. Warnings go to the context's `env.err`.
 Result<CommandOutput> grade_submission(const Exercise& exercise,
-                                       const std::filesystem::path& folder, const std::string& form,
+                                       const std::filesystem::path& folder, GradeFormat form,
                                        CourseContext course_context,
                                        const std::optional<std::filesystem::path>& salt);
 

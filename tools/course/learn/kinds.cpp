@@ -15,20 +15,13 @@ const ExerciseKind* find_exercise_kind(std::string_view name) {
   return found == kinds.end() ? nullptr : &*found;
 }
 
-ExerciseCheckResult result_of(const ExerciseCheck& check, const Status& status) {
-  ExerciseCheckResult part;
-  part.check = &check;
-  part.is_passed = status.ok();
-  if (!status.ok()) part.title = status.error().message;
-  return part;
+ExerciseCheckResult failed_check(const ExerciseCheck& check, std::string title,
+                                 std::string details) {
+  return {.check = &check, .title = std::move(title), .details = std::move(details)};
 }
 
 SubmissionChecker fail_every_check(const std::string& title, const std::string& details) {
-  return [title, details](const ExerciseCheck& check) {
-    ExerciseCheckResult part = result_of(check, Error{ExitCode::violation, title});
-    part.details = details;
-    return part;
-  };
+  return [=](const ExerciseCheck& check) { return failed_check(check, title, details); };
 }
 
 std::string add_handout(FolderDraft& draft, const Exercise& exercise,

@@ -39,11 +39,12 @@ struct CourseContext {
 /// Evaluates one check against a submission.
 using SubmissionChecker = std::function<ExerciseCheckResult(const ExerciseCheck&)>;
 
-/// Returns the result of a check that performs no run and ends with `status`.
-ExerciseCheckResult result_of(const ExerciseCheck& check, const Status& status);
+/// Returns the result of a check that fails without a run, with this title and explanation.
+ExerciseCheckResult failed_check(const ExerciseCheck& check, std::string title,
+                                 std::string details = "");
 
 /// Returns a SubmissionChecker that fails every check with this title and explanation.
-SubmissionChecker fail_every_check(const std::string& title, const std::string& details);
+SubmissionChecker fail_every_check(const std::string& title, const std::string& details = "");
 
 struct ExerciseKind {
   std::string_view name;           ///< as written in exercise.yaml, e.g. "scenario"

@@ -123,7 +123,9 @@ SubmissionChecker open_operation(const Exercise& exercise, const std::filesystem
                                  const CourseContext&) {
   const auto answers = std::make_shared<const Answers>(folder);
   return [answers, &exercise](const ExerciseCheck& check) {
-    return result_of(check, check_answer(*answers, exercise, check));
+    const Status status = check_answer(*answers, exercise, check);
+    return status.ok() ? ExerciseCheckResult{&check, true}
+                       : failed_check(check, status.error().message);
   };
 }
 

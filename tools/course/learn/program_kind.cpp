@@ -49,25 +49,25 @@ std::vector<NextCommand> next_commands(const fs::path& folder, const ExerciseChe
 SubmissionChecker open_program(const Exercise& exercise, const fs::path& folder,
                                const CourseContext& course_context) {
   auto submission = find_submission(folder, course_context.language);
-  if (!submission) return fail_every_check("there is no program in " + course_context.language, "");
+  if (!submission) return fail_every_check("there is no program in " + course_context.language);
   submission->sandbox = course_context.sandbox;
   submission->is_traced = course_context.is_traced;
   const Status built = build(*submission);
   if (!built.ok()) return fail_every_check("it does not compile", built.error().message);
   return [&exercise, &course_context, submission = *submission,
-          unmet = std::string()](const ExerciseCheck& check) mutable {
-    if (!unmet.empty()) {
-      return fail_every_check("not run: the check \"" + unmet + "\" must pass first", "")(check);
+          unmet = std::optional<ExerciseCheck>()](const ExerciseCheck& check) mutable {
+    if (unmet) {
+      return failed_check(check, "not run: the check \"" + unmet->name + "\" must pass first");
     }
     std::optional<ValidatedScenario> ready;
     try {
       ready = read_check(exercise, check, submission.sets(), course_context);
     } catch (const std::logic_error&) {
       if (submission.is_traced) throw;
-      return fail_every_check("not run: this check needs the tracer", "")(check);
+      return failed_check(check, "not run: this check needs the tracer");
     }
     ExerciseCheckResult part = run_check(*ready, check);
-    if (!part.is_passed && check.is_required) unmet = check.name;
+    if (!part.is_passed && check.is_required) unmet = check;
     if (part.failed_seed) part.next = next_commands(submission.folder, check, *part.failed_seed);
     return part;
   };

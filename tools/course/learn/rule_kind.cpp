@@ -46,23 +46,20 @@ std::string begin_rule(FolderDraft& draft, const Exercise& exercise,
 ExerciseCheckResult check_rule(const Answers& answers, const Exercise& exercise,
                                const CourseContext& course_context, const ExerciseCheck& check) {
   const Result<const Value*> given = answers.answer_to(check.name);
-  if (!given.ok()) return result_of(check, given.error());
+  if (!given.ok()) return failed_check(check, given.error().message);
   const Value* answer = *given;
-  ExerciseCheckResult part;
-  part.check = &check;
   const ValidatedScenario target = read_check(exercise, check, {}, course_context);
   std::vector<std::string> names;
   for (const protocols::VariantSpec& variant : target.spec->variants) names.push_back(variant.name);
   if (std::ranges::find(names, answer->text) == names.end()) {
-    part.title = "no rule of " + target.scenario.protocol + " is called \"" + answer->text + '"';
-    part.details = "valid names: " + comma_list(names);
-    return part;
+    return failed_check(
+        check, "no rule of " + target.scenario.protocol + " is called \"" + answer->text + '"',
+        "valid names: " + comma_list(names));
   }
   const FinishedRun wanted = first_run(target);
   const FinishedRun found =
       first_run(read_check(exercise, check, {"nodes.variant=" + answer->text}, course_context));
-  part.runs = 1;
-  part.is_passed = found.record.digest == wanted.record.digest;
+  ExerciseCheckResult part{&check, found.record.digest == wanted.record.digest, 1};
   if (part.is_passed) return part;
   part.title = "a different rule was missing";
   part.details = found.record.verdict == RunVerdict::violation

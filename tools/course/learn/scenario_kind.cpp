@@ -1,11 +1,11 @@
 #include <algorithm>
-#include <memory>
 
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/report/sweep_summary.hpp"
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/session/execute_run.hpp"
 #include "tools/core/support/copied_folder.hpp"
+#include "tools/core/support/joined.hpp"
 #include "tools/core/support/shell_quote.hpp"
 #include "tools/course/learn/kinds.hpp"
 
@@ -51,21 +51,19 @@ class ScenarioChecker {
         submitted_(
             load_scenario(file_, course_context.specs, {}, {}, load_options(course_context.env))) {}
 
-  ExerciseCheckResult check(const ExerciseCheck& check) {
-    ExerciseCheckResult part;
-    part.check = &check;
+  ExerciseCheckResult operator()(const ExerciseCheck& check) {
     if (!submitted_.scenario) {
-      part.title = submitted_.is_unreadable ? "there is no scenario.yaml"
-                                            : "scenario.yaml is not a valid scenario";
-      for (const Diagnostic& each : submitted_.diagnostics) part.details += render(each, false);
-      return part;
+      return failed_check(check,
+                          submitted_.is_unreadable ? "there is no scenario.yaml"
+                                                   : "scenario.yaml is not a valid scenario",
+                          joined(submitted_.diagnostics, "",
+                                 [](const Diagnostic& each) { return render(each, false); }));
     }
     if (check.variant.empty()) return check_correct_protocol(check);
     if (!passes_correct_protocol_)
       passes_correct_protocol_ = check_correct_protocol(exercise_.checks.front()).is_passed;
     if (*passes_correct_protocol_) return check_variant(check);
-    part.title = "this check counts only if the correct protocol passes";
-    return part;
+    return failed_check(check, "this check counts only if the correct protocol passes");
   }
 
  private:
@@ -97,7 +95,7 @@ class ScenarioChecker {
 
   ExerciseCheckResult check_correct_protocol(const ExerciseCheck& check) {
     const auto ready = scenario_of(check);
-    if (!ready.ok()) return result_of(check, ready.error());
+    if (!ready.ok()) return failed_check(check, ready.error().message);
     ExerciseCheckResult part = run_check(*ready, check);
     if (part.failed_seed) {
       part.next = {{"again", again("--seed " + std::to_string(*part.failed_seed))}};
@@ -106,10 +104,9 @@ class ScenarioChecker {
   }
 
   ExerciseCheckResult check_variant(const ExerciseCheck& check) {
-    ExerciseCheckResult part;
-    part.check = &check;
+    ExerciseCheckResult part{&check};
     const auto ready = scenario_of(check);
-    if (!ready.ok()) return result_of(check, ready.error());
+    if (!ready.ok()) return failed_check(check, ready.error().message);
     sim::StackPool stacks(ready->scenario.stack_size);
     const SeedRange seeds = ready->scenario.seeds;
     while (part.runs < seed_count(seeds) && !part.is_passed) {
@@ -134,14 +131,12 @@ class ScenarioChecker {
   const CourseContext& course_context_;
   const std::string file_;
   const LoadedScenario submitted_;
-  std::optional<bool>
-      passes_correct_protocol_;  // whether the correct protocol passes; computed lazily
+  std::optional<bool> passes_correct_protocol_;  // computed when first needed
 };
 
 SubmissionChecker open_scenario_exercise(const Exercise& exercise, const fs::path& folder,
                                          const CourseContext& course_context) {
-  const auto checker = std::make_shared<ScenarioChecker>(exercise, folder, course_context);
-  return [checker](const ExerciseCheck& check) { return checker->check(check); };
+  return ScenarioChecker(exercise, folder, course_context);
 }
 
 }  // namespace
