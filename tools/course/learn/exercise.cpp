@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "tools/core/scenario/codecs.hpp"
 #include "tools/core/scenario/codes.hpp"
-#include "tools/core/scenario/fields.hpp"
-#include "tools/core/scenario/values.hpp"
+#include "tools/core/scenario/parsers.hpp"
 #include "tools/core/support/atomic_file.hpp"
 
 namespace ordeal::tools {
@@ -12,54 +12,45 @@ namespace {
 
 namespace fs = std::filesystem;
 
-std::string text_of(Document& document, const Fields& fields, const char* key,
-                    const std::string& example) {
-  const Value* value = fields.require(key, example);
-  return value == nullptr ? ""
-                          : read_text(document, *value, std::string("\"") + key + '"').value_or("");
+// Parses each item of a list with `read`, into a new element of `items`.
+template <class T>
+Codec list_into(std::vector<T>& items, void (*read)(const Input&, T&)) {
+  return Codec(Form::list, [&items, read](const Input& in) {
+    for (const Value& item : in.value.items) read(in.of_part(item), items.emplace_back());
+  });
 }
 
-ExerciseCheck read_exercise_check(Document& document, const Value& value) {
+void read_listed_text(const Input& in, std::string& text) { as::text(text).read(in); }
+
+void read_exercise_check(const Input& in, ExerciseCheck& check) {
+  const bool is_fuzzed = in.value.is_map() && in.value.find("fuzz") != nullptr;
+  const bool is_history = in.value.is_map() && in.value.find("history") != nullptr;
   const Fields fields(
-      document, value, "a check of an exercise",
-      KeySet::of_other_format({"name", "about", "scenario", "history", "fuzz", "seeds", "faults",
-                               "variant", "points", "required", "hints"}));
-  ExerciseCheck check;
-  if (!fields.is_map()) return check;
-  check.name = text_of(document, fields, "name", "name: once");
-  check.about = text_of(document, fields, "about", "about: a request counts once");
-  const char* file_key = fields.find("history") ? "history"
-                         : fields.find("fuzz")  ? "fuzz"
-                                                : "scenario";
-  check.file = text_of(document, fields, file_key, "scenario: loss.yaml");
+      in.document, in.value, "a check of an exercise",
+      {key("name", as::text(check.name)).required("name: once"),
+       key("about", as::text(check.about)).required("about: a request counts once"),
+       key("scenario", as::text(check.file))
+           .required("scenario: loss.yaml", !is_fuzzed && !is_history),
+       key("history", as::text(check.file)), key("fuzz", as::text(check.file)),
+       key("seeds", as::count(check.fuzz_seeds, 1, 1'000'000)).required("seeds: 50", is_fuzzed),
+       key("faults", list_into(check.fault_kinds, &read_listed_text)).called("a kind of fault"),
+       key("variant", as::text(check.variant)), key("points", as::count(check.points, 1, 100)),
+       key("required", as::boolean(check.is_required)),
+       key("hints", list_into(check.hints, &read_listed_text)).called("a hint")});
+  if (!fields.is_map()) return;
   fields.reject_both("scenario", "seeds");
-  if (const Value* seeds = fields.find("fuzz") ? fields.require("seeds", "seeds: 50") : nullptr) {
-    check.fuzz_seeds =
-        read_count(document, *seeds, "the number of seeds", 1, 1'000'000).value_or(1);
-  }
   fields.reject_both("scenario", "faults");
-  if (const Value* kinds = fields.find("faults")) {
-    for (const Value& kind : kinds->items) {
-      check.fault_kinds.push_back(read_text(document, kind, "a kind of fault").value_or(""));
-    }
-  }
-  if (const Value* required = fields.find("required")) {
-    check.is_required =
-        read_choice(document, *required, "\"required\"", {"true", "false"}) == "true";
-  }
-  if (fields.find("variant") != nullptr) {
-    check.variant = text_of(document, fields, "variant", "variant: vote_without_sync");
-  }
-  if (const Value* points = fields.find("points")) {
-    check.points =
-        static_cast<int>(read_count(document, *points, "the points", 1, 100).value_or(1));
-  }
-  const Value* hints = fields.find("hints");
-  if (hints == nullptr) return check;
-  for (const Value& hint : hints->items) {
-    check.hints.push_back(read_text(document, hint, "a hint").value_or(""));
-  }
-  return check;
+  fields.read(in.context);
+}
+
+KeySet exercise_keys(Exercise& exercise) {
+  return {key("title", as::text(exercise.title)).required("title: Echo"),
+          key("question", as::text(exercise.question)).required("question: What is a node?"),
+          key("kind", as::choice(exercise.kind, {"program", "scenario", "rule", "operation"})),
+          key("week", as::count(exercise.week, 1, 52)),
+          key("continues", as::count(exercise.continues, 1, 999)),
+          key("checks", list_into(exercise.checks, &read_exercise_check))
+              .required("checks: [{name: ..., scenario: ...}]")};
 }
 
 }  // namespace
@@ -77,29 +68,11 @@ std::optional<Exercise> read_exercise(const fs::path& folder,
   Exercise exercise;
   exercise.folder = folder;
   if (document.has_tree()) {
-    const Fields fields(
-        document, document.root(), "an exercise",
-        KeySet::of_other_format({"title", "question", "kind", "week", "continues", "checks"}));
-    exercise.title = text_of(document, fields, "title", "title: Echo");
-    exercise.question = text_of(document, fields, "question", "question: What is a node?");
     exercise.week = exercise.number();
-    if (const Value* week = fields.find("week")) {
-      exercise.week = static_cast<int>(read_count(document, *week, "the week", 1, 52).value_or(1));
-    }
-    if (const Value* earlier = fields.find("continues")) {
-      exercise.continues =
-          read_count(document, *earlier, "an exercise's number", 1, 999).value_or(0);
-    }
-    if (const Value* kind = fields.find("kind")) {
-      exercise.kind =
-          read_choice(document, *kind, "the kind", {"program", "scenario", "rule", "operation"})
-              .value_or("");
-    }
-    if (const Value* checks = fields.require("checks", "checks: [{name: ..., scenario: ...}]")) {
-      for (const Value& check : checks->items) {
-        exercise.checks.push_back(read_exercise_check(document, check));
-      }
-    }
+    const protocols::ProtocolCatalog no_protocols;
+    Scenario unused;
+    ParseContext context{document, no_protocols, unused, nullptr};
+    Fields(document, document.root(), "an exercise", exercise_keys(exercise)).read(context);
   }
   diagnostics = document.diagnostics();
   if (document.error_count() > 0 || exercise.checks.empty()) return std::nullopt;
