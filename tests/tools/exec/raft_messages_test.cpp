@@ -12,8 +12,8 @@ namespace {
 struct RaftConversation {
   using Rule = RaftMessages::Rule;
   std::vector<Rule> violated;
-  RaftMessages messages{3, [this](Rule rule, const std::string& text) {
-                          if (!text.empty()) violated.push_back(rule);
+  RaftMessages messages{3, [this](Rule rule, bool holds, const auto&) {
+                          if (!holds) violated.push_back(rule);
                         }};
   int last_id = 0;
 

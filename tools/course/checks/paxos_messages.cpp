@@ -6,6 +6,7 @@
 #include "tools/course/checks/paxos_messages.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <set>
 
 #include "tools/backends/maelstrom/wire.hpp"
@@ -68,8 +69,8 @@ class PaxosMessageProperties final : public MessageProperties {
   }
   std::size_t majority() const { return cluster_.nodes.size() / 2 + 1; }
 
-  // Returns the field that `body` lacks, or an empty string.
-  static std::string missing_field(const std::string& type, const Json& body) {
+  // Returns the field that `body` lacks, if any.
+  static std::optional<std::string> missing_field(const std::string& type, const Json& body) {
     if (!integer_field(body, "key")) return R"(an integer "key")";
     if (integer_field(body, "ballot").value_or(0) < 1) return R"(a positive integer "ballot")";
     if (type == "accept" && !body.contains("value")) return R"(a "value")";
@@ -77,19 +78,19 @@ class PaxosMessageProperties final : public MessageProperties {
     if (type == "promise" && !report.value.is_null() && report.ballot < 1) {
       return R"(a positive integer "accepted_ballot" with its "accepted_value")";
     }
-    return "";
+    return std::nullopt;
   }
 
   void on_message(const ObservedMessage& message) override {
     const Json& body = message.body;
     const std::string type = body["type"];
     if (type != "prepare" && type != "promise" && type != "accept" && type != "accepted") return;
-    const std::string missing = missing_field(type, body);
-    expect(well_formed_, missing.empty(), [&] {
+    const auto missing = missing_field(type, body);
+    expect(well_formed_, !missing, [&] {
       return (message.is_sent ? message.node : message.peer) + " sent " + compact_json(body) +
-             ", which needs " + missing;
+             ", which needs " + *missing;
     });
-    if (!missing.empty()) return;
+    if (missing) return;
     Instance& instance = instance_of(body);
     const Ballot ballot = *integer_field(body, "ballot");
     if (!message.is_sent) {

@@ -119,27 +119,26 @@ void RaftMessages::on_response(const std::string& node, const std::string& to,
 
 void RaftMessages::on_vote(const std::string& voter, const std::string& candidate, Term term) {
   const std::string& first = votes_.try_emplace({term, voter}, candidate).first->second;
-  verdict_(Rule::one_vote, first == candidate ? ""
-                                              : voter + " voted for " + first + " and then for " +
-                                                    candidate + " in term " + std::to_string(term));
+  verdict_(Rule::one_vote, first == candidate, [&] {
+    return voter + " voted for " + first + " and then for " + candidate + " in term " +
+           std::to_string(term);
+  });
 }
 
 void RaftMessages::on_leads(const std::string& node, Term term) {
   std::string& leader = leaderships_[term].leader;
   if (leader == node) return;
   const std::string in_term = "term " + std::to_string(term);
-  verdict_(Rule::one_leader,
-           leader.empty() ? "" : leader + " and " + node + " both lead " + in_term);
+  verdict_(Rule::one_leader, leader.empty(),
+           [&] { return leader + " and " + node + " both lead " + in_term; });
   leader = node;
   if (!are_votes_visible_) return;
   std::set<std::string>& voters = voters_[{term, node}];
   voters.insert(node);
-  verdict_(Rule::majority_voted, voters.size() > size_ / 2
-                                     ? ""
-                                     : node + " became leader of " + in_term +
-                                           " with the votes of only " +
-                                           std::to_string(voters.size()) + " of " +
-                                           std::to_string(size_) + " nodes in that term");
+  verdict_(Rule::majority_voted, voters.size() > size_ / 2, [&] {
+    return node + " became leader of " + in_term + " with the votes of only " +
+           std::to_string(voters.size()) + " of " + std::to_string(size_) + " nodes in that term";
+  });
 }
 
 void RaftMessages::on_entries(Term term, const Json& body) {
@@ -157,13 +156,11 @@ void RaftMessages::on_entries(Term term, const Json& body) {
     on_entry(term, ++index, entry_term);
     if (before) {
       const Term first = preceding_.try_emplace({index, entry_term}, *before).first->second;
-      verdict_(Rule::log_matching,
-               first == *before
-                   ? ""
-                   : "entry " + std::to_string(index) + " of term " + std::to_string(entry_term) +
-                         " was appended after an entry of term " + std::to_string(first) +
-                         ", but follows an entry of term " + std::to_string(*before) + " at " +
-                         leader);
+      verdict_(Rule::log_matching, first == *before, [&] {
+        return "entry " + std::to_string(index) + " of term " + std::to_string(entry_term) +
+               " was appended after an entry of term " + std::to_string(first) +
+               ", but follows an entry of term " + std::to_string(*before) + " at " + leader;
+      });
     }
     before = entry_term;
   }
@@ -176,13 +173,12 @@ void RaftMessages::on_entry(Term term, Index index, Term entry_term) {
   leadership.log[index] = entry_term;
   const auto committed = committed_.find(index);
   if (committed == committed_.end() || committed->second.second > term) return;
-  verdict_(Rule::leader_completeness,
-           committed->second.first == entry_term
-               ? ""
-               : leadership.leader + ", the leader of term " + std::to_string(term) +
-                     ", has an entry of term " + std::to_string(entry_term) + " at index " +
-                     std::to_string(index) + ", where an entry of term " +
-                     std::to_string(committed->second.first) + " was committed");
+  verdict_(Rule::leader_completeness, committed->second.first == entry_term, [&] {
+    return leadership.leader + ", the leader of term " + std::to_string(term) +
+           ", has an entry of term " + std::to_string(entry_term) + " at index " +
+           std::to_string(index) + ", where an entry of term " +
+           std::to_string(committed->second.first) + " was committed";
+  });
 }
 
 // An index is committed once a majority has an entry at or after it, received in the entry's own
@@ -204,12 +200,11 @@ void RaftMessages::on_commit(Term term, Index commit) {
                        });
   const auto entry = own.log.find(commit);
   const bool is_old = entry != own.log.end() && entry->second < term;
-  verdict_(Rule::majority_stores,
-           is_safe
-               ? ""
-               : own.leader + " committed entry " + std::to_string(commit) + " in term " +
-                     std::to_string(term) + " before a majority had accepted " +
-                     (is_old ? "an entry of that term, so a later leader could replace it" : "it"));
+  verdict_(Rule::majority_stores, is_safe, [&] {
+    return own.leader + " committed entry " + std::to_string(commit) + " in term " +
+           std::to_string(term) + " before a majority had accepted " +
+           (is_old ? "an entry of that term, so a later leader could replace it" : "it");
+  });
 }
 
 }  // namespace ordeal::tools

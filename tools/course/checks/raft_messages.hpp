@@ -27,8 +27,9 @@ class RaftMessages {
     leader_completeness,
     majority_stores
   };
-  /// Receives each check of a rule, with a description of the violation or else an empty string.
-  using Verdict = std::function<void(Rule, const std::string& violation)>;
+  /// Receives each check of a rule. `describe` may be called only if the rule does not hold.
+  using Verdict =
+      std::function<void(Rule, bool holds, const std::function<std::string()>& describe)>;
 
   /// `size` is the number of servers.
   RaftMessages(std::size_t size, Verdict verdict) : size_(size), verdict_(std::move(verdict)) {}

@@ -53,14 +53,15 @@ void ExecRaftProperties::on_message(sim::Node& node, const std::string& peer, co
   }
 }
 
-void ExecRaftProperties::on_verdict(RaftMessages::Rule rule, const std::string& violation) {
+void ExecRaftProperties::on_verdict(RaftMessages::Rule rule, bool holds,
+                                    const std::function<std::string()>& describe) {
   using enum RaftMessages::Rule;
   if (!has_log_ && rule >= log_matching) return;
   if (rule == one_leader) held(leader_elected_);
   if (rule == majority_stores) held(entry_committed_);
   const std::array properties = {one_vote_,     election_safety_, majority_voted_,
                                  log_matching_, completeness_,    on_majority_};
-  expect(properties[static_cast<std::size_t>(rule)], violation);
+  expect(properties[static_cast<std::size_t>(rule)], holds, describe);
 }
 
 std::size_t ExecRaftProperties::declare_for_log(std::string_view name,

@@ -5,6 +5,7 @@
 // figure 3 and section 5.4. Membership changes are not supported.
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <string>
 #include <utility>
@@ -47,7 +48,8 @@ class ExecRaftProperties final : public protocols::WorldProperties {
   };
 
   void on_message(sim::Node& node, const std::string& peer, const Json& body, bool is_sent);
-  void on_verdict(RaftMessages::Rule rule, const std::string& violation);
+  void on_verdict(RaftMessages::Rule rule, bool holds,
+                  const std::function<std::string()>& describe);
   void on_report(const sim::Node& node);
   void check_vote(const sim::Node& node, const ReportedState& state, Group& group);
   void check_election(const sim::Node& node, const ReportedState& state, Group& group);

@@ -16,9 +16,9 @@ class ShardPlacementProperties final : public MessageProperties {
 
   void finish() override {
     if (!is_healed()) return;
-    const auto check = [&](std::size_t property, const std::string& problem, bool has_evidence) {
-      if (problem.empty() && !has_evidence) return;
-      expect(property, problem.empty(), [&] { return problem + ", " + deadline_text(); });
+    const auto check = [&](std::size_t property, const Problem& problem, bool has_evidence) {
+      if (!problem && !has_evidence) return;
+      expect(property, !problem, [&] { return *problem + ", " + deadline_text(); });
     };
     const bool is_configured = last_request_ != 0;
     const bool has_keys = std::ranges::any_of(cluster_.nodes, [this](sim::NodeId id) {
@@ -32,6 +32,8 @@ class ShardPlacementProperties final : public MessageProperties {
   }
 
  private:
+  using Problem = std::optional<std::string>;  // the description of a violation, if there is one
+
   static std::string group_of(const std::string& node) {
     return node.substr(0, node.find_last_not_of("0123456789") + 1);
   }
@@ -73,20 +75,19 @@ class ShardPlacementProperties final : public MessageProperties {
   }
 
   bool is_settled() const override {
-    return unanswered_request().empty() && missing_key().empty() && leftover_key().empty();
+    return !unanswered_request() && !missing_key() && !leftover_key();
   }
 
   const Json& owner_of(std::int64_t key) const {
     return owners_[static_cast<std::size_t>(key) % owners_.size()];
   }
 
-  // Each of these returns a description of a violation, or an empty string.
-  std::string unanswered_request() const {
-    return is_answered_ ? ""
-                        : "the configuration " + compact_json(owners_) + " is not acknowledged";
+  Problem unanswered_request() const {
+    if (is_answered_) return std::nullopt;
+    return "the configuration " + compact_json(owners_) + " is not acknowledged";
   }
 
-  std::string missing_key() const {
+  Problem missing_key() const {
     for (const sim::NodeId id : cluster_.nodes) {
       const std::string& node = world_.node(id).name();
       const auto stored = stored_keys(id);
@@ -97,10 +98,10 @@ class ShardPlacementProperties final : public MessageProperties {
         return node + " does not store key " + std::to_string(key) + ", which its group owns";
       }
     }
-    return "";
+    return std::nullopt;
   }
 
-  std::string leftover_key() const {
+  Problem leftover_key() const {
     for (const sim::NodeId id : cluster_.nodes) {
       const std::string& node = world_.node(id).name();
       for (const std::int64_t key : stored_keys(id).value_or(std::set<std::int64_t>())) {
@@ -109,7 +110,7 @@ class ShardPlacementProperties final : public MessageProperties {
                compact_json(owner_of(key));
       }
     }
-    return "";
+    return std::nullopt;
   }
 
   const ReportedStates& reported_;
