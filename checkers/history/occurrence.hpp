@@ -12,6 +12,7 @@
 namespace ordeal::checkers {
 
 /// A reason or a part of one, with the operations that it mentions. It is joined like a string.
+/// Each mention allocates, so build a sentence only if it may be reported.
 struct Sentence {
   Sentence(std::string words = {}) : text(std::move(words)) {}  // NOLINT: implicit
   Sentence(const char* words) : text(words) {}                  // NOLINT: implicit
@@ -19,8 +20,14 @@ struct Sentence {
       : text(std::move(words)), mentions{{0, id, at}} {}
 
   Sentence& operator+=(const Sentence& more);
-  friend Sentence operator+(Sentence left, const Sentence& right) { return left += right; }
-  friend Sentence operator+(Sentence left, char right) { return left += std::string(1, right); }
+  friend Sentence operator+(Sentence left, const Sentence& right) {
+    left += right;
+    return left;
+  }
+  friend Sentence operator+(Sentence left, char right) {
+    left.text += right;
+    return left;
+  }
 
   std::string text;
   std::vector<Mention> mentions;

@@ -7,9 +7,11 @@
 
 namespace ordeal::checkers {
 
-SessionTable::SessionTable(const History& history, std::span<const SessionMember> members)
+SessionTable::SessionTable(const History& history, std::span<const SessionMember> members,
+                           bool describes_nodes)
     : history_(history),
       members_(members),
+      describes_nodes_(describes_nodes),
       observer_(members.size(), kNoNode),
       writes_by_key_(history.key_count()) {
   find_observers();
@@ -89,16 +91,19 @@ std::string SessionTable::result(NodeId id, const char* comma) const {
 }
 
 Sentence SessionTable::opening(NodeId id) const {
+  if (!describes_nodes_) return {};
   return {opening_text(history_, history_.operation(nodes_[id].id)) + result(id, ","),
           nodes_[id].id};
 }
 
 Sentence SessionTable::inside(NodeId id) const {
+  if (!describes_nodes_) return {};
   return {subject_text(history_, history_.operation(nodes_[id].id)) + result(id, ","),
           nodes_[id].id};
 }
 
 Sentence SessionTable::ending(NodeId id) const {
+  if (!describes_nodes_) return {};
   return {subject_text(history_, history_.operation(nodes_[id].id)) + result(id, "") + '.',
           nodes_[id].id};
 }

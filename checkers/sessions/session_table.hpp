@@ -30,8 +30,10 @@ struct SessionNode {
 class SessionTable {
  public:
   /// REQUIRES: `members` is sorted by id, every source is itself a member, and both arguments
-  /// outlive the table.
-  SessionTable(const History& history, std::span<const SessionMember> members);
+  /// outlive the table. Unless `describes_nodes` is set, the descriptions below are empty, which
+  /// saves time if the reasons of a violation will not be read.
+  SessionTable(const History& history, std::span<const SessionMember> members,
+               bool describes_nodes = true);
 
   const History& history() const { return history_; }
   std::span<const SessionMember> members() const { return members_; }
@@ -72,6 +74,7 @@ class SessionTable {
 
   const History& history_;
   std::span<const SessionMember> members_;
+  bool describes_nodes_;
   // By position: a member that read from this member, or the member itself if it is ok.
   std::vector<std::uint32_t> observer_;
   OperationId unwritten_ = kNoNode;

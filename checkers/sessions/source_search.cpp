@@ -71,7 +71,7 @@ class SourceSearch {
     // The unambiguous reads alone may already violate the model.
     std::vector<SessionMember> certain = members_;
     for (const std::uint32_t at : ambiguous_) certain[at].source = kUnknownSource;
-    SessionResult first = evaluate_assignment(certain);
+    SessionResult first = evaluate_assignment(certain, true);
     if (first.violation) return {.decision = first, .core = ascending(first.violation->operations)};
     if (first.is_undecided) return {BudgetKind::steps};
     if (ambiguous_.empty()) return {.decision = std::move(first)};
@@ -90,8 +90,11 @@ class SourceSearch {
     OrderSolver::Literal is_taken;
   };
 
-  SessionResult evaluate_assignment(const std::vector<SessionMember>& members) {
-    SessionResult decision = result_of_assignment(sources_, {sources_.history(), members}, query_);
+  // The search refutes many assignments even in a valid history, but reports only the first.
+  SessionResult evaluate_assignment(const std::vector<SessionMember>& members,
+                                    bool may_be_reported) {
+    const SessionTable table(sources_.history(), members, may_be_reported);
+    SessionResult decision = result_of_assignment(sources_, table, query_);
     steps_ += decision.steps;
     return decision;
   }
@@ -102,7 +105,7 @@ class SourceSearch {
       if (is_stopped()) return {BudgetKind::time};
       if (steps_ + solver.steps() > query_.options.steps_max) return {BudgetKind::steps};
       if (solver.bytes() > query_.options.memory_max) return {BudgetKind::memory};
-      SessionResult decision = evaluate_assignment(members_);
+      SessionResult decision = evaluate_assignment(members_, !outcome.decision.violation);
       if (decision.is_undecided) return {BudgetKind::steps};
       if (!decision.violation) {
         for (const std::uint32_t at : ambiguous_) {
@@ -127,7 +130,7 @@ class SourceSearch {
         const bool is_there = source >= kMissingSource || std::ranges::binary_search(fewer, source);
         part.push_back({id, is_there ? source : kUnknownSource});
       }
-      return evaluate_assignment(part).violation.has_value();
+      return evaluate_assignment(part, false).violation.has_value();
     };
     std::erase_if(ids, [&](OperationId id) { return sources_.history().operation(id).is_fail(); });
     const bool is_small = ids.size() <= kShrunkMax;

@@ -29,10 +29,10 @@ bool check_decisions(const History& history, const std::vector<OperationId>& ids
     if (!same || end_of(id) < end_of(*same)) same = id;
   }
   if (!commit) return abort.has_value();
-  const Sentence committed = check.text(*commit) + " came to commit";
+  const auto committed = [&] { return check.text(*commit) + " came to commit"; };
   if (abort) {
     check.found(kSplitDecision, {*abort, *commit},
-                {committed + '.', check.text(*abort) + " came to abort.",
+                {committed() + '.', check.text(*abort) + " came to abort.",
                  history.operation(*commit).process == history.operation(*abort).process
                      ? "It is the same process: a decision is final."
                      : "All processes must reach the same decision."});
@@ -42,10 +42,10 @@ bool check_decisions(const History& history, const std::vector<OperationId>& ids
     if (!has_function(history, vote, "vote") || vote.is_fail()) continue;
     if (is_string_equal(history, vote.input, "no")) {
       check.found(kCommitDespiteNo, {*commit, id},
-                  {check.text(id) + '.', committed + " all the same."});
+                  {check.text(id) + '.', committed() + " all the same."});
     } else if (history.has_real_time() && vote.invoke_event > end_of(*commit)) {
       check.found(kCommitBeforeVote, {*commit, id},
-                  {committed + '.', check.text(id) + " began only after that."});
+                  {committed() + '.', check.text(id) + " began only after that."});
     }
   }
   return true;

@@ -123,7 +123,9 @@ class BankCheck : WorkloadCheck {
   }
 
   void report(std::string_view code, Ids shown, const std::string& why) {
-    found(code, shown, {opening(shown.front()) + " is wrong. " + why});
+    found(code, [&] {
+      return Occurrence{code, shown, {opening(shown.front()) + " is wrong. " + why}};
+    });
   }
 
   // Returns a witness: read `id` and a read with the correct total. Adds a second correct read if

@@ -82,8 +82,11 @@ class MutexCheck : WorkloadCheck {
     if (std::ranges::any_of(lock.holders, is_own)) {
       if (may_have_happened(release)) std::erase_if(lock.holders, is_own);
     } else if (release.is_ok() && options_.semantics.fail == FailMeaning::never_happened) {
-      found(kMutexReleasedUnheld, {id},
-            {text(id) + " succeeded.", "That process did not hold the lock."});
+      found(kMutexReleasedUnheld, [&] {
+        return Occurrence{kMutexReleasedUnheld,
+                          {id},
+                          {text(id) + " succeeded.", "That process did not hold the lock."}};
+      });
     }
   }
 
@@ -91,10 +94,13 @@ class MutexCheck : WorkloadCheck {
     const bool acquires = operation(id).function == Function::acquire;
     if (acquires && !lock.holders.empty()) {
       const OperationId holder = lock.holders.front();
-      found(kMutexHeldTwice, {id, holder},
-            {text(holder) + " had the lock (" + completed(holder) +
-                 ") and had not begun to release it.",
-             text(id) + " got it as well (" + completed(id) + ")."});
+      found(kMutexHeldTwice, [&] {
+        return Occurrence{kMutexHeldTwice,
+                          {id, holder},
+                          {text(holder) + " had the lock (" + completed(holder) +
+                               ") and had not begun to release it.",
+                           text(id) + " got it as well (" + completed(id) + ")."}};
+      });
     }
     if (acquires) lock.holders.push_back(id);
     if (!token(id)) return;

@@ -56,6 +56,8 @@ class SetCheck : WorkloadCheck {
   }
 
  private:
+  using Reasons = std::vector<Sentence>;
+
   static constexpr OperationId kNoOperationId = std::numeric_limits<OperationId>::max();
 
   // The adds and reads that determine the status of one element of one set.
@@ -133,10 +135,11 @@ class SetCheck : WorkloadCheck {
         continue;
       disputed_ += !read.is_final;
       if (!read.is_final) continue;
-      report(kDiverged, element, {id, proof, last},
-             {known_text(element, proof),
-              opening(id) + " is final, began after that, and did not see the element.",
-              returned(last, element) + '.'});
+      report(kDiverged, element, {id, proof, last}, [&] {
+        return Reasons{known_text(element, proof),
+                       opening(id) + " is final, began after that, and did not see the element.",
+                       returned(last, element) + '.'};
+      });
     }
   }
 
@@ -156,7 +159,7 @@ class SetCheck : WorkloadCheck {
   void record_read(OperationId id, OperationId previous, Element& element) {
     if (element.last_seen == id) {
       return report(kSetDuplicateElement, element, {id},
-                    {returned(id, element) + " more than once."});
+                    [&] { return Reasons{returned(id, element) + " more than once."}; });
     }
     if (element.last_seen != previous) element.missed_by = previous;
     element.last_seen = id;
@@ -177,9 +180,10 @@ class SetCheck : WorkloadCheck {
     ++attempted_;
     if (seen != kNoOperationId && element.known_add == kNoOperationId) ++recovered_;
     if (end_of(seen) < operation(element.first_add).invoke_event) {
-      return report(kSetUnexpectedElement, element, {seen},
-                    {returned(seen, element) + '.',
-                     "It was over before the first add of that element began."});
+      return report(kSetUnexpectedElement, element, {seen}, [&] {
+        return Reasons{returned(seen, element) + '.',
+                       "It was over before the first add of that element began."};
+      });
     }
     const OperationId proof = known_from(element);
     const OperationId miss = element.last_seen == last_read ? element.missed_by : last_read;
@@ -190,7 +194,7 @@ class SetCheck : WorkloadCheck {
       ++stable_;
     } else if (proof != kNoOperationId) {
       report(kSetNeverRead, element, {proof},
-             {"No read that began after " + text(proof) + " was ok."});
+             [&] { return Reasons{"No read that began after " + text(proof) + " was ok."}; });
     }
   }
 
@@ -202,29 +206,36 @@ class SetCheck : WorkloadCheck {
   }
 
   void report_miss(const Element& element, OperationId proof, OperationId miss, bool is_lost) {
-    const Sentence known = known_text(element, proof);
-    const Sentence missed =
-        opening(miss) + " began after that (" + invoked(miss) + ") and did not see the element.";
+    const auto ending_with = [&](const Sentence& last) {
+      return Reasons{
+          known_text(element, proof),
+          opening(miss) + " began after that (" + invoked(miss) + ") and did not see the element.",
+          last};
+    };
     if (is_lost) {
       return report(kSetLostElement, element, {miss, proof},
-                    {known, missed, "No read that began later saw it."});
+                    [&] { return ending_with("No read that began later saw it."); });
     }
     ++stable_;
     longest_stale_ns_ =
         std::max(longest_stale_ns_, operation(miss).invoked_ns - operation(proof).completed_ns);
-    report(kSetStaleElement, element, {miss, proof, element.last_seen},
-           {known, missed,
-            "It was not lost: " + text(element.last_seen) + " began later and saw it."});
+    report(kSetStaleElement, element, {miss, proof, element.last_seen}, [&] {
+      return ending_with("It was not lost: " + text(element.last_seen) +
+                         " began later and saw it.");
+    });
   }
 
   Sentence returned(OperationId read, const Element& element) const {
     return opening(read) + " returned " + history_.value_text(element.value);
   }
 
+  // Calls `explain` only for the first occurrence, because a valid history may have many.
   void report(std::string_view code, const Element& element, Ids shown,
-              std::vector<Sentence> reasons) {
-    if (element.first_add != kNoOperationId) shown.push_back(element.first_add);
-    found(code, std::move(shown), std::move(reasons));
+              const std::function<Reasons()>& explain) {
+    found(code, [&] {
+      if (element.first_add != kNoOperationId) shown.push_back(element.first_add);
+      return Occurrence{code, std::move(shown), explain()};
+    });
   }
 
   bool is_full_;  // if false, only the last and the final reads of each key count
