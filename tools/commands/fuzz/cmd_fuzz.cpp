@@ -1,4 +1,3 @@
-
 #include "tools/analysis/fuzz/fuzz_target.hpp"
 #include "tools/core/cli/cmd_run.hpp"
 #include "tools/core/cli/run_flags.hpp"

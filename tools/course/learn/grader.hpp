@@ -21,9 +21,9 @@ std::optional<std::string> submission_problem(const Exercise& exercise,
 /// Returns the warning for programs that run in lockstep because of `obstacle`.
 std::string lockstep_warning(const std::string& obstacle);
 
-/// Runs all checks and returns the grade in `form`, with the
-/// exit code `ok` for full marks and `violation` otherwise. Any other exit code means that there is
-/// no grade. Warnings go to the context's `env.err`.
+/// Runs all checks and returns the grade in `form`, with the exit code `ok` for full marks and
+/// `violation` otherwise. Any other exit code means that there is no grade. Warnings go to the
+/// context's `env.err`.
 Result<CommandOutput> grade_submission(const Exercise& exercise,
                                        const std::filesystem::path& folder, GradeFormat form,
                                        CourseContext course_context,
