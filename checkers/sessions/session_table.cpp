@@ -7,9 +7,11 @@
 
 namespace ordeal::checkers {
 
-SessionTable::SessionTable(const History& history, std::span<const SessionMember> members)
+SessionTable::SessionTable(const History& history, std::span<const SessionMember> members,
+                           bool describes_nodes)
     : history_(history),
       members_(members),
+      describes_nodes_(describes_nodes),
       observer_(members.size(), kNoNode),
       writes_by_key_(history.key_count()) {
   find_observers();
@@ -88,16 +90,22 @@ std::string SessionTable::result(NodeId id, const char* comma) const {
   return ", which returned " + history_.value_text(operation.output) + comma;
 }
 
-std::string SessionTable::opening(NodeId id) const {
-  return opening_text(history_, history_.operation(nodes_[id].id)) + result(id, ",");
+Sentence SessionTable::opening(NodeId id) const {
+  if (!describes_nodes_) return {};
+  return {opening_text(history_, history_.operation(nodes_[id].id)) + result(id, ","),
+          nodes_[id].id};
 }
 
-std::string SessionTable::inside(NodeId id) const {
-  return subject_text(history_, history_.operation(nodes_[id].id)) + result(id, ",");
+Sentence SessionTable::inside(NodeId id) const {
+  if (!describes_nodes_) return {};
+  return {subject_text(history_, history_.operation(nodes_[id].id)) + result(id, ","),
+          nodes_[id].id};
 }
 
-std::string SessionTable::ending(NodeId id) const {
-  return subject_text(history_, history_.operation(nodes_[id].id)) + result(id, "") + '.';
+Sentence SessionTable::ending(NodeId id) const {
+  if (!describes_nodes_) return {};
+  return {subject_text(history_, history_.operation(nodes_[id].id)) + result(id, "") + '.',
+          nodes_[id].id};
 }
 
 }  // namespace ordeal::checkers

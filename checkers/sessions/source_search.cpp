@@ -21,10 +21,10 @@ constexpr std::size_t kCasesShown = 8;
 Occurrence explain_unwritten(const SessionSources& sources, OperationId id) {
   const History& history = sources.history();
   const Operation& read = history.operation(id);
-  const std::string seen =
-      opening_text(history, read) + (read.function == Function::cas
-                                         ? " succeeded."
-                                         : " returned " + history.value_text(read.output) + '.');
+  const Sentence seen =
+      Sentence(opening_text(history, read), id) +
+      (read.function == Function::cas ? " succeeded."
+                                      : " returned " + history.value_text(read.output) + '.');
   const OperationId failed = sources.failed_write(id);
   if (failed == kNoNode) {
     return {kUnwrittenRegister,
@@ -34,7 +34,7 @@ Occurrence explain_unwritten(const SessionSources& sources, OperationId id) {
   return {kFailedRegister,
           {id, failed},
           {seen, "The only write of that value failed: " +
-                     subject_text(history, history.operation(failed)) + '.'}};
+                     Sentence(subject_text(history, history.operation(failed)), failed) + '.'}};
 }
 
 SessionResult result_of_assignment(const SessionSources& sources, const SessionTable& table,
@@ -71,7 +71,7 @@ class SourceSearch {
     // The unambiguous reads alone may already violate the model.
     std::vector<SessionMember> certain = members_;
     for (const std::uint32_t at : ambiguous_) certain[at].source = kUnknownSource;
-    SessionResult first = evaluate_assignment(certain);
+    SessionResult first = evaluate_assignment(certain, true);
     if (first.violation) return {.decision = first, .core = ascending(first.violation->operations)};
     if (first.is_undecided) return {BudgetKind::steps};
     if (ambiguous_.empty()) return {.decision = std::move(first)};
@@ -90,8 +90,11 @@ class SourceSearch {
     OrderSolver::Literal is_taken;
   };
 
-  SessionResult evaluate_assignment(const std::vector<SessionMember>& members) {
-    SessionResult decision = result_of_assignment(sources_, {sources_.history(), members}, query_);
+  // The search refutes many assignments even in a valid history, but reports only the first.
+  SessionResult evaluate_assignment(const std::vector<SessionMember>& members,
+                                    bool may_be_reported) {
+    const SessionTable table(sources_.history(), members, may_be_reported);
+    SessionResult decision = result_of_assignment(sources_, table, query_);
     steps_ += decision.steps;
     return decision;
   }
@@ -102,7 +105,7 @@ class SourceSearch {
       if (is_stopped()) return {BudgetKind::time};
       if (steps_ + solver.steps() > query_.options.steps_max) return {BudgetKind::steps};
       if (solver.bytes() > query_.options.memory_max) return {BudgetKind::memory};
-      SessionResult decision = evaluate_assignment(members_);
+      SessionResult decision = evaluate_assignment(members_, !outcome.decision.violation);
       if (decision.is_undecided) return {BudgetKind::steps};
       if (!decision.violation) {
         for (const std::uint32_t at : ambiguous_) {
@@ -127,7 +130,7 @@ class SourceSearch {
         const bool is_there = source >= kMissingSource || std::ranges::binary_search(fewer, source);
         part.push_back({id, is_there ? source : kUnknownSource});
       }
-      return evaluate_assignment(part).violation.has_value();
+      return evaluate_assignment(part, false).violation.has_value();
     };
     std::erase_if(ids, [&](OperationId id) { return sources_.history().operation(id).is_fail(); });
     const bool is_small = ids.size() <= kShrunkMax;
@@ -250,18 +253,18 @@ class SourceCases {
     return id == kInitialSource ? "the initial value" : "operation " + std::to_string(id);
   }
 
-  std::string named(OperationId id) const {
+  Sentence named(OperationId id) const {
     if (id == kInitialSource) return numbered(id);
     const History& history = sources_.history();
-    return subject_text(history, history.operation(id)) + " (" + numbered(id) + ')';
+    return {subject_text(history, history.operation(id)) + " (" + numbered(id) + ')', id};
   }
 
   void introduce(OperationId read) {
     if (std::ranges::find(introduced_, read) != introduced_.end()) return;
     introduced_.push_back(read);
-    std::string sources;
+    Sentence sources;
     for (const OperationId source : sources_.candidates(read)) {
-      sources += (sources.empty() ? "" : ", or ") + named(source);
+      sources += (sources.text.empty() ? "" : ", or ") + named(source);
     }
     opening_.push_back("The source of " + named(read) + " is ambiguous: " + sources + '.');
   }
@@ -271,8 +274,8 @@ class SourceCases {
   const SessionQuery& query_;
   std::vector<std::uint32_t> ambiguous_;
   std::vector<OperationId> introduced_;  // reads whose candidates have been listed
-  std::vector<std::string> opening_;     // one sentence per read in `introduced_`
-  std::vector<std::string> reasons_;     // explanations of the cases
+  std::vector<Sentence> opening_;        // one sentence per read in `introduced_`
+  std::vector<Sentence> reasons_;        // explanations of the cases
   Occurrence first_;                     // the violation of the first case
   std::size_t cases_ = 0;
   std::uint64_t steps_ = 0;

@@ -37,11 +37,6 @@ struct SequenceRow {
   std::size_t step = 0;                          ///< 1-based number of its step, or 0.
 };
 
-/// One row of a node's state; see `protocols::StateRow`. Cells are separated by spaces.
-struct StateLine {
-  std::string name, settled, unsettled;
-};
-
 /// The role and the most recently changed state of a node at the time of the failure.
 struct NodeSnapshot {
   std::string name, role;
@@ -71,5 +66,10 @@ bool is_explainable(const FailedRun& run);
 /// Returns the explanation, whose size does not depend on the length of the run.
 /// REQUIRES: `is_explainable(run)`.
 Explanation explanation_of(const FailedRun& run);
+
+/// Returns the last messages before the focus point of any run, for readers without JavaScript. It
+/// has no rows if there are no messages. The first `nodes` of `names` are not clients.
+Explanation last_messages(const SpaceTime& space_time, const std::vector<std::string>& names,
+                          std::size_t nodes);
 
 }  // namespace ordeal::tools

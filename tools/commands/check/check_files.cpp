@@ -20,6 +20,7 @@
 #include "tools/commands/check/missing_value.hpp"
 #include "tools/commands/check/stream_observer.hpp"
 #include "tools/core/support/descriptor.hpp"
+#include "tools/core/support/joined.hpp"
 #include "tools/core/support/log.hpp"
 #include "tools/core/support/shell_quote.hpp"
 
@@ -49,16 +50,12 @@ void suggest_function_flags(const checkers::History& history, checkers::Report& 
       flags += " --function " + shell_quote(name + "=NAME");
   }
   if (flags.empty()) return;
-  report.refusal +=
-      ". If the file has its own names for our functions, add" + flags + ", where NAME is one of";
-  for (const std::string& name : ours)
-    report.refusal += (&name == &ours.front() ? " " : ", ") + name;
+  report.refusal += ". If the file has its own names for our functions, add" + flags +
+                    ", where NAME is one of " + joined(ours, ", ");
 }
 
 checkers::Report no_checker_fits(const checkers::History& history) {
-  std::string list;
-  for (const std::string& name : function_names_in(history))
-    list += (list.empty() ? "" : ", ") + name;
+  const std::string list = joined(function_names_in(history), ", ");
   checkers::Report report;
   report.verdict = checkers::Verdict::unknown;
   report.refusal = "no checker fits a history of " + (list.empty() ? "nothing" : list) +
@@ -171,6 +168,22 @@ CheckedFile read_and_check(const CheckInput& input, const CheckRequest& request,
   return file;
 }
 
+CheckedFile check_file(const CheckInput& input, const CheckRequest& request, Environment& env) {
+  Deadline deadline;
+  if (request.time && !request.follows) deadline = std::chrono::steady_clock::now() + *request.time;
+  auto time_limit = stop_at(deadline);
+  const checkers::UseWorkers workers(request.jobs, [&](std::size_t count, const auto& task) {
+    run_on_threads(request.jobs, deadline, count, task);
+  });
+  std::string name = input.name == "-" ? "stdin" : input.name;
+  log_info("reading the history ", name);
+  checkers::FunctionRenaming renaming(request.functions);
+  CheckedFile file = read_and_check(input, request, env, name);
+  file.name = std::move(name);
+  file.renamed_functions = renaming.used();
+  return file;
+}
+
 }  // namespace
 
 void record_info(const std::string& info, checkers::Report& report) {
@@ -233,22 +246,6 @@ bool CheckedFile::has_rejected_certificate() const {
   return std::ranges::any_of(certifications, [](const checkers::Certification& each) {
     return each.verification.outcome == checkers::Verification::Outcome::refused;
   });
-}
-
-CheckedFile check_file(const CheckInput& input, const CheckRequest& request, Environment& env) {
-  Deadline deadline;
-  if (request.time && !request.follows) deadline = std::chrono::steady_clock::now() + *request.time;
-  auto time_limit = stop_at(deadline);
-  const checkers::UseWorkers workers(request.jobs, [&](std::size_t count, const auto& task) {
-    run_on_threads(request.jobs, deadline, count, task);
-  });
-  std::string name = input.name == "-" ? "stdin" : input.name;
-  log_info("reading the history ", name);
-  checkers::FunctionRenaming renaming(request.functions);
-  CheckedFile file = read_and_check(input, request, env, name);
-  file.name = std::move(name);
-  file.renamed_functions = renaming.used();
-  return file;
 }
 
 void check_files(const std::vector<CheckInput>& inputs, const CheckRequest& request,

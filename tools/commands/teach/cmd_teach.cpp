@@ -9,8 +9,8 @@
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/run_flags.hpp"
 #include "tools/core/support/atomic_file.hpp"
+#include "tools/core/support/joined.hpp"
 #include "tools/core/support/json.hpp"
-#include "tools/core/support/parse_integer.hpp"
 #include "tools/core/support/shell_quote.hpp"
 #include "tools/course/learn/class_report.hpp"
 #include "tools/course/learn/course_folder.hpp"
@@ -77,10 +77,8 @@ class Staff {
     if (!due) return Error{ExitCode::usage, "--due takes the first due date, such as 2027-01-18"};
     FolderDraft draft(place);
     const std::vector<int> without_handout = add_course(draft, course_, *due, {call_.specs, env_});
-    std::string numbers;
-    for (const int number : without_handout) {
-      numbers += (numbers.empty() ? "" : ", ") + std::to_string(number);
-    }
+    const std::string numbers =
+        joined(without_handout, ", ", [](int number) { return std::to_string(number); });
     ORDEAL_TRY(draft.publish());
     if (!numbers.empty()) warn_of_missing_package("there are no handouts for exercises " + numbers);
     const std::size_t count = course_.exercises.size();
@@ -110,16 +108,15 @@ class Staff {
     return ExitCode::ok;
   }
 
-  Result<ExitCode> grade(std::uint64_t number, fs::path handed_in, int jobs) {
+  Result<ExitCode> grade(const Exercise& exercise, fs::path handed_in, int jobs) {
     const std::vector<fs::path> folders = submissions_in(handed_in);
     if (folders.empty()) {
       return Error{ExitCode::not_found, "there are no folders in " + handed_in.string()};
     }
-    const Exercise* exercise = ORDEAL_TRY(course_.get(number));
     if (salt_) ORDEAL_TRY(check_salt(*salt_));
     if (!course_.has_solutions()) warn_of_missing_package("the report suggests no likely mistakes");
     if (!handed_in.has_filename()) handed_in = handed_in.parent_path();
-    return grade(*exercise, folders, handed_in.string() + "-grades", jobs);
+    return grade(exercise, folders, handed_in.string() + "-grades", jobs);
   }
 
  private:
@@ -191,14 +188,10 @@ Result<ExitCode> cmd_teach(const Invocation& call) {
   Staff staff(call, course);
   if (has_release) return staff.release(positionals.front());
   if (!is_grading) return staff.make_course(positionals.front());
-  std::uint64_t number = 0;
-  if (!parse_unsigned(positionals.front(), number)) {
-    return usage_error("CLI006",
-                       "expected an exercise number, not \"" + positionals.front() + "\"");
-  }
+  const Exercise* exercise = ORDEAL_TRY(course.get(positionals.front()));
   RunFlags flags;
   ORDEAL_TRY(read_jobs(call, flags));
-  return staff.grade(number, positionals.back(), flags.jobs);
+  return staff.grade(*exercise, positionals.back(), flags.jobs);
 }
 
 }  // namespace ordeal::tools

@@ -14,7 +14,7 @@
 #include "sim/trace/trace.hpp"
 #include "tools/analysis/campaign/campaign.hpp"
 #include "tools/analysis/failure/html_report.hpp"
-#include "tools/analysis/html/common_assets.hpp"
+#include "tools/analysis/html/html_page.hpp"
 #include "tools/commands/ui/assets.hpp"
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/support/atomic_file.hpp"
@@ -166,7 +166,8 @@ HttpResponse WebApp::report(const std::string& reference) const {
     LoadedScenario loaded = load_scenario_text("scenario.yaml", *yaml, specs_, {}, load_options_);
     if (!loaded.scenario) throw std::runtime_error(render(loaded.diagnostics.front(), false));
     const protocols::ProtocolSpec* spec = &loaded.scenario->backend->spec();
-    return html_report_of({"scenario.yaml", std::move(*loaded.scenario), spec}, seed);
+    return *render_run_report(ReportFormat::html,
+                              {"scenario.yaml", std::move(*loaded.scenario), spec}, seed);
   });
   return {200, kHtmlType, html, kReportPolicy};
 }
