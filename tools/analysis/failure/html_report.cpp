@@ -45,11 +45,11 @@ void record_node_states(const protocols::ProtocolSpec& spec, sim::World& world,
   for (std::uint32_t id = 0; id < world.node_count(); ++id) look(world.node(sim::NodeId{id}));
 }
 
-// Repeats the run that produced `result`, or reads its stored events if `uses_stored_events` is set
-// or the run is nondeterministic. Passes each event to `on_event`, if set.
+// Repeats the run that produced `result`, or reads its stored events if a repetition may differ.
+// Passes each event to `on_event`, if set.
 TracedRun traced(const ValidatedScenario& validated, const ExecuteOptions& requested,
-                 const RunResult& result, sim::StackPool& stacks, const OnEvent& on_event = nullptr,
-                 bool uses_stored_events = false) {
+                 const RunResult& result, sim::StackPool& stacks,
+                 const OnEvent& on_event = nullptr) {
   TracedRun run{SpaceTime(focus_point(result), validated.scenario.traits().has_transport_events),
                 EventCounts(bucket_width_of(validated.scenario))};
   const auto add = [&](std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names) {
@@ -60,7 +60,8 @@ TracedRun traced(const ValidatedScenario& validated, const ExecuteOptions& reque
   const auto watch = [&](sim::World* world) {
     if (world != nullptr) record_node_states(*validated.spec, *world, run.space_time);
   };
-  run.digest = uses_stored_events || result.determinism == protocols::Determinism::nondeterministic
+  using enum protocols::Determinism;
+  run.digest = result.determinism == lockstep || result.determinism == nondeterministic
                    ? replay_stored_events(result, add)
                    : retrace(validated, requested, result, add, stacks, watch);
   return run;
@@ -73,8 +74,7 @@ class FailureAnalysis final : public RunAnalysis {
       : validated_(validated), requested_(requested), run_(run), stacks_(stacks) {}
 
   std::uint64_t trace(const OnEvent& on_event) override {
-    traced_ = traced(validated_, requested_, run_.result, stacks_, on_event,
-                     validated_.scenario.determinism() == protocols::Determinism::unchecked);
+    traced_ = traced(validated_, requested_, run_.result, stacks_, on_event);
     return traced_->digest;
   }
 
