@@ -10,9 +10,9 @@
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/report/sweep_summary.hpp"
 #include "tools/core/report/witness_table.hpp"
-#include "tools/core/support/joined.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/style.hpp"
+#include "tools/core/support/text.hpp"
 #include "tools/core/support/utc_text.hpp"
 
 namespace ordeal::tools {

@@ -13,7 +13,7 @@ using Parts = std::vector<std::string>;
 TEST_CASE("splitting keeps empty parts, and joining restores the text") {
   CHECK(split_at("", ':').empty());
   CHECK(split_at(":a::b:", ':') == Parts{"", "a", "", "b", ""});
-  CHECK(join_with(split_at("a::b:", ':'), ":") == "a::b:");
+  CHECK(joined(split_at("a::b:", ':'), ":") == "a::b:");
 }
 
 TEST_CASE("only ASCII has letters") {

@@ -8,10 +8,10 @@
 #include "tools/analysis/fuzz/fuzzer.hpp"
 #include "tools/core/scenario/fields.hpp"
 #include "tools/core/session/fuzzing.hpp"
-#include "tools/core/support/joined.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/shell_quote.hpp"
 #include "tools/core/support/style.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -8,9 +8,9 @@
 #include "tools/analysis/html/svg_renderer.hpp"
 #include "tools/core/report/exhaustion_text.hpp"
 #include "tools/core/run/operation_cells.hpp"
-#include "tools/core/support/joined.hpp"
 #include "tools/core/support/markup.hpp"
 #include "tools/core/support/numbers.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -10,9 +10,9 @@
 #include "sim/net/segment.hpp"
 #include "tools/core/run/operation_cells.hpp"
 #include "tools/core/run/run_record.hpp"
-#include "tools/core/support/joined.hpp"
 #include "tools/core/support/parse_integer.hpp"
 #include "tools/core/support/printable.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {

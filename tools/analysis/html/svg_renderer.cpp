@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "tools/core/run/operation_cells.hpp"
-#include "tools/core/support/joined.hpp"
 #include "tools/core/support/markup.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {

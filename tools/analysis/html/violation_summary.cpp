@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <vector>
 
-#include "tools/core/support/joined.hpp"
 #include "tools/core/support/numbers.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {

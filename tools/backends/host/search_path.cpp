@@ -73,7 +73,7 @@ class SearchPathBuilder {
     if (standard == system_.end()) make_visible(folder, entries);
   }
 
-  SearchPath result() const { return {join_with(folders_, ":"), visible_paths_}; }
+  SearchPath result() const { return {joined(folders_, ":"), visible_paths_}; }
 
  private:
   void make_visible(const fs::path& folder, const std::vector<fs::directory_entry>& entries) {

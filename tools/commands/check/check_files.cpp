@@ -20,9 +20,9 @@
 #include "tools/commands/check/missing_value.hpp"
 #include "tools/commands/check/stream_observer.hpp"
 #include "tools/core/support/descriptor.hpp"
-#include "tools/core/support/joined.hpp"
 #include "tools/core/support/log.hpp"
 #include "tools/core/support/shell_quote.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "tools/core/support/joined.hpp"
 #include "tools/core/support/parse_integer.hpp"
 #include "tools/core/support/result.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 

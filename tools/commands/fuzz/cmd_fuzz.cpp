@@ -2,7 +2,7 @@
 #include "tools/core/cli/cmd_run.hpp"
 #include "tools/core/cli/run_flags.hpp"
 #include "tools/core/store/run_folder.hpp"
-#include "tools/core/support/joined.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {

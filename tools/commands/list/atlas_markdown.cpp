@@ -12,7 +12,7 @@
 #include "tools/commands/list/model_difference.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/scenario/fields.hpp"
-#include "tools/core/support/joined.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -10,7 +10,7 @@
 #include "tools/core/cli/list_topics.hpp"
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/store/sqlite.hpp"
-#include "tools/core/support/joined.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {

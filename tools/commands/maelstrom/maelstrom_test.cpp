@@ -6,8 +6,8 @@
 #include <filesystem>
 
 #include "tools/backends/maelstrom/requests.hpp"
-#include "tools/core/support/joined.hpp"
 #include "tools/core/support/json.hpp"
+#include "tools/core/support/text.hpp"
 #include "tools/core/workload/workload_spec.hpp"
 
 namespace ordeal::tools {

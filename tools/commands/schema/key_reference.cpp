@@ -3,7 +3,7 @@
 #include "tools/commands/schema/schema_writer.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/scenario/backends.hpp"
-#include "tools/core/support/joined.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -6,9 +6,9 @@
 #include "checkers/text/json_text.hpp"
 #include "tools/analysis/export/causality.hpp"
 #include "tools/core/store/event_line.hpp"
-#include "tools/core/support/joined.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/style.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -86,7 +86,7 @@ std::string github_annotations(const TestCases& cases) {
     all.push_back(error_command() + "title=and " + std::to_string(more) +
                   " more::the job's summary lists them all\n");
   }
-  return join_with(all, "");
+  return joined(all, "");
 }
 
 std::string github_summary(const TestCases& cases) {

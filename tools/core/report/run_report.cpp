@@ -166,7 +166,7 @@ std::string model_bounds_text(const RunResult& result) {
     if (std::ranges::find(bounds_texts, bounds) == bounds_texts.end())
       bounds_texts.push_back(bounds);
   }
-  return join_with(bounds_texts, "");
+  return joined(bounds_texts, "");
 }
 
 std::string spin_text(const RunReportInput& input) {

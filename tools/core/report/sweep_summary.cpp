@@ -327,7 +327,7 @@ std::string SweepSummary::confidence_text(const std::vector<std::string>& failpo
     return "  to confirm a fix, run " + counted(needed, "clean seed") + " in a row (95%)\n";
   }
   if (!is_clean()) return "";
-  const std::string missing = join_with(never_reached(failpoints), ", ");
+  const std::string missing = joined(never_reached(failpoints), ", ");
   const std::string bound =
       "  at most " + share_text(failure_bound(run_ - set_aside_)) + " of all seeds fail (95%)\n";
   return missing.empty() ? bound : bound + hanging("  ", "never reached: " + missing);

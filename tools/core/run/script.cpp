@@ -393,7 +393,7 @@ void Script::finish() {
   }
   std::string problem = "still waiting for " + awaited_text(*step, progress_.seen) +
                         " when time.run (" + sim::duration_text(scenario_.run_time) + ") ended";
-  const std::string waiting = join_with(world_.network().held_texts(), ", ");
+  const std::string waiting = joined(world_.network().held_texts(), ", ");
   if (step->kind == StepKind::deliver || is_until(step, UntilKind::held)) {
     problem += "; held messages: " + (waiting.empty() ? "none" : waiting);
   }

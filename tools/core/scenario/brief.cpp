@@ -11,7 +11,7 @@ namespace {
 
 using Lines = std::vector<std::string>;
 
-std::string text_of(const Lines& lines) { return join_with(lines, "\n") + '\n'; }
+std::string text_of(const Lines& lines) { return joined(lines, "\n") + '\n'; }
 
 std::size_t indent_of(const std::string& line) { return line.find_first_not_of(" -"); }
 

@@ -51,7 +51,7 @@ std::string condition_text(const protocols::Prerequisite& prerequisite) {
   const std::string key = '`' + prerequisite.key + '`';
   if (values.empty()) return key + " is changed from its default";
   if (values.starts_with('!')) return key + " is something other than " + values.substr(1);
-  const std::string choices = join_with(choices_of(values), " or ");
+  const std::string choices = joined(choices_of(values), " or ");
   return prerequisite.key == protocols::kNeedsCommand
              ? "a step gives the operator command " + choices
              : key + " is " + choices;

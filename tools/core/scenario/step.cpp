@@ -152,7 +152,7 @@ std::string script_operation_text(const Operation& operation) {
   if (operation.function != Function::transaction) return protocols::operation_text(operation);
   Strings parts;
   for (const MicroOperation& part : operation.parts) parts.push_back(part_text(part));
-  return '[' + join_with(parts, ", ") + ']';
+  return '[' + joined(parts, ", ") + ']';
 }
 
 std::string step_text(const Step& step) {

@@ -10,7 +10,7 @@ namespace ordeal::tools {
 
 /// Joins `tokens` with commas: "a, b, c".
 inline std::string comma_list(const std::vector<std::string>& tokens) {
-  return join_with(tokens, ", ");
+  return joined(tokens, ", ");
 }
 
 }  // namespace ordeal::tools

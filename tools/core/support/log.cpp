@@ -25,7 +25,7 @@ void write_log(LogLevel level, const std::string& message) {
 }
 
 std::string command_for_log(const std::vector<std::string>& command) {
-  return join_with(command, " ");
+  return joined(command, " ");
 }
 
 }  // namespace ordeal::tools

@@ -4,18 +4,22 @@
 
 namespace ordeal::tools {
 
-std::string join_with(const std::vector<std::string>& parts, std::string_view separator) {
-  std::string text;
-  for (const std::string& part : parts) text.append(text.empty() ? "" : separator).append(part);
-  return text;
-}
-
 std::vector<std::string> split_at(std::string_view text, char separator) {
   std::vector<std::string> parts;
   for (std::size_t at = 0; !text.empty() && at <= text.size(); at += parts.back().size() + 1) {
     parts.emplace_back(text.substr(at, text.find(separator, at) - at));
   }
   return parts;
+}
+
+std::vector<std::string> split_at_commas(std::string_view list) {
+  std::vector<std::string> items;
+  for (std::size_t end = 0, begin; (begin = list.find_first_not_of(", ", end)) != list.npos;) {
+    end = list.find(',', begin);
+    const std::string_view item = list.substr(begin, end - begin);
+    items.emplace_back(item.substr(0, item.find_last_not_of(' ') + 1));
+  }
+  return items;
 }
 
 std::string lower_case(std::string_view text) {

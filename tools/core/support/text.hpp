@@ -1,17 +1,30 @@
 #pragma once
 // Splits, joins and classifies text. Only ASCII has letters, and nothing depends on the locale.
 
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace ordeal::tools {
 
-/// Joins `parts` with `separator`. Empty parts at the beginning are omitted.
-std::string join_with(const std::vector<std::string>& parts, std::string_view separator);
+/// Returns `text_of` each of the `items`, with `separator` between them.
+template <class Range, class TextOf = std::identity>
+std::string joined(const Range& items, std::string_view separator, TextOf text_of = {}) {
+  std::string text;
+  bool is_first = true;
+  for (const auto& item : items) {
+    if (!is_first) text += separator;
+    text += std::invoke(text_of, item);
+    is_first = false;
+  }
+  return text;
+}
 
 /// Returns the parts between the separators, including the empty ones. An empty text has no parts.
 std::vector<std::string> split_at(std::string_view text, char separator);
+/// Returns the items of a list such as "a, b", without surrounding spaces. Omits empty items.
+std::vector<std::string> split_at_commas(std::string_view list);
 
 std::string lower_case(std::string_view text);
 

@@ -8,8 +8,8 @@
 #include <utility>
 
 #include "tools/core/support/atomic_file.hpp"
-#include "tools/core/support/joined.hpp"
 #include "tools/core/support/style.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -1,8 +1,8 @@
 #include <stdexcept>
 
 #include "tools/core/support/copied_folder.hpp"
-#include "tools/core/support/joined.hpp"
 #include "tools/core/support/shell_quote.hpp"
+#include "tools/core/support/text.hpp"
 #include "tools/course/learn/kinds.hpp"
 #include "tools/course/learn/submission.hpp"
 

@@ -6,8 +6,8 @@
 #include <cstdlib>
 
 #include "sim/process/program_limits.hpp"
-#include "tools/core/support/joined.hpp"
 #include "tools/core/support/shell_quote.hpp"
+#include "tools/core/support/text.hpp"
 #include "tools/course/learn/shell.hpp"
 
 namespace ordeal::tools {

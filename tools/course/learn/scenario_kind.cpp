@@ -5,8 +5,8 @@
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/session/execute_run.hpp"
 #include "tools/core/support/copied_folder.hpp"
-#include "tools/core/support/joined.hpp"
 #include "tools/core/support/shell_quote.hpp"
+#include "tools/core/support/text.hpp"
 #include "tools/course/learn/kinds.hpp"
 
 namespace ordeal::tools {

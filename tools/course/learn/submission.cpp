@@ -8,8 +8,8 @@
 #include "tools/backends/host/node_folder.hpp"
 #include "tools/backends/host/search_path.hpp"
 #include "tools/core/support/atomic_file.hpp"
-#include "tools/core/support/joined.hpp"
 #include "tools/core/support/shell_quote.hpp"
+#include "tools/core/support/text.hpp"
 #include "tools/course/learn/shell.hpp"
 #include "tools/course/learn/submitted_files.hpp"
 
