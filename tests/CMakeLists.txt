@@ -23,19 +23,21 @@ function(ordeal_optional_test suite name label)
   ordeal_test(${name} ${label} ${PROJECT_SOURCE_DIR}/tests/optional_suite ${suite} ${ARGN})
 endfunction()
 
-# ordeal_doctests(FOLDER LIBRARY HEADERS...): builds tests/FOLDER/**/*.cpp and links it with the library under
-# test. HEADERS are precompiled.
-function(ordeal_doctests folder library)
+# ordeal_doctests(FOLDER LIBRARY UNITS [HELPERS...]): builds tests/FOLDER/**/*.cpp and HELPERS, and links them with
+# the library under test. Headers and their templates dominate the compile time, so the files form as few UNITS as
+# fit in 1.5 GB each. The compiler reports name clashes between their anonymous namespaces.
+function(ordeal_doctests folder library units)
   file(GLOB_RECURSE sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS ${folder}/*.cpp)
-  add_executable(ordeal_tests_${folder} ${sources})
+  add_executable(ordeal_tests_${folder} ${sources} ${ARGN})
   target_link_libraries(ordeal_tests_${folder} PRIVATE
     ${library} ordeal_flags ordeal_doctest doctest::doctest)
-  # Most tests are compiled more often than they run, and headers dominate the compile time, so eight files
-  # form one unity build unit. The compiler reports name clashes between their anonymous namespaces.
+  get_target_property(all_sources ordeal_tests_${folder} SOURCES)
+  list(LENGTH all_sources count)
+  math(EXPR batch_size "(${count} + ${units} - 1) / ${units}")
   set_target_properties(ordeal_tests_${folder} PROPERTIES
-    UNITY_BUILD ${ORDEAL_UNITY} UNITY_BUILD_BATCH_SIZE 8)
+    UNITY_BUILD ${ORDEAL_UNITY} UNITY_BUILD_BATCH_SIZE ${batch_size})
+  target_compile_definitions(ordeal_tests_${folder} PRIVATE DOCTEST_CONFIG_SUPER_FAST_ASSERTS)
   target_compile_options(ordeal_tests_${folder} PRIVATE $<$<CONFIG:Release>:-O1>)
-  precompile(ordeal_tests_${folder} <doctest/doctest.h> ${ARGN})
   foreach(source IN LISTS sources)
     file(STRINGS ${source} cases REGEX "^TEST_CASE")
     if(NOT cases)
@@ -46,26 +48,35 @@ function(ordeal_doctests folder library)
   endforeach()
 endfunction()
 
-ordeal_doctests(sim ordeal::sim <sim/world.hpp>)
+# unoptimized(FOLDER LIBRARIES...): compiles the tests of FOLDER, which spend their time in LIBRARIES, with -O0. The
+# linker keeps the first copy of each template, so LIBRARIES go first; otherwise they run three times as long.
+function(unoptimized folder)
+  list(TRANSFORM ARGN REPLACE ".+" "$<TARGET_FILE:ordeal_\\0>" OUTPUT_VARIABLE archives)
+  target_compile_options(ordeal_tests_${folder} PRIVATE $<$<CONFIG:Release>:-O0>)
+  target_link_options(ordeal_tests_${folder} PRIVATE LINKER:--whole-archive ${archives} LINKER:--no-whole-archive)
+endfunction()
+
+ordeal_doctests(sim ordeal::sim 2)
 add_subdirectory(redirect)
 add_subdirectory(conformance)
 add_dependencies(ordeal_tests_sim ordeal_conformance ordeal_conformance_static)
 set_source_files_properties(sim/process/traced_node.cpp PROPERTIES
   COMPILE_DEFINITIONS ORDEAL_CONFORMANCE_FOLDER="${CMAKE_CURRENT_BINARY_DIR}/conformance")
-ordeal_doctests(checkers ordeal::checkers)
+ordeal_doctests(checkers ordeal::checkers 3)
 target_link_libraries(ordeal_tests_checkers PRIVATE nlohmann_json::nlohmann_json)  # as an oracle
-ordeal_doctests(protocols ordeal::protocols <protocols/api/protocol_spec.hpp>)
-ordeal_doctests(tools ordeal::tools <nlohmann/json.hpp> <tools/core/run/run.hpp>)
-# Small histories shared by the tests of several folders.
-target_sources(ordeal_tests_tools PRIVATE checkers/canonical_histories.cpp
+ordeal_doctests(protocols ordeal::protocols 2)
+unoptimized(protocols protocols sim)
+# The helpers are small histories shared by the tests of several folders.
+ordeal_doctests(tools ordeal::tools 3 checkers/canonical_histories.cpp
   checkers/canonical_transactions.cpp checkers/history_text.cpp checkers/interleave.cpp
   checkers/plant.cpp checkers/read_text.cpp checkers/recorded_sessions.cpp
   checkers/transaction_text.cpp)
+unoptimized(tools tools runtime protocols sim checkers)
 
-# Built with the tests so that it keeps compiling. Run by `./dev bench`; no test measures its time.
+# Run by `./dev bench`; no test measures its time. `./dev test all` builds it so that it keeps compiling.
 file(GLOB_RECURSE bench_sources CONFIGURE_DEPENDS bench/*.cpp)
 if(NOT ORDEAL_SANITIZE)
-  add_executable(ordeal_bench ${bench_sources})
+  add_executable(ordeal_bench EXCLUDE_FROM_ALL ${bench_sources})
   set_target_properties(ordeal_bench PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
   target_link_libraries(ordeal_bench PRIVATE ordeal::tools ordeal_flags)
 endif()

@@ -15,7 +15,7 @@
 #include "tests/checkers/interleave.hpp"
 #include "tests/scale.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::all_small_histories_test {
 namespace {
 
 enum class Outcome : char { ok, failed, pending };
@@ -312,4 +312,4 @@ TEST_CASE("verdicts on all small single-object histories match brute force") {
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::all_small_histories_test

@@ -15,7 +15,7 @@
 #include "tests/checkers/repeated_values.hpp"
 #include "tests/scale.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::all_small_repeated_test {
 namespace {
 
 // One candidate operation. The value 0 stands for the initial value, nil.
@@ -127,4 +127,4 @@ TEST_CASE("verdicts on all small histories with repeated values match the defini
   if (most == 4) AllRepeated(5, is_large_scale() ? all : all.first(4)).run();
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::all_small_repeated_test

@@ -12,7 +12,7 @@
 #include "tests/checkers/session_oracle.hpp"
 #include "tests/scale.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::all_small_sessions_test {
 namespace {
 
 const char* const kModels[] = {
@@ -136,4 +136,4 @@ TEST_CASE("verdicts on all small session histories match each model's definition
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::all_small_sessions_test

@@ -14,7 +14,7 @@
 #include "tests/checkers/weak_list_oracle.hpp"
 #include "tests/scale.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::all_small_transactions_test {
 namespace {
 
 struct Step {
@@ -255,4 +255,4 @@ TEST_CASE("verdicts on all small transactional histories match each level's defi
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::all_small_transactions_test

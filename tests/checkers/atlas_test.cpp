@@ -19,7 +19,7 @@
 #include "tests/checkers/small_lanes.hpp"
 #include "tests/scale.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::atlas_test {
 namespace {
 
 using Names = std::vector<std::string_view>;
@@ -201,4 +201,4 @@ TEST_CASE("causal selects transactional-causal for a history of transactions") {
   CHECK(report.verdict == Verdict::invalid);
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::atlas_test

@@ -17,7 +17,7 @@
 #include "tests/checkers/history_text.hpp"
 #include "tests/checkers/splitmix.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::budget_test {
 namespace {
 
 // Returns a history of one register with many busy clients and a few repeated values. Each
@@ -173,4 +173,4 @@ TEST_CASE("a checker can be looked up by its standard name") {
   CHECK(find_model("fenced-lock")->name == "mutex");
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::budget_test

@@ -14,7 +14,7 @@
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/transaction_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::canonical_histories_test {
 namespace {
 
 using Codes = std::set<std::string, std::less<>>;
@@ -88,4 +88,4 @@ TEST_CASE("a switch that a checker does not declare changes none of its verdicts
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::canonical_histories_test

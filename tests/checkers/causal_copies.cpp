@@ -30,14 +30,14 @@ struct Copy {
 };
 
 // One operation of an injected anomaly: a read or write of an otherwise unused value.
-struct Step {
+struct PlantedStep {
   std::size_t process;
   bool writes;
   std::size_t key;
   std::int64_t value;
 };
 
-const std::map<std::string_view, std::vector<Step>> kPlanted = {
+const std::map<std::string_view, std::vector<PlantedStep>> kPlanted = {
     {"read-your-writes", {{0, true, 0, 1}, {0, true, 0, 2}, {0, false, 0, 1}}},
     {"monotonic-reads", {{0, true, 0, 1}, {0, true, 0, 2}, {1, false, 0, 2}, {1, false, 0, 1}}},
     {"monotonic-writes",
@@ -167,7 +167,7 @@ class Copies {
     begin(process, true, key, value);
   }
 
-  void plant(const Step& step) {
+  void plant(const PlantedStep& step) {
     end(step.process);
     begin(step.process, step.writes, step.key, Value::integer(kFirstPlanted + step.value));
     end(step.process);
@@ -180,7 +180,7 @@ class Copies {
   std::multimap<std::uint64_t, std::pair<std::size_t, Write>> on_the_way_;
   std::map<std::size_t, CompletionEvent> ends_;
   std::vector<bool> is_busy_;
-  std::vector<Step> steps_;
+  std::vector<PlantedStep> steps_;
   std::size_t next_ = 0;
   std::size_t invoked_count_ = 0;
   std::uint64_t now_ = 0;

@@ -13,7 +13,7 @@
 #include "tests/checkers/certified.hpp"
 #include "tests/checkers/history_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::causal_copies_test {
 namespace {
 
 #ifdef ORDEAL_SANITIZED
@@ -88,4 +88,4 @@ TEST_CASE("a session or workload violation has a subhistory as its certificate")
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::causal_copies_test

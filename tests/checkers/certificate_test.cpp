@@ -17,7 +17,7 @@
 #include "tests/checkers/read_text.hpp"
 #include "tests/checkers/splitmix.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::certificate_test {
 namespace {
 
 using Outcome = Verification::Outcome;
@@ -303,4 +303,4 @@ TEST_CASE("with keep_order a verdict on objects comes with its proof") {
   CHECK_FALSE(check_linearizable(denied, {}).proof);
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::certificate_test

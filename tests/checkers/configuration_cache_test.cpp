@@ -6,7 +6,7 @@
 
 #include <array>
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::configuration_cache_test {
 
 using Visit = ConfigurationCache::Visit;
 
@@ -54,4 +54,4 @@ TEST_CASE("a full cache returns kFull") {
   CHECK(kept < 125);
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::configuration_cache_test

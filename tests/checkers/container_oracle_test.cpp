@@ -14,7 +14,7 @@
 #include "tests/checkers/splitmix.hpp"
 #include "tests/scale.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::container_oracle_test {
 namespace {
 
 std::uint64_t round_count() { return 30'000 * test_scale(); }
@@ -224,4 +224,4 @@ TEST_CASE("priority queues: decider, search, orders and witnesses agree with bru
   compare("priority-queue");
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::container_oracle_test

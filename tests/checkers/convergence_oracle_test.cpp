@@ -14,7 +14,7 @@
 #include "tests/checkers/interleave.hpp"
 #include "tests/scale.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::convergence_oracle_test {
 namespace {
 
 enum class Kind : std::uint8_t { register_, set, counter };
@@ -176,4 +176,4 @@ TEST_CASE("eventual-consistency: the models differ in the write that may win") {
         "valid unknown unknown unknown ");
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::convergence_oracle_test

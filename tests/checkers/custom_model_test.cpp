@@ -14,7 +14,7 @@
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/random_objects.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::custom_model_test {
 namespace {
 
 // One history with its checker report and the model applied to it.
@@ -157,4 +157,4 @@ TEST_CASE("a user-defined model verifies its own certificates and rejects others
   CHECK(invalid > valid / 4);
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::custom_model_test

@@ -18,7 +18,7 @@
 #include "tests/checkers/rough_transactions.hpp"
 #include "tests/checkers/transaction_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::every_switch_test {
 namespace {
 
 // Returns options in which each named switch, and the initial value, is non-default with
@@ -150,4 +150,4 @@ TEST_CASE("regressions from irregular histories: each certificate is verified") 
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::every_switch_test

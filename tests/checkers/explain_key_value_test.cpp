@@ -11,7 +11,7 @@
 #include "tests/checkers/history_text.hpp"
 #include "tests/checkers/interleave.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::explain_key_value_test {
 namespace {
 
 struct Expectation {
@@ -262,4 +262,4 @@ TEST_CASE("strings: explanations abbreviate long values and start with a capital
             "\", which comes after the first 50 characters.\n");
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::explain_key_value_test

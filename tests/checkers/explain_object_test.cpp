@@ -10,7 +10,7 @@
 #include "tests/checkers/canonical_histories.hpp"
 #include "tests/checkers/interleave.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::explain_object_test {
 TEST_CASE("each object rule has its own explanation, shown by its canonical history") {
   for (const Canonical& example : canonical_objects()) {
     CAPTURE(example.model);
@@ -125,4 +125,4 @@ TEST_CASE("a set with repeated adds and removes is checked element by element") 
   CHECK(report.witness == std::vector<OperationId>{19, 39, 59, 79});
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::explain_object_test

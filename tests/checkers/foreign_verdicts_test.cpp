@@ -9,7 +9,7 @@
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/read_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::foreign_verdicts_test {
 namespace {
 
 struct Foreign {
@@ -205,4 +205,4 @@ TEST_CASE("third-party histories get the verdicts of their original checkers") {
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::foreign_verdicts_test

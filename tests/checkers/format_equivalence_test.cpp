@@ -12,7 +12,7 @@
 #include "checkers/text/write_jsonl.hpp"
 #include "tests/checkers/read_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::format_equivalence_test {
 namespace {
 
 enum class Notation { json, edn, numbered_edn, text };
@@ -356,4 +356,4 @@ TEST_CASE("when only final reads must be complete, other reads may be stale") {
   CHECK(evaluated(replaced(lines.str(), "true", "false")) == "counter: invalid CNT002");
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::format_equivalence_test

@@ -14,7 +14,7 @@
 #include "tests/checkers/splitmix.hpp"
 #include "tests/scale.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::growing_oracle_test {
 namespace {
 
 enum class Kind { counter, whole_set, element_set, list, text };
@@ -334,4 +334,4 @@ TEST_CASE("strings of a key: witness reads are minimal even when values are ambi
   for (const std::uint64_t seed : {178119U, 546797U}) compare_seed(Kind::text, seed);
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::growing_oracle_test

@@ -8,10 +8,10 @@
 #include "checkers/verify/verify_isolation.hpp"
 #include "checkers/verify/verify_sessions.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::headers_together_test {
 
 TEST_CASE("the search and the verifiers use the same sentinel for no operation") {
   CHECK(kNoOperationId == kNoWriter);
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::headers_together_test

@@ -11,7 +11,7 @@
 #include "tests/checkers/generate_history.hpp"
 #include "tests/checkers/history_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::history_test {
 namespace {
 
 std::string written(const History& history) {
@@ -253,4 +253,4 @@ TEST_CASE("elements keep their addresses while a pool grows, even in long lists"
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::history_test

@@ -17,7 +17,7 @@
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/transaction_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::isolation_cases_test {
 namespace {
 
 using Outcome = Verification::Outcome;
@@ -225,4 +225,4 @@ TEST_CASE("anomalies with large witnesses are found in a large history, and no o
                           {Level::strict_serializable, Level::strong_snapshot_isolation}));
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::isolation_cases_test

@@ -9,7 +9,7 @@
 #include "checkers/text/write_jsonl.hpp"
 #include "tests/checkers/splitmix.hpp"
 
-namespace ordeal::checkers {
+namespace ordeal::checkers::json_text_test {
 namespace {
 
 TEST_CASE("hand-built JSON text equals the output of a JSON library") {
@@ -57,4 +57,4 @@ TEST_CASE("a line of our own format is JSON exactly if a JSON library accepts it
 }
 
 }  // namespace
-}  // namespace ordeal::checkers
+}  // namespace ordeal::checkers::json_text_test

@@ -17,7 +17,7 @@
 #include "checkers/registry/registry.hpp"
 #include "tests/checkers/shared_data.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::known_transactions_test {
 namespace {
 
 namespace fs = std::filesystem;
@@ -157,4 +157,4 @@ TEST_CASE("AWDIT's cases: the strongest of read committed, read atomic and causa
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::known_transactions_test

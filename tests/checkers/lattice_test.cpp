@@ -19,7 +19,7 @@
 #include "tests/checkers/small_transactions.hpp"
 #include "tests/checkers/transaction_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::lattice_test {
 namespace {
 
 using Names = std::vector<std::string>;
@@ -283,4 +283,4 @@ TEST_CASE("a workload's strongest satisfied models are among those that fit its 
   CHECK(bounds_of("0 generate nil nil 7 ok\n", "unique-ids").models_satisfied.empty());
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::lattice_test

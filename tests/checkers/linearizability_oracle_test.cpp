@@ -17,7 +17,7 @@
 #include "tests/checkers/splitmix.hpp"
 #include "tests/scale.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::linearizability_oracle_test {
 namespace {
 
 std::uint64_t round_count() {
@@ -238,4 +238,4 @@ TEST_CASE("verdicts, orders and witnesses agree with brute force on random small
   MESSAGE("rounds " << rounds << ", invalid " << invalid << ", refuted by pattern " << refuted);
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::linearizability_oracle_test

@@ -13,7 +13,7 @@
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/read_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::linearizable_examples_test {
 namespace {
 
 // Joins the reasons into one string, so that a failed comparison prints them.
@@ -361,4 +361,4 @@ TEST_CASE("a user-defined model takes ten lines") {
   CHECK(report.witness == std::vector<OperationId>{0, 1, 2});
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::linearizable_examples_test

@@ -15,7 +15,7 @@
 #include "tests/checkers/generate_history.hpp"
 #include "tests/checkers/history_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::linearizable_random_test {
 namespace {
 
 RegisterWorkload draw_workload(Splitmix& random) {
@@ -182,4 +182,4 @@ TEST_CASE("ten thousand operations of five clients are cheap") {
   CHECK(report.keys[0].configurations < 10'000);
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::linearizable_random_test

@@ -12,7 +12,7 @@
 #include "tests/checkers/read_text.hpp"
 #include "tests/checkers/transaction_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::list_append_test {
 namespace {
 
 Report evaluate(const History& history, const std::string& level) {
@@ -122,4 +122,4 @@ TEST_CASE("a cycle is explained step by step, and closes with the contradiction"
   CHECK(report.reasons == expected);
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::list_append_test

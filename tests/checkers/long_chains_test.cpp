@@ -10,7 +10,7 @@
 #include "tests/checkers/certified.hpp"
 #include "tests/checkers/transaction_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::long_chains_test {
 namespace {
 
 constexpr int kLength = 30;
@@ -107,4 +107,4 @@ TEST_CASE("a real-time edge is reported when it is shorter than the read depende
   check_reported_by(kLength + 1, lines.history(), "serializable");
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::long_chains_test

@@ -11,7 +11,7 @@
 #include "checkers/registry/registry.hpp"
 #include "tests/checkers/random_objects.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::multi_register_test {
 namespace {
 
 #ifdef ORDEAL_SANITIZED
@@ -102,4 +102,4 @@ TEST_CASE("transactions with repeated values are strict serializable if a valid 
   CHECK(invalid > kHistories / 20);
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::multi_register_test

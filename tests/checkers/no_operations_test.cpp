@@ -14,7 +14,7 @@
 #include "tests/checkers/read_text.hpp"
 #include "tests/checkers/transaction_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::no_operations_test {
 namespace {
 
 struct SampleCall {
@@ -174,4 +174,4 @@ TEST_CASE("no checker gives a verdict when no operation succeeded") {
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::no_operations_test

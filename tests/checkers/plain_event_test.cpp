@@ -9,7 +9,7 @@
 #include "checkers/text/write_jsonl.hpp"
 #include "tests/checkers/splitmix.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::plain_event_test {
 namespace {
 
 struct PlainSample {
@@ -54,4 +54,4 @@ TEST_CASE("a plain event is read exactly as the general parsers read it") {
 }
 
 }  // namespace
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::plain_event_test

@@ -15,7 +15,7 @@
 #include "tests/checkers/plant.hpp"
 #include "tests/checkers/transaction_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::planted_transactions_test {
 namespace {
 
 struct Planted {
@@ -170,4 +170,4 @@ TEST_CASE("a component of 20,000 transactions is classified") {
   CHECK(report.anomalies.front().name == "G2-item");
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::planted_transactions_test

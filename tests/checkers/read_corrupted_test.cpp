@@ -17,7 +17,7 @@
 #include "tests/checkers/splitmix.hpp"
 #include "tests/scale.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::read_corrupted_test {
 namespace {
 
 std::vector<std::string> pieces_of(const std::string& text, std::string_view separators) {
@@ -157,4 +157,4 @@ TEST_CASE("a file cut off anywhere is an error or the beginning of the history")
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::read_corrupted_test

@@ -11,7 +11,7 @@
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/read_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::read_damaged_test {
 namespace {
 
 // Returns true if `file` fails to parse or no applicable checker reaches a verdict.
@@ -158,4 +158,4 @@ TEST_CASE("long fork: a transaction with a malformed completion is rejected") {
         std::string::npos);
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::read_damaged_test

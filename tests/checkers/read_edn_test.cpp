@@ -8,7 +8,7 @@
 #include "tests/checkers/read_text.hpp"
 #include "tests/checkers/reader_invariants.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::read_edn_test {
 namespace {
 
 struct Notation {
@@ -198,4 +198,4 @@ TEST_CASE("log parsing continues after old Clojure's #<...> forms") {
         "c0 write 7 ?[[\":e\" \"#<Foo a: b>\"]]\nc1 read ?#<Foo [a\n");
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::read_edn_test

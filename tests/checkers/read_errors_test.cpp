@@ -5,7 +5,7 @@
 
 #include "tests/checkers/read_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::read_errors_test {
 namespace {
 
 const std::string kInvoke = "{:index 0, :process 1, :type :invoke, :f :write, :value 3}\n";
@@ -146,4 +146,4 @@ TEST_CASE("malformed Plume lines are rejected") {
         "expected the value, an integer (in the last line: the file was perhaps cut off)");
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::read_errors_test

@@ -9,7 +9,7 @@
 #include "tests/checkers/generate_transactions.hpp"
 #include "tests/checkers/read_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::read_formats_test {
 
 TEST_CASE("Knossos: a vector of maps without an index or initial values") {
   const std::string text =
@@ -252,4 +252,4 @@ TEST_CASE("a value that only looks like a transaction is one value wherever it i
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::read_formats_test

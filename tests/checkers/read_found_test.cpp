@@ -12,7 +12,7 @@
 #include "tests/checkers/read_text.hpp"
 #include "tests/checkers/reader_invariants.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::read_found_test {
 namespace {
 
 // Parses `text`, which must succeed, and returns the violated invariant or an empty string.
@@ -192,4 +192,4 @@ TEST_CASE("a completion with no operation name is rejected unless it is a transa
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::read_found_test

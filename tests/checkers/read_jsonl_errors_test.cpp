@@ -9,7 +9,7 @@
 
 #include "checkers/formats/read_history.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::read_jsonl_errors_test {
 namespace {
 
 const std::string kHeader = "{\"format\":\"sim-history\",\"version\":1}\n";
@@ -254,4 +254,4 @@ TEST_CASE("no garbage crashes the reader") {
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::read_jsonl_errors_test

@@ -5,7 +5,7 @@
 #include "checkers/registry/registry.hpp"
 #include "tests/checkers/read_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::read_lanes_test {
 
 TEST_CASE("lanes: a process between bars or on a line, 0 at first") {
   const HistoryFile file = read_text("wx1 rab0 | rx1\n\n wx2\n");
@@ -52,4 +52,4 @@ TEST_CASE("lanes: errors have a position") {
         "a newline)");
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::read_lanes_test

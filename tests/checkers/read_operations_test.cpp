@@ -9,7 +9,7 @@
 #include "checkers/formats/log_files.hpp"
 #include "tests/checkers/read_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::read_operations_test {
 namespace {
 
 // The history that every sample below encodes: client 2 reads a value that client 1 had
@@ -313,4 +313,4 @@ TEST_CASE("PolyLin: an operation a line with the times of its call and return") 
         "expected a whole number: an operation is a line `METHOD VALUE START END`");
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::read_operations_test

@@ -9,7 +9,7 @@
 #include "checkers/registry/registry.hpp"
 #include "tests/checkers/read_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::read_others_test {
 namespace {
 
 const std::string kWriteAndRead =
@@ -273,4 +273,4 @@ TEST_CASE("binary files are identified by type, with advice") {
         "the file is UTF-16, not UTF-8: iconv -f UTF-16 -t UTF-8 FILE | sim check -");
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::read_others_test

@@ -12,7 +12,7 @@
 #include "tests/checkers/recorded_sessions.hpp"
 #include "tests/scale.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::read_recorded_damage_test {
 namespace {
 
 std::string error_of(const HistoryFile& file) {
@@ -219,4 +219,4 @@ TEST_CASE("Cobra log errors give the byte offset and the assumed layout") {
         "transaction 0x5 appears twice, in the logs of T0 and T1");
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::read_recorded_damage_test

@@ -13,7 +13,7 @@
 #include "tests/checkers/recorded_sessions.hpp"
 #include "tests/checkers/splitmix.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::read_recorded_test {
 namespace {
 
 // Returns the verdict of every applicable checker.
@@ -243,4 +243,4 @@ TEST_CASE("long files are read through a window") {
   CHECK(logs.history->value_text(last.output) == "[[\"w\" 0 18000] [\"r\" 0 18000]]");
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::read_recorded_test

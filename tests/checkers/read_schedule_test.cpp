@@ -7,7 +7,7 @@
 #include "checkers/registry/registry.hpp"
 #include "tests/checkers/read_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::read_schedule_test {
 namespace {
 
 Verdict verdict_at(const HistoryFile& file, const char* level) {
@@ -65,4 +65,4 @@ TEST_CASE("schedule: errors have a position") {
         "a newline)");
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::read_schedule_test

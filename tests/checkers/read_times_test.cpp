@@ -8,7 +8,7 @@
 
 #include "tests/checkers/read_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::read_times_test {
 namespace {
 
 // A slow write of 2 overlaps a read of 1. The write's lines come first in the file.
@@ -89,4 +89,4 @@ TEST_CASE("overlapping events without a process are rejected, naming the missing
         Verdict::valid);
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::read_times_test

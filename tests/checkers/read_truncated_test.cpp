@@ -8,7 +8,7 @@
 #include "checkers/registry/registry.hpp"
 #include "tests/checkers/read_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::read_truncated_test {
 namespace {
 
 const std::string kGood[] = {
@@ -80,4 +80,4 @@ TEST_CASE("a possibly truncated last line is rejected; a complete line needs no 
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::read_truncated_test

@@ -12,7 +12,7 @@
 #include "tests/checkers/reader_invariants.hpp"
 #include "tests/checkers/recorded_sessions.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::read_viper_test {
 namespace {
 
 std::string transaction_of(const std::string& operations) {
@@ -146,4 +146,4 @@ TEST_CASE("Jepsen's transactions are not taken for Viper's") {
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::read_viper_test

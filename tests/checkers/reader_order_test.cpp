@@ -17,7 +17,7 @@
 #include "tests/checkers/random_sessions.hpp"
 #include "tests/checkers/session_oracle.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::reader_order_test {
 namespace {
 
 #ifdef ORDEAL_SANITIZED
@@ -124,4 +124,4 @@ TEST_CASE("reader order: replica reads of 50 processes are verified against the 
   CHECK(problem_with(history, {}, report) == "");
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::reader_order_test

@@ -16,7 +16,7 @@
 #include "tests/checkers/report_rules.hpp"
 #include "tests/checkers/shared_data.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::real_histories_test {
 namespace {
 
 namespace fs = std::filesystem;
@@ -186,4 +186,4 @@ TEST_CASE("no certificate of a recorded history is refused, and no report contra
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::real_histories_test

@@ -12,7 +12,7 @@
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/random_sessions.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::reason_steps_test {
 namespace {
 
 struct ReportedEdge {
@@ -136,4 +136,4 @@ TEST_CASE("kafka: a cycle of operations that polled from each other") {
         std::vector<ReportedEdge>{{1, 2, Dependency::wr, "1", 0}, {2, 1, Dependency::wr, "2", 1}});
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::reason_steps_test

@@ -20,7 +20,7 @@
 #include "tests/checkers/history_text.hpp"
 #include "tests/checkers/interleave.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::repeated_objects_test {
 namespace {
 
 constexpr Slip kSlips[] = {Slip::none, Slip::lost, Slip::doubled, Slip::swapped, Slip::stale};
@@ -291,4 +291,4 @@ TEST_CASE("repeated values: a value with no later dequeue is matched to an earli
   CHECK(problem_with(history, options, report) == "");
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::repeated_objects_test

@@ -19,7 +19,7 @@
 #include "tests/checkers/transaction_oracle.hpp"
 #include "tests/checkers/transaction_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::repeated_transactions_test {
 namespace {
 
 const std::vector<std::string> kExact = {
@@ -227,4 +227,4 @@ TEST_CASE("a read of the initial value has not seen a failed write of the same")
   CHECK(problem_with(stale, options, report) == "");
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::repeated_transactions_test

@@ -16,7 +16,7 @@
 #include "tests/checkers/history_text.hpp"
 #include "tests/checkers/interleave.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::repeated_values_test {
 namespace {
 
 const std::vector<std::string> kModels = {
@@ -168,4 +168,4 @@ TEST_CASE("repeated values: diverging processes are checked among a hundred writ
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::repeated_values_test

@@ -11,7 +11,7 @@
 #include "tests/checkers/canonical_transactions.hpp"
 #include "tests/checkers/transaction_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::rw_register_test {
 namespace {
 
 Report evaluate(const History& history, const std::string& level) {
@@ -99,4 +99,4 @@ TEST_CASE("a value that keys begin with is the initial version") {
   CHECK(find_checker("strict-serializable")->check(history, options).verdict == Verdict::valid);
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::rw_register_test

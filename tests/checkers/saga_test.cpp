@@ -8,7 +8,7 @@
 #include "checkers/registry/registry.hpp"
 #include "tests/checkers/interleave.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::saga_test {
 namespace {
 
 // Returns the code of the violation, or else the verdict. The certificate must verify.
@@ -112,4 +112,4 @@ TEST_CASE("saga: the checker agrees with the reference implementation") {
                                          "unknown", "valid"});
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::saga_test

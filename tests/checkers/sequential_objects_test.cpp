@@ -19,7 +19,7 @@
 #include "tests/checkers/random_objects.hpp"
 #include "tests/checkers/repeated_objects.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::sequential_objects_test {
 namespace {
 
 // An oracle that tries every order that respects process order, with and without each indeterminate
@@ -360,4 +360,4 @@ TEST_CASE("sequential consistency: a subhistory is verifiable for each of its ob
   CHECK(certify(history, options, report).verification.outcome == Verification::Outcome::verified);
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::sequential_objects_test

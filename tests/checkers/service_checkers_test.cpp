@@ -12,7 +12,7 @@
 #include "tests/checkers/interleave.hpp"
 #include "tests/scale.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::service_checkers_test {
 namespace services {
 namespace {
 
@@ -319,4 +319,4 @@ TEST_CASE("replicated-set: a history is invalid only if no visibility relation e
 }
 
 }  // namespace services
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::service_checkers_test

@@ -19,7 +19,7 @@
 #include "tests/checkers/repeated_values.hpp"
 #include "tests/checkers/session_oracle.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::session_certificate_test {
 namespace {
 
 using Outcome = Verification::Outcome;
@@ -256,4 +256,4 @@ TEST_CASE("sessions: a large good history has a certificate, and so has a stale 
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::session_certificate_test

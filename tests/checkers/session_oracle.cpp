@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::size_t kNoWriter = 99;
 
-struct Step {
+struct SessionStep {
   std::size_t process = 0;
   std::uint32_t key = 0;
   bool is_write = false;
@@ -29,10 +29,10 @@ class SessionOracle {
         if (static_cast<std::size_t>(operation.process) == process && happened[id]) add(operation);
       }
     }
-    for (Step& step : steps_) {
+    for (SessionStep& step : steps_) {
       if (step.is_write) continue;
       for (std::size_t i = 0; i < steps_.size(); ++i) {
-        const Step& other = steps_[i];
+        const SessionStep& other = steps_[i];
         if (other.is_write && other.key == step.key && other.value == step.value) step.source = i;
       }
       if (step.source == kNoWriter && !step.value.is_nil()) makes_sense_ = false;
@@ -83,8 +83,8 @@ class SessionOracle {
   }
 
   void add(const Operation& operation) {
-    Step step{.process = static_cast<std::size_t>(operation.process),
-              .key = static_cast<std::uint32_t>(operation.key)};
+    SessionStep step{.process = static_cast<std::size_t>(operation.process),
+                     .key = static_cast<std::uint32_t>(operation.key)};
     if (operation.function != Function::write) {
       step.value = operation.function == Function::cas ? operation.expected : operation.output;
       steps_.push_back(step);
@@ -260,7 +260,7 @@ class SessionOracle {
   }
 
   std::size_t processes_;
-  std::vector<Step> steps_;
+  std::vector<SessionStep> steps_;
   bool makes_sense_ = true;
 };
 

@@ -22,7 +22,7 @@
 #include "tests/checkers/transaction_oracle.hpp"
 #include "tests/checkers/transaction_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::session_switch_test {
 namespace {
 
 CheckOptions options_of_elle() {
@@ -179,4 +179,4 @@ TEST_CASE("process order follows the format's default unless specified") {
   CHECK(reported.sessions == Sessions::bind_causal_and_sessions);
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::session_switch_test

@@ -15,7 +15,7 @@
 #include "tests/checkers/random_sessions.hpp"
 #include "tests/checkers/session_oracle.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::sessions_test {
 namespace {
 
 const std::vector<std::string> kDecided = {"causal",
@@ -202,4 +202,4 @@ TEST_CASE("convergence: reads after the last update agree, or the key has diverg
         Verdict::unknown);
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::sessions_test

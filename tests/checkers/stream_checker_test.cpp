@@ -13,7 +13,7 @@
 #include "tests/checkers/brute_force.hpp"
 #include "tests/checkers/generate_history.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::stream_checker_test {
 namespace {
 
 // Returns the history as it was after `event`.
@@ -220,4 +220,4 @@ TEST_CASE("a stream that exhausts a budget is unknown") {
 }
 
 }  // namespace
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::stream_checker_test

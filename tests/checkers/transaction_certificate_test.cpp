@@ -18,7 +18,7 @@
 #include "tests/checkers/small_transactions.hpp"
 #include "tests/checkers/transaction_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::transaction_certificate_test {
 namespace {
 
 using Outcome = Verification::Outcome;
@@ -320,4 +320,4 @@ TEST_CASE("parallel snapshots: a transaction that missed an unobserved write pre
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::transaction_certificate_test

@@ -16,7 +16,7 @@
 #include "tests/checkers/small_transactions.hpp"
 #include "tests/checkers/weak_list_oracle.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::transaction_oracle_test {
 namespace {
 
 struct Tally {
@@ -155,4 +155,4 @@ TEST_CASE("list-append: visibility-based levels agree with their definitions") {
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::transaction_oracle_test

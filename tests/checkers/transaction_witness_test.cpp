@@ -13,7 +13,7 @@
 #include "tests/checkers/small_transactions.hpp"
 #include "tests/checkers/transaction_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::transaction_witness_test {
 namespace {
 
 Report evaluate(const History& history, const std::string& level) {
@@ -90,4 +90,4 @@ TEST_CASE("witnesses of random small histories of transactions fail by themselve
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::transaction_witness_test

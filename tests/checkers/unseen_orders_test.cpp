@@ -15,7 +15,7 @@
 #include "tests/checkers/transaction_oracle.hpp"
 #include "tests/checkers/transaction_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::unseen_orders_test {
 namespace {
 
 using Outcome = Verification::Outcome;
@@ -208,4 +208,4 @@ TEST_CASE("unobserved appends: every level matches its definition and has a cert
   CHECK(valid > histories_wanted(6'000) / 2);
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::unseen_orders_test

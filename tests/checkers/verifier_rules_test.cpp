@@ -9,7 +9,7 @@
 
 #include "tests/checkers/verifier_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::verifier_rules_test {
 
 TEST_CASE("an order contains each completed operation exactly once, and no others") {
   const char* const kRead =
@@ -406,4 +406,4 @@ TEST_CASE("sessions: total, per-process and causal orders") {
         "the model cannot be verified read by read");
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::verifier_rules_test

@@ -8,7 +8,7 @@
 
 #include "tests/checkers/verifier_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::verifier_writers_test {
 
 TEST_CASE("a value with several possible sources does not identify its writer") {
   const auto verify_text = [&](const std::string& history, std::vector<OperationId> order,
@@ -104,4 +104,4 @@ TEST_CASE("two reads of one value need not be of one version, and the initial va
                           showing("G1a", {1, 0}), switches) == "G1a is not there");
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::verifier_writers_test

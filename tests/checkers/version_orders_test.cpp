@@ -11,7 +11,7 @@
 #include "tests/checkers/small_transactions.hpp"
 #include "tests/checkers/transaction_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::version_orders_test {
 namespace {
 
 CheckOptions assuming(const std::string& name) {
@@ -139,4 +139,4 @@ TEST_CASE("more assumptions keep invalid histories invalid and good histories va
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::version_orders_test

@@ -10,7 +10,7 @@
 #include "tests/checkers/interleave.hpp"
 #include "tests/scale.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::watch_test {
 namespace {
 
 // Returns the code of the violation, or else the verdict. The certificate must verify.
@@ -98,4 +98,4 @@ TEST_CASE("watch: the checker agrees with the reference implementation") {
                                          "WCH007", "valid"});
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::watch_test

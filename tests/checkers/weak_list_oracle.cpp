@@ -11,16 +11,16 @@ namespace {
 using List = std::vector<Value>;
 using Lists = std::map<Value, List>;
 
-struct Micro {
+struct ListMicro {
   bool appends = false;
   Value key;
   Value element;
   List list;  // the result of a read
 };
 
-struct Txn {
+struct ListTxn {
   const Operation* operation = nullptr;
-  std::vector<Micro> micro;
+  std::vector<ListMicro> micro;
 };
 
 // A list read, without the reader's own elements.
@@ -64,13 +64,13 @@ class WeakListOracle {
   }
 
  private:
-  Txn txn_of(const Operation& operation) const {
+  ListTxn txn_of(const Operation& operation) const {
     const ValuePool& pool = history_.values();
-    Txn txn{&operation, {}};
+    ListTxn txn{&operation, {}};
     for (const Value part :
          pool.elements_of(operation.is_ok() ? operation.output : operation.input)) {
       const auto items = pool.elements_of(part);
-      Micro micro{pool.text_of(items[0]) == "append", items[1], items[2], {}};
+      ListMicro micro{pool.text_of(items[0]) == "append", items[1], items[2], {}};
       if (!micro.appends && !operation.is_ok()) continue;
       if (!micro.appends && !micro.element.is_nil()) {
         const auto elements = pool.elements_of(micro.element);
@@ -89,7 +89,7 @@ class WeakListOracle {
       Lists own;
       Lists first;
       for (std::size_t at = 0; at < txns_[t].micro.size(); ++at) {
-        const Micro& micro = txns_[t].micro[at];
+        const ListMicro& micro = txns_[t].micro[at];
         List& appended = own[micro.key];
         if (micro.appends) {
           appended.push_back(micro.element);
@@ -110,7 +110,7 @@ class WeakListOracle {
 
   List appended(std::size_t txn, Value key) const {
     List all;
-    for (const Micro& micro : txns_[txn].micro) {
+    for (const ListMicro& micro : txns_[txn].micro) {
       if (micro.appends && micro.key == key) all.push_back(micro.element);
     }
     return all;
@@ -192,12 +192,12 @@ class WeakListOracle {
       for (std::size_t j = i + 1; j < order.size(); ++j) {
         if (knows_[order[j]][order[i]]) return false;
       }
-      for (const Micro& micro : txns_[order[i]].micro) {
+      for (const ListMicro& micro : txns_[order[i]].micro) {
         if (micro.appends) lists[micro.key].push_back(micro.element);
       }
     }
-    return std::all_of(txns_.begin(), txns_.end(), [&](const Txn& txn) {
-      return std::all_of(txn.micro.begin(), txn.micro.end(), [&](const Micro& micro) {
+    return std::all_of(txns_.begin(), txns_.end(), [&](const ListTxn& txn) {
+      return std::all_of(txn.micro.begin(), txn.micro.end(), [&](const ListMicro& micro) {
         return micro.appends || starts_with(lists[micro.key], micro.list);
       });
     });
@@ -206,9 +206,9 @@ class WeakListOracle {
   const History& history_;
   std::string level_;
   Knowing knowing_;
-  std::vector<Txn> certain_;
-  std::vector<Txn> doubtful_;
-  std::vector<Txn> txns_;
+  std::vector<ListTxn> certain_;
+  std::vector<ListTxn> doubtful_;
+  std::vector<ListTxn> txns_;
   std::vector<Look> looks_;
   std::vector<std::vector<bool>> saw_;
   std::vector<std::vector<bool>> knows_;

@@ -17,7 +17,7 @@
 #include "tests/checkers/random_objects.hpp"
 #include "tests/checkers/read_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::witness_closure_test {
 namespace {
 
 Verdict verdict_of(const History& history, const ModelSpec& model, const Semantics& semantics,
@@ -164,4 +164,4 @@ TEST_CASE("a transaction that only overwrites values read by others is in the wi
   CHECK(certify(history, options, report).verification.outcome == Verification::Outcome::verified);
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::witness_closure_test

@@ -11,7 +11,7 @@
 #include "tests/checkers/counted_anomalies.hpp"
 #include "tests/checkers/interleave.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::workload_definitions_test {
 namespace {
 
 // Returns a history that enqueues and dequeues the values 1 to 4 repeatedly and at random.
@@ -243,4 +243,4 @@ TEST_CASE("long fork: neighbours in the chain of reads are enough to find a fork
   CHECK(forks > histories_wanted(500));
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::workload_definitions_test

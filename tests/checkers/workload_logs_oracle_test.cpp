@@ -13,7 +13,7 @@
 #include "tests/checkers/counted_anomalies.hpp"
 #include "tests/checkers/interleave.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::workload_logs_oracle_test {
 namespace {
 
 // Generates histories of two logs that occasionally lose, duplicate, reorder and invent messages,
@@ -361,4 +361,4 @@ TEST_CASE("logs: every kind of anomaly is reported exactly as defined") {
   check_all_seen(seen);
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::workload_logs_oracle_test

@@ -10,7 +10,7 @@
 #include "tests/checkers/canonical_histories.hpp"
 #include "tests/checkers/interleave.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::workload_logs_test {
 namespace {
 
 struct NotBad {
@@ -179,4 +179,4 @@ TEST_CASE("workloads: large good histories are valid, and planted anomalies are 
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::workload_logs_test

@@ -13,7 +13,7 @@
 #include "tests/checkers/counted_anomalies.hpp"
 #include "tests/checkers/interleave.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::workload_oracle_test {
 namespace {
 
 // Atomic commit, unique ids and write skew
@@ -251,4 +251,4 @@ TEST_CASE("banks: anomaly counts match the definitions, with or without a specif
   check_all_seen(seen);
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::workload_oracle_test

@@ -13,7 +13,7 @@
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/read_text.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::workload_rows_test {
 namespace {
 
 std::vector<Value> elements(const History& history, Value list) {
@@ -248,4 +248,4 @@ TEST_CASE("register, set and list histories are not detected as row workloads") 
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::workload_rows_test

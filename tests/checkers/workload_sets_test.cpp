@@ -11,7 +11,7 @@
 #include "checkers/registry/registry.hpp"
 #include "tests/checkers/interleave.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::workload_sets_test {
 namespace {
 
 bool contains(const History& history, const Operation& read, Value element) {
@@ -392,4 +392,4 @@ TEST_CASE("workloads: unsupported input is rejected or unknown, never invalid") 
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::workload_sets_test

@@ -293,9 +293,9 @@ TEST_CASE("a fiber may crash any node, its own too, and start one") {
   CHECK_FALSE(world.is_up(n1.id()));
 }
 
-struct Slow {
+struct SlowConstructor {
   using Handles = sim::Handles<Ping>;
-  Slow(Node& node, std::string* output) : transcript(*output) {
+  SlowConstructor(Node& node, std::string* output) : transcript(*output) {
     transcript += "boots ";
     node.sleep(10ms);
     transcript += "booted ";
@@ -311,7 +311,7 @@ struct Slow {
 TEST_CASE("a program's constructor may wait; meanwhile a crash ends it and messages are lost") {
   World world(constant_latency(1ms));
   std::string output;
-  Node& n1 = world.add_node("n1", runs<Slow>(&output));
+  Node& n1 = world.add_node("n1", runs<SlowConstructor>(&output));
   Node& n2 = add_machine(world, "n2");
   world.start(n1.id());
   REQUIRE(world.run_for(5ms));
@@ -320,10 +320,10 @@ TEST_CASE("a program's constructor may wait; meanwhile a crash ends it and messa
   world.start(n1.id());
   n2.send(n1.id(), Ping{1});
   REQUIRE(world.run_for(5ms));
-  CHECK(n1.program<Slow>() == nullptr);
+  CHECK(n1.program<SlowConstructor>() == nullptr);
   REQUIRE(world.run_for(10ms));
   CHECK(output == "boots boots booted starts ");
-  CHECK(n1.program<Slow>() != nullptr);
+  CHECK(n1.program<SlowConstructor>() != nullptr);
   CHECK(n1.program<Echo>() == nullptr);
   n2.send(n1.id(), Ping{2});
   REQUIRE(world.run_for(5ms));

@@ -18,19 +18,19 @@ constexpr sim::NodeId kN1{0}, kN2{1}, kN3{2}, kN4{3}, kN5{4}, kClient{5};
 constexpr ClusterSize kMachines{5, 6};
 using Nodes = std::vector<sim::NodeId>;
 
-sim::Time at(std::int64_t s) { return sim::Time{} + seconds(s); }
+sim::Time at_second(std::int64_t s) { return sim::Time{} + seconds(s); }
 
 sim::FaultRecord fault(std::int64_t began, std::optional<std::int64_t> ended,
                        sim::Victims victims) {
   sim::FaultRecord record;
-  record.began = at(began);
-  if (ended) record.ended = at(*ended);
+  record.began = at_second(began);
+  if (ended) record.ended = at_second(*ended);
   record.victims = std::move(victims);
   return record;
 }
 
 Nodes healthy(const std::vector<sim::FaultRecord>& faults) {
-  return healthy_nodes(faults, kMachines, at(10), at(12));
+  return healthy_nodes(faults, kMachines, at_second(10), at_second(12));
 }
 
 TEST_CASE("a node is healthy while no fault affects it") {
