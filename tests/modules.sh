@@ -42,6 +42,15 @@ builds 'algorithms/raft analysis/failure checkers/classification checkers/sessio
   run "$root/tools/examples/templates/stale_read.yaml" --seed 2
 grep -q VIOLATION notices || fail 'the verdict is not shown before the analysis is built'
 
+# SIGTERM ends sim and its builder, both before a run and after it.
+for module in algorithms/raft analysis/failure; do
+  printf '#!/bin/sh\n[ "$2" = %s ] || exit 0\nkill $PPID\nexec sleep 100\n' "$module" >builder
+  # The pipe stays open as long as the builder lives.
+  { SIM_BUILD_MODULE=$work/builder "$sim" run "$root/tools/examples/templates/stale_read.yaml" --seed 2 ||
+    echo "exit $?"; } 2>&1 | timeout 60 cat >output || fail "the build of $module continues after SIGTERM"
+  grep -qx 'exit 143' output || fail "SIGTERM during the build of $module: $(<output)"
+done
+
 # The first scenario of each protocol has its golden digest.
 awk -F/ '/^scenarios/ && !seen[$2]++' "$root/tests/golden/digests.txt" >golden
 while read -r scenario seed digest; do

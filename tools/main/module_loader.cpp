@@ -9,6 +9,7 @@
 #include <sys/auxv.h>
 #include <sys/stat.h>
 #include <sys/time.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -67,6 +68,17 @@ const Core core;
   ::_exit(static_cast<int>(tools::ExitCode::unavailable));
 }
 
+// Returns true if the builder succeeds. Stops waiting at an interrupt, unless one `was_pending`:
+// then the module is needed for the final report.
+bool wait_for_builder(pid_t builder, bool was_pending) {
+  int status = -1;
+  while (::waitpid(builder, &status, WNOHANG) == 0) {
+    if (!was_pending && tools::Watchdog::interrupted() != 0) return false;
+    ::usleep(5'000);
+  }
+  return status == 0;
+}
+
 // Brings the module up to date if there is a builder. Ends the process if that fails.
 void build_module(const std::string& module) {
   const char* builder = std::getenv(tools::kModuleBuilderVariable);
@@ -74,11 +86,13 @@ void build_module(const std::string& module) {
   std::cout.flush();
   itimerval stopped{}, timer{};  // A build is not a stall, so any watchdog's timer must wait.
   ::setitimer(ITIMER_REAL, &stopped, &timer);
+  const bool was_interrupted = tools::Watchdog::interrupted() != 0;
   const pid_t child = tools::start_subprocess(
       {.argv = {builder, "module", module, tools::ModuleNotice::text()},
        .stdio = {-1, core.messages, core.messages},
-       .default_signals = {SIGINT, SIGTERM, SIGHUP, SIGPIPE}});  // A worker ignores Ctrl-C.
-  const bool is_built = child > 0 && tools::wait_for_subprocess(child);
+       .default_signals = {SIGINT, SIGTERM, SIGHUP, SIGPIPE},  // A worker ignores Ctrl-C.
+       .dies_with_parent = true});
+  const bool is_built = child > 0 && wait_for_builder(child, was_interrupted);
   ::setitimer(ITIMER_REAL, &timer, nullptr);
   if (is_built) return;
   if (const int signal = tools::Watchdog::interrupted()) {
