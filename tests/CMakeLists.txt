@@ -5,14 +5,24 @@
 add_library(ordeal_doctest OBJECT main.cpp)
 target_link_libraries(ordeal_doctest PRIVATE ordeal_flags)
 
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS long_tests.txt)
+file(STRINGS long_tests.txt long_tests REGEX "^[a-z]")
+
 # ordeal_test(NAME LABEL COMMAND...): adds a ctest that may use `sim` and may report itself as skipped.
 # Expected failures inside a test are not reported to GitHub. Tests that compile code or trace programs depend
 # on the host's compiler, C library and interpreters. They get the label `host`, and CI repeats them on Debian 13.
+# Those in long_tests.txt get the label `long`.
 function(ordeal_test name label)
   if(name MATCHES "^(sim/process|redirect|templates|installed_program|golden_digests|modules|test_setup|tools/(crash|exec/|learn/sandbox/)|exercises/0[17])")
     list(APPEND label host)
   endif()
-  add_test(NAME ${name} COMMAND ${ARGN} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+  foreach(pattern IN LISTS long_tests)
+    if(name MATCHES "^${pattern}$")
+      list(APPEND label long)
+      set(wrapper ${PROJECT_SOURCE_DIR}/tests/long_test)
+    endif()
+  endforeach()
+  add_test(NAME ${name} COMMAND ${wrapper} ${ARGN} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
   set_tests_properties(${name} PROPERTIES LABELS "${label}" SKIP_REGULAR_EXPRESSION "SKIPPED: "
     ENVIRONMENT_MODIFICATION "PATH=path_list_prepend:${PROJECT_BINARY_DIR}/bin;GITHUB_ACTIONS=unset:")
 endfunction()
@@ -81,8 +91,9 @@ if(NOT ORDEAL_SANITIZE)
   target_link_libraries(ordeal_bench PRIVATE ordeal::tools ordeal_flags)
 endif()
 
-ordeal_test(scripted_scenarios unit ${CMAKE_CURRENT_SOURCE_DIR}/scripted_scenarios.sh)
-ordeal_test(failing_scenarios unit ${CMAKE_CURRENT_SOURCE_DIR}/failing_scenarios.sh)
+foreach(kind scripted failing passing)
+  ordeal_test(scenarios/${kind} unit ${CMAKE_CURRENT_SOURCE_DIR}/scenarios.sh ${kind})
+endforeach()
 ordeal_test(incidents unit ${CMAKE_CURRENT_SOURCE_DIR}/incidents.sh)
 if(NOT ORDEAL_SANITIZE)  # documents and sources do not depend on the build, and the exercises test Python programs
   ordeal_test(tidy house ${PROJECT_SOURCE_DIR}/tools/tidy)
@@ -135,7 +146,7 @@ ordeal_test(regressions/kept unit ${CMAKE_CURRENT_SOURCE_DIR}/regressions/kept.s
 ordeal_test(regressions nightly ${CMAKE_CURRENT_SOURCE_DIR}/regressions/run)
 if(NOT ORDEAL_SANITIZE)
   add_subdirectory(documents)  # the tests of each command cover the same code
-  ordeal_test(sanitized nightly env -u ORDEAL_TEST_SCALE ${PROJECT_SOURCE_DIR}/dev test dev)
+  ordeal_test(sanitized nightly env -u ORDEAL_TEST_SCALE ${PROJECT_SOURCE_DIR}/dev test long dev)
 endif()
 if(ORDEAL_SANITIZE MATCHES fuzzer)
   add_subdirectory(fuzz)

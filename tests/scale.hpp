@@ -7,8 +7,19 @@
 
 namespace ordeal {
 
-/// Returns the value of `ORDEAL_TEST_SCALE`, by which tests multiply their numbers of seeds and
-/// histories. It is 1 by default and 10 in the nightly tests.
+/// Returns true if slow tests should do about a tenth of their work: with sanitizers, and unless
+/// `ORDEAL_TEST_SCALE` is set. Their assertions must hold either way.
+inline bool is_quick() {
+#ifdef ORDEAL_SANITIZED
+  return true;
+#else
+  const char* const text = std::getenv("ORDEAL_TEST_SCALE");
+  return text == nullptr || *text == '\0';
+#endif
+}
+
+/// Returns the value of `ORDEAL_TEST_SCALE`, or 1 if it is not set. Tests multiply their numbers of
+/// seeds and histories by it. `./dev test long` sets it to 1, and the nightly tests to 10.
 inline std::uint64_t test_scale() {
   const char* const text = std::getenv("ORDEAL_TEST_SCALE");
   return text == nullptr ? 1 : std::max<std::uint64_t>(1, std::strtoull(text, nullptr, 10));

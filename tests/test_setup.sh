@@ -30,16 +30,20 @@ add_test(fails false)
 add_test(cannot_start no-such-program)
 add_test(first "$here/optional_suite" servers false)
 add_test(second "$here/optional_suite" servers false)
-set_tests_properties(first second PROPERTIES SKIP_REGULAR_EXPRESSION "SKIPPED: ")
+add_test(long "$here/long_test" false)
+set_tests_properties(first second long PROPERTIES SKIP_REGULAR_EXPRESSION "SKIPPED: ")
 END
+# summary SKIP_OPTIONAL TEST_SCALE
 summary() {
-  ORDEAL_SKIP_OPTIONAL=$1 ctest --output-junit tests.xml >/dev/null 2>&1 || true
+  ORDEAL_SKIP_OPTIONAL=$1 ORDEAL_TEST_SCALE=$2 ctest --output-junit tests.xml >/dev/null 2>&1 || true
   "$here/summarize" tests.xml
 }
-[[ $(summary '') == '1 passed, 4 failed' ]] || fail "optional tests did not run: $(summary '')"
-summary yes >actual
+[[ $(summary '' 1) == '1 passed, 5 failed' ]] || fail "optional or long tests did not run: $(summary '' 1)"
+summary yes '' >actual
 diff -u - actual <<END
 Skipped: first second
   the suite "servers" is optional; install and run it with: ./dev test all
-1 passed, 2 failed, 2 skipped
+Skipped: long
+  these tests are long; run them with: ./dev test long
+1 passed, 2 failed, 3 skipped
 END

@@ -291,11 +291,8 @@ class AllHistories {
 };
 
 std::size_t operations_max() {
-#ifdef ORDEAL_SANITIZED
-  return 2;
-#else
+  if (is_quick()) return 2;
   return is_large_scale() ? 4 : 3;
-#endif
 }
 
 }  // namespace

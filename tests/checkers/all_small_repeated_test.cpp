@@ -116,11 +116,7 @@ class AllRepeated {
 
 TEST_CASE("verdicts on all small histories with repeated values match the definitions") {
   const std::span<const Kind> all(kKinds);
-#ifdef ORDEAL_SANITIZED
-  const std::size_t most = 2;
-#else
-  const std::size_t most = 4;
-#endif
+  const std::size_t most = is_quick() ? 3 : 4;
   for (std::size_t count = 1; count <= most; ++count) {
     CHECK(AllRepeated(count, all).run() >= 9 * count);
   }

@@ -119,11 +119,8 @@ class AllSessions {
 };
 
 std::size_t steps_max() {
-#ifdef ORDEAL_SANITIZED
-  return 2;
-#else
+  if (is_quick()) return 3;
   return is_large_scale() ? 5 : 4;
-#endif
 }
 
 }  // namespace

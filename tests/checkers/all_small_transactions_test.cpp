@@ -231,27 +231,22 @@ class AllTransactions {
   std::vector<Txn> txns_;
 };
 
-#ifndef ORDEAL_SANITIZED
 // Returns the maximum number of micro-operations per transaction in histories of three
 // transactions.
 std::size_t steps_of_three() { return is_large_scale() ? 2 : 1; }
-#endif
 
 }  // namespace
 
 TEST_CASE("verdicts on all small transactional histories match each level's definition") {
   for (const bool registers : {true, false}) {
     CAPTURE(registers);
-#ifdef ORDEAL_SANITIZED
-    AllTransactions two(registers, 2, 1);
-#else
-    AllTransactions two(registers, 2, 2);
+    AllTransactions two(registers, 2, is_quick() ? 1 : 2);
+    two.run();
+    CHECK(two.evaluated > 100);
+    if (is_quick()) continue;
     AllTransactions three(registers, 3, steps_of_three());
     three.run();
     CHECK(three.evaluated > 1000);
-#endif
-    two.run();
-    CHECK(two.evaluated > 100);
   }
 }
 

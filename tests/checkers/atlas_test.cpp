@@ -108,12 +108,9 @@ class Enumeration {
   std::map<std::uint64_t, std::size_t> sizes_;
 };
 
-std::size_t size_wanted(std::size_t usual, [[maybe_unused]] std::size_t nightly) {
-#ifdef ORDEAL_SANITIZED
-  return usual - 1;
-#else
+std::size_t size_wanted(std::size_t usual, std::size_t nightly) {
+  if (is_quick()) return usual - 1;
   return test_scale() == 1 ? usual : nightly;
-#endif
 }
 
 // Compares the atlas with the enumeration for each pair of models. For `both`, checks only pairs

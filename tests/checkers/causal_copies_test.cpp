@@ -12,15 +12,12 @@
 #include "checkers/registry/registry.hpp"
 #include "tests/checkers/certified.hpp"
 #include "tests/checkers/history_text.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::checkers::testing::causal_copies_test {
 namespace {
 
-#ifdef ORDEAL_SANITIZED
-constexpr std::size_t kMany = 1500;
-#else
-constexpr std::size_t kMany = 10'000;
-#endif
+const std::size_t kMany = is_quick() ? 1500 : 10'000;
 
 Report evaluated(const std::string& model, const History& history, std::uint64_t steps_max) {
   CheckOptions options;

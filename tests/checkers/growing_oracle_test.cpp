@@ -26,11 +26,8 @@ const char* model_of(Kind kind) {
 }
 
 std::uint64_t round_count() {
-#ifdef ORDEAL_SANITIZED
-  return 2'000;
-#else
+  if (is_quick()) return 2'000;
   return 15'000 * test_scale();
-#endif
 }
 
 Value joined(const std::vector<Value>& pieces, ValuePool& pool) {

@@ -68,9 +68,7 @@ History one_by_one(const std::string& text) {
 }
 
 std::uint64_t histories_wanted(std::uint64_t usual) {
-#ifdef ORDEAL_SANITIZED
-  usual /= 10;
-#endif
+  if (is_quick()) usual /= 10;
   return usual * test_scale();
 }
 

@@ -29,8 +29,8 @@ History interleave(Splitmix& rng, std::size_t clients, std::size_t operations,
 // completion.
 History one_by_one(const std::string& text);
 
-// Returns the number of histories to test: `usual` times the test scale, or a tenth of that in
-// sanitizer builds.
+// Returns the number of histories to test: `usual` times the test scale, or a tenth of that if
+// is_quick().
 std::uint64_t histories_wanted(std::uint64_t usual);
 
 // Returns the anomaly reported under `code`, or null if there is none.

@@ -20,14 +20,7 @@
 namespace ordeal::checkers::testing::linearizability_oracle_test {
 namespace {
 
-std::uint64_t round_count() {
-#ifdef ORDEAL_SANITIZED
-  constexpr std::uint64_t kUsual = 20'000;
-#else
-  constexpr std::uint64_t kUsual = 200'000;
-#endif
-  return kUsual * test_scale();
-}
+std::uint64_t round_count() { return (is_quick() ? 20'000 : 200'000) * test_scale(); }
 
 Semantics draw_semantics(Splitmix& random) {
   Semantics semantics;

@@ -10,15 +10,12 @@
 #include "checkers/registry/certify.hpp"
 #include "checkers/registry/registry.hpp"
 #include "tests/checkers/random_objects.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::checkers::testing::multi_register_test {
 namespace {
 
-#ifdef ORDEAL_SANITIZED
-constexpr std::uint64_t kHistories = 500;
-#else
-constexpr std::uint64_t kHistories = 3000;
-#endif
+const std::uint64_t kHistories = is_quick() ? 500 : 3000;
 
 // An oracle that tries all orders of all transactions that may have taken effect.
 class AllOrders {

@@ -16,15 +16,12 @@
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/random_sessions.hpp"
 #include "tests/checkers/session_oracle.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::checkers::testing::reader_order_test {
 namespace {
 
-#ifdef ORDEAL_SANITIZED
-constexpr std::size_t kMany = 10'000;
-#else
-constexpr std::size_t kMany = 100'000;
-#endif
+const std::size_t kMany = is_quick() ? 10'000 : 100'000;
 
 // Returns a small valid history of replicated registers with delayed messages, in which some reads
 // are then changed.

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "protocols/registry.hpp"
+#include "tests/scale.hpp"
 #include "tools/core/run/run.hpp"
 #include "tools/core/scenario/load.hpp"
 
@@ -28,7 +29,7 @@ TEST_CASE("a protocol with default settings never fails, however short the recov
       // two concurrent writes, so it is not a register. A gossip counter may not yet include other
       // nodes' increments.
       if (spec.name == "lww_quorum" || spec.name == "gossip") continue;
-      for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+      for (std::uint64_t seed = 1; seed <= (is_quick() ? 2 : 20); ++seed) {
         CAPTURE(seed);
         RunOptions options;
         options.seed = seed;

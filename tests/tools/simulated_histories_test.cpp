@@ -25,11 +25,8 @@ using checkers::Verdict;
 
 // Returns the number of runs per source.
 std::uint64_t runs_of_each() {
-#ifdef ORDEAL_SANITIZED
-  return 3;
-#else
+  if (is_quick()) return 3;
   return 40 * test_scale();
-#endif
 }
 
 bool names(const Report& report, const std::vector<std::string>& codes) {
