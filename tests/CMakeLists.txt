@@ -5,14 +5,24 @@
 add_library(ordeal_doctest OBJECT main.cpp)
 target_link_libraries(ordeal_doctest PRIVATE ordeal_flags)
 
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS long_tests.txt)
+file(STRINGS long_tests.txt long_tests REGEX "^[a-z]")
+
 # ordeal_test(NAME LABEL COMMAND...): adds a ctest that may use `sim` and may report itself as skipped.
 # Expected failures inside a test are not reported to GitHub. Tests that compile code or trace programs depend
 # on the host's compiler, C library and interpreters. They get the label `host`, and CI repeats them on Debian 13.
+# Those in long_tests.txt get the label `long`.
 function(ordeal_test name label)
   if(name MATCHES "^(sim/process|redirect|templates|installed_program|golden_digests|modules|test_setup|tools/(crash|exec/|learn/sandbox/)|exercises/0[17])")
     list(APPEND label host)
   endif()
-  add_test(NAME ${name} COMMAND ${ARGN} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+  foreach(pattern IN LISTS long_tests)
+    if(name MATCHES "^${pattern}$")
+      list(APPEND label long)
+      set(wrapper ${PROJECT_SOURCE_DIR}/tests/long_test)
+    endif()
+  endforeach()
+  add_test(NAME ${name} COMMAND ${wrapper} ${ARGN} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
   set_tests_properties(${name} PROPERTIES LABELS "${label}" SKIP_REGULAR_EXPRESSION "SKIPPED: "
     ENVIRONMENT_MODIFICATION "PATH=path_list_prepend:${PROJECT_BINARY_DIR}/bin;GITHUB_ACTIONS=unset:")
 endfunction()
@@ -23,19 +33,21 @@ function(ordeal_optional_test suite name label)
   ordeal_test(${name} ${label} ${PROJECT_SOURCE_DIR}/tests/optional_suite ${suite} ${ARGN})
 endfunction()
 
-# ordeal_doctests(FOLDER LIBRARY HEADERS...): builds tests/FOLDER/**/*.cpp and links it with the library under
-# test. HEADERS are precompiled.
-function(ordeal_doctests folder library)
+# ordeal_doctests(FOLDER LIBRARY UNITS [HELPERS...]): builds tests/FOLDER/**/*.cpp and HELPERS, and links them with
+# the library under test. Headers and their templates dominate the compile time, so the files form as few UNITS as
+# fit in 1.5 GB each. The compiler reports name clashes between their anonymous namespaces.
+function(ordeal_doctests folder library units)
   file(GLOB_RECURSE sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS ${folder}/*.cpp)
-  add_executable(ordeal_tests_${folder} ${sources})
+  add_executable(ordeal_tests_${folder} ${sources} ${ARGN})
   target_link_libraries(ordeal_tests_${folder} PRIVATE
     ${library} ordeal_flags ordeal_doctest doctest::doctest)
-  # Most tests are compiled more often than they run, and headers dominate the compile time, so eight files
-  # form one unity build unit. The compiler reports name clashes between their anonymous namespaces.
+  get_target_property(all_sources ordeal_tests_${folder} SOURCES)
+  list(LENGTH all_sources count)
+  math(EXPR batch_size "(${count} + ${units} - 1) / ${units}")
   set_target_properties(ordeal_tests_${folder} PROPERTIES
-    UNITY_BUILD ${ORDEAL_UNITY} UNITY_BUILD_BATCH_SIZE 8)
+    UNITY_BUILD ${ORDEAL_UNITY} UNITY_BUILD_BATCH_SIZE ${batch_size})
+  target_compile_definitions(ordeal_tests_${folder} PRIVATE DOCTEST_CONFIG_SUPER_FAST_ASSERTS)
   target_compile_options(ordeal_tests_${folder} PRIVATE $<$<CONFIG:Release>:-O1>)
-  precompile(ordeal_tests_${folder} <doctest/doctest.h> ${ARGN})
   foreach(source IN LISTS sources)
     file(STRINGS ${source} cases REGEX "^TEST_CASE")
     if(NOT cases)
@@ -46,32 +58,42 @@ function(ordeal_doctests folder library)
   endforeach()
 endfunction()
 
-ordeal_doctests(sim ordeal::sim <sim/world.hpp>)
+# unoptimized(FOLDER LIBRARIES...): compiles the tests of FOLDER, which spend their time in LIBRARIES, with -O0. The
+# linker keeps the first copy of each template, so LIBRARIES go first; otherwise they run three times as long.
+function(unoptimized folder)
+  list(TRANSFORM ARGN REPLACE ".+" "$<TARGET_FILE:ordeal_\\0>" OUTPUT_VARIABLE archives)
+  target_compile_options(ordeal_tests_${folder} PRIVATE $<$<CONFIG:Release>:-O0>)
+  target_link_options(ordeal_tests_${folder} PRIVATE LINKER:--whole-archive ${archives} LINKER:--no-whole-archive)
+endfunction()
+
+ordeal_doctests(sim ordeal::sim 2)
 add_subdirectory(redirect)
 add_subdirectory(conformance)
 add_dependencies(ordeal_tests_sim ordeal_conformance ordeal_conformance_static)
 set_source_files_properties(sim/process/traced_node.cpp PROPERTIES
   COMPILE_DEFINITIONS ORDEAL_CONFORMANCE_FOLDER="${CMAKE_CURRENT_BINARY_DIR}/conformance")
-ordeal_doctests(checkers ordeal::checkers)
+ordeal_doctests(checkers ordeal::checkers 3)
 target_link_libraries(ordeal_tests_checkers PRIVATE nlohmann_json::nlohmann_json)  # as an oracle
-ordeal_doctests(protocols ordeal::protocols <protocols/api/protocol_spec.hpp>)
-ordeal_doctests(tools ordeal::tools <nlohmann/json.hpp> <tools/core/run/run.hpp>)
-# Small histories shared by the tests of several folders.
-target_sources(ordeal_tests_tools PRIVATE checkers/canonical_histories.cpp
+ordeal_doctests(protocols ordeal::protocols 2)
+unoptimized(protocols protocols sim)
+# The helpers are small histories shared by the tests of several folders.
+ordeal_doctests(tools ordeal::tools 3 checkers/canonical_histories.cpp
   checkers/canonical_transactions.cpp checkers/history_text.cpp checkers/interleave.cpp
   checkers/plant.cpp checkers/read_text.cpp checkers/recorded_sessions.cpp
   checkers/transaction_text.cpp)
+unoptimized(tools tools runtime protocols sim checkers)
 
-# Built with the tests so that it keeps compiling. Run by `./dev bench`; no test measures its time.
+# Run by `./dev bench`; no test measures its time. `./dev test all` builds it so that it keeps compiling.
 file(GLOB_RECURSE bench_sources CONFIGURE_DEPENDS bench/*.cpp)
 if(NOT ORDEAL_SANITIZE)
-  add_executable(ordeal_bench ${bench_sources})
+  add_executable(ordeal_bench EXCLUDE_FROM_ALL ${bench_sources})
   set_target_properties(ordeal_bench PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
   target_link_libraries(ordeal_bench PRIVATE ordeal::tools ordeal_flags)
 endif()
 
-ordeal_test(scripted_scenarios unit ${CMAKE_CURRENT_SOURCE_DIR}/scripted_scenarios.sh)
-ordeal_test(failing_scenarios unit ${CMAKE_CURRENT_SOURCE_DIR}/failing_scenarios.sh)
+foreach(kind scripted failing passing)
+  ordeal_test(scenarios/${kind} unit ${CMAKE_CURRENT_SOURCE_DIR}/scenarios.sh ${kind})
+endforeach()
 ordeal_test(incidents unit ${CMAKE_CURRENT_SOURCE_DIR}/incidents.sh)
 if(NOT ORDEAL_SANITIZE)  # documents and sources do not depend on the build, and the exercises test Python programs
   ordeal_test(tidy house ${PROJECT_SOURCE_DIR}/tools/tidy)
@@ -124,7 +146,7 @@ ordeal_test(regressions/kept unit ${CMAKE_CURRENT_SOURCE_DIR}/regressions/kept.s
 ordeal_test(regressions nightly ${CMAKE_CURRENT_SOURCE_DIR}/regressions/run)
 if(NOT ORDEAL_SANITIZE)
   add_subdirectory(documents)  # the tests of each command cover the same code
-  ordeal_test(sanitized nightly env -u ORDEAL_TEST_SCALE ${PROJECT_SOURCE_DIR}/dev test dev)
+  ordeal_test(sanitized nightly env -u ORDEAL_TEST_SCALE ${PROJECT_SOURCE_DIR}/dev test long dev)
 endif()
 if(ORDEAL_SANITIZE MATCHES fuzzer)
   add_subdirectory(fuzz)

@@ -15,7 +15,7 @@
 #include "tests/checkers/interleave.hpp"
 #include "tests/scale.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::all_small_histories_test {
 namespace {
 
 enum class Outcome : char { ok, failed, pending };
@@ -291,11 +291,8 @@ class AllHistories {
 };
 
 std::size_t operations_max() {
-#ifdef ORDEAL_SANITIZED
-  return 2;
-#else
+  if (is_quick()) return 2;
   return is_large_scale() ? 4 : 3;
-#endif
 }
 
 }  // namespace
@@ -312,4 +309,4 @@ TEST_CASE("verdicts on all small single-object histories match brute force") {
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::all_small_histories_test

@@ -15,7 +15,7 @@
 #include "tests/checkers/repeated_values.hpp"
 #include "tests/scale.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::all_small_repeated_test {
 namespace {
 
 // One candidate operation. The value 0 stands for the initial value, nil.
@@ -116,15 +116,11 @@ class AllRepeated {
 
 TEST_CASE("verdicts on all small histories with repeated values match the definitions") {
   const std::span<const Kind> all(kKinds);
-#ifdef ORDEAL_SANITIZED
-  const std::size_t most = 2;
-#else
-  const std::size_t most = 4;
-#endif
+  const std::size_t most = is_quick() ? 3 : 4;
   for (std::size_t count = 1; count <= most; ++count) {
     CHECK(AllRepeated(count, all).run() >= 9 * count);
   }
   if (most == 4) AllRepeated(5, is_large_scale() ? all : all.first(4)).run();
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::all_small_repeated_test

@@ -12,7 +12,7 @@
 #include "tests/checkers/session_oracle.hpp"
 #include "tests/scale.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::all_small_sessions_test {
 namespace {
 
 const char* const kModels[] = {
@@ -119,11 +119,8 @@ class AllSessions {
 };
 
 std::size_t steps_max() {
-#ifdef ORDEAL_SANITIZED
-  return 2;
-#else
+  if (is_quick()) return 3;
   return is_large_scale() ? 5 : 4;
-#endif
 }
 
 }  // namespace
@@ -136,4 +133,4 @@ TEST_CASE("verdicts on all small session histories match each model's definition
   }
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::all_small_sessions_test

@@ -19,7 +19,7 @@
 #include "tests/checkers/small_lanes.hpp"
 #include "tests/scale.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::atlas_test {
 namespace {
 
 using Names = std::vector<std::string_view>;
@@ -108,12 +108,9 @@ class Enumeration {
   std::map<std::uint64_t, std::size_t> sizes_;
 };
 
-std::size_t size_wanted(std::size_t usual, [[maybe_unused]] std::size_t nightly) {
-#ifdef ORDEAL_SANITIZED
-  return usual - 1;
-#else
+std::size_t size_wanted(std::size_t usual, std::size_t nightly) {
+  if (is_quick()) return usual - 1;
   return test_scale() == 1 ? usual : nightly;
-#endif
 }
 
 // Compares the atlas with the enumeration for each pair of models. For `both`, checks only pairs
@@ -201,4 +198,4 @@ TEST_CASE("causal selects transactional-causal for a history of transactions") {
   CHECK(report.verdict == Verdict::invalid);
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::atlas_test

@@ -14,7 +14,7 @@
 #include "tests/checkers/splitmix.hpp"
 #include "tests/scale.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::growing_oracle_test {
 namespace {
 
 enum class Kind { counter, whole_set, element_set, list, text };
@@ -26,11 +26,8 @@ const char* model_of(Kind kind) {
 }
 
 std::uint64_t round_count() {
-#ifdef ORDEAL_SANITIZED
-  return 2'000;
-#else
+  if (is_quick()) return 2'000;
   return 15'000 * test_scale();
-#endif
 }
 
 Value joined(const std::vector<Value>& pieces, ValuePool& pool) {
@@ -334,4 +331,4 @@ TEST_CASE("strings of a key: witness reads are minimal even when values are ambi
   for (const std::uint64_t seed : {178119U, 546797U}) compare_seed(Kind::text, seed);
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::growing_oracle_test

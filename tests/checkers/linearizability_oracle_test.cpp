@@ -17,17 +17,10 @@
 #include "tests/checkers/splitmix.hpp"
 #include "tests/scale.hpp"
 
-namespace ordeal::checkers::testing {
+namespace ordeal::checkers::testing::linearizability_oracle_test {
 namespace {
 
-std::uint64_t round_count() {
-#ifdef ORDEAL_SANITIZED
-  constexpr std::uint64_t kUsual = 20'000;
-#else
-  constexpr std::uint64_t kUsual = 200'000;
-#endif
-  return kUsual * test_scale();
-}
+std::uint64_t round_count() { return (is_quick() ? 20'000 : 200'000) * test_scale(); }
 
 Semantics draw_semantics(Splitmix& random) {
   Semantics semantics;
@@ -238,4 +231,4 @@ TEST_CASE("verdicts, orders and witnesses agree with brute force on random small
   MESSAGE("rounds " << rounds << ", invalid " << invalid << ", refuted by pattern " << refuted);
 }
 
-}  // namespace ordeal::checkers::testing
+}  // namespace ordeal::checkers::testing::linearizability_oracle_test
