@@ -30,15 +30,25 @@ count=$(wc -l <<<"$scenarios")
 ((count >= 100)) || { echo "only $count $kind scenarios"; exit 1; }
 last_seeds=$(cut -d' ' -f1 <<<"$scenarios" | sort -nu)
 
+flags=(--keep none --quiet --progress none --jobs 1)
+
 # run CONDITION FLAGS...: runs the scenarios whose last seed meets the awk CONDITION, and prints only those that
 # fail. Small batches keep the process small, and with it the cost of its forks.
 run() {
-  local report
-  report=$(awk "\$1 $1 { print \$2 }" <<<"$scenarios" |
-    xargs -n 50 sim run --keep none --quiet --progress none --jobs 1 "${@:2}" 2>&1) && return
-  awk '/^[^ ]/ { passed = /^✓/ } !passed && NF' <<<"$report"
-  exit 1
+  local files report passed
+  files=$(awk "\$1 $1 { print \$2 }" <<<"$scenarios")
+  if ! report=$(xargs -n 50 sim run "${flags[@]}" "${@:2}" <<<"$files" 2>&1); then
+    awk '/^[^ ]/ { passed = /^✓/ } !passed && NF' <<<"$report"
+    exit 1
+  fi
+  passed=$(awk '/^[0-9,]+ passed, 0 failed/ { gsub(/,/, ""); sum += $1 } END { print sum + 0 }' <<<"$report")
+  ((passed >= $(wc -l <<<"$files"))) || { echo "only $passed runs of $(wc -l <<<"$files") scenarios passed"; exit 1; }
 }
+
+# The results mean something only if sim fails a scenario that misses its expected outcome.
+code=0
+sim run scenarios/raft/quiet_cluster.yaml --seed 1 --set expect=violation "${flags[@]}" >/dev/null || code=$?
+((code == 1)) || { echo "sim exits with $code instead of 1 if an expected violation does not occur"; exit 1; }
 
 case $kind in
   scripted) for seed in $(seq "${last_seeds##*$'\n'}"); do run ">= $seed" --seed "$seed"; done ;;

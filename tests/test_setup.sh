@@ -47,3 +47,13 @@ Skipped: long
   these tests are long; run them with: ./dev test long
 1 passed, 2 failed, 3 skipped
 END
+
+# scenarios.sh rejects a sim that runs nothing, one that passes everything, and one that dies.
+mkdir fake
+honest='case "$*" in *expect=violation*) exit 1 ;; esac'
+for body in "$honest" 'echo 50 passed, 0 failed' "$honest; echo 50 passed, 0 failed; kill -KILL \$\$"; do
+  printf '#!/bin/sh\n%s\n' "$body" >fake/sim
+  chmod +x fake/sim
+  ! (cd "$here/.." && PATH=$work/fake:$PATH tests/scenarios.sh failing >/dev/null 2>&1) ||
+    fail "scenarios.sh accepts this sim: $body"
+done
