@@ -105,13 +105,14 @@ target_compile_definitions(ordeal_core_run_objects PRIVATE ORDEAL_BACKTRACE_HEAD
 
 # Node backends
 ordeal_module(tools/backends/drivers PACKAGES libpq-dev libmariadb-dev LINKS ordeal_database_headers
-  ENTRY tools::find_driver/1 tools::driver_table/0 tools::driver_workloads/0 tools::run_driver_program/4)
+  ENTRY tools::find_driver/1 tools::driver_table/0 tools::driver_workloads/0 tools::run_driver_program/4
+  tools::read_store_address/1)
 ordeal_module(tools/backends/host)
 ordeal_module(tools/backends/supervisor NEEDS sim/process backends/host)
 ordeal_module(tools/backends/maelstrom NEEDS backends/supervisor ENTRY tools::make_maelstrom_backend/0)
 ordeal_module(tools/backends/servers NEEDS backends/supervisor ENTRY tools::make_server_backend/0)
 ordeal_module(tools/backends/service_graph NEEDS patterns/services ENTRY tools::make_service_graph_backend/1)
-ordeal_module(tools/backends/record NEEDS backends/drivers checkers/formats)
+ordeal_module(tools/backends/record ENTRY tools::make_running_backend/0)
 ordeal_module(tools/backends/cluster NEEDS backends/record protocols/runtime)
 ordeal_module(tools/course/checks NEEDS backends/maelstrom ENTRY tools::find_program_properties/1)
 

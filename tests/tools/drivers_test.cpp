@@ -12,7 +12,7 @@
 
 #include "tools/backends/drivers/driver.hpp"
 #include "tools/backends/drivers/store_address.hpp"
-#include "tools/backends/record/server_fault.hpp"
+#include "tools/backends/record/local_server.hpp"
 
 using namespace ordeal;
 
@@ -36,18 +36,6 @@ TEST_CASE("a driver is selected by the address prefix") {
   REQUIRE(tools::find_driver("postgresql://localhost") != nullptr);
   CHECK(tools::find_driver("postgresql://localhost") == tools::find_driver("postgres://"));
   CHECK(tools::find_driver("localhost:5432") == nullptr);
-}
-
-TEST_CASE("built-in faults are distinguished from shell commands") {
-  CHECK(tools::ServerFault::is_named_by("pause:6379"));
-  CHECK(!tools::ServerFault::is_named_by("kill -STOP 71"));
-  CHECK(!tools::ServerFault::is_named_by("./pause:6379"));
-  for (const char* word : {"pause:", "pause:x", "kill:0", "kill:1,", "cut:7000",
-                           "cut:7000=", "cut:=7000", "pause:70000"}) {
-    const auto fault = tools::ServerFault::create(word);
-    REQUIRE(!fault.ok());
-    CHECK_MESSAGE(fault.error().message.find("takes ports such as") != std::string::npos, word);
-  }
 }
 
 TEST_CASE("pause returns only when the server has stopped") {

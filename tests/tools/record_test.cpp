@@ -21,8 +21,7 @@ using protocols::Operation;
 
 std::string asked(const Operation& operation) {
   checkers::HistoryBuilder history;
-  return tools::request_line(history, tools::recorded_invocation(history, operation), operation,
-                             "_7");
+  return tools::request_line(history, tools::recorded_invocation(history, operation), operation);
 }
 
 std::string answered(const Operation& operation, std::string_view line) {
@@ -45,11 +44,11 @@ const Operation kTransaction{Function::transaction,
 
 }  // namespace
 
-TEST_CASE("a client request is one line and uses the keys of this recording") {
-  CHECK(asked(kRead) == "read x_7");
-  CHECK(asked(kWrite) == "write x_7 17");
-  CHECK(asked({Function::cas, "x", 17, 3}) == "cas x_7 3 17");
-  CHECK(asked(kTransaction) == "txn r x_7 append y_7 17 r y_7");
+TEST_CASE("a client request is one line") {
+  CHECK(asked(kRead) == "read x");
+  CHECK(asked(kWrite) == "write x 17");
+  CHECK(asked({Function::cas, "x", 17, 3}) == "cas x 3 17");
+  CHECK(asked(kTransaction) == "txn r x append y 17 r y");
 }
 
 TEST_CASE("a client's response is parsed as far as it is valid") {
@@ -74,7 +73,7 @@ TEST_CASE("a malformed response is indeterminate, and an error is not nil") {
 
 TEST_CASE("a poll returns pairs of an offset and a value") {
   const Operation poll{Function::poll, "x", 4, 0};
-  CHECK(asked(poll) == "poll x_7 4");
+  CHECK(asked(poll) == "poll x 4");
   CHECK(answered(poll, "ok [(4, 17), (5, 23)]") == "ok -> [[4, 17], [5, 23]]");
   CHECK(answered(poll, "ok 4 17 5 23") == "ok -> [[4, 17], [5, 23]]");
   CHECK(answered(poll, "ok []") == "ok");

@@ -58,10 +58,10 @@ done
 # Requests that time out during the pause are executed afterwards, and so are their retries.
 for workload in log list-append; do
   recorded --workload "$workload" "${level[@]}" --fault "{at: 200ms, pause: $port, for: 1500ms}" \
-    --timeout 300ms --retries 8 --for 500ms --output "retried-$workload"
+    --timeout 300ms --retries 8 --after-heal 500ms --output "retried-$workload"
   grep '^  retried' page
 done
-recorded --fault "restart:$port" "${heal[@]}" --at 200ms --hold "$hold" --for 1s --output restarted
+recorded --fault "restart:$port" "${heal[@]}" --at 200ms --hold "$hold" --after-heal 1s --output restarted
 grep '^  healed' page
-recorded --fault "kill:$port" "${heal[@]}" --at 200ms --hold "$hold" --for 1s --output killed
+recorded --fault "kill:$port" "${heal[@]}" --at 200ms --hold "$hold" --after-heal 1s --output killed
 grep '^  fault' page

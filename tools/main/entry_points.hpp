@@ -12,6 +12,7 @@
 #include "sim/log/log.hpp"
 #include "tools/analysis/export/service_spans.hpp"
 #include "tools/backends/drivers/driver.hpp"
+#include "tools/backends/drivers/store_address.hpp"
 #include "tools/backends/maelstrom/program_properties.hpp"
 #include "tools/core/cli/child_modes.hpp"
 #include "tools/core/cli/commands.hpp"

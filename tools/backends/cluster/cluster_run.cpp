@@ -16,9 +16,6 @@ namespace {
 
 using sim::process::checked;
 
-// A longer gap between two turns of the event loop means that this process did not run.
-constexpr sim::Duration kStall = std::chrono::seconds(1);
-
 // Binds a free port without listening on it. A server can bind it too, but no outgoing connection
 // gets it while that server is down.
 Descriptor reserve_port(sim::real::Address& address) {
@@ -62,41 +59,26 @@ class LocalCluster {
     options.seed = options_.seed;
     options.on_world = [this](sim::World* world) { world != nullptr ? attach(*world) : void(); };
     OngoingRun run(scenario_, proxy_spec_, options);
-    sim::World& world = reactor_->world();
     run.advance_to(sim::Time{});
     await_servers();
     start_clocks();
-    for (sim::Time now{}; world.now() == now && reactor_->stop_signal() == 0;) {
-      reactor_->wait();
-      now = reactor_->now();
-      longest_stall_ = std::max(longest_stall_, now - world.now());
-      for (const ServerProcess* server : servers()) {
-        if (!server->is_paused()) server->count_start_time(std::min(now - world.now(), kStall));
-      }
-      run.advance_to(now);  // Stops short at the end of the run.
+    RealTimeLoop loop(
+        run, [this] { return reactor_->now(); }, [this] { wait(); });
+    while (reactor_->stop_signal() == 0 && loop.turn()) {
       for (const ServerProcess* server : servers()) server->update_cuts();
     }
     await_servers();  // A restart must succeed even if the workload ended first.
-    world.kernel().stop();
-    RunResult result = run.finish();
-    account_for_stall(result);
+    RunResult result = loop.finish();
+    loop.account_for_stall(result);
     return {std::move(result), reactor_->stop_signal()};
   }
 
  private:
-  // While this process does not run, its clients look unserved. That cannot cause a violation of
-  // consistency, but it can cause one of availability or latency.
-  void account_for_stall(RunResult& result) const {
-    if (longest_stall_ < kStall) return;
-    result.warnings.push_back({kNotAppliedCode, "the clients were suspended or starved for " +
-                                                    sim::seconds_text(longest_stall_) +
-                                                    ", so checks of timing prove nothing"});
-    if (result.verdict != RunVerdict::violation) return;
-    result.verdict = result.failure ? RunVerdict::broken : RunVerdict::inconclusive;
-    for (CheckResult& check : result.checks) {
-      if (check.verdict == RunVerdict::violation && !check.check.is<HistoryCheck>())
-        check.verdict = RunVerdict::inconclusive;
-      result.verdict = std::max(result.verdict, check.verdict);
+  void wait() {
+    reactor_->wait();
+    const sim::Duration elapsed = std::min(reactor_->now() - reactor_->world().now(), kStall);
+    for (const ServerProcess* server : servers()) {
+      if (!server->is_paused()) server->count_start_time(elapsed);
     }
   }
 
@@ -166,7 +148,6 @@ class LocalCluster {
   const ClusterRunOptions& options_;
   protocols::runtime::ClusterConfig config_;
   protocols::ProtocolSpec proxy_spec_;
-  sim::Duration longest_stall_{};
   std::vector<Descriptor> ports_;
   std::optional<sim::real::Reactor> reactor_;
   std::optional<sim::real::Gateway> gateway_;

@@ -47,11 +47,6 @@ std::set<std::string> remove_simulated_faults(Scenario& scenario, std::set<std::
   return removed;
 }
 
-bool needs_only_clients(const Check& check) {
-  if (check.load() != nullptr) return !check.is<AmplificationCheck>();
-  return check.is<HistoryCheck>() || check.is<AvailabilityCheck>() || check.is<ProgressCheck>();
-}
-
 // REQUIRES: only the checks that satisfy needs_only_clients() remain.
 bool expects_removed_check(const Scenario& scenario) {
   const std::string& name = scenario.expect.violation_name;

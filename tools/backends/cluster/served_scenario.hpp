@@ -5,13 +5,10 @@
 #include <vector>
 
 #include "protocols/runtime/cluster_config.hpp"
-#include "tools/core/run/run.hpp"
+#include "tools/backends/record/real_time_loop.hpp"
 #include "tools/core/scenario/scenario.hpp"
 
 namespace ordeal::tools {
-
-/// The code of the warning that a part of a scenario has no effect on real processes.
-inline constexpr const char* kNotAppliedCode = "SRV006";
 
 /// Returns the configuration of the scenario's cluster as the node or client `name` runs it,
 /// without addresses. Throws SetupError if the scenario's nodes are external programs.

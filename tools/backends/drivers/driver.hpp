@@ -3,8 +3,8 @@
 // registry entry and one small file.
 //
 // A driver is written as blocking code without timeouts. Instead of blocking, it calls
-// `SocketWait`, which lets other clients run. On a timeout, the recorder destroys the driver in the
-// middle of the operation.
+// `SocketWait`, which lets other clients run. On a timeout, that call throws, and the driver is
+// destroyed in the middle of the operation.
 
 #include <cstddef>
 #include <cstdint>
@@ -71,9 +71,6 @@ struct DriverSpec {
 std::span<const DriverSpec> driver_table();
 /// Returns the driver for a URL such as "postgres://...", or null.
 const DriverSpec* find_driver(std::string_view address);
-
-/// Returns true if `operation` is read-only, so that a read-only replica can serve it.
-bool is_read_only(const protocols::Operation& operation);
 
 /// Returns the workloads that all drivers support.
 std::span<const std::string_view> driver_workloads();

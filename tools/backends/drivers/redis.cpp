@@ -12,6 +12,7 @@
 #include "tools/backends/drivers/redis_operation.hpp"
 #include "tools/backends/drivers/store_address.hpp"
 #include "tools/core/support/log.hpp"
+#include "tools/core/workload/line_protocol.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -31,16 +31,6 @@ const DriverSpec* find_driver(std::string_view address) {
   return driver == std::end(kDrivers) ? nullptr : driver;
 }
 
-bool is_read_only(const protocols::Operation& operation) {
-  if (operation.function != protocols::Function::transaction) {
-    return operation.function == protocols::Function::read ||
-           operation.function == protocols::Function::poll;
-  }
-  return std::ranges::all_of(operation.parts, [](const protocols::MicroOperation& part) {
-    return part.function == protocols::MicroFunction::read;
-  });
-}
-
 std::span<const std::string_view> driver_workloads() { return kWorkloads; }
 
 }  // namespace ordeal::tools

@@ -1,6 +1,7 @@
 #include "tools/backends/drivers/sql.hpp"
 
 #include "tools/backends/drivers/sql_operation.hpp"
+#include "tools/core/workload/line_protocol.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -12,22 +12,21 @@ namespace {
 using checkers::EventNumber;
 using checkers::Function;
 using checkers::OperationId;
-using checkers::Value;
 
 struct Write {
   OperationId by = 0;
-  Value value;
+  checkers::Value value;
 };
 
 struct Read {
   OperationId by = 0;
-  Value saw;
+  checkers::Value saw;
 };
 
-struct Key {
+struct KeyOperations {
   std::vector<Write> added, written;
   std::vector<Read> reads;
-  std::vector<Value> taken;  // dequeued values
+  std::vector<checkers::Value> taken;  // dequeued values
   std::size_t dequeues_in_doubt = 0;
   bool is_queue = false;
   bool is_drained = true;
@@ -53,7 +52,7 @@ class LostWriteCounter {
   void take(OperationId id) {
     const checkers::Operation& operation = history_.operation(id);
     if (operation.function == Function::txn) return take_transaction(id);
-    Key& key = keys_[history_.key_value(operation.key)];
+    KeyOperations& key = keys_[history_.key_value(operation.key)];
     switch (operation.function) {
       case Function::enqueue:
         key.is_queue = true;
@@ -82,13 +81,13 @@ class LostWriteCounter {
     const checkers::ValuePool& values = history_.values();
     const checkers::Operation& operation = history_.operation(id);
     if (operation.is_fail()) return;
-    const Value parts = operation.is_ok() ? operation.output : operation.input;
+    const checkers::Value parts = operation.is_ok() ? operation.output : operation.input;
     if (!parts.is_list()) return;
-    for (const Value part : values.elements_of(parts)) {
+    for (const checkers::Value part : values.elements_of(parts)) {
       const auto words = values.elements_of(part);
       if (words.size() != 3) continue;
       const std::string_view word = values.text_of(words[0]);
-      Key& key = keys_[words[1]];
+      KeyOperations& key = keys_[words[1]];
       if (word == "append") key.added.push_back({id, words[2]});
       if (word == "w") key.written.push_back({id, words[2]});
       if (word == "r" && operation.is_ok()) key.reads.push_back({id, words[2]});
@@ -96,10 +95,10 @@ class LostWriteCounter {
   }
 
   // A queue is drained at the end, so an element that was never dequeued is lost.
-  void count_lost(const Key& key) {
+  void count_lost(const KeyOperations& key) {
     const auto last = std::ranges::max_element(
         key.reads, {}, [&](const Read& read) { return history_.operation(read.by).invoke_event; });
-    std::vector<Value> there = key.taken;
+    std::vector<checkers::Value> there = key.taken;
     EventNumber looked_at = checkers::kNever;
     if (!key.is_queue) {
       if (last == key.reads.end() || last->saw.is_integer()) return;  // or it is a counter
@@ -124,10 +123,10 @@ class LostWriteCounter {
 
   // A value counts as overwritten once another write, invoked after the value's own write
   // completed, has also completed.
-  void count_stale(const Key& key) {
+  void count_stale(const KeyOperations& key) {
     std::vector<OperationId> earliest(
         key.written.size());  // first to complete among writes i and later
-    std::map<Value, OperationId> writers;
+    std::map<checkers::Value, OperationId> writers;
     for (std::size_t i = key.written.size(); i-- > 0;) {
       const OperationId by = key.written[i].by;
       const bool has_later = i + 1 < key.written.size();
@@ -156,7 +155,7 @@ class LostWriteCounter {
   EventNumber over(OperationId id) const { return history_.operation(id).effect_before(); }
 
   const checkers::History& history_;
-  std::map<Value, Key> keys_;
+  std::map<checkers::Value, KeyOperations> keys_;
   LostWrites lost_writes_;
 };
 

@@ -1,6 +1,7 @@
 #include "tools/backends/record/client_program.hpp"
 
 #include <fcntl.h>
+#include <poll.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -13,6 +14,7 @@
 
 #include "tools/core/support/log.hpp"
 #include "tools/core/support/subprocess.hpp"
+#include "tools/core/workload/line_protocol.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -42,7 +44,13 @@ void reap_killed_clients() {
   std::erase_if(killed_programs(), [](pid_t pid) { return ::waitpid(pid, nullptr, WNOHANG) != 0; });
 }
 
-Status ClientProcess::start(const std::vector<std::string>& command, int stderr_fd) {
+Status ClientProcess::start(std::vector<std::string> command, std::size_t number) {
+  constexpr std::string_view kPlaceholder = "{client}";
+  for (std::string& argument : command) {
+    for (std::size_t at = 0; (at = argument.find(kPlaceholder, at)) != std::string::npos;) {
+      argument.replace(at, kPlaceholder.size(), std::to_string(number));
+    }
+  }
   std::optional<Pipe> requests = open_pipe();
   std::optional<Pipe> responses = open_pipe();
   if (!requests || !responses) {
@@ -50,7 +58,7 @@ Status ClientProcess::start(const std::vector<std::string>& command, int stderr_
                  "too many open files: use fewer clients or raise ulimit -n"};
   }
   pid_ = ORDEAL_TRY(start_process(command, requests->read_end.number(),
-                                  responses->write_end.number(), stderr_fd));
+                                  responses->write_end.number(), context_.stderr_fd));
   to_ = std::move(requests->write_end);
   from_ = std::move(responses->read_end);
   ::fcntl(from_.number(), F_SETFL, O_NONBLOCK);
@@ -64,17 +72,36 @@ ClientProcess::~ClientProcess() {
   }
 }
 
-// This does not block: a request is smaller than the pipe buffer, and at most one is outstanding.
-bool ClientProcess::send_line(std::string_view line) {
-  while (!line.empty()) {
-    const ssize_t written = ::write(to_.number(), line.data(), line.size());
-    if (written < 0 && errno == EINTR) continue;
-    if (written < 0) return false;
-    line.remove_prefix(static_cast<std::size_t>(written));
+protocols::Outcome ClientProcess::run(const protocols::Operation& operation,
+                                      const std::string& id) {
+  using protocols::Outcome;
+  constexpr std::uint64_t kRequestsPerPool = 1 << 10;
+  constexpr std::size_t kMalformedMax = 3;
+  if (++requests_ % kRequestsPerPool == 0) values_ = checkers::HistoryBuilder();
+  const checkers::Invocation invocation = context_.encoder->invocation(values_, operation);
+  const std::string request =
+      request_line(values_, invocation, operation) + (context_.sends_ids ? " id=" + id : "") + '\n';
+  // This does not block: a request is smaller than the pipe buffer, and at most one is outstanding.
+  // If the program has exited, reading shows that.
+  while (::write(to_.number(), request.data(), request.size()) < 0 && errno == EINTR) continue;
+  std::optional<std::string> line;
+  while (!line && !has_ended_) {
+    waiting_.for_socket(from_.number(), POLLIN);
+    line = read_line();
   }
-  return true;
+  if (!line) return Outcome::in_doubt("the client exited");
+  // A second line would be mistaken for the response to the next request.
+  Outcome outcome = text_.empty() ? parse_response(operation, invocation.function, *line)
+                                  : Outcome::in_doubt("more than one line: " + *line);
+  auto& malformed = context_.malformed_responses;
+  if (outcome.type == protocols::OutcomeType::info &&
+      (malformed.size() < kMalformedMax || malformed.contains(*line))) {
+    ++malformed[*line];
+  }
+  return outcome;
 }
 
+// Returns nullopt instead of blocking.
 std::optional<std::string> ClientProcess::read_line() {
   std::array<char, 65536> buffer;  // NOLINT: filled by read()
   while (true) {

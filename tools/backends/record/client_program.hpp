@@ -1,44 +1,51 @@
 #pragma once
 // Runs a user-supplied client of the system under test. The program receives each operation as one
-// line and replies with the outcome as one line.
+// line and replies with the outcome as one line; see line_protocol.hpp.
 
 #include <sys/types.h>
 
+#include <map>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
+#include "tools/backends/drivers/driver.hpp"
 #include "tools/core/support/descriptor.hpp"
-#include "tools/core/support/result.hpp"
+#include "tools/core/workload/workload_spec.hpp"
 
 namespace ordeal::tools {
 
-/// A running program in its own process group, connected by pipes. Its descendants are killed with
-/// it.
-class ClientProcess {
+/// The state that all client programs of a recording share.
+struct ClientProgramContext {
+  std::unique_ptr<Generator> encoder;  ///< Only encodes operations.
+  bool sends_ids = false;              ///< Each request ends with " id=" and the operation's id.
+  int stderr_fd = -1;
+  /// The number of times that each of the first few unrecognized responses was received.
+  std::map<std::string, std::uint64_t> malformed_responses = {};
+};
+
+/// A program in its own process group, connected by pipes.
+class ClientProcess final : public Driver {
  public:
-  ClientProcess() = default;
-  ClientProcess(const ClientProcess&) = delete;
-  ClientProcess& operator=(const ClientProcess&) = delete;
+  ClientProcess(ClientProgramContext& context, SocketWait& waiting)
+      : context_(context), waiting_(waiting) {}
   /// Kills the process group without waiting; `reap_killed_clients()` reaps the process later.
-  ~ClientProcess();
+  ~ClientProcess() override;
 
-  /// Starts `command`, with stderr redirected to the descriptor `stderr_fd`. Call this first, once.
-  Status start(const std::vector<std::string>& command, int stderr_fd);
-  /// Returns a descriptor that becomes readable when the program writes output or exits.
-  int output() const { return from_.number(); }
-
-  /// Writes `line`, which must include its newline. Returns false if the program's stdin is closed.
-  bool send_line(std::string_view line);
-  /// Returns the next line of output without blocking. Returns nullopt if there is no complete line
-  /// yet or the program has exited; see `has_ended()`.
-  std::optional<std::string> read_line();
-  bool has_ended() const { return has_ended_; }
-  /// Returns true if more output was received after the line last returned by `read_line()`.
-  bool has_buffered_output() const { return !text_.empty(); }
+  /// Starts `command`, in which `{client}` stands for `number`. Call this first, once.
+  Status start(std::vector<std::string> command, std::size_t number);
+  protocols::Outcome run(const protocols::Operation& operation, const std::string& id) override;
+  /// Returns true if the program has exited, or written output that would be mistaken for the next
+  /// response.
+  bool is_unusable() { return read_line() || has_ended_ || !text_.empty(); }
 
  private:
+  std::optional<std::string> read_line();
+
+  ClientProgramContext& context_;
+  SocketWait& waiting_;
+  checkers::HistoryBuilder values_;  // only interns the values of requests
+  std::uint64_t requests_ = 0;
   pid_t pid_ = -1;
   Descriptor to_;
   Descriptor from_;

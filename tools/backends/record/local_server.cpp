@@ -110,8 +110,9 @@ void LocalServer::shut_down(int signal) {
 StepState LocalServer::poll_shutdown() {
   if (is_gone()) return {};
   if (Clock::now() < deadline_) return {StepState::Kind::running};
-  return {StepState::Kind::failed, name() + " did not shut down" + within(kShutdownTimeout) +
-                                       "; choose a signal with {restart: PORT, signal: INT}"};
+  return {StepState::Kind::failed,
+          name() + " did not shut down" + within(kShutdownTimeout) +
+              "; choose a signal with {restart: PORT, signal: INT}, or the node's `stop_signal`"};
 }
 
 // The init process of some containers reaps only every few seconds. Other parents reap at once or

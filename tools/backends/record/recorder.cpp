@@ -1,230 +1,274 @@
 #include "tools/backends/record/recorder.hpp"
 
-#include <unistd.h>
-
 #include <algorithm>
-#include <chrono>
 #include <filesystem>
-#include <memory>
 #include <thread>
-#include <utility>
 
-#include "tools/backends/record/client_pool.hpp"
-#include "tools/backends/record/growing_file.hpp"
-#include "tools/backends/record/operation_source.hpp"
-#include "tools/backends/record/program_client.hpp"
+#include "tools/backends/record/missing_elements.hpp"
+#include "tools/backends/record/nemesis.hpp"
+#include "tools/backends/record/real_time_loop.hpp"
 #include "tools/backends/record/stderr_capture.hpp"
+#include "tools/core/run/check_run.hpp"
+#include "tools/core/run/workload.hpp"
+#include "tools/core/scenario/values.hpp"
+#include "tools/core/support/numbers.hpp"
 #include "tools/core/support/stop_signal.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-constexpr sim::Duration kServeInterval =
-    std::chrono::milliseconds(100);                            // between housekeeping passes
-constexpr sim::Duration kBeginMax = std::chrono::seconds(60);  // timeout for the first success
-// further wait for the other clients
-constexpr sim::Duration kOthersMax = std::chrono::seconds(10);
-constexpr sim::Duration kFinalReadTimeout = std::chrono::seconds(30);  // without any progress
-// A shorter latency during a fault may be the noise of a busy machine.
-constexpr sim::Duration kNoticeableDelay = std::chrono::milliseconds(100);
+using namespace std::chrono_literals;
 
-// The suffix of all keys of a recording: the time in milliseconds and our process id, in base 36.
-// Neither an earlier recording nor a concurrent one has the same keys.
-std::string new_key_suffix() {
-  constexpr std::uint64_t kProcessIds = 1 << 22;
-  const auto now = std::chrono::system_clock::now().time_since_epoch();
-  const auto now_ms = static_cast<std::uint64_t>(now / std::chrono::milliseconds(1));
-  std::string key_suffix;
-  for (auto rest = now_ms * kProcessIds + static_cast<std::uint64_t>(::getpid()); rest > 0;
-       rest /= 36) {
-    key_suffix += "0123456789abcdefghijklmnopqrstuvwxyz"[rest % 36];
-  }
-  std::ranges::reverse(key_suffix);
-  return '_' + key_suffix;
+// The nemesis injects the faults.
+Scenario without_faults(Scenario scenario) {
+  scenario.faults.clear();
+  scenario.random_faults.clear();
+  return scenario;
+}
+
+protocols::ProtocolSpec with_clients(protocols::ProtocolSpec spec, RealClients& clients) {
+  spec.client = [&clients](const protocols::Cluster&, sim::Node& machine,
+                           protocols::ProcessNumber process, const protocols::ClientOptions& own) {
+    return clients.make(machine, process, own.timeout);
+  };
+  return spec;
+}
+
+RunOptions untimed_run_options(const Scenario& scenario) {
+  RunOptions options;
+  options.seed = scenario.seeds.first;
+  options.part = RunPart::trace;
+  options.has_timed_phases = false;
+  return options;
 }
 
 class Recorder {
  public:
-  explicit Recorder(const RecordingPlan& plan)
-      : plan_(plan),
-        generator_(find_workload(plan.workload.kind)->make(plan.workload, plan.clients)),
-        key_suffix_(new_key_suffix()),
-        history_(plan.file, *generator_, key_suffix_),
-        reading_(plan.file, plan.watch),
-        work_(*generator_, plan.workload, plan.clients, plan.seed),
-        clients_(plan.command.empty()
-                     ? driver_client_factory(plan.stores, key_suffix_, stderr_capture_.file())
-                     : program_client_factory(plan.command, plan.retries > 0,
-                                              stderr_capture_.file(), malformed_responses_),
-                 plan.clients, plan.client_timeout, plan.retries, history_) {
-    if (!plan.fault) return;
-    fault_.emplace(*plan.fault, history_, std::filesystem::path(plan.file).parent_path());
-  }
-  Recorder(const Recorder&) = delete;
-  Recorder& operator=(const Recorder&) = delete;
-  ~Recorder() {
-    if (!fault_) return;
-    for (fault_->cancel(); !fault_->is_over();) {  // after an exception
-      fault_->advance(clients_.now_ns(), "");
-      std::this_thread::sleep_for(std::chrono::milliseconds(10));
-    }
+  Recorder(const Scenario& scenario, const RecordingOptions& options)
+      : scenario_(scenario), options_(options) {
+    clients_.failed_cas_is_evidence = options.failed_cas_is_evidence;
+    clients_.on_success = std::bind_front(&Recorder::on_success, this);
   }
 
   Recording run() {
-    recording_.status = begin();
-    if (recording_.status.ok()) {
-      do_work();
-      recording_.outage = clients_.longest_outage();
-      drain_pending();
+    await_clients();
+    if (workload_.ok_count() > 0) {
+      work();
+      nemesis_.check_effects();
       read_everything();
-      if (fault_) report_fault();
+      nemesis_.check_recovery();
+      run_.end_recovery();
+      wait_while([] { return true; });
     }
     history_.flush();
-    if (!history_.is_written())
-      recording_.status = Error{ExitCode::inconclusive, "cannot write " + plan_.file};
-    recording_.history = reading_.finish();
-    recording_.operations = history_.operation_count();
-    recording_.retried = clients_.retried_count();
-    recording_.signal = StopSignal::first();
-    recording_.malformed_responses = malformed_responses_.lines();
-    recording_.stderr_lines = stderr_capture_.latest();
+    recording_.status = status();
+    collect(loop_.finish());
+    add_warnings();
     return std::move(recording_);
   }
 
  private:
-  void turn(OperationSource* operation_source, sim::Duration most = kServeInterval) {
-    clients_.serve(operation_source,
-                   fault_ ? fault_->time_to_next_step(clients_.now_ns(), most) : most);
-    if (fault_) fault_->advance(clients_.now_ns(), clients_.latest_writer());
+  sim::Time now() const { return world_.now(); }
+
+  // The observer of the history comes first, because the writer replaces its listener.
+  checkers::HistoryBuilder& observed_history() const {
+    if (options_.on_start) options_.on_start(workload_.history());
+    return workload_.history();
+  }
+
+  // Faults may have to be healed after the run has ended.
+  void turn() {
+    is_running_ = is_running_ && loop_.turn();
+    if (!is_running_) std::this_thread::sleep_for(Poller::kWaitMax);
+    history_.catch_up();
+    if (now() < next_housekeeping_) return;
+    next_housekeeping_ = now() + 100ms;
     history_.flush();
-    if (plan_.on_progress) plan_.on_progress(clients_.now_ns(), history_.operation_count());
+    reap_killed_clients();
+    nemesis_.watch_servers();
+    if (options_.on_progress) options_.on_progress(now(), workload_.history().operation_count());
   }
 
   bool is_worth_waiting() const {
-    return !StopSignal::is_urgent() && history_.is_written() &&
-           !(fault_ && fault_->is_server_lost());
+    return is_running_ && !StopSignal::is_urgent() && history_.is_written() &&
+           !nemesis_.is_server_lost;
+  }
+  void wait_while(const std::function<bool()>& condition) {
+    while (is_worth_waiting() && condition()) turn();
   }
 
-  bool should_continue() const {
-    return StopSignal::first() == 0 && clients_.status().ok() && is_worth_waiting();
+  bool is_worth_working() const {
+    return is_worth_waiting() && StopSignal::first() == 0 && nemesis_.failures.empty();
+  }
+  // Returns false if the workload should end early. The span starts at the real time, because the
+  // World stands still while a signal takes effect.
+  bool work_for(sim::Duration span, const std::function<bool()>& is_needed = nullptr) {
+    const sim::Time end = clients_.poller.now() + span;
+    wait_while([&] { return is_worth_working() && now() < end && (!is_needed || is_needed()); });
+    return is_worth_working();
   }
 
-  Status set_up() {
-    Setup setup(*generator_, plan_.clients);
-    while (should_continue() && (!setup.is_over() || clients_.is_any_client_busy())) turn(&setup);
-    ORDEAL_TRY(clients_.status());
-    if (setup.has_succeeded() && should_continue()) return {};
-    return Error{ExitCode::inconclusive,
-                 "cannot set up the workload: is the system up, and does the client work?"};
-  }
-
-  // Sets up the workload. Then works until every client has had a response, or a few clients take
-  // much longer than the rest.
-  Status begin() {
-    ORDEAL_TRY(set_up());
-    std::int64_t end = clients_.now_ns() + kBeginMax.count();
-    while (should_continue() &&
-           (clients_.responded_count() < plan_.clients || clients_.ok_count() == 0) &&
-           clients_.now_ns() < end && !clients_.has_only_failed()) {
-      const bool is_first = clients_.ok_count() == 0;
-      turn(&work_);
-      if (is_first && clients_.ok_count() > 0) end = clients_.now_ns() + kOthersMax.count();
+  // The scenario's time begins when every client has had a response, or a few clients take much
+  // longer than the rest. Open-loop load may not need them all.
+  void await_clients() {
+    work_for(60s, [this] { return workload_.ok_count() == 0 && !clients_.keep_failing(); });
+    if (workload_.ok_count() > 0 && !scenario_.workload.arrivals) {
+      work_for(10s, [this] {
+        return !std::ranges::all_of(clients_.slots, &RealClients::Slot::has_responded);
+      });
     }
-    clients_.calibrate_startup_time();
-    if (!should_continue() || clients_.ok_count() > 0) return clients_.status();
-    return Error{ExitCode::inconclusive,
-                 "no operation succeeded: is the system up, and does the client work?"};
+    clients_.start_allowance = clients_.slowest_start;
   }
 
-  void do_work() {
-    if (fault_) {
-      fault_->schedule(clients_.now_ns());
-      while (should_continue() && !fault_->has_begun()) turn(&work_);
-      before_fault_ = clients_.take_disturbance();
-      while (should_continue() && !fault_->is_over()) turn(&work_);
-      ok_before_recovery_ = clients_.ok_count();
-    }
-    const std::int64_t end = clients_.now_ns() + plan_.length.count();
-    while (should_continue() && clients_.now_ns() < end) {
-      turn(&work_, std::min(kServeInterval, sim::Duration(end - clients_.now_ns())));
-    }
-    while (should_continue() && history_.operation_count() < plan_.min_operations) turn(&work_);
-  }
-
-  // Heals the fault if the work ended early, and waits for the operations in progress.
-  void drain_pending() {
-    work_.stop();
-    if (fault_) fault_->cancel();
-    while (fault_ && !fault_->is_over()) turn(&work_);
-    while (clients_.is_any_client_busy() && is_worth_waiting()) turn(&work_);
-    since_fault_ = clients_.take_disturbance();
-    clients_.restart_all();
+  // A backlog of open-loop requests could take arbitrarily long. Other operations time out.
+  void work() {
+    nemesis_.run([this](sim::Duration span) { return work_for(span); });
+    work_for(kDurationMax, [this] { return workload_.operation_count() < system_.min_operations; });
+    extend_outage();
+    is_working_ = false;
+    workload_.stop_new_operations();
+    nemesis_.heal_all();
+    const sim::Time limit =
+        scenario_.workload.arrivals ? now() + longest_recovery(scenario_) : sim::kEndOfTime;
+    wait_while([&] { return workload_.recovery().open_operations > 0 && now() < limit; });
   }
 
   void read_everything() {
-    if (generator_->final_reads().empty()) return;
-    const std::int64_t quiet_until = clients_.now_ns() + plan_.quiet_period.count();
-    while (clients_.now_ns() < quiet_until && is_worth_waiting()) turn(nullptr);
-    FinalReadSource reads(*generator_, work_.take_expected(), plan_.clients, plan_.settle,
-                          plan_.marks_final_reads, clients_.now_ns());
-    while (!reads.unfinished().empty() && is_worth_waiting() &&
-           clients_.now_ns() - reads.last_progress_ns() < kFinalReadTimeout.count()) {
-      turn(&reads);
-    }
-    clients_.restart_all();
-    recording_.missing = reads.missing();
-    for (const protocols::Operation& read : reads.unfinished()) {
-      ++recording_.unread;
+    if (scenario_.workload.final_reads == FinalReads::none) return;
+    const sim::Time settled = now() + scenario_.recovery_time;
+    wait_while([&] { return now() < settled; });
+    clients_.rotates = scenario_.workload.final_reads == FinalReads::one;
+    if (clients_.rotates) clients_.rotation = clients_.slots.size() - 1;  // c1 comes first
+    missing_.start_final_reads(now());
+    workload_.start_final_reads([this](const protocols::Operation& read) {
+      const std::optional<sim::Duration> pause = missing_.after_final_read(read.key, now());
+      if (pause) sim::Node::current()->sleep(*pause);
+      return pause.has_value();
+    });
+    wait_while([this] {
+      return workload_.recovery().final_readers > 0 &&
+             now() - missing_.last_progress() < longest_recovery(scenario_);
+    });
+    recording_.lacks_final_reads = workload_.recovery().final_readers > 0;
+    if (!recording_.lacks_final_reads) return;
+    world_.kernel().stop();
+    record_failed_drains();
+  }
+
+  // As in Jepsen, an indeterminate drain tells the checker that elements may remain in a queue.
+  void record_failed_drains() {
+    checkers::HistoryBuilder& history = workload_.history();
+    for (const protocols::Operation& read : clients_.programs.encoder->final_reads()) {
       if (read.function != protocols::Function::dequeue) continue;
-      // As in Jepsen, an indeterminate drain tells the checker that elements may remain.
-      clients_.record_in_doubt(
-          {.function = protocols::Function::other, .key = read.key, .name = "drain"},
-          "the queue was not drained");
+      const std::int64_t time_ns = now().time_since_epoch().count();
+      const checkers::Value process = history.values().string("drain-" + read.key);
+      history.invoke(
+          {time_ns, process, history.function("drain"), history.values().string(read.key)});
+      history.complete(
+          {time_ns, process, checkers::Completion::info, {}, "the queue was not drained"});
     }
   }
 
-  void report_fault() {
-    recording_.fault_failures = fault_->failures();
-    recording_.is_server_lost = fault_->is_server_lost();
-    if (fault_->is_history_tainted()) {
-      recording_.status = Error{ExitCode::inconclusive, recording_.fault_failures.back()};
-      recording_.fault_failures.clear();
-    }
-    if (!fault_->failures().empty() || StopSignal::first() != 0) return;
-    // A built-in fault is known to have acted. For a command, the clients are the only witnesses.
-    const bool is_command = plan_.fault->server == nullptr;
-    const std::int64_t slow_ns =
-        std::min(std::max(2 * before_fault_.slowest_ns, is_command ? kNoticeableDelay.count() : 0),
-                 plan_.fault->hold.value_or(plan_.length).count() / 2);
-    if (since_fault_.unserved == 0 && since_fault_.slowest_ns <= slow_ns) {
-      (is_command ? recording_.fault_failures : recording_.warnings)
-          .emplace_back(
-              "no operation failed or was delayed by the fault: check that it affects this system");
-    }
-    if (plan_.fault->hold && clients_.ok_count() == ok_before_recovery_)
-      recording_.fault_failures.emplace_back("no operation succeeded after the fault was healed");
+  void on_success(const protocols::Operation& operation, const protocols::Outcome& outcome) {
+    missing_.add(operation, outcome, now());
+    nemesis_.on_success(operation, outcome);
+    if (is_working_) extend_outage();
+    latest_success_ = now();
   }
 
-  const RecordingPlan& plan_;
-  std::unique_ptr<Generator> generator_;
-  std::string key_suffix_;
-  LiveHistory history_;
-  GrowingFile reading_;
-  StderrCapture stderr_capture_;
-  MalformedResponses malformed_responses_;
-  WorkloadSource work_;
-  ClientPool clients_;
-  std::optional<FaultInjector> fault_;
-  Disturbance before_fault_, since_fault_;
-  std::uint64_t ok_before_recovery_ = 0;
+  void extend_outage() {
+    const Outage latest{latest_success_.value_or(now()), now()};
+    if (latest.length() > recording_.outage.length()) recording_.outage = latest;
+  }
+
+  Status status() const {
+    const auto error = [](const std::string& text) { return Error{ExitCode::inconclusive, text}; };
+    if (!history_.is_written()) return error("cannot write " + options_.file);
+    if (world_.failure()) return error(world_.failure()->message);
+    if (nemesis_.is_history_tainted) return error(nemesis_.failures.back());
+    if (workload_.ok_count() > 0) return {};
+    return error((clients_.is_set_up ? "no operation succeeded" : "cannot set up the workload") +
+                 std::string(": is the system up, and does the client work?"));
+  }
+
+  void collect(RunResult result) {
+    result.faults = nemesis_.records();
+    if (recording_.status.ok()) check_service(result);
+    recording_.operations = result.history.operations().size();
+    recording_.history.history = std::move(result.history);
+    recording_.history.format = "jsonl";
+    recording_.history.faults = history_.faults();
+    recording_.retried = clients_.retried;
+    recording_.signal = StopSignal::first();
+    recording_.is_server_lost = nemesis_.is_server_lost;
+    if (!nemesis_.is_history_tainted) recording_.fault_failures = nemesis_.failures;
+  }
+
+  // The reasons why the run as a whole is inconclusive are left to the rules of a recording.
+  void check_service(RunResult& result) {
+    Scenario measured = clients_scenario_;
+    std::erase_if(measured.checks, [](const Check& check) { return check.is<HistoryCheck>(); });
+    if (measured.checks.empty()) return;
+    if (!measured.workload.arrivals) {  // The workload went on while the plan stood still.
+      measured.run_time =
+          std::max(measured.run_time, result.clients.recovery.workload_end.time_since_epoch());
+    }
+    check_run(measured, result);
+    loop_.account_for_stall(result);
+    std::erase_if(result.checks, [](const CheckResult& check) { return check.is_about_run; });
+    recording_.service_checks = std::move(result.checks);
+    for (const protocols::Warning& each : result.warnings) recording_.warnings.push_back(each.text);
+  }
+
+  void add_warnings() {
+    const auto warn_if = [this](bool holds, const std::string& text) {
+      if (holds) recording_.warnings.push_back(text);
+    };
+    for (const std::string& text : nemesis_.warnings) warn_if(true, text);
+    warn_if(system_.max_retries > 0 && clients_.retried == 0 && recording_.status.ok(),
+            "retries had no effect: no operation was indeterminate");
+    warn_if(missing_.lost() > 0,
+            counted(missing_.lost(), "acknowledged element") + " did not appear within " +
+                sim::duration_text(settle_) +
+                "; if the system may take longer, raise --settle or clients.settle");
+    warn_if(recording_.lacks_final_reads,
+            "some keys could not be read at the end: data lost there is not detected");
+    const auto& malformed = clients_.programs.malformed_responses;
+    for (const auto& [line, count] : malformed)
+      warn_if(true, "clients answered " + counted(count, "time") + ": " + line);
+    if (!recording_.status.ok() || !malformed.empty())
+      recording_.stderr_lines = last_lines(clients_.stderr_file.number());
+  }
+
+  const Scenario& scenario_;
+  const RecordingOptions& options_;
+  RealClients clients_{scenario_};
+  const RunningSystem& system_ = clients_.system;
+  const sim::Duration settle_ = system_.settle.value_or(kDefaultSettle);
+  MissingElements missing_{settle_, scenario_.workload.kind == "set"};
+  const Scenario clients_scenario_ = without_faults(scenario_);
+  const protocols::ProtocolSpec spec_ = with_clients(scenario_.backend->spec(), clients_);
+  const RunOptions run_options_ = untimed_run_options(scenario_);
+  OngoingRun run_{clients_scenario_, spec_, run_options_};
+  sim::World& world_ = run_.world();
+  WorkloadDriver& workload_ = run_.workload();
+  RealTimeLoop loop_{run_, [this] { return clients_.poller.now(); },
+                     [this] { clients_.poller.wait(world_.kernel()); }};
+  HistoryWriter history_{options_.file, observed_history(), options_.on_operation};
+  Nemesis nemesis_{{scenario_, world_, clients_, history_, options_.proxies,
+                    std::filesystem::path(options_.file).parent_path(), [this] { turn(); }}};
+  bool is_running_ = true;
+  bool is_working_ = true;
+  sim::Time next_housekeeping_{};
+  std::optional<sim::Time> latest_success_;
   Recording recording_;
 };
 
 }  // namespace
 
-Recording record(const RecordingPlan& plan) {
+Recording record(const Scenario& scenario, const RecordingOptions& options) {
   const StopSignal listening;
-  return Recorder(plan).run();
+  return Recorder(scenario, options).run();
 }
 
 }  // namespace ordeal::tools

@@ -16,15 +16,15 @@ using checkers::History;
 using checkers::OperationId;
 using checkers::RecordedFault;
 
-std::string quality_text(const RecordingQuality& quality, const UnavailablePeriod& outage) {
+std::string quality_text(const RecordingQuality& quality, const Outage& outage) {
   std::string text = "recorded " + counted(quality.operations, "operation") + " in " +
                      simulated_text(quality.length_ns) + ": " +
                      rate_text(quality.operations, quality.length_ns) + " per second, " +
                      grouped(quality.max_concurrency) + " concurrent";
   if (quality.indeterminate > 0)
     text += ", " + grouped(quality.indeterminate) + " without a response";
-  return text + "; unavailable for at most " + wall_text(outage.length_ns) + ", from " +
-         simulated_text(outage.since_ns);
+  return text + "; unavailable for at most " + wall_text(outage.length().count()) + ", from " +
+         simulated_text(outage.began.time_since_epoch().count());
 }
 
 // Describes the time span of the operations `ids`, e.g. "from 2.4 s to 9.1 s, the first 0.4 s after
@@ -45,7 +45,7 @@ std::string when_text(const checkers::HistoryFile& file, std::span<const Operati
 
 }  // namespace
 
-std::string recording_text(const checkers::HistoryFile& file, const UnavailablePeriod& outage) {
+std::string recording_text(const checkers::HistoryFile& file, const Outage& outage) {
   const History& history = *file.history;
   std::string text = hanging("", quality_text(measure_quality(history), outage));
   for (const RecordedFault& fault : file.faults) {
@@ -91,16 +91,16 @@ std::vector<std::string> lost_writes_by_timeout(const History& history, std::siz
 }
 
 std::string sweep_table(const std::vector<FaultSweepRow>& rows,
-                        const std::vector<std::string>& timeouts) {
+                        const std::vector<sim::Duration>& timeouts) {
   std::vector<std::vector<std::string>> table = {{"held"}};
-  for (const std::string& client_timeout : timeouts)
-    table[0].push_back("timeout " + client_timeout);
+  for (const sim::Duration timeout : timeouts)
+    table[0].push_back("timeout " + sim::duration_text(timeout));
   for (const char* title : {"operations", "unavailable", "verdict"}) table[0].emplace_back(title);
   for (const FaultSweepRow& row : rows) {
     std::vector<std::string>& cells = table.emplace_back(std::vector<std::string>{row.hold});
     cells.insert(cells.end(), row.lost_write_summaries.begin(), row.lost_write_summaries.end());
     cells.push_back(grouped(row.operations));
-    cells.push_back(wall_text(row.outage.length_ns));
+    cells.push_back(wall_text(row.outage.length().count()));
     cells.push_back(row.verdict);
   }
   std::vector<std::size_t> widths(table[0].size());

@@ -7,20 +7,20 @@
 #include <vector>
 
 #include "checkers/formats/read_history.hpp"
-#include "tools/backends/record/client_pool.hpp"
+#include "tools/core/run/availability.hpp"
 
 namespace ordeal::tools {
 
 /// Returns the summary lines printed above the `sim check` report.
 /// REQUIRES: `file.history` is set.
-std::string recording_text(const checkers::HistoryFile& file, const UnavailablePeriod& outage);
+std::string recording_text(const checkers::HistoryFile& file, const Outage& outage);
 
 /// One recording in a sweep over fault durations.
 struct FaultSweepRow {
   std::string hold;     ///< fault duration, e.g. "3s"
   std::string verdict;  ///< e.g. "invalid  SET001 lost element"
   std::uint64_t operations = 0;
-  UnavailablePeriod outage;
+  Outage outage;
   /// One summary per client timeout, e.g. "1,204 of 3,010 lost" or "none lost".
   std::vector<std::string> lost_write_summaries;
 };
@@ -30,9 +30,8 @@ struct FaultSweepRow {
 std::vector<std::string> lost_writes_by_timeout(const checkers::History& history,
                                                 std::size_t clients, std::size_t timeout_count);
 
-/// Formats a sweep as a table with one row per recording. `timeouts` holds the timeouts as
-/// text, e.g. "1s" and "10s".
+/// Formats a sweep as a table with one row per recording, and one column per client timeout.
 std::string sweep_table(const std::vector<FaultSweepRow>& rows,
-                        const std::vector<std::string>& timeouts);
+                        const std::vector<sim::Duration>& timeouts);
 
 }  // namespace ordeal::tools

@@ -9,13 +9,12 @@
 
 namespace ordeal::tools {
 
-StderrCapture::StderrCapture() {
+Descriptor open_capture_file() {
   std::string name = "/tmp/sim-record-XXXXXX";
-  file_ = ::mkostemp(name.data(), O_APPEND | O_CLOEXEC);
-  if (file_ >= 0) ::unlink(name.c_str());
+  Descriptor file(::mkostemp(name.data(), O_APPEND | O_CLOEXEC));
+  if (file) ::unlink(name.c_str());
+  return file;
 }
-
-StderrCapture::~StderrCapture() { ::close(file_); }
 
 std::string quoted_output(const std::vector<std::string>& lines) {
   std::string text;

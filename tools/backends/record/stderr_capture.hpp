@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "tools/core/support/descriptor.hpp"
+
 namespace ordeal::tools {
 
 /// Returns the last few distinct lines that follow `offset` in the open file `file`. Control
@@ -17,20 +19,7 @@ std::vector<std::string> last_lines(int file, off_t offset = 0);
 /// empty string if there are no lines.
 std::string quoted_output(const std::vector<std::string>& lines);
 
-/// An unlinked temporary file, which disappears when it is closed.
-class StderrCapture {
- public:
-  StderrCapture();
-  StderrCapture(const StderrCapture&) = delete;
-  StderrCapture& operator=(const StderrCapture&) = delete;
-  ~StderrCapture();
-
-  int file() const { return file_; }
-  /// Returns up to five distinct lines from the end of the file.
-  std::vector<std::string> latest() const { return last_lines(file_); }
-
- private:
-  int file_;
-};
+/// Opens an unlinked temporary file, to which programs can append their output.
+Descriptor open_capture_file();
 
 }  // namespace ordeal::tools

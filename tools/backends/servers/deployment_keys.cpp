@@ -295,10 +295,11 @@ KeySet server_group_keys(NodeGroup& group) {
 
 KeySet client_program_keys(ClientProgram& client) {
   return only_stated(
-      {key("command", command_codec(client.command), "for unmodified servers: the client program"),
+      {key("command", command_codec(client.command),
+           "for servers and running systems: the client program"),
        key("connect",
            json_codec(as::any_of({Form::scalar, as::list(Form::scalar)}), client.urls, read_urls),
-           "for unmodified servers: the URLs for a built-in driver"),
+           "for servers and running systems: the URLs for a built-in driver"),
        key("isolation", template_codec(client.isolation),
            "the isolation level of a built-in SQL driver"),
        variables_key(client.environment)},

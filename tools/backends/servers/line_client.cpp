@@ -78,8 +78,7 @@ class LineClient final : public protocols::Client {
     if (!responses_.empty()) return Outcome::in_doubt("a line without a request: " + responses_[0]);
     checkers::HistoryBuilder history;
     const checkers::Invocation invocation = encoder_->invocation(history, operation);
-    state_->host(machine_).write_input(job_,
-                                       request_line(history, invocation, operation, "") + '\n');
+    state_->host(machine_).write_input(job_, request_line(history, invocation, operation) + '\n');
     changed_.wait(timeout_, [this] { return !responses_.empty() || status_; });
     if (!responses_.empty()) {
       state_->has_client_responded = true;

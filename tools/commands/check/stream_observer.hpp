@@ -30,6 +30,8 @@ class StreamObserver final : public checkers::HistoryObserver {
 
   void begin(checkers::HistoryBuilder& builder, const checkers::Semantics& semantics) override;
   bool after_event(checkers::HistoryBuilder& builder, checkers::EventOrder order) override;
+  /// The listener that begin() gives to the builder. Call it if another listener replaces that.
+  void add(const checkers::Operation& operation);
 
   /// Checks the recent operations, unless that would take more than a tenth of the elapsed time.
   /// Call it often.
@@ -57,7 +59,6 @@ class StreamObserver final : public checkers::HistoryObserver {
   std::optional<CheckedFile> valid_result();
 
  private:
-  void add(const checkers::Operation& operation);
   bool is_of_registers() const { return has_update_ || !request_.options.model.empty(); }
   CheckedFile result_of(checkers::History history, checkers::Report report) const;
 

@@ -42,7 +42,7 @@ LintCount lint_all(const NamedScenarios& named, const std::vector<SetOption>& se
                    const protocols::ProtocolCatalog& specs, Environment& env) {
   LintCount count;
   for (const NamedFile& each : named.files) {
-    take(load_scenario(each.file, specs, sets, env.shared, load_options(env)), count);
+    take(load_scenario(each.file, specs, sets, env.shared, load_options(env, true)), count);
   }
   for (const std::string& folder : named.empty_folders) {
     env.err << list_item_line("warning: ", empty_folder_text(folder));

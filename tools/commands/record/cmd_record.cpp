@@ -1,11 +1,12 @@
 #include <algorithm>
 #include <filesystem>
-#include <mutex>
+#include <fstream>
 #include <nlohmann/json.hpp>
 #include <system_error>
 #include <utility>
 
 #include "checkers/core/codes.hpp"
+#include "tools/backends/record/recorder.hpp"
 #include "tools/backends/record/recording_report.hpp"
 #include "tools/commands/check/check_counts.hpp"
 #include "tools/commands/check/check_diagram.hpp"
@@ -54,7 +55,7 @@ void withdraw_unsupported_verdict(const Recording& recording, checkers::Report& 
   checkers::Report unknown;
   if (!is_invalid && !recording.fault_failures.empty()) {
     unknown.refusal = "no anomaly was found, but " + recording.fault_failures.front();
-  } else if ((!is_invalid || is_loss) && recording.unread > 0) {
+  } else if ((!is_invalid || is_loss) && recording.lacks_final_reads) {
     unknown.refusal = "the final reads did not complete, so lost data would not be known";
   } else {
     return;
@@ -64,50 +65,61 @@ void withdraw_unsupported_verdict(const Recording& recording, checkers::Report& 
   report = std::move(unknown);
 }
 
-// Checks a recording of registers while it is being made, on the thread that reads its file.
-class EarlyViolation {
- public:
-  explicit EarlyViolation(const CheckRequest& request) : observer_(request, true) {}
-
-  HistoryWatch watch() {
-    return {&observer_, [this] { poll(); }};
+// Presents the result of a check of availability or load like that of a checker.
+checkers::Report report_of(const CheckResult& check) {
+  checkers::Report report;
+  report.checker = check.name;
+  if (check.verdict == RunVerdict::violation) {
+    report.verdict = checkers::Verdict::invalid;
+    report.code = check.code;
+    report.title = check.title;
+  } else if (check.verdict != RunVerdict::pass) {
+    report.verdict = checkers::Verdict::unknown;
+    report.refusal = check.title;
   }
+  return report;
+}
 
-  // Returns a description of the first violation, once. Otherwise returns nullopt.
-  std::optional<std::string> take() {
-    const std::lock_guard lock(mutex_);
-    return std::exchange(text_, std::nullopt);
-  }
+// Returns e.g. "LIN001 stale read".
+std::string anomaly_name(const checkers::Report& report) {
+  return report.code + ' ' + report.title.substr(0, report.title.find(':'));
+}
 
- private:
-  void poll() {
-    observer_.poll();
-    const checkers::StreamViolation* violation = observer_.violation();
-    if (violation == nullptr || std::exchange(is_found_, true)) return;
-    const checkers::Report& report = violation->report;
-    const std::lock_guard lock(mutex_);
-    text_ = report.code + ' ' + report.title.substr(0, report.title.find(':')) +
-            (report.key.empty() ? "" : " (key \"" + report.key + "\")") + " at event " +
-            std::to_string(violation->event) +
-            "; press Ctrl-C to end the recording and see the report";
-  }
-
-  StreamObserver observer_;
-  bool is_found_ = false;
-  std::mutex mutex_;
-  std::optional<std::string> text_;
-};
+// Only its owner may read the file, because the URLs and commands may contain passwords.
+void save_scenario(const std::string& path, const std::string& text) {
+  using std::filesystem::perms;
+  std::ofstream file(path);
+  std::error_code error;
+  std::filesystem::permissions(path, perms::owner_read | perms::owner_write, error);
+  if (!error) file << text;
+}
 
 class RecordSession {
  public:
-  RecordSession(const Invocation& call, RecordRequest request)
-      : call_(call),
-        request_(std::move(request)),
-        env_(call.env),
-        style_(call.out_style()),
-        err_style_(call.err_style()) {}
+  RecordSession(const Invocation& call, RecordRequest request, Proxies proxies)
+      : call_(call), request_(std::move(request)), proxies_(std::move(proxies)) {}
 
   Result<ExitCode> run() {
+    ORDEAL_TRY(create_folder());
+    if (call_.has(flag::kFor) && call_.has(flag::kFault))
+      warn("--for is deprecated with --fault, where it counts from the healing: use --after-heal");
+    ExitCode exit = request_.recordings.size() == 1 ? record_once() : record_each();
+    const bool has_no_violation = exit == ExitCode::ok || exit == ExitCode::inconclusive;
+    if (has_no_violation && latest_.signal != 0) exit = interrupted_by(latest_.signal);
+    if (!is_json_) return exit;
+    env_.out << json_document("sim-record", {{"recordings", recordings_},
+                                             {"errors", errors_},
+                                             {"warnings", warnings_},
+                                             {"exit", static_cast<int>(exit)}});
+    return exit;
+  }
+
+ private:
+  std::string path_of(const PlannedRecording& planned, const char* extension = ".jsonl") const {
+    return request_.folder + '/' + planned.name() + extension;
+  }
+
+  Status create_folder() {
     std::error_code error;
     if (call_.has(flag::kOutput)) {
       std::filesystem::create_directories(request_.folder, error);
@@ -118,35 +130,30 @@ class RecordSession {
       return Error{ExitCode::output_lost,
                    "cannot create the folder " + request_.folder + ": " + error.message()};
     }
-    for (std::size_t i = 0; i < request_.hold_texts.size(); ++i) {
-      const std::string file = request_.plan_of(i).file;
-      if (!std::filesystem::exists(file, error)) continue;
-      return Error{ExitCode::usage, file + " already exists: choose another folder with --output"};
+    for (const PlannedRecording& planned : request_.recordings) {
+      for (const std::string& file : {path_of(planned), path_of(planned, ".yaml")}) {
+        if (!std::filesystem::exists(file, error)) continue;
+        return Error{ExitCode::usage,
+                     file + " already exists: choose another folder with --output"};
+      }
     }
-    ExitCode exit = request_.hold_texts.size() == 1 ? record_once() : record_each();
-    const bool has_no_violation = exit == ExitCode::ok || exit == ExitCode::inconclusive;
-    if (has_no_violation && latest_.signal != 0) exit = interrupted_by(latest_.signal);
-    if (!is_json_) return exit;
-    env_.out << json_document("sim-record",
-                              {{"recordings", recordings_}, {"exit", static_cast<int>(exit)}});
-    return exit;
+    return {};
   }
 
- private:
+  // Prints the same report as `sim check` would, and returns its exit code.
   ExitCode record_once() {
-    const RecordingPlan plan = request_.plan_of(0);
-    if (!make(plan)) return ExitCode::inconclusive;
-    if (latest_.history.history && !is_json_) {
+    const PlannedRecording& planned = request_.recordings.front();
+    if (!make(planned)) return ExitCode::inconclusive;
+    if (!is_json_) {
       std::string text = recording_text(latest_.history, latest_.outage);
       if (latest_.retried > 0) text += hanging("  retried ", counted(latest_.retried, "operation"));
-      env_.out << for_terminal(style_, text + '\n');
+      for (const CheckResult& check : latest_.service_checks) {
+        if (check.verdict != RunVerdict::pass || check.summary.empty()) continue;
+        text += hanging("  service ", check.name + ": " + check.summary);
+      }
+      env_.out << for_terminal(call_.out_style(), text + '\n');
     }
-    return show(evaluate(0));
-  }
-
-  // Prints the same report as `sim check` would for `file`, except with --json, and returns its
-  // exit code.
-  ExitCode show(const CheckedFile& file) {
+    const CheckedFile file = evaluate(planned);
     CheckSession session(call_, false);
     session.show(file);
     if (diagram_) session.draw(file, *diagram_);
@@ -158,52 +165,71 @@ class RecordSession {
     CheckCounts counts;
     std::string violation;
     bool is_complete = true;
-    for (std::size_t i = 0; i < request_.hold_texts.size() && latest_.signal == 0 && is_complete;
-         ++i) {
-      const RecordingPlan plan = request_.plan_of(i);
-      env_.err << "the fault is held for " << request_.hold_texts[i] << '\n';
-      is_complete = make(plan);
-      if (!is_complete) break;
-      is_complete = !latest_.is_server_lost;
-      const CheckedFile file = evaluate(i);
+    for (const PlannedRecording& planned : request_.recordings) {
+      if (latest_.signal != 0 || !is_complete) break;
+      env_.err << "the fault is held for " << planned.hold << '\n';
+      is_complete = make(planned) && !latest_.is_server_lost;
+      if (!latest_.status.ok()) break;
+      const CheckedFile file = evaluate(planned);
       counts.add(file);
-      if (file.outcome != CheckedFile::Outcome::evaluated) return show(file);
-      rows.push_back(row_of(request_.hold_texts[i], file));
       const bool is_first = violation.empty() && file.verdict() == checkers::Verdict::invalid;
-      if (is_first) violation = plan.file;
-      if (diagram_ && (is_first || i == 0)) draw(file);
+      if (is_first) violation = file.name;
+      if (diagram_ && (is_first || rows.empty())) draw(file);
+      rows.push_back(row_of(planned, file));
     }
     if (rows.empty()) return ExitCode::inconclusive;
     const ExitCode exit =
         is_complete ? counts.exit() : worse(counts.exit(), ExitCode::inconclusive);
     if (is_json_) return exit;
-    env_.out << for_terminal(style_, sweep_table(rows, request_.timeout_texts) + '\n');
-    if (!violation.empty()) {
+    const auto& timeouts = running_system_of(request_.recordings.front().scenario)->timeouts;
+    env_.out << for_terminal(call_.out_style(), sweep_table(rows, timeouts) + '\n');
+    if (!violation.empty())
       env_.out << command_lines("  why  ", recheck_command(violation, request_.check));
-    }
     env_.out << list_item_line("", counts.line());
     return exit;
   }
 
-  // Checks the latest recording, which is that of `hold_texts[index]`.
-  CheckedFile evaluate(std::size_t index) {
-    const std::string file = request_.plan_of(index).file;
+  CheckRequest request_for(const Check& check) const {
     CheckRequest request = request_.check;
-    request.diagram = diagram_.has_value();
-    if (request_.hold_texts.size() == 1) request.model_bounds.emplace();
-    CheckedFile checked = check_read_file({.name = file}, request, std::move(latest_.history));
-    for (checkers::Report& report : checked.reports) withdraw_unsupported_verdict(latest_, report);
-    if (is_json_) recordings_.push_back(recording_json(index, checked));
-    return checked;
+    const std::uint64_t budget = check.get_if<HistoryCheck>()->budget;
+    request.checkers = {check.name};
+    request.options.model = check.model();
+    request.scales_budget = budget == 0;
+    if (budget != 0) request.options.steps_max = budget;
+    return request;
   }
 
-  Json recording_json(std::size_t index, const CheckedFile& file) const {
+  // Checks the latest recording, which is that of `planned`.
+  CheckedFile evaluate(const PlannedRecording& planned) {
+    CheckedFile all;
+    all.name = path_of(planned);
+    all.format = latest_.history.format;
+    all.faults = latest_.history.faults;
+    for (const Check& check : planned.scenario.checks) {
+      if (!check.is<HistoryCheck>()) continue;
+      CheckRequest request = request_for(check);
+      request.diagram = diagram_.has_value();
+      if (request_.recordings.size() == 1) request.model_bounds.emplace();
+      CheckedFile checked =
+          check_read_file({.name = all.name}, request, std::move(latest_.history));
+      latest_.history = {std::move(checked.history), {}, all.format, {}, ""};
+      all.reports.push_back(std::move(checked.reports.front()));
+      if (diagram_) all.orders.push_back(std::move(checked.orders.front()));
+    }
+    all.history = std::move(latest_.history.history);
+    for (const CheckResult& check : latest_.service_checks) all.reports.push_back(report_of(check));
+    for (checkers::Report& report : all.reports) withdraw_unsupported_verdict(latest_, report);
+    if (is_json_) recordings_.push_back(recording_json(planned, all));
+    return all;
+  }
+
+  Json recording_json(const PlannedRecording& planned, const CheckedFile& file) const {
     Json json = {{"file", file.name},
+                 {"scenario", path_of(planned, ".yaml")},
                  {"operations", latest_.operations},
                  {"retried", latest_.retried},
-                 {"longest_outage_ns", latest_.outage.length_ns}};
-    if (!request_.hold_texts[index].empty())
-      json["hold_ns"] = request_.hold_durations[index].count();
+                 {"longest_outage_ns", latest_.outage.length().count()}};
+    if (!planned.hold.empty()) json["hold_ns"] = planned.scenario.faults.front().lasts->count();
     json["checks"] = Json::array();
     for (const checkers::Report& report : file.reports) {
       json["checks"].push_back(check_json(file.name, file.format, *file.history, report, nullptr));
@@ -211,84 +237,96 @@ class RecordSession {
     return json;
   }
 
-  FaultSweepRow row_of(const std::string& hold, const CheckedFile& file) const {
+  FaultSweepRow row_of(const PlannedRecording& planned, const CheckedFile& file) const {
     const checkers::History& history = *file.history;
     const checkers::Report& report =
         *std::ranges::find(file.reports, file.verdict(), &checkers::Report::verdict);
     std::string verdict(checkers::verdict_name(report.verdict));
-    if (!report.code.empty()) {
-      verdict += "  " + report.code + ' ' + report.title.substr(0, report.title.find(':'));
-    }
-    return {hold, verdict, history.operations().size(), latest_.outage,
-            lost_writes_by_timeout(history, request_.plan.clients, request_.timeout_texts.size())};
+    if (!report.code.empty()) verdict += "  " + anomaly_name(report);
+    return {
+        planned.hold, verdict, history.operations().size(), latest_.outage,
+        lost_writes_by_timeout(history, static_cast<std::size_t>(planned.scenario.clients.count),
+                               running_system_of(planned.scenario)->timeouts.size())};
   }
 
   void draw(const CheckedFile& file) {
     const Result<std::string> line = write_diagram(file, *diagram_);
-    if (!line.ok()) call_.report(line.error());
+    if (!line.ok()) report(line.error());
   }
 
   // Makes one recording. Prints an error and returns false if there is no usable history to check.
-  bool make(RecordingPlan plan) {
-    EarlyViolation early(request_.check);
-    if (!flag_against_streaming(request_.check)) plan.watch = early.watch();
-    plan.on_progress = [&](std::int64_t time_ns, std::uint64_t operations) {
-      if (const auto text = early.take()) {
-        if (env_.err_is_terminal) env_.err << erase_line();
-        env_.err << list_item_line(err_style_.painted(Tint::bad, "violation:") + ' ', *text)
-                 << std::flush;
-      }
+  bool make(const PlannedRecording& planned) {
+    const auto& checks = planned.scenario.checks;
+    const auto first = std::ranges::find_if(checks, &Check::is<HistoryCheck>);
+    const CheckRequest request = first != checks.end() ? request_for(*first) : CheckRequest();
+    StreamObserver observer(request, true);
+    RecordingOptions options{path_of(planned), proxies_,
+                             call_.value(flag::kFailedCas) == "value-differed"};
+    if (first != checks.end() && !flag_against_streaming(request)) {
+      options.on_start = [&](checkers::HistoryBuilder& builder) { observer.begin(builder, {}); };
+      options.on_operation = std::bind_front(&StreamObserver::add, &observer);
+    }
+    options.on_progress = [&, is_announced = false](sim::Time time, std::uint64_t count) mutable {
+      is_announced = is_announced || announce_violation(observer);
       if (!env_.err_is_terminal) return;
-      env_.err << erase_line() << simulated_text(time_ns) << "  "
-               << counted(operations, "operation") << std::flush;
+      env_.err << erase_line() << simulated_text(time.time_since_epoch().count()) << "  "
+               << counted(count, "operation") << std::flush;
     };
-    latest_ = record(plan);
+    save_scenario(path_of(planned, ".yaml"), planned.text);
+    latest_ = record(planned.scenario, options);
     if (env_.err_is_terminal) env_.err << erase_line() << std::flush;
-    print_outcome(latest_);
+    print_problems();
     if (latest_.operations == 0) {  // clean up, e.g. after a mistyped command
       std::error_code ignored;
-      std::filesystem::remove(plan.file, ignored);
-      std::filesystem::remove(request_.folder, ignored);
+      for (const std::string& path : {options.file, path_of(planned, ".yaml"), request_.folder})
+        std::filesystem::remove(path, ignored);
     }
     return latest_.status.ok();
   }
 
-  // Prints the recording's errors and warnings to stderr.
-  void print_outcome(const Recording& recording) {
-    if (!recording.status.ok()) call_.report(recording.status.error());
-    for (const std::string& failure : recording.fault_failures)
-      call_.report({ExitCode::inconclusive, failure});
-    for (const std::string& warning : recording.warnings) warn(warning);
-    if (request_.plan.retries > 0 && recording.retried == 0 && recording.status.ok()) {
-      warn("--retries had no effect: no operation was indeterminate");
-    }
-    if (recording.missing > 0) {
-      warn(counted(recording.missing, "acknowledged element") + " did not appear within " +
-           sim::duration_text(request_.plan.settle) +
-           "; if the system may take longer, raise --settle");
-    }
-    if (recording.unread > 0) {
-      warn(counted(recording.unread, "key") +
-           " could not be read at the end: data lost there is not detected");
-    }
-    for (const auto& [line, count] : recording.malformed_responses) {
-      warn("clients answered " + counted(count, "time") + ": " + line);
-    }
-    if (recording.status.ok() && recording.malformed_responses.empty()) return;
-    for (const std::string& line : recording.stderr_lines) env_.err << "  stderr: " << line << '\n';
+  // Checks a recording of registers while it is being made. Returns true if it found a violation.
+  bool announce_violation(StreamObserver& observer) {
+    observer.poll();
+    const checkers::StreamViolation* violation = observer.violation();
+    if (violation == nullptr) return false;
+    const std::string& key = violation->report.key;
+    if (env_.err_is_terminal) env_.err << erase_line();
+    env_.err << list_item_line(call_.err_style().painted(Tint::bad, "violation:") + ' ',
+                               anomaly_name(violation->report) +
+                                   (key.empty() ? "" : " (key \"" + key + "\")") + " at event " +
+                                   std::to_string(violation->event) +
+                                   "; press Ctrl-C to end the recording and see the report")
+             << std::flush;
+    return true;
   }
 
-  void warn(const std::string& text) { env_.err << list_item_line("warning: ", text); }
+  void print_problems() {
+    if (!latest_.status.ok()) report(latest_.status.error());
+    for (const std::string& text : latest_.fault_failures) report({ExitCode::inconclusive, text});
+    for (const std::string& text : latest_.warnings) warn(text);
+    for (const std::string& line : latest_.stderr_lines) env_.err << "  stderr: " << line << '\n';
+  }
+
+  void report(const Error& error) {
+    errors_.push_back(error.message);
+    call_.report(error);
+  }
+
+  void warn(const std::string& text) {
+    warnings_.push_back(text);
+    env_.err << list_item_line("warning: ", text);
+  }
 
   const Invocation& call_;
+  Environment& env_ = call_.env;
   const bool is_json_ = call_.has(flag::kJson);
   const std::optional<std::string> diagram_ = call_.value(flag::kDiagram);
   RecordRequest request_;
-  Environment& env_;
-  Style style_;
-  Style err_style_;
+  Proxies proxies_;
   Recording latest_;
-  Json recordings_ = Json::array();  // for --json
+  // For --json
+  Json recordings_ = Json::array();
+  Args errors_, warnings_;
 };
 
 }  // namespace
@@ -296,7 +334,9 @@ class RecordSession {
 Result<ExitCode> cmd_record(const Invocation& call) {
   RecordRequest request;
   ORDEAL_TRY(read_record_flags(call, request));
-  return RecordSession(call, std::move(request)).run();
+  Proxies proxies =
+      ORDEAL_TRY(prepare_system(*running_system_of(request.recordings.front().scenario)));
+  return RecordSession(call, std::move(request), std::move(proxies)).run();
 }
 
 }  // namespace ordeal::tools

@@ -1,32 +1,21 @@
 #pragma once
-// Validates the command-line flags of `sim record`.
+// Validates the command line of `sim record`.
 
-#include <optional>
 #include <string>
 #include <vector>
 
-#include "tools/backends/record/recorder.hpp"
 #include "tools/commands/check/check_flags.hpp"
-#include "tools/core/support/result.hpp"
+#include "tools/commands/record/flag_scenario.hpp"
 
 namespace ordeal::tools {
 
-/// The validated options: either a single recording or one recording per fault duration.
 struct RecordRequest {
-  RecordingPlan plan;  ///< `plan.file` is set by `plan_of()`
-  /// Fault durations as typed ("1s", "3s"), one per recording. A single empty string if no fault is
-  /// held and then healed.
-  std::vector<std::string> hold_texts;
-  std::vector<sim::Duration> hold_durations;
-  std::vector<std::string> timeout_texts;
+  std::vector<PlannedRecording> recordings;  ///< They differ only in the duration of the fault.
   std::string folder;
-  CheckRequest check;
-
-  /// Returns the plan of the recording for `hold_texts[index]`.
-  RecordingPlan plan_of(std::size_t index) const;
+  CheckRequest check;  ///< How to interpret the history, for all of the scenario's checkers.
 };
 
-/// Validates the flags and fills `request`.
+/// Loads the scenario file, or else translates the flags into scenarios, and fills `request`.
 Status read_record_flags(const Invocation& call, RecordRequest& request);
 
 }  // namespace ordeal::tools

@@ -76,6 +76,8 @@ void add_nodes(KeyReference& reference) {
   reference.add("A group of a protocol", "", protocol_group_keys(defaults<ProtocolGroup>(), count),
                 false);
   reference.add("A group of servers", "nodes.GROUP", make_server_backend()->node_keys(), false);
+  reference.add("A node of a running system", "nodes.NODE", make_running_backend()->node_keys(),
+                false);
   for (const char* name : {"services", "requests"}) {
     reference.add_nested(name, schema::graph_section(name).codec, false);
   }

@@ -217,11 +217,13 @@ inline constexpr Flag kFault{
     "--fault", "FAULT",
     "pause:PORTS, crash:PORTS (or kill:) or restart:PORTS (a clean shutdown) of a server on this "
     "machine, or, of several, the last to accept a write; cut:PORT=PORT, which forwards the first "
-    "port to the second except during the fault; the same as in a scenario, '{at: 5s, crash: 6379, "
+    "port to the second except during the fault; the same with its times, '{at: 5s, crash: 6379, "
     "for: 1s}'; or a shell command"};
 inline constexpr Flag kHold{
     "--hold", "TIME,...",
     "how long the fault lasts, with one recording for each; default: 1s,3s,6s,12s"};
+inline constexpr Flag kAfterHeal{
+    "--after-heal", "TIME", "how long the clients work after the fault is healed; default: 10s"};
 inline constexpr Flag kHeal{"--heal", "COMMAND",
                             "ends the fault; runs even if the recording is interrupted"};
 

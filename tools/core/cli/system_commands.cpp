@@ -68,7 +68,8 @@ constexpr CommandExample kRecordExamples[] = {
     {"record postgres://localhost/db --workload list-append", "transactions, for 10 s"},
     {"record redis://localhost:26379 --fault pause:6379,6380",
      "lost writes by pause length and client timeout"},
-    {"record --workload register -- ./client.sh {client}", "reads and writes by your client"}};
+    {"record --workload register -- ./client.sh {client}", "reads and writes by your client"},
+    {"record failover.yaml", "several faults, and checks of availability"}};
 constexpr FlagUse kRecordFlags[] = {
     FlagUse(flag::kWorkload,
             "set, register, cas-register, counter, list-append, rw-register, queue, lock, log, "
@@ -78,15 +79,19 @@ constexpr FlagUse kRecordFlags[] = {
     flag::kIsolation,
     flag::kClients,
     FlagUse(flag::kClientRate).formerly("--rate"),
-    FlagUse(flag::kFor, "duration, counted from the healing of the fault, if any; default: 10s"),
+    FlagUse(flag::kFor,
+            "the wall-clock time for which the clients work, without --fault; default: 10s"),
     flag::kMinOperations,
     flag::kTimeout,
     flag::kRetries,
     flag::kSettle,
     flag::kFault,
-    FlagUse(flag::kAt, "the delay between the clients' start and the fault; default: 2s"),
+    FlagUse(
+        flag::kAt,
+        "the instant of the fault; the run starts when the clients have responded; default: 2s"),
     flag::kHold,
     flag::kHeal,
+    flag::kAfterHeal,
     FlagUse(flag::kChecker, "see `list checkers`; default: the workload's; repeatable"),
     flag::kModel,
     flag::kMissing,
@@ -104,7 +109,10 @@ constexpr FlagUse kRecordFlags[] = {
     flag::kSequentialKeys,
     flag::kLinearizableKeys,
     flag::kTotal,
-    FlagUse(flag::kOutput, "folder for the histories; default: recordings/ and the time"),
+    flag::kSet,
+    flag::kNoExec,
+    FlagUse(flag::kOutput,
+            "folder for the histories and scenarios; default: recordings/ and the time"),
     FlagUse(flag::kDiagram, "write a diagram of the history, or of the first invalid history"),
     flag::kJson,
     flag::kColor};
@@ -118,9 +126,12 @@ constexpr Subcommand kRecordCommand{
         "clients are spread over several, and write to one that accepts writes. For any other "
         "system, COMMAND starts your client: it reads a line such as \"write x 17\" and prints "
         "\"ok\", \"fail\", or anything else if the outcome is unknown; {client} in COMMAND is the "
-        "client's number. Each recording uses new keys.",
-    .usage = "[flags] STORE... | -- COMMAND",
-    .positionals = {"STORE", 0, Positionals::kUnlimited},
+        "client's number. Each recording uses new keys. The flags stand for a scenario, which is "
+        "saved "
+        "with the history. A SCENARIO file can also have several or random faults, open-loop load, "
+        "and checks of availability and latency.",
+    .usage = "[flags] STORE... | SCENARIO | -- COMMAND",
+    .positionals = {"STORE", 0, Positionals::kUnlimited, "<files>"},
     .examples = kRecordExamples,
     .flags = kRecordFlags,
     .takes_program = true};

@@ -35,10 +35,11 @@ void WorkloadDriver::schedule_arrival(bool is_first) {
   });
 }
 
-// Adds a request to the backlog. Returns false if `workload.operations` have arrived already.
+// Adds a request to the backlog. Returns false if `workload.operations` have arrived already, or
+// the workload was stopped early.
 bool WorkloadDriver::arrive() {
   const std::optional<std::int64_t>& most = scenario_.workload.operations_max;
-  if (most && arrived_ >= *most) return false;
+  if (is_stopping_ || (most && arrived_ >= *most)) return false;
   ++arrived_;
   if (outstanding_ >= concurrency_) ++log_.delayed;
   backlog_.push_back(log_.requests.size());

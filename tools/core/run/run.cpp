@@ -52,7 +52,11 @@ class OngoingRun::Run {
     if (spec.properties) properties_ = spec.properties(cluster_);
     if (spec.client) workload_ = std::make_unique<WorkloadDriver>(cluster_, spec, scenario);
     if (workload_ && options.list_decisions) workload_->record_requests();
-    if (workload_) streamed_ = StreamedCheck::start(scenario, workload_->history());
+    if (!options.has_timed_phases) {
+      next_phase_ = Phase{sim::kEndOfTime, &Run::extend};
+    } else if (workload_) {
+      streamed_ = StreamedCheck::start(scenario, workload_->history());
+    }
     watch_amplification(world_, scenario, message_counts_);
     set_clocks(scenario, world_);
     place_machines(scenario, world_);
@@ -166,6 +170,8 @@ class OngoingRun::Run {
   }
 
   sim::World& world() { return world_; }
+  WorkloadDriver& workload() { return *workload_; }
+  void skip_to_end() { next_phase_ = Phase{world_.now(), &Run::extend}; }
 
  private:
   // A phase transition. `take` returns the next one, or nullopt to end the run.
@@ -375,6 +381,12 @@ void OngoingRun::change_seed(std::uint64_t seed) { run_->change_seed(seed); }
 bool OngoingRun::is_violated(std::string_view property) const {
   return run_->is_violated(property);
 }
+
+sim::World& OngoingRun::world() { return run_->world(); }
+
+WorkloadDriver& OngoingRun::workload() { return run_->workload(); }
+
+void OngoingRun::end_recovery() { run_->skip_to_end(); }
 
 RunResult OngoingRun::finish() {
   run_->advance_to(sim::kEndOfTime);

@@ -75,6 +75,9 @@ struct RunOptions {
   /// it (see streamed_check.hpp) and none of the three outputs above is requested.
   std::uint64_t history_max = 250'000;
   RunPart part = RunPart::all;
+  /// If false, the caller ends the workload and starts the final reads, through
+  /// OngoingRun::workload(). For real systems, whose steps take an unknown time.
+  bool has_timed_phases = true;
   sim::StackPool* stacks = nullptr;
   /// Called with the world before its first event and with null after its last, e.g. for a
   /// watchdog.
@@ -219,6 +222,8 @@ struct RunResult {
   bool has_crashed() const;
 };
 
+class WorkloadDriver;
+
 /// A run that can be advanced in stages and reseeded in between. Use run_scenario() to execute a
 /// run from start to finish.
 class OngoingRun {
@@ -241,6 +246,11 @@ class OngoingRun {
   void change_seed(std::uint64_t seed);
   /// Returns true if the named `always` property has been violated. Such a violation is permanent.
   bool is_violated(std::string_view property) const;
+  sim::World& world();
+  /// REQUIRES: the protocol has clients.
+  WorkloadDriver& workload();
+  /// Ends a run without RunOptions::has_timed_phases, after the updates of the check `progress`.
+  void end_recovery();
   /// Runs to the end and returns the result. Call at most once.
   RunResult finish();
 

@@ -5,6 +5,7 @@
 // (tools/core/workload/).
 
 #include <deque>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -59,7 +60,12 @@ class WorkloadDriver {
   void stop_new_operations();
   /// Starts the final reads selected by `Workload::final_reads`. Each client first finishes its
   /// pending operation. The reads test that the last writes are visible to the clients.
-  void start_final_reads();
+  ///
+  /// A real system may show a write late, and only to some clients. If `is_repeated` is set, it is
+  /// called after each complete read, may block, and returns true to have the read repeated after
+  /// the others. The reads then begin in a new process, and continue in another after a failure or
+  /// before a repetition.
+  void start_final_reads(std::function<bool(const protocols::Operation&)> is_repeated = {});
   /// Ends the history and the final reads, and lets the first client issue updates until two are
   /// served. They come last and are not recorded, because they would overwrite the state that the
   /// checks examine, and would repair replicas that lag.
@@ -190,6 +196,7 @@ class WorkloadDriver {
   bool has_data_at_risk_ = false;  // an operation from before the healing wrote or read data
   bool is_history_over_ = false;
   RecoveryService recovery_;
+  std::function<bool(const protocols::Operation&)> is_read_repeated_;
   bool is_recording_requests_ = false;
   bool is_recording_waits_ = true;
   std::vector<Step> requests_;

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "tools/core/run/workload.hpp"
+#include "tools/core/workload/line_protocol.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -13,15 +14,6 @@ using protocols::Outcome;
 using protocols::OutcomeType;
 
 constexpr sim::Duration kRetryDelay = std::chrono::milliseconds(100);
-
-bool only_reads(const Operation& operation) {
-  using protocols::Function;
-  if (operation.function != Function::transaction)
-    return operation.function == Function::read || operation.function == Function::poll;
-  return std::ranges::all_of(operation.parts, [](const protocols::MicroOperation& part) {
-    return part.function == protocols::MicroFunction::read;
-  });
-}
 
 bool returns_data(const Outcome& outcome) {
   return outcome.value.value_or(0) != 0 || !outcome.values.empty() || !outcome.result.is_nil() ||
@@ -56,7 +48,7 @@ RecoveryService WorkloadDriver::recovery() const {
 
 void WorkloadDriver::count_outcome(const Process& process, const Operation& operation,
                                    const Outcome& outcome) {
-  const bool is_update = !only_reads(operation);
+  const bool is_update = !is_read_only(operation);
   has_tried_update_ |= is_update;
   if (outcome.type != OutcomeType::ok) return;
   ++operations_ok_;
@@ -137,7 +129,7 @@ Operation WorkloadDriver::next_update() {
   if (!is_set_up_) return *generator_->setup_operation(++setup_attempts_);
   first.request_count = std::max(first.request_count, pools_.front().started);
   Operation operation = next_operation(first);
-  for (int i = 1; i < kDrawsMax && only_reads(operation); ++i) operation = next_operation(first);
+  for (int i = 1; i < kDrawsMax && is_read_only(operation); ++i) operation = next_operation(first);
   return generator_->with_client_state({*first.machine, 0, first.request_count}, operation);
 }
 
@@ -168,7 +160,8 @@ void WorkloadDriver::perform_until_updated() {
   recovery_.is_update_pending = false;
 }
 
-void WorkloadDriver::start_final_reads() {
+void WorkloadDriver::start_final_reads(std::function<bool(const Operation&)> is_repeated) {
+  is_read_repeated_ = std::move(is_repeated);
   // No deadline can be promised to a single client while its messages are being lost.
   if (checks_service_after_healing(scenario_) && !scenario_.network.loss.is_never()) {
     recovery_.has_loss_ended_unserved = operations_ok_ == 0;
@@ -198,16 +191,23 @@ void WorkloadDriver::perform_final_reads(std::size_t client) {
   process.is_at_final_reads = true;
   const bool needs_own_node = scenario_.workload.final_reads == FinalReads::all;
   std::size_t failures = 0;
-  for (const Operation& read : generator_->final_reads()) {
-    for (bool is_done = false; !is_done;) {
-      if (is_history_over_) return;
-      const Outcome outcome = perform(client, with_node_after(failures, scenario_, read));
-      if (is_history_over_) return;
-      process.is_final_read_unserved = outcome.type != OutcomeType::ok;
-      failures += process.is_final_read_unserved && !needs_own_node;
-      note_recovery(process, outcome, outcome.type == OutcomeType::ok);
-      is_done = outcome.type == OutcomeType::ok && !generator_->has_more_to_read(outcome);
-    }
+  if (is_read_repeated_) renew(process);
+  std::vector<Operation> reads = generator_->final_reads();
+  for (std::size_t next = 0; next < reads.size();) {
+    if (is_history_over_) return;
+    const Operation read = reads[next];
+    const Outcome outcome = perform(client, with_node_after(failures, scenario_, read));
+    if (is_history_over_) return;
+    process.is_final_read_unserved = outcome.type != OutcomeType::ok;
+    failures += process.is_final_read_unserved && !needs_own_node;
+    note_recovery(process, outcome, outcome.type == OutcomeType::ok);
+    if (is_read_repeated_ && outcome.type == OutcomeType::fail) renew(process);
+    if (outcome.type != OutcomeType::ok || generator_->has_more_to_read(outcome)) continue;
+    ++next;
+    if (!is_read_repeated_ || !is_read_repeated_(read)) continue;
+    reads.push_back(read);
+    // A new process would poll the whole log again.
+    if (read.function != protocols::Function::poll) renew(process);
   }
   if (recovery_.final_readers > 0) --recovery_.final_readers;
   recovery_.has_final_reads = true;

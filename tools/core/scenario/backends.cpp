@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "tools/core/scenario/codes.hpp"
+#include "tools/core/scenario/load.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/protocol_backend.hpp"
 
@@ -13,14 +14,22 @@ constexpr BackendEntry kBackends[] = {
     {"exec", "external programs that implement the Maelstrom protocol: nodes: {exec: [COMMAND]}",
      "exec", false, &make_maelstrom_backend},
     {"servers", "unmodified Linux servers: nodes: [{name: db, count: 3, command: [COMMAND]}]",
-     "command", true, &make_server_backend}};
+     "command", true, &make_server_backend},
+    {"running", "a system that already runs, for `sim record`: nodes: [{name: db, port: 6379}]",
+     "port", true, &make_running_backend, false}};
 
-// Returns the part of `nodes` that selects `backend`, or null if there is none. Any list of groups
-// that run no protocol will do, so that the backend can report a missing command.
+// Returns the part of `nodes` that selects `backend`, or null if there is none. A list of groups
+// without the key of any backend selects the first one, which then reports its key as missing.
 const Value* selecting_value(const BackendEntry& backend, const Value& nodes) {
   if (!backend.has_groups) return nodes.is_map() ? nodes.find(backend.key) : nullptr;
   const bool is_group_list = nodes.is_list() && !nodes.items.empty() && nodes.items[0].is_map();
-  return is_group_list && !has_protocol_groups(nodes) ? &nodes : nullptr;
+  if (!is_group_list || has_protocol_groups(nodes)) return nullptr;
+  const auto has_key = [&](const BackendEntry& each) {
+    return each.has_groups && std::ranges::any_of(nodes.items, [&](const Value& group) {
+             return group.find(each.key) != nullptr;
+           });
+  };
+  return has_key(backend) || std::ranges::none_of(kBackends, has_key) ? &nodes : nullptr;
 }
 
 void report_disabled_backend(Document& document, const BackendEntry& backend, const Value& value) {
@@ -53,7 +62,7 @@ protocols::ProtocolCatalog with_backends(const protocols::ProtocolCatalog& specs
 }
 
 std::shared_ptr<NodeBackend> select_backend(Document& document, const Fields& fields,
-                                            bool allows_programs) {
+                                            const LoadOptions& options) {
   if (fields.find("services") != nullptr || fields.find("requests") != nullptr) {
     return make_service_graph_backend(nullptr);
   }
@@ -61,8 +70,14 @@ std::shared_ptr<NodeBackend> select_backend(Document& document, const Fields& fi
   for (const BackendEntry& backend : kBackends) {
     const Value* selecting = nodes != nullptr ? selecting_value(backend, *nodes) : nullptr;
     if (selecting == nullptr) continue;
-    if (allows_programs) return backend.make();
-    report_disabled_backend(document, backend, *selecting);
+    if (!options.allows_programs) {
+      report_disabled_backend(document, backend, *selecting);
+      return nullptr;
+    }
+    if (backend.is_simulated || options.allows_running_systems) return backend.make();
+    document.error(codes::kRunningSystem, selecting->location,
+                   "these nodes are a system that already runs, which cannot be simulated",
+                   "test it with `sim record FILE`; to simulate a server, give it a `command`");
     return nullptr;
   }
   return std::make_shared<ProtocolBackend>();

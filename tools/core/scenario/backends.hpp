@@ -11,11 +11,13 @@
 namespace ordeal::tools {
 
 class Document;
+struct LoadOptions;
 
 /// The entry points of the modules in tools/backends. Each returns a backend that has not parsed a
 /// scenario yet.
 std::shared_ptr<NodeBackend> make_maelstrom_backend();
 std::shared_ptr<NodeBackend> make_server_backend();
+std::shared_ptr<NodeBackend> make_running_backend();
 /// `spec` is the protocol that `nodes` has selected, or null if the scenario declares `services`.
 std::shared_ptr<NodeBackend> make_service_graph_backend(const protocols::ProtocolSpec* spec);
 
@@ -23,9 +25,10 @@ std::shared_ptr<NodeBackend> make_service_graph_backend(const protocols::Protoco
 struct BackendEntry {
   std::string_view name;  ///< The name of its ProtocolSpec.
   std::string_view about;
-  std::string_view key;  ///< The key that holds the command line.
+  std::string_view key;  ///< The key that selects it, such as the command line.
   bool has_groups;       ///< `nodes` is a list of maps with `key`, instead of one such map.
   std::shared_ptr<NodeBackend> (*make)();
+  bool is_simulated = true;  ///< If false, it needs LoadOptions::allows_running_systems.
 };
 
 /// These functions load no module.
@@ -35,9 +38,9 @@ const BackendEntry* find_backend(std::string_view name);
 /// Returns `specs` followed by the entries of backend_table(), for listing them together.
 protocols::ProtocolCatalog with_backends(const protocols::ProtocolCatalog& specs);
 
-/// Returns a new backend for the scenario in `fields`. If it would start external programs and
-/// `allows_programs` is false, reports an error and returns null, without loading its module.
+/// Returns a new backend for the scenario in `fields`. If `options` do not allow that backend,
+/// reports an error and returns null, without loading its module.
 std::shared_ptr<NodeBackend> select_backend(Document& document, const Fields& fields,
-                                            bool allows_programs);
+                                            const LoadOptions& options);
 
 }  // namespace ordeal::tools

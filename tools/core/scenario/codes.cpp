@@ -88,6 +88,9 @@ constexpr std::array kCodes = {
     ScenarioCodeSpec{kCannotCheck, "The checker does not support the operations of this scenario."},
     ScenarioCodeSpec{kNoSuchVersion, "The scenario's nodes have no version of that name."},
     ScenarioCodeSpec{kNoSuchDomain, "The scenario has no such zone or rack."},
+    ScenarioCodeSpec{kRunningSystem,
+                     "Only `sim record` tests a system that already runs, and it cannot apply the "
+                     "parts of a scenario that need the simulator."},
     ScenarioCodeSpec{kAfterTheEnd, "The fault would begin after the run has ended."},
     ScenarioCodeSpec{kNodeInNoGroup,
                      "A node that is in no group of a partition keeps all of its links."},

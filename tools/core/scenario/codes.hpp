@@ -70,6 +70,7 @@ inline constexpr std::string_view kUnsupportedSettings = "SEM320";
 inline constexpr std::string_view kCannotCheck = "SEM321";
 inline constexpr std::string_view kNoSuchVersion = "SEM322";
 inline constexpr std::string_view kNoSuchDomain = "SEM323";
+inline constexpr std::string_view kRunningSystem = "SEM324";
 
 inline constexpr std::string_view kAfterTheEnd = "SEM410";
 inline constexpr std::string_view kNodeInNoGroup = "SEM411";

@@ -25,9 +25,10 @@ bool accept_byzantine_fault(ParseContext& context, const YamlLocation* location)
 bool accept_fault_kind(ParseContext& context, const std::string& kind,
                        const std::vector<std::string>& targets, const YamlLocation* location) {
   const sim::FaultSpec* spec = sim::find_fault(kind);
-  if (spec == nullptr) return true;  // An alias, such as "split".
   if (kind == sim::kByzantineKind) return accept_byzantine_fault(context, location);
-  return context.backend->accept_fault(context, spec->facility, targets, kind, location);
+  const bool is_alias = spec == nullptr;  // such as "split"
+  return context.backend->accept_fault(context, is_alias ? sim::Facility::none : spec->facility,
+                                       targets, kind, location);
 }
 
 bool accept_fault(ParseContext& context, const std::string& kind, const Fields& fields) {

@@ -112,7 +112,7 @@ LoadedScenario load_scenario_text(const std::string& name, const std::string& te
   const Fields fields(document, document.root(), "a scenario", scenario_keys(scenario));
   ParseContext context{document, specs, scenario, nullptr};
   fields.read(context, "sim");
-  context.backend = select_backend(document, fields, options.allows_programs);
+  context.backend = select_backend(document, fields, options);
   if (context.backend == nullptr) return finished(document, std::nullopt);
   fields.read(context, "scenario");
   fields.read(context, "about");

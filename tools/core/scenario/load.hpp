@@ -27,6 +27,8 @@ inline constexpr std::size_t kDiagnosticsMax = 20;
 struct LoadOptions {
   /// If false, a scenario whose nodes are external programs is an error, as under `--no-exec`.
   bool allows_programs = false;
+  /// If false, a scenario of a system that is already running is an error: it cannot be simulated.
+  bool allows_running_systems = false;
 };
 
 /// Loads the file that find_scenario() finds for `name` and applies the `--set` options in `sets`.

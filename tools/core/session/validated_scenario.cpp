@@ -27,8 +27,8 @@ Result<std::vector<SetOption>> read_sets(const std::vector<std::string>& sets) {
 Result<ValidatedScenarios> read_scenarios(const std::vector<std::string>& files,
                                           const std::vector<std::string>& sets,
                                           const protocols::ProtocolCatalog& specs, Environment& env,
-                                          const std::string& color,
-                                          const std::string& consequence) {
+                                          const std::string& color, const std::string& consequence,
+                                          bool allows_running_systems) {
   ValidatedScenarios validated;
   const Style style = style_for(env, color, env.err_is_terminal);
   const std::vector<SetOption> options = ORDEAL_TRY(read_sets(sets));
@@ -36,7 +36,8 @@ Result<ValidatedScenarios> read_scenarios(const std::vector<std::string>& files,
   std::vector<Diagnostic> all;
   std::size_t left_out = 0;
   for (const std::string& file : files) {
-    LoadedScenario loaded = load_scenario(file, specs, options, env.shared, load_options(env));
+    LoadedScenario loaded =
+        load_scenario(file, specs, options, env.shared, load_options(env, allows_running_systems));
     for (const Diagnostic& diagnostic : loaded.diagnostics) {
       env.err << for_terminal(style, render(diagnostic, style.color));
     }

@@ -46,8 +46,8 @@ using ValidatedScenarios = std::vector<ValidatedScenario>;
 Result<std::vector<SetOption>> read_sets(const std::vector<std::string>& sets);
 
 /// Returns the options for loading a scenario that the user has named. They reflect --no-exec.
-inline LoadOptions load_options(const Environment& env) {
-  return {.allows_programs = !env.no_exec};
+inline LoadOptions load_options(const Environment& env, bool allows_running_systems = false) {
+  return {!env.no_exec, allows_running_systems};
 }
 
 /// Loads all `files` and prints their errors and warnings to `env.err`, followed by a count. If
@@ -55,6 +55,7 @@ inline LoadOptions load_options(const Environment& env) {
 Result<ValidatedScenarios> read_scenarios(const std::vector<std::string>& files,
                                           const std::vector<std::string>& sets,
                                           const protocols::ProtocolCatalog& specs, Environment& env,
-                                          const std::string& color, const std::string& consequence);
+                                          const std::string& color, const std::string& consequence,
+                                          bool allows_running_systems = false);
 
 }  // namespace ordeal::tools

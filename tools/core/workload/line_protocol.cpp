@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "tools/core/workload/commands.hpp"
@@ -143,15 +144,14 @@ bool take_result(const protocols::Operation& operation, checkers::Function funct
 
 // The arguments of operations of logs and banks, which the history does not show in full. Empty
 // for other operations.
-std::string own_arguments(const protocols::Operation& operation, checkers::Function function,
-                          const std::string& key_suffix) {
+std::string own_arguments(const protocols::Operation& operation, checkers::Function function) {
   if (operation.function == protocols::Function::send ||
       operation.function == protocols::Function::poll) {
-    return ' ' + operation.key + key_suffix + ' ' + std::to_string(operation.value);
+    return ' ' + operation.key + ' ' + std::to_string(operation.value);
   }
   std::string text;
   if (function == checkers::Function::txn) return text;
-  for (const protocols::MicroOperation& part : operation.parts) text += ' ' + part.key + key_suffix;
+  for (const protocols::MicroOperation& part : operation.parts) text += ' ' + part.key;
   if (is_bank_transfer(operation)) text += ' ' + std::to_string(operation.parts.back().value);
   return text;
 }
@@ -172,35 +172,27 @@ std::string line_token(const protocols::Value& value) {
 }
 
 std::string request_line(checkers::HistoryBuilder& history, const checkers::Invocation& invocation,
-                         const protocols::Operation& operation, std::string_view key_suffix) {
+                         const protocols::Operation& operation) {
   if (is_user_command(operation)) return operation.key;
   const checkers::ValuePool& values = history.values();
   std::string line(history.function_name(invocation.function));
-  const std::string arguments =
-      own_arguments(operation, invocation.function, std::string(key_suffix));
+  const std::string arguments = own_arguments(operation, invocation.function);
   if (!arguments.empty()) return line + arguments;
-  const auto add = [&](checkers::Value value, bool is_key) {
-    if (value.is_nil()) return;
-    line += ' ' + values.plain(value);
-    if (is_key) line += key_suffix;
+  const auto add = [&](checkers::Value value) {
+    if (!value.is_nil()) line += ' ' + values.plain(value);
   };
-  add(invocation.key, true);
+  add(invocation.key);
   if (operation.has_text_values()) {
     if (!invocation.expected.is_nil()) line += ' ' + line_token(operation.any_expected());
     return line + ' ' + line_token(operation.any_value());
   }
-  add(invocation.expected, false);
+  add(invocation.expected);
   if (!invocation.input.is_list()) {
-    add(invocation.input, false);
+    add(invocation.input);
     return line;
   }
   for (const checkers::Value part : values.elements_of(invocation.input)) {
-    if (!part.is_list()) {
-      add(part, false);
-      continue;
-    }
-    const auto words = values.elements_of(part);
-    for (std::size_t i = 0; i < words.size(); ++i) add(words[i], i == 1);
+    std::ranges::for_each(part.is_list() ? values.elements_of(part) : std::span(&part, 1), add);
   }
   return line;
 }
@@ -234,6 +226,16 @@ Outcome parse_response(const protocols::Operation& operation, checkers::Function
 
 bool is_bank_transfer(const protocols::Operation& operation) {
   return !operation.parts.empty() && operation.parts[0].function == protocols::MicroFunction::add;
+}
+
+bool is_read_only(const protocols::Operation& operation) {
+  if (operation.function != protocols::Function::transaction) {
+    return operation.function == protocols::Function::read ||
+           operation.function == protocols::Function::poll;
+  }
+  return std::ranges::all_of(operation.parts, [](const protocols::MicroOperation& part) {
+    return part.function == protocols::MicroFunction::read;
+  });
 }
 
 }  // namespace ordeal::tools

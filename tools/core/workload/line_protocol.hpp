@@ -35,10 +35,9 @@ namespace ordeal::tools {
 /// Formats `value` like Value::to_text(), but without spaces: "a\x20b", [1,"c"].
 std::string line_token(const protocols::Value& value);
 
-/// Returns the request line without a newline. `key_suffix` is a suffix added to every key, so that
-/// different recordings do not share keys.
+/// Returns the request line without a newline.
 std::string request_line(checkers::HistoryBuilder& history, const checkers::Invocation& invocation,
-                         const protocols::Operation& operation, std::string_view key_suffix);
+                         const protocols::Operation& operation);
 
 /// Parses a response line. A malformed line is an indeterminate outcome with the line as its error.
 /// A generated id that is not a number is returned in `error` of an ok outcome without a value.
@@ -59,5 +58,8 @@ std::string response_line(const protocols::Operation& operation, const protocols
 
 /// Returns true if `operation` moves money between two accounts of the bank workload.
 bool is_bank_transfer(const protocols::Operation& operation);
+
+/// Returns true if `operation` changes no data, so that a read-only replica can serve it.
+bool is_read_only(const protocols::Operation& operation);
 
 }  // namespace ordeal::tools

@@ -1,0 +1,213 @@
+#include "tools/backends/record/nemesis.hpp"
+
+#include <algorithm>
+#include <thread>
+
+#include "tools/core/support/stop_signal.hpp"
+#include "tools/core/workload/line_protocol.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr const char* kNoEffect = "the fault did not take effect: ";
+constexpr const char* kNotHealed = "the fault was not healed: ";
+
+std::vector<sim::NodeId> node_ids(const Scenario& scenario) {
+  std::vector<sim::NodeId> ids;
+  for (std::uint32_t id = 0; id < scenario.nodes.size(); ++id) ids.push_back({id});
+  return ids;
+}
+
+// The victims of `isolate` are the first side of its links.
+bool is_victim(const sim::Victims& victims, sim::NodeId node) {
+  return victims.links.empty() ? std::ranges::count(victims.nodes, node) != 0
+                               : victims.links.front().side_of(node) == 1;
+}
+
+}  // namespace
+
+Nemesis::Nemesis(Context context)
+    : context_(std::move(context)),
+      generators_(context_.world.decisions(), context_.scenario.nodes,
+                  context_.scenario.random_faults, context_.scenario.run_time),
+      driver_(context_.world, node_ids(context_.scenario), {}) {}
+
+Nemesis::~Nemesis() {
+  context_.wait = [] { std::this_thread::sleep_for(Poller::kWaitMax); };
+  heal_all();
+}
+
+void Nemesis::run(const std::function<bool(sim::Duration)>& pass) {
+  std::vector<sim::PlannedFault> plan = context_.scenario.faults;
+  for (const auto& drawn : generators_.draw(sim::Time{}, sim::kEndOfTime))
+    plan.insert(plan.end(), drawn.begin(), drawn.end());
+  // As in a simulation, the faults that end at an instant come before those that begin.
+  std::multimap<std::pair<sim::Time, bool>, const sim::PlannedFault*> steps;
+  for (const sim::PlannedFault& planned : plan) {
+    steps.emplace(std::pair(*planned.at, true), &planned);
+    if (planned.lasts) steps.emplace(std::pair(*planned.at + *planned.lasts, false), &planned);
+  }
+  const sim::Time end{context_.scenario.run_time};
+  sim::Time reached{};
+  for (const auto& [step, planned] : steps) {
+    const auto [at, begins] = step;
+    if (at >= end) break;
+    if (!pass(at - std::exchange(reached, at))) return;
+    const auto active = std::ranges::find(injections_, planned->id, &Injection::id);
+    if (begins) inject(*planned);
+    if (!begins && active != injections_.end()) heal(*active, true);
+  }
+  pass(end - reached);
+}
+
+void Nemesis::on_success(const protocols::Operation& operation, const protocols::Outcome& outcome) {
+  awaits_success_ = false;
+  if (!outcome.served_by.empty() && !is_read_only(operation)) latest_writer_ = outcome.served_by;
+}
+
+// A client names a node by its name, its port or "host:port". If none has, the first node that
+// listens is taken.
+void Nemesis::elect_leader() {
+  const std::string port = latest_writer_.substr(latest_writer_.rfind(':') + 1);
+  const auto is_up = [](const RunningNode& node) {
+    return node.port == 0 || !listening_sockets(node.port).empty();
+  };
+  auto leader = std::ranges::find_if(nodes_, [&](const RunningNode& node) {
+    const bool has_port = port == std::to_string(node.port) || port == std::to_string(node.proxy);
+    return (node.name == latest_writer_ || has_port) && is_up(node);
+  });
+  if (leader == nodes_.end()) leader = std::ranges::find_if(nodes_, is_up);
+  if (leader == nodes_.end()) return;
+  context_.world.find(leader->name)->take_role("leader", driver_.records().size() + 1);
+}
+
+StepState Nemesis::await(NodeFault& fault, StepState (NodeFault::*poll)()) const {
+  StepState state;
+  while ((state = (fault.*poll)()).kind == StepState::Kind::running) context_.wait();
+  return state;
+}
+
+void Nemesis::inject(sim::PlannedFault planned) {
+  check_disturbance();
+  elect_leader();
+  const sim::Duration lasts =
+      std::exchange(planned.lasts, {})
+          .value_or(context_.scenario.run_time - planned.at->time_since_epoch());
+  driver_.inject_fault(planned, false);
+  if (driver_.was_disabled(planned.id) || !driver_.records().back().affected_any_node) return;
+  const sim::FaultRecord& record = driver_.records().back();
+  Injection& injection = injections_.emplace_back(Injection{planned.id, lasts});
+  for (const sim::NodeId id : node_ids(context_.scenario)) {
+    if (!is_victim(record.victims, id)) continue;
+    const RunningNode& node = nodes_[id.value];
+    NodeFault& fault = injection.victims.emplace_back(node, record.kind, context_.proxies);
+    injection.is_command |= fault.is_command();
+    context_.history.add_fault(context_.world.now(), fault.begin(), false);
+    if (record.kind == "pause" || record.kind == "isolate") continue;
+    restarts_.remove_if([&](const NodeFault& earlier) { return &earlier.node() == &node; });
+  }
+  for (NodeFault& fault : injection.victims) {
+    const StepState state = await(fault, &NodeFault::poll_begin);
+    if (state.kind != StepState::Kind::done) failures.push_back(kNoEffect + state.error);
+  }
+}
+
+// A fault that failed may have acted in part, so it is healed all the same. All servers are started
+// before the first is awaited, because one may listen only once it has reached its peers.
+void Nemesis::heal(Injection& injection, bool is_planned) {
+  if (std::exchange(injection.is_healed, true)) return;
+  std::list<NodeFault> victims = std::exchange(injection.victims, {});
+  if (!victims.empty() && std::ranges::all_of(victims, &NodeFault::is_unused_cut)) {
+    std::string ports;
+    for (const NodeFault& fault : victims)
+      ports += (ports.empty() ? "" : " or ") + std::to_string(fault.node().proxy);
+    failures.push_back(kNoEffect + ("nothing was connected to port " + ports) +
+                       " during the cut; point clients or replicas there");
+  }
+  std::vector<std::string> texts;
+  for (NodeFault& fault : victims) {
+    while (!fault.is_ready_to_end()) context_.wait();
+    texts.push_back(fault.end(context_.log_folder));
+  }
+  for (auto text = texts.begin(); text != texts.end(); ++text, victims.pop_front()) {
+    NodeFault& fault = victims.front();
+    const StepState state = await(fault, &NodeFault::poll_end);
+    if (state.kind != StepState::Kind::done) {
+      fail_to_heal(fault, state);
+    } else if (!text->empty()) {
+      context_.history.add_fault(context_.world.now(), *text, true);
+      if (fault.has_stopped_server()) restarts_.push_back(std::move(fault));
+    } else if (is_planned) {
+      failures.push_back(kNotHealed + fault.node().name + " has no `heal` command for it");
+    }
+  }
+  awaits_success_ |= is_planned;
+  driver_.heal_fault(injection.id);
+}
+
+void Nemesis::heal_all() {
+  for (Injection& injection : injections_) heal(injection, false);
+}
+
+void Nemesis::fail_to_heal(const NodeFault& fault, const StepState& state) {
+  failures.push_back(kNotHealed + state.error);
+  is_server_lost |= fault.has_stopped_server();
+  is_history_tainted |= state.kind == StepState::Kind::tainted;
+}
+
+void Nemesis::watch_servers() {
+  restarts_.remove_if([this](NodeFault& fault) {
+    const StepState state = fault.poll_end();
+    if (!state.error.empty()) fail_to_heal(fault, state);
+    return !state.error.empty();
+  });
+}
+
+// Credits the recent disturbance to the open injections, and closes the healed ones. A built-in
+// fault is known to have acted. For a command, the clients are the only witnesses.
+void Nemesis::check_disturbance() {
+  // A shorter latency during a fault may be the noise of a busy machine.
+  constexpr sim::Duration kNoticeable = std::chrono::milliseconds(100);
+  const Disturbance recent = std::exchange(context_.clients.disturbance, {});
+  if (!usual_latency_) usual_latency_ = recent.slowest;
+  injections_.remove_if([&](Injection& injection) {
+    Disturbance& all = injection.disturbance;
+    all = {all.unserved + recent.unserved, std::max(all.slowest, recent.slowest)};
+    const sim::Duration slow = std::min(
+        std::max(2 * *usual_latency_, injection.is_command ? kNoticeable : sim::Duration{}),
+        injection.lasts / 2);
+    if (injection.is_healed && all.unserved == 0 && all.slowest <= slow) {
+      (injection.is_command ? failures : warnings)
+          .push_back("no operation failed or was delayed by fault " + injection.id +
+                     ": check that it affects this system");
+    }
+    return injection.is_healed;
+  });
+}
+
+void Nemesis::check_effects() {
+  if (!failures.empty()) return;
+  std::vector<FaultEffect> effects =
+      fault_effects(context_.scenario, driver_, generators_.skipped(), context_.world.now());
+  for (FaultEffect& effect : effects) {  // The simulated network sees none of the real traffic.
+    if (effect.outcome != FaultOutcome::no_traffic) continue;
+    effect = {effect.id, effect.kind, FaultOutcome::took_effect, 1};
+  }
+  for (const protocols::Warning& each : no_effect_warnings(context_.scenario, effects, false))
+    failures.push_back(each.text);
+  if (StopSignal::first() == 0) check_disturbance();
+}
+
+void Nemesis::check_recovery() {
+  watch_servers();
+  if (awaits_success_ && failures.empty() && StopSignal::first() == 0)
+    failures.emplace_back("no operation succeeded after the fault was healed");
+}
+
+std::vector<sim::FaultRecord> Nemesis::records() const {
+  std::vector<sim::FaultRecord> records = driver_.records();
+  for (sim::FaultRecord& record : records) record.has_acted = record.affected_any_node;
+  return records;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,345 @@
+// Implements the backend of scenarios whose `nodes` are a system that already runs. Loading such a
+// scenario does not touch the system.
+
+#include <algorithm>
+#include <csignal>
+#include <cstring>
+
+#include "sim/faults/fault_text.hpp"
+#include "tools/backends/drivers/driver.hpp"
+#include "tools/backends/record/real_time_loop.hpp"
+#include "tools/backends/record/running_system.hpp"
+#include "tools/core/scenario/backends.hpp"
+#include "tools/core/scenario/codes.hpp"
+#include "tools/core/scenario/parsers.hpp"
+#include "tools/core/scenario/print.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr const char* kRealFaultKinds[] = {"pause", "crash", "kill", "shutdown", "isolate"};
+constexpr int kStopSignals[] = {SIGHUP, SIGINT, SIGQUIT, SIGTERM, SIGUSR1, SIGUSR2};
+constexpr const char* kNodeExample = "{name: db, port: 6379}, or port: none if it is not local";
+
+// A list of scalars, each of which `item` parses and prints.
+template <class T>
+Codec list_codec(std::vector<T>& items, Codec (*item)(T&), const char* example) {
+  const auto read = [=, &items](const Input& in) {
+    for (const Value& each :
+         list_items(in.document, in.value, in.subject + " is a list that is not empty", example)) {
+      item(items.emplace_back()).read(in.of_part(each));
+    }
+  };
+  return as::list(item(defaults<T>())).with(read, [=, &items] {
+    Strings texts;
+    for (T& each : items) texts.push_back(item(each).print());
+    return texts.empty() ? "" : sim::names_text(texts);
+  });
+}
+
+Codec argument_codec(std::string& text) {
+  const auto read = [&text](const Input& in) {
+    if (!in.value.is_quoted || !in.value.text.empty()) as::text(text).read(in);
+  };
+  return {Form::scalar, read, [&text] { return yaml_quoted(text); }};
+}
+
+Codec timeout_codec(sim::Duration& timeout) { return as::duration(timeout, 1ms); }
+
+Codec urls_codec(Strings& urls) {
+  Codec codec = list_codec(urls, argument_codec, "for example [redis://a, redis://b]");
+  codec.read = [&urls, read_list = codec.read](const Input& in) {
+    in.value.is_list() ? read_list(in) : as::text(urls.emplace_back()).read(in);
+    for (const std::string& url : urls) {
+      if (find_driver(url) == nullptr) {
+        Strings known;
+        for (const DriverSpec& each : driver_table())
+          known.push_back(std::string(each.schemes.front()) + "://");
+        return in.error(codes::kBadChoice, "no driver for " + url,
+                        "there are " + comma_list(known) + "; other systems need a client program");
+      }
+      if (find_driver(url) == find_driver(urls.front())) continue;
+      return in.error(codes::kBadChoice,
+                      "all stores must be of the same kind: " + urls.front() + " and " + url);
+    }
+  };
+  return codec;
+}
+
+Codec port_codec(int& port) {
+  const auto read = [&port](const Input& in) {
+    if (in.value.text != "none") as::count(port, 1, 65535).read(in);
+  };
+  return as::any_of({as::count({}, 1, 65535), as::choice({}, {"none"})}).with(read, [&port] {
+    return port == 0 ? "none" : std::to_string(port);
+  });
+}
+
+Codec signal_codec(int& signal) {
+  const auto name_of = [](int number) { return std::string("SIG") + ::sigabbrev_np(number); };
+  Strings names;
+  for (const int each : kStopSignals) names.push_back(name_of(each));
+  const auto read = [=, &signal](const Input& in) {
+    if (!read_choice(in.document, in.value, in.subject, names)) return;
+    signal = kStopSignals[std::ranges::find(names, in.value.text) - names.begin()];
+  };
+  return as::choice({}, names).with(read, [=, &signal] { return signal ? name_of(signal) : ""; });
+}
+
+KeySet fault_command_keys(FaultCommands& commands) {
+  return {key("inject", as::quoted(as::text(commands.inject)),
+              "a shell command that replaces the built-in fault"),
+          key("heal", as::quoted(as::text(commands.heal)),
+              "a shell command that ends the fault; it replaces the built-in restart")};
+}
+
+KeySet running_node_keys(RunningNode& node) {
+  KeySet keys = {
+      key("name", as::name(node.name), "the name of the node").required(kNodeExample),
+      key("port", port_codec(node.port), "the TCP port at which it listens on this machine")
+          .required(kNodeExample),
+      key("proxy", as::count(node.proxy, 1, 65535),
+          "a port that is forwarded to `port`, except while the node is isolated")
+          .printed_if(node.proxy != 0),
+      key("stop_signal", signal_codec(node.stop_signal),
+          "the signal of the fault `shutdown`; default: SIGTERM, and SIGINT for PostgreSQL")};
+  for (const std::string kind : kRealFaultKinds) {
+    FaultCommands& commands = node.commands[kind];
+    keys.add(key(kind, as::map(commands, fault_command_keys), "commands for the fault " + kind)
+                 .printed_if(!commands.inject.empty() || !commands.heal.empty()));
+  }
+  return keys;
+}
+
+protocols::ProtocolSpec running_protocol() {
+  protocols::ProtocolSpec spec;
+  spec.name = "running";
+  spec.about = find_backend(spec.name)->about;
+  spec.clients.workloads = {"set",        "register", "counter", "queue",       "log",
+                            "unique-ids", "lock",     "bank",    "list-append", "rw-register"};
+  spec.clients.needs_node_per_client = true;
+  spec.vocabulary.roles = Strings{"leader"};
+  spec.boot = [](const protocols::Cluster&, sim::NodeId) { return nullptr; };
+  spec.client = [](auto&&...) -> std::unique_ptr<protocols::Client> {
+    throw std::logic_error("only record() has clients for a running system");
+  };
+  return spec;
+}
+
+// Reports `value`, unless it is null.
+void refuse(ParseContext& context, const Value* value, const std::string& subject) {
+  if (value == nullptr) return;
+  context.document.error(codes::kRunningSystem, value->location,
+                         subject + " needs the simulator, and this system is real", "remove it");
+}
+
+// Reports the options of an item of `faults` that a signal or a command cannot provide.
+void refuse_simulated_options(ParseContext& context, const Value& fault) {
+  const Value* at = fault.find("at");
+  refuse(context, at != nullptr && at->is_map() ? at : fault.find("at_failpoint"), "a trigger");
+  for (const auto& [name, possible] :
+       {std::pair{"timing", "random"}, {"clocks", "run"}, {"wakes", "in-order"}}) {
+    const Value* option = fault.find(name);
+    if (option != nullptr && option->text != possible)
+      refuse(context, option, '`' + std::string(name) + ": " + option->text + '`');
+  }
+}
+
+class RunningBackend final : public NodeBackend {
+ public:
+  RunningBackend() {
+    static const protocols::ProtocolSpec shared_spec = running_protocol();
+    spec_ = &shared_spec;
+  }
+
+  KeySet node_keys() const override { return running_node_keys(defaults<RunningNode>()); }
+  KeySet version_program_keys(NodeVersion&) override { return {}; }
+
+  KeySet client_keys(Scenario& scenario) override {
+    return {client_timeout_key(scenario.clients).printed_if(system.timeouts.empty()),
+            key("timeouts", list_codec(system.timeouts, timeout_codec, "for example [1s, 10s]"),
+                "for running systems: timeouts that are assigned to the clients in turn"),
+            key("command", list_codec(system.command, argument_codec, "for example [./client]")),
+            key("connect", urls_codec(system.urls)),
+            key("isolation", as::text(system.isolation)),
+            key("max_retries", as::count(system.max_retries, 0, 1'000),
+                "for running systems: how often an indeterminate operation is sent again"),
+            key("min_operations", as::count(system.min_operations, 0),
+                "for running systems: the workload continues until it has this many operations"),
+            key("settle", as::duration(system.settle, 1ms),
+                "for running systems: how long the final reads wait for late data; default: 15s")};
+  }
+
+  void read_nodes(ParseContext& context, const Fields& fields) override {
+    Scenario& scenario = context.scenario;
+    for (const Value& item : fields.find("nodes")->items) read_node(context, item);
+    context.nodes_are_known = context.document.error_count() == 0;
+    context.spec = spec_;
+    scenario.protocol = spec_->name;
+    scenario.clients = {.count = 10, .timeout = 5s};
+    scenario.run_time = 10s;
+    scenario.recovery_time = 1ms;
+    scenario.recovery_time_max = 30s;
+    scenario.stack_size = 512 * 1024;  // for name resolution and certificate checks in drivers
+    fields.require("clients", "clients: {connect: \"redis://localhost\"}");
+  }
+
+  void read_clients(ParseContext& context, const Fields& fields) override {
+    if (fields.reject_both("command", "connect") || fields.reject_both("command", "isolation") ||
+        fields.reject_both("timeout", "timeouts") || !fields.read(context)) {
+      return;
+    }
+    if (std::ssize(system.timeouts) > context.scenario.clients.count) {
+      context.document.error(codes::kOutOfBounds, fields.location_of("timeouts"),
+                             "there are more timeouts than clients", "add clients");
+    }
+    if (system.urls.empty()) {
+      fields.require("command", "command: [./client], or connect: \"redis://localhost\"");
+    } else if (const Value* isolation = fields.find("isolation")) {
+      read_isolation(context.document, *isolation);
+    }
+  }
+
+  void finish_environment(ParseContext& context, const Fields& fields) override {
+    if (context.document.error_count() != 0) return;
+    const Workload& workload = context.scenario.workload;
+    const Value& clients = *fields.find("clients");
+    if (context.scenario.clients.count == 0) {
+      context.document.error(codes::kNothingToCheck, fields.location_of("clients"),
+                             "only clients can observe a running system", "use at least one");
+    }
+    if (!system.urls.empty() && std::ranges::count(driver_workloads(), workload.kind) == 0) {
+      context.document.error(codes::kUnsupportedOperation, fields.location_of("workload"),
+                             "the built-in drivers do not have the workload " + workload.kind,
+                             "it needs a client program");
+    }
+    if (system.min_operations > 0 && (workload.arrivals || workload.operations_max)) {
+      context.document.error(codes::kExclusiveKeys, clients.find("min_operations")->location,
+                             "the workload's `arrivals` or `operations` fix this number already");
+    }
+  }
+
+  bool accept_fault(ParseContext& context, sim::Facility, const Strings& targets,
+                    const std::string& subject, const YamlLocation* location) const override {
+    const auto [reason, advice] = obstacle(context, subject, targets);
+    if (!reason.empty() && location != nullptr) {
+      context.document.error(codes::kNoChange, *location,
+                             '`' + subject + "` cannot act on " + reason, advice);
+    }
+    for (const RunningNode& node : system.nodes) {
+      if (reason.empty() && may_target(context, targets, node)) node.faults.insert(subject);
+    }
+    return reason.empty();
+  }
+
+  void finish_script(ParseContext& context, const Fields& fields) override {
+    const Scenario& scenario = context.scenario;
+    const Value* expect = fields.find("expect");
+    const std::pair<const char*, bool> sections[] = {
+        {"network", scenario.network != sim::NetworkOptions{}},
+        {"disk", scenario.disk != sim::DiskOptions{}},
+        {"clocks", true},
+        {"steps", true},
+        {"guards", true},
+        {"expect", expect != nullptr && expect->text != "pass"}};
+    for (const auto& [name, is_used] : sections) {
+      if (is_used) refuse(context, fields.find(name), '`' + std::string(name) + '`');
+    }
+    if (scenario.recovery_time == 0s) refuse(context, fields.find("time"), "`recover: 0s`");
+    const Value* faults = fields.find("faults");
+    if (faults == nullptr || context.document.error_count() != 0) return;
+    for (const Value& fault : faults->items) refuse_simulated_options(context, fault);
+    if (std::ranges::any_of(scenario.random_faults, &Strings::empty, &sim::RandomFaults::kinds))
+      refuse(context, faults, "for these nodes, every kind of random fault");
+  }
+
+  // The final reads of sets, queues and logs end as soon as they have found all elements. For other
+  // workloads, it is unknown when the replicas have converged, so the final reads wait beforehand.
+  void finish_checks(ParseContext& context, const Fields& fields) override {
+    Scenario& scenario = context.scenario;
+    const bool has_elements = contains({"set", "queue", "log"}, scenario.workload.kind);
+    bool waits = system.settle && !has_elements;
+    for (const Check& check : scenario.checks) {
+      waits |= check.name == "convergence" || (!has_elements && relies_on_final_reads(check));
+      if (!needs_only_clients(check)) refuse(context, fields.find("check"), '`' + check.name + '`');
+    }
+    const sim::Duration pause = waits ? system.settle.value_or(kDefaultSettle) : 0s;
+    scenario.recovery_time = std::max(scenario.recovery_time, pause);
+  }
+
+  std::string nodes_text(const Scenario&) const override {
+    Strings lines;
+    for (const RunningNode& node : system.nodes)
+      lines.push_back(running_node_keys(for_printing(node)).flow());
+    return "nodes:" + block_list(lines) + '\n';
+  }
+
+  RunningSystem system;
+
+ private:
+  // The names of roles that this backend lacks, such as `primary`, are free for nodes.
+  void read_node(ParseContext& context, const Value& item) {
+    RunningNode& node = system.nodes.emplace_back();
+    const Fields fields(context.document, item, "a node", running_node_keys(node));
+    if (!fields.read(context)) return;
+    const bool is_free_role = node.name != "leader" && contains(common_role_names(), node.name);
+    if (contains(context.scenario.nodes, node.name) ||
+        (is_reserved_node_name(node.name) && !is_free_role)) {
+      context.document.error(
+          codes::kBadName, fields.location_of("name"), "the name \"" + node.name + "\" is taken",
+          "c1, c2, ... are the clients; leader, any, minority and all are targets");
+    }
+    if (node.proxy != 0 && node.port == 0) {
+      context.document.error(codes::kNoChange, fields.location_of("proxy"),
+                             "a proxy needs a local `port` to forward to");
+    }
+    context.scenario.nodes.push_back(node.name);
+  }
+
+  void read_isolation(Document& document, const Value& value) const {
+    const DriverSpec& driver = *find_driver(system.urls.front());
+    const Strings levels(driver.isolations.begin(), driver.isolations.end());
+    if (!levels.empty()) return void(read_choice(document, value, "the isolation level", levels));
+    document.error(codes::kBadChoice, value.location,
+                   std::string(driver.name) + " has no isolation levels");
+  }
+
+  // A target that is not the name of a node may turn out to be any of them.
+  static bool may_target(const ParseContext& context, const Strings& targets,
+                         const RunningNode& node) {
+    return targets.empty() || std::ranges::any_of(targets, [&](const std::string& target) {
+             return target == node.name || !contains(context.scenario.nodes, target);
+           });
+  }
+
+  // Returns what a fault cannot act on, and advice. Both are empty if it can act.
+  std::pair<std::string, std::string> obstacle(const ParseContext& context, const std::string& kind,
+                                               const Strings& targets) const {
+    const Strings kinds(std::begin(kRealFaultKinds), std::end(kRealFaultKinds));
+    if (!contains(kinds, kind)) return {"a running system", "its faults are " + comma_list(kinds)};
+    if (std::ranges::find_first_of(targets, context.client_names()) != targets.end())
+      return {"the clients of a running system", "name a node"};
+    const bool is_cut = kind == "isolate";
+    for (const RunningNode& node : system.nodes) {
+      if (!context.nodes_are_known || !may_target(context, targets, node)) continue;
+      if ((is_cut ? node.proxy : node.port) != 0 || !node.commands.at(kind).inject.empty())
+        continue;
+      return {node.name + ", which has no " + (is_cut ? "`proxy`" : "local `port`"),
+              "give it one, or commands: " + kind + ": {inject: COMMAND, heal: COMMAND}"};
+    }
+    return {};
+  }
+};
+
+}  // namespace
+
+std::shared_ptr<NodeBackend> make_running_backend() { return std::make_shared<RunningBackend>(); }
+
+const RunningSystem* running_system_of(const Scenario& scenario) {
+  const auto* backend = dynamic_cast<const RunningBackend*>(scenario.backend.get());
+  return backend != nullptr ? &backend->system : nullptr;
+}
+
+}  // namespace ordeal::tools
