@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <csignal>
 #include <cstring>
+#include <stdexcept>
 
 #include "sim/faults/fault_text.hpp"
 #include "tools/backends/drivers/driver.hpp"
@@ -191,7 +192,10 @@ class RunningBackend final : public NodeBackend {
         fields.reject_both("timeout", "timeouts") || !fields.read(context)) {
       return;
     }
-    if (std::ssize(system.timeouts) > context.scenario.clients.count) {
+    if (context.scenario.clients.count == 0) {
+      context.document.error(codes::kNothingToCheck, fields.location_of("count"),
+                             "only clients can observe a running system", "use at least one");
+    } else if (std::ssize(system.timeouts) > context.scenario.clients.count) {
       context.document.error(codes::kOutOfBounds, fields.location_of("timeouts"),
                              "there are more timeouts than clients", "add clients");
     }
@@ -206,10 +210,6 @@ class RunningBackend final : public NodeBackend {
     if (context.document.error_count() != 0) return;
     const Workload& workload = context.scenario.workload;
     const Value& clients = *fields.find("clients");
-    if (context.scenario.clients.count == 0) {
-      context.document.error(codes::kNothingToCheck, fields.location_of("clients"),
-                             "only clients can observe a running system", "use at least one");
-    }
     if (!system.urls.empty() && std::ranges::count(driver_workloads(), workload.kind) == 0) {
       context.document.error(codes::kUnsupportedOperation, fields.location_of("workload"),
                              "the built-in drivers do not have the workload " + workload.kind,

@@ -14,6 +14,7 @@
 #include "tools/core/scenario/values.hpp"
 #include "tools/core/session/validated_scenario.hpp"
 #include "tools/core/support/parse_integer.hpp"
+#include "tools/core/support/suggest.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -58,6 +59,7 @@ Args split_at_commas(const std::string& list) {
 
 Error flag_error(std::string_view flag, const Diagnostic& diagnostic) {
   return usage_error("CLI006", (flag.empty() ? "" : std::string(flag) + ": ") + diagnostic.message +
+                                   did_you_mean(diagnostic.suggestion) +
                                    (diagnostic.help.empty() ? "" : "; " + diagnostic.help));
 }
 

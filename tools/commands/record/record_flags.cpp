@@ -74,12 +74,14 @@ Status read_recording_checks(Invocation call, const Scenario& scenario, CheckReq
 
 Status read_record_flags(const Invocation& call, RecordRequest& request) {
   const bool has_file = call.program.empty() && call.positionals.size() == 1 &&
-                        call.positionals[0].find("://") == std::string::npos;
+                        (call.positionals[0].find(':') == std::string::npos ||
+                         call.positionals[0].ends_with(".yaml"));
   if (has_file) {
     PlannedRecording recording = ORDEAL_TRY(recording_of_file(call));
     request.recordings.push_back(std::move(recording));
   } else {
-    if (call.has(flag::kSet)) return usage_error("CLI008", "--set requires a scenario file");
+    if (call.has(flag::kSet) || call.has(flag::kNoExec))
+      return usage_error("CLI008", "--set and --no-exec require a scenario file");
     request.recordings = ORDEAL_TRY(recordings_of_flags(call));
   }
   request.folder = call.value(flag::kOutput).value_or(default_folder());
