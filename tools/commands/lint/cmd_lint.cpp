@@ -34,7 +34,7 @@ Result<ExitCode> cmd_lint(const Invocation& call) {
   ExitCode exit = ExitCode::ok;
   for (const NamedFile& each : named.files) {
     const LoadedScenario loaded =
-        load_scenario(each.file, call.specs, sets, env.shared, load_options(env));
+        load_scenario(each.file, call.specs, sets, env.shared, load_options(env, true));
     ++(loaded.scenario ? good : bad);
     all.insert(all.end(), loaded.diagnostics.begin(), loaded.diagnostics.end());
     omitted_count += loaded.omitted_count;
