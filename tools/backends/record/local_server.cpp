@@ -104,6 +104,7 @@ StepState LocalServer::kill() {
 void LocalServer::shut_down(int signal) {
   const bool is_postgres = image_.name() == "postgres" || image_.name() == "postmaster";
   ::kill(processes_.front(), signal != 0 ? signal : is_postgres ? SIGINT : SIGTERM);
+  resume();  // A paused server would exit only when its pause ends, and never be restarted.
   deadline_ = Clock::now() + kShutdownTimeout;
 }
 

@@ -69,8 +69,9 @@ void Nemesis::on_success(const protocols::Operation& operation, const protocols:
 // listens is taken.
 void Nemesis::elect_leader() {
   const std::string port = latest_writer_.substr(latest_writer_.rfind(':') + 1);
-  const auto is_up = [](const RunningNode& node) {
-    return node.port == 0 || !listening_sockets(node.port).empty();
+  const auto is_up = [this](const RunningNode& node) {
+    return context_.world.is_up(context_.world.find(node.name)->id()) &&
+           (node.port == 0 || !listening_sockets(node.port).empty());
   };
   auto leader = std::ranges::find_if(nodes_, [&](const RunningNode& node) {
     const bool has_port = port == std::to_string(node.port) || port == std::to_string(node.proxy);
@@ -87,19 +88,38 @@ StepState Nemesis::await(NodeFault& fault, StepState (NodeFault::*poll)()) const
   return state;
 }
 
+// Returns true if `node` is isolated already. The injection that ends later then heals it.
+bool Nemesis::join_isolation(Injection& injection, const RunningNode& node) {
+  for (Injection& earlier : injections_) {
+    const auto fault = std::ranges::find_if(
+        earlier.victims, [&](const NodeFault& each) { return each.isolates(node); });
+    if (fault == earlier.victims.end()) continue;
+    if (earlier.end < injection.end)
+      injection.victims.splice(injection.victims.end(), earlier.victims, fault);
+    return true;
+  }
+  return false;
+}
+
 void Nemesis::inject(sim::PlannedFault planned) {
+  const Scenario& scenario = context_.scenario;
+  if (scenario.workload.arrivals && context_.world.now() >= sim::Time{scenario.run_time}) {
+    return failures.push_back("the arrivals ended before fault " + planned.id +
+                              " began, because they do not wait for slow steps: raise time.run");
+  }
   check_disturbance();
   elect_leader();
   const sim::Duration lasts =
-      std::exchange(planned.lasts, {})
-          .value_or(context_.scenario.run_time - planned.at->time_since_epoch());
+      std::exchange(planned.lasts, {}).value_or(scenario.run_time - planned.at->time_since_epoch());
   driver_.inject_fault(planned, false);
   if (driver_.was_disabled(planned.id) || !driver_.records().back().affected_any_node) return;
   const sim::FaultRecord& record = driver_.records().back();
-  Injection& injection = injections_.emplace_back(Injection{planned.id, lasts});
-  for (const sim::NodeId id : node_ids(context_.scenario)) {
+  Injection& injection =
+      injections_.emplace_back(Injection{planned.id, lasts, *planned.at + lasts});
+  for (const sim::NodeId id : node_ids(scenario)) {
     if (!is_victim(record.victims, id)) continue;
     const RunningNode& node = nodes_[id.value];
+    if (record.kind == "isolate" && join_isolation(injection, node)) continue;
     NodeFault& fault = injection.victims.emplace_back(node, record.kind, context_.proxies);
     injection.is_command |= fault.is_command();
     context_.history.add_fault(context_.world.now(), fault.begin(), false);
@@ -137,8 +157,6 @@ void Nemesis::heal(Injection& injection, bool is_planned) {
     } else if (!text->empty()) {
       context_.history.add_fault(context_.world.now(), *text, true);
       if (fault.has_stopped_server()) restarts_.push_back(std::move(fault));
-    } else if (is_planned) {
-      failures.push_back(kNotHealed + fault.node().name + " has no `heal` command for it");
     }
   }
   awaits_success_ |= is_planned;

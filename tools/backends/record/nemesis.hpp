@@ -59,6 +59,7 @@ class Nemesis {
   struct Injection {
     std::string id;
     sim::Duration lasts{};
+    sim::Time end{};  // in the plan
     std::list<NodeFault> victims = {};
     bool is_command = false;
     bool is_healed = false;
@@ -67,6 +68,7 @@ class Nemesis {
 
   void elect_leader();
   void inject(sim::PlannedFault planned);
+  bool join_isolation(Injection& injection, const RunningNode& node);
   void heal(Injection& injection, bool is_planned);
   StepState await(NodeFault& fault, StepState (NodeFault::*poll)()) const;
   void fail_to_heal(const NodeFault& fault, const StepState& state);

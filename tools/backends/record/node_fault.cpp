@@ -4,6 +4,7 @@
 #include <sys/wait.h>
 
 #include "tools/backends/record/client_program.hpp"
+#include "tools/backends/record/passwords.hpp"
 #include "tools/backends/record/stderr_capture.hpp"
 
 namespace ordeal::tools {
@@ -56,7 +57,7 @@ NodeFault::NodeFault(const RunningNode& node, const std::string& kind, Proxies& 
 
 void NodeFault::start_command(const std::string& command, sim::Duration timeout) {
   const Descriptor nothing(::open("/dev/null", O_RDONLY | O_CLOEXEC));
-  command_ = command;
+  command_ = without_passwords(command);
   command_output_ = open_capture_file();
   command_deadline_ = std::chrono::steady_clock::now() + timeout;
   const int output = command_output_.number();
@@ -82,7 +83,7 @@ StepState NodeFault::poll_command() {
 std::string NodeFault::begin() {
   if (is_command()) {
     start_command(commands_.inject, kInjectTimeout);
-    return commands_.inject;
+    return command_;
   }
   if (proxy_ != nullptr) {
     proxy_->cut();
@@ -113,7 +114,7 @@ bool NodeFault::has_stopped_server() const {
 }
 
 std::string NodeFault::end(const std::string& log_folder) {
-  std::string text = commands_.heal;
+  std::string text = without_passwords(commands_.heal);
   if (proxy_ != nullptr) {
     proxy_->heal_fault();
     text = "restore the link from port " + std::to_string(node_.proxy);

@@ -39,6 +39,7 @@ class NodeFault {
 
   const RunningNode& node() const { return node_; }
   bool is_command() const { return !commands_.inject.empty(); }
+  bool isolates(const RunningNode& node) const { return kind_ == "isolate" && &node == &node_; }
   bool has_stopped_server() const;
   /// Returns true if the fault has cut a proxy that nothing is connected to.
   bool is_unused_cut() const { return proxy_ != nullptr && !proxy_->is_in_use(); }

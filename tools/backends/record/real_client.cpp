@@ -198,8 +198,9 @@ std::unique_ptr<protocols::Client> RealClients::make(sim::Node& machine,
                                                      protocols::ProcessNumber process,
                                                      sim::Duration timeout) {
   const std::size_t index = static_cast<std::size_t>(process - 1) % slots.size();
-  if (!system.timeouts.empty()) timeout = system.timeouts[index % system.timeouts.size()];
   rotation += rotates;
+  const std::size_t turn = rotates ? (index + rotation) % slots.size() : index;
+  if (!system.timeouts.empty()) timeout = system.timeouts[turn % system.timeouts.size()];
   return std::make_unique<RealClient>(*this, machine, index, timeout);
 }
 

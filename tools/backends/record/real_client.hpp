@@ -46,7 +46,8 @@ struct RealClients {
   bool failed_cas_is_evidence = false;
   /// The time that a new connection gets for its first operation, on top of the timeout.
   sim::Duration start_allowance = std::chrono::seconds(60);
-  /// If true, each new client takes the next `{client}` number, which may lead to another node.
+  /// If true, each new client takes the next `{client}` number and its timeout, so it may reach
+  /// another node or wait longer.
   bool rotates = false;
 
   Poller poller;

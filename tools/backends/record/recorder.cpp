@@ -42,6 +42,15 @@ RunOptions untimed_run_options(const Scenario& scenario) {
   return options;
 }
 
+void delay_window(Check& check, sim::Duration delay) {
+  LoadCheck* load = check.load();
+  if (load == nullptr) return;
+  if (load->from) *load->from += delay;
+  if (load->to) *load->to += delay;
+  auto* recovery = check.get_if<RecoveryTimeCheck>();
+  if (recovery != nullptr && recovery->after) *recovery->after += delay;
+}
+
 class Recorder {
  public:
   Recorder(const Scenario& scenario, const RecordingOptions& options)
@@ -118,6 +127,7 @@ class Recorder {
       });
     }
     clients_.start_allowance = clients_.slowest_start;
+    ready_at_ = now();
   }
 
   // A backlog of open-loop requests could take arbitrarily long. Other operations time out.
@@ -128,6 +138,9 @@ class Recorder {
     is_working_ = false;
     workload_.stop_new_operations();
     nemesis_.heal_all();
+    const bool missed_load =
+        scenario_.workload.arrivals && ready_at_ >= sim::Time{scenario_.run_time};
+    has_run_as_planned_ = is_worth_working() && !missed_load;
     const sim::Time limit =
         scenario_.workload.arrivals ? now() + longest_recovery(scenario_) : sim::kEndOfTime;
     wait_while([&] { return workload_.recovery().open_operations > 0 && now() < limit; });
@@ -202,6 +215,24 @@ class Recorder {
     recording_.signal = StopSignal::first();
     recording_.is_server_lost = nemesis_.is_server_lost;
     if (!nemesis_.is_history_tainted) recording_.fault_failures = nemesis_.failures;
+    if (has_run_as_planned_) check_overrides(result.choices);
+  }
+
+  void check_overrides(const ChoiceResult& choices) {
+    for (const sim::BadOverride& bad : choices.bad_overrides) {
+      recording_.fault_failures.push_back("the override " + bad.name +
+                                          " cannot be read: expected " + bad.expected);
+    }
+    for (const std::string& name : choices.unused_overrides)
+      recording_.fault_failures.push_back("the override " + name + " matched no decision");
+  }
+
+  // The time that the clients need to start is no fault of the system.
+  void exclude_startup(ClientResult& clients) const {
+    clients.ready_at = ready_at_;
+    std::vector<LoggedRequest>& requests = clients.request_log.requests;
+    std::erase_if(requests, [&](const LoggedRequest& each) { return each.ended <= ready_at_; });
+    for (LoggedRequest& each : requests) each.arrived = std::max(each.arrived, ready_at_);
   }
 
   // The reasons why the run as a whole is inconclusive are left to the rules of a recording.
@@ -210,10 +241,15 @@ class Recorder {
     std::erase_if(measured.checks, [](const Check& check) { return check.is<HistoryCheck>(); });
     if (measured.checks.empty()) return;
     if (!measured.workload.arrivals) {  // The workload went on while the plan stood still.
-      measured.run_time =
-          std::max(measured.run_time, result.clients.recovery.workload_end.time_since_epoch());
+      measured.run_time = result.clients.recovery.workload_end.time_since_epoch();
+      const auto startup =
+          std::chrono::floor<std::chrono::milliseconds>(ready_at_.time_since_epoch());
+      for (Check& check : measured.checks) delay_window(check, startup);
     }
+    exclude_startup(result.clients);
+    if (!has_run_as_planned_) result.ended_by = "the recorder";  // The checks become inconclusive.
     check_run(measured, result);
+    if (!has_run_as_planned_) result.warnings.clear();  // They would speak of a violation.
     loop_.account_for_stall(result);
     std::erase_if(result.checks, [](const CheckResult& check) { return check.is_about_run; });
     recording_.service_checks = std::move(result.checks);
@@ -259,6 +295,8 @@ class Recorder {
                     std::filesystem::path(options_.file).parent_path(), [this] { turn(); }}};
   bool is_running_ = true;
   bool is_working_ = true;
+  bool has_run_as_planned_ = false;  // All of `time.run` has passed, and all faults were healed.
+  sim::Time ready_at_{};             // the start of `time.run`
   sim::Time next_housekeeping_{};
   std::optional<sim::Time> latest_success_;
   Recording recording_;

@@ -32,7 +32,7 @@ struct Recording {
   /// The longest time between the first success and the final reads in which nothing succeeded.
   Outage outage;
   int signal = 0;                           ///< The signal that interrupted the recording, or 0.
-  std::vector<std::string> fault_failures;  ///< See Nemesis::failures.
+  std::vector<std::string> fault_failures;  ///< Nemesis::failures, and unusable overrides.
   bool is_server_lost = false;              ///< A server did not come back after a fault.
   bool lacks_final_reads = false;
   std::uint64_t operations = 0;

@@ -8,6 +8,7 @@
 
 #include "sim/faults/fault_text.hpp"
 #include "tools/backends/drivers/driver.hpp"
+#include "tools/backends/record/passwords.hpp"
 #include "tools/backends/record/real_time_loop.hpp"
 #include "tools/backends/record/running_system.hpp"
 #include "tools/core/scenario/backends.hpp"
@@ -58,12 +59,12 @@ Codec urls_codec(Strings& urls) {
         Strings known;
         for (const DriverSpec& each : driver_table())
           known.push_back(std::string(each.schemes.front()) + "://");
-        return in.error(codes::kBadChoice, "no driver for " + url,
+        return in.error(codes::kBadChoice, "no driver for " + without_passwords(url),
                         "there are " + comma_list(known) + "; other systems need a client program");
       }
       if (find_driver(url) == find_driver(urls.front())) continue;
-      return in.error(codes::kBadChoice,
-                      "all stores must be of the same kind: " + urls.front() + " and " + url);
+      return in.error(codes::kBadChoice, without_passwords("all stores must be of the same kind: " +
+                                                           urls.front() + " and " + url));
     }
   };
   return codec;
@@ -199,6 +200,10 @@ class RunningBackend final : public NodeBackend {
       context.document.error(codes::kOutOfBounds, fields.location_of("timeouts"),
                              "there are more timeouts than clients", "add clients");
     }
+    if (!system.timeouts.empty())  // the default deadline of the checks of load
+      context.scenario.clients.timeout = std::ranges::max(system.timeouts);
+    refuse(context, fields.find("zones"), "`zones`");
+    refuse(context, fields.find("racks"), "`racks`");
     if (system.urls.empty()) {
       fields.require("command", "command: [./client], or connect: \"redis://localhost\"");
     } else if (const Value* isolation = fields.find("isolation")) {
@@ -210,10 +215,19 @@ class RunningBackend final : public NodeBackend {
     if (context.document.error_count() != 0) return;
     const Workload& workload = context.scenario.workload;
     const Value& clients = *fields.find("clients");
-    if (!system.urls.empty() && std::ranges::count(driver_workloads(), workload.kind) == 0) {
+    const bool deletes = workload.mix.contains("delete") && workload.percent("delete") > 0;
+    if (!system.urls.empty() &&
+        (deletes || std::ranges::count(driver_workloads(), workload.kind) == 0)) {
       context.document.error(codes::kUnsupportedOperation, fields.location_of("workload"),
-                             "the built-in drivers do not have the workload " + workload.kind,
+                             "the built-in drivers do not have " +
+                                 (deletes ? "delete" : "the workload " + workload.kind),
                              "it needs a client program");
+    }
+    if (workload.is_script_only()) refuse(context, fields.find("workload"), "`operations: 0`");
+    if (system.settle && (workload.final_reads == FinalReads::none ||
+                          find_workload(workload.kind)->make(workload, 1)->final_reads().empty())) {
+      context.document.error(codes::kNoChange, clients.find("settle")->location,
+                             "there are no final reads to wait for");
     }
     if (system.min_operations > 0 && (workload.arrivals || workload.operations_max)) {
       context.document.error(codes::kExclusiveKeys, clients.find("min_operations")->location,
@@ -253,6 +267,7 @@ class RunningBackend final : public NodeBackend {
     for (const Value& fault : faults->items) refuse_simulated_options(context, fault);
     if (std::ranges::any_of(scenario.random_faults, &Strings::empty, &sim::RandomFaults::kinds))
       refuse(context, faults, "for these nodes, every kind of random fault");
+    require_heal_commands(context, faults->location);
   }
 
   // The final reads of sets, queues and logs end as soon as they have found all elements. For other
@@ -267,6 +282,15 @@ class RunningBackend final : public NodeBackend {
     }
     const sim::Duration pause = waits ? system.settle.value_or(kDefaultSettle) : 0s;
     scenario.recovery_time = std::max(scenario.recovery_time, pause);
+    if (scenario.checks.empty() && context.document.error_count() == 0) {
+      context.document.error(codes::kNothingToCheck, fields.location_of("workload"),
+                             "the default checker does not fit this workload", "add a `check`");
+    }
+    fields.read(context, "seeds");
+    if (seed_count(scenario.seeds) > 1) {
+      context.document.error(codes::kRunningSystem, fields.location_of("seeds"),
+                             "a recording has only one seed", "for example seeds: 7..7");
+    }
   }
 
   std::string nodes_text(const Scenario&) const override {
@@ -295,6 +319,10 @@ class RunningBackend final : public NodeBackend {
       context.document.error(codes::kNoChange, fields.location_of("proxy"),
                              "a proxy needs a local `port` to forward to");
     }
+    if (node.stop_signal != 0 && (node.port == 0 || !node.commands["shutdown"].inject.empty())) {
+      context.document.error(codes::kNoChange, fields.location_of("stop_signal"),
+                             "only the built-in shutdown of a local node sends this signal");
+    }
     context.scenario.nodes.push_back(node.name);
   }
 
@@ -312,6 +340,34 @@ class RunningBackend final : public NodeBackend {
     return targets.empty() || std::ranges::any_of(targets, [&](const std::string& target) {
              return target == node.name || !contains(context.scenario.nodes, target);
            });
+  }
+
+  // A fault with a duration must be able to end, or it would leave its node paused or down.
+  void require_heal_commands(ParseContext& context, const YamlLocation& location) const {
+    std::set<std::pair<std::string, Strings>> timed;  // kinds and targets
+    const auto add = [&](const sim::Fault& fault) {
+      timed.emplace(fault.kind(), Strings{fault.fields().front().second});
+    };
+    for (const sim::PlannedFault& planned : context.scenario.faults) {
+      if (planned.lasts) add(*planned.fault);
+    }
+    for (const sim::RandomFaults& random : context.scenario.random_faults) {
+      if (random.repeated && random.lasts_max > 0s) add(*random.repeated);
+      if (random.repeated) continue;
+      for (const std::string& kind : random.kinds) timed.emplace(kind, random.among);
+    }
+    for (const auto& [kind, targets] : timed) {
+      for (const RunningNode& node : system.nodes) {
+        const FaultCommands& commands = node.commands.at(kind);
+        if (commands.inject.empty() || !commands.heal.empty() ||
+            !may_target(context, targets, node))
+          continue;
+        context.document.error(codes::kNoChange, location,
+                               node.name + " has no `heal` command to end `" + kind + '`',
+                               "add one, or remove the fault's `for`");
+        return;
+      }
+    }
   }
 
   // Returns what a fault cannot act on, and advice. Both are empty if it can act.

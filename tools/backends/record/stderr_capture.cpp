@@ -7,6 +7,8 @@
 #include <cstdlib>
 #include <sstream>
 
+#include "tools/backends/record/passwords.hpp"
+
 namespace ordeal::tools {
 
 Descriptor open_capture_file() {
@@ -31,7 +33,7 @@ std::vector<std::string> last_lines(int file, off_t offset) {
   text.resize(static_cast<std::size_t>(std::max<ssize_t>(0, size)));
   std::vector<std::string> lines;
   if (from > offset) text.erase(0, text.find('\n') + 1);  // drop the partial first line
-  std::istringstream stream(text);
+  std::istringstream stream(without_passwords(text));
   for (std::string line; std::getline(stream, line);) {
     std::ranges::replace_if(
         line, [](unsigned char c) { return c < ' ' && c != '\t'; }, '?');

@@ -1,11 +1,13 @@
+#include <fcntl.h>
+#include <unistd.h>
+
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 #include <nlohmann/json.hpp>
 #include <system_error>
 #include <utility>
 
-#include "checkers/core/codes.hpp"
+#include "tools/backends/record/passwords.hpp"
 #include "tools/backends/record/recorder.hpp"
 #include "tools/backends/record/recording_report.hpp"
 #include "tools/commands/check/check_counts.hpp"
@@ -15,6 +17,9 @@
 #include "tools/commands/check/stream_observer.hpp"
 #include "tools/commands/record/record_flags.hpp"
 #include "tools/core/cli/commands.hpp"
+#include "tools/core/run/check_run.hpp"
+#include "tools/core/scenario/load_checks.hpp"
+#include "tools/core/support/descriptor.hpp"
 #include "tools/core/support/json.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/printable.hpp"
@@ -48,21 +53,20 @@ std::string recheck_command(const std::string& file, const CheckRequest& check) 
 
 // Makes a verdict unknown if the recording does not support it: a pass needs the fault and all
 // final reads, and the loss of an element needs the final reads.
-void withdraw_unsupported_verdict(const Recording& recording, checkers::Report& report) {
+checkers::Report supported_report(const Recording& recording, const Check& check,
+                                  checkers::Report report) {
   const bool is_invalid = report.verdict == checkers::Verdict::invalid;
-  const bool is_loss =
-      report.code == checkers::kSetLostElement || report.code == checkers::kKafkaUnseen;
   checkers::Report unknown;
   if (!is_invalid && !recording.fault_failures.empty()) {
     unknown.refusal = "no anomaly was found, but " + recording.fault_failures.front();
-  } else if ((!is_invalid || is_loss) && recording.lacks_final_reads) {
+  } else if ((!is_invalid || needs_end_of_run(check, report)) && recording.lacks_final_reads) {
     unknown.refusal = "the final reads did not complete, so lost data would not be known";
   } else {
-    return;
+    return report;
   }
   unknown.checker = report.checker;
   unknown.verdict = checkers::Verdict::unknown;
-  report = std::move(unknown);
+  return unknown;
 }
 
 // Presents the result of a check of availability or load like that of a checker.
@@ -85,13 +89,11 @@ std::string anomaly_name(const checkers::Report& report) {
   return report.code + ' ' + report.title.substr(0, report.title.find(':'));
 }
 
-// Only its owner may read the file, because the URLs and commands may contain passwords.
-void save_scenario(const std::string& path, const std::string& text) {
-  using std::filesystem::perms;
-  std::ofstream file(path);
-  std::error_code error;
-  std::filesystem::permissions(path, perms::owner_read | perms::owner_write, error);
-  if (!error) file << text;
+// Only its owner may read the file, because commands may contain secrets in other forms.
+bool save_scenario(const std::string& path, const std::string& scenario) {
+  const std::string text = without_passwords(scenario);
+  const Descriptor file(::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
+  return ::write(file.number(), text.data(), text.size()) == std::ssize(text);
 }
 
 class RecordSession {
@@ -213,12 +215,12 @@ class RecordSession {
       CheckedFile checked =
           check_read_file({.name = all.name}, request, std::move(latest_.history));
       latest_.history = {std::move(checked.history), {}, all.format, {}, ""};
-      all.reports.push_back(std::move(checked.reports.front()));
+      all.reports.push_back(supported_report(latest_, check, std::move(checked.reports.front())));
       if (diagram_) all.orders.push_back(std::move(checked.orders.front()));
     }
     all.history = std::move(latest_.history.history);
-    for (const CheckResult& check : latest_.service_checks) all.reports.push_back(report_of(check));
-    for (checkers::Report& report : all.reports) withdraw_unsupported_verdict(latest_, report);
+    for (const CheckResult& check : latest_.service_checks)
+      all.reports.push_back(supported_report(latest_, check.check, report_of(check)));
     if (is_json_) recordings_.push_back(recording_json(planned, all));
     return all;
   }
@@ -262,7 +264,9 @@ class RecordSession {
     StreamObserver observer(request, true);
     RecordingOptions options{path_of(planned), proxies_,
                              call_.value(flag::kFailedCas) == "value-differed"};
-    if (first != checks.end() && !flag_against_streaming(request)) {
+    // The clients wait while the observer checks, which a check of load would blame on the system.
+    if (first != checks.end() && !flag_against_streaming(request) &&
+        !has_load_check(planned.scenario)) {
       options.on_start = [&](checkers::HistoryBuilder& builder) { observer.begin(builder, {}); };
       options.on_operation = std::bind_front(&StreamObserver::add, &observer);
     }
@@ -272,7 +276,8 @@ class RecordSession {
       env_.err << erase_line() << simulated_text(time.time_since_epoch().count()) << "  "
                << counted(count, "operation") << std::flush;
     };
-    save_scenario(path_of(planned, ".yaml"), planned.text);
+    if (!save_scenario(path_of(planned, ".yaml"), planned.text))
+      warn("cannot write " + path_of(planned, ".yaml"));
     latest_ = record(planned.scenario, options);
     if (env_.err_is_terminal) env_.err << erase_line() << std::flush;
     print_problems();

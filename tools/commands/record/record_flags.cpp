@@ -62,11 +62,6 @@ Status read_recording_checks(Invocation call, const Scenario& scenario, CheckReq
       !(workload.mix.contains("cas") && workload.percent("cas") > 0)) {
     return usage_error("CLI007", "--failed-cas has no effect without --workload cas-register");
   }
-  if (call.has(flag::kSettle) &&
-      find_workload(workload.kind)->make(workload, 1)->final_reads().empty()) {
-    return usage_error("CLI007",
-                       "--settle has no effect: " + workload.kind + " has no final reads");
-  }
   return read_semantic_flags(call, request);
 }
 

@@ -31,16 +31,18 @@ sim::Duration latency_threshold(const std::vector<ClientWait>& waits) {
 
 // Returns the gaps between responses that exceed `threshold`, in chronological order. The
 // first gap begins at the end of cluster startup and is included regardless of its length.
-std::vector<UnavailablePeriod> response_gaps(const std::vector<ClientWait>& waits, sim::Time end,
-                                             sim::Duration threshold) {
+std::vector<UnavailablePeriod> response_gaps(const std::vector<ClientWait>& waits, sim::Time begin,
+                                             sim::Time end, sim::Duration threshold) {
   std::vector<sim::Time> response_times;
   for (const ClientWait& wait : waits) {
-    if (wait.is_served && wait.ended < end) response_times.push_back(wait.ended);
+    if (wait.is_served && wait.ended >= begin && wait.ended < end)
+      response_times.push_back(wait.ended);
   }
   response_times.push_back(end);
   std::sort(response_times.begin(), response_times.end());
   std::vector<UnavailablePeriod> gaps;
   sim::Time before = std::min(response_times.front(), sim::Time{} + kStart);
+  before = std::max(before, begin);
   for (const sim::Time response_time : response_times) {
     if (response_time - before > threshold || gaps.empty()) gaps.push_back({before, response_time});
     before = response_time;
@@ -56,10 +58,10 @@ std::optional<Outage> Availability::longest() const {
 }
 
 Availability availability_of(const std::vector<ClientWait>& waits, sim::Time end,
-                             std::optional<sim::Duration> allowed) {
+                             std::optional<sim::Duration> allowed, sim::Time begin) {
   const sim::Duration threshold =
       std::min(latency_threshold(waits), allowed.value_or(kLongestWait));
-  std::vector<UnavailablePeriod> gaps = response_gaps(waits, end, threshold);
+  std::vector<UnavailablePeriod> gaps = response_gaps(waits, begin, end, threshold);
   for (const ClientWait& wait : waits) {
     if (wait.is_served && wait.ended - wait.began <= threshold) continue;
     const auto is_over = [&](const UnavailablePeriod& gap) { return gap.ended <= wait.began; };

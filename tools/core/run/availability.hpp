@@ -42,8 +42,10 @@ struct Availability {
 };
 
 /// Computes availability up to `end`. If `allowed` (the longest permitted outage) is below the
-/// usual threshold, it becomes the threshold, so that every longer outage is reported.
+/// usual threshold, it becomes the threshold, so that every longer outage is reported. The time
+/// before `begin` is ignored. REQUIRES: `begin` is at most `end`.
 Availability availability_of(const std::vector<ClientWait>& waits, sim::Time end,
-                             std::optional<sim::Duration> allowed = std::nullopt);
+                             std::optional<sim::Duration> allowed = std::nullopt,
+                             sim::Time begin = {});
 
 }  // namespace ordeal::tools

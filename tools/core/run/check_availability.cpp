@@ -173,7 +173,8 @@ void check_liveness(const Scenario& scenario, sim::Duration within, const RunRes
                     CheckResult& outcome) {
   const ClusterSize machines{scenario.nodes.size(), result.node_names.size()};
   const sim::Time end = sim::Time{} + result.simulated;
-  const Availability found = availability_of(waits_split_at_final_reads(result), end, within);
+  const Availability found =
+      availability_of(waits_split_at_final_reads(result), end, within, result.clients.ready_at);
   std::vector<std::string> requirements;
   for (const NodesNeeded& group : result.cluster.nodes_needed) {
     requirements.push_back(
@@ -246,7 +247,8 @@ CheckResult check_availability(const Scenario& scenario, const Check& check,
   }
   const sim::Time end = sim::Time{} + std::min(scenario.run_time, result.simulated);
   AvailabilityCheck limits = std::get<AvailabilityCheck>(check.kind);
-  const Availability found = availability_of(result.clients.waits, end, limits.outage_at_most);
+  const Availability found =
+      availability_of(result.clients.waits, end, limits.outage_at_most, result.clients.ready_at);
   outcome.outage = found.longest();
   outcome.evidence = static_cast<std::uint64_t>(
       std::ranges::count_if(result.clients.waits, &ClientWait::is_served));

@@ -32,7 +32,8 @@ class LoadMeter {
         recovery_(check.get_if<RecoveryTimeCheck>()),
         result_(result),
         requests_(result.clients.request_log.select(limit_.function, limit_.accepts_degraded)),
-        from_(limit_.from.value_or(sim::Duration())),
+        from_(std::max(limit_.from.value_or(sim::Duration()),
+                       result.clients.ready_at.time_since_epoch())),
         to_(std::min(limit_.to.value_or(scenario.run_time), scenario.run_time)),
         deadline_(limit_.deadline.value_or(scenario.clients.timeout)) {}
 

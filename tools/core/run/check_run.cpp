@@ -67,12 +67,6 @@ bool finds_only_missing_updates(const checkers::Report& report) {
   });
 }
 
-// Returns true if the verdict holds only for a run that has reached its final state.
-bool needs_end_of_run(const Check& check, const checkers::Report& report) {
-  return relies_on_final_reads(check) &&
-         (report.verdict != checkers::Verdict::invalid || finds_only_missing_updates(report));
-}
-
 // Returns true if the run ended before it could read the final state. With `final_reads: none`, the
 // scenario chooses its last reads itself.
 bool lacks_final_state(const Scenario& scenario, const RunResult& result) {
@@ -288,6 +282,11 @@ void note_long_run(RunResult& result) {
 }
 
 }  // namespace
+
+bool needs_end_of_run(const Check& check, const checkers::Report& report) {
+  return relies_on_final_reads(check) &&
+         (report.verdict != checkers::Verdict::invalid || finds_only_missing_updates(report));
+}
 
 void check_run(const Scenario& scenario, RunResult& result) {
   const bool ended_early = !result.ended_by.empty();

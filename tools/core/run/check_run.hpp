@@ -10,6 +10,9 @@ namespace ordeal::tools {
 /// and `result.verdict`.
 void check_run(const Scenario& scenario, RunResult& result);
 
+/// Returns true if the verdict holds only for a run that has reached its final state.
+bool needs_end_of_run(const Check& check, const checkers::Report& report);
+
 /// Adds the strongest satisfied and weakest violated consistency models to the report of each
 /// checker that found a violation or has `classify` set. Unless `classify` is set, the search is
 /// limited in operations and steps (see `checkers::ModelBoundsLimits`).

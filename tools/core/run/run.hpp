@@ -162,6 +162,8 @@ struct ClientResult {
   /// The report of the `linearizable` check if the run discarded its history. The history then has
   /// only the operations near a violation, and `waits` is complete only for an `available` check.
   std::optional<checkers::Report> streamed_report;
+  /// When real clients had started. The checks of availability and load ignore the time before.
+  sim::Time ready_at{};
 };
 
 /// The behavior of the servers as the simulator sees it, and their requirements for serving.
