@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # fuzz_protocols.sh SEEDS: every built-in protocol must pass `sim fuzz` with these seeds.
 set -euo pipefail
-# `exec` and `servers` run external programs.
-protocols=$(sim list protocols | grep -oE '^[a-z0-9_]+' | grep -vxE 'exec|servers')
+# `exec`, `servers` and `running` are backends for external programs.
+protocols=$(sim list protocols | grep -oE '^[a-z0-9_]+' | grep -vxE 'exec|servers|running')
 failed=0
 for protocol in $protocols; do
   sim fuzz "$protocol" --seeds "$1" --keep none --progress none || failed=1

@@ -15,7 +15,7 @@ constexpr BackendEntry kBackends[] = {
      "exec", false, &make_maelstrom_backend},
     {"servers", "unmodified Linux servers: nodes: [{name: db, count: 3, command: [COMMAND]}]",
      "command", true, &make_server_backend},
-    {"running", "a system that already runs, for `sim record`: nodes: [{name: db, port: 6379}]",
+    {"running", "a system that already runs, to be recorded: nodes: [{name: db, port: 6379}]",
      "port", true, &make_running_backend, false}};
 
 // Returns the part of `nodes` that selects `backend`, or null if there is none. A list of groups

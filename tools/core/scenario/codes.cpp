@@ -89,8 +89,8 @@ constexpr std::array kCodes = {
     ScenarioCodeSpec{kNoSuchVersion, "The scenario's nodes have no version of that name."},
     ScenarioCodeSpec{kNoSuchDomain, "The scenario has no such zone or rack."},
     ScenarioCodeSpec{kRunningSystem,
-                     "Only `sim record` tests a system that already runs, and it cannot apply the "
-                     "parts of a scenario that need the simulator."},
+                     "Only the command `record` tests a system that already runs, and it cannot "
+                     "apply the parts of a scenario that need the simulator."},
     ScenarioCodeSpec{kAfterTheEnd, "The fault would begin after the run has ended."},
     ScenarioCodeSpec{kNodeInNoGroup,
                      "A node that is in no group of a partition keeps all of its links."},
