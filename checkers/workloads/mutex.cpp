@@ -42,8 +42,10 @@ class MutexCheck : WorkloadCheck {
         greatest_before_(history.operations().size()) {}
 
   Report run() {
-    const bool is_fenced =
-        std::ranges::any_of(ids(), [&](OperationId id) { return token(id).has_value(); });
+    // The holder of a lock that issues no tokens writes with token 0, which fences nothing.
+    const bool is_fenced = std::ranges::any_of(ids(), [&](OperationId id) {
+      return token(id) && (operation(id).function == Function::acquire || token(id) != 0);
+    });
     choose_model(is_fenced ? "fenced-lock" : "mutex", {"mutex", "fenced-lock"});
     allow(kMutexHeldTwice, report_.model == "fenced-lock");
     allow(kMutexReleasedUnheld, report_.model == "fenced-lock");
@@ -56,7 +58,8 @@ class MutexCheck : WorkloadCheck {
     const bool was_acquired = std::ranges::any_of(ids(), [&](OperationId id) {
       return operation(id).is_ok() && operation(id).function != Function::release;
     });
-    return finish(was_acquired ? "" : "no acquire succeeded");
+    if (!was_acquired) return finish("no acquire succeeded");
+    return finish(is_fenced || report_.model == "mutex" ? "" : "the lock issued no fencing token");
   }
 
  private:
