@@ -123,7 +123,7 @@ TEST_CASE("a quiet cluster is available, however rare its requests") {
 }
 
 TEST_CASE("availability ignores the time before real clients have started") {
-  const std::vector<ClientWait> waits = {served(0, 3'000), in_vain(3'000, 5'000)};
+  const std::vector<ClientWait> waits = {served(0, 100), in_vain(100, 5'000)};
   const Availability found = availability_of(waits, at(10'000), std::nullopt, at(4'000));
   CHECK(found.measured == seconds(6));
   CHECK(found.down == seconds(1));

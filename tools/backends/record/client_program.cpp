@@ -91,7 +91,8 @@ protocols::Outcome ClientProcess::run(const protocols::Operation& operation,
   }
   if (!line) return Outcome::in_doubt("the client exited");
   // A second line would be mistaken for the response to the next request.
-  Outcome outcome = text_.empty() ? parse_response(operation, invocation.function, *line)
+  Outcome outcome = text_.empty() ? parse_response(operation, invocation.function, *line,
+                                                   context_.has_text_values)
                                   : Outcome::in_doubt("more than one line: " + *line);
   auto& malformed = context_.malformed_responses;
   if (outcome.type == protocols::OutcomeType::info &&

@@ -20,6 +20,7 @@ struct ClientProgramContext {
   std::unique_ptr<Generator> encoder;  ///< Only encodes operations.
   bool sends_ids = false;              ///< Each request ends with " id=" and the operation's id.
   int stderr_fd = -1;
+  bool has_text_values = false;  ///< Responses may contain values other than integers.
   /// The number of times that each of the first few unrecognized responses was received.
   std::map<std::string, std::uint64_t> malformed_responses = {};
 };

@@ -107,10 +107,20 @@ void Nemesis::inject(sim::PlannedFault planned) {
     return failures.push_back("the arrivals ended before fault " + planned.id +
                               " began, because they do not wait for slow steps: raise time.run");
   }
+  if (context_.has_workload_ended()) {
+    return failures.push_back("the workload ended before fault " + planned.id +
+                              " began: raise workload.operations, or remove it");
+  }
   check_disturbance();
   elect_leader();
+  const sim::Duration remaining = scenario.run_time - planned.at->time_since_epoch();
+  const bool is_cut_short = planned.lasts > remaining;
+  if (is_cut_short && std::ranges::count(scenario.faults, planned.id, &sim::PlannedFault::id)) {
+    warnings.push_back("fault " + planned.id + " is healed after " + sim::duration_text(remaining) +
+                       ", when time.run ends; raise time.run");
+  }
   const sim::Duration lasts =
-      std::exchange(planned.lasts, {}).value_or(scenario.run_time - planned.at->time_since_epoch());
+      std::min(std::exchange(planned.lasts, {}).value_or(remaining), remaining);
   driver_.inject_fault(planned, false);
   if (driver_.was_disabled(planned.id) || !driver_.records().back().affected_any_node) return;
   const sim::FaultRecord& record = driver_.records().back();
@@ -191,9 +201,8 @@ void Nemesis::check_disturbance() {
   injections_.remove_if([&](Injection& injection) {
     Disturbance& all = injection.disturbance;
     all = {all.unserved + recent.unserved, std::max(all.slowest, recent.slowest)};
-    const sim::Duration slow = std::min(
-        std::max(2 * *usual_latency_, injection.is_command ? kNoticeable : sim::Duration{}),
-        injection.lasts / 2);
+    const sim::Duration slow =
+        std::min(std::max(2 * *usual_latency_, kNoticeable), injection.lasts / 2);
     if (injection.is_healed && all.unserved == 0 && all.slowest <= slow) {
       (injection.is_command ? failures : warnings)
           .push_back("no operation failed or was delayed by fault " + injection.id +

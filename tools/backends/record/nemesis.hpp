@@ -27,7 +27,8 @@ class Nemesis {
     HistoryWriter& history;
     Proxies& proxies;
     std::string log_folder;
-    std::function<void()> wait;  ///< Lets the clients work for a moment.
+    std::function<void()> wait;                ///< Lets the clients work for a moment.
+    std::function<bool()> has_workload_ended;  ///< True once `workload.operations` are complete.
   };
 
   explicit Nemesis(Context context);

@@ -22,7 +22,7 @@ Status find_servers(const RunningSystem& system) {
   bool is_any_up = false;
   for (const RunningNode& node : system.nodes) {
     for (const std::string& kind : node.faults) {
-      const FaultCommands& commands = node.commands.at(kind);
+      const FaultCommands& commands = node.commands_for(kind);
       if (kind == "isolate" || !commands.inject.empty()) continue;
       const Result<LocalServer> server = LocalServer::find(node.port);
       is_any_up |= server.ok();
@@ -51,7 +51,7 @@ Result<Proxies> prepare_system(const RunningSystem& system) {
 }
 
 NodeFault::NodeFault(const RunningNode& node, const std::string& kind, Proxies& proxies)
-    : node_(node), kind_(kind), commands_(node.commands.at(kind)) {
+    : node_(node), kind_(kind), commands_(node.commands_for(kind)) {
   if (kind == "isolate" && !is_command()) proxy_ = &proxies.at(node.name);
 }
 

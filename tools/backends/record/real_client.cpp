@@ -6,6 +6,7 @@
 
 #include "tools/backends/drivers/store_address.hpp"
 #include "tools/backends/record/stderr_capture.hpp"
+#include "tools/core/scenario/text_values.hpp"
 #include "tools/core/support/log.hpp"
 
 namespace ordeal::tools {
@@ -186,7 +187,7 @@ RealClients::RealClients(const Scenario& scenario)
     : system(*running_system_of(scenario)),
       stderr_file(open_capture_file()),
       programs{find_workload(scenario.workload.kind)->make(scenario.workload, 1),
-               system.max_retries > 0, stderr_file.number()},
+               system.max_retries > 0, stderr_file.number(), has_text_values(scenario)},
       drivers{std::make_shared<std::vector<std::string>>(system.urls), 0, scenario.workload.kind,
               system.isolation, system.max_retries > 0},
       key_suffix(new_key_suffix()),

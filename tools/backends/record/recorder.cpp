@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <thread>
+#include <utility>
 
 #include "tools/backends/record/missing_elements.hpp"
 #include "tools/backends/record/nemesis.hpp"
@@ -98,6 +99,12 @@ class Recorder {
     if (options_.on_progress) options_.on_progress(now(), workload_.history().operation_count());
   }
 
+  bool has_workload_ended() const {
+    const std::optional<std::int64_t>& most = scenario_.workload.operations_max;
+    return most && std::cmp_greater_equal(workload_.operation_count(), *most) &&
+           workload_.recovery().open_operations == 0;
+  }
+
   bool is_worth_waiting() const {
     return is_running_ && !StopSignal::is_urgent() && history_.is_written() &&
            !nemesis_.is_server_lost;
@@ -134,7 +141,7 @@ class Recorder {
   void work() {
     nemesis_.run([this](sim::Duration span) { return work_for(span); });
     work_for(kDurationMax, [this] { return workload_.operation_count() < system_.min_operations; });
-    extend_outage();
+    if (!has_workload_ended()) extend_outage();
     is_working_ = false;
     workload_.stop_new_operations();
     nemesis_.heal_all();
@@ -147,7 +154,7 @@ class Recorder {
   }
 
   void read_everything() {
-    if (scenario_.workload.final_reads == FinalReads::none) return;
+    if (scenario_.workload.final_reads == FinalReads::none) return record_failed_drains();
     const sim::Time settled = now() + scenario_.recovery_time;
     wait_while([&] { return now() < settled; });
     clients_.rotates = scenario_.workload.final_reads == FinalReads::one;
@@ -261,6 +268,8 @@ class Recorder {
       if (holds) recording_.warnings.push_back(text);
     };
     for (const std::string& text : nemesis_.warnings) warn_if(true, text);
+    warn_if(!has_check<HistoryCheck>(scenario_),
+            "no check examines the history, so lost or stale data does not affect the verdict");
     warn_if(system_.max_retries > 0 && clients_.retried == 0 && recording_.status.ok(),
             "retries had no effect: no operation was indeterminate");
     warn_if(missing_.lost() > 0,
@@ -292,7 +301,8 @@ class Recorder {
                      [this] { clients_.poller.wait(world_.kernel()); }};
   HistoryWriter history_{options_.file, observed_history(), options_.on_operation};
   Nemesis nemesis_{{scenario_, world_, clients_, history_, options_.proxies,
-                    std::filesystem::path(options_.file).parent_path(), [this] { turn(); }}};
+                    std::filesystem::path(options_.file).parent_path(), [this] { turn(); },
+                    [this] { return has_workload_ended(); }}};
   bool is_running_ = true;
   bool is_working_ = true;
   bool has_run_as_planned_ = false;  // All of `time.run` has passed, and all faults were healed.

@@ -2,118 +2,21 @@
 // scenario does not touch the system.
 
 #include <algorithm>
-#include <csignal>
-#include <cstring>
 #include <stdexcept>
 
-#include "sim/faults/fault_text.hpp"
 #include "tools/backends/drivers/driver.hpp"
-#include "tools/backends/record/passwords.hpp"
 #include "tools/backends/record/real_time_loop.hpp"
-#include "tools/backends/record/running_system.hpp"
+#include "tools/backends/record/running_keys.hpp"
 #include "tools/core/scenario/backends.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/print.hpp"
+#include "tools/core/scenario/text_values.hpp"
 
 namespace ordeal::tools {
 namespace {
 
 using namespace std::chrono_literals;
-
-constexpr const char* kRealFaultKinds[] = {"pause", "crash", "kill", "shutdown", "isolate"};
-constexpr int kStopSignals[] = {SIGHUP, SIGINT, SIGQUIT, SIGTERM, SIGUSR1, SIGUSR2};
-constexpr const char* kNodeExample = "{name: db, port: 6379}, or port: none if it is not local";
-
-// A list of scalars, each of which `item` parses and prints.
-template <class T>
-Codec list_codec(std::vector<T>& items, Codec (*item)(T&), const char* example) {
-  const auto read = [=, &items](const Input& in) {
-    for (const Value& each :
-         list_items(in.document, in.value, in.subject + " is a list that is not empty", example)) {
-      item(items.emplace_back()).read(in.of_part(each));
-    }
-  };
-  return as::list(item(defaults<T>())).with(read, [=, &items] {
-    Strings texts;
-    for (T& each : items) texts.push_back(item(each).print());
-    return texts.empty() ? "" : sim::names_text(texts);
-  });
-}
-
-Codec argument_codec(std::string& text) {
-  const auto read = [&text](const Input& in) {
-    if (!in.value.is_quoted || !in.value.text.empty()) as::text(text).read(in);
-  };
-  return {Form::scalar, read, [&text] { return yaml_quoted(text); }};
-}
-
-Codec timeout_codec(sim::Duration& timeout) { return as::duration(timeout, 1ms); }
-
-Codec urls_codec(Strings& urls) {
-  Codec codec = list_codec(urls, argument_codec, "for example [redis://a, redis://b]");
-  codec.read = [&urls, read_list = codec.read](const Input& in) {
-    in.value.is_list() ? read_list(in) : as::text(urls.emplace_back()).read(in);
-    for (const std::string& url : urls) {
-      if (find_driver(url) == nullptr) {
-        Strings known;
-        for (const DriverSpec& each : driver_table())
-          known.push_back(std::string(each.schemes.front()) + "://");
-        return in.error(codes::kBadChoice, "no driver for " + without_passwords(url),
-                        "there are " + comma_list(known) + "; other systems need a client program");
-      }
-      if (find_driver(url) == find_driver(urls.front())) continue;
-      return in.error(codes::kBadChoice, without_passwords("all stores must be of the same kind: " +
-                                                           urls.front() + " and " + url));
-    }
-  };
-  return codec;
-}
-
-Codec port_codec(int& port) {
-  const auto read = [&port](const Input& in) {
-    if (in.value.text != "none") as::count(port, 1, 65535).read(in);
-  };
-  return as::any_of({as::count({}, 1, 65535), as::choice({}, {"none"})}).with(read, [&port] {
-    return port == 0 ? "none" : std::to_string(port);
-  });
-}
-
-Codec signal_codec(int& signal) {
-  const auto name_of = [](int number) { return std::string("SIG") + ::sigabbrev_np(number); };
-  Strings names;
-  for (const int each : kStopSignals) names.push_back(name_of(each));
-  const auto read = [=, &signal](const Input& in) {
-    if (!read_choice(in.document, in.value, in.subject, names)) return;
-    signal = kStopSignals[std::ranges::find(names, in.value.text) - names.begin()];
-  };
-  return as::choice({}, names).with(read, [=, &signal] { return signal ? name_of(signal) : ""; });
-}
-
-KeySet fault_command_keys(FaultCommands& commands) {
-  return {key("inject", as::quoted(as::text(commands.inject)),
-              "a shell command that replaces the built-in fault"),
-          key("heal", as::quoted(as::text(commands.heal)),
-              "a shell command that ends the fault; it replaces the built-in restart")};
-}
-
-KeySet running_node_keys(RunningNode& node) {
-  KeySet keys = {
-      key("name", as::name(node.name), "the name of the node").required(kNodeExample),
-      key("port", port_codec(node.port), "the TCP port at which it listens on this machine")
-          .required(kNodeExample),
-      key("proxy", as::count(node.proxy, 1, 65535),
-          "a port that is forwarded to `port`, except while the node is isolated")
-          .printed_if(node.proxy != 0),
-      key("stop_signal", signal_codec(node.stop_signal),
-          "the signal of the fault `shutdown`; default: SIGTERM, and SIGINT for PostgreSQL")};
-  for (const std::string kind : kRealFaultKinds) {
-    FaultCommands& commands = node.commands[kind];
-    keys.add(key(kind, as::map(commands, fault_command_keys), "commands for the fault " + kind)
-                 .printed_if(!commands.inject.empty() || !commands.heal.empty()));
-  }
-  return keys;
-}
 
 protocols::ProtocolSpec running_protocol() {
   protocols::ProtocolSpec spec;
@@ -122,6 +25,7 @@ protocols::ProtocolSpec running_protocol() {
   spec.clients.workloads = {"set",        "register", "counter", "queue",       "log",
                             "unique-ids", "lock",     "bank",    "list-append", "rw-register"};
   spec.clients.needs_node_per_client = true;
+  spec.clients.accepts_text_values = true;
   spec.vocabulary.roles = Strings{"leader"};
   spec.boot = [](const protocols::Cluster&, sim::NodeId) { return nullptr; };
   spec.client = [](auto&&...) -> std::unique_ptr<protocols::Client> {
@@ -160,18 +64,7 @@ class RunningBackend final : public NodeBackend {
   KeySet version_program_keys(NodeVersion&) override { return {}; }
 
   KeySet client_keys(Scenario& scenario) override {
-    return {client_timeout_key(scenario.clients).printed_if(system.timeouts.empty()),
-            key("timeouts", list_codec(system.timeouts, timeout_codec, "for example [1s, 10s]"),
-                "for running systems: timeouts that are assigned to the clients in turn"),
-            key("command", list_codec(system.command, argument_codec, "for example [./client]")),
-            key("connect", urls_codec(system.urls)),
-            key("isolation", as::text(system.isolation)),
-            key("max_retries", as::count(system.max_retries, 0, 1'000),
-                "for running systems: how often an indeterminate operation is sent again"),
-            key("min_operations", as::count(system.min_operations, 0),
-                "for running systems: the workload continues until it has this many operations"),
-            key("settle", as::duration(system.settle, 1ms),
-                "for running systems: how long the final reads wait for late data; default: 15s")};
+    return running_client_keys(scenario.clients, system);
   }
 
   void read_nodes(ParseContext& context, const Fields& fields) override {
@@ -215,14 +108,7 @@ class RunningBackend final : public NodeBackend {
     if (context.document.error_count() != 0) return;
     const Workload& workload = context.scenario.workload;
     const Value& clients = *fields.find("clients");
-    const bool deletes = workload.mix.contains("delete") && workload.percent("delete") > 0;
-    if (!system.urls.empty() &&
-        (deletes || std::ranges::count(driver_workloads(), workload.kind) == 0)) {
-      context.document.error(codes::kUnsupportedOperation, fields.location_of("workload"),
-                             "the built-in drivers do not have " +
-                                 (deletes ? "delete" : "the workload " + workload.kind),
-                             "it needs a client program");
-    }
+    if (!system.urls.empty()) check_driver(context, fields.location_of("workload"));
     if (workload.is_script_only()) refuse(context, fields.find("workload"), "`operations: 0`");
     if (system.settle && (workload.final_reads == FinalReads::none ||
                           find_workload(workload.kind)->make(workload, 1)->final_reads().empty())) {
@@ -315,6 +201,13 @@ class RunningBackend final : public NodeBackend {
           codes::kBadName, fields.location_of("name"), "the name \"" + node.name + "\" is taken",
           "c1, c2, ... are the clients; leader, any, minority and all are targets");
     }
+    const auto is_same = [&](const RunningNode& other) {  // Two proxies may lead to one server.
+      return other.port == node.port && other.proxy == node.proxy;
+    };
+    if (node.port != 0 && std::ranges::count_if(system.nodes, is_same) > 1) {
+      context.document.error(codes::kBadName, fields.location_of("port"),
+                             "another node has this port", "list each server once");
+    }
     if (node.proxy != 0 && node.port == 0) {
       context.document.error(codes::kNoChange, fields.location_of("proxy"),
                              "a proxy needs a local `port` to forward to");
@@ -324,6 +217,22 @@ class RunningBackend final : public NodeBackend {
                              "only the built-in shutdown of a local node sends this signal");
     }
     context.scenario.nodes.push_back(node.name);
+  }
+
+  void check_driver(ParseContext& context, const YamlLocation& location) const {
+    const Workload& workload = context.scenario.workload;
+    const auto refuse_if = [&](bool holds, const std::string& reason) {
+      if (!holds) return;
+      context.document.error(codes::kUnsupportedOperation, location, reason,
+                             "it needs a client program");
+    };
+    const DriverSpec& driver = *find_driver(system.urls.front());
+    refuse_if(std::ranges::count(driver_workloads(), workload.kind) == 0,
+              "the built-in drivers do not have the workload " + workload.kind);
+    refuse_if(workload.mix.contains("delete") && workload.percent("delete") > 0,
+              "the built-in drivers do not have delete");
+    refuse_if(has_text_values(context.scenario) && !driver.accepts_text_values,
+              "the driver for " + std::string(driver.name) + " supports only integer values");
   }
 
   void read_isolation(Document& document, const Value& value) const {
@@ -358,7 +267,7 @@ class RunningBackend final : public NodeBackend {
     }
     for (const auto& [kind, targets] : timed) {
       for (const RunningNode& node : system.nodes) {
-        const FaultCommands& commands = node.commands.at(kind);
+        const FaultCommands& commands = node.commands_for(kind);
         if (commands.inject.empty() || !commands.heal.empty() ||
             !may_target(context, targets, node))
           continue;
@@ -380,7 +289,7 @@ class RunningBackend final : public NodeBackend {
     const bool is_cut = kind == "isolate";
     for (const RunningNode& node : system.nodes) {
       if (!context.nodes_are_known || !may_target(context, targets, node)) continue;
-      if ((is_cut ? node.proxy : node.port) != 0 || !node.commands.at(kind).inject.empty())
+      if ((is_cut ? node.proxy : node.port) != 0 || !node.commands_for(kind).inject.empty())
         continue;
       return {node.name + ", which has no " + (is_cut ? "`proxy`" : "local `port`"),
               "give it one, or commands: " + kind + ": {inject: COMMAND, heal: COMMAND}"};

@@ -26,6 +26,13 @@ struct RunningNode {
   /// The kinds of the scenario's faults that may target this node. NodeBackend::accept_fault()
   /// collects them.
   mutable std::set<std::string> faults;
+
+  /// Returns the commands for a kind of fault. `crash` and `kill` stand in for each other.
+  const FaultCommands& commands_for(const std::string& kind) const {
+    const FaultCommands& own = commands.at(kind);
+    if (!own.inject.empty() || !own.heal.empty() || (kind != "crash" && kind != "kill")) return own;
+    return commands.at(kind == "crash" ? "kill" : "crash");
+  }
 };
 
 inline constexpr sim::Duration kDefaultSettle = std::chrono::seconds(15);

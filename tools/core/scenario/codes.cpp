@@ -73,8 +73,8 @@ constexpr std::array kCodes = {
     ScenarioCodeSpec{kUnsupportedFormat,
                      "The file is written in a format that this version does not read."},
     ScenarioCodeSpec{kNoChange,
-                     "The fault cannot change anything: a clock fault has neither drift nor step, "
-                     "a delay is 0s, or a disk or clock fault targets untraced exec programs."},
+                     "The fault or key cannot have any effect. For example, a clock fault has "
+                     "neither drift nor step, a delay is 0s, or a fault cannot reach its target."},
     ScenarioCodeSpec{kNoSuchFault, "No earlier step starts a fault with that id."},
     ScenarioCodeSpec{kNoSuchMessage, "The protocol sends no message of that type."},
     ScenarioCodeSpec{kNoSuchFailpoint, "The protocol has no failpoint of that name."},

@@ -29,7 +29,7 @@ void on_signal(int signal) {
 StopSignal::StopSignal() {
   first_signal = 0;
   is_repeated = 0;
-  for (const int signal : {SIGINT, SIGTERM, SIGHUP, SIGPIPE}) {
+  for (const int signal : {SIGINT, SIGTERM, SIGHUP, SIGQUIT, SIGPIPE}) {
     struct sigaction action = {};
     action.sa_handler = signal == SIGPIPE ? SIG_IGN : &on_signal;
     old_.emplace_back(signal, action);

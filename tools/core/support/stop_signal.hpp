@@ -1,6 +1,6 @@
 #pragma once
-// Handles SIGINT, SIGTERM and SIGHUP during a recording. The first signal stops the workload; the
-// second also stops waiting for pending operations.
+// Handles SIGINT, SIGTERM, SIGHUP and SIGQUIT during a recording. The first signal stops the
+// workload; the second also stops waiting for pending operations.
 
 #include <csignal>
 #include <vector>
