@@ -55,7 +55,7 @@ struct FreesAtThreadEnd {
   }
 }
 
-void keep_or_free(void* block, std::size_t list) {
+[[gnu::always_inline]] inline void keep_or_free(void* block, std::size_t list) {
   if (list == 0 || list >= kLists || lists[list].size >= kCacheBytesMax) return std::free(block);
   lists[list].size += list * kStep;
   lists[list].first = new (block) Free{lists[list].first};

@@ -121,12 +121,20 @@ void Nemesis::inject(sim::PlannedFault planned) {
   }
   const sim::Duration lasts =
       std::min(std::exchange(planned.lasts, {}).value_or(remaining), remaining);
+  std::vector<sim::NodeId> down = node_ids(scenario);
+  std::erase_if(down, [this](sim::NodeId id) { return context_.world.is_up(id); });
   driver_.inject_fault(planned, false);
   if (driver_.was_disabled(planned.id) || !driver_.records().back().affected_any_node) return;
   const sim::FaultRecord& record = driver_.records().back();
-  Injection& injection =
-      injections_.emplace_back(Injection{planned.id, lasts, *planned.at + lasts});
-  for (const sim::NodeId id : node_ids(scenario)) {
+  // A simulated node that was killed can still lose power, but a real one cannot be killed twice.
+  if (record.kind == "crash" &&
+      std::ranges::find_first_of(down, record.victims.nodes) != down.end())
+    return failures.push_back(kNoEffect + ("the target of fault " + planned.id + " was down"));
+  begin(injections_.emplace_back(Injection{planned.id, lasts, *planned.at + lasts}), record);
+}
+
+void Nemesis::begin(Injection& injection, const sim::FaultRecord& record) {
+  for (const sim::NodeId id : node_ids(context_.scenario)) {
     if (!is_victim(record.victims, id)) continue;
     const RunningNode& node = nodes_[id.value];
     if (record.kind == "isolate" && join_isolation(injection, node)) continue;

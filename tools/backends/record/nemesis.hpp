@@ -69,6 +69,7 @@ class Nemesis {
 
   void elect_leader();
   void inject(sim::PlannedFault planned);
+  void begin(Injection& injection, const sim::FaultRecord& record);
   bool join_isolation(Injection& injection, const RunningNode& node);
   void heal(Injection& injection, bool is_planned);
   StepState await(NodeFault& fault, StepState (NodeFault::*poll)()) const;

@@ -2,8 +2,24 @@
 
 #include <algorithm>
 #include <string_view>
+#include <utility>
 
 namespace ordeal::tools {
+namespace {
+
+// Returns the range of the value that starts at `at`, without its quotes. In a YAML string, double
+// quotes are escaped. A plain one that is followed by no other on its line ends that string.
+std::pair<std::size_t, std::size_t> value_at(std::string_view text, std::size_t at) {
+  const std::string_view line = text.substr(0, text.find('\n', at));
+  for (const std::string_view quote : {"'", "\"", "\\\""}) {
+    if (!line.substr(at).starts_with(quote)) continue;
+    const std::size_t begin = at + quote.size(), end = line.find(quote, begin);
+    if (end != line.npos) return {begin, end};
+  }
+  return {at, text.find_first_of("&; \"'`\\\n", at)};
+}
+
+}  // namespace
 
 std::string without_passwords(std::string text) {
   const auto redact = [&text](std::size_t begin, std::size_t end) {
@@ -19,7 +35,8 @@ std::string without_passwords(std::string text) {
   for (const std::string_view key : {"password=", "PASSWORD="}) {
     for (std::size_t at = 0; (at = text.find(key, at)) != std::string::npos;) {
       at += key.size();
-      redact(at, text.find_first_of("&; \"'`\\\n", at));
+      const auto [begin, end] = value_at(text, at);
+      redact(begin, end);
     }
   }
   return text;

@@ -154,7 +154,7 @@ class Recorder {
   }
 
   void read_everything() {
-    if (scenario_.workload.final_reads == FinalReads::none) return record_failed_drains();
+    if (scenario_.workload.final_reads == FinalReads::none) return;
     const sim::Time settled = now() + scenario_.recovery_time;
     wait_while([&] { return now() < settled; });
     clients_.rotates = scenario_.workload.final_reads == FinalReads::one;

@@ -45,7 +45,8 @@ std::string when_text(const checkers::HistoryFile& file, std::span<const Operati
 
 }  // namespace
 
-std::string recording_text(const checkers::HistoryFile& file, const Outage& outage) {
+std::string recording_text(const checkers::HistoryFile& file, const Outage& outage,
+                           bool has_final_reads) {
   const History& history = *file.history;
   std::string text = hanging("", quality_text(measure_quality(history), outage));
   for (const RecordedFault& fault : file.faults) {
@@ -53,7 +54,7 @@ std::string recording_text(const checkers::HistoryFile& file, const Outage& outa
                     simulated_text(fault.time_ns) + "  " + fault.text);
   }
   const LostWrites lost_writes = count_lost_writes(history);
-  if (!lost_writes.lost.empty()) {
+  if (has_final_reads && !lost_writes.lost.empty()) {
     text += hanging("  lost    ",
                     grouped(lost_writes.lost.size()) + " of " +
                         grouped(lost_writes.acknowledged.size()) + " acknowledged writes, " +

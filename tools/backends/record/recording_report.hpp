@@ -11,9 +11,10 @@
 
 namespace ordeal::tools {
 
-/// Returns the summary lines printed above the `sim check` report.
-/// REQUIRES: `file.history` is set.
-std::string recording_text(const checkers::HistoryFile& file, const Outage& outage);
+/// Returns the summary lines printed above the `sim check` report. Without final reads, a write
+/// that was never seen does not count as lost. REQUIRES: `file.history` is set.
+std::string recording_text(const checkers::HistoryFile& file, const Outage& outage,
+                           bool has_final_reads);
 
 /// One recording in a sweep over fault durations.
 struct FaultSweepRow {

@@ -147,7 +147,8 @@ class RecordSession {
     const PlannedRecording& planned = request_.recordings.front();
     if (!make(planned)) return ExitCode::inconclusive;
     if (!is_json_) {
-      std::string text = recording_text(latest_.history, latest_.outage);
+      std::string text = recording_text(latest_.history, latest_.outage,
+                                        planned.scenario.workload.final_reads != FinalReads::none);
       if (latest_.retried > 0) text += hanging("  retried ", counted(latest_.retried, "operation"));
       for (const CheckResult& check : latest_.service_checks) {
         if (check.verdict != RunVerdict::pass || check.summary.empty()) continue;
