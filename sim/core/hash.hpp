@@ -17,7 +17,7 @@ __extension__ using int128 = __int128;
 
 /// The bijective 64-bit finalizer of splitmix64 (Steele et al. 2014). Flipping any input bit flips
 /// each output bit with probability close to 1/2, which the tests measure.
-constexpr std::uint64_t mix(std::uint64_t x) {
+[[gnu::always_inline]] constexpr std::uint64_t mix(std::uint64_t x) {
   x ^= x >> 30;
   x *= 0xbf58476d1ce4e5b9ULL;
   x ^= x >> 27;
@@ -26,8 +26,8 @@ constexpr std::uint64_t mix(std::uint64_t x) {
 }
 
 /// Combines `value` into the hash `h`. The order matters: fold(fold(h, a), b) differs from
-/// fold(fold(h, b), a).
-constexpr std::uint64_t fold(std::uint64_t h, std::uint64_t value) {
+/// fold(fold(h, b), a). It is always inlined, because GCC stops inlining in a large unity unit.
+[[gnu::always_inline]] constexpr std::uint64_t fold(std::uint64_t h, std::uint64_t value) {
   return mix(h * 0x9e3779b97f4a7c15ULL + value + 0x632be59bd9b4e019ULL);
 }
 
