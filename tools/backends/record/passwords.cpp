@@ -8,13 +8,22 @@ namespace ordeal::tools {
 namespace {
 
 // Returns the range of the value that starts at `at`, without its quotes. In a YAML string, double
-// quotes are escaped. A plain one that is followed by no other on its line ends that string.
+// quotes are escaped. A quote that a separator follows ends the enclosing string instead. The value
+// ends with the first quote that ends a word, so it includes escaped quotes, or else with the next
+// one.
 std::pair<std::size_t, std::size_t> value_at(std::string_view text, std::size_t at) {
   const std::string_view line = text.substr(0, text.find('\n', at));
+  const auto ends_word = [&](std::size_t end) {
+    return end == line.size() || std::string_view(" ,;&|)]}\"").find(line[end]) != line.npos;
+  };
   for (const std::string_view quote : {"'", "\"", "\\\""}) {
-    if (!line.substr(at).starts_with(quote)) continue;
-    const std::size_t begin = at + quote.size(), end = line.find(quote, begin);
-    if (end != line.npos) return {begin, end};
+    const std::size_t begin = at + quote.size();
+    if (!line.substr(at).starts_with(quote) || (quote == "\"" && ends_word(begin))) continue;
+    for (std::size_t end = begin; (end = line.find(quote, end)) != line.npos; ++end) {
+      if (ends_word(end + quote.size()) && (quote == "'" || line[end - 1] != '\\'))
+        return {begin, end};
+    }
+    if (const std::size_t end = line.find(quote, begin); end != line.npos) return {begin, end};
   }
   return {at, text.find_first_of("&; \"'`\\\n", at)};
 }
@@ -24,7 +33,8 @@ std::pair<std::size_t, std::size_t> value_at(std::string_view text, std::size_t 
 std::string without_passwords(std::string text) {
   const auto redact = [&text](std::size_t begin, std::size_t end) {
     end = std::min(end, text.size());
-    if (begin < end && text[begin] != '$') text.replace(begin, end - begin, "REDACTED");
+    const bool is_variable = begin < end && text[begin] == '$' && text[begin - 1] != '\'';
+    if (begin < end && !is_variable) text.replace(begin, end - begin, "REDACTED");
   };
   for (std::size_t at = 0; (at = text.find("://", at)) != std::string::npos;) {
     at += 3;
