@@ -4,6 +4,7 @@
 #include <thread>
 
 #include "tools/core/support/stop_signal.hpp"
+#include "tools/core/support/text.hpp"
 #include "tools/core/workload/line_protocol.hpp"
 
 namespace ordeal::tools {
@@ -156,9 +157,8 @@ void Nemesis::heal(Injection& injection, bool is_planned) {
   if (std::exchange(injection.is_healed, true)) return;
   std::list<NodeFault> victims = std::exchange(injection.victims, {});
   if (!victims.empty() && std::ranges::all_of(victims, &NodeFault::is_unused_cut)) {
-    std::string ports;
-    for (const NodeFault& fault : victims)
-      ports += (ports.empty() ? "" : " or ") + std::to_string(fault.node().proxy);
+    const std::string ports = joined(
+        victims, " or ", [](const NodeFault& fault) { return std::to_string(fault.node().proxy); });
     failures.push_back(kNoEffect + ("nothing was connected to port " + ports) +
                        " during the cut; point clients or replicas there");
   }

@@ -5,6 +5,7 @@
 
 #include "sim/process/host.hpp"
 #include "tools/core/support/modules.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -20,17 +21,15 @@ std::optional<std::string> group_field(const std::vector<PlaceholderScope>& memb
                                        const std::string& field,
                                        const std::vector<NodeGroup>& groups,
                                        const PlaceholderScope& scope) {
-  const auto joined = [&](const std::string& pattern, const char* separator) {
-    std::string text;
-    for (const PlaceholderScope& member : members) {
-      text += (member.index == 1 ? "" : separator) + expand_placeholders(pattern, groups, member);
-    }
-    return text;
+  const auto expand_each = [&](const std::string& pattern, const char* separator) {
+    return joined(members, separator, [&](const PlaceholderScope& member) {
+      return expand_placeholders(pattern, groups, member);
+    });
   };
-  if (field == "names") return joined("{name}", ",");
-  if (field == "addresses") return joined("{address}", ",");
-  if (field.starts_with("each:")) return joined(field.substr(5), ",");
-  if (field.starts_with("lines:")) return joined(field.substr(6), "\n");
+  if (field == "names") return expand_each("{name}", ",");
+  if (field == "addresses") return expand_each("{address}", ",");
+  if (field.starts_with("each:")) return expand_each(field.substr(5), ",");
+  if (field.starts_with("lines:")) return expand_each(field.substr(6), "\n");
   return field_of(members[(scope.index - 1) % members.size()], field);
 }
 
