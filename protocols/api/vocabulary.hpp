@@ -63,8 +63,9 @@ struct MessageName {
   std::string_view name;
   std::string_view reply = {};  // Empty for a one-way message.
 };
+// The name of the message type T. It is empty if T is a program or a state machine.
 template <class T>
-inline constexpr MessageName kName{};  // Of a program or a state machine.
+inline constexpr MessageName kName{};
 template <sim::Described M>
 inline constexpr MessageName kName<M>{sim::type_name<M>()};
 template <sim::Described M>

@@ -175,7 +175,7 @@ class Recorder {
     record_failed_drains();
   }
 
-  // As in Jepsen, an indeterminate drain tells the checker that elements may remain in a queue.
+  // Records an indeterminate drain, as Jepsen does, so that the checker allows remaining elements.
   void record_failed_drains() {
     checkers::HistoryBuilder& history = workload_.history();
     for (const protocols::Operation& read : clients_.programs.encoder->final_reads()) {
