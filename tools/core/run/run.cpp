@@ -67,6 +67,10 @@ class OngoingRun::Run {
     if (!scenario.steps.empty()) {
       script_ = std::make_unique<Script>(cluster_, spec, scenario, workload_.get(), *faults_);
     }
+    if (options.list_decisions) {
+      world_.watch<sim::process::ThreadPause>(
+          [this](const auto& pause, sim::Node&) { thread_pauses_.push_back(pause); });
+    }
     world_.watch_roles([this](sim::Node& node) {
       roles_.push_back(
           {world_.now(), node.name(), node.role(), node.role_number(), world_.trace().count()});
@@ -140,6 +144,7 @@ class OngoingRun::Run {
     result.trace.events = std::move(events_);
     result.choices.decisions = world_.decisions().records();
     result.choices.plan = std::move(plan_);
+    result.choices.thread_pauses = std::move(thread_pauses_);
     result.choices.unused_overrides = world_.decisions().unused();
     result.choices.bad_overrides = world_.decisions().bad();
     return result;
@@ -337,6 +342,7 @@ class OngoingRun::Run {
   std::unique_ptr<sim::FaultDriver> faults_;
   std::unique_ptr<Script> script_;
   std::vector<sim::PlannedFault> plan_;
+  std::vector<sim::process::ThreadPause> thread_pauses_;
   std::optional<sim::FaultGenerators> generators_;
   sim::Time checkpoint_ = sim::Time{} + kGracePeriod;  // the next one
   std::string ended_by_;
@@ -399,11 +405,6 @@ RunResult OngoingRun::finish() {
                     std::back_inserter(result.warnings));
   if (result.has_crashed()) result.warnings.clear();  // They would only note that the run is short.
   return result;
-}
-
-RunResult run_scenario(const Scenario& scenario, const protocols::ProtocolSpec& spec,
-                       const RunOptions& options) {
-  return OngoingRun(scenario, spec, options).finish();
 }
 
 }  // namespace ordeal::tools

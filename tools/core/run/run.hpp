@@ -187,9 +187,13 @@ struct ProtocolResult {
 
 /// The random choices of a run, and the overrides that did not apply to any.
 struct ChoiceResult {
-  std::vector<sim::DecisionRecord> decisions;  ///< only with `list_decisions`
-  std::vector<sim::PlannedFault> plan;         ///< likewise; includes random faults
-  std::vector<Step> requests;                  ///< likewise; the workload's requests
+  std::vector<sim::DecisionRecord> decisions;            ///< only with `list_decisions`
+  std::vector<sim::PlannedFault> plan;                   ///< likewise; includes random faults
+  std::vector<Step> requests;                            ///< likewise; the workload's requests
+  std::vector<sim::process::ThreadPause> thread_pauses;  ///< likewise
+  /// The overrides that run_scenario() has added to let time pass in busy loops. Passing them to
+  /// the same run saves the time that it takes to find those loops.
+  sim::Overrides added_overrides;
   std::vector<std::string> unused_overrides;
   std::vector<sim::BadOverride> bad_overrides;
 };
@@ -263,8 +267,9 @@ class OngoingRun {
   std::unique_ptr<Run> run_;
 };
 
-/// Runs `scenario` to the end and returns the result.
-/// REQUIRES: load_scenario() accepted `scenario` for this protocol.
+/// Runs `scenario` to the end and returns the result. If a thread of a traced program does not
+/// leave a busy loop, the run is repeated so that time passes in that loop. `options.on_event` sees
+/// each event once even so. REQUIRES: load_scenario() accepted `scenario` for this protocol.
 RunResult run_scenario(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                        const RunOptions& options);
 

@@ -49,6 +49,7 @@ struct BackendTraits {
   /// The nodes' own configuration names their peers and sets their timeouts. Variations of a
   /// scenario must therefore keep its nodes, its clients and the durations of its faults.
   bool has_fixed_configuration = false;
+  bool pauses_threads = false;  ///< The section `thread_pauses` applies.
   Rewinding rewinding = Rewinding::snapshot;
   /// The watchdog waits at least this long for the next trace event, so that a backend's own
   /// watchdog can report a stall first.

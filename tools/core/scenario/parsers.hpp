@@ -130,6 +130,7 @@ Codec clients_codec(Scenario& scenario);
 KeySet network_keys(Scenario& scenario);
 KeySet disk_keys(Scenario& scenario);
 Codec clocks_codec(Scenario& scenario);
+Codec thread_pauses_codec(Scenario& scenario);
 
 // arrivals.cpp
 Codec arrivals_codec(Arrivals& arrivals);

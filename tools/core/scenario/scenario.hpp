@@ -19,6 +19,7 @@
 #include "sim/faults/plan.hpp"
 #include "sim/faults/random_plan.hpp"
 #include "sim/net/network.hpp"
+#include "sim/process/thread_events.hpp"
 #include "tools/core/scenario/check.hpp"
 #include "tools/core/scenario/node_backend.hpp"
 #include "tools/core/scenario/step.hpp"
@@ -143,6 +144,8 @@ struct Scenario {
   std::vector<sim::PlannedFault> faults;
   std::vector<sim::RandomFaults> random_faults;
   std::optional<sim::FaultEnumeration> each_fault;  ///< the seed selects one of its combinations
+  std::optional<bool> has_random_thread_pauses;     ///< unset by default; see draws_thread_pauses()
+  std::vector<sim::process::ThreadPause> thread_pauses;  ///< empty if the pauses are random
   std::vector<Step> steps;
   std::vector<Check> checks;
   Expectation expect;
@@ -180,6 +183,9 @@ void configure_cluster(const Scenario& scenario, protocols::Cluster& cluster);
 
 /// Returns the longest that the recovery phase may last, apart from Properties::extend_run().
 sim::Duration longest_recovery(const Scenario& scenario);
+
+/// Returns true if the seed decides where the threads of the nodes are paused.
+bool draws_thread_pauses(const Scenario& scenario);
 
 /// Returns true if the scenario has a check of the type T.
 template <class T>

@@ -95,6 +95,8 @@ KeySet section_keys(Scenario& scenario) {
               .printed_if(scenario.clients.count != 0),
           key("time", as::map(scenario, time_keys), "the duration of the run, in simulated time"),
           key("faults", faults_codec(scenario), "faults and generators of faults"),
+          key("thread_pauses", thread_pauses_codec(scenario),
+              "where the threads of unmodified servers are held back, which exposes their races"),
           key("steps", steps_codec(scenario), "a script, whose steps run in order"),
           key("check", checks_codec(scenario),
               "the checks; default: the workload's checker and the protocol's invariants"),

@@ -64,6 +64,8 @@ DetailedRun::DetailedRun(RunSession& session, const ValidatedScenario& validated
       requested_{seed, session.flags().overrides, false, lists_decisions, true},
       run_(execute_run(validated, requested_, stacks)) {
   requested_.decisions = false;
+  for (const auto& [name, value] : run_.result.choices.added_overrides)
+    requested_.overrides[name] = value;
 }
 
 void DetailedRun::conclude(const RegressionResult& replay) {
