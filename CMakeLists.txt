@@ -30,6 +30,7 @@ endif()
 # The simulator
 ordeal_module(sim CORE WITH sim/core sim/clock sim/disk sim/faults sim/net sim/trace)
 ordeal_module(sim/process)
+ordeal_write_call_names()
 ordeal_module(sim/log LIBRARY runtime PACKAGES libspdlog-dev LINKS ordeal_spdlog
   ENTRY sim::real::open_log/0 sim::real::write_log/2)
 target_compile_options(ordeal_sim_log_objects PRIVATE -O0)  # spdlog is slow to compile

@@ -15,18 +15,15 @@ namespace {
 
 constexpr std::size_t kCallNumbers = 512;
 
-// Calls that programs are known to use and that are not simulated, for reporting them by name.
-#define ORDEAL_CALL(name) \
-  { SYS_##name, #name }
-constexpr std::pair<long, const char*> kUnsupportedCalls[] = {
-    ORDEAL_CALL(adjtimex),      ORDEAL_CALL(chroot),       ORDEAL_CALL(clock_adjtime),
-    ORDEAL_CALL(clock_settime), ORDEAL_CALL(inotify_init), ORDEAL_CALL(inotify_init1),
-    ORDEAL_CALL(io_pgetevents), ORDEAL_CALL(mknod),        ORDEAL_CALL(mknodat),
-    ORDEAL_CALL(mount),         ORDEAL_CALL(mq_open),      ORDEAL_CALL(msgget),
-    ORDEAL_CALL(ptrace),        ORDEAL_CALL(setns),        ORDEAL_CALL(settimeofday),
-    ORDEAL_CALL(tee),           ORDEAL_CALL(unshare),      ORDEAL_CALL(vmsplice),
-    ORDEAL_CALL(execveat),      ORDEAL_CALL(seccomp)};
-#undef ORDEAL_CALL
+struct CallName {
+  std::uint64_t number;
+  const char* name;
+};
+
+// CMake generates the entries from <asm/unistd_64.h>.
+constexpr CallName kCallNames[] = {
+#include "sim/process/call_names.inc"
+};
 
 // Indexed by the number of the call; null for an unknown one.
 const std::array<const CallSpec*, kCallNumbers>& call_table() {
@@ -35,18 +32,15 @@ const std::array<const CallSpec*, kCallNumbers>& call_table() {
     for (const auto area :
          {async_io_calls, descriptor_calls, file_system_calls, machine_calls, mapping_calls,
           poll_calls, process_calls, signal_calls, socket_calls, time_calls, transfer_calls}) {
-      for (const CallSpec& spec : area()) specs.at(static_cast<std::size_t>(spec.number)) = &spec;
+      for (const CallSpec& spec : area()) {
+        const CallSpec*& entry = specs.at(static_cast<std::size_t>(spec.number));
+        require(entry == nullptr, "no system call is in the tables twice");
+        entry = &spec;
+      }
     }
     return specs;
   }();
   return table;
-}
-
-std::string call_name(std::uint64_t number) {
-  for (const auto& [known, name] : kUnsupportedCalls) {
-    if (static_cast<std::uint64_t>(known) == number) return name;
-  }
-  return "number " + std::to_string(number);
 }
 
 bool has_descriptor(const Tracee& tracee, int descriptor) {
@@ -61,11 +55,24 @@ std::string link_target(const std::string& path) {
 
 }  // namespace
 
+const CallSpec* find_call(std::uint64_t number) {
+  return number < kCallNumbers ? call_table()[number] : nullptr;
+}
+
+std::string call_name(std::uint64_t number) {
+  for (const CallName& known : kCallNames) {
+    if (known.number == number) return known.name;
+  }
+  return "number " + std::to_string(number);
+}
+
 Result dispatch(System& system, Thread& thread) {
-  Call call{system, thread, thread.process, thread.tracee, thread.wait, thread.tracee.arguments()};
+  require(thread.is_in_call && !thread.has_exited, "a handler runs for a live thread in a call");
+  Call call{system, thread, thread.process, thread.tracee, thread.wait};
   const std::uint64_t number = thread.tracee.call_number();
-  const CallSpec* spec = number < kCallNumbers ? call_table()[number] : nullptr;
+  const CallSpec* spec = find_call(number);
   if (spec == nullptr) return call.refuse("system call " + call_name(number), ENOSYS);
+  require(spec->handler != nullptr, "a call that is passed through does not stop the thread");
   try {
     return spec->handler(call);
   } catch (const BadAddress&) {
@@ -111,19 +118,20 @@ std::shared_ptr<File> Call::file(int descriptor) const {
 
 bool Call::is_open(int descriptor) const { return has_descriptor(tracee, descriptor); }
 
-Result Call::open(std::shared_ptr<File> opened, std::uint64_t flags) const {
+Result Call::open(std::shared_ptr<File> opened, int flags) const {
+  require(opened != nullptr, "an emulated descriptor has a file");
   if (flags & O_NONBLOCK) opened->flags |= O_NONBLOCK;
-  const Result descriptor =
-      tracee.execute(SYS_socket, {AF_UNIX, SOCK_STREAM | (flags & O_CLOEXEC), 0});
+  const Result descriptor = execute(SYS_socket, AF_UNIX, SOCK_STREAM | (flags & O_CLOEXEC), 0);
   return install(descriptor, std::move(opened));
 }
 
-Result Call::open_pair(std::pair<std::shared_ptr<File>, std::shared_ptr<File>> files,
-                       std::uint64_t flags, Address out) const {
+Result Call::open_pair(std::pair<std::shared_ptr<File>, std::shared_ptr<File>> files, int flags,
+                       Pointer<std::array<int, 2>> out) const {
+  require(files.first && files.second, "an emulated descriptor has a file");
   const Result error =
-      tracee.execute(SYS_socketpair, {AF_UNIX, SOCK_STREAM | (flags & O_CLOEXEC), 0, out});
+      execute(SYS_socketpair, AF_UNIX, SOCK_STREAM | (flags & O_CLOEXEC), 0, out.address());
   if (error != 0) return error;
-  const auto descriptors = tracee.get<std::array<int, 2>>(out);
+  const std::array<int, 2> descriptors = out.get();
   if (flags & O_NONBLOCK) {
     files.first->flags |= O_NONBLOCK;
     files.second->flags |= O_NONBLOCK;
@@ -196,6 +204,7 @@ Result Call::block_until(Duration time, bool is_wall_clock, Result on_timeout) c
 }
 
 Result Call::block_on(const std::shared_ptr<File>& awaited, Duration timeout) const {
+  require(timeout >= Duration::zero(), "the timeout of a file is not negative");
   if (awaited->flags & O_NONBLOCK) return -EAGAIN;
   wait.files = {awaited};
   wait.is_restartable = timeout == Duration::zero();
@@ -214,9 +223,9 @@ std::vector<iovec> Call::pieces_at(Address address, std::uint64_t count) const {
   return pieces;
 }
 
-std::optional<Duration> Call::timeout_at(Address address) const {
-  if (address == 0) return std::nullopt;
-  return duration_of(tracee.get<timespec>(address));
+std::optional<Duration> timeout_at(Pointer<timespec> time) {
+  if (!time) return std::nullopt;
+  return duration_of(time.get());
 }
 
 Duration duration_of(const timespec& time) {

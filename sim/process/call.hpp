@@ -1,6 +1,15 @@
 #pragma once
 // Defines the context of a system call handler and the table of handlers. To simulate another call,
-// write its handler in the calls_*.cpp file of its area and add it to that file's table.
+// write its handler in the calls_*.cpp file of its area and add it to that file's table:
+//
+//   Result sys_listen(Call& call, Fd descriptor, int backlog) { ... }
+//
+//   handled<sys_listen>(SYS_listen),
+//   passed_through<Fd, off_t, int>(SYS_lseek),
+//   returning<-ENOSYS, Flags, Flags>(SYS_pkey_alloc),
+//
+// A handler declares all parameters of its call, even unused ones, with the types of
+// parameters.hpp. The table derives CallSpec::parameters from them.
 
 #include <linux/filter.h>
 #include <sys/syscall.h>
@@ -11,9 +20,12 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
+#include "sim/core/failure.hpp"
 #include "sim/process/file.hpp"
+#include "sim/process/parameters.hpp"
 #include "sim/process/system.hpp"
 
 namespace ordeal::sim::process {
@@ -25,9 +37,11 @@ struct CallError {
 
 /// One run of the handler of a system call.
 struct Call {
-  /// Returns the argument with this index, from 0, as an `int`.
-  int integer(std::size_t index) const { return static_cast<int>(arguments[index]); }
-  std::uint64_t operator[](std::size_t index) const { return arguments[index]; }
+  /// Makes the thread execute another call with these integers; see Tracee::execute().
+  template <class... Integers>
+  Result execute(long number, Integers... arguments) const {
+    return tracee.execute(number, {static_cast<std::uint64_t>(arguments)...});
+  }
 
   /// Returns the emulated or observed file, or null if only the kernel knows the descriptor.
   std::shared_ptr<File> file(int descriptor) const;
@@ -38,12 +52,21 @@ struct Call {
     if (auto found = std::dynamic_pointer_cast<T>(file(descriptor))) return found;
     throw CallError{is_open(descriptor) ? error : EBADF};
   }
+  /// Like file_as(), but a blocked call keeps its file even if another thread closes the
+  /// descriptor.
+  template <class T>
+  std::shared_ptr<T> awaited_file_as(int descriptor, int error) const {
+    if (wait.files.empty()) return file_as<T>(descriptor, error);
+    auto awaited = std::dynamic_pointer_cast<T>(wait.files.front());
+    require(awaited != nullptr, "a blocked call waits for the file of its descriptor");
+    return awaited;
+  }
   bool is_open(int descriptor) const;
   /// Allocates a descriptor for `opened` and returns it. `flags` may hold O_CLOEXEC and O_NONBLOCK.
-  Result open(std::shared_ptr<File> opened, std::uint64_t flags) const;
+  Result open(std::shared_ptr<File> opened, int flags) const;
   /// Opens two files and stores their descriptors at `out`.
-  Result open_pair(std::pair<std::shared_ptr<File>, std::shared_ptr<File>> files,
-                   std::uint64_t flags, Address out) const;
+  Result open_pair(std::pair<std::shared_ptr<File>, std::shared_ptr<File>> files, int flags,
+                   Pointer<std::array<int, 2>> out) const;
   /// Makes `descriptor`, unless it is negative, refer to `opened`, which may be null. Returns it.
   Result install(Result descriptor, std::shared_ptr<File> opened) const;
 
@@ -57,8 +80,6 @@ struct Call {
   Result block_on(const std::shared_ptr<File>& awaited, Duration timeout) const;
   /// Returns kBlock, and runs the handler again soon. For waiting on an object of the real kernel.
   Result retry_later() const;
-  /// Returns the `struct timespec` at `address`, or nothing if that is null.
-  std::optional<Duration> timeout_at(Address address) const;
 
   /// Returns the array of `struct iovec` at `address`.
   std::vector<iovec> pieces_at(Address address, std::uint64_t count) const;
@@ -76,14 +97,64 @@ struct Call {
   Process& process;
   Tracee& tracee;
   Wait& wait;
-  std::array<std::uint64_t, 6> arguments;
 };
 
+namespace detail {
+
+template <class... Parameters>
+constexpr std::array<ParameterKind, 6> parameters_of(Result (*)(Call&, Parameters...)) {
+  return {kind_of<Parameters>()...};
+}
+
+template <class... Parameters>
+constexpr auto indices_of(Result (*)(Call&, Parameters...)) {
+  return std::index_sequence_for<Parameters...>{};
+}
+
+template <class... Parameters, std::size_t... kIndex>
+Result pass_registers(Call& call, Result (*handler)(Call&, Parameters...),
+                      std::index_sequence<kIndex...>) {
+  [[maybe_unused]] const std::array<std::uint64_t, 6> registers = call.tracee.arguments();
+  return handler(call, from_register<Parameters>(call.tracee, registers[kIndex])...);
+}
+
+template <auto kHandler>
+Result run_handler(Call& call) {
+  return pass_registers(call, kHandler, indices_of(kHandler));
+}
+
+template <Result kResult>
+Result return_constant(Call&) {
+  return kResult;
+}
+
+}  // namespace detail
+
+/// An entry of a table of system calls. Use one of the next three functions to create it.
 struct CallSpec {
   long number;
   /// Null if the call is harmless and deterministic; it then runs without stopping the thread.
   Result (*handler)(Call& call);
+  std::array<ParameterKind, 6> parameters;  ///< One for each register.
 };
+
+/// Describes a call that `kHandler`, a function `Result (Call&, Parameters...)`, simulates.
+template <auto kHandler>
+constexpr CallSpec handled(long number) {
+  return {number, detail::run_handler<kHandler>, detail::parameters_of(kHandler)};
+}
+
+/// Describes a call that the real kernel executes.
+template <class... Parameters>
+constexpr CallSpec passed_through(long number) {
+  return {number, nullptr, {kind_of<Parameters>()...}};
+}
+
+/// Describes a call that does nothing and returns `kResult`.
+template <Result kResult, class... Parameters>
+constexpr CallSpec returning(long number) {
+  return {number, detail::return_constant<kResult>, {kind_of<Parameters>()...}};
+}
 
 std::span<const CallSpec> async_io_calls();
 std::span<const CallSpec> descriptor_calls();
@@ -96,6 +167,12 @@ std::span<const CallSpec> signal_calls();
 std::span<const CallSpec> socket_calls();
 std::span<const CallSpec> time_calls();
 std::span<const CallSpec> transfer_calls();
+
+/// Returns the entry of a call, or null if it is in no table.
+const CallSpec* find_call(std::uint64_t number);
+/// Returns the name of any x86-64 call, e.g. "openat". For a number that the kernel headers of the
+/// build do not define, returns e.g. "number 499".
+std::string call_name(std::uint64_t number);
 
 /// Runs the handler of the thread's pending call. A call without one is reported and refused.
 Result dispatch(System& system, Thread& thread);
@@ -113,6 +190,8 @@ std::string bytes_of(const T& value) {
 
 /// Converts a time, limited to about 126 years. Throws CallError with EINVAL if it is invalid.
 Duration duration_of(const timespec& time);
+/// Like duration_of(), for a time in the program's memory. Returns nothing if `time` is null.
+std::optional<Duration> timeout_at(Pointer<timespec> time);
 /// Converts a time. A negative one becomes zero.
 timespec timespec_of(Duration time);
 

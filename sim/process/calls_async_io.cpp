@@ -17,25 +17,25 @@ class AsyncContext final : public File {
 
 namespace {
 
-std::shared_ptr<AsyncContext> context_argument(const Call& call) {
-  const auto found = call.process.async_contexts.find(call[0]);
+std::shared_ptr<AsyncContext> context_argument(const Call& call, aio_context_t id) {
+  const auto found = call.process.async_contexts.find(id);
   if (found == call.process.async_contexts.end()) throw CallError{EINVAL};
   return found->second;
 }
 
 // libaio reads the memory at a context's id, and makes a system call if it finds no ring there.
-Result sys_io_setup(Call& call) {
-  if (call.integer(0) <= 0 || call.tracee.get<aio_context_t>(call[1]) != 0) return -EINVAL;
+Result sys_io_setup(Call& call, int capacity, Pointer<aio_context_t> out) {
+  if (capacity <= 0 || out.get() != 0) return -EINVAL;
   Address id = kVdsoAddress;
   while (call.process.async_contexts.contains(id)) ++id;
   if (id > kScratchAddress) return -EAGAIN;
   call.process.async_contexts[id] = std::make_shared<AsyncContext>(call.system);
-  call.tracee.put(call[1], id);
+  out.put(id);
   return 0;
 }
 
-Result sys_io_destroy(Call& call) {
-  return call.process.async_contexts.erase(call[0]) != 0 ? 0 : -EINVAL;
+Result sys_io_destroy(Call& call, aio_context_t id) {
+  return call.process.async_contexts.erase(id) != 0 ? 0 : -EINVAL;
 }
 
 // Performs the read or write of a request. `file` is null unless it is open for writing on the
@@ -97,13 +97,12 @@ void submit_async(Call& call, const std::shared_ptr<AsyncContext>& context, Addr
   syncs ? start_sync(call.system, file->last_write(), complete) : complete(true);
 }
 
-Result sys_io_submit(Call& call) {
-  const std::shared_ptr<AsyncContext> context = context_argument(call);
+Result sys_io_submit(Call& call, aio_context_t id, int count, Pointer<Address> requests) {
+  const std::shared_ptr<AsyncContext> context = context_argument(call, id);
   Result submitted = 0;
   try {
-    for (; submitted < call.integer(1); ++submitted) {
-      submit_async(call, context,
-                   call.tracee.get<Address>(call[2] + 8 * static_cast<Address>(submitted)));
+    for (; submitted < count; ++submitted) {
+      submit_async(call, context, requests.at(static_cast<std::size_t>(submitted)).get());
     }
   } catch (const CallError&) {
     if (submitted == 0) throw;
@@ -111,28 +110,29 @@ Result sys_io_submit(Call& call) {
   return submitted;
 }
 
-Result sys_io_getevents(Call& call) {
-  const std::shared_ptr<AsyncContext> context = context_argument(call);
-  if (call.integer(1) < 0 || call.integer(1) > call.integer(2)) return -EINVAL;
+Result sys_io_getevents(Call& call, aio_context_t id, int minimum, int maximum,
+                        Pointer<io_event> events, Pointer<timespec> timeout) {
+  const std::shared_ptr<AsyncContext> context = context_argument(call, id);
+  if (minimum < 0 || minimum > maximum) return -EINVAL;
   std::deque<io_event>& completed = context->completed;
   call.wait.files = {context};
-  if (std::ssize(completed) < call.integer(1) && call.block(call.timeout_at(call[4]), 0) == kBlock)
+  if (std::ssize(completed) < minimum && call.block(timeout_at(timeout), 0) == kBlock)
     return kBlock;
   Result count = 0;
-  for (; count < call.integer(2) && !completed.empty(); ++count) {
-    call.tracee.put(call[3] + static_cast<Address>(count) * sizeof(io_event), completed.front());
+  for (; count < maximum && !completed.empty(); ++count) {
+    events.at(static_cast<std::size_t>(count)).put(completed.front());
     completed.pop_front();
   }
   return count;
 }
 
 constexpr CallSpec kAsyncIoCalls[] = {
-    {SYS_io_cancel,
-     [](Call&) { return Result{-EINVAL}; }},  // As for all reads and writes of files.
-    {SYS_io_destroy, sys_io_destroy},
-    {SYS_io_getevents, sys_io_getevents},
-    {SYS_io_setup, sys_io_setup},
-    {SYS_io_submit, sys_io_submit},
+    // Cancellation fails, as for all reads and writes of files.
+    returning<-EINVAL, aio_context_t, Pointer<iocb>, Pointer<io_event>>(SYS_io_cancel),
+    handled<sys_io_destroy>(SYS_io_destroy),
+    handled<sys_io_getevents>(SYS_io_getevents),
+    handled<sys_io_setup>(SYS_io_setup),
+    handled<sys_io_submit>(SYS_io_submit),
 };
 
 }  // namespace

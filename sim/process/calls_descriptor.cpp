@@ -14,32 +14,44 @@ namespace {
 
 constexpr std::size_t kPipeBytes = 64 * 1024;
 
-Result open_pipe(Call& call, std::uint64_t flags) {
+Result sys_pipe2(Call& call, Pointer<std::array<int, 2>> descriptors, Flags flags) {
   if (flags & O_DIRECT) return call.refuse("pipes in packet mode", EINVAL);
-  if (static_cast<int>(flags) & ~(O_CLOEXEC | O_NONBLOCK)) return -EINVAL;
-  return call.open_pair(make_pipe(call.system, kPipeBytes), flags, call[0]);
+  if (flags & ~(O_CLOEXEC | O_NONBLOCK)) return -EINVAL;
+  return call.open_pair(make_pipe(call.system, kPipeBytes), flags, descriptors);
 }
 
-Result open_event_file(Call& call, std::uint64_t flags) {
-  if (static_cast<int>(flags) & ~(EFD_CLOEXEC | EFD_NONBLOCK | EFD_SEMAPHORE)) return -EINVAL;
-  const auto count = static_cast<unsigned>(call[0]);
+Result sys_pipe(Call& call, Pointer<std::array<int, 2>> descriptors) {
+  return sys_pipe2(call, descriptors, Flags{0});
+}
+
+Result sys_eventfd2(Call& call, unsigned count, Flags flags) {
+  if (flags & ~(EFD_CLOEXEC | EFD_NONBLOCK | EFD_SEMAPHORE)) return -EINVAL;
   return call.open(std::make_shared<EventFile>(call.system, count, flags & EFD_SEMAPHORE), flags);
 }
 
-Result sys_close(Call& call) {
-  call.install(call.integer(0), nullptr);
+Result sys_eventfd(Call& call, unsigned count) { return sys_eventfd2(call, count, Flags{0}); }
+
+Result sys_close(Call& call, Fd descriptor) {
+  call.install(descriptor, nullptr);
   return kNative;
 }
 
-Result sys_close_range(Call& call) {
+Result sys_close_range(Call& call, unsigned /*first*/, unsigned /*last*/, Flags /*flags*/) {
   const Result result = call.tracee.execute();
   forget_closed_files(call.thread);
   return result;
 }
 
-Result duplicate(Call& call) {
-  std::shared_ptr<File> file = call.file(call.integer(0));
+// The kernel executes the pending call, which may be any that duplicates `original`.
+Result sys_dup(Call& call, Fd original) {
+  std::shared_ptr<File> file = call.file(original);
   return call.install(call.tracee.execute(), std::move(file));
+}
+
+Result sys_dup2(Call& call, Fd original, Fd /*copy*/) { return sys_dup(call, original); }
+
+Result sys_dup3(Call& call, Fd original, Fd /*copy*/, Flags /*flags*/) {
+  return sys_dup(call, original);
 }
 
 // The kernel must not block, so a call that waits for a lock polls with `attempt`.
@@ -49,35 +61,35 @@ Result wait_for_lock(Call& call, Result attempt) {
   return call.retry_later();
 }
 
-Result sys_flock(Call& call) {
-  if (call[1] & (LOCK_NB | LOCK_UN)) return kNative;
-  return wait_for_lock(call, call.tracee.execute(SYS_flock, {call[0], call[1] | LOCK_NB}));
+Result sys_flock(Call& call, Fd descriptor, Flags operation) {
+  if (operation & (LOCK_NB | LOCK_UN)) return kNative;
+  return wait_for_lock(call, call.execute(SYS_flock, descriptor, operation | LOCK_NB));
 }
 
 // O_DIRECT is accepted and has no effect: it does not make writes durable.
-Result set_status_flags(Call& call, File* file) {
+Result set_status_flags(Call& call, Fd descriptor, File* file, int flags) {
   constexpr int kSettable = O_APPEND | O_NONBLOCK | O_DIRECT;
-  if (call[2] & O_ASYNC) return call.refuse("O_ASYNC", EINVAL);
-  if (file != nullptr) file->flags = (file->flags & ~kSettable) | (call.integer(2) & kSettable);
+  if (flags & O_ASYNC) return call.refuse("O_ASYNC", EINVAL);
+  if (file != nullptr) file->flags = (file->flags & ~kSettable) | (flags & kSettable);
   if (file != nullptr && file->type() != 0) return 0;
-  return call.tracee.execute(SYS_fcntl, {call[0], F_SETFL, call[2] & ~std::uint64_t{O_DIRECT}});
+  return call.execute(SYS_fcntl, descriptor, F_SETFL, flags & ~O_DIRECT);
 }
 
-Result sys_fcntl(Call& call) {
-  const std::shared_ptr<File> file = call.file(call.integer(0));
+Result sys_fcntl(Call& call, Fd descriptor, int command, std::uint64_t argument) {
+  const std::shared_ptr<File> file = call.file(descriptor);
   const bool is_emulated = file && file->type() != 0;
-  switch (call.integer(1)) {
+  switch (command) {
     case F_DUPFD:
     case F_DUPFD_CLOEXEC:
-      return duplicate(call);
+      return sys_dup(call, descriptor);
     case F_GETFL:
       return is_emulated ? file->flags : kNative;
     case F_SETFL:
-      return set_status_flags(call, file.get());
+      return set_status_flags(call, descriptor, file.get(), static_cast<int>(argument));
     case F_SETLKW:
-      return wait_for_lock(call, call.tracee.execute(SYS_fcntl, {call[0], F_SETLK, call[2]}));
+      return wait_for_lock(call, call.execute(SYS_fcntl, descriptor, F_SETLK, argument));
     case F_OFD_SETLKW:
-      return wait_for_lock(call, call.tracee.execute(SYS_fcntl, {call[0], F_OFD_SETLK, call[2]}));
+      return wait_for_lock(call, call.execute(SYS_fcntl, descriptor, F_OFD_SETLK, argument));
     case F_GETPIPE_SZ:
       return is_emulated ? Result{kPipeBytes} : kNative;
     case F_SETPIPE_SZ:
@@ -92,53 +104,52 @@ Result sys_fcntl(Call& call) {
     case F_GET_SEALS:
       return kNative;
     default:
-      return call.refuse("fcntl command " + std::to_string(call.integer(1)), EINVAL);
+      return call.refuse("fcntl command " + std::to_string(command), EINVAL);
   }
 }
 
-Result sys_ioctl(Call& call) {
-  const std::shared_ptr<File> file = call.file(call.integer(0));
-  const auto request = static_cast<std::uint32_t>(call[1]);
+Result sys_ioctl(Call& call, Fd descriptor, unsigned request, Pointer<> argument) {
+  const std::shared_ptr<File> file = call.file(descriptor);
   const bool is_emulated = file && file->type() != 0;
   if (request == FIOCLEX || request == FIONCLEX) return kNative;
   if (!is_emulated && (request == FIONBIO || request == FIONREAD)) return kNative;
   if (request == FIONBIO) {
-    file->flags =
-        (file->flags & ~O_NONBLOCK) | (call.tracee.get<int>(call[2]) != 0 ? O_NONBLOCK : 0);
+    file->flags = (file->flags & ~O_NONBLOCK) | (argument.as<int>().get() != 0 ? O_NONBLOCK : 0);
     return 0;
   }
   if (request == FIONREAD) {
-    call.tracee.put(call[2], static_cast<int>(file->readable_bytes()));
+    argument.as<int>().put(static_cast<int>(file->readable_bytes()));
     return 0;
   }
   if (const auto* socket = dynamic_cast<const Socket*>(file.get())) {
-    if (const std::optional<Result> result = query_interfaces(call)) return *result;
+    if (const auto result = query_interfaces(call, static_cast<int>(request), argument))
+      return *result;
     if (request == TIOCOUTQ) {
-      call.tracee.put(call[2], static_cast<int>(socket->unsent_bytes()));
+      argument.as<int>().put(static_cast<int>(socket->unsent_bytes()));
       return 0;
     }
   }
-  if (!file && !call.is_open(call.integer(0))) return -EBADF;
+  if (!file && !call.is_open(descriptor)) return -EBADF;
   // No file is a terminal, and the disk has no special features such as cloning.
   if (!is_emulated || _IOC_TYPE(request) == 'T') return -ENOTTY;
   return call.refuse("ioctl request " + std::to_string(request), ENOTTY);
 }
 
 constexpr CallSpec kDescriptorCalls[] = {
-    {SYS_close, sys_close},
-    {SYS_close_range, sys_close_range},
-    {SYS_dup, duplicate},
-    {SYS_dup2, duplicate},
-    {SYS_dup3, duplicate},
-    {SYS_eventfd, [](Call& call) { return open_event_file(call, 0); }},
-    {SYS_eventfd2, [](Call& call) { return open_event_file(call, call[1]); }},
-    {SYS_fcntl, sys_fcntl},
-    {SYS_flock, sys_flock},
-    {SYS_ioctl, sys_ioctl},
-    {SYS_lseek, nullptr},
-    {SYS_memfd_create, nullptr},
-    {SYS_pipe, [](Call& call) { return open_pipe(call, 0); }},
-    {SYS_pipe2, [](Call& call) { return open_pipe(call, call[1]); }},
+    handled<sys_close>(SYS_close),
+    handled<sys_close_range>(SYS_close_range),
+    handled<sys_dup>(SYS_dup),
+    handled<sys_dup2>(SYS_dup2),
+    handled<sys_dup3>(SYS_dup3),
+    handled<sys_eventfd>(SYS_eventfd),
+    handled<sys_eventfd2>(SYS_eventfd2),
+    handled<sys_fcntl>(SYS_fcntl),
+    handled<sys_flock>(SYS_flock),
+    handled<sys_ioctl>(SYS_ioctl),
+    passed_through<Fd, off_t, int>(SYS_lseek),
+    passed_through<Path, Flags>(SYS_memfd_create),
+    handled<sys_pipe>(SYS_pipe),
+    handled<sys_pipe2>(SYS_pipe2),
 };
 
 }  // namespace

@@ -18,18 +18,16 @@ namespace {
 constexpr std::string_view kRealProcessEntries[] = {"auxv", "cmdline", "comm", "environ",
                                                     "exe",  "fd",      "maps", "task"};
 
-// A path argument: the descriptor of the folder that it is relative to, and its address.
+constexpr Fd kWorkingFolder{AT_FDCWD};
+
+// A path, and the descriptor of the folder that it is relative to.
 struct PathArgument {
-  int folder;
-  Address address;
+  Fd folder;
+  Path name;
 };
-PathArgument path_in(const Call& call, std::size_t index) { return {AT_FDCWD, call[index]}; }
-PathArgument path_at(const Call& call, std::size_t index) {
-  return {call.integer(index), call[index + 1]};
-}
 
 std::string resolved(const Call& call, PathArgument path) {
-  return call.resolve(path.folder, call.tracee.read_string(path.address));
+  return call.resolve(path.folder, path.name.text());
 }
 
 std::string descriptor_path(const Call& call, Result descriptor) {
@@ -56,7 +54,7 @@ int descriptor_in_path(const std::string& path) {
   return descriptor;
 }
 
-Result open_in_proc(Call& call, std::string path, std::uint64_t flags) {
+Result open_in_proc(Call& call, std::string path, int flags) {
   const std::string own = "/proc/" + std::to_string(call.process.id) + '/';
   if (path.starts_with(own)) path = "/proc/self/" + path.substr(own.size());
   const std::string entry = path.substr(path.rfind('/') + 1);
@@ -64,17 +62,16 @@ Result open_in_proc(Call& call, std::string path, std::uint64_t flags) {
     return kNative;
   }
   call.tracee.write(kScratchAddress, (kFixedFiles + path).substr(0, kPageBytes - 1) + '\0');
-  return call.tracee.execute(SYS_open, {kScratchAddress, flags, 0});
+  return call.execute(SYS_open, kScratchAddress, flags, 0);
 }
 
 // The tracer truncates the file itself, so that the journal sees its old contents.
-Result open_for_writing(Call& call, PathArgument path, std::uint64_t flags, std::uint64_t mode) {
+Result open_for_writing(Call& call, PathArgument path, int flags, mode_t mode) {
   Journal& journal = call.system.journal();
   const std::string absolute = (flags & O_CREAT) != 0 ? resolved(call, path) : "";
   const bool creates = name_on_disk(absolute) && journal.entry_at(absolute).mode == 0;
-  const Result descriptor =
-      call.tracee.execute(SYS_openat, {static_cast<std::uint64_t>(path.folder), path.address,
-                                       flags & ~std::uint64_t{O_TRUNC | O_DIRECT}, mode});
+  const Result descriptor = call.execute(SYS_openat, path.folder, path.name.address(),
+                                         flags & ~(O_TRUNC | O_DIRECT), mode);
   if (descriptor < 0) return descriptor;
   const std::shared_ptr<Journal::Inode> inode = journal.find(descriptor_path(call, descriptor));
   if (!inode) {
@@ -92,15 +89,14 @@ Result open_for_writing(Call& call, PathArgument path, std::uint64_t flags, std:
   const auto file =
       std::make_shared<DiskFile>(call.system, call.borrow(static_cast<int>(descriptor)), inode,
                                  name_of_descriptor(call, descriptor));
-  file->flags = static_cast<int>(flags);
+  file->flags = flags;
   if (flags & O_TRUNC) file->truncate(0);
   return call.install(descriptor, file);
 }
 
-Result open_path(Call& call, PathArgument path, std::uint64_t flags, std::uint64_t mode) {
+Result sys_openat(Call& call, Fd folder, Path path, Flags flags, mode_t mode) {
   // The JVM is often configured to read /dev/./urandom.
-  const std::string text =
-      std::filesystem::path(call.tracee.read_string(path.address)).lexically_normal();
+  const std::string text = std::filesystem::path(path.text()).lexically_normal();
   if (text == "/dev/urandom" || text == "/dev/random") {
     return call.install(call.tracee.execute(), std::make_shared<RandomFile>(call.system));
   }
@@ -111,20 +107,28 @@ Result open_path(Call& call, PathArgument path, std::uint64_t flags, std::uint64
     return open_in_proc(call, text, flags);
   }
   if (auto& damaged = call.system.damaged_files; !damaged.empty()) {
-    const auto found = damaged.find(name_on_disk(resolved(call, path)).value_or(""));
+    const auto found = damaged.find(name_on_disk(resolved(call, {folder, path})).value_or(""));
     if (found != damaged.end()) ++found->second;
   }
   if (flags & O_PATH) return kNative;  // Linux then ignores the access mode, O_CREAT and O_TRUNC.
   if ((flags & (O_ACCMODE | O_CREAT | O_DIRECT | O_TRUNC)) == O_RDONLY) return kNative;
-  return open_for_writing(call, path, flags, mode);
+  return open_for_writing(call, {folder, path}, flags, mode);
+}
+
+Result sys_open(Call& call, Path path, Flags flags, mode_t mode) {
+  return sys_openat(call, kWorkingFolder, path, flags, mode);
+}
+
+Result sys_creat(Call& call, Path path, mode_t mode) {
+  return sys_open(call, path, Flags{O_CREAT | O_WRONLY | O_TRUNC}, mode);
 }
 
 // Inspecting
 
 // Replaces the fields that depend on the host or on real time in the `struct stat` at `out`.
-Result stat_file(Call& call, Address out, const std::shared_ptr<File>& file) {
+Result stat_file(Call& call, Pointer<struct stat> out, const std::shared_ptr<File>& file) {
   if (const Result error = call.tracee.execute()) return error;
-  auto status = call.tracee.get<struct stat>(out);
+  struct stat status = out.get();
   const Sandbox& sandbox = call.system.sandbox();
   const dev_t device = sandbox.device_number(status.st_dev);
   if ((file && file->type() != 0) || (S_ISSOCK(status.st_mode) && device == 0)) {
@@ -141,17 +145,24 @@ Result stat_file(Call& call, Address out, const std::shared_ptr<File>& file) {
     status.st_dev = device;
   }
   status.st_atim = status.st_ctim = status.st_mtim;
-  call.tracee.put(out, status);
+  out.put(status);
   return 0;
 }
 
-Result sys_newfstatat(Call& call) {
-  const bool uses_descriptor = (call[3] & AT_EMPTY_PATH) != 0;
-  return stat_file(call, call[2], uses_descriptor ? call.file(call.integer(0)) : nullptr);
+Result sys_stat(Call& call, Path /*path*/, Pointer<struct stat> out) {
+  return stat_file(call, out, nullptr);
+}
+
+Result sys_fstat(Call& call, Fd descriptor, Pointer<struct stat> out) {
+  return stat_file(call, out, call.file(descriptor));
+}
+
+Result sys_newfstatat(Call& call, Fd folder, Path /*path*/, Pointer<struct stat> out, Flags flags) {
+  return stat_file(call, out, (flags & AT_EMPTY_PATH) != 0 ? call.file(folder) : nullptr);
 }
 
 // Describes an ext4 file system of 64 GiB that is half full.
-Result stat_file_system(Call& call) {
+Result stat_file_system(Call& call, Pointer<struct statfs> out) {
   if (const Result error = call.tracee.execute()) return error;
   struct statfs status {};
   status.f_type = 0xef53;
@@ -159,18 +170,25 @@ Result stat_file_system(Call& call) {
   status.f_blocks = status.f_files = 1 << 24;
   status.f_bfree = status.f_bavail = status.f_ffree = 1 << 23;
   status.f_namelen = 255;
-  call.tracee.put(call[1], status);
+  out.put(status);
   return 0;
 }
 
-Result sys_utimensat(Call& call) {
+Result sys_statfs(Call& call, Path /*path*/, Pointer<struct statfs> out) {
+  return stat_file_system(call, out);
+}
+
+Result sys_fstatfs(Call& call, Fd /*descriptor*/, Pointer<struct statfs> out) {
+  return stat_file_system(call, out);
+}
+
+Result sys_utimensat(Call& call, Fd folder, Path path, Pointer<timespec> times, Flags /*flags*/) {
   if (const Result error = call.tracee.execute()) return error;
-  const timespec time =
-      call[2] == 0 ? timespec{0, UTIME_NOW} : call.tracee.get<timespec>(call[2] + sizeof(timespec));
-  const std::string path =
-      call[1] == 0 ? descriptor_path(call, call.integer(0))
-                   : call.system.sandbox().outside_path(resolved(call, path_at(call, 0)));
-  const std::shared_ptr<Journal::Inode> inode = call.system.journal().find(path);
+  const timespec time = times ? times.at(1).get() : timespec{0, UTIME_NOW};
+  const std::string outside =
+      path ? call.system.sandbox().outside_path(resolved(call, {folder, path}))
+           : descriptor_path(call, folder);
+  const std::shared_ptr<Journal::Inode> inode = call.system.journal().find(outside);
   if (!inode || time.tv_nsec == UTIME_OMIT) return 0;
   call.system.modified[inode->number] =
       time.tv_nsec == UTIME_NOW ? call.system.wall() : duration_of(time);
@@ -192,38 +210,74 @@ Result change_folder(Call& call, PathArgument path, std::optional<PathArgument> 
   return result;
 }
 
-Result sys_renameat2(Call& call) {
-  if (call.integer(4) & ~RENAME_NOREPLACE) return call.refuse("RENAME_EXCHANGE", EINVAL);
-  return change_folder(call, path_at(call, 2), path_at(call, 0));
+Result sys_mkdir(Call& call, Path path, mode_t /*mode*/) {
+  return change_folder(call, {kWorkingFolder, path});
+}
+
+Result sys_mkdirat(Call& call, Fd folder, Path path, mode_t /*mode*/) {
+  return change_folder(call, {folder, path});
+}
+
+Result sys_link(Call& call, Path /*target*/, Path path) {
+  return change_folder(call, {kWorkingFolder, path});
+}
+
+Result sys_linkat(Call& call, Fd /*target_folder*/, Path /*target*/, Fd folder, Path path,
+                  Flags /*flags*/) {
+  return change_folder(call, {folder, path});
+}
+
+Result sys_symlinkat(Call& call, Path /*target*/, Fd folder, Path path) {
+  return change_folder(call, {folder, path});
+}
+
+Result sys_unlink(Call& call, Path path) { return change_folder(call, {kWorkingFolder, path}); }
+
+Result sys_unlinkat(Call& call, Fd folder, Path path, Flags /*flags*/) {
+  return change_folder(call, {folder, path});
+}
+
+Result sys_renameat(Call& call, Fd old_folder, Path old_path, Fd new_folder, Path new_path) {
+  return change_folder(call, {new_folder, new_path}, PathArgument{old_folder, old_path});
+}
+
+Result sys_rename(Call& call, Path old_path, Path new_path) {
+  return sys_renameat(call, kWorkingFolder, old_path, kWorkingFolder, new_path);
+}
+
+Result sys_renameat2(Call& call, Fd old_folder, Path old_path, Fd new_folder, Path new_path,
+                     Flags flags) {
+  if (flags & ~RENAME_NOREPLACE) return call.refuse("RENAME_EXCHANGE", EINVAL);
+  return sys_renameat(call, old_folder, old_path, new_folder, new_path);
 }
 
 std::shared_ptr<DiskFile> disk_file(const Call& call, int descriptor) {
   return std::dynamic_pointer_cast<DiskFile>(call.file(descriptor));
 }
 
-Result sys_ftruncate(Call& call) {
-  const std::shared_ptr<DiskFile> file = disk_file(call, call.integer(0));
-  return file ? file->truncate(static_cast<off_t>(call[1])) : kNative;
+Result sys_ftruncate(Call& call, Fd descriptor, off_t size) {
+  const std::shared_ptr<DiskFile> file = disk_file(call, descriptor);
+  return file ? file->truncate(size) : kNative;
 }
 
-Result sys_truncate(Call& call) {
-  const std::string path = call.system.sandbox().outside_path(resolved(call, path_in(call, 0)));
-  const std::shared_ptr<Journal::Inode> inode = call.system.journal().find(path);
-  const auto size = static_cast<off_t>(call[1]);
+Result sys_truncate(Call& call, Path path, off_t size) {
+  const std::string outside =
+      call.system.sandbox().outside_path(resolved(call, {kWorkingFolder, path}));
+  const std::shared_ptr<Journal::Inode> inode = call.system.journal().find(outside);
   if (inode && size >= 0) call.system.journal().before_truncation(inode, size);
   return kNative;
 }
 
 // Space is not reserved, because the disk is memory and servers preallocate large logs.
-Result sys_fallocate(Call& call) {
-  const std::shared_ptr<DiskFile> file = disk_file(call, call.integer(0));
+Result sys_fallocate(Call& call, Fd descriptor, Flags mode, off_t offset, off_t length) {
+  const std::shared_ptr<DiskFile> file = disk_file(call, descriptor);
   if (!file) return kNative;
-  if (static_cast<off_t>(call[2]) < 0 || static_cast<off_t>(call[3]) <= 0) return -EINVAL;
-  if (call.integer(1) & ~FALLOC_FL_KEEP_SIZE) return -EOPNOTSUPP;  // As on many file systems.
-  const auto end = static_cast<off_t>(call[2] + call[3]);
-  if (end <= file->size()) return 0;
+  if (offset < 0 || length <= 0) return -EINVAL;
+  if (mode & ~FALLOC_FL_KEEP_SIZE) return -EOPNOTSUPP;  // As on many file systems.
+  off_t end = 0;
+  if (__builtin_add_overflow(offset, length, &end) || end <= file->size()) return 0;
   if (call.system.node().disk().refuses_growth(file->name())) return -ENOSPC;
-  return call.integer(1) == FALLOC_FL_KEEP_SIZE ? 0 : file->truncate(end);
+  return mode == FALLOC_FL_KEEP_SIZE ? 0 : file->truncate(end);
 }
 
 // Returns the inode number of an open file or folder, or 0 if it is not on the disk.
@@ -233,87 +287,83 @@ ino_t inode_on_disk(const Call& call, int descriptor) {
   return exists && call.system.sandbox().is_data_device(status.st_dev) ? status.st_ino : 0;
 }
 
-Result sys_fsync(Call& call) {
+Result sys_fsync(Call& call, Fd descriptor) {
   if (call.wait.has_started) return sync_to_disk(call, {});
-  if (const auto file = disk_file(call, call.integer(0)))
-    return sync_to_disk(call, file->whole_file());
-  const ino_t inode = inode_on_disk(call, call.integer(0));
+  if (const auto file = disk_file(call, descriptor)) return sync_to_disk(call, file->whole_file());
+  const ino_t inode = inode_on_disk(call, descriptor);
   if (inode == 0) return kNative;
   if (const Result error = call.tracee.execute()) return error;  // For O_PATH or a FIFO.
-  return sync_to_disk(call, {{{inode}}, name_of_descriptor(call, call.integer(0))});
+  return sync_to_disk(call, {{{inode}}, name_of_descriptor(call, descriptor)});
 }
 
-Result sys_syncfs(Call& call) {
+Result sys_syncfs(Call& call, Fd descriptor) {
   if (call.wait.has_started) return sync_to_disk(call, {});
-  if (!is_open_for_io(call, call.integer(0))) return -EBADF;
-  return inode_on_disk(call, call.integer(0)) != 0 ? sync_to_disk(call, {}) : 0;
+  if (!is_open_for_io(call, descriptor)) return -EBADF;
+  return inode_on_disk(call, descriptor) != 0 ? sync_to_disk(call, {}) : 0;
 }
+
+Result sys_sync(Call& call) { return sync_to_disk(call, {}); }
 
 constexpr CallSpec kFileSystemCalls[] = {
-    {SYS_creat,
-     [](Call& call) {
-       return open_path(call, path_in(call, 0), O_CREAT | O_WRONLY | O_TRUNC, call[1]);
-     }},
-    {SYS_fallocate, sys_fallocate},
-    {SYS_fdatasync, sys_fsync},
-    {SYS_fstat, [](Call& call) { return stat_file(call, call[1], call.file(call.integer(0))); }},
-    {SYS_fstatfs, stat_file_system},
-    {SYS_fsync, sys_fsync},
-    {SYS_ftruncate, sys_ftruncate},
-    {SYS_link, [](Call& call) { return change_folder(call, path_in(call, 1)); }},
-    {SYS_linkat, [](Call& call) { return change_folder(call, path_at(call, 2)); }},
-    {SYS_lstat, [](Call& call) { return stat_file(call, call[1], nullptr); }},
-    {SYS_mkdir, [](Call& call) { return change_folder(call, path_in(call, 0)); }},
-    {SYS_mkdirat, [](Call& call) { return change_folder(call, path_at(call, 0)); }},
-    {SYS_newfstatat, sys_newfstatat},
-    {SYS_open, [](Call& call) { return open_path(call, path_in(call, 0), call[1], call[2]); }},
-    {SYS_openat, [](Call& call) { return open_path(call, path_at(call, 0), call[2], call[3]); }},
-    {SYS_rename,
-     [](Call& call) { return change_folder(call, path_in(call, 1), path_in(call, 0)); }},
-    {SYS_renameat,
-     [](Call& call) { return change_folder(call, path_at(call, 2), path_at(call, 0)); }},
-    {SYS_renameat2, sys_renameat2},
-    {SYS_rmdir, [](Call& call) { return change_folder(call, path_in(call, 0)); }},
-    {SYS_stat, [](Call& call) { return stat_file(call, call[1], nullptr); }},
-    {SYS_statfs, stat_file_system},
-    {SYS_symlink, [](Call& call) { return change_folder(call, path_in(call, 1)); }},
-    {SYS_symlinkat, [](Call& call) { return change_folder(call, path_at(call, 1)); }},
-    {SYS_sync, [](Call& call) { return sync_to_disk(call, {}); }},
-    {SYS_syncfs, sys_syncfs},
-    {SYS_truncate, sys_truncate},
-    {SYS_unlink, [](Call& call) { return change_folder(call, path_in(call, 0)); }},
-    {SYS_unlinkat, [](Call& call) { return change_folder(call, path_at(call, 0)); }},
-    {SYS_utimensat, sys_utimensat},
+    handled<sys_creat>(SYS_creat),
+    handled<sys_fallocate>(SYS_fallocate),
+    handled<sys_fsync>(SYS_fdatasync),
+    handled<sys_fstat>(SYS_fstat),
+    handled<sys_fstatfs>(SYS_fstatfs),
+    handled<sys_fsync>(SYS_fsync),
+    handled<sys_ftruncate>(SYS_ftruncate),
+    handled<sys_link>(SYS_link),
+    handled<sys_linkat>(SYS_linkat),
+    handled<sys_stat>(SYS_lstat),
+    handled<sys_mkdir>(SYS_mkdir),
+    handled<sys_mkdirat>(SYS_mkdirat),
+    handled<sys_newfstatat>(SYS_newfstatat),
+    handled<sys_open>(SYS_open),
+    handled<sys_openat>(SYS_openat),
+    handled<sys_rename>(SYS_rename),
+    handled<sys_renameat>(SYS_renameat),
+    handled<sys_renameat2>(SYS_renameat2),
+    handled<sys_unlink>(SYS_rmdir),
+    handled<sys_stat>(SYS_stat),
+    handled<sys_statfs>(SYS_statfs),
+    handled<sys_link>(SYS_symlink),
+    handled<sys_symlinkat>(SYS_symlinkat),
+    handled<sys_sync>(SYS_sync),
+    handled<sys_syncfs>(SYS_syncfs),
+    handled<sys_truncate>(SYS_truncate),
+    handled<sys_unlink>(SYS_unlink),
+    handled<sys_unlinkat>(SYS_unlinkat),
+    handled<sys_utimensat>(SYS_utimensat),
     // sync_file_range(2) guarantees nothing: it flushes neither metadata nor the disk's cache.
-    {SYS_sync_file_range, nullptr},
-    {SYS_fadvise64, nullptr},
-    {SYS_readahead, nullptr},
-    {SYS_access, nullptr},
-    {SYS_faccessat, nullptr},
-    {SYS_faccessat2, nullptr},
-    {SYS_chdir, nullptr},
-    {SYS_fchdir, nullptr},
-    {SYS_getcwd, nullptr},
-    {SYS_getdents, nullptr},
-    {SYS_getdents64, nullptr},
-    {SYS_readlink, nullptr},
-    {SYS_readlinkat, nullptr},
-    {SYS_umask, nullptr},
-    {SYS_chmod, nullptr},
-    {SYS_fchmod, nullptr},
-    {SYS_fchmodat, nullptr},
-    {SYS_chown, nullptr},
-    {SYS_fchown, nullptr},
-    {SYS_fchownat, nullptr},
-    {SYS_lchown, nullptr},
-    {SYS_getxattr, nullptr},
-    {SYS_lgetxattr, nullptr},
-    {SYS_fgetxattr, nullptr},
-    {SYS_listxattr, nullptr},
-    {SYS_llistxattr, nullptr},
-    {SYS_flistxattr, nullptr},
-    {SYS_fsetxattr, nullptr},
-    {SYS_setxattr, nullptr},
+    passed_through<Fd, off_t, off_t, Flags>(SYS_sync_file_range),
+    passed_through<Fd, off_t, off_t, int>(SYS_fadvise64),
+    passed_through<Fd, off_t, std::size_t>(SYS_readahead),
+    passed_through<Path, Flags>(SYS_access),
+    passed_through<Fd, Path, Flags>(SYS_faccessat),
+    passed_through<Fd, Path, Flags, Flags>(SYS_faccessat2),
+    passed_through<Path>(SYS_chdir),
+    passed_through<Fd>(SYS_fchdir),
+    passed_through<Buffer, std::size_t>(SYS_getcwd),
+    passed_through<Fd, Buffer, unsigned>(SYS_getdents),
+    passed_through<Fd, Buffer, unsigned>(SYS_getdents64),
+    passed_through<Path, Buffer, int>(SYS_readlink),
+    passed_through<Fd, Path, Buffer, int>(SYS_readlinkat),
+    passed_through<mode_t>(SYS_umask),
+    passed_through<Path, mode_t>(SYS_chmod),
+    passed_through<Fd, mode_t>(SYS_fchmod),
+    passed_through<Fd, Path, mode_t>(SYS_fchmodat),
+    passed_through<Path, uid_t, gid_t>(SYS_chown),
+    passed_through<Fd, uid_t, gid_t>(SYS_fchown),
+    passed_through<Fd, Path, uid_t, gid_t, Flags>(SYS_fchownat),
+    passed_through<Path, uid_t, gid_t>(SYS_lchown),
+    passed_through<Path, Path, Buffer, std::size_t>(SYS_getxattr),
+    passed_through<Path, Path, Buffer, std::size_t>(SYS_lgetxattr),
+    passed_through<Fd, Path, Buffer, std::size_t>(SYS_fgetxattr),
+    passed_through<Path, Buffer, std::size_t>(SYS_listxattr),
+    passed_through<Path, Buffer, std::size_t>(SYS_llistxattr),
+    passed_through<Fd, Buffer, std::size_t>(SYS_flistxattr),
+    passed_through<Fd, Path, Buffer, std::size_t, Flags>(SYS_fsetxattr),
+    passed_through<Path, Path, Buffer, std::size_t, Flags>(SYS_setxattr),
 };
 
 }  // namespace

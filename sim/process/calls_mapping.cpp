@@ -91,32 +91,44 @@ void trap_mprotect(Call& call) {
 }
 
 // A read-only mapping, such as that of etcd's database, is not watched until it becomes writable.
-Result sys_mmap(Call& call) {
-  const auto file = std::dynamic_pointer_cast<DiskFile>(call.file(call.integer(4)));
-  if (!file || (call[3] & MAP_ANONYMOUS) != 0) return kNative;
+Result sys_mmap(Call& call, Pointer<> /*start*/, std::size_t /*size*/, Flags protection,
+                Flags flags, Fd descriptor, off_t /*offset*/) {
+  const auto file = std::dynamic_pointer_cast<DiskFile>(call.file(descriptor));
+  if (!file || (flags & MAP_ANONYMOUS) != 0) return kNative;
   const Result address = call.tracee.execute();
   if (address < 0) return address;
-  (call[2] & PROT_WRITE) != 0 ? watch_mapped_file(call.system, file->inode()) : trap_mprotect(call);
+  (protection & PROT_WRITE) != 0 ? watch_mapped_file(call.system, file->inode())
+                                 : trap_mprotect(call);
   return address;
 }
 
 // Handles mprotect(2) with PROT_WRITE, and madvise(2) with MADV_REMOVE, which zeroes a range of the
 // file. Recent kernels permit the latter even while the mapping is read-only.
-Result watch_mapped_range(Call& call) {
-  for (const SharedMapping& mapping : shared_mappings(call.system, call.tracee, call[0], call[1])) {
+Result watch_mapped_range(Call& call, Pointer<> start, std::size_t size) {
+  for (const SharedMapping& mapping :
+       shared_mappings(call.system, call.tracee, start.address(), size)) {
     const auto inode = call.system.journal().find(call.system.sandbox().outside_path(mapping.path));
     if (inode) watch_mapped_file(call.system, inode);
   }
   return kNative;
 }
 
+Result sys_mprotect(Call& call, Pointer<> start, std::size_t size, Flags /*protection*/) {
+  return watch_mapped_range(call, start, size);
+}
+
+Result sys_madvise(Call& call, Pointer<> start, std::size_t size, int /*advice*/) {
+  return watch_mapped_range(call, start, size);
+}
+
 // On Linux, MS_ASYNC does nothing.
-Result sys_msync(Call& call) {
+Result sys_msync(Call& call, Pointer<> start, std::size_t size, Flags flags) {
   if (call.wait.has_started) return sync_to_disk(call, {});
-  if ((call[2] & MS_SYNC) == 0) return kNative;
+  if ((flags & MS_SYNC) == 0) return kNative;
   if (const Result error = call.tracee.execute()) return error;
   SyncRequest request;
-  for (const SharedMapping& mapping : shared_mappings(call.system, call.tracee, call[0], call[1])) {
+  for (const SharedMapping& mapping :
+       shared_mappings(call.system, call.tracee, start.address(), size)) {
     request.extents.push_back(mapping.extent);
     request.name = name_on_disk(mapping.path).value_or("");
   }
@@ -124,12 +136,12 @@ Result sys_msync(Call& call) {
 }
 
 constexpr CallSpec kMappingCalls[] = {
-    {SYS_madvise, watch_mapped_range},
-    {SYS_mmap, sys_mmap},
-    {SYS_mprotect, watch_mapped_range},
-    {SYS_mremap, nullptr},
-    {SYS_msync, sys_msync},
-    {SYS_munmap, nullptr},
+    handled<sys_madvise>(SYS_madvise),
+    handled<sys_mmap>(SYS_mmap),
+    handled<sys_mprotect>(SYS_mprotect),
+    passed_through<Pointer<>, std::size_t, std::size_t, Flags, Pointer<>>(SYS_mremap),
+    handled<sys_msync>(SYS_msync),
+    passed_through<Pointer<>, std::size_t>(SYS_munmap),
 };
 
 }  // namespace

@@ -24,10 +24,11 @@ std::uint32_t poll_descriptor(Call& call, int descriptor) {
   return with_aliases(file->poll(call.thread));
 }
 
-Result poll_descriptors(Call& call, std::optional<Duration> timeout) {
-  if (call[1] > kPolledMax) return -EINVAL;
-  std::vector<pollfd> entries(call[1]);
-  call.tracee.read(call[0], entries.data(), entries.size() * sizeof(pollfd));
+Result poll_descriptors(Call& call, Pointer<pollfd> polled, nfds_t count,
+                        std::optional<Duration> timeout) {
+  if (count > kPolledMax) return -EINVAL;
+  std::vector<pollfd> entries(count);
+  polled.read(entries.data(), entries.size() * sizeof(pollfd));
   call.wait.files.clear();
   Result ready = 0;
   for (pollfd& entry : entries) {
@@ -36,27 +37,35 @@ Result poll_descriptors(Call& call, std::optional<Duration> timeout) {
     if (entry.revents != 0) ++ready;
   }
   if (ready == 0 && call.block(timeout, 0) == kBlock) return kBlock;
-  call.tracee.write(call[0],
-                    {reinterpret_cast<char*>(entries.data()), entries.size() * sizeof(pollfd)});
+  polled.write({reinterpret_cast<char*>(entries.data()), entries.size() * sizeof(pollfd)});
   return ready;
 }
 
-Result sys_ppoll(Call& call) {
-  call.wait.signal_mask = call[3];
-  return poll_descriptors(call, call.timeout_at(call[2]));
+Result sys_poll(Call& call, Pointer<pollfd> polled, nfds_t count, int timeout_ms) {
+  return poll_descriptors(call, polled, count, timeout_in_milliseconds(timeout_ms));
 }
 
-Result select_descriptors(Call& call, std::optional<Duration> timeout) {
+Result sys_ppoll(Call& call, Pointer<pollfd> polled, nfds_t count, Pointer<timespec> timeout,
+                 Pointer<SignalSet> mask, std::size_t /*mask_size*/) {
+  call.wait.signal_mask = mask.address();
+  return poll_descriptors(call, polled, count, timeout_at(timeout));
+}
+
+// The descriptors to check for reading, for writing and for exceptional conditions.
+using SelectedSets = std::array<Pointer<fd_set>, 3>;
+
+Result select_descriptors(Call& call, int end, const SelectedSets& selected,
+                          std::optional<Duration> timeout) {
   constexpr std::uint32_t kEvents[] = {POLLIN | POLLHUP | POLLERR, POLLOUT | POLLERR, POLLPRI};
-  if (call.integer(0) < 0) return -EINVAL;
-  const std::size_t count = std::min<std::uint64_t>(static_cast<unsigned>(call[0]), kPolledMax);
+  if (end < 0) return -EINVAL;
+  const std::size_t count = std::min<std::uint64_t>(static_cast<unsigned>(end), kPolledMax);
   std::string sets[3];
   call.wait.files.clear();
   Result ready = 0;
   for (std::size_t i = 0; i < 3; ++i) {
-    if (call[i + 1] == 0) continue;
+    if (!selected[i]) continue;
     sets[i].resize((count + 63) / 64 * 8);
-    call.tracee.read(call[i + 1], sets[i].data(), sets[i].size());
+    selected[i].read(sets[i].data(), sets[i].size());
     for (std::size_t descriptor = 0; descriptor < 8 * sets[i].size(); ++descriptor) {
       char& byte = sets[i][descriptor / 8];
       const int bit = 1 << descriptor % 8;
@@ -72,82 +81,103 @@ Result select_descriptors(Call& call, std::optional<Duration> timeout) {
     }
   }
   if (ready == 0 && call.block(timeout, 0) == kBlock) return kBlock;
-  for (std::size_t i = 0; i < 3; ++i) call.tracee.write(call[i + 1], sets[i]);
+  for (std::size_t i = 0; i < 3; ++i) selected[i].write(sets[i]);
   return ready;
 }
 
 // Both forms of select store the remaining time, in units of `unit_ns` below a second.
-Result select_with_timeout(Call& call, std::int64_t unit_ns) {
-  if (call[4] == 0) return select_descriptors(call, std::nullopt);
-  const auto limit = call.tracee.get<timespec>(call[4]);
+Result select_with_timeout(Call& call, int end, const SelectedSets& selected,
+                           Pointer<timespec> time, std::int64_t unit_ns) {
+  if (!time) return select_descriptors(call, end, selected, std::nullopt);
+  const timespec limit = time.get();
   const std::int64_t per_second = 1'000'000'000 / unit_ns;
   const Duration timeout = duration_of(
       {limit.tv_sec + limit.tv_nsec / per_second, limit.tv_nsec % per_second * unit_ns});
-  const Result result = select_descriptors(call, timeout);
+  const Result result = select_descriptors(call, end, selected, timeout);
   if (!call.wait.deadline || call.wait.is_empty_poll) return result;
   // A blocked call also stores the time, because a signal may end it.
   const timespec left = timespec_of(*call.wait.deadline - call.system.monotonic());
-  call.tracee.put(call[4], timespec{left.tv_sec, left.tv_nsec / unit_ns});
+  time.put(timespec{left.tv_sec, left.tv_nsec / unit_ns});
   return result;
 }
 
-Result sys_pselect6(Call& call) {
-  if (call[5] != 0) call.wait.signal_mask = call.tracee.get<Address>(call[5]);
-  return select_with_timeout(call, 1);
+Result sys_select(Call& call, int end, Pointer<fd_set> readable, Pointer<fd_set> writable,
+                  Pointer<fd_set> exceptional, Pointer<timeval> timeout) {
+  return select_with_timeout(call, end, {readable, writable, exceptional}, timeout.as<timespec>(),
+                             1000);
 }
 
-Result sys_epoll_ctl(Call& call) {
-  const auto epoll = call.file_as<Epoll>(call.integer(0), EINVAL);
-  const auto file = call.file_as<File>(call.integer(2), EPERM);
+// `mask` points to the address of a signal set, which is followed by its size.
+Result sys_pselect6(Call& call, int end, Pointer<fd_set> readable, Pointer<fd_set> writable,
+                    Pointer<fd_set> exceptional, Pointer<timespec> timeout, Pointer<Address> mask) {
+  if (mask) call.wait.signal_mask = mask.get();
+  return select_with_timeout(call, end, {readable, writable, exceptional}, timeout, 1);
+}
+
+Result sys_epoll_create1(Call& call, Flags flags) {
+  if (flags & ~EPOLL_CLOEXEC) return -EINVAL;
+  return call.open(std::make_shared<Epoll>(call.system), flags);
+}
+
+Result sys_epoll_create(Call& call, int size) {
+  return size <= 0 ? -EINVAL : sys_epoll_create1(call, Flags{0});
+}
+
+Result sys_epoll_ctl(Call& call, Fd instance, int operation, Fd descriptor,
+                     Pointer<epoll_event> interest) {
+  const auto epoll = call.file_as<Epoll>(instance, EINVAL);
+  const auto file = call.file_as<File>(descriptor, EPERM);
   if (file->type() == 0) return -EPERM;
-  const int operation = call.integer(1);
   if (file == epoll || operation < EPOLL_CTL_ADD || operation > EPOLL_CTL_MOD) return -EINVAL;
   epoll_event event{};
-  if (operation != EPOLL_CTL_DEL) event = call.tracee.get<epoll_event>(call[3]);
-  return epoll->control(call.thread, operation, call.integer(2), *file,
-                        {event.events, event.data.u64});
+  if (operation != EPOLL_CTL_DEL) event = interest.get();
+  return epoll->control(call.thread, operation, descriptor, *file, {event.events, event.data.u64});
 }
 
-Result wait_for_events(Call& call, std::optional<Duration> timeout, Address signal_mask) {
-  if (call.wait.files.empty()) call.wait.files = {call.file_as<Epoll>(call.integer(0), EINVAL)};
-  if (call.integer(2) <= 0) return -EINVAL;
-  auto& epoll = static_cast<Epoll&>(*call.wait.files.front());
+Result wait_for_events(Call& call, Fd instance, Pointer<epoll_event> events, int limit,
+                       std::optional<Duration> timeout, Address signal_mask) {
+  const auto epoll = call.awaited_file_as<Epoll>(instance, EINVAL);
+  call.wait.files = {epoll};
+  if (limit <= 0) return -EINVAL;
   std::string out;
-  for (const Epoll::Event& event : epoll.collect(call.thread, static_cast<unsigned>(call[2]))) {
+  for (const Epoll::Event& event : epoll->collect(call.thread, static_cast<unsigned>(limit))) {
     const epoll_event entry{event.events, {.u64 = event.user_value}};
     out.append(reinterpret_cast<const char*>(&entry), sizeof entry);
   }
   call.wait.signal_mask = signal_mask;
   if (out.empty()) return call.block(timeout, 0);
-  call.tracee.write(call[1], out);
+  events.write(out);
   return static_cast<Result>(out.size() / sizeof(epoll_event));
 }
 
+Result sys_epoll_wait(Call& call, Fd instance, Pointer<epoll_event> events, int limit,
+                      int timeout_ms) {
+  return wait_for_events(call, instance, events, limit, timeout_in_milliseconds(timeout_ms), 0);
+}
+
+Result sys_epoll_pwait(Call& call, Fd instance, Pointer<epoll_event> events, int limit,
+                       int timeout_ms, Pointer<SignalSet> mask, std::size_t /*mask_size*/) {
+  return wait_for_events(call, instance, events, limit, timeout_in_milliseconds(timeout_ms),
+                         mask.address());
+}
+
+Result sys_epoll_pwait2(Call& call, Fd instance, Pointer<epoll_event> events, int limit,
+                        Pointer<timespec> timeout, Pointer<SignalSet> mask,
+                        std::size_t /*mask_size*/) {
+  return wait_for_events(call, instance, events, limit, timeout_at(timeout), mask.address());
+}
+
 constexpr CallSpec kPollCalls[] = {
-    {SYS_epoll_create,
-     [](Call& call) {
-       return call.integer(0) <= 0 ? -EINVAL : call.open(std::make_shared<Epoll>(call.system), 0);
-     }},
-    {SYS_epoll_create1,
-     [](Call& call) {
-       return call.integer(0) & ~EPOLL_CLOEXEC
-                  ? -EINVAL
-                  : call.open(std::make_shared<Epoll>(call.system), call[0]);
-     }},
-    {SYS_epoll_ctl, sys_epoll_ctl},
-    {SYS_epoll_pwait,
-     [](Call& call) {
-       return wait_for_events(call, timeout_in_milliseconds(call.integer(3)), call[4]);
-     }},
-    {SYS_epoll_pwait2,
-     [](Call& call) { return wait_for_events(call, call.timeout_at(call[3]), call[4]); }},
-    {SYS_epoll_wait,
-     [](Call& call) { return wait_for_events(call, timeout_in_milliseconds(call.integer(3)), 0); }},
-    {SYS_poll,
-     [](Call& call) { return poll_descriptors(call, timeout_in_milliseconds(call.integer(2))); }},
-    {SYS_ppoll, sys_ppoll},
-    {SYS_pselect6, sys_pselect6},
-    {SYS_select, [](Call& call) { return select_with_timeout(call, 1000); }},
+    handled<sys_epoll_create>(SYS_epoll_create),
+    handled<sys_epoll_create1>(SYS_epoll_create1),
+    handled<sys_epoll_ctl>(SYS_epoll_ctl),
+    handled<sys_epoll_pwait>(SYS_epoll_pwait),
+    handled<sys_epoll_pwait2>(SYS_epoll_pwait2),
+    handled<sys_epoll_wait>(SYS_epoll_wait),
+    handled<sys_poll>(SYS_poll),
+    handled<sys_ppoll>(SYS_ppoll),
+    handled<sys_pselect6>(SYS_pselect6),
+    handled<sys_select>(SYS_select),
 };
 
 }  // namespace

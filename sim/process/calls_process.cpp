@@ -17,6 +17,7 @@ constexpr std::uint64_t kKnownCloneFlags =
 // The kernel would block the parent of vfork(), so the simulator does that itself.
 Result create_thread(Call& call, std::uint64_t flags, Address stack = 0, Address parent_id = 0,
                      Address child_id = 0, Address storage = 0) {
+  require(!call.wait.has_started || (flags & CLONE_VFORK) != 0, "only vfork waits for its child");
   if (call.wait.has_started) return call.wait.result.value_or(kBlock);
   const bool shares_files = (flags & CLONE_FILES) != 0;
   if ((flags & ~kKnownCloneFlags) != 0 || shares_files != ((flags & CLONE_THREAD) != 0)) {
@@ -33,6 +34,16 @@ Result create_thread(Call& call, std::uint64_t flags, Address stack = 0, Address
   return kBlock;
 }
 
+Result sys_clone(Call& call, LongFlags flags, Pointer<> stack, Pointer<pid_t> parent_id,
+                 Pointer<pid_t> child_id, Pointer<> storage) {
+  return create_thread(call, flags, stack.address(), parent_id.address(), child_id.address(),
+                       storage.address());
+}
+
+Result sys_fork(Call& call) { return create_thread(call, SIGCHLD); }
+
+Result sys_vfork(Call& call) { return create_thread(call, SIGCHLD | CLONE_VM | CLONE_VFORK); }
+
 std::vector<Thread*> other_threads(const Call& call) {
   std::vector<Thread*> others;
   for (Thread& thread : call.system.threads()) {
@@ -41,7 +52,8 @@ std::vector<Thread*> other_threads(const Call& call) {
   return others;
 }
 
-Result sys_execve(Call& call) {
+Result sys_execve(Call& call, Path /*path*/, Pointer<Address> /*arguments*/,
+                  Pointer<Address> /*environment*/) {
   const std::vector<Thread*> others = other_threads(call);
   std::vector<pid_t> host_ids;
   for (const Thread* thread : others) host_ids.push_back(thread->tracee.id());
@@ -53,7 +65,7 @@ Result sys_execve(Call& call) {
   return kAnswered;
 }
 
-Result sys_exit_group(Call& call) {
+Result exit_process(Call& call) {
   call.tracee.registers().orig_rax = SYS_exit_group;
   call.tracee.store_registers();
   return kNative;  // The scheduler sees the process die.
@@ -61,9 +73,9 @@ Result sys_exit_group(Call& call) {
 
 // The kernel reports the end of a process's first thread only after all others have ended, so that
 // thread stays blocked in this call instead.
-Result sys_exit(Call& call) {
+Result sys_exit(Call& call, int /*code*/) {
   System& system = call.system;
-  if (std::ranges::all_of(other_threads(call), &Thread::has_exited)) return sys_exit_group(call);
+  if (std::ranges::all_of(other_threads(call), &Thread::has_exited)) return exit_process(call);
   const Address joined = call.thread.clear_on_exit;
   if (call.thread.id == call.process.id) {
     call.tracee.put(joined, 0);
@@ -77,8 +89,8 @@ Result sys_exit(Call& call) {
   return kGone;
 }
 
-Result sys_set_tid_address(Call& call) {
-  call.thread.clear_on_exit = call[0];
+Result sys_set_tid_address(Call& call, Pointer<pid_t> id) {
+  call.thread.clear_on_exit = id.address();
   return kNative;
 }
 
@@ -88,15 +100,16 @@ Result wait_for_child(Call& call, bool is_nonblocking) {
   return is_nonblocking ? 0 : kBlock;
 }
 
-Result sys_wait4(Call& call) {
-  const Result id = call.tracee.execute(SYS_wait4, {call[0], call[1], call[2] | WNOHANG, 0});
-  if (id > 0) call.tracee.put(call[3], rusage{});
-  return id != 0 ? id : wait_for_child(call, (call[2] & WNOHANG) != 0);
+Result sys_wait4(Call& call, pid_t target, Pointer<int> status, Flags options,
+                 Pointer<rusage> usage) {
+  const Result id = call.execute(SYS_wait4, target, status.address(), options | WNOHANG, 0);
+  if (id > 0) usage.put(rusage{});
+  return id != 0 ? id : wait_for_child(call, (options & WNOHANG) != 0);
 }
 
-Result sys_waitid(Call& call) {
-  const Result error =
-      call.tracee.execute(SYS_waitid, {call[0], call[1], kScratchAddress, call[3] | WNOHANG, 0});
+Result sys_waitid(Call& call, int id_type, pid_t id, Pointer<siginfo_t> out, Flags options,
+                  Pointer<rusage> usage) {
+  const Result error = call.execute(SYS_waitid, id_type, id, kScratchAddress, options | WNOHANG, 0);
   if (error != 0) return error;
   const auto found = call.tracee.get<siginfo_t>(kScratchAddress);
   siginfo_t details{};
@@ -105,9 +118,9 @@ Result sys_waitid(Call& call) {
   details.si_pid = found.si_pid;
   details.si_uid = found.si_uid;
   details.si_status = found.si_status;
-  call.tracee.put(call[2], details);
-  call.tracee.put(call[4], rusage{});
-  return found.si_pid != 0 ? 0 : wait_for_child(call, (call[3] & WNOHANG) != 0);
+  out.put(details);
+  usage.put(rusage{});
+  return found.si_pid != 0 ? 0 : wait_for_child(call, (options & WNOHANG) != 0);
 }
 
 Result sys_setsid(Call& call) {
@@ -116,53 +129,51 @@ Result sys_setsid(Call& call) {
   return session;
 }
 
-Result sys_setpgid(Call& call) {
+Result sys_setpgid(Call& call, pid_t id, pid_t group) {
   const Result error = call.tracee.execute();
-  Process* moved = call.integer(0) == 0 ? &call.process : call.system.find_process(call.integer(0));
-  if (error == 0 && moved != nullptr)
-    moved->group = call.integer(1) != 0 ? call.integer(1) : moved->id;
+  Process* moved = id == 0 ? &call.process : call.system.find_process(id);
+  if (error == 0 && moved != nullptr) moved->group = group != 0 ? group : moved->id;
   return error;
 }
 
 constexpr CallSpec kProcessCalls[] = {
-    {SYS_clone,
-     [](Call& call) { return create_thread(call, call[0], call[1], call[2], call[3], call[4]); }},
-    {SYS_execve, sys_execve},
-    {SYS_exit, sys_exit},
-    {SYS_exit_group, nullptr},
-    {SYS_fork, [](Call& call) { return create_thread(call, SIGCHLD); }},
-    {SYS_set_tid_address, sys_set_tid_address},
-    {SYS_setpgid, sys_setpgid},
-    {SYS_setsid, sys_setsid},
-    {SYS_vfork, [](Call& call) { return create_thread(call, SIGCHLD | CLONE_VM | CLONE_VFORK); }},
-    {SYS_wait4, sys_wait4},
-    {SYS_waitid, sys_waitid},
-    {SYS_getpid, nullptr},
-    {SYS_getppid, nullptr},
-    {SYS_gettid, nullptr},
-    {SYS_getpgid, nullptr},
-    {SYS_getpgrp, nullptr},
-    {SYS_getsid, nullptr},
-    {SYS_getuid, nullptr},
-    {SYS_geteuid, nullptr},
-    {SYS_getgid, nullptr},
-    {SYS_getegid, nullptr},
-    {SYS_getresuid, nullptr},
-    {SYS_getresgid, nullptr},
-    {SYS_getgroups, nullptr},
-    {SYS_setuid, nullptr},
-    {SYS_setgid, nullptr},
-    {SYS_setreuid, nullptr},
-    {SYS_setregid, nullptr},
-    {SYS_setresuid, nullptr},
-    {SYS_setresgid, nullptr},
-    {SYS_setgroups, nullptr},
-    {SYS_capget, nullptr},
-    {SYS_getrlimit, nullptr},
-    {SYS_setrlimit, nullptr},
-    {SYS_prlimit64, nullptr},
-    {SYS_set_robust_list, nullptr},
-    {SYS_arch_prctl, nullptr},
+    handled<sys_clone>(SYS_clone),
+    handled<sys_execve>(SYS_execve),
+    handled<sys_exit>(SYS_exit),
+    passed_through<int>(SYS_exit_group),
+    handled<sys_fork>(SYS_fork),
+    handled<sys_set_tid_address>(SYS_set_tid_address),
+    handled<sys_setpgid>(SYS_setpgid),
+    handled<sys_setsid>(SYS_setsid),
+    handled<sys_vfork>(SYS_vfork),
+    handled<sys_wait4>(SYS_wait4),
+    handled<sys_waitid>(SYS_waitid),
+    passed_through(SYS_getpid),
+    passed_through(SYS_getppid),
+    passed_through(SYS_gettid),
+    passed_through<pid_t>(SYS_getpgid),
+    passed_through(SYS_getpgrp),
+    passed_through<pid_t>(SYS_getsid),
+    passed_through(SYS_getuid),
+    passed_through(SYS_geteuid),
+    passed_through(SYS_getgid),
+    passed_through(SYS_getegid),
+    passed_through<Pointer<uid_t>, Pointer<uid_t>, Pointer<uid_t>>(SYS_getresuid),
+    passed_through<Pointer<gid_t>, Pointer<gid_t>, Pointer<gid_t>>(SYS_getresgid),
+    passed_through<int, Pointer<gid_t>>(SYS_getgroups),
+    passed_through<uid_t>(SYS_setuid),
+    passed_through<gid_t>(SYS_setgid),
+    passed_through<uid_t, uid_t>(SYS_setreuid),
+    passed_through<gid_t, gid_t>(SYS_setregid),
+    passed_through<uid_t, uid_t, uid_t>(SYS_setresuid),
+    passed_through<gid_t, gid_t, gid_t>(SYS_setresgid),
+    passed_through<int, Pointer<gid_t>>(SYS_setgroups),
+    passed_through<Pointer<>, Pointer<>>(SYS_capget),
+    passed_through<int, Pointer<rlimit>>(SYS_getrlimit),
+    passed_through<int, Pointer<rlimit>>(SYS_setrlimit),
+    passed_through<pid_t, int, Pointer<rlimit>, Pointer<rlimit>>(SYS_prlimit64),
+    passed_through<Pointer<>, std::size_t>(SYS_set_robust_list),
+    passed_through<int, Pointer<>>(SYS_arch_prctl),
 };
 
 }  // namespace

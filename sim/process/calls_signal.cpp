@@ -9,12 +9,12 @@
 namespace ordeal::sim::process {
 namespace {
 
-Result sys_rt_sigaction(Call& call) {
-  const auto signal = static_cast<std::size_t>(call.integer(0));
+Result sys_rt_sigaction(Call& call, int number, Pointer<SignalAction> action,
+                        Pointer<SignalAction> /*old_action*/, std::size_t /*mask_size*/) {
+  const auto signal = static_cast<std::size_t>(number);
   const bool is_valid =
       signal < call.process.actions.size() && signal != SIGKILL && signal != SIGSTOP;
-  if (call[1] != 0 && is_valid)
-    call.process.actions[signal] = call.tracee.get<SignalAction>(call[1]);
+  if (action && is_valid) call.process.actions[signal] = action.get();
   return kNative;
 }
 
@@ -37,8 +37,7 @@ Result signal_processes(Call& call, const std::vector<Process*>& receivers, int 
   return call.system.find_process(caller) == nullptr ? kGone : 0;
 }
 
-Result sys_kill(Call& call) {
-  const pid_t target = call.integer(0);
+Result sys_kill(Call& call, pid_t target, int signal) {
   std::vector<Process*> receivers;
   for (Process& process : call.system.processes()) {
     const bool matches = target > 0 ? process.id == target
@@ -47,56 +46,73 @@ Result sys_kill(Call& call) {
                              : process.group == (target == 0 ? call.process.group : -target);
     if (matches) receivers.push_back(&process);
   }
-  return signal_processes(call, receivers, call.integer(1));
+  return signal_processes(call, receivers, signal);
 }
 
-Result signal_thread(Call& call, pid_t id, int signal) {
+Result sys_rt_sigqueueinfo(Call& call, pid_t target, int signal, Pointer<siginfo_t> /*details*/) {
+  return sys_kill(call, target, signal);
+}
+
+Result sys_tkill(Call& call, pid_t id, int signal) {
   Thread* thread = call.system.find_thread(id);
   return thread == nullptr ? -ESRCH : signal_processes(call, {&thread->process}, signal, thread);
 }
 
-Result sys_tgkill(Call& call) { return signal_thread(call, call.integer(1), call.integer(2)); }
+Result sys_tgkill(Call& call, pid_t /*process*/, pid_t id, int signal) {
+  return sys_tkill(call, id, signal);
+}
 
-Result sys_rt_sigsuspend(Call& call) {
-  call.tracee.get<SignalSet>(call[0]);
-  call.wait.signal_mask = call[0];
+Result sys_rt_tgsigqueueinfo(Call& call, pid_t /*process*/, pid_t id, int signal,
+                             Pointer<siginfo_t> /*details*/) {
+  return sys_tkill(call, id, signal);
+}
+
+Result sys_rt_sigsuspend(Call& call, Pointer<SignalSet> mask, std::size_t /*mask_size*/) {
+  mask.get();  // Fails the call if the address is invalid.
+  call.wait.signal_mask = mask.address();
   return kBlock;
 }
 
-Result sys_rt_sigtimedwait(Call& call) {
-  if (call.tracee.pending_signals() & call.tracee.get<SignalSet>(call[0])) return kNative;
-  return call.block(call.timeout_at(call[2]), -EAGAIN);
+Result sys_rt_sigtimedwait(Call& call, Pointer<SignalSet> awaited, Pointer<siginfo_t> /*details*/,
+                           Pointer<timespec> timeout, std::size_t /*mask_size*/) {
+  if (call.tracee.pending_signals() & awaited.get()) return kNative;
+  return call.block(timeout_at(timeout), -EAGAIN);
 }
 
-Result open_signal_file(Call& call, std::uint64_t flags) {
+Result sys_signalfd4(Call& call, Fd existing, Pointer<SignalSet> mask, std::size_t /*mask_size*/,
+                     Flags flags) {
   const Result descriptor = call.tracee.execute();
   if (descriptor < 0) return descriptor;
-  auto file = std::dynamic_pointer_cast<SignalFile>(call.file(call.integer(0)));
+  auto file = std::dynamic_pointer_cast<SignalFile>(call.file(existing));
   if (!file) {
     file = std::make_shared<SignalFile>(call.system);
     if (flags & O_NONBLOCK) file->flags |= O_NONBLOCK;
   }
-  file->signals = call.tracee.get<SignalSet>(call[1]);
+  file->signals = mask.get();
   file->on_signal();
   return call.install(descriptor, file);
 }
 
+Result sys_signalfd(Call& call, Fd existing, Pointer<SignalSet> mask, std::size_t mask_size) {
+  return sys_signalfd4(call, existing, mask, mask_size, Flags{0});
+}
+
 constexpr CallSpec kSignalCalls[] = {
-    {SYS_kill, sys_kill},
-    {SYS_pause, [](Call&) { return kBlock; }},
-    {SYS_rt_sigaction, sys_rt_sigaction},
-    {SYS_rt_sigpending, nullptr},
-    {SYS_rt_sigprocmask, nullptr},
-    {SYS_rt_sigqueueinfo, sys_kill},
-    {SYS_rt_sigreturn, nullptr},
-    {SYS_rt_sigsuspend, sys_rt_sigsuspend},
-    {SYS_rt_sigtimedwait, sys_rt_sigtimedwait},
-    {SYS_rt_tgsigqueueinfo, sys_tgkill},
-    {SYS_sigaltstack, nullptr},
-    {SYS_signalfd, [](Call& call) { return open_signal_file(call, 0); }},
-    {SYS_signalfd4, [](Call& call) { return open_signal_file(call, call[3]); }},
-    {SYS_tgkill, sys_tgkill},
-    {SYS_tkill, [](Call& call) { return signal_thread(call, call.integer(0), call.integer(1)); }},
+    handled<sys_kill>(SYS_kill),
+    returning<kBlock>(SYS_pause),
+    handled<sys_rt_sigaction>(SYS_rt_sigaction),
+    passed_through<Pointer<SignalSet>, std::size_t>(SYS_rt_sigpending),
+    passed_through<int, Pointer<SignalSet>, Pointer<SignalSet>, std::size_t>(SYS_rt_sigprocmask),
+    handled<sys_rt_sigqueueinfo>(SYS_rt_sigqueueinfo),
+    passed_through(SYS_rt_sigreturn),
+    handled<sys_rt_sigsuspend>(SYS_rt_sigsuspend),
+    handled<sys_rt_sigtimedwait>(SYS_rt_sigtimedwait),
+    handled<sys_rt_tgsigqueueinfo>(SYS_rt_tgsigqueueinfo),
+    passed_through<Pointer<stack_t>, Pointer<stack_t>>(SYS_sigaltstack),
+    handled<sys_signalfd>(SYS_signalfd),
+    handled<sys_signalfd4>(SYS_signalfd4),
+    handled<sys_tgkill>(SYS_tgkill),
+    handled<sys_tkill>(SYS_tkill),
 };
 
 }  // namespace

@@ -39,41 +39,41 @@ Duration read_clock(const Call& call, int clock) {
 timeval timeval_of(const timespec& time) { return {time.tv_sec, (time.tv_nsec + 999) / 1000}; }
 timespec from_timeval(const timeval& time) { return {time.tv_sec, time.tv_usec * 1000}; }
 
-Result sys_clock_gettime(Call& call) {
-  call.tracee.put(call[1], timespec_of(read_clock(call, call.integer(0))));
+Result sys_clock_gettime(Call& call, clockid_t clock, Pointer<timespec> out) {
+  out.put(timespec_of(read_clock(call, clock)));
   return 0;
 }
 
-Result sys_clock_getres(Call& call) {
-  read_clock(call, call.integer(0));
-  call.tracee.put(call[1], timespec{0, 1});
+Result sys_clock_getres(Call& call, clockid_t clock, Pointer<timespec> out) {
+  read_clock(call, clock);
+  out.put(timespec{0, 1});
   return 0;
 }
 
-Result sys_gettimeofday(Call& call) {
+Result sys_gettimeofday(Call& call, Pointer<timeval> out, Pointer<struct timezone> zone) {
   const timespec now = timespec_of(call.system.wall());
-  call.tracee.put(call[0], timeval{now.tv_sec, now.tv_nsec / 1000});
-  call.tracee.put(call[1], std::uint64_t{0});
+  out.put(timeval{now.tv_sec, now.tv_nsec / 1000});
+  zone.put({0, 0});
   return 0;
 }
 
-Result sys_time(Call& call) {
+Result sys_time(Call& call, Pointer<std::time_t> out) {
   const std::time_t now = timespec_of(call.system.wall()).tv_sec;
-  call.tracee.put(call[0], now);
+  out.put(now);
   return now;
 }
 
-Result sleep_for(Call& call, Address span, Address remaining) {
-  call.wait.remaining_time = remaining;
-  return call.block(duration_of(call.tracee.get<timespec>(span)), 0);
+Result sys_nanosleep(Call& call, Pointer<timespec> span, Pointer<timespec> remaining) {
+  call.wait.remaining_time = remaining.address();
+  return call.block(duration_of(span.get()), 0);
 }
 
-Result sys_clock_nanosleep(Call& call) {
-  const int clock = call.integer(0);
+Result sys_clock_nanosleep(Call& call, clockid_t clock, Flags flags, Pointer<timespec> time,
+                           Pointer<timespec> remaining) {
   if (counts_processor_time(clock)) return call.refuse("sleeping on a processor clock", ENOTSUP);
   const bool is_wall = is_wall_clock(clock);
-  if ((call[1] & TIMER_ABSTIME) == 0) return sleep_for(call, call[2], call[3]);
-  return call.block_until(duration_of(call.tracee.get<timespec>(call[2])), is_wall, 0);
+  if ((flags & TIMER_ABSTIME) == 0) return sys_nanosleep(call, time, remaining);
+  return call.block_until(duration_of(time.get()), is_wall, 0);
 }
 
 // A thread that yields in a loop is waiting for something, so time must pass.
@@ -122,161 +122,180 @@ IntervalTimer& real_timer(Call& call) {
   return *timer;
 }
 
-Result sys_alarm(Call& call) {
+Result sys_alarm(Call& call, unsigned seconds) {
   const timespec left = real_timer(call).get().it_value;
-  real_timer(call).set({{}, {static_cast<unsigned>(call[0]), 0}}, false);
+  real_timer(call).set({{}, {seconds, 0}}, false);
   const bool rounds_up = left.tv_nsec >= 500'000'000 || (left.tv_sec == 0 && left.tv_nsec > 0);
   return left.tv_sec + (rounds_up ? 1 : 0);
 }
 
-Result access_real_timer(Call& call, Address setting, Address old) {
-  if (call.integer(0) != ITIMER_REAL) return call.refuse("timers of processor time", EINVAL);
+Result sys_setitimer(Call& call, int which, Pointer<itimerval> setting, Pointer<itimerval> old) {
+  if (which != ITIMER_REAL) return call.refuse("timers of processor time", EINVAL);
   const itimerspec before = real_timer(call).get();
-  if (setting != 0) {
-    const auto value = call.tracee.get<itimerval>(setting);
+  if (setting) {
+    const itimerval value = setting.get();
     real_timer(call).set({from_timeval(value.it_interval), from_timeval(value.it_value)}, false);
   }
-  call.tracee.put(old, itimerval{timeval_of(before.it_interval), timeval_of(before.it_value)});
+  old.put(itimerval{timeval_of(before.it_interval), timeval_of(before.it_value)});
   return 0;
 }
 
-Result sys_timer_create(Call& call) {
+Result sys_getitimer(Call& call, int which, Pointer<itimerval> out) {
+  return sys_setitimer(call, which, {}, out);
+}
+
+Result sys_timer_create(Call& call, clockid_t clock, Pointer<sigevent> notification,
+                        Pointer<int> out) {
   const int id = call.process.timers.empty() ? 0 : call.process.timers.rbegin()->first + 1;
   sigevent event{};
   event.sigev_signo = SIGALRM;
   event.sigev_value.sival_int = id;
-  if (call[1] != 0) event = call.tracee.get<sigevent>(call[1]);
-  if (counts_processor_time(call.integer(0)))
-    return call.refuse("timers of processor time", EINVAL);
+  if (notification) event = notification.get();
+  if (counts_processor_time(clock)) return call.refuse("timers of processor time", EINVAL);
   if (event.sigev_notify != SIGEV_NONE && (event.sigev_signo < 1 || event.sigev_signo > 64))
     return -EINVAL;
-  call.tracee.put(call[2], id);
+  out.put(id);
   call.process.timers[id] = std::make_shared<IntervalTimer>(
-      call.system, is_wall_clock(call.integer(0)),
+      call.system, is_wall_clock(clock),
       [&system = call.system, &process = call.process, id, event](std::uint64_t periods) {
         signal_expiry(system, process, id, event, periods);
       });
   return 0;
 }
 
-IntervalTimer& created_timer(Call& call) {
-  const auto found = call.process.timers.find(call.integer(0));
-  if (call.integer(0) < 0 || found == call.process.timers.end()) throw CallError{EINVAL};
+IntervalTimer& created_timer(Call& call, int id) {
+  const auto found = call.process.timers.find(id);
+  if (id < 0 || found == call.process.timers.end()) throw CallError{EINVAL};
   return *found->second;
 }
 
-Result get_timer(Call& call, const IntervalTimer& timer) {
-  call.tracee.put(call[1], timer.get());
+Result sys_timer_gettime(Call& call, int id, Pointer<itimerspec> out) {
+  out.put(created_timer(call, id).get());
   return 0;
 }
 
-Result set_timer(Call& call, IntervalTimer& timer) {
-  const auto setting = call.tracee.get<itimerspec>(call[2]);
-  call.tracee.put(call[3], timer.get());
-  timer.set(setting, (call[1] & TIMER_ABSTIME) != 0);
+Result sys_timer_getoverrun(Call& call, int id) {
+  return static_cast<Result>(created_timer(call, id).overruns);
+}
+
+Result set_timer(IntervalTimer& timer, Flags flags, Pointer<itimerspec> setting,
+                 Pointer<itimerspec> old) {
+  const itimerspec value = setting.get();
+  old.put(timer.get());
+  timer.set(value, (flags & TIMER_ABSTIME) != 0);
   return 0;
 }
 
-Result sys_timer_delete(Call& call) {
-  created_timer(call);
-  call.process.timers.erase(call.integer(0));
+Result sys_timer_settime(Call& call, int id, Flags flags, Pointer<itimerspec> setting,
+                         Pointer<itimerspec> old) {
+  return set_timer(created_timer(call, id), flags, setting, old);
+}
+
+Result sys_timer_delete(Call& call, int id) {
+  created_timer(call, id);
+  call.process.timers.erase(id);
   return 0;
 }
 
-Result sys_timerfd_create(Call& call) {
-  if (counts_processor_time(call.integer(0))) return -EINVAL;
-  return call.open(std::make_shared<TimerFile>(call.system, is_wall_clock(call.integer(0))),
-                   call[1]);
+Result sys_timerfd_create(Call& call, clockid_t clock, Flags flags) {
+  if (counts_processor_time(clock)) return -EINVAL;
+  return call.open(std::make_shared<TimerFile>(call.system, is_wall_clock(clock)), flags);
 }
 
-Result sys_timerfd_settime(Call& call) {
-  const auto file = call.file_as<TimerFile>(call.integer(0), EINVAL);
-  if (call[1] & TFD_TIMER_CANCEL_ON_SET) {
+Result sys_timerfd_gettime(Call& call, Fd descriptor, Pointer<itimerspec> out) {
+  out.put(call.file_as<TimerFile>(descriptor, EINVAL)->timer.get());
+  return 0;
+}
+
+Result sys_timerfd_settime(Call& call, Fd descriptor, Flags flags, Pointer<itimerspec> setting,
+                           Pointer<itimerspec> old) {
+  const auto file = call.file_as<TimerFile>(descriptor, EINVAL);
+  if (flags & TFD_TIMER_CANCEL_ON_SET) {
     call.system.report_unsupported("TFD_TIMER_CANCEL_ON_SET (ignored)");
   }
   file->expirations = 0;
-  return set_timer(call, file->timer);
+  return set_timer(file->timer, flags, setting, old);
 }
 
 // Futexes
 
-Result futex_wait(Call& call, std::uint32_t bits, bool is_absolute) {
+Result futex_wait(Call& call, Pointer<int> word, Flags flags, int expected, Pointer<timespec> time,
+                  std::uint32_t bits) {
+  const bool is_absolute = (flags & FUTEX_CMD_MASK) == FUTEX_WAIT_BITSET;
   Wait& wait = call.wait;
   if (wait.result) return *wait.result;
   if (wait.futex == 0) {
-    if (bits == 0 || call[0] % 4 != 0) return -EINVAL;
-    if (call.tracee.get<int>(call[0]) != call.integer(2)) return -EAGAIN;
-    wait.futex = call[0];
-    wait.is_futex_shared = (call[1] & FUTEX_PRIVATE_FLAG) == 0;
+    if (bits == 0 || word.address() % 4 != 0) return -EINVAL;
+    if (word.get() != expected) return -EAGAIN;
+    wait.futex = word.address();
+    wait.is_futex_shared = (flags & FUTEX_PRIVATE_FLAG) == 0;
     wait.futex_bits = bits;
     wait.futex_order = call.system.next_sequence_number();
-    wait.is_restartable = call[3] == 0;
+    wait.is_restartable = !time;
   }
   if (!is_absolute && wait.deadline) return call.block(Duration::zero(), -ETIMEDOUT);
-  const std::optional<Duration> timeout = call.timeout_at(call[3]);
+  const std::optional<Duration> timeout = timeout_at(time);
   if (!is_absolute || !timeout) return call.block(timeout, -ETIMEDOUT);
-  return call.block_until(*timeout, (call[1] & FUTEX_CLOCK_REALTIME) != 0, -ETIMEDOUT);
+  return call.block_until(*timeout, (flags & FUTEX_CLOCK_REALTIME) != 0, -ETIMEDOUT);
 }
 
-Result futex_requeue(Call& call, const Process* scope) {
-  const int woken = call.system.wake_futex(scope, call[0], call.integer(2));
+Result futex_requeue(Call& call, const Process* scope, Address from, Address to, int wake_limit,
+                     int move_limit) {
+  const int woken = call.system.wake_futex(scope, from, wake_limit);
   int moved = 0;
   for (Thread& thread : call.system.threads()) {
-    if (&thread.process != scope || thread.wait.futex != call[0] || moved == call.integer(3))
-      continue;
-    thread.wait.futex = call[4];
+    if (&thread.process != scope || thread.wait.futex != from || moved == move_limit) continue;
+    thread.wait.futex = to;
     ++moved;
   }
   return woken + moved;
 }
 
-Result sys_futex(Call& call) {
-  const Process* scope = (call[1] & FUTEX_PRIVATE_FLAG) != 0 ? &call.process : nullptr;
-  const int operation = call.integer(1) & FUTEX_CMD_MASK;
-  const auto bits = static_cast<std::uint32_t>(call[5]);
+// The operations that requeue pass a count in place of `timeout`, and a value in place of `bits`.
+Result sys_futex(Call& call, Pointer<int> word, Flags flags, int value, Pointer<timespec> timeout,
+                 Pointer<int> second_word, std::uint32_t bits) {
+  const Process* scope = (flags & FUTEX_PRIVATE_FLAG) != 0 ? &call.process : nullptr;
+  const int operation = flags & FUTEX_CMD_MASK;
   switch (operation) {
     case FUTEX_WAIT:
-      return futex_wait(call, FUTEX_BITSET_MATCH_ANY, false);
+      return futex_wait(call, word, flags, value, timeout, FUTEX_BITSET_MATCH_ANY);
     case FUTEX_WAIT_BITSET:
-      return futex_wait(call, bits, true);
+      return futex_wait(call, word, flags, value, timeout, bits);
     case FUTEX_WAKE:
-      return call.system.wake_futex(scope, call[0], std::max(call.integer(2), 1));
+      return call.system.wake_futex(scope, word.address(), std::max(value, 1));
     case FUTEX_WAKE_BITSET:
-      return call.system.wake_futex(scope, call[0], std::max(call.integer(2), 1), bits);
+      return call.system.wake_futex(scope, word.address(), std::max(value, 1), bits);
     case FUTEX_CMP_REQUEUE:
-      if (call.tracee.get<std::uint32_t>(call[0]) != bits) return -EAGAIN;
+      if (word.as<std::uint32_t>().get() != bits) return -EAGAIN;
       [[fallthrough]];
     case FUTEX_REQUEUE:
-      return futex_requeue(call, scope);
+      return futex_requeue(call, scope, word.address(), second_word.address(), value,
+                           static_cast<int>(timeout.address()));
     default:
       return call.refuse("futex operation " + std::to_string(operation), ENOSYS);
   }
 }
 
 constexpr CallSpec kTimeCalls[] = {
-    {SYS_alarm, sys_alarm},
-    {SYS_clock_getres, sys_clock_getres},
-    {SYS_clock_gettime, sys_clock_gettime},
-    {SYS_clock_nanosleep, sys_clock_nanosleep},
-    {SYS_futex, sys_futex},
-    {SYS_getitimer, [](Call& call) { return access_real_timer(call, 0, call[1]); }},
-    {SYS_gettimeofday, sys_gettimeofday},
-    {SYS_nanosleep, [](Call& call) { return sleep_for(call, call[0], call[1]); }},
-    {SYS_sched_yield, sys_sched_yield},
-    {SYS_setitimer, [](Call& call) { return access_real_timer(call, call[1], call[2]); }},
-    {SYS_time, sys_time},
-    {SYS_timer_create, sys_timer_create},
-    {SYS_timer_delete, sys_timer_delete},
-    {SYS_timer_getoverrun,
-     [](Call& call) { return static_cast<Result>(created_timer(call).overruns); }},
-    {SYS_timer_gettime, [](Call& call) { return get_timer(call, created_timer(call)); }},
-    {SYS_timer_settime, [](Call& call) { return set_timer(call, created_timer(call)); }},
-    {SYS_timerfd_create, sys_timerfd_create},
-    {SYS_timerfd_gettime,
-     [](Call& call) {
-       return get_timer(call, call.file_as<TimerFile>(call.integer(0), EINVAL)->timer);
-     }},
-    {SYS_timerfd_settime, sys_timerfd_settime},
+    handled<sys_alarm>(SYS_alarm),
+    handled<sys_clock_getres>(SYS_clock_getres),
+    handled<sys_clock_gettime>(SYS_clock_gettime),
+    handled<sys_clock_nanosleep>(SYS_clock_nanosleep),
+    handled<sys_futex>(SYS_futex),
+    handled<sys_getitimer>(SYS_getitimer),
+    handled<sys_gettimeofday>(SYS_gettimeofday),
+    handled<sys_nanosleep>(SYS_nanosleep),
+    handled<sys_sched_yield>(SYS_sched_yield),
+    handled<sys_setitimer>(SYS_setitimer),
+    handled<sys_time>(SYS_time),
+    handled<sys_timer_create>(SYS_timer_create),
+    handled<sys_timer_delete>(SYS_timer_delete),
+    handled<sys_timer_getoverrun>(SYS_timer_getoverrun),
+    handled<sys_timer_gettime>(SYS_timer_gettime),
+    handled<sys_timer_settime>(SYS_timer_settime),
+    handled<sys_timerfd_create>(SYS_timerfd_create),
+    handled<sys_timerfd_gettime>(SYS_timerfd_gettime),
+    handled<sys_timerfd_settime>(SYS_timerfd_settime),
 };
 
 }  // namespace

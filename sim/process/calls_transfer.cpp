@@ -25,9 +25,22 @@ constexpr int kKnownMessageFlags = MSG_PEEK | MSG_DONTWAIT | MSG_WAITALL | MSG_T
                                    MSG_NOSIGNAL | MSG_MORE | MSG_EOR | MSG_CONFIRM |
                                    MSG_CMSG_CLOEXEC | MSG_WAITFORONE;
 
-Pieces one_piece(const Call& call) { return {{reinterpret_cast<void*>(call[1]), call[2]}}; }
+// The program's memory for a transfer: `count` bytes, or an array of `count` pieces. The array is
+// read only if the simulator makes the transfer.
+struct TransferMemory {
+  TransferMemory(Buffer buffer, std::size_t size) : address(buffer.address()), count(size) {}
+  TransferMemory(Pointer<iovec> array, std::size_t size)
+      : address(array.address()), count(size), is_array(true) {}
 
-Pieces many_pieces(const Call& call) { return call.pieces_at(call[1], call[2]); }
+  Pieces pieces(const Call& call) const {
+    if (is_array) return call.pieces_at(address, count);
+    return {{reinterpret_cast<void*>(address), count}};
+  }
+
+  Address address;
+  std::size_t count;
+  bool is_array = false;
+};
 
 std::size_t total_size(const Pieces& pieces) {
   return std::accumulate(pieces.begin(), pieces.end(), std::size_t{0},
@@ -35,17 +48,16 @@ std::size_t total_size(const Pieces& pieces) {
 }
 
 // A blocked call keeps its file even if another thread closes the descriptor.
-std::shared_ptr<File> file_in_use(const Call& call) {
-  return call.wait.files.empty() ? call.file(call.integer(0)) : call.wait.files.front();
+std::shared_ptr<File> file_in_use(const Call& call, Fd descriptor) {
+  return call.wait.files.empty() ? call.file(descriptor) : call.wait.files.front();
 }
 
-std::shared_ptr<Socket> socket_in_use(const Call& call, int flags) {
+std::shared_ptr<Socket> socket_in_use(const Call& call, Fd descriptor, int flags) {
   if (const int unknown = flags & ~kKnownMessageFlags) {
     call.refuse("message flags " + std::to_string(unknown), EOPNOTSUPP);
     throw CallError{EOPNOTSUPP};
   }
-  if (call.wait.files.empty()) return call.file_as<Socket>(call.integer(0), ENOTSOCK);
-  return std::static_pointer_cast<Socket>(call.wait.files.front());
+  return call.awaited_file_as<Socket>(descriptor, ENOTSOCK);
 }
 
 // Returns the bytes transferred so far if there are any and the call ends, and otherwise `result`.
@@ -69,22 +81,36 @@ Result receive(Call& call, const std::shared_ptr<File>& file, const Pieces& piec
       return or_transferred(call, call.block_on(file, file->receive_timeout));
     }
     if (count <= 0) return or_transferred(call, count);
+    require(bytes.size() <= size - transferred, "a file returns no more bytes than were requested");
     call.tracee.scatter(pieces, transferred, bytes);
     transferred += static_cast<std::size_t>(count);
     if (!fills || transferred >= size || !files.empty()) return static_cast<Result>(transferred);
   }
 }
 
-Result read_file(Call& call, Pieces (*get_pieces)(const Call&)) {
-  const std::shared_ptr<File> file = file_in_use(call);
+Result read_file(Call& call, Fd descriptor, TransferMemory memory) {
+  const std::shared_ptr<File> file = file_in_use(call, descriptor);
   if (!file || dynamic_cast<DiskFile*>(file.get()) != nullptr) return kNative;
   if (dynamic_cast<SignalFile*>(file.get()) != nullptr) {
     return file->poll(call.thread) != 0 ? kNative : call.block_on(file, {});
   }
-  const Pieces pieces = get_pieces(call);
+  const Pieces pieces = memory.pieces(call);
   const auto size = static_cast<Result>(total_size(pieces));
   PassedFiles discarded;
   return size == 0 ? 0 : std::min(receive(call, file, pieces, 0, discarded), size);
+}
+
+Result sys_read(Call& call, Fd descriptor, Buffer buffer, std::size_t size) {
+  return read_file(call, descriptor, {buffer, size});
+}
+
+Result sys_readv(Call& call, Fd descriptor, Pointer<iovec> pieces, std::size_t count) {
+  return read_file(call, descriptor, {pieces, count});
+}
+
+Result sys_preadv2(Call& call, Fd descriptor, Pointer<iovec> pieces, std::size_t count,
+                   off_t offset, off_t /*offset_high*/, Flags /*flags*/) {
+  return static_cast<int>(offset) == -1 ? read_file(call, descriptor, {pieces, count}) : kNative;
 }
 
 void raise_sigpipe(Call& call, const File& file) {
@@ -97,6 +123,8 @@ void raise_sigpipe(Call& call, const File& file) {
 // Writes all of `pieces` unless the call must not block. `to` is the address of a datagram.
 Result transmit(Call& call, const std::shared_ptr<File>& file, const Pieces& pieces, int flags,
                 const SocketName* to = nullptr, const PassedFiles& files = {}) {
+  require(file->type() == S_IFSOCK || (to == nullptr && files.empty()),
+          "only a socket sends to an address or passes descriptors");
   const std::size_t size = total_size(pieces);
   std::size_t& transferred = call.wait.transferred;
   // A fault that is triggered by a send must take effect before the thread goes on.
@@ -116,6 +144,7 @@ Result transmit(Call& call, const std::shared_ptr<File>& file, const Pieces& pie
     if (count == -EPIPE && transferred == 0 && (flags & MSG_NOSIGNAL) == 0)
       raise_sigpipe(call, *file);
     if (count < 0) return or_transferred(call, count);
+    require(count <= std::ssize(bytes), "a file accepts no more bytes than were offered");
     transferred += static_cast<std::size_t>(count);
   } while (transferred < size);
   return static_cast<Result>(transferred);
@@ -128,50 +157,68 @@ Result finish_disk_write(Call& call, const DiskFile& file, Result count, bool sy
     if (count <= 0 || (!syncs && (file.flags & O_DSYNC) == 0)) return count;
     call.wait.transferred = static_cast<std::size_t>(count);
   }
+  require(call.wait.transferred > 0, "a write waits for the disk only if it has written bytes");
   const Result result = sync_to_disk(call, file.last_write());
   return result == 0 ? static_cast<Result>(call.wait.transferred) : result;
 }
 
-Result write_file(Call& call, Pieces (*get_pieces)(const Call&),
+Result write_file(Call& call, Fd descriptor, TransferMemory memory,
                   std::optional<off_t> offset = std::nullopt, bool syncs = false) {
-  const std::shared_ptr<File> file = file_in_use(call);
+  const std::shared_ptr<File> file = file_in_use(call, descriptor);
   if (!file) return kNative;
   if (auto* on_disk = dynamic_cast<DiskFile*>(file.get())) {
     call.wait.files = {file};
     if (call.wait.has_started) return finish_disk_write(call, *on_disk, 0);
-    const std::string bytes = call.tracee.gather(get_pieces(call), 0, kWriteBytesMax);
+    const std::string bytes = call.tracee.gather(memory.pieces(call), 0, kWriteBytesMax);
     return finish_disk_write(call, *on_disk, on_disk->write_at(bytes, offset), syncs);
   }
-  return offset ? -ESPIPE : transmit(call, file, get_pieces(call), 0);
+  return offset ? -ESPIPE : transmit(call, file, memory.pieces(call), 0);
 }
 
-Result sys_pwritev2(Call& call) {
-  if (call[5] & ~std::uint64_t{RWF_DSYNC | RWF_SYNC | RWF_HIPRI}) {
-    return call.refuse("pwritev2 flags " + std::to_string(call[5]), EOPNOTSUPP);
+Result sys_write(Call& call, Fd descriptor, Buffer buffer, std::size_t size) {
+  return write_file(call, descriptor, {buffer, size});
+}
+
+Result sys_writev(Call& call, Fd descriptor, Pointer<iovec> pieces, std::size_t count) {
+  return write_file(call, descriptor, {pieces, count});
+}
+
+Result sys_pwrite64(Call& call, Fd descriptor, Buffer buffer, std::size_t size, off_t offset) {
+  return write_file(call, descriptor, {buffer, size}, offset);
+}
+
+Result sys_pwritev(Call& call, Fd descriptor, Pointer<iovec> pieces, std::size_t count,
+                   off_t offset, off_t /*offset_high*/) {
+  return write_file(call, descriptor, {pieces, count}, offset);
+}
+
+Result sys_pwritev2(Call& call, Fd descriptor, Pointer<iovec> pieces, std::size_t count,
+                    off_t offset, off_t /*offset_high*/, LongFlags flags) {
+  if (flags & ~std::uint64_t{RWF_DSYNC | RWF_SYNC | RWF_HIPRI}) {
+    return call.refuse("pwritev2 flags " + std::to_string(flags), EOPNOTSUPP);
   }
-  const auto offset = static_cast<off_t>(call[3]);
-  return write_file(call, many_pieces, offset == -1 ? std::nullopt : std::optional(offset),
-                    (call[5] & (RWF_DSYNC | RWF_SYNC)) != 0);
+  return write_file(call, descriptor, {pieces, count},
+                    offset == -1 ? std::nullopt : std::optional(offset),
+                    (flags & (RWF_DSYNC | RWF_SYNC)) != 0);
 }
 
-Result sys_sendfile(Call& call) {
-  const std::shared_ptr<File> target = file_in_use(call);
+Result sys_sendfile(Call& call, Fd to, Fd from, Pointer<off_t> offset, std::size_t size) {
+  const std::shared_ptr<File> target = file_in_use(call, to);
   if (!target) return kNative;
   const auto* on_disk = dynamic_cast<const DiskFile*>(target.get());
   if (on_disk != nullptr && call.wait.has_started) return finish_disk_write(call, *on_disk, 0);
-  const std::shared_ptr<File> emulated_source = call.file(call.integer(1));
+  const std::shared_ptr<File> emulated_source = call.file(from);
   if (emulated_source && emulated_source->type() != 0) return -EINVAL;
-  const Descriptor source = call.borrow(call.integer(1));
+  const Descriptor source = call.borrow(from);
   if (!source) return -EBADF;
-  const off_t begin =
-      call[2] != 0 ? call.tracee.get<off_t>(call[2]) : ::lseek(source.number(), 0, SEEK_CUR);
+  const off_t begin = offset ? offset.get() : ::lseek(source.number(), 0, SEEK_CUR);
   const std::string bytes =
-      read_range(source, begin, static_cast<off_t>(std::min<std::size_t>(call[3], kChunkBytes)));
+      read_range(source, begin, static_cast<off_t>(std::min(size, kChunkBytes)));
   const Result count = bytes.empty() ? 0 : target->write(bytes);
   if (count == -EAGAIN) return call.block_on(target, target->send_timeout);
   if (count == -EPIPE) raise_sigpipe(call, *target);
-  if (count > 0 && call[2] != 0) call.tracee.put(call[2], begin + count);
-  if (count > 0 && call[2] == 0) ::lseek(source.number(), begin + count, SEEK_SET);
+  if (count > 0 && offset) offset.put(begin + count);
+  if (count > 0 && !offset) ::lseek(source.number(), begin + count, SEEK_SET);
   call.wait.files = {target};
   return on_disk != nullptr ? finish_disk_write(call, *on_disk, count) : count;
 }
@@ -179,8 +226,8 @@ Result sys_sendfile(Call& call) {
 // Sockets
 
 // Fills in the buffers, the name and the flags of `header`, which is a copy of the program's.
-Result receive_message(Call& call, const Pieces& pieces, msghdr& header, int flags) {
-  const std::shared_ptr<Socket> socket = socket_in_use(call, flags);
+Result receive_message(Call& call, Fd descriptor, const Pieces& pieces, msghdr& header, int flags) {
+  const std::shared_ptr<Socket> socket = socket_in_use(call, descriptor, flags);
   const std::string sender = socket->sender_name();
   if (socket->kind != SOCK_STREAM) flags &= ~MSG_WAITALL;
   PassedFiles files;
@@ -197,12 +244,14 @@ Result receive_message(Call& call, const Pieces& pieces, msghdr& header, int fla
   return (flags & MSG_TRUNC) != 0 ? count : std::min(count, size);
 }
 
-Result sys_recvfrom(Call& call) {
+Result sys_recvfrom(Call& call, Fd descriptor, Buffer buffer, std::size_t size, Flags flags,
+                    Pointer<> name, Pointer<socklen_t> name_size) {
   msghdr header{};
-  header.msg_name = reinterpret_cast<void*>(call[4]);
-  if (call[4] != 0) header.msg_namelen = call.tracee.get<socklen_t>(call[5]);
-  const Result count = receive_message(call, one_piece(call), header, call.integer(3));
-  if (count >= 0 && call[4] != 0) call.tracee.put(call[5], header.msg_namelen);
+  header.msg_name = reinterpret_cast<void*>(name.address());
+  if (name) header.msg_namelen = name_size.get();
+  const Pieces pieces = TransferMemory(buffer, size).pieces(call);
+  const Result count = receive_message(call, descriptor, pieces, header, flags);
+  if (count >= 0 && name) name_size.put(header.msg_namelen);
   return count;
 }
 
@@ -210,72 +259,79 @@ Pieces pieces_of(const Call& call, const msghdr& header) {
   return call.pieces_at(reinterpret_cast<Address>(header.msg_iov), header.msg_iovlen);
 }
 
-Result receive_into_header(Call& call, Address address, int flags) {
-  auto header = call.tracee.get<msghdr>(address);
-  const Result count = receive_message(call, pieces_of(call, header), header, flags);
-  if (count >= 0) call.tracee.put(address, header);
+Result sys_recvmsg(Call& call, Fd descriptor, Pointer<msghdr> message, Flags flags) {
+  msghdr header = message.get();
+  const Result count = receive_message(call, descriptor, pieces_of(call, header), header, flags);
+  if (count >= 0) message.put(header);
   return count;
 }
 
-Result send_to_address(Call& call, const Pieces& pieces, int flags, Address name,
-                       std::uint64_t size, const PassedFiles& files = {}) {
-  const std::shared_ptr<Socket> socket = socket_in_use(call, flags);
-  if (name == 0 || size == 0) return transmit(call, socket, pieces, flags, nullptr, files);
-  const SocketName to = read_socket_name(call, *socket, name, size);
+Result send_to_address(Call& call, Fd descriptor, const Pieces& pieces, int flags, Buffer name,
+                       std::size_t size, const PassedFiles& files = {}) {
+  const std::shared_ptr<Socket> socket = socket_in_use(call, descriptor, flags);
+  if (!name || size == 0) return transmit(call, socket, pieces, flags, nullptr, files);
+  const SocketName to = read_socket_name(call, *socket, name, static_cast<socklen_t>(size));
   return transmit(call, socket, pieces, flags, &to, files);
 }
 
-Result send_from_header(Call& call, Address address, int flags) {
-  const auto header = call.tracee.get<msghdr>(address);
-  return send_to_address(call, pieces_of(call, header), flags,
-                         reinterpret_cast<Address>(header.msg_name), header.msg_namelen,
+Result sys_sendto(Call& call, Fd descriptor, Buffer buffer, std::size_t size, Flags flags,
+                  Buffer name, std::size_t name_size) {
+  const Pieces pieces = TransferMemory(buffer, size).pieces(call);
+  return send_to_address(call, descriptor, pieces, flags, name, name_size);
+}
+
+Result sys_sendmsg(Call& call, Fd descriptor, Pointer<msghdr> message, Flags flags) {
+  const msghdr header = message.get();
+  const Buffer name(call.tracee, reinterpret_cast<Address>(header.msg_name));
+  return send_to_address(call, descriptor, pieces_of(call, header), flags, name, header.msg_namelen,
                          read_passed_files(call, header));
 }
 
 // Implements sendmmsg(2) and recvmmsg(2). Wait::result counts the messages done.
-Result transfer_messages(Call& call, Result (*transfer)(Call&, Address, int)) {
-  const int later_flags = (call[3] & MSG_WAITFORONE) != 0 ? MSG_DONTWAIT : 0;
+Result transfer_messages(Call& call, Fd descriptor, Pointer<mmsghdr> messages, int limit,
+                         Flags flags, Result (*transfer)(Call&, Fd, Pointer<msghdr>, Flags)) {
+  const int later_flags = (flags & MSG_WAITFORONE) != 0 ? MSG_DONTWAIT : 0;
   Result done = call.wait.result.value_or(0);
-  for (; done < call.integer(2); ++done) {
-    const Address address = call[1] + static_cast<Address>(done) * sizeof(mmsghdr);
-    const Result count = transfer(call, address, call.integer(3) | (done > 0 ? later_flags : 0));
+  for (; done < limit; ++done) {
+    const Pointer<mmsghdr> message = messages.at(static_cast<std::size_t>(done));
+    const Result count = transfer(call, descriptor, message.as<msghdr>(),
+                                  Flags{flags | (done > 0 ? later_flags : 0)});
     if (count < 0) return done > 0 && count != kBlock ? done : count;
-    call.tracee.put(address + offsetof(mmsghdr, msg_len), static_cast<unsigned>(count));
+    message.as<unsigned>(offsetof(mmsghdr, msg_len)).put(static_cast<unsigned>(count));
     call.wait.transferred = 0;
     call.wait.result = done + 1;
   }
   return done;
 }
 
-Result sys_recvmmsg(Call& call) {
-  if (call[4] != 0) call.system.report_unsupported("the timeout of recvmmsg (ignored)");
-  return transfer_messages(call, receive_into_header);
+Result sys_sendmmsg(Call& call, Fd descriptor, Pointer<mmsghdr> messages, int count, Flags flags) {
+  return transfer_messages(call, descriptor, messages, count, flags, sys_sendmsg);
+}
+
+Result sys_recvmmsg(Call& call, Fd descriptor, Pointer<mmsghdr> messages, int count, Flags flags,
+                    Pointer<timespec> timeout) {
+  if (timeout) call.system.report_unsupported("the timeout of recvmmsg (ignored)");
+  return transfer_messages(call, descriptor, messages, count, flags, sys_recvmsg);
 }
 
 constexpr CallSpec kTransferCalls[] = {
-    {SYS_pread64, nullptr},
-    {SYS_preadv, nullptr},
-    {SYS_preadv2,
-     [](Call& call) { return call.integer(3) == -1 ? read_file(call, many_pieces) : kNative; }},
-    {SYS_pwrite64,
-     [](Call& call) { return write_file(call, one_piece, static_cast<off_t>(call[3])); }},
-    {SYS_pwritev,
-     [](Call& call) { return write_file(call, many_pieces, static_cast<off_t>(call[3])); }},
-    {SYS_pwritev2, sys_pwritev2},
-    {SYS_read, [](Call& call) { return read_file(call, one_piece); }},
-    {SYS_readv, [](Call& call) { return read_file(call, many_pieces); }},
-    {SYS_recvfrom, sys_recvfrom},
-    {SYS_recvmmsg, sys_recvmmsg},
-    {SYS_recvmsg, [](Call& call) { return receive_into_header(call, call[1], call.integer(2)); }},
-    {SYS_sendfile, sys_sendfile},
-    {SYS_sendmmsg, [](Call& call) { return transfer_messages(call, send_from_header); }},
-    {SYS_sendmsg, [](Call& call) { return send_from_header(call, call[1], call.integer(2)); }},
-    {SYS_sendto,
-     [](Call& call) {
-       return send_to_address(call, one_piece(call), call.integer(3), call[4], call[5]);
-     }},
-    {SYS_write, [](Call& call) { return write_file(call, one_piece); }},
-    {SYS_writev, [](Call& call) { return write_file(call, many_pieces); }},
+    passed_through<Fd, Buffer, std::size_t, off_t>(SYS_pread64),
+    passed_through<Fd, Pointer<iovec>, std::size_t, off_t, off_t>(SYS_preadv),
+    handled<sys_preadv2>(SYS_preadv2),
+    handled<sys_pwrite64>(SYS_pwrite64),
+    handled<sys_pwritev>(SYS_pwritev),
+    handled<sys_pwritev2>(SYS_pwritev2),
+    handled<sys_read>(SYS_read),
+    handled<sys_readv>(SYS_readv),
+    handled<sys_recvfrom>(SYS_recvfrom),
+    handled<sys_recvmmsg>(SYS_recvmmsg),
+    handled<sys_recvmsg>(SYS_recvmsg),
+    handled<sys_sendfile>(SYS_sendfile),
+    handled<sys_sendmmsg>(SYS_sendmmsg),
+    handled<sys_sendmsg>(SYS_sendmsg),
+    handled<sys_sendto>(SYS_sendto),
+    handled<sys_write>(SYS_write),
+    handled<sys_writev>(SYS_writev),
 };
 
 }  // namespace

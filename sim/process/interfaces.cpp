@@ -6,6 +6,7 @@
 #include <netinet/in.h>
 #include <sys/ioctl.h>
 
+#include <cstddef>
 #include <cstring>
 
 #include "sim/process/pipe.hpp"
@@ -131,8 +132,8 @@ std::string interface_record(const NetworkInterface& link, const std::string& va
   return (record + value).append(sizeof(ifreq) - IFNAMSIZ - value.size(), '\0');
 }
 
-Result list_interfaces(Call& call) {
-  auto list = call.tracee.get<ifconf>(call[2]);
+Result list_interfaces(Call& call, Pointer<ifconf> argument) {
+  const ifconf list = argument.get();
   std::string records;
   for (const NetworkInterface& link : interfaces_of(call.system)) {
     if (list.ifc_buf != nullptr && static_cast<int>(records.size() + sizeof(ifreq)) > list.ifc_len)
@@ -140,7 +141,7 @@ Result list_interfaces(Call& call) {
     records += interface_record(link, interface_address(link.address));
   }
   if (list.ifc_buf != nullptr) call.tracee.write(reinterpret_cast<Address>(list.ifc_buf), records);
-  call.tracee.put(call[2], static_cast<int>(records.size()));
+  argument.as<int>(offsetof(ifconf, ifc_len)).put(static_cast<int>(records.size()));
   return 0;
 }
 
@@ -172,17 +173,16 @@ std::shared_ptr<Socket> make_netlink_socket(System& system, int kind) {
   return std::make_shared<NetlinkSocket>(system, kind);
 }
 
-std::optional<Result> query_interfaces(Call& call) {
-  const int request = call.integer(1);
-  if (request == SIOCGIFCONF) return list_interfaces(call);
+std::optional<Result> query_interfaces(Call& call, int request, Pointer<> argument) {
+  if (request == SIOCGIFCONF) return list_interfaces(call, argument.as<ifconf>());
   for (const NetworkInterface& link : interfaces_of(call.system)) {
     const std::optional<std::string> value = interface_property(link, request);
     if (!value) return std::nullopt;
     const bool matches = request == SIOCGIFNAME
-                             ? call.tracee.get<int>(call[2] + IFNAMSIZ) == link.index
-                             : call.tracee.read_string(call[2]) == link.name;
+                             ? argument.as<int>(IFNAMSIZ).get() == link.index
+                             : call.tracee.read_string(argument.address()) == link.name;
     if (!matches) continue;
-    call.tracee.write(call[2], interface_record(link, *value));
+    argument.write(interface_record(link, *value));
     return 0;
   }
   return -ENODEV;

@@ -13,6 +13,6 @@ namespace ordeal::sim::process {
 std::shared_ptr<Socket> make_netlink_socket(System& system, int kind);
 
 /// Handles an ioctl(2) on a socket that queries the interfaces. Returns nothing for other requests.
-std::optional<Result> query_interfaces(Call& call);
+std::optional<Result> query_interfaces(Call& call, int request, Pointer<> argument);
 
 }  // namespace ordeal::sim::process

@@ -70,8 +70,7 @@ std::pair<std::shared_ptr<File>, std::shared_ptr<File>> make_socket_pair(System&
 
 /// Reads the name of a peer for `socket` from the program. Throws CallError if it is too long, or
 /// if it is a path that does not exist.
-SocketName read_socket_name(const Call& call, const Socket& socket, Address address,
-                            std::uint64_t size);
+SocketName read_socket_name(const Call& call, const Socket& socket, Buffer name, socklen_t size);
 
 /// Returns the IPv4 address of a node in host byte order: 10.0.0.1 for the first.
 constexpr std::uint32_t ip_address_of(NodeId node) { return (10U << 24) + node.value + 1; }

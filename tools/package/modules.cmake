@@ -136,6 +136,18 @@ function(ordeal_write_module_tables)
   file(CONFIGURE OUTPUT modules/list CONTENT "${modules}" @ONLY)
 endfunction()
 
+# Writes the numbers and names of the x86-64 system calls for sim/process/call.cpp. Other architectures lack the
+# header and cannot compile that module, but must still be able to configure.
+function(ordeal_write_call_names)
+  find_file(ORDEAL_CALL_NUMBERS asm/unistd_64.h HINTS ${CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES})
+  if(ORDEAL_CALL_NUMBERS)
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${ORDEAL_CALL_NUMBERS})
+    file(STRINGS ${ORDEAL_CALL_NUMBERS} calls REGEX "^#define __NR_[a-z0-9_]+ [0-9]+$")
+    string(REGEX REPLACE "#define __NR_([a-z0-9_]+) ([0-9]+);?" "{\\2, \"\\1\"},\n" calls "${calls}")
+    file(CONFIGURE OUTPUT generated/sim/process/call_names.inc CONTENT "${calls}" @ONLY)
+  endif()
+endfunction()
+
 # ordeal_embed(TEMPLATE VARIABLE=FILE,FILE...): writes the header for TEMPLATE, a file *.hpp.in, in which each
 # @VARIABLE@ stands for the concatenated FILEs. They are relative to the template's folder.
 function(ordeal_embed template)
