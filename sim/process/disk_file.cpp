@@ -3,6 +3,7 @@
 namespace ordeal::sim::process {
 
 Result DiskFile::write_at(std::string_view bytes, std::optional<off_t> offset) {
+  require((flags & O_ACCMODE) != O_RDONLY, "only files that are open for writing are observed");
   const off_t old_size = size();
   const off_t begin = (flags & O_APPEND) != 0 ? old_size
                       : offset                ? *offset

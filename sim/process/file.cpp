@@ -20,13 +20,16 @@ Epoll::~Epoll() {
 }
 
 Result Epoll::control(Thread& thread, int operation, int descriptor, File& file, Event event) {
+  require(&file != this, "an epoll instance does not watch itself");
   auto interest = std::ranges::find_if(interests_, [&](const Interest& each) {
     return each.descriptor == descriptor && each.file == &file;
   });
   const bool is_known = interest != interests_.end();
   if (is_known == (operation == EPOLL_CTL_ADD)) return is_known ? -EEXIST : -ENOENT;
   if (operation == EPOLL_CTL_DEL) {
-    file.watchers_.erase(std::ranges::find(file.watchers_, this));
+    const auto watcher = std::ranges::find(file.watchers_, this);
+    require(watcher != file.watchers_.end(), "a watched file knows its epoll instance");
+    file.watchers_.erase(watcher);
     std::erase(ready_, &*interest);
     interests_.erase(interest);
     return 0;
@@ -65,6 +68,7 @@ void Epoll::on_close(const File& file) {
 }
 
 std::vector<Epoll::Event> Epoll::collect(Thread& thread, std::size_t limit) {
+  require(ready_.size() <= interests_.size(), "each interest is queued at most once");
   std::vector<Event> events;
   for (std::size_t left = ready_.size(); left > 0 && events.size() < limit; --left) {
     Interest& interest = *ready_.front();

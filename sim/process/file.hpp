@@ -14,6 +14,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/core/failure.hpp"
 #include "sim/process/system.hpp"
 
 namespace ordeal::sim::process {

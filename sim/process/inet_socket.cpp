@@ -244,6 +244,7 @@ class TcpSocket final : public InetSocket {
   bool is(Connection::State state) const { return connection_ && connection_->state() == state; }
 
   void attach(std::shared_ptr<Connection> connection) {
+    require(!connection_ && !listener_, "only an unused TCP socket gets a connection");
     connection_ = std::move(connection);
     take_address_towards(connection_->peer());
     connection_->on_change = [this](unsigned changes) {
@@ -351,6 +352,7 @@ class UdpSocket final : public InetSocket {
       return -EADDRINUSE;
     }
     open_port_->on_change = [this] {
+      require(has_input(), "a port reports a change only when a datagram has arrived");
       if (peer_ && !is_peer(open_port_->queued.back().from)) return open_port_->queued.pop_back();
       changed(POLLIN);
     };

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "sim/core/failure.hpp"
+
 namespace ordeal::sim::process {
 namespace {
 
@@ -151,6 +153,7 @@ void Journal::before_truncation(const std::shared_ptr<Inode>& inode, off_t size)
 
 void Journal::add_change(const std::shared_ptr<Inode>& inode, Kind kind, off_t offset, off_t length,
                          std::string old_bytes) {
+  require(offset >= 0 && length >= 0, "a change of a file has a valid range");
   write_back_old_changes();
   inode->changes.push_back({kind, ++changes_, node_.kernel().now(), offset, length,
                             size_of(inode->file), std::move(old_bytes)});
@@ -161,6 +164,7 @@ void Journal::add_change(const std::shared_ptr<Inode>& inode, Kind kind, off_t o
 // when it is closed after a truncation to 0 bytes. The next commit of the journal waits for that.
 void Journal::after_folder_change(const std::string& path, Entry before,
                                   const std::string& renamed_from) {
+  require(path.starts_with(kDataFolder), "the journal records only changes on the disk");
   write_back_old_changes();
   const auto number_at = [this](const std::string& each) {
     struct stat status {};
@@ -203,6 +207,7 @@ void Journal::notice_mapped_writes(const Extent& extent) {
   const auto found = mapped_.find(extent.inode);
   if (found == mapped_.end()) return;
   const std::shared_ptr<Inode>& inode = found->second;
+  require(inode->copy.has_value(), "a watched file has a copy");
   inode->copy->update(inode->file, extent.range, [&](std::uint64_t offset, std::string old_bytes) {
     const off_t length = std::ssize(old_bytes);
     add_change(inode, Kind::write, static_cast<off_t>(offset), length, std::move(old_bytes));
@@ -226,6 +231,7 @@ Journal::Sync Journal::begin_sync(std::vector<Extent> extents) {
 
 bool Journal::commit(const Sync& sync) {
   const std::uint64_t covered = sync.covered;
+  require(covered <= changes_, "a sync covers only changes that have been made");
   if (sync.extents.empty()) {
     for (const auto& [number, inode] : std::map(dirty_)) commit_file({number}, covered);
     commit_folders_in_order(covered);
@@ -253,6 +259,7 @@ bool Journal::commit_file(const Extent& extent, std::uint64_t covered) {
   const auto found = dirty_.find(extent.inode);
   if (found == dirty_.end()) return false;
   std::deque<Change>& changes = found->second->changes;
+  require(!changes.empty(), "a dirty file has unsynced changes");
   const ByteRange synced = extent.range;
   const auto last = std::ranges::upper_bound(changes, covered, {}, &Change::number);
   auto first_left = last;

@@ -61,6 +61,7 @@ JobId System::start_job(Command command) {
   if (const int error = tracee.run_to_program()) {
     throw std::system_error(error, std::generic_category(), "cannot run " + command.arguments[0]);
   }
+  require(find_thread(launch.id) == nullptr, "thread ids are unique");
   const auto job = std::make_shared<Job>(Job{++sequence_, std::move(command), launch.id});
   std::erase_if(jobs_, [](const auto& entry) { return entry.second.expired(); });
   jobs_[job->id] = job;
@@ -83,6 +84,8 @@ void System::abandon(JobId job) {
 
 void System::prepare_program(Thread& thread) {
   Process& process = thread.process;
+  require(thread.id == process.id && thread.tracee.id() == process.host_id,
+          "a new program runs in the first thread of its process");
   std::error_code ignored;
   executables_.insert({rewrite_auxiliary_vector(thread.tracee, random_bytes(16)),
                        std::filesystem::read_symlink(thread.tracee.proc_path("exe"), ignored)});
@@ -96,6 +99,7 @@ void System::prepare_program(Thread& thread) {
 }
 
 Thread& System::adopt(Thread& parent, pid_t id, std::uint64_t flags) {
+  require(id > 0 && find_thread(id) == nullptr, "thread ids are unique");
   Tracee tracee(parent.tracee.created());
   tracee.await_creation(parent.tracee);
   Process* process = &parent.process;

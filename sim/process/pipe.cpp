@@ -53,10 +53,13 @@ class PipeWriter final : public File {
 
 Result Channel::read(std::string& out, std::size_t limit, bool peek) {
   if (!has_input()) return writer == nullptr || reader == nullptr ? 0 : -EAGAIN;
+  require(attachments.empty() || attachments.front().begin >= position,
+          "passed descriptors are received with the first byte of their write");
   // A read from a stream does not go beyond a write that passed descriptors.
   if (!keeps_boundaries && !attachments.empty())
     limit = std::min(limit, attachments.front().end - position);
   const std::size_t size = keeps_boundaries ? message_sizes.front() : std::min(limit, bytes.size());
+  require(size <= bytes.size(), "a channel holds the bytes of each of its messages");
   const std::size_t end = position + (keeps_boundaries ? 1 : size);
   if (!attachments.empty() && attachments.front().begin < end) {
     received = attachments.front().files;
@@ -83,6 +86,7 @@ Result Channel::write(std::string_view added, std::size_t atomic_bytes, const Pa
   if (end == begin) return 0;
   if (!files.empty()) attachments.push_back({begin, end, files});
   bytes += added;
+  require(bytes.size() <= capacity, "a channel holds no more than its capacity");
   if (keeps_boundaries) message_sizes.push_back(added.size());
   reader->changed(POLLIN);
   return static_cast<Result>(added.size());

@@ -13,6 +13,7 @@ constexpr std::uint64_t kEventCountMax = ~std::uint64_t{0} - 1;
 Result take_count(std::uint64_t& count, std::uint64_t taken, std::string& out, std::size_t limit) {
   if (limit < sizeof count) return -EINVAL;
   if (count == 0) return -EAGAIN;
+  require(taken <= count, "a read takes no more than a counter holds");
   out.assign(reinterpret_cast<const char*>(&taken), sizeof taken);
   count -= taken;
   return sizeof count;
@@ -87,7 +88,9 @@ void IntervalTimer::stop() {
 }
 
 void IntervalTimer::schedule(Duration due) {
+  require(!timer_, "an interval timer has at most one deadline");
   timer_ = system_.add_timer(due, [this, due] {
+    require(system_.monotonic() >= due, "a timer does not expire early");
     timer_.reset();
     const bool repeats = period_ > Duration::zero();
     const std::int64_t periods = repeats ? (system_.monotonic() - due) / period_ + 1 : 1;

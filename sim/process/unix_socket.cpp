@@ -28,6 +28,8 @@ class UnixSocket final : public Socket {
 
   static void join(const std::shared_ptr<UnixSocket>& first,
                    const std::shared_ptr<UnixSocket>& second) {
+    require(!first->input_ && !second->input_, "a Unix socket is connected at most once");
+    require(first->kind == second->kind, "connected Unix sockets are of the same kind");
     for (const auto& [from, to] : {std::pair{first, second}, std::pair{second, first}}) {
       from->output_ = to->input_ = std::make_shared<Channel>(
           Channel{kUnixBufferBytes, from->kind != SOCK_STREAM, to.get(), from.get()});
@@ -55,6 +57,7 @@ class UnixSocket final : public Socket {
   Result accept(std::shared_ptr<Socket>& accepted) override {
     if (!is_listening_) return -EINVAL;
     if (pending_.empty()) return -EAGAIN;
+    require(pending_.front()->is_pending_, "a connection is accepted only once");
     pending_.front()->is_pending_ = false;
     accepted = std::move(pending_.front());
     pending_.pop_front();
