@@ -7,6 +7,7 @@
 #include "sim/process/call.hpp"
 #include "sim/process/interfaces.hpp"
 #include "sim/process/pipe.hpp"
+#include "sim/process/signal_driven_io.hpp"
 #include "sim/process/special_files.hpp"
 
 namespace ordeal::sim::process {
@@ -69,7 +70,7 @@ Result sys_flock(Call& call, Fd descriptor, Flags operation) {
 // O_DIRECT is accepted and has no effect: it does not make writes durable.
 Result set_status_flags(Call& call, Fd descriptor, File* file, int flags) {
   constexpr int kSettable = O_APPEND | O_NONBLOCK | O_DIRECT;
-  if (flags & O_ASYNC) return call.refuse("O_ASYNC", EINVAL);
+  if (can_send_sigio(file)) file->flags = (file->flags & ~O_ASYNC) | (flags & O_ASYNC);
   if (file != nullptr) file->flags = (file->flags & ~kSettable) | (flags & kSettable);
   if (file != nullptr && file->type() != 0) return 0;
   return call.execute(SYS_fcntl, descriptor, F_SETFL, flags & ~O_DIRECT);
@@ -104,6 +105,7 @@ Result sys_fcntl(Call& call, Fd descriptor, int command, std::uint64_t argument)
     case F_GET_SEALS:
       return kNative;
     default:
+      if (const auto result = control_sigio(call, file.get(), command, argument)) return *result;
       return call.refuse("fcntl command " + std::to_string(command), EINVAL);
   }
 }
@@ -128,6 +130,9 @@ Result sys_ioctl(Call& call, Fd descriptor, unsigned request, Pointer<> argument
       argument.as<int>().put(static_cast<int>(socket->unsent_bytes()));
       return 0;
     }
+  }
+  if (is_emulated) {
+    if (const auto result = request_sigio(call, *file, request, argument.as<int>())) return *result;
   }
   if (!file && !call.is_open(descriptor)) return -EBADF;
   // No file is a terminal, and the disk has no special features such as cloning.

@@ -122,6 +122,7 @@ Result sys_connect(Call& call, Fd descriptor, Buffer name, socklen_t size) {
   const std::shared_ptr<Socket> socket = socket_argument(call, descriptor);
   const Result result = socket->connect(read_socket_name(call, *socket, name, size));
   if (result != -EINPROGRESS && result != -EALREADY) return result;
+  socket->awaits_output = true;
   if (socket->flags & O_NONBLOCK) return result;
   return call.block_on(socket, socket->send_timeout) == kBlock ? kBlock : -EINPROGRESS;
 }

@@ -138,6 +138,7 @@ Result transmit(Call& call, const std::shared_ptr<File>& file, const Pieces& pie
                              ? static_cast<Socket&>(*file).send_files(bytes, files)
                          : to != nullptr ? static_cast<Socket&>(*file).send_to(bytes, *to)
                                          : file->write(bytes);
+    file->awaits_output |= count == -EAGAIN;
     if (count == -EAGAIN && (flags & MSG_DONTWAIT) == 0) {
       return or_transferred(call, call.block_on(file, file->send_timeout));
     }
@@ -215,6 +216,7 @@ Result sys_sendfile(Call& call, Fd to, Fd from, Pointer<off_t> offset, std::size
   const std::string bytes =
       read_range(source, begin, static_cast<off_t>(std::min(size, kChunkBytes)));
   const Result count = bytes.empty() ? 0 : target->write(bytes);
+  target->awaits_output |= count == -EAGAIN;
   if (count == -EAGAIN) return call.block_on(target, target->send_timeout);
   if (count == -EPIPE) raise_sigpipe(call, *target);
   if (count > 0 && offset) offset.put(begin + count);

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "sim/process/signal_driven_io.hpp"
+
 namespace ordeal::sim::process {
 
 File::~File() {
@@ -12,6 +14,7 @@ File::~File() {
 
 void File::changed(std::uint32_t events) {
   system_.wake_waiters_of(*this);
+  if (flags & O_ASYNC) send_sigio(system_, *this, events);
   for (Epoll* watcher : watchers_) watcher->on_change(*this, events);
 }
 
