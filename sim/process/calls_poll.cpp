@@ -41,11 +41,11 @@ Result poll_descriptors(Call& call, Pointer<pollfd> polled, nfds_t count,
   return ready;
 }
 
-Result sys_poll(Call& call, Pointer<pollfd> polled, nfds_t count, int timeout_ms) {
+Result sys_poll(Call& call, Pointer<pollfd> polled, unsigned count, int timeout_ms) {
   return poll_descriptors(call, polled, count, timeout_in_milliseconds(timeout_ms));
 }
 
-Result sys_ppoll(Call& call, Pointer<pollfd> polled, nfds_t count, Pointer<timespec> timeout,
+Result sys_ppoll(Call& call, Pointer<pollfd> polled, unsigned count, Pointer<timespec> timeout,
                  Pointer<SignalSet> mask, std::size_t /*mask_size*/) {
   call.wait.signal_mask = mask.address();
   return poll_descriptors(call, polled, count, timeout_at(timeout));
