@@ -124,12 +124,7 @@ Result sys_ioctl(Call& call, Fd descriptor, unsigned request, Pointer<> argument
     return 0;
   }
   if (const auto* socket = dynamic_cast<const Socket*>(file.get())) {
-    if (const auto result = query_interfaces(call, static_cast<int>(request), argument))
-      return *result;
-    if (request == TIOCOUTQ) {
-      argument.as<int>().put(static_cast<int>(socket->unsent_bytes()));
-      return 0;
-    }
+    if (const auto result = query_socket(call, *socket, request, argument)) return *result;
   }
   if (is_emulated) {
     if (const auto result = request_sigio(call, *file, request, argument.as<int>())) return *result;

@@ -2,59 +2,16 @@
 
 #include <linux/netlink.h>
 #include <netinet/in.h>
-#include <netinet/tcp.h>
 #include <sys/un.h>
-
-#include <algorithm>
-#include <cstring>
 
 #include "sim/process/interfaces.hpp"
 #include "sim/process/socket.hpp"
+#include "sim/process/socket_options.hpp"
 
 namespace ordeal::sim::process {
 namespace {
 
 constexpr int kSocketKindMask = 0xf;
-constexpr int kBufferBytesMax = 212'992;  // net.core.wmem_max
-
-struct OptionSpec {
-  int level;
-  int name;
-  int default_value = 0;
-  socklen_t size = sizeof(int);
-};
-
-// The options that are simulated, or that cannot matter because the model has nothing for them to
-// change: there is no Nagle delay, no TIME_WAIT state, no routing and no urgent data.
-constexpr OptionSpec kSocketOptions[] = {
-    {SOL_SOCKET, SO_BROADCAST},
-    {SOL_SOCKET, SO_KEEPALIVE},
-    {SOL_SOCKET, SO_LINGER, 0, sizeof(linger)},
-    {SOL_SOCKET, SO_OOBINLINE},
-    {SOL_SOCKET, SO_PRIORITY},
-    {SOL_SOCKET, SO_RCVBUF, 256 * 1024},
-    {SOL_SOCKET, SO_RCVTIMEO, 0, sizeof(timeval)},
-    {SOL_SOCKET, SO_REUSEADDR},
-    {SOL_SOCKET, SO_REUSEPORT},
-    {SOL_SOCKET, SO_SNDBUF, 256 * 1024},
-    {SOL_SOCKET, SO_SNDTIMEO, 0, sizeof(timeval)},
-    {IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT},
-    {IPPROTO_IP, IP_MTU_DISCOVER},
-    {IPPROTO_IP, IP_MULTICAST_ALL},
-    {IPPROTO_IP, IP_RECVERR},
-    {IPPROTO_IP, IP_TOS},
-    {IPPROTO_IP, IP_TTL, 64},
-    {IPPROTO_TCP, TCP_CORK},
-    {IPPROTO_TCP, TCP_DEFER_ACCEPT},
-    {IPPROTO_TCP, TCP_FASTOPEN},
-    {IPPROTO_TCP, TCP_KEEPCNT, 9},
-    {IPPROTO_TCP, TCP_KEEPIDLE, 7200},
-    {IPPROTO_TCP, TCP_KEEPINTVL, 75},
-    {IPPROTO_TCP, TCP_MAXSEG, 1448},
-    {IPPROTO_TCP, TCP_NODELAY},
-    {IPPROTO_TCP, TCP_QUICKACK, 1},
-    {IPPROTO_TCP, TCP_USER_TIMEOUT},
-};
 
 std::shared_ptr<Socket> socket_argument(const Call& call, Fd descriptor) {
   return call.file_as<Socket>(descriptor, ENOTSOCK);
@@ -81,7 +38,20 @@ std::string unix_path(const std::string& name) {
   return name.size() > sizeof(sa_family_t) ? name.c_str() + sizeof(sa_family_t) : "";
 }
 
-// Other families fail as on a kernel that was built without them; programs expect that.
+Result open_inet_socket(Call& call, int family, int type, int protocol) {
+  const int kind = type & kSocketKindMask;
+  if (kind == SOCK_STREAM && (protocol == 0 || protocol == IPPROTO_TCP)) {
+    return call.open(make_tcp_socket(call.system, family), type);
+  }
+  if (kind == SOCK_DGRAM &&
+      (protocol == 0 || protocol == IPPROTO_UDP || protocol == IPPROTO_UDPLITE)) {
+    return call.open(make_udp_socket(call.system, family, protocol != 0 ? protocol : IPPROTO_UDP),
+                     type);
+  }
+  return kind == SOCK_RAW && protocol != 0 ? -EPERM : -EPROTONOSUPPORT;
+}
+
+// Other families and protocols fail as on a kernel without them; programs expect that.
 Result sys_socket(Call& call, int family, Flags type, int protocol) {
   const int kind = type & kSocketKindMask;
   if (type & ~(kSocketKindMask | SOCK_CLOEXEC | SOCK_NONBLOCK)) return -EINVAL;
@@ -89,14 +59,8 @@ Result sys_socket(Call& call, int family, Flags type, int protocol) {
     return call.open(make_unix_socket(call.system, kind, call.process.id), type);
   if (family == AF_NETLINK && protocol == NETLINK_ROUTE)
     return call.open(make_netlink_socket(call.system, kind), type);
-  if (family != AF_INET) return -EAFNOSUPPORT;
-  if (kind == SOCK_STREAM && (protocol == 0 || protocol == IPPROTO_TCP)) {
-    return call.open(make_tcp_socket(call.system), type);
-  }
-  if (kind == SOCK_DGRAM && (protocol == 0 || protocol == IPPROTO_UDP)) {
-    return call.open(make_udp_socket(call.system), type);
-  }
-  return -EPROTONOSUPPORT;
+  if (family != AF_INET && family != AF_INET6) return -EAFNOSUPPORT;
+  return open_inet_socket(call, family, type, protocol);
 }
 
 Result sys_socketpair(Call& call, int family, Flags type, int /*protocol*/,
@@ -167,73 +131,16 @@ Result sys_shutdown(Call& call, Fd descriptor, int how) {
   return socket->shut_down(how != SHUT_WR, how != SHUT_RD);
 }
 
-// Returns the option that the call names. Reports it and throws CallError if it is not simulated.
-const OptionSpec& option_argument(const Call& call, const Socket& socket, int level, int name) {
-  if (level != SOL_SOCKET && socket.family == AF_UNIX) throw CallError{EOPNOTSUPP};
-  if (level == IPPROTO_IPV6 || (level == IPPROTO_TCP && socket.kind != SOCK_STREAM)) {
-    throw CallError{ENOPROTOOPT};
-  }
-  for (const OptionSpec& spec : kSocketOptions) {
-    if (spec.level == level && spec.name == name) return spec;
-  }
-  call.refuse("socket option " + std::to_string(name) + " at level " + std::to_string(level), 0);
-  throw CallError{ENOPROTOOPT};
-}
-
 Result sys_setsockopt(Call& call, Fd descriptor, int level, int option, Buffer setting,
                       socklen_t size) {
-  const std::shared_ptr<Socket> socket = socket_argument(call, descriptor);
-  const OptionSpec& spec = option_argument(call, *socket, level, option);
-  const auto is = [&](int name) { return spec.level == SOL_SOCKET && spec.name == name; };
-  if (size < spec.size) return -EINVAL;
-  std::string value = read_bytes(setting, spec.size);
-  if (is(SO_RCVTIMEO) || is(SO_SNDTIMEO)) {
-    const timeval time = setting.as<timeval>().get();
-    (is(SO_RCVTIMEO) ? socket->receive_timeout : socket->send_timeout) =
-        duration_of({time.tv_sec, time.tv_usec * 1000});
-  } else if (is(SO_SNDBUF) || is(SO_RCVBUF)) {  // Linux doubles the value.
-    value = bytes_of(2 * std::clamp(setting.as<int>().get(), 2304, kBufferBytesMax));
-  } else if (is(SO_KEEPALIVE) || is(SO_REUSEADDR) ||
-             (spec.level == IPPROTO_TCP && spec.name == TCP_NODELAY)) {
-    value = bytes_of(int{setting.as<int>().get() != 0});
-  } else if (spec.level == IPPROTO_TCP && spec.name >= TCP_KEEPIDLE && spec.name <= TCP_KEEPCNT) {
-    if (setting.as<int>().get() < 1) return -EINVAL;
-  }
-  require(value.size() == spec.size, "a socket option is stored with its declared size");
-  socket->options[{spec.level, spec.name}] = value;
-  socket->apply_options();
+  set_socket_option(call, *socket_argument(call, descriptor), level, option, setting, size);
   return 0;
-}
-
-std::string option_value(const Call& call, Socket& socket, int level, int option) {
-  const int inet_protocol = socket.kind == SOCK_STREAM ? IPPROTO_TCP : IPPROTO_UDP;
-  switch (level == SOL_SOCKET ? option : -1) {
-    case SO_ACCEPTCONN:
-      return bytes_of(int{socket.is_listening()});
-    case SO_DOMAIN:
-      return bytes_of(socket.family);
-    case SO_ERROR:
-      return bytes_of(socket.take_error());
-    case SO_INCOMING_NAPI_ID:  // The JVM probes it. As on loopback, there is no device queue.
-      return bytes_of(0);
-    case SO_PEERCRED:
-      return bytes_of(ucred{socket.peer_owner, kSandboxUser, kSandboxUser});
-    case SO_PROTOCOL:
-      return bytes_of(socket.family == AF_INET ? inet_protocol : 0);
-    case SO_TYPE:
-      return bytes_of(socket.kind);
-    default:
-      const OptionSpec& spec = option_argument(call, socket, level, option);
-      const auto found = socket.options.find({spec.level, spec.name});
-      if (found != socket.options.end()) return found->second;
-      return bytes_of(spec.default_value).append(spec.size - sizeof(int), '\0');
-  }
 }
 
 Result sys_getsockopt(Call& call, Fd descriptor, int level, int option, Pointer<> out,
                       Pointer<socklen_t> size) {
-  put_sized(out, size, option_value(call, *socket_argument(call, descriptor), level, option),
-            false);
+  const std::shared_ptr<Socket> socket = socket_argument(call, descriptor);
+  put_sized(out, size, get_socket_option(call, *socket, level, option), false);
   return 0;
 }
 

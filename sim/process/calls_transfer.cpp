@@ -7,8 +7,8 @@
 #include <numeric>
 
 #include "sim/process/call.hpp"
+#include "sim/process/control_messages.hpp"
 #include "sim/process/disk_file.hpp"
-#include "sim/process/passed_files.hpp"
 #include "sim/process/socket.hpp"
 #include "sim/process/special_files.hpp"
 
@@ -23,7 +23,8 @@ constexpr std::size_t kChunkBytes = 256 * 1024;
 constexpr std::size_t kWriteBytesMax = 0x7ffff000;  // As in Linux.
 constexpr int kKnownMessageFlags = MSG_PEEK | MSG_DONTWAIT | MSG_WAITALL | MSG_TRUNC |
                                    MSG_NOSIGNAL | MSG_MORE | MSG_EOR | MSG_CONFIRM |
-                                   MSG_CMSG_CLOEXEC | MSG_WAITFORONE;
+                                   MSG_CMSG_CLOEXEC | MSG_WAITFORONE | MSG_ERRQUEUE |
+                                   MSG_DONTROUTE | MSG_CTRUNC | MSG_BATCH | MSG_ZEROCOPY;
 
 // The program's memory for a transfer: `count` bytes, or an array of `count` pieces. The array is
 // read only if the simulator makes the transfer.
@@ -67,7 +68,7 @@ Result or_transferred(const Call& call, Result result) {
 }
 
 // Returns the full length of a message, even if it was truncated. Stores passed descriptors in
-// `files`.
+// `files`. With MSG_TRUNC, the bytes are discarded.
 Result receive(Call& call, const std::shared_ptr<File>& file, const Pieces& pieces, int flags,
                PassedFiles& files) {
   const std::size_t size = total_size(pieces);
@@ -82,7 +83,7 @@ Result receive(Call& call, const std::shared_ptr<File>& file, const Pieces& piec
     }
     if (count <= 0) return or_transferred(call, count);
     require(bytes.size() <= size - transferred, "a file returns no more bytes than were requested");
-    call.tracee.scatter(pieces, transferred, bytes);
+    if ((flags & MSG_TRUNC) == 0) call.tracee.scatter(pieces, transferred, bytes);
     transferred += static_cast<std::size_t>(count);
     if (!fills || transferred >= size || !files.empty()) return static_cast<Result>(transferred);
   }
@@ -120,11 +121,11 @@ void raise_sigpipe(Call& call, const File& file) {
   call.system.notice_signal(call.process, &call.thread);
 }
 
-// Writes all of `pieces` unless the call must not block. `to` is the address of a datagram.
+// Writes all of `pieces` unless the call must not block. Only a socket uses `envelope`.
 Result transmit(Call& call, const std::shared_ptr<File>& file, const Pieces& pieces, int flags,
-                const SocketName* to = nullptr, const PassedFiles& files = {}) {
-  require(file->type() == S_IFSOCK || (to == nullptr && files.empty()),
-          "only a socket sends to an address or passes descriptors");
+                Envelope envelope = {}) {
+  auto* socket = dynamic_cast<Socket*>(file.get());
+  envelope.sender = call.process.id;
   const std::size_t size = total_size(pieces);
   std::size_t& transferred = call.wait.transferred;
   // A fault that is triggered by a send must take effect before the thread goes on.
@@ -134,10 +135,8 @@ Result transmit(Call& call, const std::shared_ptr<File>& file, const Pieces& pie
   }
   do {
     const std::string bytes = call.tracee.gather(pieces, transferred, kChunkBytes);
-    const Result count = !files.empty() && transferred == 0
-                             ? static_cast<Socket&>(*file).send_files(bytes, files)
-                         : to != nullptr ? static_cast<Socket&>(*file).send_to(bytes, *to)
-                                         : file->write(bytes);
+    if (transferred > 0) envelope.files.clear();
+    const Result count = socket != nullptr ? socket->send(bytes, envelope) : file->write(bytes);
     file->awaits_output |= count == -EAGAIN;
     if (count == -EAGAIN && (flags & MSG_DONTWAIT) == 0) {
       return or_transferred(call, call.block_on(file, file->send_timeout));
@@ -227,13 +226,25 @@ Result sys_sendfile(Call& call, Fd to, Fd from, Pointer<off_t> offset, std::size
 
 // Sockets
 
+// Implements MSG_ERRQUEUE, which never blocks.
+Result receive_error(Call& call, Socket& socket, const Pieces& pieces, std::string& name) {
+  std::string bytes;
+  const Result count = socket.read_error(bytes, name);
+  if (count > 0) call.tracee.scatter(pieces, 0, bytes.substr(0, total_size(pieces)));
+  return count;
+}
+
 // Fills in the buffers, the name and the flags of `header`, which is a copy of the program's.
 Result receive_message(Call& call, Fd descriptor, const Pieces& pieces, msghdr& header, int flags) {
   const std::shared_ptr<Socket> socket = socket_in_use(call, descriptor, flags);
-  const std::string sender = socket->sender_name();
+  std::string sender = socket->sender_name();
   if (socket->kind != SOCK_STREAM) flags &= ~MSG_WAITALL;
+  const int kept_flags = socket->protocol() == IPPROTO_TCP ? flags : flags & ~MSG_TRUNC;
   PassedFiles files;
-  const Result count = receive(call, socket, pieces, flags, files);
+  socket->received_controls.clear();
+  const Result count = (flags & MSG_ERRQUEUE) != 0
+                           ? receive_error(call, *socket, pieces, sender)
+                           : receive(call, socket, pieces, kept_flags, files);
   if (count < 0) return count;
   if (header.msg_name != nullptr) {
     call.tracee.write(reinterpret_cast<Address>(header.msg_name),
@@ -241,8 +252,9 @@ Result receive_message(Call& call, Fd descriptor, const Pieces& pieces, msghdr& 
   }
   const auto size = static_cast<Result>(total_size(pieces));
   header.msg_namelen = static_cast<socklen_t>(sender.size());
-  header.msg_flags = count > size ? MSG_TRUNC : 0;
-  deliver_passed_files(call, files, header, (flags & MSG_CMSG_CLOEXEC) != 0);
+  header.msg_flags = (count > size ? MSG_TRUNC : 0) | (flags & MSG_ERRQUEUE);
+  deliver_control_messages(call, socket->received_controls, files, header,
+                           (flags & MSG_CMSG_CLOEXEC) != 0);
   return (flags & MSG_TRUNC) != 0 ? count : std::min(count, size);
 }
 
@@ -269,15 +281,14 @@ Result sys_recvmsg(Call& call, Fd descriptor, Pointer<msghdr> message, Flags fla
 }
 
 Result send_to_address(Call& call, Fd descriptor, const Pieces& pieces, int flags, Buffer name,
-                       std::size_t size, const PassedFiles& files = {}) {
+                       socklen_t size, Envelope envelope = {}) {
   const std::shared_ptr<Socket> socket = socket_in_use(call, descriptor, flags);
-  if (!name || size == 0) return transmit(call, socket, pieces, flags, nullptr, files);
-  const SocketName to = read_socket_name(call, *socket, name, static_cast<socklen_t>(size));
-  return transmit(call, socket, pieces, flags, &to, files);
+  if (name && size != 0) envelope.to = read_socket_name(call, *socket, name, size);
+  return transmit(call, socket, pieces, flags, std::move(envelope));
 }
 
 Result sys_sendto(Call& call, Fd descriptor, Buffer buffer, std::size_t size, Flags flags,
-                  Buffer name, std::size_t name_size) {
+                  Buffer name, socklen_t name_size) {
   const Pieces pieces = TransferMemory(buffer, size).pieces(call);
   return send_to_address(call, descriptor, pieces, flags, name, name_size);
 }
@@ -286,10 +297,11 @@ Result sys_sendmsg(Call& call, Fd descriptor, Pointer<msghdr> message, Flags fla
   const msghdr header = message.get();
   const Buffer name(call.tracee, reinterpret_cast<Address>(header.msg_name));
   return send_to_address(call, descriptor, pieces_of(call, header), flags, name, header.msg_namelen,
-                         read_passed_files(call, header));
+                         read_control_messages(call, header));
 }
 
-// Implements sendmmsg(2) and recvmmsg(2). Wait::result counts the messages done.
+// Implements sendmmsg(2) and recvmmsg(2). Wait::result counts the messages done. As in Linux, the
+// timeout in Wait::retry_until is checked only after a message.
 Result transfer_messages(Call& call, Fd descriptor, Pointer<mmsghdr> messages, int limit,
                          Flags flags, Result (*transfer)(Call&, Fd, Pointer<msghdr>, Flags)) {
   const int later_flags = (flags & MSG_WAITFORONE) != 0 ? MSG_DONTWAIT : 0;
@@ -302,6 +314,7 @@ Result transfer_messages(Call& call, Fd descriptor, Pointer<mmsghdr> messages, i
     message.as<unsigned>(offsetof(mmsghdr, msg_len)).put(static_cast<unsigned>(count));
     call.wait.transferred = 0;
     call.wait.result = done + 1;
+    if (call.wait.retry_until && call.system.monotonic() >= *call.wait.retry_until) return done + 1;
   }
   return done;
 }
@@ -312,8 +325,11 @@ Result sys_sendmmsg(Call& call, Fd descriptor, Pointer<mmsghdr> messages, int co
 
 Result sys_recvmmsg(Call& call, Fd descriptor, Pointer<mmsghdr> messages, int count, Flags flags,
                     Pointer<timespec> timeout) {
-  if (timeout) call.system.report_unsupported("the timeout of recvmmsg (ignored)");
-  return transfer_messages(call, descriptor, messages, count, flags, sys_recvmsg);
+  std::optional<Duration>& end = call.wait.retry_until;
+  if (timeout && !end) end = call.system.monotonic() + duration_of(timeout.get());
+  const Result done = transfer_messages(call, descriptor, messages, count, flags, sys_recvmsg);
+  if (timeout && done > 0) timeout.put(timespec_of(*end - call.system.monotonic()));
+  return done;
 }
 
 constexpr CallSpec kTransferCalls[] = {

@@ -93,12 +93,7 @@ const std::set<std::string>& Host::unsupported() const { return system_->unsuppo
 
 const std::set<Executable>& Host::executables() const { return system_->executables(); }
 
-std::string address_text(NodeId node) {
-  const std::uint32_t address = ip_address_of(node);
-  std::string text = std::to_string(address >> 24);
-  for (const int shift : {16, 8, 0}) text += '.' + std::to_string(address >> shift & 255);
-  return text;
-}
+std::string address_text(NodeId node) { return IpAddress::of(node, true).text(); }
 
 const std::string& tracing_obstacle() {
   static const std::string obstacle = []() -> std::string {

@@ -8,8 +8,8 @@
 //   host.start({.arguments = {"redis-server", "--port", "6379"}, .environment =
 //   {"PATH=/usr/bin"}});
 //
-// The node with id i has the address 10.0.0.(i + 1), and its name resolves to that address. Every
-// fault of the node applies. A crash kills all programs; the caller starts them again.
+// The node with id i has the addresses 10.0.0.(i + 1) and fd00::(i + 1), to which its name
+// resolves. Every fault of the node applies. A crash kills all programs; the caller restarts them.
 
 #include <cstdint>
 #include <functional>
@@ -100,6 +100,8 @@ class Host {
   static Host* of(Node& node) { return static_cast<Host*>(node.host().get()); }
   Host(Node& node, const HostOptions& options);
   ~Host();
+  /// For the hosts of other nodes.
+  System& system() { return *system_; }
 
   /// Starts a program in /data, the node's disk. Throws std::system_error if it cannot be executed.
   /// REQUIRES: the node is up.

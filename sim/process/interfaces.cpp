@@ -1,21 +1,22 @@
 #include "sim/process/interfaces.hpp"
 
 #include <linux/rtnetlink.h>
+#include <linux/sockios.h>
 #include <net/if.h>
 #include <net/if_arp.h>
 #include <netinet/in.h>
 #include <sys/ioctl.h>
 
 #include <cstddef>
-#include <cstring>
+#include <cstdio>
 
 #include "sim/process/pipe.hpp"
 
 namespace ordeal::sim::process {
 namespace {
 
-constexpr std::uint8_t kPrefixBits = 8;  // The same for both networks.
-constexpr std::uint32_t kNetworkMask = 0xff000000;
+constexpr std::uint32_t kNetworkMask = 0xff000000;  // The same for both IPv4 networks.
+constexpr int kTransmitQueueLength = 1000;
 
 struct NetworkInterface {
   bool is_loopback() const { return (flags & IFF_LOOPBACK) != 0; }
@@ -24,6 +25,11 @@ struct NetworkInterface {
   std::string hardware_address() const {
     return is_loopback() ? std::string(6, '\0') : std::string{2, 0} + bytes_of(htonl(address));
   }
+  IpAddress ip(bool is_v4) const {
+    if (is_loopback()) return IpAddress::loopback(is_v4);
+    return IpAddress::of(IpAddress::v4(address).node(), is_v4);
+  }
+  std::uint8_t prefix_bits(bool is_v4) const { return is_v4 ? 8 : is_loopback() ? 128 : 64; }
 
   int index;
   std::string name;
@@ -33,9 +39,10 @@ struct NetworkInterface {
 };
 
 std::vector<NetworkInterface> interfaces_of(System& system) {
-  return {
-      {1, "lo", IFF_UP | IFF_RUNNING | IFF_LOOPBACK, INADDR_LOOPBACK, 65536},
-      {2, "eth0", IFF_UP | IFF_RUNNING | IFF_BROADCAST, ip_address_of(system.node().id()), 1500}};
+  return {{kLoopbackIndex, "lo", IFF_UP | IFF_RUNNING | IFF_LOOPBACK, INADDR_LOOPBACK,
+           kLoopbackMtuBytes},
+          {kEthernetIndex, "eth0", IFF_UP | IFF_RUNNING | IFF_BROADCAST,
+           ip_address_of(system.node().id()), kEthernetMtuBytes}};
 }
 
 // Netlink
@@ -46,23 +53,60 @@ std::string netlink_attribute(std::uint16_t type, const std::string& value) {
   return bytes.append(-bytes.size() % RTA_ALIGNTO, '\0');
 }
 
+std::string address_attribute(std::uint16_t type, const IpAddress& address) {
+  return netlink_attribute(type,
+                           address.is_v4() ? bytes_of(address.as_v4()) : bytes_of(address.as_v6()));
+}
+
 std::string link_message(const NetworkInterface& link) {
-  return bytes_of(ifinfomsg{AF_UNSPEC, 0, link.hardware_type(), link.index, link.flags, 0}) +
+  constexpr unsigned kLowerUp = 1 << 16;  // IFF_LOWER_UP
+  constexpr char kUp = 6;                 // IF_OPER_UP
+  return bytes_of(
+             ifinfomsg{AF_UNSPEC, 0, link.hardware_type(), link.index, link.flags | kLowerUp, 0}) +
          netlink_attribute(IFLA_IFNAME, link.name + '\0') +
          netlink_attribute(IFLA_MTU, bytes_of(link.mtu_bytes)) +
+         netlink_attribute(IFLA_TXQLEN, bytes_of(kTransmitQueueLength)) +
+         netlink_attribute(IFLA_OPERSTATE, {link.is_loopback() ? '\0' : kUp}) +
          netlink_attribute(IFLA_ADDRESS, link.hardware_address());
 }
 
-std::string address_message(const NetworkInterface& link) {
+std::string address_message(const NetworkInterface& link, bool is_v4) {
   const std::uint8_t scope = link.is_loopback() ? RT_SCOPE_HOST : RT_SCOPE_UNIVERSE;
-  const std::string address = bytes_of(htonl(link.address));
-  return bytes_of(ifaddrmsg{AF_INET, kPrefixBits, IFA_F_PERMANENT, scope,
-                            static_cast<unsigned>(link.index)}) +
-         netlink_attribute(IFA_ADDRESS, address) + netlink_attribute(IFA_LOCAL, address) +
-         (link.is_loopback()
-              ? ""
-              : netlink_attribute(IFA_BROADCAST, bytes_of(htonl(link.broadcast())))) +
-         netlink_attribute(IFA_LABEL, link.name + '\0');
+  const std::uint8_t family = is_v4 ? AF_INET : AF_INET6;
+  std::string message = bytes_of(ifaddrmsg{family, link.prefix_bits(is_v4), IFA_F_PERMANENT, scope,
+                                           static_cast<unsigned>(link.index)}) +
+                        address_attribute(IFA_ADDRESS, link.ip(is_v4));
+  if (!is_v4) return message;
+  message += address_attribute(IFA_LOCAL, link.ip(true));
+  if (!link.is_loopback())
+    message += address_attribute(IFA_BROADCAST, IpAddress::v4(link.broadcast()));
+  return message + netlink_attribute(IFA_LABEL, link.name + '\0');
+}
+
+// Describes the route to the network of `link`. There is no gateway.
+std::string route_message(const NetworkInterface& link, bool is_v4) {
+  const std::uint8_t family = is_v4 ? AF_INET : AF_INET6;
+  const IpAddress network =
+      is_v4 ? IpAddress::v4(link.address & kNetworkMask) : IpAddress{link.ip(false).high, 0};
+  return bytes_of(rtmsg{family, link.prefix_bits(is_v4), 0, 0, RT_TABLE_MAIN, RTPROT_KERNEL,
+                        RT_SCOPE_LINK, RTN_UNICAST, 0}) +
+         address_attribute(RTA_DST, network) + address_attribute(RTA_PREFSRC, link.ip(is_v4)) +
+         netlink_attribute(RTA_OIF, bytes_of(link.index));
+}
+
+// Returns the messages that answer a request for a list. `family` may be AF_UNSPEC.
+std::vector<std::string> dump_messages(System& system, int request, int family) {
+  std::vector<std::string> messages;
+  for (const bool is_v4 : {true, false}) {
+    const bool is_wanted = family != (is_v4 ? AF_INET6 : AF_INET);
+    for (const NetworkInterface& link : interfaces_of(system)) {
+      if (request == RTM_GETLINK && is_v4) messages.push_back(link_message(link));
+      if (request == RTM_GETADDR && is_wanted) messages.push_back(address_message(link, is_v4));
+      if (request == RTM_GETROUTE && is_wanted && !link.is_loopback())
+        messages.push_back(route_message(link, is_v4));
+    }
+  }
+  return messages;
 }
 
 // The interfaces never change, so a socket that subscribes to changes receives nothing.
@@ -87,34 +131,49 @@ class NetlinkSocket final : public Socket {
     return replies_.read(out, limit, peek);
   }
 
-  Result write(std::string_view bytes) override {
-    nlmsghdr request{};
-    if (bytes.size() <= sizeof request) return -EINVAL;
-    std::memcpy(&request, bytes.data(), sizeof request);
-    const bool lists_links = request.nlmsg_type == RTM_GETLINK;
-    const bool lists_addresses = request.nlmsg_type == RTM_GETADDR;
-    // The list of routes is empty, because all nodes are neighbors and there is no gateway.
-    const bool is_known = lists_links || lists_addresses || request.nlmsg_type == RTM_GETROUTE;
-    if ((request.nlmsg_flags & NLM_F_DUMP) == 0 || !is_known) {
-      system().report_unsupported("netlink request " + std::to_string(request.nlmsg_type) +
-                                  " (refused)");
+  Result send(std::string_view bytes, const Envelope&) override {
+    if (bytes.size() <= sizeof(nlmsghdr)) return -EINVAL;
+    const auto request = object_from<nlmsghdr>(bytes);
+    const std::string_view body = bytes.substr(sizeof request);
+    const int type = request.nlmsg_type;
+    const bool is_dump = (request.nlmsg_flags & NLM_F_DUMP) != 0;
+    if (is_dump && (type == RTM_GETLINK || type == RTM_GETADDR || type == RTM_GETROUTE)) {
+      for (const std::string& message : dump_messages(system(), type, body[0])) {
+        reply(request, type - (RTM_GETLINK - RTM_NEWLINK), NLM_F_MULTI, message);
+      }
+      reply(request, NLMSG_DONE, NLM_F_MULTI, bytes_of(0));
+    } else if (type == RTM_GETLINK) {
+      describe_link(request, body);
+    } else {
+      system().report_unsupported("netlink request " + std::to_string(type) + " (refused)");
       return -EOPNOTSUPP;
     }
-    const auto reply = [&](std::uint16_t type, const std::string& body) {
-      const auto size = static_cast<std::uint32_t>(sizeof(nlmsghdr) + body.size());
-      replies_.write(bytes_of(nlmsghdr{size, type, NLM_F_MULTI, request.nlmsg_seq, port_}) + body,
-                     0);
-    };
-    for (const NetworkInterface& link : interfaces_of(system())) {
-      if (lists_links) reply(RTM_NEWLINK, link_message(link));
-      if (lists_addresses && bytes[sizeof request] != AF_INET6)
-        reply(RTM_NEWADDR, address_message(link));
-    }
-    reply(NLMSG_DONE, bytes_of(0));
     return std::ssize(bytes);
   }
 
  private:
+  void reply(const nlmsghdr& request, int type, std::uint16_t reply_flags,
+             const std::string& body) {
+    const nlmsghdr header{static_cast<std::uint32_t>(sizeof header + body.size()),
+                          static_cast<std::uint16_t>(type), reply_flags, request.nlmsg_seq, port_};
+    replies_.write(bytes_of(header) + body, 0);
+  }
+
+  // Answers a request for one link, by its index or by its name.
+  void describe_link(const nlmsghdr& request, std::string_view body) {
+    int error = -ENODEV;
+    for (const NetworkInterface& link : interfaces_of(system())) {
+      const bool is_named =
+          body.find(bytes_of(std::uint16_t{IFLA_IFNAME}) + link.name + '\0') != body.npos;
+      if (!is_named && object_from<ifinfomsg>(body).ifi_index != link.index) continue;
+      reply(request, RTM_NEWLINK, 0, link_message(link));
+      error = 0;
+    }
+    if (error != 0 || (request.nlmsg_flags & NLM_F_ACK) != 0) {
+      reply(request, NLMSG_ERROR, 0, bytes_of(nlmsgerr{error, request}));
+    }
+  }
+
   std::uint32_t port_ = static_cast<std::uint32_t>(system().next_sequence_number());
   Channel replies_{SIZE_MAX, true, this, this};
 };
@@ -148,6 +207,7 @@ Result list_interfaces(Call& call, Pointer<ifconf> argument) {
 std::optional<std::string> interface_property(const NetworkInterface& link, int request) {
   switch (request) {
     case SIOCGIFADDR:
+    case SIOCGIFDSTADDR:
       return interface_address(link.address);
     case SIOCGIFBRDADDR:
       return interface_address(link.broadcast());
@@ -158,6 +218,11 @@ std::optional<std::string> interface_property(const NetworkInterface& link, int 
     case SIOCGIFINDEX:
     case SIOCGIFNAME:
       return bytes_of(link.index);
+    case SIOCGIFMAP:
+    case SIOCGIFMETRIC:
+      return "";
+    case SIOCGIFTXQLEN:
+      return bytes_of(kTransmitQueueLength);
     case SIOCGIFMTU:
       return bytes_of(link.mtu_bytes);
     case SIOCGIFNETMASK:
@@ -165,12 +230,6 @@ std::optional<std::string> interface_property(const NetworkInterface& link, int 
     default:
       return std::nullopt;
   }
-}
-
-}  // namespace
-
-std::shared_ptr<Socket> make_netlink_socket(System& system, int kind) {
-  return std::make_shared<NetlinkSocket>(system, kind);
 }
 
 std::optional<Result> query_interfaces(Call& call, int request, Pointer<> argument) {
@@ -186,6 +245,35 @@ std::optional<Result> query_interfaces(Call& call, int request, Pointer<> argume
     return 0;
   }
   return -ENODEV;
+}
+
+}  // namespace
+
+std::shared_ptr<Socket> make_netlink_socket(System& system, int kind) {
+  return std::make_shared<NetlinkSocket>(system, kind);
+}
+
+std::optional<Result> query_socket(Call& call, const Socket& socket, unsigned request,
+                                   Pointer<> argument) {
+  if (request == SIOCETHTOOL) return -EOPNOTSUPP;  // The interfaces have no driver.
+  if (request != SIOCOUTQ && request != SIOCATMARK) {
+    return query_interfaces(call, static_cast<int>(request), argument);
+  }
+  argument.as<int>().put(request == SIOCOUTQ ? static_cast<int>(socket.unsent_bytes()) : 0);
+  return 0;
+}
+
+std::string if_inet6_text(System& system) {
+  constexpr unsigned kHostScope = 0x10;  // IPV6_ADDR_LOOPBACK
+  std::string text;
+  for (const NetworkInterface& link : interfaces_of(system)) {
+    char line[80];
+    std::snprintf(line, sizeof line, "%016lx%016lx %02x %02x %02x %02x %8s\n", link.ip(false).high,
+                  link.ip(false).low, link.index, link.prefix_bits(false),
+                  link.is_loopback() ? kHostScope : 0, IFA_F_PERMANENT, link.name.c_str());
+    text += line;
+  }
+  return text;
 }
 
 }  // namespace ordeal::sim::process

@@ -9,10 +9,20 @@
 
 namespace ordeal::sim::process {
 
-/// Returns a NETLINK_ROUTE socket that can list links and addresses, and refuses other requests.
+inline constexpr int kLoopbackIndex = 1;
+inline constexpr int kEthernetIndex = 2;
+inline constexpr int kLoopbackMtuBytes = 65536;
+inline constexpr int kEthernetMtuBytes = 1500;
+
+/// Returns a NETLINK_ROUTE socket that can list links, addresses and routes, and refuses other
+/// requests.
 std::shared_ptr<Socket> make_netlink_socket(System& system, int kind);
 
-/// Handles an ioctl(2) on a socket that queries the interfaces. Returns nothing for other requests.
-std::optional<Result> query_interfaces(Call& call, int request, Pointer<> argument);
+/// Handles an ioctl(2) that queries `socket` or the interfaces. Returns nothing for other requests.
+std::optional<Result> query_socket(Call& call, const Socket& socket, unsigned request,
+                                   Pointer<> argument);
+
+/// Returns the contents of /proc/net/if_inet6.
+std::string if_inet6_text(System& system);
 
 }  // namespace ordeal::sim::process

@@ -103,6 +103,7 @@ void make_devices() {
 void replace_configuration(const SandboxOptions& options) {
   const std::pair<std::string, std::string> files[] = {
       {"/etc/hosts", options.hosts_file},
+      {"/etc/host.conf", "multi off\n"},  // A lookup for any family finds only the IPv4 address.
       {"/etc/hostname", options.host_name + '\n'},
       {"/etc/resolv.conf", "nameserver 127.0.0.1\n"},
       {"/etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files\nservices: files\n"}};

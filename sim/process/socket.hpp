@@ -1,15 +1,18 @@
 #pragma once
-// Emulates sockets: TCP and UDP over IPv4 on the node's Transport, and Unix sockets within a node.
-// Sources: socket(7), tcp(7), udp(7), unix(7).
+// Emulates sockets: TCP and UDP over IPv4 and IPv6 on the node's Transport, and Unix sockets within
+// a node. Sources: socket(7), tcp(7), udp(7), unix(7).
 
 #include <sys/socket.h>
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "sim/process/call.hpp"
+#include "sim/process/ip_address.hpp"
 
 namespace ordeal::sim::process {
 
@@ -19,7 +22,39 @@ struct SocketName {
   std::string key = {};  ///< Identifies a Unix socket in System::unix_names.
 };
 
+/// Returns true if `name` has the family AF_UNSPEC, with which connect(2) disconnects a socket.
+inline bool is_unspecified(const SocketName& name) {
+  return name.bytes.starts_with(bytes_of(sa_family_t{AF_UNSPEC}));
+}
+
+/// Ancillary data; see cmsg(3).
+struct ControlMessage {
+  int level;
+  int type;
+  std::string value;
+};
+
+/// Everything that a send passes besides the bytes.
+struct Envelope {
+  /// Returns the value of one of `controls`, or nothing.
+  std::optional<std::string_view> find(int level, int type) const;
+
+  std::optional<SocketName> to = {};
+  PassedFiles files = {};  ///< The peer gets them if the socket accepts any bytes.
+  std::vector<ControlMessage> controls = {};
+  pid_t sender = 0;  ///< 0 if it is not known.
+};
+
+/// Returns the T whose object representation begins with `bytes`. Missing bytes are zero.
+template <class T>
+T object_from(std::string_view bytes) {
+  T value{};
+  bytes.copy(reinterpret_cast<char*>(&value), sizeof value);
+  return value;
+}
+
 /// The methods return what the system calls of the same names return for a non-blocking socket.
+/// Those that take a name may also throw CallError.
 class Socket : public File, public std::enable_shared_from_this<Socket> {
  public:
   Socket(System& system, int socket_family, int socket_kind)
@@ -31,13 +66,10 @@ class Socket : public File, public std::enable_shared_from_this<Socket> {
   virtual Result accept(std::shared_ptr<Socket>& /*accepted*/) { return -EOPNOTSUPP; }
   virtual Result connect(const SocketName& name) = 0;
   virtual Result shut_down(bool reading, bool writing) = 0;
-  virtual Result send_to(std::string_view bytes, const SocketName& /*name*/) {
-    return write(bytes);
-  }
-  /// Like write(), and passes `files` to the peer if it accepts any bytes.
-  virtual Result send_files(std::string_view /*bytes*/, const PassedFiles& /*files*/) {
-    return -EINVAL;
-  }
+  virtual Result send(std::string_view bytes, const Envelope& envelope) = 0;
+  Result write(std::string_view bytes) final { return send(bytes, {}); }
+  /// Removes an entry of the error queue, and returns the packet and its destination.
+  virtual Result read_error(std::string& /*bytes*/, std::string& /*name*/) { return -EAGAIN; }
 
   virtual std::string local_name() const = 0;
   /// Empty if the socket is not connected, unless it has been and `even_if_closed` is true.
@@ -51,19 +83,34 @@ class Socket : public File, public std::enable_shared_from_this<Socket> {
   virtual std::size_t unsent_bytes() const { return 0; }
   /// Called after `options` has changed.
   virtual void apply_options() {}
+  /// Returns the value of an option that describes the state of the socket, or nothing.
+  virtual std::optional<std::string> computed_option(int /*level*/, int /*name*/) const {
+    return std::nullopt;
+  }
 
   /// Returns an integer option, or `default_value` if it has not been set.
   int option(int level, int name, int default_value) const;
+  bool is_set(int level, int name) const { return option(level, name, 0) != 0; }
+  /// Returns IPPROTO_TCP, IPPROTO_UDP, IPPROTO_UDPLITE or 0.
+  virtual int protocol() const { return 0; }
 
-  const int family;  ///< AF_INET, AF_UNIX or AF_NETLINK.
+  const int family;  ///< AF_INET, AF_INET6, AF_UNIX or AF_NETLINK.
   const int kind;    ///< SOCK_STREAM, SOCK_DGRAM or SOCK_SEQPACKET.
   std::map<std::pair<int, int>, std::string> options;  ///< By level and name.
   pid_t owner = 0;                                     ///< The process that created a Unix socket.
   pid_t peer_owner = 0;                                ///< See SO_PEERCRED.
+  /// Describes the data of the last read() or read_error(), as the options request.
+  std::vector<ControlMessage> received_controls;
+
+ protected:
+  /// Returns the node's time of day, even outside of the processor's fiber.
+  Duration wall_time() const;
+  /// Adds a time of day to `received_controls` if SO_TIMESTAMP or SO_TIMESTAMPNS is set.
+  void add_timestamp(Duration arrival);
 };
 
-std::shared_ptr<Socket> make_tcp_socket(System& system);
-std::shared_ptr<Socket> make_udp_socket(System& system);
+std::shared_ptr<Socket> make_tcp_socket(System& system, int family);
+std::shared_ptr<Socket> make_udp_socket(System& system, int family, int protocol);
 std::shared_ptr<Socket> make_unix_socket(System& system, int kind, pid_t owner);
 std::pair<std::shared_ptr<File>, std::shared_ptr<File>> make_socket_pair(System& system, int kind,
                                                                          pid_t owner);
@@ -71,8 +118,5 @@ std::pair<std::shared_ptr<File>, std::shared_ptr<File>> make_socket_pair(System&
 /// Reads the name of a peer for `socket` from the program. Throws CallError if it is too long, or
 /// if it is a path that does not exist.
 SocketName read_socket_name(const Call& call, const Socket& socket, Buffer name, socklen_t size);
-
-/// Returns the IPv4 address of a node in host byte order: 10.0.0.1 for the first.
-constexpr std::uint32_t ip_address_of(NodeId node) { return (10U << 24) + node.value + 1; }
 
 }  // namespace ordeal::sim::process

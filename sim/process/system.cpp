@@ -14,9 +14,13 @@ namespace ordeal::sim::process {
 namespace {
 
 SandboxOptions sandbox_options(Node& node, const HostOptions& options) {
-  std::string hosts = "127.0.0.1 localhost\n";
-  for (std::uint32_t i = 0; i < node.world().node_count(); ++i) {
-    hosts += address_text({i}) + ' ' + node.world().node({i}).name() + '\n';
+  std::string hosts;
+  for (const bool is_v4 : {true, false}) {
+    hosts += IpAddress::loopback(is_v4).text();
+    hosts += is_v4 ? " localhost\n" : " localhost ip6-localhost ip6-loopback\n";
+    for (std::uint32_t i = 0; i < node.world().node_count(); ++i) {
+      hosts += IpAddress::of({i}, is_v4).text() + ' ' + node.world().node({i}).name() + '\n';
+    }
   }
   return {node.name(), hosts, options.visible_paths, options.mounts, seccomp_filter()};
 }

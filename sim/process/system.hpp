@@ -19,6 +19,7 @@
 
 #include "sim/process/host.hpp"
 #include "sim/process/journal.hpp"
+#include "sim/process/ports.hpp"
 #include "sim/process/sandbox.hpp"
 #include "sim/process/tracee.hpp"
 #include "sim/process/tracer_thread.hpp"
@@ -186,7 +187,7 @@ class System final : ExternalFiles {
   std::map<ino_t, Duration> modified;
   /// Unix sockets by their abstract name, or by the device and inode of their path.
   std::map<std::string, std::weak_ptr<Socket>> unix_names;
-  std::vector<std::weak_ptr<Socket>> bound_sockets;  ///< The TCP sockets that have called bind(2).
+  Ports ports;
   /// The timers whose deadline is a reading of the wall clock, oldest first.
   std::vector<IntervalTimer*> wall_timers;
   /// For each file with a flipped bit, the number of times it has been opened since.

@@ -4,6 +4,8 @@
 #include <net/if.h>
 #include <netdb.h>
 
+#include <initializer_list>
+
 #include "tests/conformance/case.hpp"
 
 namespace conformance {
@@ -59,6 +61,24 @@ CASE(interface_index) {
   SHOW(if_nametoindex("missing"));
   SHOW(strcmp(if_indextoname(1, buffer), "lo"));
   SHOW(strcmp(if_nameindex()->if_name, "lo"));
+}
+
+PROBE(ipv6_names) {
+  const auto print = [](const char* label, const sockaddr* address) {
+    getnameinfo(address, sizeof(sockaddr_in6), buffer, 100, nullptr, 0, NI_NUMERICHOST);
+    dprintf(1, "%s %s\n", label, buffer);
+  };
+  for (const char* name : {"n2", "localhost"}) {
+    for (const int family : {AF_UNSPEC, AF_INET6}) {
+      addrinfo hints{AI_ADDRCONFIG, family, SOCK_STREAM, 0, 0, nullptr, nullptr, nullptr}, *found;
+      MUST(getaddrinfo(name, "80", &hints, &found));
+      for (; found != nullptr; found = found->ai_next) print(name, found->ai_addr);
+    }
+  }
+  ifaddrs* each = nullptr;
+  for (MUST(getifaddrs(&each)); each != nullptr; each = each->ifa_next) {
+    if (each->ifa_addr->sa_family == AF_INET6) print(each->ifa_name, each->ifa_addr);
+  }
 }
 
 PROBE(node_names) {

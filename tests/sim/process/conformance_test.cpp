@@ -38,7 +38,10 @@ void compare_case(const std::string& program, const std::string& name, std::uint
 std::uint64_t compare_cases(const std::string& program, std::uint64_t first_seed) {
   std::istringstream names(run_natively("'" + program + "'").value_or(""));
   std::uint64_t count = 0;
-  for (std::string name; names >> name;) compare_case(program, name, first_seed + count++);
+  const bool has_ipv6 = run_natively("grep -q ' lo$' /proc/net/if_inet6").has_value();
+  for (std::string name; names >> name;) {
+    if (has_ipv6 || !name.starts_with("ipv6")) compare_case(program, name, first_seed + count++);
+  }
   return count;
 }
 

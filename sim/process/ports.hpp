@@ -1,0 +1,29 @@
+#pragma once
+// Defines the TCP and UDP ports of one host. A Transport knows only nodes and port numbers, so the
+// sockets of a host share its ports, and choose the receiver of a packet by its IP addresses.
+
+#include <map>
+#include <tuple>
+
+#include "sim/core/time.hpp"
+#include "sim/process/ip_address.hpp"
+
+namespace ordeal::sim::process {
+
+class InetSocket;
+
+struct Ports {
+  /// The facts about a TCP connection that its segments do not carry.
+  struct Handshake {
+    Route route;            ///< From the client to the server.
+    Duration round_trip{};  ///< Zero if it is not known.
+  };
+
+  /// The sockets that occupy each port, oldest first.
+  std::multimap<std::uint16_t, InetSocket*> bound;
+  /// The connections that this host has started, by the local port, the peer and the peer's port.
+  /// The peer's host removes an entry when it hands the connection to a listener.
+  std::map<std::tuple<std::uint16_t, NodeId, std::uint16_t>, Handshake> handshakes;
+};
+
+}  // namespace ordeal::sim::process
