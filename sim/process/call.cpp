@@ -29,9 +29,9 @@ constexpr CallName kCallNames[] = {
 const std::array<const CallSpec*, kCallNumbers>& call_table() {
   static const auto table = [] {
     std::array<const CallSpec*, kCallNumbers> specs{};
-    for (const auto area :
-         {async_io_calls, descriptor_calls, file_system_calls, machine_calls, mapping_calls,
-          poll_calls, process_calls, signal_calls, socket_calls, time_calls, transfer_calls}) {
+    for (const auto area : {async_io_calls, descriptor_calls, file_system_calls, machine_calls,
+                            mapping_calls, poll_calls, priority_calls, process_calls, signal_calls,
+                            socket_calls, time_calls, transfer_calls}) {
       for (const CallSpec& spec : area()) {
         const CallSpec*& entry = specs.at(static_cast<std::size_t>(spec.number));
         require(entry == nullptr, "no system call is in the tables twice");

@@ -162,6 +162,7 @@ std::span<const CallSpec> file_system_calls();
 std::span<const CallSpec> machine_calls();
 std::span<const CallSpec> mapping_calls();
 std::span<const CallSpec> poll_calls();
+std::span<const CallSpec> priority_calls();
 std::span<const CallSpec> process_calls();
 std::span<const CallSpec> signal_calls();
 std::span<const CallSpec> socket_calls();

@@ -10,11 +10,11 @@
 #include <csignal>
 
 #include "sim/process/call.hpp"
+#include "sim/process/job_control.hpp"
+#include "sim/process/machine.hpp"
 
 namespace ordeal::sim::process {
 namespace {
-
-constexpr Duration kClockTick = std::chrono::milliseconds(10);
 
 Result sys_getrandom(Call& call, Buffer buffer, std::size_t size, Flags /*flags*/) {
   const std::size_t count = std::min<std::size_t>(size, 1 << 25);
@@ -23,18 +23,16 @@ Result sys_getrandom(Call& call, Buffer buffer, std::size_t size, Flags /*flags*
 }
 
 Result sys_getrusage(Call& call, int who, Pointer<rusage> out) {
-  rusage usage{};
-  if (who != RUSAGE_CHILDREN) {
-    const timespec time = timespec_of(who == RUSAGE_THREAD ? call.thread.processor_time
-                                                           : call.process.processor_time);
-    usage.ru_utime = {time.tv_sec, time.tv_nsec / 1000};
-  }
-  out.put(usage);
+  if (who < RUSAGE_CHILDREN || who > RUSAGE_THREAD) return -EINVAL;
+  out.put(usage_of(who == RUSAGE_CHILDREN ? call.process.children_time
+                   : who == RUSAGE_THREAD ? call.thread.processor_time
+                                          : call.process.processor_time));
   return 0;
 }
 
 Result sys_times(Call& call, Pointer<tms> out) {
-  out.put(tms{call.process.processor_time / kClockTick, 0, 0, 0});
+  const Process& process = call.process;
+  out.put(tms{process.processor_time / kClockTick, 0, process.children_time / kClockTick, 0});
   return call.system.monotonic() / kClockTick;
 }
 
@@ -46,12 +44,6 @@ Result sys_sysinfo(Call& call, Pointer<struct sysinfo> out) {
   machine.mem_unit = 1;
   out.put(machine);
   return 0;
-}
-
-Result sys_sched_getaffinity(Call&, pid_t /*id*/, std::size_t size, Pointer<std::uint64_t> mask) {
-  if (size < sizeof(std::uint64_t)) return -EINVAL;
-  mask.put(1);
-  return sizeof(std::uint64_t);
 }
 
 Result sys_getcpu(Call&, Pointer<unsigned> processor, Pointer<unsigned> node, Pointer<> /*cache*/) {
@@ -69,9 +61,11 @@ Result sys_prctl(Call& call, int option, std::uint64_t argument, std::uint64_t /
       call.process.parent_death_signal = static_cast<int>(argument);
       return static_cast<int>(argument) == SIGKILL ? call.execute(SYS_prctl, PR_SET_PDEATHSIG, 0)
                                                    : kNative;
+    case PR_SET_CHILD_SUBREAPER:
+      call.process.is_subreaper = argument != 0;
+      return kNative;
     case PR_SET_TSC:
     case PR_SET_SECCOMP:
-    case PR_SET_CHILD_SUBREAPER:
       return call.refuse("prctl option " + std::to_string(option), EINVAL);
     default:
       return kNative;
@@ -104,23 +98,22 @@ Result sys_semop(Call& call, int id, Pointer<sembuf> operations, unsigned count)
 
 constexpr CallSpec kMachineCalls[] = {
     handled<sys_getcpu>(SYS_getcpu),
-    returning<20, int, int>(SYS_getpriority),
     handled<sys_getrandom>(SYS_getrandom),
     handled<sys_getrusage>(SYS_getrusage),
     handled<sys_prctl>(SYS_prctl),
-    handled<sys_sched_getaffinity>(SYS_sched_getaffinity),
     handled<sys_semop>(SYS_semop),
     handled<sys_semtimedop>(SYS_semtimedop),
     handled<sys_sysinfo>(SYS_sysinfo),
     handled<sys_times>(SYS_times),
-    // Priorities and memory barriers mean nothing while one thread runs at a time.
-    returning<0, int, int>(SYS_ioprio_get),
-    returning<0, int, int, int>(SYS_ioprio_set),
+    // Memory barriers mean nothing while one thread runs at a time.
     returning<0, int, Flags, int>(SYS_membarrier),
-    returning<0, pid_t, unsigned, Pointer<>>(SYS_sched_setaffinity),
-    returning<0, pid_t, Pointer<>>(SYS_sched_setparam),
-    returning<0, pid_t, int, Pointer<>>(SYS_sched_setscheduler),
-    returning<0, int, int, int>(SYS_setpriority),
+    // These need privileges that programs do not have.
+    returning<-EPERM, Path>(SYS_chroot),
+    returning<-EPERM, clockid_t, Pointer<timespec>>(SYS_clock_settime),
+    returning<-EPERM, Buffer, int>(SYS_setdomainname),
+    returning<-EPERM, Buffer, int>(SYS_sethostname),
+    returning<-EPERM, Pointer<timeval>, Pointer<>>(SYS_settimeofday),
+    returning<-EPERM, int, Buffer, int>(SYS_syslog),
     // Programs probe for these optional features, and fall back to calls that are simulated.
     returning<-ENOSYS, Pointer<>, std::size_t>(SYS_clone3),
     returning<-ENOSYS, Fd, Pointer<>, Fd, Pointer<>, std::size_t, Flags>(SYS_copy_file_range),
@@ -129,7 +122,6 @@ constexpr CallSpec kMachineCalls[] = {
     returning<-ENOSYS, Pointer<>, std::size_t, int, Pointer<>, std::size_t, Flags>(SYS_mbind),
     returning<-ENOSYS, Fd, Path, Pointer<>, std::size_t>(SYS_openat2),
     returning<-ENOSYS, Pointer<>, pid_t, int, Fd, Flags>(SYS_perf_event_open),
-    returning<-ENOSYS, pid_t, Flags>(SYS_pidfd_open),
     returning<-ENOSYS, Flags, Flags>(SYS_pkey_alloc),
     returning<-ENOSYS, Pointer<>, unsigned, Flags, unsigned>(SYS_rseq),
     returning<-ENOSYS, int, Pointer<>, std::size_t>(SYS_set_mempolicy),
@@ -149,10 +141,6 @@ constexpr CallSpec kMachineCalls[] = {
     passed_through<Pointer<>>(SYS_shmdt),
     passed_through<key_t, std::size_t, Flags>(SYS_shmget),
     passed_through<Pointer<>>(SYS_uname),
-    passed_through<int>(SYS_sched_get_priority_max),
-    passed_through<int>(SYS_sched_get_priority_min),
-    passed_through<pid_t, Pointer<>>(SYS_sched_getparam),
-    passed_through<pid_t>(SYS_sched_getscheduler),
 };
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include <sys/wait.h>
 
 #include "sim/process/call.hpp"
+#include "sim/process/job_control.hpp"
 
 namespace ordeal::sim::process {
 namespace {
@@ -12,7 +13,14 @@ namespace {
 constexpr std::uint64_t kKnownCloneFlags =
     CSIGNAL | CLONE_VM | CLONE_FS | CLONE_FILES | CLONE_SIGHAND | CLONE_VFORK | CLONE_THREAD |
     CLONE_SYSVSEM | CLONE_SETTLS | CLONE_PARENT_SETTID | CLONE_CHILD_CLEARTID | CLONE_DETACHED |
-    CLONE_CHILD_SETTID;
+    CLONE_CHILD_SETTID | CLONE_PIDFD;
+
+// The kernel does not enforce RLIMIT_NPROC if root runs the simulator.
+bool exceeds_thread_limit(const Call& call) {
+  rlimit limit{RLIM_INFINITY, RLIM_INFINITY};
+  ::prlimit(call.process.host_id, RLIMIT_NPROC, nullptr, &limit);
+  return call.system.threads().size() >= limit.rlim_cur;
+}
 
 // The kernel would block the parent of vfork(), so the simulator does that itself.
 Result create_thread(Call& call, std::uint64_t flags, Address stack = 0, Address parent_id = 0,
@@ -23,10 +31,13 @@ Result create_thread(Call& call, std::uint64_t flags, Address stack = 0, Address
   if ((flags & ~kKnownCloneFlags) != 0 || shares_files != ((flags & CLONE_THREAD) != 0)) {
     return call.refuse("clone flags " + std::to_string(flags), EINVAL);
   }
+  if (exceeds_thread_limit(call)) return -EAGAIN;
   const Result id = call.tracee.execute(
       SYS_clone, {flags & ~std::uint64_t{CLONE_VFORK}, stack, parent_id, child_id, storage});
   if (id < 0) return id;
   Thread& created = call.system.adopt(call.thread, static_cast<pid_t>(id), flags);
+  if (flags & CLONE_PIDFD)
+    call.install(call.tracee.get<int>(parent_id), PidFile::create(call.system, created.id));
   if (flags & CLONE_CHILD_CLEARTID) created.clear_on_exit = child_id;
   if ((flags & CLONE_VFORK) == 0) return id;
   call.wait.has_started = true;
@@ -65,6 +76,11 @@ Result sys_execve(Call& call, Path /*path*/, Pointer<Address> /*arguments*/,
   return kAnswered;
 }
 
+Result sys_execveat(Call& call, Fd /*folder*/, Path path, Pointer<Address> arguments,
+                    Pointer<Address> environment, Flags /*flags*/) {
+  return sys_execve(call, path, arguments, environment);
+}
+
 Result exit_process(Call& call) {
   call.tracee.registers().orig_rax = SYS_exit_group;
   call.tracee.store_registers();
@@ -94,7 +110,29 @@ Result sys_set_tid_address(Call& call, Pointer<pid_t> id) {
   return kNative;
 }
 
-// The end of a child wakes all threads of its parent; see System::notice_signal().
+// Returns the stop or continuation of a child that waitid(2) would report, or zeros.
+siginfo_t take_child_change(Call& call, int id_type, pid_t id, int options) {
+  for (Process& child : call.system.processes()) {
+    if (child.parent != call.process.id || !child.unreported_change) continue;
+    if (id_type == P_PID && child.id != id) continue;
+    if (id_type == P_PGID && child.group != (id != 0 ? id : call.process.group)) continue;
+    const siginfo_t change = *child.unreported_change;
+    if ((options & (change.si_code == CLD_STOPPED ? WSTOPPED : WCONTINUED)) == 0) continue;
+    if ((options & WNOWAIT) == 0) child.unreported_change.reset();
+    return change;
+  }
+  return {};
+}
+
+// Returns the usage of a child that has ended, and adds it to the caller's unless it only peeks.
+rusage collect_usage(Call& call, pid_t child, int options) {
+  const ProcessTimes& times = call.system.ended_processes[child];
+  const Duration total = times.processor_time + times.children_time;
+  if ((options & WNOWAIT) == 0) call.process.children_time += total;
+  return usage_of(total);
+}
+
+// A change of a child wakes all threads of its parent; see System::notice_signal().
 Result wait_for_child(Call& call, bool is_nonblocking) {
   call.wait.is_restartable = true;
   return is_nonblocking ? 0 : kBlock;
@@ -103,24 +141,59 @@ Result wait_for_child(Call& call, bool is_nonblocking) {
 Result sys_wait4(Call& call, pid_t target, Pointer<int> status, Flags options,
                  Pointer<rusage> usage) {
   const Result id = call.execute(SYS_wait4, target, status.address(), options | WNOHANG, 0);
-  if (id > 0) usage.put(rusage{});
-  return id != 0 ? id : wait_for_child(call, (options & WNOHANG) != 0);
+  if (id > 0) usage.put(collect_usage(call, static_cast<pid_t>(id), options));
+  if (id != 0) return id;
+  const int id_type = target > 0 ? P_PID : target == -1 ? P_ALL : P_PGID;
+  const siginfo_t change = take_child_change(call, id_type, std::abs(target), options);
+  if (change.si_pid == 0) return wait_for_child(call, (options & WNOHANG) != 0);
+  constexpr int kContinued = 0xffff;
+  status.put(change.si_code == CLD_STOPPED ? W_STOPCODE(change.si_status) : kContinued);
+  usage.put(rusage{});
+  return change.si_pid;
 }
 
 Result sys_waitid(Call& call, int id_type, pid_t id, Pointer<siginfo_t> out, Flags options,
                   Pointer<rusage> usage) {
+  constexpr int kByPidFile = 3;  // P_PIDFD
+  const auto file = id_type == kByPidFile ? call.file_as<PidFile>(id, EBADF) : nullptr;
+  if (file) std::tie(id_type, id) = std::pair<int, pid_t>(P_PID, file->id);
+  call.tracee.put(kScratchAddress, siginfo_t{});
   const Result error = call.execute(SYS_waitid, id_type, id, kScratchAddress, options | WNOHANG, 0);
   if (error != 0) return error;
-  const auto found = call.tracee.get<siginfo_t>(kScratchAddress);
-  siginfo_t details{};
-  details.si_signo = found.si_signo;
-  details.si_code = found.si_code;
-  details.si_pid = found.si_pid;
-  details.si_uid = found.si_uid;
-  details.si_status = found.si_status;
-  out.put(details);
-  usage.put(rusage{});
-  return found.si_pid != 0 ? 0 : wait_for_child(call, (options & WNOHANG) != 0);
+  auto found = call.tracee.get<siginfo_t>(kScratchAddress);
+  usage.put(found.si_pid != 0 ? collect_usage(call, found.si_pid, options) : rusage{});
+  if (found.si_pid == 0) found = take_child_change(call, id_type, id, options);
+  out.put(found);
+  if (found.si_pid != 0 || (options & WNOHANG) != 0) return 0;
+  return file && (file->flags & O_NONBLOCK) != 0 ? -EAGAIN : wait_for_child(call, false);
+}
+
+Result sys_pidfd_open(Call& call, pid_t id, Flags flags) {
+  if (flags & ~O_NONBLOCK) return -EINVAL;
+  const Result descriptor = call.tracee.execute();
+  if (descriptor < 0) return descriptor;
+  const auto file = PidFile::create(call.system, id);
+  file->flags |= flags;
+  return call.install(descriptor, file);
+}
+
+// The sandbox has only one user and one group, so the kernel calls all other ids invalid.
+template <class... Ids>
+Result set_ids(Call& call, Ids... /*ids*/) {
+  const Result error = call.tracee.execute();
+  return error == -EINVAL ? -EPERM : error;
+}
+
+// The kernel would apply a limit of processor time to the real time, which differs between runs.
+Result sys_prlimit64(Call& call, pid_t id, int resource, Pointer<rlimit> limit,
+                     Pointer<rlimit> old) {
+  if (resource != RLIMIT_CPU || !limit || limit.get().rlim_cur == RLIM_INFINITY) return kNative;
+  call.system.report_unsupported("RLIMIT_CPU (ignored)");
+  return call.execute(SYS_prlimit64, id, resource, 0, old.address());
+}
+
+Result sys_setrlimit(Call& call, int resource, Pointer<rlimit> limit) {
+  return sys_prlimit64(call, 0, resource, limit, {});
 }
 
 Result sys_setsid(Call& call) {
@@ -139,9 +212,11 @@ Result sys_setpgid(Call& call, pid_t id, pid_t group) {
 constexpr CallSpec kProcessCalls[] = {
     handled<sys_clone>(SYS_clone),
     handled<sys_execve>(SYS_execve),
+    handled<sys_execveat>(SYS_execveat),
     handled<sys_exit>(SYS_exit),
     passed_through<int>(SYS_exit_group),
     handled<sys_fork>(SYS_fork),
+    handled<sys_pidfd_open>(SYS_pidfd_open),
     handled<sys_set_tid_address>(SYS_set_tid_address),
     handled<sys_setpgid>(SYS_setpgid),
     handled<sys_setsid>(SYS_setsid),
@@ -160,18 +235,23 @@ constexpr CallSpec kProcessCalls[] = {
     passed_through(SYS_getegid),
     passed_through<Pointer<uid_t>, Pointer<uid_t>, Pointer<uid_t>>(SYS_getresuid),
     passed_through<Pointer<gid_t>, Pointer<gid_t>, Pointer<gid_t>>(SYS_getresgid),
-    passed_through<int, Pointer<gid_t>>(SYS_getgroups),
-    passed_through<uid_t>(SYS_setuid),
-    passed_through<gid_t>(SYS_setgid),
-    passed_through<uid_t, uid_t>(SYS_setreuid),
-    passed_through<gid_t, gid_t>(SYS_setregid),
-    passed_through<uid_t, uid_t, uid_t>(SYS_setresuid),
-    passed_through<gid_t, gid_t, gid_t>(SYS_setresgid),
+    returning<0, int, Pointer<gid_t>>(
+        SYS_getgroups),  // The real ones are those of the host's user.
+    handled<set_ids<uid_t>>(SYS_setuid),
+    handled<set_ids<gid_t>>(SYS_setgid),
+    handled<set_ids<uid_t, uid_t>>(SYS_setreuid),
+    handled<set_ids<gid_t, gid_t>>(SYS_setregid),
+    handled<set_ids<uid_t, uid_t, uid_t>>(SYS_setresuid),
+    handled<set_ids<gid_t, gid_t, gid_t>>(SYS_setresgid),
     passed_through<int, Pointer<gid_t>>(SYS_setgroups),
     passed_through<Pointer<>, Pointer<>>(SYS_capget),
+    passed_through<Pointer<>, Pointer<>>(SYS_capset),
+    passed_through<uid_t>(SYS_setfsuid),
+    passed_through<gid_t>(SYS_setfsgid),
     passed_through<int, Pointer<rlimit>>(SYS_getrlimit),
-    passed_through<int, Pointer<rlimit>>(SYS_setrlimit),
-    passed_through<pid_t, int, Pointer<rlimit>, Pointer<rlimit>>(SYS_prlimit64),
+    handled<sys_setrlimit>(SYS_setrlimit),
+    handled<sys_prlimit64>(SYS_prlimit64),
+    passed_through<pid_t, Pointer<>, Pointer<std::size_t>>(SYS_get_robust_list),
     passed_through<Pointer<>, std::size_t>(SYS_set_robust_list),
     passed_through<int, Pointer<>>(SYS_arch_prctl),
 };

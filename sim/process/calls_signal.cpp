@@ -1,9 +1,11 @@
 // Handles the system calls for signals. The kernel keeps pending signals and builds the frames of
 // handlers. The simulator wakes the receiver and interrupts its call; see System::interrupt().
 
+#include <algorithm>
 #include <csignal>
 
 #include "sim/process/call.hpp"
+#include "sim/process/job_control.hpp"
 #include "sim/process/special_files.hpp"
 
 namespace ordeal::sim::process {
@@ -18,11 +20,29 @@ Result sys_rt_sigaction(Call& call, int number, Pointer<SignalAction> action,
   return kNative;
 }
 
+// Returns true if a thread that may take the signal, or else `thread`, would stop the process now.
+bool stops_at_once(System& system, const Process& process, int signal, const Thread* thread) {
+  return stops_by_default(process, signal) &&
+         std::ranges::any_of(system.threads(), [&](const Thread& each) {
+           return &each.process == &process && (thread == nullptr || &each == thread) &&
+                  (each.tracee.blocked_signals() & signal_bit(signal)) == 0;
+         });
+}
+
 // SIGKILL acts even on stopped threads, so its victims must be gone before anything else runs.
 Result signal_processes(Call& call, const std::vector<Process*>& receivers, int signal,
                         const Thread* thread = nullptr) {
+  const auto stops = [&](Process* each) {
+    return stops_at_once(call.system, *each, signal, thread);
+  };
+  if (!receivers.empty() && std::ranges::all_of(receivers, stops)) {
+    for (Process* receiver : receivers) stop_process(call.system, *receiver, signal);
+    call.system.defer([] {});  // The caller may be among them.
+    return 0;
+  }
   if (signal != SIGKILL || receivers.empty()) {
     for (Process* receiver : receivers) {
+      if (signal == SIGCONT) continue_process(call.system, *receiver);
       if (signal != 0) call.system.notice_signal(*receiver, thread);
     }
     return kNative;
@@ -67,16 +87,25 @@ Result sys_rt_tgsigqueueinfo(Call& call, pid_t /*process*/, pid_t id, int signal
   return sys_tkill(call, id, signal);
 }
 
+Result sys_pidfd_send_signal(Call& call, Fd descriptor, int signal, Pointer<siginfo_t> /*details*/,
+                             Flags flags) {
+  if (flags != 0) return -EINVAL;
+  return sys_kill(call, call.file_as<PidFile>(descriptor, EBADF)->id, signal);
+}
+
 Result sys_rt_sigsuspend(Call& call, Pointer<SignalSet> mask, std::size_t /*mask_size*/) {
   mask.get();  // Fails the call if the address is invalid.
   call.wait.signal_mask = mask.address();
   return kBlock;
 }
 
-Result sys_rt_sigtimedwait(Call& call, Pointer<SignalSet> awaited, Pointer<siginfo_t> /*details*/,
+Result sys_rt_sigtimedwait(Call& call, Pointer<SignalSet> awaited, Pointer<siginfo_t> details,
                            Pointer<timespec> timeout, std::size_t /*mask_size*/) {
-  if (call.tracee.pending_signals() & awaited.get()) return kNative;
-  return call.block(timeout_at(timeout), -EAGAIN);
+  if ((call.tracee.pending_signals() & awaited.get()) == 0)
+    return call.block(timeout_at(timeout), -EAGAIN);
+  const Result signal = call.tracee.execute();
+  if (signal == SIGCHLD && details) details.put(corrected_signal(call.process, details.get()));
+  return signal;
 }
 
 Result sys_signalfd4(Call& call, Fd existing, Pointer<SignalSet> mask, std::size_t /*mask_size*/,
@@ -100,6 +129,7 @@ Result sys_signalfd(Call& call, Fd existing, Pointer<SignalSet> mask, std::size_
 constexpr CallSpec kSignalCalls[] = {
     handled<sys_kill>(SYS_kill),
     returning<kBlock>(SYS_pause),
+    handled<sys_pidfd_send_signal>(SYS_pidfd_send_signal),
     handled<sys_rt_sigaction>(SYS_rt_sigaction),
     passed_through<Pointer<SignalSet>, std::size_t>(SYS_rt_sigpending),
     passed_through<int, Pointer<SignalSet>, Pointer<SignalSet>, std::size_t>(SYS_rt_sigprocmask),

@@ -3,16 +3,16 @@
 #include <linux/futex.h>
 #include <sys/time.h>
 #include <sys/timerfd.h>
+#include <sys/timex.h>
 
 #include <csignal>
 
 #include "sim/process/call.hpp"
+#include "sim/process/futex_operations.hpp"
 #include "sim/process/special_files.hpp"
 
 namespace ordeal::sim::process {
 namespace {
-
-constexpr int kRealTimer = -1;  // The key of ITIMER_REAL in Process::timers.
 
 // Throws CallError for an unknown clock.
 bool is_wall_clock(int clock) {
@@ -25,14 +25,24 @@ bool counts_processor_time(int clock) {
   return clock < 0 || clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID;
 }
 
-Duration read_clock(const Call& call, int clock) {
+// Returns an empty function for the other clocks. Throws CallError if the owner does not exist.
+ProcessorClock processor_clock(const Call& call, int clock) {
+  if (!counts_processor_time(clock)) return {};
   constexpr int kPerThread = 4;  // A bit of the negative ids from pthread_getcpuclockid(3).
-  if (clock == CLOCK_THREAD_CPUTIME_ID) return call.thread.processor_time;
-  if (clock < 0 && (clock & kPerThread) != 0) {
-    const Thread* thread = call.system.find_thread(~(clock >> 3));
-    return (thread != nullptr ? *thread : call.thread).processor_time;
-  }
-  if (counts_processor_time(clock)) return call.process.processor_time;
+  const bool is_of_thread =
+      clock < 0 ? (clock & kPerThread) != 0 : clock == CLOCK_THREAD_CPUTIME_ID;
+  pid_t id = clock < 0 ? ~(clock >> 3) : 0;
+  if (id == 0) id = is_of_thread ? call.thread.id : call.process.id;
+  if (call.system.find_thread(id) == nullptr) throw CallError{EINVAL};
+  return [&system = call.system, id, is_of_thread] {
+    const Thread* thread = system.find_thread(id);
+    if (thread == nullptr) return Duration::zero();
+    return is_of_thread ? thread->processor_time : thread->process.processor_time;
+  };
+}
+
+Duration read_clock(const Call& call, int clock) {
+  if (const ProcessorClock read = processor_clock(call, clock)) return read();
   return is_wall_clock(clock) ? call.system.wall() : call.system.monotonic();
 }
 
@@ -55,6 +65,25 @@ Result sys_gettimeofday(Call& call, Pointer<timeval> out, Pointer<struct timezon
   out.put(timeval{now.tv_sec, now.tv_nsec / 1000});
   zone.put({0, 0});
   return 0;
+}
+
+// The clock claims to be synchronized, even if a fault has moved it.
+Result sys_adjtimex(Call& call, Pointer<timex> state) {
+  if (state.get().modes != 0 && state.get().modes != ADJ_OFFSET_SS_READ) return -EPERM;
+  timex answer{};
+  answer.status = STA_PLL;
+  answer.maxerror = answer.esterror = 1000;  // In microseconds, as is `tick`.
+  answer.tick = 10'000;
+  answer.precision = 1;
+  answer.tolerance = 500 << 16;  // 500 ppm
+  const timespec now = timespec_of(call.system.wall());
+  answer.time = {now.tv_sec, now.tv_nsec / 1000};
+  state.put(answer);
+  return TIME_OK;
+}
+
+Result sys_clock_adjtime(Call& call, clockid_t clock, Pointer<timex> state) {
+  return clock == CLOCK_REALTIME ? sys_adjtimex(call, state) : -EOPNOTSUPP;
 }
 
 Result sys_time(Call& call, Pointer<std::time_t> out) {
@@ -112,29 +141,35 @@ void signal_expiry(System& system, Process& process, int id, const sigevent& eve
   system.notice_signal(process, is_for_thread ? thread : nullptr);
 }
 
-IntervalTimer& real_timer(Call& call) {
-  std::shared_ptr<IntervalTimer>& timer = call.process.timers[kRealTimer];
+// Returns a timer of setitimer(2). All processor time counts as user time.
+IntervalTimer& process_timer(Call& call, int which) {
+  if (which < ITIMER_REAL || which > ITIMER_PROF) throw CallError{EINVAL};
+  std::shared_ptr<IntervalTimer>& timer = call.process.timers[-1 - which];
   if (timer) return *timer;
+  constexpr int kSignals[] = {SIGALRM, SIGVTALRM, SIGPROF};
   timer = std::make_shared<IntervalTimer>(
-      call.system, false, [&system = call.system, &process = call.process](std::uint64_t) {
-        system.raise(process, SIGALRM);
-      });
+      call.system, false,
+      [&system = call.system, &process = call.process, signal = kSignals[which]](std::uint64_t) {
+        system.raise(process, signal);
+      },
+      processor_clock(call, which == ITIMER_REAL ? CLOCK_MONOTONIC : CLOCK_PROCESS_CPUTIME_ID));
   return *timer;
 }
 
 Result sys_alarm(Call& call, unsigned seconds) {
-  const timespec left = real_timer(call).get().it_value;
-  real_timer(call).set({{}, {seconds, 0}}, false);
+  IntervalTimer& timer = process_timer(call, ITIMER_REAL);
+  const timespec left = timer.get().it_value;
+  timer.set({{}, {seconds, 0}}, false);
   const bool rounds_up = left.tv_nsec >= 500'000'000 || (left.tv_sec == 0 && left.tv_nsec > 0);
   return left.tv_sec + (rounds_up ? 1 : 0);
 }
 
 Result sys_setitimer(Call& call, int which, Pointer<itimerval> setting, Pointer<itimerval> old) {
-  if (which != ITIMER_REAL) return call.refuse("timers of processor time", EINVAL);
-  const itimerspec before = real_timer(call).get();
+  IntervalTimer& timer = process_timer(call, which);
+  const itimerspec before = timer.get();
   if (setting) {
     const itimerval value = setting.get();
-    real_timer(call).set({from_timeval(value.it_interval), from_timeval(value.it_value)}, false);
+    timer.set({from_timeval(value.it_interval), from_timeval(value.it_value)}, false);
   }
   old.put(itimerval{timeval_of(before.it_interval), timeval_of(before.it_value)});
   return 0;
@@ -146,12 +181,12 @@ Result sys_getitimer(Call& call, int which, Pointer<itimerval> out) {
 
 Result sys_timer_create(Call& call, clockid_t clock, Pointer<sigevent> notification,
                         Pointer<int> out) {
-  const int id = call.process.timers.empty() ? 0 : call.process.timers.rbegin()->first + 1;
+  const int id =
+      call.process.timers.empty() ? 0 : std::max(call.process.timers.rbegin()->first + 1, 0);
   sigevent event{};
   event.sigev_signo = SIGALRM;
   event.sigev_value.sival_int = id;
   if (notification) event = notification.get();
-  if (counts_processor_time(clock)) return call.refuse("timers of processor time", EINVAL);
   if (event.sigev_notify != SIGEV_NONE && (event.sigev_signo < 1 || event.sigev_signo > 64))
     return -EINVAL;
   out.put(id);
@@ -159,7 +194,8 @@ Result sys_timer_create(Call& call, clockid_t clock, Pointer<sigevent> notificat
       call.system, is_wall_clock(clock),
       [&system = call.system, &process = call.process, id, event](std::uint64_t periods) {
         signal_expiry(system, process, id, event, periods);
-      });
+      },
+      processor_clock(call, clock));
   return 0;
 }
 
@@ -251,7 +287,15 @@ Result futex_requeue(Call& call, const Process* scope, Address from, Address to,
   return woken + moved;
 }
 
-// The operations that requeue pass a count in place of `timeout`, and a value in place of `bits`.
+Result futex_wake_both(Call& call, const Process* scope, Address first, Pointer<int> second,
+                       int first_limit, int second_limit, std::uint32_t operation) {
+  const bool wakes_second = apply_futex_operation(second, operation);
+  const int woken = call.system.wake_futex(scope, first, std::max(first_limit, 1));
+  if (!wakes_second) return woken;
+  return woken + call.system.wake_futex(scope, second.address(), std::max(second_limit, 1));
+}
+
+// The operations on two futexes pass a count in place of `timeout`, and a value in place of `bits`.
 Result sys_futex(Call& call, Pointer<int> word, Flags flags, int value, Pointer<timespec> timeout,
                  Pointer<int> second_word, std::uint32_t bits) {
   const Process* scope = (flags & FUTEX_PRIVATE_FLAG) != 0 ? &call.process : nullptr;
@@ -271,13 +315,24 @@ Result sys_futex(Call& call, Pointer<int> word, Flags flags, int value, Pointer<
     case FUTEX_REQUEUE:
       return futex_requeue(call, scope, word.address(), second_word.address(), value,
                            static_cast<int>(timeout.address()));
+    case FUTEX_WAKE_OP:
+      return futex_wake_both(call, scope, word.address(), second_word, value,
+                             static_cast<int>(timeout.address()), bits);
+    case FUTEX_LOCK_PI:
+    case FUTEX_LOCK_PI2:
+    case FUTEX_TRYLOCK_PI:
+      return futex_lock(call, word.as<std::uint32_t>(), flags, timeout);
+    case FUTEX_UNLOCK_PI:
+      return futex_unlock(call, scope, word.as<std::uint32_t>());
     default:
       return call.refuse("futex operation " + std::to_string(operation), ENOSYS);
   }
 }
 
 constexpr CallSpec kTimeCalls[] = {
+    handled<sys_adjtimex>(SYS_adjtimex),
     handled<sys_alarm>(SYS_alarm),
+    handled<sys_clock_adjtime>(SYS_clock_adjtime),
     handled<sys_clock_getres>(SYS_clock_getres),
     handled<sys_clock_gettime>(SYS_clock_gettime),
     handled<sys_clock_nanosleep>(SYS_clock_nanosleep),

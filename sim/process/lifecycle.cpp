@@ -12,6 +12,7 @@
 #include <filesystem>
 
 #include "sim/process/call.hpp"
+#include "sim/process/job_control.hpp"
 #include "sim/process/pipe.hpp"
 #include "sim/process/special_files.hpp"
 #include "sim/process/system.hpp"
@@ -67,6 +68,7 @@ JobId System::start_job(Command command) {
   jobs_[job->id] = job;
   Process& process = processes_.emplace_back(Process{launch.id, launch.host_id, 0, launch.id, job});
   Thread& thread = threads_.emplace_back(Thread{tracee, launch.id, process});
+  process.started = monotonic();
   auto [reader, writer] = make_pipe(*this, SIZE_MAX);
   if (job->command.has_input) job->input = writer;
   job->input_reader = reader;
@@ -106,10 +108,12 @@ Thread& System::adopt(Thread& parent, pid_t id, std::uint64_t flags) {
   if ((flags & CLONE_THREAD) == 0) {
     process = &processes_.emplace_back(Process{id, tracee.id(), process->id, process->group,
                                                process->job, process->files, process->actions});
+    process->started = monotonic();
     if (flags & CLONE_VFORK) process->vfork_waiter = parent.id;
   }
   Thread& thread = threads_.emplace_back(Thread{tracee, id, *process});
   thread.may_have_signals = parent.may_have_signals;
+  thread.priority = parent.priority;
   make_runnable(thread);
   return thread;
 }
@@ -151,13 +155,11 @@ void System::remove_process(Process& process) {
     if (thread.process.parent == process.id) notice_signal(thread.process, &thread);
   }
   report_exit(process, status);
-  const pid_t id = process.id;
+  const std::vector<pid_t> doomed = record_end(*this, process);
   processes_.remove_if([&](const Process& each) { return &each == &process; });
   // SIGKILL acts even on stopped threads, so a child that gets it must be removed now.
-  for (auto child = processes_.begin(); child != processes_.end();) {
-    const bool dies = child->parent == id && child->parent_death_signal == SIGKILL;
-    if (dies) kill(*child);
-    child = dies ? processes_.begin() : std::next(child);
+  for (const pid_t id : doomed) {
+    if (Process* child = find_process(id)) kill(*child);
   }
 }
 

@@ -7,6 +7,7 @@
 #include <csignal>
 
 #include "sim/process/call.hpp"
+#include "sim/process/job_control.hpp"
 #include "sim/process/program_limits.hpp"
 #include "sim/process/system.hpp"
 
@@ -21,8 +22,6 @@ constexpr Duration kLeadMax = std::chrono::microseconds(100);
 constexpr Address kIgnoreSignal = 1;  // SIG_IGN
 constexpr SignalSet kIgnoredByDefault =
     signal_bit(SIGCHLD) | signal_bit(SIGURG) | signal_bit(SIGWINCH) | signal_bit(SIGCONT);
-constexpr SignalSet kStopByDefault =
-    signal_bit(SIGSTOP) | signal_bit(SIGTSTP) | signal_bit(SIGTTIN) | signal_bit(SIGTTOU);
 
 bool is_ignored(const Process& process, int signal) {
   const Address handler = process.actions[static_cast<std::size_t>(signal)].handler;
@@ -81,7 +80,7 @@ void System::run_processor() {
       timers_.extract(timers_.begin()).mapped()();
     }
     if (!runnable_.empty()) {
-      run_turn(pick_thread());
+      if (Thread& thread = pick_thread(); !hold_if_stopped(thread)) run_turn(thread);
     } else if (deferred_.empty()) {
       timers_.empty() ? idle_->wait() : void(idle_->wait(until(timers_.begin()->first.first)));
     }
@@ -181,7 +180,7 @@ Result System::interrupt(Thread& thread) {
   return -EINTR;
 }
 
-// Returns false if the thread is gone.
+// Returns false if the thread is gone or stopped.
 bool System::handle_stop(Thread& thread, Tracee::Stop stop) {
   using enum Tracee::Stop::Kind;
   if (stop.kind == spin || TracerThread::is_over_time_limit()) {
@@ -200,10 +199,12 @@ bool System::handle_stop(Thread& thread, Tracee::Stop stop) {
   if (stop.signal == 0 || (stop.signal == SIGSEGV && emulate_time_stamp_counter(thread)))
     return true;
   SignalAction& action = thread.process.actions[static_cast<std::size_t>(stop.signal)];
-  if (action.handler == 0 && (kStopByDefault & signal_bit(stop.signal))) {
-    report_unsupported("stopping a process by a signal (ignored)");
-    return true;
+  if (stops_by_default(thread.process, stop.signal)) {
+    stop_process(*this, thread.process, stop.signal);
+    return !hold_if_stopped(thread);
   }
+  if (Tracee& tracee = thread.tracee; stop.signal == SIGCHLD)
+    tracee.set_signal_details(corrected_signal(thread.process, tracee.signal_details()));
   if (action.handler > kIgnoreSignal && (action.flags & SA_RESETHAND)) action = {};
   thread.signal_to_deliver = stop.signal;
   return true;

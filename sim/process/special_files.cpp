@@ -60,8 +60,7 @@ Result EventFile::write(std::string_view bytes) {
 }
 
 itimerspec IntervalTimer::get() const {
-  const Duration left =
-      timer_ ? std::max(timer_->first - system_.monotonic(), Duration(1)) : Duration();
+  const Duration left = timer_ ? std::max(due_ - now(), Duration(1)) : Duration();
   return {timespec_of(period_), timespec_of(left)};
 }
 
@@ -71,8 +70,8 @@ void IntervalTimer::set(const itimerspec& setting, bool is_absolute) {
   stop();
   if (value == Duration::zero()) return;
   if (is_wall_clock_ && is_absolute) system_.wall_timers.push_back(this);
-  const Duration now = is_wall_clock_ ? system_.wall() : system_.monotonic();
-  schedule(system_.monotonic() + (is_absolute ? value - now : value));
+  const Duration reading = is_wall_clock_ ? system_.wall() : now();
+  schedule(now() + (is_absolute ? value - reading : value));
 }
 
 void IntervalTimer::follow_step(Duration step) {
@@ -87,13 +86,20 @@ void IntervalTimer::stop() {
   std::erase(system_.wall_timers, this);
 }
 
+// Processor time passes no faster than the monotonic clock, so it is checked at the earliest time
+// at which it can be due, but at most once in each tick of the kernel.
 void IntervalTimer::schedule(Duration due) {
   require(!timer_, "an interval timer has at most one deadline");
-  timer_ = system_.add_timer(due, [this, due] {
-    require(system_.monotonic() >= due, "a timer does not expire early");
+  constexpr Duration kTick = std::chrono::milliseconds(4);
+  due_ = due;
+  const Duration check =
+      processor_clock_ ? system_.monotonic() + std::max(due - now(), kTick) : due;
+  timer_ = system_.add_timer(check, [this, due] {
     timer_.reset();
+    if (processor_clock_ && now() < due) return schedule(due);
+    require(now() >= due, "a timer does not expire early");
     const bool repeats = period_ > Duration::zero();
-    const std::int64_t periods = repeats ? (system_.monotonic() - due) / period_ + 1 : 1;
+    const std::int64_t periods = repeats ? (now() - due) / period_ + 1 : 1;
     if (repeats) schedule(due + periods * period_);
     action_(static_cast<std::uint64_t>(periods));
   });

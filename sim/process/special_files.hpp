@@ -43,12 +43,20 @@ class EventFile final : public File {
   bool is_semaphore_;
 };
 
-/// A one-shot or periodic timer on the monotonic clock. It stops when destroyed.
+/// Returns the processor time of a thread or a process.
+using ProcessorClock = std::function<Duration()>;
+
+/// A one-shot or periodic timer on the monotonic clock, or on a ProcessorClock. It stops when
+/// destroyed.
 class IntervalTimer {
  public:
   /// `action` receives the number of periods that have ended since it was last called.
-  IntervalTimer(System& system, bool is_wall_clock, std::function<void(std::uint64_t)> action)
-      : system_(system), is_wall_clock_(is_wall_clock), action_(std::move(action)) {}
+  IntervalTimer(System& system, bool is_wall_clock, std::function<void(std::uint64_t)> action,
+                ProcessorClock processor_clock = {})
+      : system_(system),
+        is_wall_clock_(is_wall_clock),
+        action_(std::move(action)),
+        processor_clock_(std::move(processor_clock)) {}
   IntervalTimer(const IntervalTimer&) = delete;
   IntervalTimer& operator=(const IntervalTimer&) = delete;
   ~IntervalTimer() { stop(); }
@@ -63,13 +71,16 @@ class IntervalTimer {
   std::uint64_t overruns = 0;  ///< See timer_getoverrun(2).
 
  private:
+  Duration now() const { return processor_clock_ ? processor_clock_() : system_.monotonic(); }
   void stop();
   void schedule(Duration due);
 
   System& system_;
   bool is_wall_clock_;
   std::function<void(std::uint64_t)> action_;
+  ProcessorClock processor_clock_;
   std::optional<TimerId> timer_;
+  Duration due_{};  // A value of now().
   Duration period_{};
 };
 

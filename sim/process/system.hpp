@@ -66,6 +66,19 @@ struct Wait {
   Address remaining_time = 0;   ///< Receives the rest of an interrupted sleep; 0 if not wanted.
 };
 
+/// See calls_priority.cpp.
+struct Priority {
+  int nice = 0;
+  int policy = 0;  ///< SCHED_OTHER
+  int of_io = 0;   ///< See ioprio_set(2).
+};
+
+struct ProcessTimes {
+  Duration started{};  ///< On the monotonic clock.
+  Duration processor_time{};
+  Duration children_time{};  ///< The processor time of the descendants that have been waited for.
+};
+
 struct Thread {
   Tracee tracee;
   pid_t id;  ///< Inside the sandbox, as are all ids except Tracee::id().
@@ -77,6 +90,7 @@ struct Thread {
   int signal_to_deliver = 0;
   Address clear_on_exit = 0;  ///< See set_tid_address(2).
   Duration processor_time{};
+  Priority priority = {};
   Wait wait = {};
   std::int64_t empty_polls = 0;  ///< In a row, without another call in between.
 };
@@ -100,6 +114,8 @@ struct Job {
 };
 
 struct Process {
+  ProcessTimes times() const { return {started, processor_time, children_time}; }
+
   pid_t id;
   pid_t host_id;
   pid_t parent;  ///< 0 if the parent is not traced.
@@ -108,7 +124,7 @@ struct Process {
   /// The descriptors that are emulated or observed. The real kernel handles all others.
   std::map<int, std::shared_ptr<File>> files = {};
   std::array<SignalAction, 65> actions = {};  ///< By signal number.
-  /// The timers of timer_create(2) by id, and that of setitimer(2) as -1.
+  /// The timers of timer_create(2) by id, and those of setitimer(2) as -1, -2 and -3.
   std::map<int, std::shared_ptr<IntervalTimer>> timers = {};
   std::map<Address, std::shared_ptr<AsyncContext>> async_contexts = {};  ///< See io_setup(2).
   bool stops_at_mprotect = false;                                        ///< See calls_mapping.cpp.
@@ -117,6 +133,14 @@ struct Process {
   int parent_death_signal = 0;  ///< See PR_SET_PDEATHSIG.
   pid_t vfork_waiter = 0;       ///< The thread that waits for this process to execute or exit.
   Duration processor_time{};
+  Duration started{};  ///< See ProcessTimes, also for the next field.
+  Duration children_time{};
+  // See job_control.hpp.
+  bool is_stopped = false;
+  bool is_subreaper = false;
+  std::optional<siginfo_t> unreported_change = {};  ///< A stop or continuation, for wait(2).
+  std::optional<siginfo_t> last_child_change = {};  ///< The same of a child, for SIGCHLD.
+  std::vector<std::weak_ptr<File>> pid_files = {};
 };
 
 class System final : ExternalFiles {
@@ -180,6 +204,7 @@ class System final : ExternalFiles {
   void raise(Process& process, int signal);
   /// Records that a signal has been sent to the process, or only to `thread` unless that is null.
   void notice_signal(Process& process, const Thread* thread = nullptr);
+  std::map<pid_t, ProcessTimes> ended_processes;
 
   // Files
   /// Modification times by the inode number on the disk; see stat(2).

@@ -233,9 +233,18 @@ std::vector<siginfo_t> Tracee::queued_signals() const {
   return pending;
 }
 
-bool Tracee::is_protection_fault() const {
+siginfo_t Tracee::signal_details() const {
   siginfo_t details{};
   ::ptrace(PTRACE_GETSIGINFO, id_, 0, &details);
+  return details;
+}
+
+void Tracee::set_signal_details(siginfo_t details) const {
+  ::ptrace(PTRACE_SETSIGINFO, id_, 0, &details);
+}
+
+bool Tracee::is_protection_fault() const {
+  const siginfo_t details = signal_details();
   return details.si_signo == SIGSEGV && details.si_code == SI_KERNEL;
 }
 

@@ -91,6 +91,9 @@ class Tracee {
   bool has_timer_signal(int timer) const;
   /// Returns true if the signal of the last stop was caused by a privileged instruction.
   bool is_protection_fault() const;
+  /// These two access the details of the signal of the last stop.
+  siginfo_t signal_details() const;
+  void set_signal_details(siginfo_t details) const;
 
   // Memory. All of these throw BadAddress.
   void read(Address address, void* out, std::size_t size) const;

@@ -1,0 +1,69 @@
+#include "sim/process/futex_operations.hpp"
+
+#include <linux/futex.h>
+
+#include <climits>
+
+namespace ordeal::sim::process {
+namespace {
+
+// These locks never fail with EINTR: the kernel repeats the call after the signal's handler.
+Result wait_for_owner(Call& call, Address word, Flags flags, Pointer<timespec> deadline) {
+  if (call.thread.may_have_signals &&
+      (call.tracee.pending_signals() & ~call.tracee.blocked_signals()) != 0) {
+    call.tracee.restart_call();
+    return kAnswered;
+  }
+  Wait& wait = call.wait;
+  wait.is_interruptible = false;
+  wait.futex = word;
+  wait.is_futex_shared = (flags & FUTEX_PRIVATE_FLAG) == 0;
+  wait.futex_bits = FUTEX_BITSET_MATCH_ANY;
+  if (!deadline) return kBlock;
+  const bool is_wall_clock =
+      (flags & FUTEX_CMD_MASK) == FUTEX_LOCK_PI || (flags & FUTEX_CLOCK_REALTIME) != 0;
+  return call.block_until(duration_of(deadline.get()), is_wall_clock, -ETIMEDOUT);
+}
+
+}  // namespace
+
+Result futex_lock(Call& call, Pointer<std::uint32_t> word, Flags flags,
+                  Pointer<timespec> deadline) {
+  const std::uint32_t value = word.get();
+  const auto owner = static_cast<pid_t>(value & FUTEX_TID_MASK);
+  if (owner == 0) {
+    word.put(value | static_cast<std::uint32_t>(call.thread.id));
+    return 0;
+  }
+  if (owner == call.thread.id) return -EDEADLK;
+  if (call.system.find_thread(owner) == nullptr) return -ESRCH;
+  if ((flags & FUTEX_CMD_MASK) == FUTEX_TRYLOCK_PI) return -EAGAIN;
+  word.put(value | FUTEX_WAITERS);
+  return wait_for_owner(call, word.address(), flags, deadline);
+}
+
+// All waiters try again, and those that lose set FUTEX_WAITERS again.
+Result futex_unlock(Call& call, const Process* scope, Pointer<std::uint32_t> word) {
+  if (static_cast<pid_t>(word.get() & FUTEX_TID_MASK) != call.thread.id) return -EPERM;
+  word.put(0);
+  call.system.wake_futex(scope, word.address(), INT_MAX);
+  return 0;
+}
+
+bool apply_futex_operation(Pointer<int> word, std::uint32_t encoded) {
+  const std::uint32_t operation = encoded >> 28 & 7, comparison = encoded >> 24 & 15;
+  if (operation > FUTEX_OP_XOR || comparison > FUTEX_OP_CMP_GE) throw CallError{ENOSYS};
+  // Both operands are signed numbers of 12 bits.
+  int operand = static_cast<int>(encoded << 8) >> 20;
+  const int bound = static_cast<int>(encoded << 20) >> 20;
+  if (encoded >> 28 & FUTEX_OP_OPARG_SHIFT) operand = 1 << (operand & 31);
+  const int old = word.get();
+  const int results[] = {operand, static_cast<int>(std::int64_t{old} + operand), old | operand,
+                         old & ~operand, old ^ operand};
+  word.put(results[operation]);
+  const bool outcomes[] = {old == bound, old != bound,  (old < bound),
+                           old <= bound, (old > bound), old >= bound};
+  return outcomes[comparison];
+}
+
+}  // namespace ordeal::sim::process

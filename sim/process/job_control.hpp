@@ -1,0 +1,45 @@
+#pragma once
+// Stops and continues processes, and tells parents about their children. The kernel never sees a
+// process stop: it would first wait for every thread, although the tracer holds all but one.
+// Sources: signal(7), wait(2), pidfd_open(2).
+
+#include <sys/resource.h>
+
+#include <csignal>
+
+#include "sim/process/file.hpp"
+
+namespace ordeal::sim::process {
+
+/// Returns true if delivering `signal` takes the default action of stopping the process.
+bool stops_by_default(const Process& process, int signal);
+/// Keeps the threads of a process from running. Like Linux, ignores the signals of a terminal in an
+/// orphaned process group. The caller must end the turn of a thread of that process.
+void stop_process(System& system, Process& process, int signal);
+void continue_process(System& system, Process& process);
+/// Blocks a thread and returns true if its process is stopped.
+bool hold_if_stopped(Thread& thread);
+
+/// Returns the details of a signal for `receiver` without the host's processor times, and with the
+/// child that has stopped or continued.
+siginfo_t corrected_signal(const Process& receiver, siginfo_t details);
+
+/// Records the end of a process that is about to be removed: keeps its times, wakes its pidfds, and
+/// gives its children to the nearest subreaper. Returns the children that must die with it.
+std::vector<pid_t> record_end(System& system, Process& process);
+
+/// Returns the result of getrusage(2) for an amount of processor time.
+rusage usage_of(Duration processor_time);
+
+/// A pidfd. The descriptor is real, and the kernel performs all calls but polling.
+class PidFile final : public File {
+ public:
+  /// `id` may be that of a zombie.
+  static std::shared_ptr<PidFile> create(System& system, pid_t id);
+  PidFile(System& system, pid_t process) : File(system), id(process) {}
+  std::uint32_t poll(Thread&) override { return system().find_process(id) == nullptr ? POLLIN : 0; }
+
+  const pid_t id;
+};
+
+}  // namespace ordeal::sim::process
