@@ -9,6 +9,7 @@
 #include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 
@@ -139,7 +140,7 @@ void reset_process_state() {
 
 }  // namespace
 
-Sandbox::Sandbox(const SandboxOptions& options) {
+Sandbox::Sandbox(const SandboxOptions& options) : boot_folders_(options.boot_folders) {
   int sockets[2];
   checked(::socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, sockets), "create a socket");
   control_ = Descriptor(sockets[0]);
@@ -162,10 +163,11 @@ Sandbox::Sandbox(const SandboxOptions& options) {
     stop();
     throw std::runtime_error((reply.size() > 1 ? reply : "cannot enter the sandbox") + kRemedy);
   }
-  for (const char* folder : {kDataFolder, "/", "/tmp", "/dev", "/proc"}) {
+  for (const char* folder :
+       {kDataFolder, "/", "/tmp", "/dev", "/proc", "/run", "/var/log", "/var/tmp"}) {
     struct stat status {};
-    ::stat(outside_path(folder).c_str(), &status);
-    devices_.push_back(status.st_dev);
+    ::lstat(outside_path(folder).c_str(), &status);
+    if (S_ISDIR(status.st_mode)) devices_.push_back(status.st_dev);
   }
 }
 
@@ -212,14 +214,20 @@ dev_t Sandbox::device_number(dev_t device) const {
 }
 
 void Sandbox::clear_scratch_space() const {
-  for (const char* folder : {"/tmp", "/dev/shm"}) {
-    for (const auto& entry : std::filesystem::directory_iterator(outside_path(folder))) {
+  const auto clear = [this](const char* folder) {
+    std::error_code ignored;
+    for (const auto& entry : std::filesystem::directory_iterator(outside_path(folder), ignored)) {
       struct stat status {};
+      struct statvfs mount {};
       ::lstat(entry.path().c_str(), &status);
-      std::error_code ignored;
-      if (device_number(status.st_dev) != 0) std::filesystem::remove_all(entry.path(), ignored);
+      if (S_ISDIR(status.st_mode)) ::statvfs(entry.path().c_str(), &mount);
+      if (device_number(status.st_dev) != 0 && (mount.f_flag & ST_RDONLY) == 0)
+        std::filesystem::remove_all(entry.path(), ignored);
     }
-  }
+  };
+  std::ranges::for_each(kScratchMounts, clear);
+  clear("/dev/shm");
+  create_boot_folders(outside_path(""), boot_folders_);
 }
 
 }  // namespace ordeal::sim::process

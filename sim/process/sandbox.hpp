@@ -3,8 +3,9 @@
 // ids and host name, no network, and this view of the file system:
 //
 //   /data            the node's disk and the working directory; it survives restarts
-//   /tmp, /dev/shm   private scratch space; a power cut empties it
-//   everything else  the host's files, read-only; /run and /sys are nearly empty
+//   /tmp, /dev/shm, /run, /var/tmp, /var/log
+//                    private scratch space; a power cut empties it
+//   everything else  the host's files, read-only
 //
 // The first process of the namespace only starts programs. It dies with this process, even after
 // SIGKILL, and the kernel then removes every process and mount of the sandbox.
@@ -13,6 +14,7 @@
 #include <sys/types.h>
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -24,7 +26,7 @@ namespace ordeal::sim::process {
 inline constexpr uid_t kSandboxUser = 65534;
 inline constexpr const char* kDataFolder = "/data";
 /// Holds the substitutes for the files of /proc that would reveal the host's state.
-inline constexpr const char* kFixedFiles = "/run/ordeal";
+inline constexpr const char* kFixedFiles = "/.ordeal";
 
 struct SandboxOptions {
   std::string host_name;
@@ -34,6 +36,7 @@ struct SandboxOptions {
   std::vector<std::string> visible_paths;
   std::map<std::string, std::string> mounts;  ///< See HostOptions.
   std::vector<sock_filter> seccomp_filter;
+  std::set<std::string> boot_folders = {};  ///< Empty folders that the scratch space begins with.
 };
 
 class Sandbox {
@@ -65,7 +68,7 @@ class Sandbox {
   /// Returns a small stable number for a file system of the sandbox, and 0 for one of the host.
   dev_t device_number(dev_t device) const;
   bool is_data_device(dev_t device) const { return device == devices_.front(); }
-  /// Empties /tmp and /dev/shm.
+  /// Restores the initial state of the scratch space.
   void clear_scratch_space() const;
 
  private:
@@ -74,6 +77,7 @@ class Sandbox {
   pid_t init_ = -1;
   Descriptor control_;
   Descriptor root_;
+  std::set<std::string> boot_folders_;
   std::vector<dev_t> devices_;  // The first is that of /data.
 };
 

@@ -6,7 +6,9 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <fstream>
 #include <set>
+#include <sstream>
 
 #include "sim/process/vdso.hpp"
 
@@ -72,19 +74,50 @@ bool is_replaced(const fs::path& name) {
 }
 
 // The sets make the order of creation, and with it the inode numbers, independent of the host.
-void show_host_folders(const std::vector<std::string>& visible_paths) {
+void show_host_folders() {
   std::set<std::string> paths;
   for (const fs::directory_entry& entry : fs::directory_iterator(kHostRoot)) {
     const fs::path name = entry.path().filename();
     if (!is_replaced(name) && name.string()[0] != '.') paths.insert("/" + name.string());
   }
-  for (const std::string& visible : visible_paths) {
-    const fs::path relative = fs::path(visible).relative_path();
-    if (std::distance(relative.begin(), relative.end()) < 2) continue;
-    const fs::path top = *relative.begin();
-    if (top == "tmp" || top == "run") paths.insert("/" / top / *++relative.begin());
-  }
   for (const std::string& path : paths) show_host_path(path);
+}
+
+void make_scratch_space(const SandboxOptions& options) {
+  std::set<std::string> shown;
+  for (const std::string folder : kScratchMounts) {
+    if (folder.starts_with("/var/") && !fs::is_directory(fs::symlink_status(folder))) continue;
+    mount_tmpfs(folder, folder.ends_with("/tmp") ? "mode=1777,size=1g" : "mode=755,size=1g");
+    for (const std::string& visible : options.visible_paths) {
+      if (visible.starts_with(folder + '/') && visible.size() > folder.size() + 1)
+        shown.insert(visible.substr(0, visible.find('/', folder.size() + 1)));
+    }
+  }
+  for (const std::string& path : shown) show_host_path(path);
+  std::set<std::string> parents;
+  for (const auto& [path, folder] : options.mounts) {
+    bind_mount(kHostRoot + folder, path);
+    make_read_only(path, true);
+    if (fs::path(path).parent_path() != "/run") parents.insert(fs::path(path).parent_path());
+  }
+  for (const std::string& parent : parents) {
+    bind_mount(parent, parent);
+    make_read_only(parent, false);
+  }
+  create_boot_folders("", options.boot_folders);
+}
+
+void add_run_folders(const fs::path& configuration, std::set<std::string>& folders) {
+  std::ifstream lines(configuration);
+  for (std::string line; std::getline(lines, line);) {
+    std::string type, path;
+    std::istringstream(line) >> type >> path;
+    if (path.starts_with("/var/run/")) path.erase(0, path.find("/run/"));
+    // Programs would conclude from the folders of systemd that it is running.
+    const bool is_wanted = path.starts_with("/run/") && !path.starts_with("/run/systemd");
+    if ((type == "d" || type == "D") && is_wanted && path.find('%') == std::string::npos)
+      folders.insert(path);
+  }
 }
 
 void make_devices() {
@@ -121,6 +154,27 @@ void replace_configuration(const SandboxOptions& options) {
 
 }  // namespace
 
+const std::set<std::string>& package_folders() {
+  static const std::set<std::string> all = [] {
+    std::set<std::string> folders = {"/run/lock"};
+    std::error_code ignored;
+    for (const auto& entry : fs::directory_iterator("/usr/lib/tmpfiles.d", ignored))
+      add_run_folders(entry, folders);
+    for (const auto& entry : fs::directory_iterator("/var/log", ignored)) {
+      if (entry.is_directory(ignored)) folders.insert(entry.path());
+    }
+    return folders;
+  }();
+  return all;
+}
+
+void create_boot_folders(const std::string& root, const std::set<std::string>& folders) {
+  const mode_t mask = ::umask(022);
+  std::error_code ignored;
+  for (const std::string& folder : folders) fs::create_directories(root + folder, ignored);
+  ::umask(mask);
+}
+
 void write_host_file(const std::string& path, const std::string& contents) {
   fs::create_directories(fs::path(path).parent_path());
   const std::string action = "write " + path;
@@ -138,17 +192,13 @@ void enter_sandbox_root(const SandboxOptions& options) {
   checked(::syscall(SYS_pivot_root, "/tmp", host_root.c_str()), "change the root folder");
   checked(::chdir("/"), "change the root folder");
   mount_tmpfs(kDataFolder, "mode=700,size=4g");
-  mount_tmpfs("/tmp", "mode=1777,size=1g");
   mount_tmpfs("/dev", "mode=755,size=1g");
   fs::create_directory("/proc");
   checked(::mount("proc", "/proc", "proc", MS_RDONLY | MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr),
           "mount /proc");
   make_devices();
-  show_host_folders(options.visible_paths);
-  for (const auto& [path, folder] : options.mounts) {
-    bind_mount(kHostRoot + folder, path);
-    make_read_only(path, true);
-  }
+  show_host_folders();
+  make_scratch_space(options);
   replace_configuration(options);
   checked(::umount2(kHostRoot, MNT_DETACH), "unmount the host's root");
   fs::remove(kHostRoot);

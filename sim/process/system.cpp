@@ -8,6 +8,7 @@
 #include <filesystem>
 
 #include "sim/process/call.hpp"
+#include "sim/process/sandbox_root.hpp"
 #include "sim/process/special_files.hpp"
 
 namespace ordeal::sim::process {
@@ -18,7 +19,8 @@ SandboxOptions sandbox_options(Node& node, const HostOptions& options) {
   for (std::uint32_t i = 0; i < node.world().node_count(); ++i) {
     hosts += address_text({i}) + ' ' + node.world().node({i}).name() + '\n';
   }
-  return {node.name(), hosts, options.visible_paths, options.mounts, seccomp_filter()};
+  return {node.name(),      hosts, options.visible_paths, options.mounts, seccomp_filter(),
+          package_folders()};
 }
 
 std::string data_path(const Sandbox& sandbox, const std::string& name) {

@@ -171,7 +171,7 @@ TEST_CASE("a traced program cannot write to the host's files") {
   const std::string visible = conformance_program("escaped");
   const std::string scratch = "/tmp/ordeal_escaped_" + std::to_string(::getpid());
   for (const std::string& path : {visible, "/proc/self/root" + visible, std::string("/escaped"),
-                                  std::string("/var/tmp/escaped"), std::string("/etc/hosts")}) {
+                                  std::string("/var/lib/escaped"), std::string("/etc/hosts")}) {
     CAPTURE(path);
     CHECK(traced.shell("true >>'" + path + "'").starts_with("sh: "));
     CHECK(traced.shell("mkdir '" + path + ".d'").ends_with("Read-only file system\n"));
