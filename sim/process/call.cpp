@@ -26,7 +26,7 @@ constexpr CallName kCallNames[] = {
 };
 
 // Indexed by the number of the call; null for an unknown one.
-const std::array<const CallSpec*, kCallNumbers>& call_table() {
+const std::array<const CallSpec*, kCallNumbers>& ordinary_calls() {
   static const auto table = [] {
     std::array<const CallSpec*, kCallNumbers> specs{};
     for (const auto area : {async_io_calls, descriptor_calls, file_system_calls, machine_calls,
@@ -37,6 +37,19 @@ const std::array<const CallSpec*, kCallNumbers>& call_table() {
         require(entry == nullptr, "no system call is in the tables twice");
         entry = &spec;
       }
+    }
+    return specs;
+  }();
+  return table;
+}
+
+const std::array<const CallSpec*, kCallNumbers>& call_table() {
+  static const auto table = [] {
+    std::array<const CallSpec*, kCallNumbers> specs = ordinary_calls();
+    for (const CallSpec& spec : procfs::overriding_calls()) {
+      const CallSpec*& entry = specs.at(static_cast<std::size_t>(spec.number));
+      require(entry != nullptr, "an overriding call has an ordinary entry");
+      entry = &spec;
     }
     return specs;
   }();
@@ -57,6 +70,11 @@ std::string link_target(const std::string& path) {
 
 const CallSpec* find_call(std::uint64_t number) {
   return number < kCallNumbers ? call_table()[number] : nullptr;
+}
+
+Result pass_on(Call& call) {
+  const CallSpec& spec = *ordinary_calls().at(call.tracee.call_number());
+  return spec.handler != nullptr ? spec.handler(call) : kNative;
 }
 
 std::string call_name(std::uint64_t number) {

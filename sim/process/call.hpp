@@ -168,6 +168,13 @@ std::span<const CallSpec> signal_calls();
 std::span<const CallSpec> socket_calls();
 std::span<const CallSpec> time_calls();
 std::span<const CallSpec> transfer_calls();
+namespace procfs {
+/// These entries take the place of those in the other tables, which they reach through pass_on().
+std::span<const CallSpec> overriding_calls();
+}  // namespace procfs
+
+/// Runs the handler that an entry of procfs::overriding_calls() has displaced.
+Result pass_on(Call& call);
 
 /// Returns the entry of a call, or null if it is in no table.
 const CallSpec* find_call(std::uint64_t number);

@@ -3,7 +3,6 @@
 #include <sys/statfs.h>
 
 #include <algorithm>
-#include <charconv>
 #include <cstdio>
 #include <filesystem>
 
@@ -13,10 +12,6 @@
 
 namespace ordeal::sim::process {
 namespace {
-
-// The entries of a process in /proc that do not depend on the host's state.
-constexpr std::string_view kRealProcessEntries[] = {"auxv", "cmdline", "comm", "environ",
-                                                    "exe",  "fd",      "maps", "task"};
 
 constexpr Fd kWorkingFolder{AT_FDCWD};
 
@@ -41,29 +36,6 @@ std::string name_of_descriptor(const Call& call, Result descriptor) {
 }
 
 // Opening
-
-// Returns the descriptor that a path such as /dev/stderr or /proc/self/fd/7 stands for, or -1.
-int descriptor_in_path(const std::string& path) {
-  if (path == "/dev/stdin") return 0;
-  if (path == "/dev/stdout") return 1;
-  if (path == "/dev/stderr") return 2;
-  int descriptor = -1;
-  if (path.starts_with("/dev/fd/") || path.starts_with("/proc/self/fd/")) {
-    std::from_chars(&path[path.rfind('/') + 1], &path[path.size()], descriptor);
-  }
-  return descriptor;
-}
-
-Result open_in_proc(Call& call, std::string path, int flags) {
-  const std::string own = "/proc/" + std::to_string(call.process.id) + '/';
-  if (path.starts_with(own)) path = "/proc/self/" + path.substr(own.size());
-  const std::string entry = path.substr(path.rfind('/') + 1);
-  if (path.starts_with("/proc/self/") && std::ranges::count(kRealProcessEntries, entry) != 0) {
-    return kNative;
-  }
-  call.tracee.write(kScratchAddress, (kFixedFiles + path).substr(0, kPageBytes - 1) + '\0');
-  return call.execute(SYS_open, kScratchAddress, flags, 0);
-}
 
 // The tracer truncates the file itself, so that the journal sees its old contents.
 Result open_for_writing(Call& call, PathArgument path, int flags, mode_t mode) {
@@ -95,17 +67,6 @@ Result open_for_writing(Call& call, PathArgument path, int flags, mode_t mode) {
 }
 
 Result sys_openat(Call& call, Fd folder, Path path, Flags flags, mode_t mode) {
-  // The JVM is often configured to read /dev/./urandom.
-  const std::string text = std::filesystem::path(path.text()).lexically_normal();
-  if (text == "/dev/urandom" || text == "/dev/random") {
-    return call.install(call.tracee.execute(), std::make_shared<RandomFile>(call.system));
-  }
-  if (const int descriptor = descriptor_in_path(text); descriptor >= 0) {
-    const std::shared_ptr<File> file = call.file(descriptor);
-    if (file && file->type() != 0) return call.open(file, flags & O_CLOEXEC);
-  } else if (text.starts_with("/proc/")) {
-    return open_in_proc(call, text, flags);
-  }
   if (auto& damaged = call.system.damaged_files; !damaged.empty()) {
     const auto found = damaged.find(name_on_disk(resolved(call, {folder, path})).value_or(""));
     if (found != damaged.end()) ++found->second;

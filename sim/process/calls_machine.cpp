@@ -1,17 +1,19 @@
-// Handles the system calls that describe the machine or manage memory. Programs see one processor
-// and 4 GiB of memory.
+// Handles the system calls that describe the machine or manage memory. See machine.hpp.
 
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/sem.h>
 #include <sys/sysinfo.h>
 #include <sys/times.h>
+#include <sys/utsname.h>
 
 #include <csignal>
+#include <cstring>
 
 #include "sim/process/call.hpp"
 #include "sim/process/job_control.hpp"
 #include "sim/process/machine.hpp"
+#include "sim/process/procfs.hpp"
 
 namespace ordeal::sim::process {
 namespace {
@@ -39,10 +41,28 @@ Result sys_times(Call& call, Pointer<tms> out) {
 Result sys_sysinfo(Call& call, Pointer<struct sysinfo> out) {
   struct sysinfo machine {};
   machine.uptime = timespec_of(call.system.monotonic()).tv_sec;
-  machine.totalram = machine.freeram = std::uint64_t{4} << 30;
-  machine.procs = 1;
+  machine.totalram = kMemoryKib * 1024;
+  machine.freeram = kFreeMemoryKib * 1024;
+  machine.procs = static_cast<std::uint16_t>(call.system.threads().size() + 1);
   machine.mem_unit = 1;
   out.put(machine);
+  return 0;
+}
+
+Result sys_uname(Call& call, Pointer<utsname> out) {
+  utsname names{"Linux", {}, {}, {}, "x86_64", "(none)"};
+  call.system.node().name().copy(names.nodename, sizeof names.nodename - 1);
+  std::strcpy(names.release, kKernelRelease);
+  std::strcpy(names.version, kKernelVersion);
+  out.put(names);
+  return out ? 0 : -EFAULT;
+}
+
+// Only the thread itself can change its name in the kernel, so one from /proc takes precedence.
+Result get_thread_name(Call& call, Address out) {
+  const auto written = call.thread.proc_settings.find(procfs::kThreadNameKey);
+  if (written == call.thread.proc_settings.end()) return kNative;
+  call.tracee.write(out, written->second + '\0');
   return 0;
 }
 
@@ -61,6 +81,11 @@ Result sys_prctl(Call& call, int option, std::uint64_t argument, std::uint64_t /
       call.process.parent_death_signal = static_cast<int>(argument);
       return static_cast<int>(argument) == SIGKILL ? call.execute(SYS_prctl, PR_SET_PDEATHSIG, 0)
                                                    : kNative;
+    case PR_GET_NAME:
+      return get_thread_name(call, argument);
+    case PR_SET_NAME:
+      call.thread.proc_settings.erase(procfs::kThreadNameKey);
+      return kNative;
     case PR_SET_CHILD_SUBREAPER:
       call.process.is_subreaper = argument != 0;
       return kNative;
@@ -105,6 +130,7 @@ constexpr CallSpec kMachineCalls[] = {
     handled<sys_semtimedop>(SYS_semtimedop),
     handled<sys_sysinfo>(SYS_sysinfo),
     handled<sys_times>(SYS_times),
+    handled<sys_uname>(SYS_uname),
     // Memory barriers mean nothing while one thread runs at a time.
     returning<0, int, Flags, int>(SYS_membarrier),
     // These need privileges that programs do not have.
@@ -140,7 +166,6 @@ constexpr CallSpec kMachineCalls[] = {
     passed_through<int, int, Pointer<>>(SYS_shmctl),
     passed_through<Pointer<>>(SYS_shmdt),
     passed_through<key_t, std::size_t, Flags>(SYS_shmget),
-    passed_through<Pointer<>>(SYS_uname),
 };
 
 }  // namespace

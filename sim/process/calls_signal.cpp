@@ -6,6 +6,7 @@
 
 #include "sim/process/call.hpp"
 #include "sim/process/job_control.hpp"
+#include "sim/process/procfs_file.hpp"
 #include "sim/process/special_files.hpp"
 
 namespace ordeal::sim::process {
@@ -90,6 +91,9 @@ Result sys_rt_tgsigqueueinfo(Call& call, pid_t /*process*/, pid_t id, int signal
 Result sys_pidfd_send_signal(Call& call, Fd descriptor, int signal, Pointer<siginfo_t> /*details*/,
                              Flags flags) {
   if (flags != 0) return -EINVAL;
+  const auto folder = std::dynamic_pointer_cast<procfs::GeneratedFile>(call.file(descriptor));
+  if (folder && folder->location.key == "/proc/PID")
+    return sys_kill(call, folder->location.process, signal);
   return sys_kill(call, call.file_as<PidFile>(descriptor, EBADF)->id, signal);
 }
 

@@ -61,6 +61,10 @@ class File {
   /// Called when a signal has been sent to a process that has this file open.
   virtual void on_signal() {}
 
+  /// Returns the number by which /proc identifies the file.
+  ino_t inode_number() {
+    return inode_number_ != 0 ? inode_number_ : inode_number_ = system_.next_sequence_number();
+  }
   /// Wakes the threads and epoll instances that wait for one of `events`.
   void changed(std::uint32_t events);
 
@@ -76,6 +80,7 @@ class File {
 
   System& system_;
   std::vector<Epoll*> watchers_;
+  ino_t inode_number_ = 0;
 };
 
 /// An instance of epoll(7). Like the kernel's, it queues a file when an event occurs and polls it

@@ -14,6 +14,7 @@
 #include "sim/process/call.hpp"
 #include "sim/process/job_control.hpp"
 #include "sim/process/pipe.hpp"
+#include "sim/process/procfs.hpp"
 #include "sim/process/special_files.hpp"
 #include "sim/process/system.hpp"
 
@@ -96,6 +97,7 @@ void System::prepare_program(Thread& thread) {
   process.timers.erase(process.timers.lower_bound(0), process.timers.end());
   process.async_contexts.clear();
   thread.clear_on_exit = 0;
+  thread.proc_settings.erase(procfs::kThreadNameKey);
   forget_closed_files(thread);
   release_vfork_waiter(process);
 }
@@ -114,6 +116,7 @@ Thread& System::adopt(Thread& parent, pid_t id, std::uint64_t flags) {
   Thread& thread = threads_.emplace_back(Thread{tracee, id, *process});
   thread.may_have_signals = parent.may_have_signals;
   thread.priority = parent.priority;
+  thread.proc_settings = parent.proc_settings;
   make_runnable(thread);
   return thread;
 }

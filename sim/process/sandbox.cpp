@@ -80,6 +80,13 @@ void reset_process_state() {
   set_limit(RLIMIT_NOFILE, 16384);
   set_limit(RLIMIT_STACK, 8 << 20);
   set_limit(RLIMIT_CORE, 0);
+  // The defaults of these depend on the host's memory or on its distribution.
+  set_limit(RLIMIT_NPROC, 8192);
+  set_limit(RLIMIT_SIGPENDING, 8192);
+  set_limit(RLIMIT_MEMLOCK, 8 << 20);
+  set_limit(RLIMIT_NICE, 0);
+  set_limit(RLIMIT_RTPRIO, 0);
+  ::prctl(PR_SET_NAME, "init");
   ::umask(022);
   ::setsid();
 }

@@ -5,6 +5,7 @@
 //   /data            the node's disk and the working directory; it survives restarts
 //   /tmp, /dev/shm, /run, /var/tmp, /var/log
 //                    private scratch space; a power cut empties it
+//   /proc, /sys      generated; see procfs.hpp
 //   everything else  the host's files, read-only
 //
 // The first process of the namespace only starts programs. It dies with this process, even after
@@ -25,8 +26,9 @@ namespace ordeal::sim::process {
 /// The user id and group id of programs. It is not 0, because many servers refuse to run as root.
 inline constexpr uid_t kSandboxUser = 65534;
 inline constexpr const char* kDataFolder = "/data";
-/// Holds the substitutes for the files of /proc that would reveal the host's state.
-inline constexpr const char* kFixedFiles = "/.ordeal";
+/// Two results of Sandbox::device_number().
+inline constexpr dev_t kRootDevice = 2;
+inline constexpr dev_t kProcDevice = 5;
 
 struct SandboxOptions {
   std::string host_name;
@@ -68,6 +70,10 @@ class Sandbox {
   /// Returns a small stable number for a file system of the sandbox, and 0 for one of the host.
   dev_t device_number(dev_t device) const;
   bool is_data_device(dev_t device) const { return device == devices_.front(); }
+  /// Returns true for the file systems that hold /proc and /sys.
+  bool has_generated_files(dev_t device) const {
+    return device_number(device) == kRootDevice || device_number(device) == kProcDevice;
+  }
   /// Restores the initial state of the scratch space.
   void clear_scratch_space() const;
 

@@ -10,6 +10,7 @@
 #include <set>
 #include <sstream>
 
+#include "sim/process/procfs.hpp"
 #include "sim/process/vdso.hpp"
 
 namespace ordeal::sim::process {
@@ -21,20 +22,6 @@ namespace fs = std::filesystem;
 constexpr const char* kHostRoot = "/.host";
 // Top-level folders that the sandbox does not take from the host.
 constexpr std::string_view kReplacedFolders[] = {"data", "dev", "proc", "run", "sys", "tmp"};
-
-// Relative to kFixedFiles.
-constexpr std::pair<const char*, const char*> kProcFiles[] = {
-    {"/proc/cpuinfo", "processor\t: 0\nmodel name\t: Ordeal\ncpu MHz\t\t: 2000.000\n\n"},
-    {"/proc/meminfo", "MemTotal: 4194304 kB\nMemFree: 4194304 kB\nMemAvailable: 4194304 kB\n"},
-    {"/proc/loadavg", "0.00 0.00 0.00 1/1 1\n"},
-    {"/proc/stat", "cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\nbtime 1767224600\n"},
-    {"/proc/self/statm", "16384 8192 0 0 0 8192 0\n"},
-    {"/proc/self/stat",
-     "2 (program) R 1 2 2 0 -1 0 0 0 0 0 0 0 0 0 20 0 1 0 0 67108864 8192 0 0 0 0 0 0 0 0 0 0 0 0 "
-     "0 17 0 0 0 0 0 0 0 0 0 0 0 0 0 0\n"},
-    {"/proc/sys/net/core/somaxconn", "4096\n"},
-    {"/proc/sys/vm/overcommit_memory", "1\n"},
-};
 
 void mount_tmpfs(const std::string& path, const char* options) {
   fs::create_directories(path);
@@ -140,16 +127,25 @@ void replace_configuration(const SandboxOptions& options) {
       {"/etc/resolv.conf", "nameserver 127.0.0.1\n"},
       {"/etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files\nservices: files\n"}};
   for (const auto& [path, contents] : files) {
-    write_host_file(kFixedFiles + path, contents);
+    write_host_file("/proc" + path, contents);
     if (!fs::is_regular_file(path)) continue;
-    bind_mount(kFixedFiles + path, path);
+    bind_mount("/proc" + path, path);
     make_read_only(path, false);
   }
-  for (const auto& [path, contents] : kProcFiles) {
-    write_host_file(std::string(kFixedFiles) + path, contents);
-  }
-  write_host_file("/sys/devices/system/cpu/online", "0\n");
-  write_host_file("/sys/devices/system/cpu/possible", "0\n");
+}
+
+// The kernel's procfs also covers the originals of the files that replace_configuration() mounts.
+void make_proc_and_sys() {
+  fs::create_directory("/sys");
+  fs::create_directory("/proc/sys");
+  procfs::create_empty_files("/sys");
+  procfs::create_empty_files("/proc/sys");
+  write_host_file(procfs::kPlaceholder, "");
+  const Descriptor settings(::open("/proc/sys", O_PATH | O_CLOEXEC));
+  checked(::mount("proc", "/proc", "proc", MS_RDONLY | MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr),
+          "mount /proc");
+  bind_mount("/proc/self/fd/" + std::to_string(settings.number()), "/proc/sys");
+  make_read_only("/proc/sys", false);
 }
 
 }  // namespace
@@ -194,12 +190,11 @@ void enter_sandbox_root(const SandboxOptions& options) {
   mount_tmpfs(kDataFolder, "mode=700,size=4g");
   mount_tmpfs("/dev", "mode=755,size=1g");
   fs::create_directory("/proc");
-  checked(::mount("proc", "/proc", "proc", MS_RDONLY | MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr),
-          "mount /proc");
   make_devices();
   show_host_folders();
   make_scratch_space(options);
   replace_configuration(options);
+  make_proc_and_sys();
   checked(::umount2(kHostRoot, MNT_DETACH), "unmount the host's root");
   fs::remove(kHostRoot);
   make_read_only("/", false);

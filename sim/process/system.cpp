@@ -162,6 +162,7 @@ void System::crash(UnsyncedWrites rule) {
   if (!node_.disk().is_power_cut(rule)) return;
   journal_.power_cut(rule);
   sandbox_.clear_scratch_space();
+  boot_id.clear();
 }
 
 std::vector<std::string> System::files() const {

@@ -91,6 +91,8 @@ struct Thread {
   Address clear_on_exit = 0;  ///< See set_tid_address(2).
   Duration processor_time{};
   Priority priority = {};
+  /// The texts that have been written to its files in /proc, by procfs::Entry::key.
+  std::map<std::string, std::string> proc_settings = {};
   Wait wait = {};
   std::int64_t empty_polls = 0;  ///< In a row, without another call in between.
 };
@@ -166,6 +168,7 @@ class System final : ExternalFiles {
   TimerId add_timer(Duration due, std::function<void()> action);
   void cancel_timer(std::optional<TimerId>& timer);
   std::string random_bytes(std::size_t count);
+  std::string boot_id;  ///< Empty until a program reads it, and again after a power cut.
 
   // Scheduling
   std::list<Thread>& threads() { return threads_; }

@@ -1,0 +1,66 @@
+#include "sim/process/procfs_file.hpp"
+
+#include <dirent.h>
+
+namespace ordeal::sim::process::procfs {
+namespace {
+
+// Returns a `struct linux_dirent64`.
+std::string record_of(const Location& folder, const FolderEntry& entry, std::size_t next) {
+  const std::size_t size = (offsetof(dirent64, d_name) + entry.name.size() + 8) / 8 * 8;
+  const int type = entry.kind == Kind::folder ? DT_DIR : entry.kind == Kind::link ? DT_LNK : DT_REG;
+  std::string record = bytes_of(inode_of(folder.path + '/' + entry.name)) + bytes_of(next) +
+                       bytes_of(static_cast<std::uint16_t>(size)) + static_cast<char>(type) +
+                       entry.name;
+  record.resize(size);
+  return record;
+}
+
+}  // namespace
+
+Result GeneratedFile::read(std::string& out, std::size_t limit, bool /*peek*/) {
+  const Result count = read_at(out, limit, position());
+  if (count > 0) ::lseek(shared_.number(), count, SEEK_CUR);
+  return count;
+}
+
+Result GeneratedFile::read_at(std::string& out, std::size_t limit, std::size_t offset) {
+  if (location.kind == Kind::folder) return -EISDIR;
+  if (offset == 0 || !text_) text_ = generate(system(), location);
+  if (!text_) return -ESRCH;
+  out = text_->substr(std::min(offset, text_->size()), limit);
+  return std::ssize(out);
+}
+
+Result GeneratedFile::write(std::string_view bytes) {
+  constexpr std::size_t kSettingBytesMax = 15;  // The limit of a thread's name.
+  if ((flags & O_ACCMODE) == O_RDONLY) return -EBADF;
+  Thread* thread = system().find_thread(location.task());
+  if (thread == nullptr) return -ESRCH;
+  thread->proc_settings[location.key] =
+      bytes.substr(0, std::min(bytes.find('\n'), kSettingBytesMax));
+  return std::ssize(bytes);
+}
+
+Result GeneratedFile::read_entries(Buffer out, std::size_t limit) {
+  std::size_t index = position();
+  if (index == 0 || entries_.empty()) entries_ = list(system(), location);
+  std::string records;
+  for (; index < entries_.size(); ++index) {
+    const std::string record = record_of(location, entries_[index], index + 1);
+    if (records.size() + record.size() > limit) break;
+    records += record;
+  }
+  if (records.empty() && index < entries_.size()) return -EINVAL;
+  out.write(records);
+  ::lseek(shared_.number(), static_cast<off_t>(index), SEEK_SET);
+  return std::ssize(records);
+}
+
+std::size_t GeneratedFile::position() const {
+  return static_cast<std::size_t>(::lseek(shared_.number(), 0, SEEK_CUR));
+}
+
+ino_t inode_of(const std::string& path) { return (hash_bytes(path) >> 33) + 1; }
+
+}  // namespace ordeal::sim::process::procfs

@@ -1,0 +1,38 @@
+#pragma once
+// Emulates the open files and folders of /proc and /sys.
+
+#include "sim/process/call.hpp"
+#include "sim/process/procfs.hpp"
+
+namespace ordeal::sim::process::procfs {
+
+/// The contents are generated anew by each read at offset 0. The position is that of the real
+/// descriptor, so lseek(2) needs no handler.
+class GeneratedFile final : public File {
+ public:
+  /// `shared` refers to the program's open file description: the real folder, or kPlaceholder.
+  GeneratedFile(System& system, Location opened, Descriptor shared)
+      : File(system), location(std::move(opened)), shared_(std::move(shared)) {}
+  mode_t type() const override { return location.kind == Kind::folder ? 0 : S_IFREG; }
+
+  Result read(std::string& out, std::size_t limit, bool peek) override;
+  /// Implements pread(2).
+  Result read_at(std::string& out, std::size_t limit, std::size_t offset);
+  Result write(std::string_view bytes) override;
+  /// Implements getdents64(2). The position in a folder is the index of its next entry.
+  Result read_entries(Buffer out, std::size_t limit);
+
+  const Location location;
+
+ private:
+  std::size_t position() const;
+
+  Descriptor shared_;
+  std::optional<std::string> text_;
+  std::vector<FolderEntry> entries_;
+};
+
+/// Returns the inode number of a Location::path.
+ino_t inode_of(const std::string& path);
+
+}  // namespace ordeal::sim::process::procfs
