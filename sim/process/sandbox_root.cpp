@@ -6,8 +6,11 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <fstream>
 #include <set>
+#include <sstream>
 
+#include "sim/process/procfs.hpp"
 #include "sim/process/vdso.hpp"
 
 namespace ordeal::sim::process {
@@ -19,20 +22,6 @@ namespace fs = std::filesystem;
 constexpr const char* kHostRoot = "/.host";
 // Top-level folders that the sandbox does not take from the host.
 constexpr std::string_view kReplacedFolders[] = {"data", "dev", "proc", "run", "sys", "tmp"};
-
-// Relative to kFixedFiles.
-constexpr std::pair<const char*, const char*> kProcFiles[] = {
-    {"/proc/cpuinfo", "processor\t: 0\nmodel name\t: Ordeal\ncpu MHz\t\t: 2000.000\n\n"},
-    {"/proc/meminfo", "MemTotal: 4194304 kB\nMemFree: 4194304 kB\nMemAvailable: 4194304 kB\n"},
-    {"/proc/loadavg", "0.00 0.00 0.00 1/1 1\n"},
-    {"/proc/stat", "cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\nbtime 1767224600\n"},
-    {"/proc/self/statm", "16384 8192 0 0 0 8192 0\n"},
-    {"/proc/self/stat",
-     "2 (program) R 1 2 2 0 -1 0 0 0 0 0 0 0 0 0 20 0 1 0 0 67108864 8192 0 0 0 0 0 0 0 0 0 0 0 0 "
-     "0 17 0 0 0 0 0 0 0 0 0 0 0 0 0 0\n"},
-    {"/proc/sys/net/core/somaxconn", "4096\n"},
-    {"/proc/sys/vm/overcommit_memory", "1\n"},
-};
 
 void mount_tmpfs(const std::string& path, const char* options) {
   fs::create_directories(path);
@@ -72,19 +61,50 @@ bool is_replaced(const fs::path& name) {
 }
 
 // The sets make the order of creation, and with it the inode numbers, independent of the host.
-void show_host_folders(const std::vector<std::string>& visible_paths) {
+void show_host_folders() {
   std::set<std::string> paths;
   for (const fs::directory_entry& entry : fs::directory_iterator(kHostRoot)) {
     const fs::path name = entry.path().filename();
     if (!is_replaced(name) && name.string()[0] != '.') paths.insert("/" + name.string());
   }
-  for (const std::string& visible : visible_paths) {
-    const fs::path relative = fs::path(visible).relative_path();
-    if (std::distance(relative.begin(), relative.end()) < 2) continue;
-    const fs::path top = *relative.begin();
-    if (top == "tmp" || top == "run") paths.insert("/" / top / *++relative.begin());
-  }
   for (const std::string& path : paths) show_host_path(path);
+}
+
+void make_scratch_space(const SandboxOptions& options) {
+  std::set<std::string> shown;
+  for (const std::string folder : kScratchMounts) {
+    if (folder.starts_with("/var/") && !fs::is_directory(fs::symlink_status(folder))) continue;
+    mount_tmpfs(folder, folder.ends_with("/tmp") ? "mode=1777,size=1g" : "mode=755,size=1g");
+    for (const std::string& visible : options.visible_paths) {
+      if (visible.starts_with(folder + '/') && visible.size() > folder.size() + 1)
+        shown.insert(visible.substr(0, visible.find('/', folder.size() + 1)));
+    }
+  }
+  for (const std::string& path : shown) show_host_path(path);
+  std::set<std::string> parents;
+  for (const auto& [path, folder] : options.mounts) {
+    bind_mount(kHostRoot + folder, path);
+    make_read_only(path, true);
+    if (fs::path(path).parent_path() != "/run") parents.insert(fs::path(path).parent_path());
+  }
+  for (const std::string& parent : parents) {
+    bind_mount(parent, parent);
+    make_read_only(parent, false);
+  }
+  create_boot_folders("", options.boot_folders);
+}
+
+void add_run_folders(const fs::path& configuration, std::set<std::string>& folders) {
+  std::ifstream lines(configuration);
+  for (std::string line; std::getline(lines, line);) {
+    std::string type, path;
+    std::istringstream(line) >> type >> path;
+    if (path.starts_with("/var/run/")) path.erase(0, path.find("/run/"));
+    // Programs would conclude from the folders of systemd that it is running.
+    const bool is_wanted = path.starts_with("/run/") && !path.starts_with("/run/systemd");
+    if ((type == "d" || type == "D") && is_wanted && path.find('%') == std::string::npos)
+      folders.insert(path);
+  }
 }
 
 void make_devices() {
@@ -108,19 +128,49 @@ void replace_configuration(const SandboxOptions& options) {
       {"/etc/resolv.conf", "nameserver 127.0.0.1\n"},
       {"/etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files\nservices: files\n"}};
   for (const auto& [path, contents] : files) {
-    write_host_file(kFixedFiles + path, contents);
+    write_host_file("/proc" + path, contents);
     if (!fs::is_regular_file(path)) continue;
-    bind_mount(kFixedFiles + path, path);
+    bind_mount("/proc" + path, path);
     make_read_only(path, false);
   }
-  for (const auto& [path, contents] : kProcFiles) {
-    write_host_file(std::string(kFixedFiles) + path, contents);
-  }
-  write_host_file("/sys/devices/system/cpu/online", "0\n");
-  write_host_file("/sys/devices/system/cpu/possible", "0\n");
+}
+
+// The kernel's procfs also covers the originals of the files that replace_configuration() mounts.
+void make_proc_and_sys() {
+  fs::create_directory("/sys");
+  fs::create_directory("/proc/sys");
+  procfs::create_empty_files("/sys");
+  procfs::create_empty_files("/proc/sys");
+  write_host_file(procfs::kPlaceholder, "");
+  const Descriptor settings(::open("/proc/sys", O_PATH | O_CLOEXEC));
+  checked(::mount("proc", "/proc", "proc", MS_RDONLY | MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr),
+          "mount /proc");
+  bind_mount("/proc/self/fd/" + std::to_string(settings.number()), "/proc/sys");
+  make_read_only("/proc/sys", false);
 }
 
 }  // namespace
+
+const std::set<std::string>& package_folders() {
+  static const std::set<std::string> all = [] {
+    std::set<std::string> folders = {"/run/lock"};
+    std::error_code ignored;
+    for (const auto& entry : fs::directory_iterator("/usr/lib/tmpfiles.d", ignored))
+      add_run_folders(entry, folders);
+    for (const auto& entry : fs::directory_iterator("/var/log", ignored)) {
+      if (entry.is_directory(ignored)) folders.insert(entry.path());
+    }
+    return folders;
+  }();
+  return all;
+}
+
+void create_boot_folders(const std::string& root, const std::set<std::string>& folders) {
+  const mode_t mask = ::umask(022);
+  std::error_code ignored;
+  for (const std::string& folder : folders) fs::create_directories(root + folder, ignored);
+  ::umask(mask);
+}
 
 void write_host_file(const std::string& path, const std::string& contents) {
   fs::create_directories(fs::path(path).parent_path());
@@ -139,18 +189,13 @@ void enter_sandbox_root(const SandboxOptions& options) {
   checked(::syscall(SYS_pivot_root, "/tmp", host_root.c_str()), "change the root folder");
   checked(::chdir("/"), "change the root folder");
   mount_tmpfs(kDataFolder, "mode=700,size=4g");
-  mount_tmpfs("/tmp", "mode=1777,size=1g");
   mount_tmpfs("/dev", "mode=755,size=1g");
   fs::create_directory("/proc");
-  checked(::mount("proc", "/proc", "proc", MS_RDONLY | MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr),
-          "mount /proc");
   make_devices();
-  show_host_folders(options.visible_paths);
-  for (const auto& [path, folder] : options.mounts) {
-    bind_mount(kHostRoot + folder, path);
-    make_read_only(path, true);
-  }
+  show_host_folders();
+  make_scratch_space(options);
   replace_configuration(options);
+  make_proc_and_sys();
   checked(::umount2(kHostRoot, MNT_DETACH), "unmount the host's root");
   fs::remove(kHostRoot);
   make_read_only("/", false);

@@ -24,6 +24,7 @@ enum class OptionForm : std::uint8_t {
   pair,         // Two integers.
   algorithm,    // The name of a congestion control algorithm.
   ignored,      // Any bytes, which are not stored.
+  forced_size,  // Sets a buffer size without the limit. Servers that run as root rely on it.
   privileged,   // Fails as for a user without capabilities.
   unavailable,  // Fails as on a kernel without the feature. Programs probe for it.
 };
@@ -53,12 +54,12 @@ constexpr OptionSpec kSocketOptions[] = {
     {SOL_SOCKET, SO_PEERSEC, OptionForm::unavailable},
     {SOL_SOCKET, SO_PRIORITY, OptionForm::integer},
     {SOL_SOCKET, SO_RCVBUF, OptionForm::buffer_size, 256 * 1024},
-    {SOL_SOCKET, SO_RCVBUFFORCE, OptionForm::privileged},
+    {SOL_SOCKET, SO_RCVBUFFORCE, OptionForm::forced_size},
     {SOL_SOCKET, SO_RCVTIMEO, OptionForm::timeout},
     {SOL_SOCKET, SO_REUSEADDR},
     {SOL_SOCKET, SO_REUSEPORT},
     {SOL_SOCKET, SO_SNDBUF, OptionForm::buffer_size, 256 * 1024},
-    {SOL_SOCKET, SO_SNDBUFFORCE, OptionForm::privileged},
+    {SOL_SOCKET, SO_SNDBUFFORCE, OptionForm::forced_size},
     {SOL_SOCKET, SO_SNDLOWAT, OptionForm::unavailable},
     {SOL_SOCKET, SO_SNDTIMEO, OptionForm::timeout},
     {SOL_SOCKET, SO_TIMESTAMP},
@@ -159,6 +160,8 @@ std::string stored_value(const OptionSpec& spec, const std::string& given) {
       return bytes_of(number == -1 ? spec.default_value : number);
     case OptionForm::buffer_size:
       return bytes_of(2 * std::clamp(number, 2304, kBufferBytesMax));
+    case OptionForm::forced_size:
+      return bytes_of(2 * std::clamp(number, 2304, 1 << 29));
     case OptionForm::privileged:
       throw CallError{EPERM};
     default:
@@ -206,6 +209,7 @@ void set_socket_option(const Call& call, Socket& socket, int level, int name, Bu
     (name == SO_RCVTIMEO ? socket.receive_timeout : socket.send_timeout) =
         duration_of({time.tv_sec, time.tv_usec * 1000});
   }
+  if (spec.form == OptionForm::forced_size) name = name == SO_RCVBUFFORCE ? SO_RCVBUF : SO_SNDBUF;
   socket.options[{level, name}] = stored_value(spec, given);
   socket.apply_options();
 }

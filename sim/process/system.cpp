@@ -8,6 +8,7 @@
 #include <filesystem>
 
 #include "sim/process/call.hpp"
+#include "sim/process/sandbox_root.hpp"
 #include "sim/process/special_files.hpp"
 
 namespace ordeal::sim::process {
@@ -22,7 +23,8 @@ SandboxOptions sandbox_options(Node& node, const HostOptions& options) {
       hosts += IpAddress::of({i}, is_v4).text() + ' ' + node.world().node({i}).name() + '\n';
     }
   }
-  return {node.name(), hosts, options.visible_paths, options.mounts, seccomp_filter()};
+  return {node.name(),      hosts, options.visible_paths, options.mounts, seccomp_filter(),
+          package_folders()};
 }
 
 std::string data_path(const Sandbox& sandbox, const std::string& name) {
@@ -164,6 +166,7 @@ void System::crash(UnsyncedWrites rule) {
   if (!node_.disk().is_power_cut(rule)) return;
   journal_.power_cut(rule);
   sandbox_.clear_scratch_space();
+  boot_id.clear();
 }
 
 std::vector<std::string> System::files() const {
