@@ -10,6 +10,8 @@
 #include <cstddef>
 #include <filesystem>
 
+#include "sim/process/nested_calls.hpp"
+
 namespace ordeal::sim::process {
 namespace {
 
@@ -30,8 +32,9 @@ const std::array<const CallSpec*, kCallNumbers>& call_table() {
   static const auto table = [] {
     std::array<const CallSpec*, kCallNumbers> specs{};
     for (const auto area :
-         {async_io_calls, descriptor_calls, file_system_calls, machine_calls, mapping_calls,
-          poll_calls, process_calls, signal_calls, socket_calls, time_calls, transfer_calls}) {
+         {async_io_calls, attribute_calls, descriptor_calls, file_system_calls, folder_calls,
+          inotify_calls, machine_calls, mapping_calls, poll_calls, process_calls,
+          signal_calls, socket_calls, splice_calls, time_calls, transfer_calls}) {
       for (const CallSpec& spec : area()) {
         const CallSpec*& entry = specs.at(static_cast<std::size_t>(spec.number));
         require(entry == nullptr, "no system call is in the tables twice");
@@ -69,17 +72,12 @@ std::string call_name(std::uint64_t number) {
 Result dispatch(System& system, Thread& thread) {
   require(thread.is_in_call && !thread.has_exited, "a handler runs for a live thread in a call");
   Call call{system, thread, thread.process, thread.tracee, thread.wait};
+  if (!call.process.work.empty()) call.tracee.keeping_call([&] { run_work(call); });
   const std::uint64_t number = thread.tracee.call_number();
   const CallSpec* spec = find_call(number);
   if (spec == nullptr) return call.refuse("system call " + call_name(number), ENOSYS);
   require(spec->handler != nullptr, "a call that is passed through does not stop the thread");
-  try {
-    return spec->handler(call);
-  } catch (const BadAddress&) {
-    return -EFAULT;
-  } catch (const CallError& error) {
-    return -error.number;
-  }
+  return result_of([&] { return spec->handler(call); });
 }
 
 std::vector<sock_filter> seccomp_filter() {

@@ -157,14 +157,18 @@ constexpr CallSpec returning(long number) {
 }
 
 std::span<const CallSpec> async_io_calls();
+std::span<const CallSpec> attribute_calls();
 std::span<const CallSpec> descriptor_calls();
 std::span<const CallSpec> file_system_calls();
+std::span<const CallSpec> folder_calls();
+std::span<const CallSpec> inotify_calls();
 std::span<const CallSpec> machine_calls();
 std::span<const CallSpec> mapping_calls();
 std::span<const CallSpec> poll_calls();
 std::span<const CallSpec> process_calls();
 std::span<const CallSpec> signal_calls();
 std::span<const CallSpec> socket_calls();
+std::span<const CallSpec> splice_calls();
 std::span<const CallSpec> time_calls();
 std::span<const CallSpec> transfer_calls();
 
@@ -181,6 +185,23 @@ std::vector<sock_filter> seccomp_filter();
 
 /// Removes the files whose descriptors the kernel has closed, e.g. in execve().
 void forget_closed_files(Thread& thread);
+/// Gives the program a descriptor for the open file description of `real`. Returns the lowest free
+/// number, which now refers to it, or a negative error number.
+Result inject_descriptor(Call& call, const Descriptor& real, bool close_on_exec);
+/// Raises SIGPIPE for a write to `file` that has failed with EPIPE, if Linux would.
+void raise_sigpipe(Call& call, const File& file);
+
+/// Returns the result of `action`, or the error that it throws as BadAddress or CallError.
+template <class Action>
+Result result_of(Action action) {
+  try {
+    return action();
+  } catch (const BadAddress&) {
+    return -EFAULT;
+  } catch (const CallError& error) {
+    return -error.number;
+  }
+}
 
 /// Returns the object representation of `value`, which must have no padding.
 template <class T>

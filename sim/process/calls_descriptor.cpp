@@ -12,8 +12,6 @@
 namespace ordeal::sim::process {
 namespace {
 
-constexpr std::size_t kPipeBytes = 64 * 1024;
-
 Result sys_pipe2(Call& call, Pointer<std::array<int, 2>> descriptors, Flags flags) {
   if (flags & O_DIRECT) return call.refuse("pipes in packet mode", EINVAL);
   if (flags & ~(O_CLOEXEC | O_NONBLOCK)) return -EINVAL;
@@ -22,6 +20,15 @@ Result sys_pipe2(Call& call, Pointer<std::array<int, 2>> descriptors, Flags flag
 
 Result sys_pipe(Call& call, Pointer<std::array<int, 2>> descriptors) {
   return sys_pipe2(call, descriptors, Flags{0});
+}
+
+// Implements F_GETPIPE_SZ, or F_SETPIPE_SZ if there is a `size`. Standard output never fills up.
+Result pipe_size(File* file, std::optional<std::uint64_t> size) {
+  if (dynamic_cast<OutputFile*>(file) != nullptr) return size ? -EPERM : Result{kPipeBytes};
+  auto* end = dynamic_cast<PipeEnd*>(file);
+  if (end == nullptr) return -EBADF;
+  return size ? end->resize(static_cast<std::uint32_t>(*size))
+              : static_cast<Result>(std::min(end->pipe()->capacity, kPipeBytesMax));
 }
 
 Result sys_eventfd2(Call& call, unsigned count, Flags flags) {
@@ -91,9 +98,11 @@ Result sys_fcntl(Call& call, Fd descriptor, int command, std::uint64_t argument)
     case F_OFD_SETLKW:
       return wait_for_lock(call, call.execute(SYS_fcntl, descriptor, F_OFD_SETLK, argument));
     case F_GETPIPE_SZ:
-      return is_emulated ? Result{kPipeBytes} : kNative;
+      return pipe_size(file.get(), std::nullopt);
     case F_SETPIPE_SZ:
-      return -EPERM;  // As if the size exceeded fs.pipe-max-size.
+      return pipe_size(file.get(), argument);
+    case F_NOTIFY:  // Only a request for no events, which ends earlier ones, is harmless.
+      return (argument & ~DN_MULTISHOT) == 0 ? kNative : call.refuse("F_NOTIFY", EINVAL);
     case F_GETFD:
     case F_SETFD:
     case F_GETLK:

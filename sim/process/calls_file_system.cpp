@@ -1,6 +1,8 @@
-// Handles the system calls that open, inspect, change and sync files and folders.
+// Handles the system calls that open, inspect, resize and sync files and folders.
 
 #include <sys/statfs.h>
+#include <sys/statvfs.h>
+#include <sys/sysmacros.h>
 
 #include <algorithm>
 #include <charconv>
@@ -9,6 +11,9 @@
 
 #include "sim/process/call.hpp"
 #include "sim/process/disk_file.hpp"
+#include "sim/process/fifo.hpp"
+#include "sim/process/file_events.hpp"
+#include "sim/process/nested_calls.hpp"
 #include "sim/process/special_files.hpp"
 
 namespace ordeal::sim::process {
@@ -17,18 +22,6 @@ namespace {
 // The entries of a process in /proc that do not depend on the host's state.
 constexpr std::string_view kRealProcessEntries[] = {"auxv", "cmdline", "comm", "environ",
                                                     "exe",  "fd",      "maps", "task"};
-
-constexpr Fd kWorkingFolder{AT_FDCWD};
-
-// A path, and the descriptor of the folder that it is relative to.
-struct PathArgument {
-  Fd folder;
-  Path name;
-};
-
-std::string resolved(const Call& call, PathArgument path) {
-  return call.resolve(path.folder, path.name.text());
-}
 
 std::string descriptor_path(const Call& call, Result descriptor) {
   return call.tracee.proc_path("fd/" + std::to_string(descriptor));
@@ -65,32 +58,43 @@ Result open_in_proc(Call& call, std::string path, int flags) {
   return call.execute(SYS_open, kScratchAddress, flags, 0);
 }
 
+// Returns the observer for a descriptor that is open for writing, or null if it needs none.
+std::shared_ptr<RealFile> observe_writes(Call& call, int descriptor) {
+  System& system = call.system;
+  Descriptor shared = call.borrow(descriptor);
+  const struct stat status = status_of(shared);
+  if (!S_ISREG(status.st_mode) || system.sandbox().device_number(status.st_dev) == 0)
+    return nullptr;
+  const std::shared_ptr<Journal::Inode> inode = system.journal().find(reopening_path(shared));
+  if (!inode) return std::make_shared<RealFile>(system, std::move(shared));
+  return std::make_shared<DiskFile>(system, std::move(shared), inode,
+                                    name_of_descriptor(call, descriptor));
+}
+
 // The tracer truncates the file itself, so that the journal sees its old contents.
 Result open_for_writing(Call& call, PathArgument path, int flags, mode_t mode) {
-  Journal& journal = call.system.journal();
+  System& system = call.system;
   const std::string absolute = (flags & O_CREAT) != 0 ? resolved(call, path) : "";
-  const bool creates = name_on_disk(absolute) && journal.entry_at(absolute).mode == 0;
-  const Result descriptor = call.execute(SYS_openat, path.folder, path.name.address(),
-                                         flags & ~(O_TRUNC | O_DIRECT), mode);
+  const FolderEntry before = folder_entry_at(system, absolute);
+  const bool creates = before.folder != nullptr && before.file == nullptr;
+  const auto descriptor = static_cast<int>(call.execute(
+      SYS_openat, path.folder, path.name.address(), flags & ~(O_TRUNC | O_DIRECT), mode));
   if (descriptor < 0) return descriptor;
-  const std::shared_ptr<Journal::Inode> inode = journal.find(descriptor_path(call, descriptor));
-  if (!inode) {
-    if (flags & O_TRUNC) std::ignore = ::truncate(descriptor_path(call, descriptor).c_str(), 0);
-    return descriptor;
-  }
-  if (creates) {
-    journal.after_folder_change(absolute, {});
-    call.system.modified[inode->number] = call.system.wall();
-  }
+  if (creates && name_on_disk(absolute)) system.journal().after_folder_change(absolute, {});
+  if (creates) note_creation(system, folder_entry_at(system, absolute));
+  const bool truncates = (flags & O_TRUNC) != 0 && !creates;
   if ((flags & O_ACCMODE) == O_RDONLY) {
-    if (flags & O_TRUNC) call.system.report_unsupported("O_TRUNC with O_RDONLY (ignored)");
+    if (truncates) system.report_unsupported("O_TRUNC with O_RDONLY (ignored)");
     return descriptor;
   }
-  const auto file =
-      std::make_shared<DiskFile>(call.system, call.borrow(static_cast<int>(descriptor)), inode,
-                                 name_of_descriptor(call, descriptor));
-  file->flags = flags;
-  if (flags & O_TRUNC) file->truncate(0);
+  const std::shared_ptr<RealFile> file = observe_writes(call, descriptor);
+  if (!file) {
+    if (truncates) std::ignore = ::truncate(descriptor_path(call, descriptor).c_str(), 0);
+    return descriptor;
+  }
+  if ((flags & O_TMPFILE) == O_TMPFILE)
+    note_birth(system, system.metadata.of(status_of(file->shared())));
+  if (truncates) file->truncate(0);
   return call.install(descriptor, file);
 }
 
@@ -110,6 +114,7 @@ Result sys_openat(Call& call, Fd folder, Path path, Flags flags, mode_t mode) {
     const auto found = damaged.find(name_on_disk(resolved(call, {folder, path})).value_or(""));
     if (found != damaged.end()) ++found->second;
   }
+  if (const std::optional<Result> opened = open_fifo(call, {folder, path}, flags)) return *opened;
   if (flags & O_PATH) return kNative;  // Linux then ignores the access mode, O_CREAT and O_TRUNC.
   if ((flags & (O_ACCMODE | O_CREAT | O_DIRECT | O_TRUNC)) == O_RDONLY) return kNative;
   return open_for_writing(call, {folder, path}, flags, mode);
@@ -125,26 +130,31 @@ Result sys_creat(Call& call, Path path, mode_t mode) {
 
 // Inspecting
 
+// The device of all files of the host.
+constexpr dev_t kHostDevice = 254 << 8;
+
 // Replaces the fields that depend on the host or on real time in the `struct stat` at `out`.
+// Regular files of the host keep their time of modification, because caches such as Python's record
+// it.
 Result stat_file(Call& call, Pointer<struct stat> out, const std::shared_ptr<File>& file) {
   if (const Result error = call.tracee.execute()) return error;
-  struct stat status = out.get();
-  const Sandbox& sandbox = call.system.sandbox();
-  const dev_t device = sandbox.device_number(status.st_dev);
-  if ((file && file->type() != 0) || (S_ISSOCK(status.st_mode) && device == 0)) {
+  const struct stat real = out.get();
+  const FileRecord& record = call.system.metadata.of(real);
+  const dev_t device = call.system.sandbox().device_number(real.st_dev);
+  struct stat status = real;
+  status.st_dev = device != 0 ? device : kHostDevice;
+  if (device == 0 && ((file && file->type() != 0) || S_ISSOCK(real.st_mode))) {
     status = {};
     status.st_mode = (file ? file->type() : S_IFIFO) | 0600;
     status.st_nlink = 1;
     status.st_uid = status.st_gid = kSandboxUser;
-    status.st_blksize = kPageBytes;
-  } else if (device != 0) {
-    const auto time = call.system.modified.find(status.st_ino);
-    const bool has_time =
-        sandbox.is_data_device(status.st_dev) && time != call.system.modified.end();
-    status.st_mtim = timespec_of(has_time ? time->second : System::kEpoch);
-    status.st_dev = device;
   }
-  status.st_atim = status.st_ctim = status.st_mtim;
+  const bool is_installed = device == 0 && S_ISREG(status.st_mode) && real.st_nlink > 0;
+  status.st_ino = record.number;
+  status.st_blksize = kPageBytes;
+  status.st_atim = is_installed ? real.st_mtim : record.accessed;
+  status.st_mtim = is_installed ? real.st_mtim : record.modified;
+  status.st_ctim = is_installed ? real.st_mtim : record.changed;
   out.put(status);
   return 0;
 }
@@ -161,94 +171,69 @@ Result sys_newfstatat(Call& call, Fd folder, Path /*path*/, Pointer<struct stat>
   return stat_file(call, out, (flags & AT_EMPTY_PATH) != 0 ? call.file(folder) : nullptr);
 }
 
-// Describes an ext4 file system of 64 GiB that is half full.
-Result stat_file_system(Call& call, Pointer<struct statfs> out) {
-  if (const Result error = call.tracee.execute()) return error;
-  struct statfs status {};
-  status.f_type = 0xef53;
-  status.f_bsize = status.f_frsize = kPageBytes;
-  status.f_blocks = status.f_files = 1 << 24;
-  status.f_bfree = status.f_bavail = status.f_ffree = 1 << 23;
-  status.f_namelen = 255;
+Result sys_statx(Call& call, Fd folder, Path path, Flags flags, Flags wanted,
+                 Pointer<struct statx> out) {
+  if (wanted < 0 || (flags & AT_STATX_SYNC_TYPE) == AT_STATX_SYNC_TYPE) return -EINVAL;
+  if (!path) return -EFAULT;
+  const Result error = invoke_call(call, SYS_newfstatat, folder, path.address(), out.address(),
+                                   flags & ~AT_STATX_SYNC_TYPE);
+  if (error != 0) return error;
+  const struct stat basic = out.as<struct stat>().get();
+  const FileRecord* record = call.system.metadata.find(basic.st_ino);
+  const auto stamp = [](timespec time) {
+    return statx_timestamp{time.tv_sec, static_cast<std::uint32_t>(time.tv_nsec), 0};
+  };
+  struct statx status {};
+  status.stx_mask = STATX_BASIC_STATS | STATX_BTIME;
+  status.stx_blksize = static_cast<std::uint32_t>(basic.st_blksize);
+  status.stx_nlink = static_cast<std::uint32_t>(basic.st_nlink);
+  status.stx_uid = basic.st_uid;
+  status.stx_gid = basic.st_gid;
+  status.stx_mode = static_cast<std::uint16_t>(basic.st_mode);
+  status.stx_ino = basic.st_ino;
+  status.stx_size = static_cast<std::uint64_t>(basic.st_size);
+  status.stx_blocks = static_cast<std::uint64_t>(basic.st_blocks);
+  status.stx_atime = stamp(basic.st_atim);
+  status.stx_btime = stamp(record != nullptr ? record->born : basic.st_mtim);
+  status.stx_ctime = stamp(basic.st_ctim);
+  status.stx_mtime = stamp(basic.st_mtim);
+  status.stx_rdev_major = major(basic.st_rdev);
+  status.stx_rdev_minor = minor(basic.st_rdev);
+  status.stx_dev_major = major(basic.st_dev);
+  status.stx_dev_minor = minor(basic.st_dev);
   out.put(status);
   return 0;
 }
 
-Result sys_statfs(Call& call, Path /*path*/, Pointer<struct statfs> out) {
-  return stat_file_system(call, out);
-}
-
-Result sys_fstatfs(Call& call, Fd /*descriptor*/, Pointer<struct statfs> out) {
-  return stat_file_system(call, out);
-}
-
-Result sys_utimensat(Call& call, Fd folder, Path path, Pointer<timespec> times, Flags /*flags*/) {
-  if (const Result error = call.tracee.execute()) return error;
-  const timespec time = times ? times.at(1).get() : timespec{0, UTIME_NOW};
-  const std::string outside =
-      path ? call.system.sandbox().outside_path(resolved(call, {folder, path}))
-           : descriptor_path(call, folder);
-  const std::shared_ptr<Journal::Inode> inode = call.system.journal().find(outside);
-  if (!inode || time.tv_nsec == UTIME_OMIT) return 0;
-  call.system.modified[inode->number] =
-      time.tv_nsec == UTIME_NOW ? call.system.wall() : duration_of(time);
+// Describes an ext4 file system of 64 GiB, half of which was free before the programs wrote to it.
+// `Name` is Path or Fd.
+template <class Name>
+Result sys_statfs(Call& call, Name name, Pointer<struct statfs> out) {
+  constexpr int kHasFlags = 0x20;  // ST_VALID
+  const Descriptor file = locate(call, name);
+  const dev_t device = status_of(file).st_dev;
+  struct statfs real {};
+  checked(::fstatfs(file.number(), &real), "inspect a node's file system");
+  struct statfs status {};
+  status.f_type = 0xef53;
+  status.f_bsize = status.f_frsize = kPageBytes;
+  status.f_blocks = status.f_files = 1 << 24;
+  status.f_bfree = status.f_ffree = 1 << 23;
+  status.f_namelen = 255;
+  status.f_flags = kHasFlags | ST_NOATIME | (real.f_flags & ST_RDONLY);
+  if ((real.f_flags & ST_RDONLY) == 0 && call.system.sandbox().device_number(device) != 0)
+    status.f_bfree -= real.f_blocks - real.f_bfree;
+  if (call.system.sandbox().is_data_device(device))
+    status.f_bfree += call.system.journal().removed_bytes() / kPageBytes;
+  status.f_bavail = status.f_bfree;
+  out.put(status);
   return 0;
 }
 
 // Changing
 
-// Executes a call that creates, removes or replaces `path`, and enters it in the journal.
-Result change_folder(Call& call, PathArgument path, std::optional<PathArgument> source = {}) {
-  const std::string absolute = resolved(call, path);
-  if (!name_on_disk(absolute)) return kNative;
-  const std::string renamed_from = source ? resolved(call, *source) : "";
-  Journal::Entry before = call.system.journal().entry_at(absolute);
-  const Result result = call.tracee.execute();
-  if (result == 0 && renamed_from != absolute) {
-    call.system.journal().after_folder_change(absolute, std::move(before), renamed_from);
-  }
-  return result;
-}
-
-Result sys_mkdir(Call& call, Path path, mode_t /*mode*/) {
-  return change_folder(call, {kWorkingFolder, path});
-}
-
-Result sys_mkdirat(Call& call, Fd folder, Path path, mode_t /*mode*/) {
-  return change_folder(call, {folder, path});
-}
-
-Result sys_link(Call& call, Path /*target*/, Path path) {
-  return change_folder(call, {kWorkingFolder, path});
-}
-
-Result sys_linkat(Call& call, Fd /*target_folder*/, Path /*target*/, Fd folder, Path path,
-                  Flags /*flags*/) {
-  return change_folder(call, {folder, path});
-}
-
-Result sys_symlinkat(Call& call, Path /*target*/, Fd folder, Path path) {
-  return change_folder(call, {folder, path});
-}
-
-Result sys_unlink(Call& call, Path path) { return change_folder(call, {kWorkingFolder, path}); }
-
-Result sys_unlinkat(Call& call, Fd folder, Path path, Flags /*flags*/) {
-  return change_folder(call, {folder, path});
-}
-
-Result sys_renameat(Call& call, Fd old_folder, Path old_path, Fd new_folder, Path new_path) {
-  return change_folder(call, {new_folder, new_path}, PathArgument{old_folder, old_path});
-}
-
-Result sys_rename(Call& call, Path old_path, Path new_path) {
-  return sys_renameat(call, kWorkingFolder, old_path, kWorkingFolder, new_path);
-}
-
-Result sys_renameat2(Call& call, Fd old_folder, Path old_path, Fd new_folder, Path new_path,
-                     Flags flags) {
-  if (flags & ~RENAME_NOREPLACE) return call.refuse("RENAME_EXCHANGE", EINVAL);
-  return sys_renameat(call, old_folder, old_path, new_folder, new_path);
+std::shared_ptr<RealFile> real_file(const Call& call, int descriptor) {
+  return std::dynamic_pointer_cast<RealFile>(call.file(descriptor));
 }
 
 std::shared_ptr<DiskFile> disk_file(const Call& call, int descriptor) {
@@ -256,28 +241,37 @@ std::shared_ptr<DiskFile> disk_file(const Call& call, int descriptor) {
 }
 
 Result sys_ftruncate(Call& call, Fd descriptor, off_t size) {
-  const std::shared_ptr<DiskFile> file = disk_file(call, descriptor);
-  return file ? file->truncate(size) : kNative;
+  if (const auto file = disk_file(call, descriptor)) return file->truncate(size);
+  if (const auto file = real_file(call, descriptor)) file->note_write();
+  return kNative;
 }
 
 Result sys_truncate(Call& call, Path path, off_t size) {
-  const std::string outside =
-      call.system.sandbox().outside_path(resolved(call, {kWorkingFolder, path}));
-  const std::shared_ptr<Journal::Inode> inode = call.system.journal().find(outside);
-  if (inode && size >= 0) call.system.journal().before_truncation(inode, size);
-  return kNative;
+  if (size < 0) return -EINVAL;
+  const Descriptor file = locate(call, path);
+  if (const auto inode = call.system.journal().find(reopening_path(file)))
+    call.system.journal().before_truncation(inode, size);
+  const Result result = call.tracee.execute();
+  if (result == 0) note_file_event(call.system, file, IN_MODIFY);
+  return result;
 }
 
 // Space is not reserved, because the disk is memory and servers preallocate large logs.
 Result sys_fallocate(Call& call, Fd descriptor, Flags mode, off_t offset, off_t length) {
-  const std::shared_ptr<DiskFile> file = disk_file(call, descriptor);
-  if (!file) return kNative;
+  const std::shared_ptr<RealFile> file = real_file(call, descriptor);
+  if (!file || (file->flags & O_ACCMODE) == O_RDONLY) return kNative;
   if (offset < 0 || length <= 0) return -EINVAL;
-  if (mode & ~FALLOC_FL_KEEP_SIZE) return -EOPNOTSUPP;  // As on many file systems.
-  off_t end = 0;
-  if (__builtin_add_overflow(offset, length, &end) || end <= file->size()) return 0;
-  if (call.system.node().disk().refuses_growth(file->name())) return -ENOSPC;
-  return mode == FALLOC_FL_KEEP_SIZE ? 0 : file->truncate(end);
+  const bool keeps_size = (mode & FALLOC_FL_KEEP_SIZE) != 0;
+  const int operation = mode & ~FALLOC_FL_KEEP_SIZE;
+  const bool punches = operation == FALLOC_FL_PUNCH_HOLE;
+  if (punches && !keeps_size) return -EOPNOTSUPP;
+  if (operation != 0 && !punches && operation != FALLOC_FL_ZERO_RANGE)
+    return call.refuse("fallocate mode " + std::to_string(mode), EOPNOTSUPP);
+  if (offset > kFileBytesMax - length) return -EFBIG;
+  const bool grows = !punches && offset + length > file->size();
+  if (grows && file->refuses_growth()) return -ENOSPC;
+  if (const Result error = operation != 0 ? file->punch_hole(offset, length) : 0) return error;
+  return grows && !keeps_size ? file->truncate(offset + length) : 0;
 }
 
 // Returns the inode number of an open file or folder, or 0 if it is not on the disk.
@@ -309,31 +303,19 @@ constexpr CallSpec kFileSystemCalls[] = {
     handled<sys_fallocate>(SYS_fallocate),
     handled<sys_fsync>(SYS_fdatasync),
     handled<sys_fstat>(SYS_fstat),
-    handled<sys_fstatfs>(SYS_fstatfs),
+    handled<sys_statfs<Fd>>(SYS_fstatfs),
     handled<sys_fsync>(SYS_fsync),
     handled<sys_ftruncate>(SYS_ftruncate),
-    handled<sys_link>(SYS_link),
-    handled<sys_linkat>(SYS_linkat),
     handled<sys_stat>(SYS_lstat),
-    handled<sys_mkdir>(SYS_mkdir),
-    handled<sys_mkdirat>(SYS_mkdirat),
     handled<sys_newfstatat>(SYS_newfstatat),
     handled<sys_open>(SYS_open),
     handled<sys_openat>(SYS_openat),
-    handled<sys_rename>(SYS_rename),
-    handled<sys_renameat>(SYS_renameat),
-    handled<sys_renameat2>(SYS_renameat2),
-    handled<sys_unlink>(SYS_rmdir),
     handled<sys_stat>(SYS_stat),
-    handled<sys_statfs>(SYS_statfs),
-    handled<sys_link>(SYS_symlink),
-    handled<sys_symlinkat>(SYS_symlinkat),
+    handled<sys_statfs<Path>>(SYS_statfs),
+    handled<sys_statx>(SYS_statx),
     handled<sys_sync>(SYS_sync),
     handled<sys_syncfs>(SYS_syncfs),
     handled<sys_truncate>(SYS_truncate),
-    handled<sys_unlink>(SYS_unlink),
-    handled<sys_unlinkat>(SYS_unlinkat),
-    handled<sys_utimensat>(SYS_utimensat),
     // sync_file_range(2) guarantees nothing: it flushes neither metadata nor the disk's cache.
     passed_through<Fd, off_t, off_t, Flags>(SYS_sync_file_range),
     passed_through<Fd, off_t, off_t, int>(SYS_fadvise64),
@@ -344,26 +326,9 @@ constexpr CallSpec kFileSystemCalls[] = {
     passed_through<Path>(SYS_chdir),
     passed_through<Fd>(SYS_fchdir),
     passed_through<Buffer, std::size_t>(SYS_getcwd),
-    passed_through<Fd, Buffer, unsigned>(SYS_getdents),
-    passed_through<Fd, Buffer, unsigned>(SYS_getdents64),
     passed_through<Path, Buffer, int>(SYS_readlink),
     passed_through<Fd, Path, Buffer, int>(SYS_readlinkat),
     passed_through<mode_t>(SYS_umask),
-    passed_through<Path, mode_t>(SYS_chmod),
-    passed_through<Fd, mode_t>(SYS_fchmod),
-    passed_through<Fd, Path, mode_t>(SYS_fchmodat),
-    passed_through<Path, uid_t, gid_t>(SYS_chown),
-    passed_through<Fd, uid_t, gid_t>(SYS_fchown),
-    passed_through<Fd, Path, uid_t, gid_t, Flags>(SYS_fchownat),
-    passed_through<Path, uid_t, gid_t>(SYS_lchown),
-    passed_through<Path, Path, Buffer, std::size_t>(SYS_getxattr),
-    passed_through<Path, Path, Buffer, std::size_t>(SYS_lgetxattr),
-    passed_through<Fd, Path, Buffer, std::size_t>(SYS_fgetxattr),
-    passed_through<Path, Buffer, std::size_t>(SYS_listxattr),
-    passed_through<Path, Buffer, std::size_t>(SYS_llistxattr),
-    passed_through<Fd, Buffer, std::size_t>(SYS_flistxattr),
-    passed_through<Fd, Path, Buffer, std::size_t, Flags>(SYS_fsetxattr),
-    passed_through<Path, Path, Buffer, std::size_t, Flags>(SYS_setxattr),
 };
 
 }  // namespace

@@ -123,7 +123,6 @@ constexpr CallSpec kMachineCalls[] = {
     returning<0, int, int, int>(SYS_setpriority),
     // Programs probe for these optional features, and fall back to calls that are simulated.
     returning<-ENOSYS, Pointer<>, std::size_t>(SYS_clone3),
-    returning<-ENOSYS, Fd, Pointer<>, Fd, Pointer<>, std::size_t, Flags>(SYS_copy_file_range),
     returning<-ENOSYS, Pointer<>, Pointer<>, std::size_t, Pointer<>, Flags>(SYS_get_mempolicy),
     returning<-ENOSYS, unsigned, Pointer<>>(SYS_io_uring_setup),
     returning<-ENOSYS, Pointer<>, std::size_t, int, Pointer<>, std::size_t, Flags>(SYS_mbind),
@@ -133,8 +132,6 @@ constexpr CallSpec kMachineCalls[] = {
     returning<-ENOSYS, Flags, Flags>(SYS_pkey_alloc),
     returning<-ENOSYS, Pointer<>, unsigned, Flags, unsigned>(SYS_rseq),
     returning<-ENOSYS, int, Pointer<>, std::size_t>(SYS_set_mempolicy),
-    returning<-ENOSYS, Fd, Pointer<>, Fd, Pointer<>, std::size_t, Flags>(SYS_splice),
-    returning<-ENOSYS, Fd, Path, Flags, Flags, Pointer<>>(SYS_statx),
     passed_through<Pointer<>>(SYS_brk),
     passed_through<Pointer<>, std::size_t, Pointer<>>(SYS_mincore),
     passed_through<Pointer<>, std::size_t>(SYS_mlock),

@@ -9,6 +9,7 @@
 #include <cstring>
 
 #include "sim/process/interfaces.hpp"
+#include "sim/process/nested_calls.hpp"
 #include "sim/process/socket.hpp"
 
 namespace ordeal::sim::process {
@@ -112,7 +113,7 @@ Result sys_bind(Call& call, Fd descriptor, Buffer name, socklen_t size) {
   const std::string path = unix_path(read_bytes(name, size));
   if (socket->family == AF_UNIX && !path.empty()) {
     call.tracee.write(kScratchAddress, path + '\0');
-    const Result error = call.tracee.execute(SYS_mknod, {kScratchAddress, S_IFSOCK | 0777, 0});
+    const Result error = invoke_call(call, SYS_mknod, kScratchAddress, S_IFSOCK | 0777, 0);
     if (error != 0) return error == -EEXIST ? -EADDRINUSE : error;
   }
   return socket->bind(read_socket_name(call, *socket, name, size));

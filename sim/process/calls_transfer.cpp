@@ -88,16 +88,16 @@ Result receive(Call& call, const std::shared_ptr<File>& file, const Pieces& piec
   }
 }
 
-Result read_file(Call& call, Fd descriptor, TransferMemory memory) {
+Result read_file(Call& call, Fd descriptor, TransferMemory memory, int flags = 0) {
   const std::shared_ptr<File> file = file_in_use(call, descriptor);
-  if (!file || dynamic_cast<DiskFile*>(file.get()) != nullptr) return kNative;
+  if (!file || dynamic_cast<RealFile*>(file.get()) != nullptr) return kNative;
   if (dynamic_cast<SignalFile*>(file.get()) != nullptr) {
     return file->poll(call.thread) != 0 ? kNative : call.block_on(file, {});
   }
   const Pieces pieces = memory.pieces(call);
   const auto size = static_cast<Result>(total_size(pieces));
   PassedFiles discarded;
-  return size == 0 ? 0 : std::min(receive(call, file, pieces, 0, discarded), size);
+  return size == 0 ? 0 : std::min(receive(call, file, pieces, flags, discarded), size);
 }
 
 Result sys_read(Call& call, Fd descriptor, Buffer buffer, std::size_t size) {
@@ -108,16 +108,16 @@ Result sys_readv(Call& call, Fd descriptor, Pointer<iovec> pieces, std::size_t c
   return read_file(call, descriptor, {pieces, count});
 }
 
+// The kernel's answer to RWF_NOWAIT would depend on the host's page cache.
 Result sys_preadv2(Call& call, Fd descriptor, Pointer<iovec> pieces, std::size_t count,
-                   off_t offset, off_t /*offset_high*/, Flags /*flags*/) {
-  return static_cast<int>(offset) == -1 ? read_file(call, descriptor, {pieces, count}) : kNative;
-}
-
-void raise_sigpipe(Call& call, const File& file) {
-  const auto* socket = dynamic_cast<const Socket*>(&file);
-  if (socket != nullptr && socket->kind != SOCK_STREAM) return;
-  ::syscall(SYS_tgkill, call.process.host_id, call.tracee.id(), SIGPIPE);
-  call.system.notice_signal(call.process, &call.thread);
+                   off_t offset, off_t /*offset_high*/, Flags flags) {
+  const bool must_not_wait = (flags & RWF_NOWAIT) != 0;
+  const Result result =
+      offset != -1 ? kNative
+                   : read_file(call, descriptor, {pieces, count}, must_not_wait ? MSG_DONTWAIT : 0);
+  if (result != kNative || !must_not_wait) return result;
+  return call.execute(SYS_preadv2, descriptor, pieces.address(), count, offset, 0,
+                      flags & ~RWF_NOWAIT);
 }
 
 // Writes all of `pieces` unless the call must not block. `to` is the address of a datagram.
@@ -150,27 +150,18 @@ Result transmit(Call& call, const std::shared_ptr<File>& file, const Pieces& pie
   return static_cast<Result>(transferred);
 }
 
-// Ends a call that has written `count` bytes to `file`, after it has synced them if that is
-// required.
-Result finish_disk_write(Call& call, const DiskFile& file, Result count, bool syncs = false) {
-  if (!call.wait.has_started) {
-    if (count <= 0 || (!syncs && (file.flags & O_DSYNC) == 0)) return count;
-    call.wait.transferred = static_cast<std::size_t>(count);
-  }
-  require(call.wait.transferred > 0, "a write waits for the disk only if it has written bytes");
-  const Result result = sync_to_disk(call, file.last_write());
-  return result == 0 ? static_cast<Result>(call.wait.transferred) : result;
-}
-
 Result write_file(Call& call, Fd descriptor, TransferMemory memory,
                   std::optional<off_t> offset = std::nullopt, bool syncs = false) {
+  if (call.wait.is_syncing) return resume_write(call);
   const std::shared_ptr<File> file = file_in_use(call, descriptor);
   if (!file) return kNative;
   if (auto* on_disk = dynamic_cast<DiskFile*>(file.get())) {
-    call.wait.files = {file};
-    if (call.wait.has_started) return finish_disk_write(call, *on_disk, 0);
     const std::string bytes = call.tracee.gather(memory.pieces(call), 0, kWriteBytesMax);
-    return finish_disk_write(call, *on_disk, on_disk->write_at(bytes, offset), syncs);
+    return finish_write(call, file, on_disk->write_at(bytes, offset), syncs);
+  }
+  if (auto* real = dynamic_cast<RealFile*>(file.get())) {
+    if (memory.count > 0) real->note_write();
+    return kNative;
   }
   return offset ? -ESPIPE : transmit(call, file, memory.pieces(call), 0);
 }
@@ -200,27 +191,6 @@ Result sys_pwritev2(Call& call, Fd descriptor, Pointer<iovec> pieces, std::size_
   return write_file(call, descriptor, {pieces, count},
                     offset == -1 ? std::nullopt : std::optional(offset),
                     (flags & (RWF_DSYNC | RWF_SYNC)) != 0);
-}
-
-Result sys_sendfile(Call& call, Fd to, Fd from, Pointer<off_t> offset, std::size_t size) {
-  const std::shared_ptr<File> target = file_in_use(call, to);
-  if (!target) return kNative;
-  const auto* on_disk = dynamic_cast<const DiskFile*>(target.get());
-  if (on_disk != nullptr && call.wait.has_started) return finish_disk_write(call, *on_disk, 0);
-  const std::shared_ptr<File> emulated_source = call.file(from);
-  if (emulated_source && emulated_source->type() != 0) return -EINVAL;
-  const Descriptor source = call.borrow(from);
-  if (!source) return -EBADF;
-  const off_t begin = offset ? offset.get() : ::lseek(source.number(), 0, SEEK_CUR);
-  const std::string bytes =
-      read_range(source, begin, static_cast<off_t>(std::min(size, kChunkBytes)));
-  const Result count = bytes.empty() ? 0 : target->write(bytes);
-  if (count == -EAGAIN) return call.block_on(target, target->send_timeout);
-  if (count == -EPIPE) raise_sigpipe(call, *target);
-  if (count > 0 && offset) offset.put(begin + count);
-  if (count > 0 && !offset) ::lseek(source.number(), begin + count, SEEK_SET);
-  call.wait.files = {target};
-  return on_disk != nullptr ? finish_disk_write(call, *on_disk, count) : count;
 }
 
 // Sockets
@@ -326,7 +296,6 @@ constexpr CallSpec kTransferCalls[] = {
     handled<sys_recvfrom>(SYS_recvfrom),
     handled<sys_recvmmsg>(SYS_recvmmsg),
     handled<sys_recvmsg>(SYS_recvmsg),
-    handled<sys_sendfile>(SYS_sendfile),
     handled<sys_sendmmsg>(SYS_sendmmsg),
     handled<sys_sendmsg>(SYS_sendmsg),
     handled<sys_sendto>(SYS_sendto),
@@ -335,6 +304,13 @@ constexpr CallSpec kTransferCalls[] = {
 };
 
 }  // namespace
+
+void raise_sigpipe(Call& call, const File& file) {
+  const auto* socket = dynamic_cast<const Socket*>(&file);
+  if (socket != nullptr && socket->kind != SOCK_STREAM) return;
+  ::syscall(SYS_tgkill, call.process.host_id, call.tracee.id(), SIGPIPE);
+  call.system.notice_signal(call.process, &call.thread);
+}
 
 std::span<const CallSpec> transfer_calls() { return kTransferCalls; }
 

@@ -1,25 +1,33 @@
 #include "sim/process/disk_file.hpp"
 
 namespace ordeal::sim::process {
+namespace {
+
+// The last of the files that a syncing call waits for. No descriptor refers to it.
+struct PendingSync final : File {
+  using File::File;
+  Result result = kBlock;
+};
+
+}  // namespace
 
 Result DiskFile::write_at(std::string_view bytes, std::optional<off_t> offset) {
-  require((flags & O_ACCMODE) != O_RDONLY, "only files that are open for writing are observed");
+  require((flags & O_ACCMODE) != O_RDONLY, "only files that are open for writing are journaled");
   const off_t old_size = size();
   const off_t begin = (flags & O_APPEND) != 0 ? old_size
                       : offset                ? *offset
-                                              : ::lseek(shared_.number(), 0, SEEK_CUR);
+                                              : ::lseek(shared().number(), 0, SEEK_CUR);
   if (begin < 0) return -EINVAL;
   if (bytes.empty()) return 0;
-  Node& node = system().node();
-  if (begin + std::ssize(bytes) > old_size && node.disk().refuses_growth(name_)) return -ENOSPC;
+  if (begin > kFileBytesMax - std::ssize(bytes)) return -EFBIG;
+  if (begin + std::ssize(bytes) > old_size && refuses_growth()) return -ENOSPC;
   system().journal().before_write(inode_, begin, bytes);
-  system().modified[inode_->number] = system().wall();
+  Node& node = system().node();
   node.kernel().record(EventKind::disk, node.id(), kNoNode,
                        fold(static_cast<std::uint64_t>(begin), hash_bytes(bytes)),
                        NamePart("write"));
-  const ssize_t count = offset ? ::pwrite(shared_.number(), bytes.data(), bytes.size(), *offset)
-                               : ::write(shared_.number(), bytes.data(), bytes.size());
-  if (count < 0) return -errno;
+  const Result count = RealFile::write_at(bytes, offset);
+  if (count < 0) return count;
   last_write_ = {static_cast<std::uint64_t>(begin), static_cast<std::uint64_t>(begin + count)};
   return count;
 }
@@ -27,8 +35,12 @@ Result DiskFile::write_at(std::string_view bytes, std::optional<off_t> offset) {
 Result DiskFile::truncate(off_t new_size) {
   if (new_size < 0) return -EINVAL;
   system().journal().before_truncation(inode_, new_size);
-  system().modified[inode_->number] = system().wall();
-  return ::ftruncate(shared_.number(), new_size) == 0 ? 0 : -errno;
+  return RealFile::truncate(new_size);
+}
+
+Result DiskFile::punch_hole(off_t offset, off_t length) {
+  system().journal().before_zeroing(inode_, offset, length);
+  return RealFile::punch_hole(offset, length);
 }
 
 // Other threads keep running during the sync, so it has a fiber of its own.
@@ -47,14 +59,29 @@ void start_sync(System& system, const SyncRequest& request, std::function<void(b
 Result sync_to_disk(Call& call, const SyncRequest& request) {
   call.wait.is_interruptible = false;
   call.wait.is_syncing = true;
-  if (std::exchange(call.wait.has_started, true)) return call.wait.result.value_or(kBlock);
-  start_sync(call.system, request, [&system = call.system, id = call.thread.id](bool is_durable) {
-    if (Thread* thread = system.find_thread(id)) {
-      thread->wait.result = is_durable ? 0 : -EIO;
-      system.wake(*thread);
-    }
+  if (std::exchange(call.wait.has_started, true))
+    return dynamic_cast<const PendingSync&>(*call.wait.files.back()).result;
+  const auto pending = std::make_shared<PendingSync>(call.system);
+  call.wait.files.push_back(pending);
+  start_sync(call.system, request, [pending](bool is_durable) {
+    pending->result = is_durable ? 0 : -EIO;
+    pending->changed(POLLIN);
   });
   return kBlock;
+}
+
+Result finish_write(Call& call, const std::shared_ptr<File>& file, Result count, bool syncs) {
+  const auto* on_disk = dynamic_cast<const DiskFile*>(file.get());
+  if (on_disk == nullptr || count <= 0 || (!syncs && (file->flags & O_DSYNC) == 0)) return count;
+  call.wait.files = {file};
+  call.wait.transferred = static_cast<std::size_t>(count);
+  return sync_to_disk(call, on_disk->last_write());
+}
+
+Result resume_write(Call& call) {
+  require(call.wait.transferred > 0, "a write waits for the disk only if it has written bytes");
+  const Result result = sync_to_disk(call, {});
+  return result == 0 ? static_cast<Result>(call.wait.transferred) : result;
 }
 
 bool is_open_for_io(Call& call, int descriptor) {

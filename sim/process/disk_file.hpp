@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "sim/process/call.hpp"
+#include "sim/process/real_file.hpp"
 
 namespace ordeal::sim::process {
 
@@ -15,35 +15,27 @@ struct SyncRequest {
   std::string name = {};                      ///< Selects the faults that apply.
 };
 
-/// The descriptor is real. The kernel performs reads, and the tracer performs writes, after it has
-/// entered them in the Journal.
-class DiskFile final : public File {
+/// The kernel performs reads, and the tracer performs writes, after it has entered them in the
+/// Journal.
+class DiskFile final : public RealFile {
  public:
-  /// `shared` refers to the program's open file description, and so shares its position. `name` is
-  /// the path relative to /data, by which faults select files.
+  /// `name` is the path relative to /data, by which faults select files.
   DiskFile(System& system, Descriptor shared, std::shared_ptr<Journal::Inode> inode,
            std::string name)
-      : File(system),
-        shared_(std::move(shared)),
-        inode_(std::move(inode)),
-        name_(std::move(name)) {}
+      : RealFile(system, std::move(shared)), inode_(std::move(inode)), name_(std::move(name)) {}
   ~DiskFile() override { system().journal().after_close(inode_); }
-  mode_t type() const override { return 0; }
 
-  Result write(std::string_view bytes) override { return write_at(bytes, std::nullopt); }
-  /// Writes at `offset`, or at the file's position if that is empty.
-  Result write_at(std::string_view bytes, std::optional<off_t> offset);
-  Result truncate(off_t size);
-  off_t size() const { return size_of(shared_); }
+  Result write_at(std::string_view bytes, std::optional<off_t> offset) override;
+  Result truncate(off_t size) override;
+  Result punch_hole(off_t offset, off_t length) override;
+  bool refuses_growth() override { return system().node().disk().refuses_growth(name_); }
   const std::shared_ptr<Journal::Inode>& inode() const { return inode_; }
-  const std::string& name() const { return name_; }
   /// Returns the request of fsync(2).
   SyncRequest whole_file() const { return {{{inode_->number}}, name_}; }
   /// Returns the request that O_DSYNC adds to the last successful write through this object.
   SyncRequest last_write() const { return {{{inode_->number, last_write_}}, name_}; }
 
  private:
-  Descriptor shared_;
   std::shared_ptr<Journal::Inode> inode_;
   std::string name_;
   ByteRange last_write_;
@@ -57,6 +49,13 @@ void start_sync(System& system, const SyncRequest& request,
 /// Returns kBlock until the sync has ended, and then 0 or -EIO. Only the first run of a handler
 /// needs to pass the request.
 Result sync_to_disk(Call& call, const SyncRequest& request);
+
+/// Ends a call that has written `count` bytes to `file`, or failed with that result. If the file is
+/// on the disk, and has O_DSYNC or `syncs` is true, it starts a sync and returns kBlock. The
+/// handler must then return resume_write() for as long as Wait::is_syncing is true.
+Result finish_write(Call& call, const std::shared_ptr<File>& file, Result count,
+                    bool syncs = false);
+Result resume_write(Call& call);
 
 /// Returns true if `descriptor` is open, and not with O_PATH, which permits neither transfers nor
 /// syncs. The handler must not return kNative afterwards.

@@ -27,10 +27,6 @@ ByteRange whole_pages(ByteRange range) {
   return {range.begin - range.begin % kCachePage, std::max(range.end, range.end + padding)};
 }
 
-bool is_below(const std::string& path, const std::string& folder) {
-  return !folder.empty() && path.starts_with(folder + '/');
-}
-
 void write_range(const Descriptor& file, off_t offset, std::string_view bytes) {
   checked(::pwrite(file.number(), bytes.data(), bytes.size(), offset), "rewrite a node's file");
 }
@@ -116,14 +112,15 @@ std::shared_ptr<Journal::Inode> Journal::find(const std::string& outside_path) {
   return inode;
 }
 
-Journal::Entry Journal::entry_at(const std::string& path) {
-  const std::string outside = sandbox_.outside_path(path);
-  struct stat status {};
-  if (::lstat(outside.c_str(), &status) != 0) return {};
-  Entry entry{status.st_mode, status.st_ino, nullptr, ""};
-  if (S_ISREG(status.st_mode)) entry.inode = find(outside);
-  if (S_ISLNK(status.st_mode)) entry.target = std::filesystem::read_symlink(outside);
-  return entry;
+std::uint64_t Journal::removed_bytes() const {
+  std::uint64_t total = 0;
+  for (const auto& [number, weak] : inodes_) {
+    const std::shared_ptr<Inode> inode = weak.lock();
+    struct stat status {};
+    if (inode && ::fstat(inode->file.number(), &status) == 0 && status.st_nlink == 0)
+      total += unsigned_offset(status.st_blocks) * S_BLKSIZE;
+  }
+  return total;
 }
 
 // Changes
@@ -151,6 +148,18 @@ void Journal::before_truncation(const std::shared_ptr<Inode>& inode, off_t size)
              read_range(inode->file, size, end_of_contents(inode->file, size) - size));
 }
 
+// Counts as writes of zeros to the parts of the range that are not holes yet.
+void Journal::before_zeroing(const std::shared_ptr<Inode>& inode, off_t offset, off_t length) {
+  const off_t end = offset + length;
+  const int file = inode->file.number();
+  notice_mapped_writes({inode->number, {unsigned_offset(offset), unsigned_offset(end)}});
+  for (off_t at = offset; (at = ::lseek(file, at, SEEK_DATA)) >= 0 && at < end;) {
+    const off_t hole = std::min(::lseek(file, at, SEEK_HOLE), end);
+    before_write(inode, at, std::string(unsigned_offset(hole - at), '\0'));
+    at = hole;
+  }
+}
+
 void Journal::add_change(const std::shared_ptr<Inode>& inode, Kind kind, off_t offset, off_t length,
                          std::string old_bytes) {
   require(offset >= 0 && length >= 0, "a change of a file has a valid range");
@@ -158,33 +167,6 @@ void Journal::add_change(const std::shared_ptr<Inode>& inode, Kind kind, off_t o
   inode->changes.push_back({kind, ++changes_, node_.kernel().now(), offset, length,
                             size_of(inode->file), std::move(old_bytes)});
   dirty_[inode->number] = inode;
-}
-
-// With `auto_da_alloc`, ext4 writes the data of a file when it is renamed over another one, and
-// when it is closed after a truncation to 0 bytes. The next commit of the journal waits for that.
-void Journal::after_folder_change(const std::string& path, Entry before,
-                                  const std::string& renamed_from) {
-  require(path.starts_with(kDataFolder), "the journal records only changes on the disk");
-  write_back_old_changes();
-  const auto number_at = [this](const std::string& each) {
-    struct stat status {};
-    return ::lstat(sandbox_.outside_path(each).c_str(), &status) == 0 ? status.st_ino : 0;
-  };
-  std::vector<ino_t> folders;
-  for (const std::string& each : {path, renamed_from}) {
-    if (!each.empty()) folders.push_back(number_at(each.substr(0, each.rfind('/'))));
-  }
-  const ino_t entry = number_at(path);
-  const ino_t flushed = is_ext4() && !renamed_from.empty() && before.mode != 0 ? entry : 0;
-  notice_mapped_writes({flushed});
-  folder_changes_.push_back({++changes_, node_.kernel().now(), path, renamed_from,
-                             std::move(before), entry, folders, flushed});
-}
-
-void Journal::after_close(const std::shared_ptr<Inode>& inode) {
-  if (!std::exchange(inode->is_emptied, false) || inode->changes.empty()) return;
-  folder_changes_.push_back(
-      {.number = ++changes_, .time = node_.kernel().now(), .path = "", .flushed = inode->number});
 }
 
 // Mappings
@@ -241,7 +223,8 @@ bool Journal::commit(const Sync& sync) {
     if (rollback != rolled_back_.end() && rollback->second > covered) return false;
     const bool is_resized = commit_file(extent, covered);
     const auto involves_it = [&](const FolderChange& change) {
-      return change.number <= covered && (change.entry == extent.inode ||
+      const bool is_exchanged = change.is_exchange && change.before.number == extent.inode;
+      return change.number <= covered && (change.entry == extent.inode || is_exchanged ||
                                           std::ranges::count(change.folders, extent.inode) != 0);
     };
     if (!is_ext4()) {
@@ -290,34 +273,6 @@ bool Journal::commit_file(const Extent& extent, std::uint64_t covered) {
   changes.erase(changes.begin(), changes.begin() + forgotten);
   if (changes.empty()) dirty_.erase(found);
   return is_resized;
-}
-
-void Journal::commit_folders_in_order(std::uint64_t covered) {
-  for (; !folder_changes_.empty() && folder_changes_.front().number <= covered;
-       folder_changes_.pop_front()) {
-    commit_file({folder_changes_.front().flushed}, folder_changes_.front().number);
-  }
-}
-
-// Commits the changes to the entries of one folder. The earlier changes that these depend on must
-// go with them: those in the other folder of a rename, and those below a moved or removed folder.
-void Journal::commit_one_folder(ino_t folder, std::uint64_t covered) {
-  std::set<ino_t> folders = {folder};
-  std::vector<std::string> vacated;
-  for (auto next = folder_changes_.end(); next != folder_changes_.begin();) {
-    const FolderChange& change = *--next;
-    const auto is_synced = [&](ino_t each) { return folders.contains(each); };
-    const auto holds_it = [&](const std::string& each) {
-      return is_below(change.path, each) || is_below(change.renamed_from, each);
-    };
-    if (change.number > covered || (std::ranges::none_of(change.folders, is_synced) &&
-                                    std::ranges::none_of(vacated, holds_it)))
-      continue;
-    folders.insert(change.folders.begin(), change.folders.end());
-    if (!change.renamed_from.empty()) vacated.push_back(change.renamed_from);
-    if (S_ISDIR(change.before.mode)) vacated.push_back(change.path);
-    next = folder_changes_.erase(next);
-  }
 }
 
 void Journal::write_back_old_changes() {
@@ -375,25 +330,6 @@ void Journal::resolve(Inode& inode, UnsyncedWrites rule) {
   FileSurvival survival(node_.disk(), rule);
   for (const Change& change : inode.changes) redo(file, change, survival);
   inode.changes.clear();
-}
-
-// A removed file cannot be linked again, so it is restored as a copy.
-void Journal::undo(const FolderChange& change) const {
-  if (change.path.empty()) return;
-  const std::string path = sandbox_.outside_path(change.path);
-  std::error_code ignored;
-  if (change.renamed_from.empty()) {
-    std::filesystem::remove_all(path, ignored);
-  } else {
-    std::filesystem::rename(path, sandbox_.outside_path(change.renamed_from), ignored);
-  }
-  const Entry& before = change.before;
-  if (S_ISDIR(before.mode)) ::mkdir(path.c_str(), before.mode);
-  if (S_ISLNK(before.mode)) std::filesystem::create_symlink(before.target, path, ignored);
-  if (!before.inode) return;
-  const std::string source = "/proc/self/fd/" + std::to_string(before.inode->file.number());
-  if (::linkat(AT_FDCWD, source.c_str(), AT_FDCWD, path.c_str(), AT_SYMLINK_FOLLOW) == 0) return;
-  std::filesystem::copy_file(source, path);
 }
 
 void Journal::power_cut(UnsyncedWrites rule) {

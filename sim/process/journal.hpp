@@ -18,6 +18,7 @@
 #include "sim/disk/durability.hpp"
 #include "sim/node.hpp"
 #include "sim/process/mapped_copy.hpp"
+#include "sim/process/metadata.hpp"
 #include "sim/process/sandbox.hpp"
 
 namespace ordeal::sim::process {
@@ -69,19 +70,21 @@ class Journal {
     std::string target;            ///< For a symbolic link.
   };
 
-  Journal(Node& node, const Sandbox& sandbox) : node_(node), sandbox_(sandbox) {}
+  Journal(Node& node, const Sandbox& sandbox, Metadata& metadata)
+      : node_(node), sandbox_(sandbox), metadata_(metadata) {}
 
   /// Returns the regular file on the disk that the tracer can reach as `outside_path`, or null.
   std::shared_ptr<Inode> find(const std::string& outside_path);
   Entry entry_at(const std::string& path);
 
-  /// These two must be called before the file is changed.
+  /// These three must be called before the file is changed.
   void before_write(const std::shared_ptr<Inode>& inode, off_t offset, std::string_view bytes);
   void before_truncation(const std::shared_ptr<Inode>& inode, off_t size);
+  void before_zeroing(const std::shared_ptr<Inode>& inode, off_t offset, off_t length);
   /// Records that `path` no longer refers to `before`: it was created, removed, or replaced by the
-  /// entry that had the path `renamed_from`.
+  /// entry that had the path `renamed_from`. After an exchange, `before` has that path.
   void after_folder_change(const std::string& path, Entry before,
-                           const std::string& renamed_from = {});
+                           const std::string& renamed_from = {}, bool is_exchange = false);
   /// Records that a file that was open for writing has been closed.
   void after_close(const std::shared_ptr<Inode>& inode);
 
@@ -99,6 +102,8 @@ class Journal {
   /// Ends a failed sync by undoing all unsynced changes to its files.
   void roll_back(const Sync& sync);
 
+  /// Returns the bytes that files without a name occupy. Most are kept only to undo their removal.
+  std::uint64_t removed_bytes() const;
   bool has_unsynced_changes();
   /// Applies a power cut. REQUIRES: no program is running.
   void power_cut(UnsyncedWrites rule);
@@ -113,6 +118,7 @@ class Journal {
     ino_t entry = 0;                  // The inode that `path` refers to now, if any.
     std::vector<ino_t> folders = {};  // Those of `path` and `renamed_from`.
     ino_t flushed = 0;                // A file whose earlier changes become durable with this one.
+    bool is_exchange = false;
   };
   using Kind = Inode::Change::Kind;
 
@@ -127,9 +133,11 @@ class Journal {
   void write_back_old_changes();
   void resolve(Inode& inode, UnsyncedWrites rule);
   void undo(const FolderChange& change) const;
+  void restore(const Entry& entry, const std::string& outside_path) const;
 
   Node& node_;
   const Sandbox& sandbox_;
+  Metadata& metadata_;
   std::uint64_t changes_ = 0;
   Time next_write_back_{};
   std::map<ino_t, std::weak_ptr<Inode>> inodes_;

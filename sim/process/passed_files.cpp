@@ -19,8 +19,9 @@ DescriptorMessage descriptor_message_at(Address address) {
   return {{nullptr, 0, nullptr, 0, control, CMSG_SPACE(sizeof(int)), 0}};
 }
 
-// Sends a descriptor of the tracer to the program over a temporary real socket pair. Returns the
-// lowest free number, which now refers to it, or a negative error number.
+}  // namespace
+
+// Sends the descriptor over a temporary real socket pair.
 Result inject_descriptor(Call& call, const Descriptor& real, bool close_on_exec) {
   Tracee& tracee = call.tracee;
   if (const Result error =
@@ -42,8 +43,6 @@ Result inject_descriptor(Call& call, const Descriptor& real, bool close_on_exec)
   tracee.execute(SYS_close, {result < 0 ? ends[0] : received});
   return result;
 }
-
-}  // namespace
 
 PassedFiles read_passed_files(const Call& call, const msghdr& header) {
   PassedFiles files;

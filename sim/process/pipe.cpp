@@ -1,55 +1,77 @@
 #include "sim/process/pipe.hpp"
 
+#include <bit>
 #include <climits>
 
 namespace ordeal::sim::process {
 namespace {
 
-class PipeReader final : public File {
- public:
-  PipeReader(System& system, std::shared_ptr<Channel> channel)
-      : File(system), channel_(std::move(channel)) {
-    flags = O_RDONLY;
-    channel_->reader = this;
-  }
-  ~PipeReader() override { channel_->close_reader(); }
-
-  std::uint32_t poll(Thread&) override {
-    return (channel_->has_input() ? POLLIN : 0U) | (channel_->writer == nullptr ? POLLHUP : 0U);
-  }
-  Result read(std::string& out, std::size_t limit, bool peek) override {
-    return channel_->read(out, limit, peek);
-  }
-  Result write(std::string_view) override { return -EBADF; }
-  std::size_t readable_bytes() const override { return channel_->bytes.size(); }
-
- private:
-  std::shared_ptr<Channel> channel_;
-};
-
-class PipeWriter final : public File {
- public:
-  PipeWriter(System& system, std::shared_ptr<Channel> channel)
-      : File(system), channel_(std::move(channel)) {
-    flags = O_WRONLY;
-    channel_->writer = this;
-  }
-  ~PipeWriter() override { channel_->close_writer(); }
-
-  std::uint32_t poll(Thread&) override {
-    return (channel_->space() >= PIPE_BUF ? POLLOUT : 0U) |
-           (channel_->reader == nullptr ? POLLERR : 0U);
-  }
-  Result read(std::string&, std::size_t, bool) override { return -EBADF; }
-  Result write(std::string_view bytes) override {
-    return bytes.empty() ? 0 : channel_->write(bytes, PIPE_BUF);
-  }
-
- private:
-  std::shared_ptr<Channel> channel_;
-};
+void notify_ends(const std::vector<File*>& ends, std::uint32_t events) {
+  for (File* end : ends) end->changed(events);
+}
 
 }  // namespace
+
+PipeEnd::PipeEnd(System& system, std::shared_ptr<Pipe> pipe, int access_mode)
+    : File(system), pipe_(std::move(pipe)) {
+  flags = access_mode;
+  if (can_read()) pipe_->readers.push_back(this);
+  if (can_write()) pipe_->writers.push_back(this);
+  for (const auto* ends : {&pipe_->readers, &pipe_->writers}) {
+    if (pipe_->readers.empty() || pipe_->writers.empty()) break;
+    for (File* end : *ends) {
+      if (!std::exchange(static_cast<PipeEnd*>(end)->has_had_partner_, true)) end->changed(0);
+    }
+  }
+}
+
+PipeEnd::~PipeEnd() {
+  if (std::erase(pipe_->readers, this) != 0 && pipe_->readers.empty())
+    notify_ends(pipe_->writers, POLLOUT | POLLERR);
+  if (std::erase(pipe_->writers, this) != 0 && pipe_->writers.empty())
+    notify_ends(pipe_->readers, POLLIN | POLLHUP);
+}
+
+std::uint32_t PipeEnd::poll(Thread&) {
+  const std::uint32_t input = (pipe_->bytes.empty() ? 0U : POLLIN) |
+                              (pipe_->writers.empty() && has_had_partner_ ? POLLHUP : 0U);
+  const std::uint32_t output =
+      (space() >= PIPE_BUF ? POLLOUT : 0U) | (pipe_->readers.empty() ? POLLERR : 0U);
+  return (can_read() ? input : 0) | (can_write() ? output : 0);
+}
+
+Result PipeEnd::read(std::string& out, std::size_t limit, bool peek) {
+  if (!can_read()) return -EBADF;
+  if (pipe_->bytes.empty()) return pipe_->writers.empty() ? 0 : -EAGAIN;
+  out = pipe_->bytes.substr(0, limit);
+  if (!peek) {
+    pipe_->bytes.erase(0, out.size());
+    notify_ends(pipe_->writers, POLLOUT);
+  }
+  return std::ssize(out);
+}
+
+Result PipeEnd::write(std::string_view bytes) {
+  if (!can_write()) return -EBADF;
+  if (bytes.empty()) return 0;
+  if (pipe_->readers.empty()) return -EPIPE;
+  if (space() < (bytes.size() <= PIPE_BUF ? bytes.size() : 1)) return -EAGAIN;
+  bytes = bytes.substr(0, space());
+  pipe_->bytes += bytes;
+  notify_ends(pipe_->readers, POLLIN);
+  return std::ssize(bytes);
+}
+
+Result PipeEnd::resize(std::uint32_t size) {
+  if (size > 1U << 31) return -EINVAL;
+  if (size > kPipeBytesMax) return -EPERM;
+  const std::size_t capacity = std::bit_ceil(std::max<std::size_t>(size, kPageBytes));
+  if (capacity < pipe_->bytes.size()) return -EBUSY;
+  // Standard input stays unbounded, because Host::write_input() cannot wait.
+  if (pipe_->capacity <= kPipeBytesMax) pipe_->capacity = capacity;
+  notify_ends(pipe_->writers, POLLOUT);
+  return static_cast<Result>(capacity);
+}
 
 Result Channel::read(std::string& out, std::size_t limit, bool peek) {
   if (!has_input()) return writer == nullptr || reader == nullptr ? 0 : -EAGAIN;
@@ -104,9 +126,9 @@ void Channel::close_writer() {
 
 std::pair<std::shared_ptr<File>, std::shared_ptr<File>> make_pipe(System& system,
                                                                   std::size_t capacity) {
-  const auto channel = std::make_shared<Channel>(Channel{capacity});
-  return {std::make_shared<PipeReader>(system, channel),
-          std::make_shared<PipeWriter>(system, channel)};
+  const auto pipe = std::make_shared<Pipe>(Pipe{capacity});
+  return {std::make_shared<PipeEnd>(system, pipe, O_RDONLY),
+          std::make_shared<PipeEnd>(system, pipe, O_WRONLY)};
 }
 
 }  // namespace ordeal::sim::process

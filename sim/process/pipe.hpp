@@ -1,5 +1,5 @@
 #pragma once
-// Emulates pipes, and provides the buffer that Unix sockets share with them. Source: pipe(7).
+// Emulates pipes and FIFOs, and provides the buffer of Unix sockets. Source: pipe(7).
 
 #include <deque>
 #include <memory>
@@ -9,6 +9,43 @@
 #include "sim/process/file.hpp"
 
 namespace ordeal::sim::process {
+
+/// The default capacity of a pipe, and the largest that a program may set (fs.pipe-max-size).
+inline constexpr std::size_t kPipeBytes = 64 * 1024;
+inline constexpr std::size_t kPipeBytesMax = 1024 * 1024;
+
+/// The buffer of a pipe. That of a FIFO can have any number of ends.
+struct Pipe {
+  std::size_t capacity = kPipeBytes;
+  std::string bytes = {};                         ///< No more than `capacity`.
+  std::vector<File*> readers = {}, writers = {};  ///< Each is a PipeEnd.
+};
+
+class PipeEnd final : public File {
+ public:
+  /// `access_mode` is O_RDONLY, O_WRONLY or O_RDWR.
+  PipeEnd(System& system, std::shared_ptr<Pipe> pipe, int access_mode);
+  ~PipeEnd() override;
+
+  std::uint32_t poll(Thread& thread) override;
+  Result read(std::string& out, std::size_t limit, bool peek) override;
+  Result write(std::string_view bytes) override;
+  std::size_t readable_bytes() const override { return pipe_->bytes.size(); }
+
+  const Pipe* pipe() const { return pipe_.get(); }
+  /// Returns true if the pipe has had both a reader and a writer while this end was open.
+  bool has_had_partner() const { return has_had_partner_; }
+  /// Implements F_SETPIPE_SZ.
+  Result resize(std::uint32_t size);
+
+ private:
+  bool can_read() const { return (flags & O_ACCMODE) != O_WRONLY; }
+  bool can_write() const { return (flags & O_ACCMODE) != O_RDONLY; }
+  std::size_t space() const { return pipe_->capacity - pipe_->bytes.size(); }
+
+  std::shared_ptr<Pipe> pipe_;
+  bool has_had_partner_ = false;
+};
 
 /// A bounded one-way buffer between two files of one host.
 struct Channel {

@@ -31,7 +31,7 @@ System::System(Node& node, const HostOptions& options)
     : node_(node),
       tracer_thread_(TracerThread::acquire()),
       sandbox_(sandbox_options(node, options)),
-      journal_(node, sandbox_) {
+      journal_(node, sandbox_, metadata) {
   tracer_thread_->set_spin_limit(options.spin_limit);
   const Descriptor file = sandbox_.open(kClockFile, O_RDWR);
   void* page = ::mmap(nullptr, kPageBytes, PROT_READ | PROT_WRITE, MAP_SHARED, file.number(), 0);

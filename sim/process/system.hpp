@@ -19,6 +19,7 @@
 
 #include "sim/process/host.hpp"
 #include "sim/process/journal.hpp"
+#include "sim/process/metadata.hpp"
 #include "sim/process/sandbox.hpp"
 #include "sim/process/tracee.hpp"
 #include "sim/process/tracer_thread.hpp"
@@ -29,8 +30,10 @@ namespace ordeal::sim::process {
 
 class AsyncContext;
 class File;
+class Inotify;
 class IntervalTimer;
 class Socket;
+struct Call;
 struct Process;
 struct Thread;
 
@@ -112,6 +115,7 @@ struct Process {
   std::map<int, std::shared_ptr<IntervalTimer>> timers = {};
   std::map<Address, std::shared_ptr<AsyncContext>> async_contexts = {};  ///< See io_setup(2).
   bool stops_at_mprotect = false;                                        ///< See calls_mapping.cpp.
+  std::list<std::function<void(Call&)>> work = {};                       ///< See add_work().
   /// A signal has been sent to the process, and its first thread has not run since.
   bool prefers_first_thread = false;
   int parent_death_signal = 0;  ///< See PR_SET_PDEATHSIG.
@@ -182,8 +186,9 @@ class System final : ExternalFiles {
   void notice_signal(Process& process, const Thread* thread = nullptr);
 
   // Files
-  /// Modification times by the inode number on the disk; see stat(2).
-  std::map<ino_t, Duration> modified;
+  Metadata metadata;
+  std::vector<Inotify*> inotify_instances;  ///< Oldest first.
+  bool has_fifos = false;                   ///< Until a program makes one, no open(2) can block.
   /// Unix sockets by their abstract name, or by the device and inode of their path.
   std::map<std::string, std::weak_ptr<Socket>> unix_names;
   std::vector<std::weak_ptr<Socket>> bound_sockets;  ///< The TCP sockets that have called bind(2).

@@ -130,7 +130,7 @@ std::int64_t Tracee::run_to_call_exit() {
 }
 
 std::int64_t Tracee::execute() {
-  if (is_at_call_entry_) return *(unmodified_result_ = run_to_call_exit());
+  if (is_at_call_entry_ && !is_call_replaced_) return *(unmodified_result_ = run_to_call_exit());
   const auto [a, b, c, d, e, f] = arguments();
   return execute(static_cast<long>(call_number()), {a, b, c, d, e, f});
 }
@@ -196,6 +196,34 @@ void Tracee::restart_call() {
   registers_.rax = std::exchange(registers_.orig_rax, kNoCall);
   registers_.rip -= kSyscallInstructionBytes;
   store_registers();
+}
+
+std::int64_t Tracee::with_call(long number, const std::array<std::uint64_t, 6>& arguments,
+                               const std::function<std::int64_t()>& action) {
+  const user_regs_struct original = registers_;
+  const bool was_replaced = std::exchange(is_call_replaced_, true);
+  registers_.orig_rax = static_cast<std::uint64_t>(number);
+  for (std::size_t i = 0; i < arguments.size(); ++i)
+    registers_.*kArgumentRegisters[i] = arguments[i];
+  const std::int64_t result = action();
+  registers_ = original;
+  is_call_replaced_ = was_replaced;
+  return result;
+}
+
+// The thread repeats its `syscall` instruction. No signal handler may run before that.
+void Tracee::keeping_call(const std::function<void()>& action) {
+  const bool was_at_entry = is_at_call_entry_;
+  action();
+  if (is_at_call_entry_ == was_at_entry) return;
+  const user_regs_struct at_entry = registers_;
+  const SignalSet blocked = blocked_signals();
+  set_blocked_signals(~SignalSet{0});
+  restart_call();
+  while (event_of(step()) != PTRACE_EVENT_SECCOMP) continue;
+  set_blocked_signals(blocked);
+  registers_ = at_entry;
+  is_at_call_entry_ = true;
 }
 
 SignalSet Tracee::blocked_signals() const {

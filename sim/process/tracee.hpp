@@ -10,6 +10,7 @@
 #include <array>
 #include <csignal>
 #include <cstdint>
+#include <functional>
 #include <initializer_list>
 #include <optional>
 #include <span>
@@ -79,6 +80,12 @@ class Tracee {
   void finish_call(std::int64_t result);
   /// Makes the thread repeat the pending call, after the handlers of any pending signals.
   void restart_call();
+  /// Returns the result of `action`, to which the pending call appears to be another one.
+  std::int64_t with_call(long number, const std::array<std::uint64_t, 6>& arguments,
+                         const std::function<std::int64_t()>& action);
+  /// Runs `action`, which may execute other calls. If the kernel could still execute the pending
+  /// call before, it can afterwards.
+  void keeping_call(const std::function<void()>& action);
 
   // Registers and signals
   user_regs_struct& registers() { return registers_; }
@@ -127,6 +134,7 @@ class Tracee {
   pid_t id_;
   user_regs_struct registers_{};  // As of the last stop, unaffected by execute().
   bool is_at_call_entry_ = false;
+  bool is_call_replaced_ = false;  // See with_call().
   // The result of the pending call, if the kernel has executed it unchanged.
   std::optional<std::int64_t> unmodified_result_;
   pid_t created_ = 0;

@@ -1,29 +1,15 @@
 // Conformance cases for files, locks and kernel AIO.
 
+#include "tests/conformance/files.hpp"
+
 #include <dirent.h>
 #include <linux/aio_abi.h>
 #include <sys/file.h>
 #include <sys/random.h>
 #include <sys/uio.h>
 
-#include "tests/conformance/case.hpp"
-
 namespace conformance {
 namespace {
-
-int create(const char* path, const char* contents = "", int flags = 0) {
-  const int file = MUST(open(path, O_RDWR | O_CREAT | flags, 0644));
-  MUST(put(file, contents));
-  return file;
-}
-
-void show_file(const char* path) { show_read(MUST(open(path, O_RDONLY))); }
-
-struct stat status_of(const char* path) {
-  struct stat status {};
-  MUST(lstat(path, &status));
-  return status;
-}
 
 int lock_range(int file, int command, off_t begin) {
   struct flock range {
@@ -53,6 +39,16 @@ CASE(file_positions) {
   show_read(f);
   show_file("file");
   SHOW(pwrite(f, "X", 1, -1));
+}
+
+CASE(file_read_at_a_large_offset) {
+  const int f = create("file", "abc");
+  lseek(f, 0, SEEK_SET);
+  const iovec piece{buffer, 3};
+  SHOW(preadv2(f, &piece, 1, 0xffffffff, 0));
+  const Pair p = pipe_pair();
+  put(p.b, "x");
+  SHOW(preadv2(p.a, &piece, 1, 0xffffffff, 0));
 }
 
 CASE(file_append) {

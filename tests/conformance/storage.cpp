@@ -53,6 +53,16 @@ void send_step(const Step& step) {
   MUST(sendfile(file, source, &from, strlen(step.text)));
 }
 
+void copy_step(const Step& step) {
+  off_t to = step.number();
+  MUST(copy_file_range(open("a", O_RDONLY), nullptr, step.open_file(O_DSYNC), &to, 1, 0));
+}
+
+void punch_step(const Step& step) {
+  MUST(fallocate(step.open_file(), FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, step.number(),
+                 atol(step.text)));
+}
+
 void set_view(void* address) {
   MUST(address == MAP_FAILED ? -1 : 0);
   view = static_cast<char*>(address);
@@ -94,6 +104,8 @@ constexpr struct {
     {"aio_rwf_dsync", [](S s) { submit_step(s, IOCB_CMD_PWRITE, 0, RWF_DSYNC); }},
     {"aio_fsync", [](S s) { submit_step(s, IOCB_CMD_FSYNC, 0, 0); }},
     {"sendfile_o_dsync", send_step},
+    {"copy_o_dsync", copy_step},
+    {"punch", punch_step},
     {"truncate", [](S s) { MUST(ftruncate(s.open_file(), s.number())); }},
     {"sync", [](S s) { MUST(fdatasync(s.open_file())); }},
     {"try_sync", [](S s) { fdatasync(s.open_file()); }},
@@ -102,6 +114,8 @@ constexpr struct {
     {"syncfs", [](S s) { MUST(syncfs(open(s.name, O_RDONLY))); }},
     {"sync_file_range", [](S s) { MUST(sync_file_range(s.open_file(), 0, 0, 7)); }},
     {"rename", [](S s) { MUST(rename(s.name, s.argument)); }},
+    {"exchange",
+     [](S s) { MUST(renameat2(AT_FDCWD, s.name, AT_FDCWD, s.argument, RENAME_EXCHANGE)); }},
     {"remove", [](S s) { MUST(remove(s.name)); }},
     {"mkdir", [](S s) { MUST(mkdir(s.name, 0755)); }},
     {"sleep", [](S s) { sleep(atoi(s.name)); }},

@@ -89,6 +89,13 @@ const CrashCase kSystemCallCases[] = {
     {"mkdir d; fsync .; remove b; rename a d/c; fsync d; cut", {"a- b- d/c=old"}},
     {"mkdir c; rename a c/c; fsync c; remove c/c; rename c d; fsync .; cut", {"a-"}},
     {"replace a 0 N; sleep 6; cut", {""}, {"a=N"}},
+    {"exchange a b; cut random", {"", "a=B b=old"}},
+    {"exchange a b; write a 0 N; sync_directory; cut", {"a=B b=old"}},
+    {"exchange a b; fsync a; cut", {""}, {"a=B b=old"}},
+    // Holes
+    {"punch a 1 1; cut random", {"", "a=o.d"}},
+    {"punch a 1 99999999999; sync a; cut", {"a=o."}},
+    {kMapped + "store b 4096 x; punch b 0 8192; store b 8192 y; cut", {"b=B."}},
     // Ranges
     {kPages + "write b 8192 x; o_dsync b 0 y; cut", {"b=y."}},
     {kPages + "write b 0 x; o_sync b 8192 y; cut", {"b=B.y."}},
@@ -97,6 +104,7 @@ const CrashCase kSystemCallCases[] = {
     {kPages + "write b 8192 x; aio_o_dsync b 0 y; cut", {"b=y."}},
     {kPages + "write b 8192 x; aio_rwf_dsync b 0 y; cut", {"b=y."}},
     {kPages + "write b 8192 x; sendfile_o_dsync b 0 y; cut", {"b=y."}},
+    {kPages + "write b 8192 x; copy_o_dsync b 0; cut", {"b=o."}},
     {kPages + "write b 8192 x; aio b 0 y; cut", {"b=B."}},
     {kPages + "write b 8192 x; aio b 0 y; aio_fsync b; cut", {"b=y.x."}},
     {kPages + "write b 4095 wx; o_dsync b 0 y; write b 1 z; cut", {"b=y.w."}},

@@ -1,0 +1,115 @@
+#include "sim/process/file_events.hpp"
+
+#include <filesystem>
+
+#include "sim/process/inotify.hpp"
+#include "sim/process/path_argument.hpp"
+
+namespace ordeal::sim::process {
+namespace {
+
+void publish(System& system, const FileRecord& watched, const Inotify::Event& event) {
+  for (Inotify* instance : system.inotify_instances) instance->notice(watched, event);
+}
+
+std::uint32_t folder_bit(bool is_folder) { return is_folder ? IN_ISDIR : 0; }
+
+void note_in_folder(System& system, const FolderEntry& entry, std::uint32_t mask,
+                    std::uint32_t cookie = 0) {
+  entry.folder->modified = entry.folder->changed = timespec_of(system.wall());
+  publish(system, *entry.folder, {mask, entry.name, cookie});
+}
+
+void note_link_count(System& system, const FolderEntry& entry) {
+  entry.file->changed = timespec_of(system.wall());
+  publish(system, *entry.file, {IN_ATTRIB | folder_bit(entry.is_folder)});
+}
+
+// Linux also waits until the readers have closed the file, but those are not observed.
+void note_if_deleted(System& system, const FolderEntry& removed) {
+  if (removed.is_folder || (removed.links == 1 && removed.file->writers == 0))
+    publish(system, *removed.file, {IN_DELETE_SELF});
+}
+
+void note_move(System& system, const FolderEntry& from, const FolderEntry& to, bool replaces) {
+  const auto cookie = static_cast<std::uint32_t>(system.next_sequence_number());
+  note_in_folder(system, from, IN_MOVED_FROM | folder_bit(from.is_folder), cookie);
+  note_in_folder(system, to, IN_MOVED_TO | folder_bit(from.is_folder), cookie);
+  if (replaces) note_link_count(system, to);
+  from.file->changed = timespec_of(system.wall());
+  publish(system, *from.file, {IN_MOVE_SELF});
+  if (replaces) note_if_deleted(system, to);
+}
+
+// A rename between two links of one file does nothing.
+bool is_move(const FolderEntry& from, const FolderEntry& to) {
+  return from.file != nullptr && to.folder != nullptr && from.file != to.file;
+}
+
+// Reports an event to the folder through which the file was opened, under its present name.
+void publish_to_folder(System& system, const Descriptor& file, std::uint32_t mask) {
+  constexpr std::string_view kUnlinked = " (deleted)";
+  std::error_code ignored;
+  std::string path = std::filesystem::read_symlink(reopening_path(file), ignored);
+  const bool is_unlinked = path.ends_with(kUnlinked);
+  if (is_unlinked) path.resize(path.size() - kUnlinked.size());
+  const FolderEntry entry = folder_entry_at(system, path);
+  if (entry.folder != nullptr) publish(system, *entry.folder, {mask, entry.name, 0, is_unlinked});
+}
+
+}  // namespace
+
+FolderEntry folder_entry_at(System& system, const std::string& path) {
+  if (!path.starts_with('/')) return {};
+  const std::string outside = system.sandbox().outside_path(path);
+  const std::size_t name_at = outside.rfind('/') + 1;
+  struct stat status {};
+  if (::stat(outside.substr(0, name_at).c_str(), &status) != 0) return {};
+  FileRecord* folder = &system.metadata.of(status);
+  const std::string name = outside.substr(name_at);
+  if (::lstat(outside.c_str(), &status) != 0) return {folder, name};
+  return {folder, name, &system.metadata.of(status), S_ISDIR(status.st_mode), status.st_nlink};
+}
+
+void note_file_event(System& system, const Descriptor& file, std::uint32_t event) {
+  const struct stat status = status_of(file);
+  FileRecord& record = system.metadata.of(status);
+  if (event != IN_CLOSE_WRITE) record.changed = timespec_of(system.wall());
+  if (event == IN_MODIFY) record.modified = record.changed;
+  if (system.inotify_instances.empty()) return;
+  const std::uint32_t mask = event | folder_bit(S_ISDIR(status.st_mode));
+  publish_to_folder(system, file, mask);
+  publish(system, record, {mask});
+  if (event == IN_CLOSE_WRITE && status.st_nlink == 0 && record.writers == 0)
+    publish(system, record, {IN_DELETE_SELF});
+}
+
+void note_birth(System& system, FileRecord& file) {
+  file.born = file.accessed = file.modified = file.changed = timespec_of(system.wall());
+}
+
+// A file from O_TMPFILE is open for writing when it gets its first link.
+void note_creation(System& system, const FolderEntry& created) {
+  if (created.file == nullptr) return;
+  const bool is_link = !created.is_folder && (created.links > 1 || created.file->writers > 0);
+  is_link ? note_link_count(system, created) : note_birth(system, *created.file);
+  note_in_folder(system, created, IN_CREATE | folder_bit(created.is_folder));
+}
+
+void note_removal(System& system, const FolderEntry& removed) {
+  if (removed.file == nullptr) return;
+  if (!removed.is_folder) note_link_count(system, removed);
+  note_if_deleted(system, removed);
+  note_in_folder(system, removed, IN_DELETE | folder_bit(removed.is_folder));
+}
+
+void note_rename(System& system, const FolderEntry& from, const FolderEntry& to) {
+  if (is_move(from, to)) note_move(system, from, to, to.file != nullptr);
+}
+
+void note_exchange(System& system, const FolderEntry& first, const FolderEntry& second) {
+  if (is_move(first, second)) note_move(system, first, second, false);
+  if (is_move(second, first)) note_move(system, second, first, false);
+}
+
+}  // namespace ordeal::sim::process

@@ -1,0 +1,37 @@
+#pragma once
+// Applies the side effects of a change to a file or folder: it gets new times, and inotify(7)
+// reports the change. Only handlers call these functions, so programs see neither the tracer's own
+// accesses nor those of other programs of the host.
+
+#include <sys/inotify.h>
+
+#include <string>
+
+#include "sim/process/system.hpp"
+
+namespace ordeal::sim::process {
+
+/// A name in a folder of the sandbox, as it was at some time.
+struct FolderEntry {
+  FileRecord* folder = nullptr;  ///< Null if the folder does not exist.
+  std::string name = {};
+  FileRecord* file = nullptr;  ///< Null if the name does not exist.
+  bool is_folder = false;
+  nlink_t links = 0;
+};
+
+/// Returns the present entry at `path`, which is a result of Call::resolve().
+FolderEntry folder_entry_at(System& system, const std::string& path);
+
+/// Records IN_MODIFY, IN_ATTRIB, IN_ACCESS or IN_CLOSE_WRITE for a file that the tracer has open.
+void note_file_event(System& system, const Descriptor& file, std::uint32_t event);
+/// Sets all times of a new file.
+void note_birth(System& system, FileRecord& file);
+/// Records a new file, folder or link, given its entry after the change.
+void note_creation(System& system, const FolderEntry& created);
+/// These three take the entries as they were before the change.
+void note_removal(System& system, const FolderEntry& removed);
+void note_rename(System& system, const FolderEntry& from, const FolderEntry& to);
+void note_exchange(System& system, const FolderEntry& first, const FolderEntry& second);
+
+}  // namespace ordeal::sim::process

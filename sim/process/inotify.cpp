@@ -1,0 +1,114 @@
+#include "sim/process/inotify.hpp"
+
+#include <sys/inotify.h>
+
+#include <algorithm>
+
+#include "sim/process/path_argument.hpp"
+
+namespace ordeal::sim::process {
+namespace {
+
+constexpr std::size_t kQueuedEventsMax = 16384;  // fs.inotify.max_queued_events
+
+Result sys_inotify_init1(Call& call, Flags flags) {
+  if (flags & ~(IN_CLOEXEC | IN_NONBLOCK)) return -EINVAL;
+  return call.open(std::make_shared<Inotify>(call.system), flags);
+}
+
+Result sys_inotify_init(Call& call) { return sys_inotify_init1(call, Flags{0}); }
+
+Result sys_inotify_add_watch(Call& call, Fd descriptor, Path path, Flags flags) {
+  const auto mask = static_cast<std::uint32_t>(flags);
+  const auto instance = call.file_as<Inotify>(descriptor, EINVAL);
+  if (mask == 0 || ((mask & IN_MASK_ADD) != 0 && (mask & IN_MASK_CREATE) != 0)) return -EINVAL;
+  const struct stat status =
+      status_of(locate(call, path, (mask & IN_DONT_FOLLOW) != 0 ? AT_SYMLINK_NOFOLLOW : 0));
+  if ((mask & IN_ONLYDIR) != 0 && !S_ISDIR(status.st_mode)) return -ENOTDIR;
+  if ((status.st_mode & S_IRUSR) == 0) return -EACCES;
+  if (mask & (IN_ACCESS | IN_OPEN | IN_CLOSE_NOWRITE)) {
+    call.system.report_unsupported(
+        "the inotify events IN_ACCESS, IN_OPEN and IN_CLOSE_NOWRITE (never delivered)");
+  }
+  return instance->add_watch(call.system.metadata.of(status), mask);
+}
+
+Result sys_inotify_rm_watch(Call& call, Fd descriptor, int id) {
+  return call.file_as<Inotify>(descriptor, EINVAL)->remove_watch(id);
+}
+
+constexpr CallSpec kInotifyCalls[] = {
+    handled<sys_inotify_add_watch>(SYS_inotify_add_watch),
+    handled<sys_inotify_init>(SYS_inotify_init),
+    handled<sys_inotify_init1>(SYS_inotify_init1),
+    handled<sys_inotify_rm_watch>(SYS_inotify_rm_watch),
+};
+
+}  // namespace
+
+std::span<const CallSpec> inotify_calls() { return kInotifyCalls; }
+
+Inotify::Inotify(System& system) : File(system) {
+  flags = O_RDONLY;
+  system.inotify_instances.push_back(this);
+}
+
+Inotify::~Inotify() { std::erase(system().inotify_instances, this); }
+
+Result Inotify::add_watch(const FileRecord& file, std::uint32_t mask) {
+  const auto [entry, is_new] = watches_.try_emplace(file.number, Watch{last_id_ + 1, 0});
+  if (is_new) ++last_id_;
+  if (!is_new && (mask & IN_MASK_CREATE) != 0) return -EEXIST;
+  Watch& watch = entry->second;
+  watch.mask = (mask & IN_MASK_ADD) != 0 ? watch.mask | mask : mask;
+  return watch.id;
+}
+
+Result Inotify::remove_watch(int id) {
+  if (std::erase_if(watches_, [id](const auto& entry) { return entry.second.id == id; }) == 0)
+    return -EINVAL;
+  enqueue(id, {IN_IGNORED});
+  return 0;
+}
+
+void Inotify::notice(const FileRecord& file, const Event& event) {
+  const auto found = watches_.find(file.number);
+  if (found == watches_.end()) return;
+  const Watch watch = found->second;
+  const bool is_wanted = (watch.mask & event.mask & IN_ALL_EVENTS) != 0 &&
+                         !(event.is_unlinked && (watch.mask & IN_EXCL_UNLINK) != 0);
+  if (is_wanted) enqueue(watch.id, event);
+  if (event.mask == IN_DELETE_SELF || (is_wanted && (watch.mask & IN_ONESHOT) != 0))
+    remove_watch(watch.id);
+}
+
+// An event that equals the last unread one is merged with it.
+void Inotify::enqueue(int id, const Event& event) {
+  const auto encode = [](int watch, const Event& each) {
+    constexpr std::size_t kUnit = sizeof(inotify_event);
+    std::string name = each.name;
+    if (!name.empty()) name.resize((name.size() / kUnit + 1) * kUnit);
+    return bytes_of(watch) + bytes_of(each.mask) + bytes_of(each.cookie) +
+           bytes_of(static_cast<std::uint32_t>(name.size())) + name;
+  };
+  std::string bytes =
+      queue_.size() < kQueuedEventsMax ? encode(id, event) : encode(-1, {IN_Q_OVERFLOW});
+  if (!queue_.empty() && queue_.back() == bytes) return;
+  queue_.push_back(std::move(bytes));
+  changed(POLLIN);
+}
+
+Result Inotify::read(std::string& out, std::size_t limit, bool /*peek*/) {
+  if (queue_.empty()) return -EAGAIN;
+  for (; !queue_.empty() && out.size() + queue_.front().size() <= limit; queue_.pop_front())
+    out += queue_.front();
+  return out.empty() ? -EINVAL : std::ssize(out);
+}
+
+std::size_t Inotify::readable_bytes() const {
+  std::size_t total = 0;
+  for (const std::string& event : queue_) total += event.size();
+  return total;
+}
+
+}  // namespace ordeal::sim::process

@@ -1,0 +1,35 @@
+#pragma once
+// Finds the files that the arguments of system calls name. Source: path_resolution(7).
+
+#include <string>
+
+#include "sim/process/call.hpp"
+
+namespace ordeal::sim::process {
+
+inline constexpr Fd kWorkingFolder{AT_FDCWD};
+
+/// A path, and the descriptor of the folder that it is relative to.
+struct PathArgument {
+  Fd folder;
+  Path name;
+};
+
+/// See Call::resolve().
+inline std::string resolved(const Call& call, PathArgument path) {
+  return call.resolve(path.folder, path.name.text());
+}
+
+/// These return a descriptor of the tracer, possibly with O_PATH, for the file that the program
+/// would reach. `flags` may hold AT_SYMLINK_NOFOLLOW and AT_EMPTY_PATH. They throw CallError if
+/// there is no such file. The handler must not return kNative afterwards.
+Descriptor locate(const Call& call, PathArgument path, int flags = 0);
+Descriptor locate(const Call& call, Path path, int flags = 0);
+Descriptor locate(const Call& call, Fd descriptor, int flags = 0);
+
+/// Returns the name under which the tracer can open one of its own descriptors again.
+std::string reopening_path(const Descriptor& file);
+/// Returns the real status of an open file.
+struct stat status_of(const Descriptor& file);
+
+}  // namespace ordeal::sim::process

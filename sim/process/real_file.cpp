@@ -1,0 +1,54 @@
+#include "sim/process/real_file.hpp"
+
+#include "sim/process/file_events.hpp"
+#include "sim/process/path_argument.hpp"
+
+namespace ordeal::sim::process {
+
+RealFile::RealFile(System& system, Descriptor shared) : File(system), shared_(std::move(shared)) {
+  flags = ::fcntl(shared_.number(), F_GETFL);
+  const struct stat status = status_of(shared_);
+  if ((flags & O_ACCMODE) == O_RDONLY || !S_ISREG(status.st_mode)) return;
+  if (system.sandbox().device_number(status.st_dev) == 0) return;
+  written_ = &system.metadata.of(status);
+  ++written_->writers;
+}
+
+RealFile::~RealFile() {
+  if (written_ == nullptr) return;
+  --written_->writers;
+  note_file_event(system(), shared_, IN_CLOSE_WRITE);
+}
+
+void RealFile::note_write() {
+  if (written_ != nullptr) note_file_event(system(), shared_, IN_MODIFY);
+}
+
+Result RealFile::end_change(Result result) {
+  if (result < 0) return -errno;
+  note_write();
+  return result;
+}
+
+Result RealFile::write_at(std::string_view bytes, std::optional<off_t> offset) {
+  return end_change(offset ? ::pwrite(shared_.number(), bytes.data(), bytes.size(), *offset)
+                           : ::write(shared_.number(), bytes.data(), bytes.size()));
+}
+
+Result RealFile::truncate(off_t new_size) {
+  return end_change(::ftruncate(shared_.number(), new_size));
+}
+
+Result RealFile::punch_hole(off_t offset, off_t length) {
+  return end_change(
+      ::fallocate(shared_.number(), FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, offset, length));
+}
+
+std::shared_ptr<File> any_file(const Call& call, Fd descriptor) {
+  std::shared_ptr<File> file = call.file(descriptor);
+  if (!file) file = std::make_shared<RealFile>(call.system, locate(call, descriptor));
+  if (file->flags & O_PATH) throw CallError{EBADF};
+  return file;
+}
+
+}  // namespace ordeal::sim::process
