@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <sys/mount.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 
 #include <algorithm>
@@ -96,6 +97,8 @@ void make_devices() {
   fs::create_symlink("/proc/self/fd/1", "/dev/stdout");
   fs::create_symlink("/proc/self/fd/2", "/dev/stderr");
   fs::create_directory("/dev/shm");
+  // Opening a socket fails with ENXIO, as this device does for a process without a terminal.
+  checked(::mknod("/dev/tty", S_IFSOCK | 0666, 0), "create /dev/tty");
   write_host_file(kClockFile, clock_file_contents());
 }
 

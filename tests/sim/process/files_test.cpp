@@ -58,6 +58,12 @@ TEST_CASE("a file that a power cut restores has its old time and inode number") 
   CHECK(traced.shell("stat -c '%Y %i %F' f p") == status);
 }
 
+TEST_CASE("a program has no terminal, and cannot create one") {
+  if (skips_tracing()) return;
+  TracedNode traced;
+  CHECK(traced.shell("echo >/dev/tty").ends_with("No such device or address\n"));
+}
+
 TEST_CASE("tail follows a file through inotify") {
   if (skips_tracing()) return;
   TracedNode traced;
