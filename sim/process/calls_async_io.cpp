@@ -35,12 +35,13 @@ Result sys_io_setup(Call& call, int capacity, Pointer<aio_context_t> out) {
 }
 
 Result sys_io_destroy(Call& call, aio_context_t id) {
-  return call.process.async_contexts.erase(id) != 0 ? 0 : -EINVAL;
+  context_argument(call, id)->changed(POLLIN);
+  call.process.async_contexts.erase(id);
+  return 0;
 }
 
-// Performs the read or write of a request. `file` is null unless it is open for writing on the
-// disk.
-Result transfer_async(Call& call, const iocb& request, DiskFile* file) {
+// Performs the read or write of a request. `file` is null unless it is observed.
+Result transfer_async(Call& call, const iocb& request, RealFile* file) {
   const std::uint64_t buffer = request.aio_buf, size = request.aio_nbytes;
   const auto execute = [&](long number) {
     return call.tracee.execute(number, {request.aio_fildes, buffer, size,
@@ -80,8 +81,9 @@ void submit_async(Call& call, const std::shared_ptr<AsyncContext>& context, Addr
   if (request.aio_flags & IOCB_FLAG_RESFD) {
     counter = call.file_as<EventFile>(static_cast<int>(request.aio_resfd), EINVAL);
   }
-  const auto file = std::dynamic_pointer_cast<DiskFile>(call.file(descriptor));
-  const io_event event{request.aio_data, address, transfer_async(call, request, file.get()), 0};
+  const auto real = std::dynamic_pointer_cast<RealFile>(call.file(descriptor));
+  const auto file = std::dynamic_pointer_cast<DiskFile>(real);
+  const io_event event{request.aio_data, address, transfer_async(call, request, real.get()), 0};
   const auto complete = [context, counter, event](bool is_durable) {
     context->completed.push_back(event);
     if (!is_durable) context->completed.back().res = -EIO;
@@ -97,22 +99,24 @@ void submit_async(Call& call, const std::shared_ptr<AsyncContext>& context, Addr
   syncs ? start_sync(call.system, file->last_write(), complete) : complete(true);
 }
 
-Result sys_io_submit(Call& call, aio_context_t id, int count, Pointer<Address> requests) {
+Result sys_io_submit(Call& call, aio_context_t id, long count, Pointer<Address> requests) {
   const std::shared_ptr<AsyncContext> context = context_argument(call, id);
-  Result submitted = 0;
-  try {
-    for (; submitted < count; ++submitted) {
+  if (count < 0) return -EINVAL;
+  for (Result submitted = 0; submitted < count; ++submitted) {
+    const Result error = result_of([&] {
       submit_async(call, context, requests.at(static_cast<std::size_t>(submitted)).get());
-    }
-  } catch (const CallError&) {
-    if (submitted == 0) throw;
+      return 0;
+    });
+    if (error != 0) return submitted > 0 ? submitted : error;
   }
-  return submitted;
+  return count;
 }
 
-Result sys_io_getevents(Call& call, aio_context_t id, int minimum, int maximum,
+// A call whose context is destroyed fails, even if a new context has taken its id.
+Result sys_io_getevents(Call& call, aio_context_t id, long minimum, long maximum,
                         Pointer<io_event> events, Pointer<timespec> timeout) {
   const std::shared_ptr<AsyncContext> context = context_argument(call, id);
+  if (!call.wait.files.empty() && call.wait.files.front() != context) return -EINVAL;
   if (minimum < 0 || minimum > maximum) return -EINVAL;
   std::deque<io_event>& completed = context->completed;
   call.wait.files = {context};
@@ -126,11 +130,20 @@ Result sys_io_getevents(Call& call, aio_context_t id, int minimum, int maximum,
   return count;
 }
 
+// `mask` points to the address of a signal set, which is followed by its size.
+Result sys_io_pgetevents(Call& call, aio_context_t id, long minimum, long maximum,
+                         Pointer<io_event> events, Pointer<timespec> timeout,
+                         Pointer<Address> mask) {
+  if (mask) call.wait.signal_mask = mask.get();
+  return sys_io_getevents(call, id, minimum, maximum, events, timeout);
+}
+
 constexpr CallSpec kAsyncIoCalls[] = {
     // Cancellation fails, as for all reads and writes of files.
     returning<-EINVAL, aio_context_t, Pointer<iocb>, Pointer<io_event>>(SYS_io_cancel),
     handled<sys_io_destroy>(SYS_io_destroy),
     handled<sys_io_getevents>(SYS_io_getevents),
+    handled<sys_io_pgetevents>(SYS_io_pgetevents),
     handled<sys_io_setup>(SYS_io_setup),
     handled<sys_io_submit>(SYS_io_submit),
 };

@@ -236,5 +236,32 @@ CASE(aio_errors) {
   SHOW(submit(context, request));
 }
 
+CASE(aio_destruction_ends_a_wait) {
+  aio_context_t context = 0;
+  MUST(syscall(SYS_io_setup, 4, &context));
+  const pthread_t waiter =
+      in_thread([=] { SHOW(syscall(SYS_io_getevents, context, 1L, 1L, buffer, nullptr)); });
+  sleep_ms(5);
+  MUST(syscall(SYS_io_destroy, context));
+  join(waiter);
+}
+
+CASE(aio_wait_with_a_signal_mask) {
+  aio_context_t context = 0;
+  MUST(syscall(SYS_io_setup, 4, &context));
+  SHOW(syscall(SYS_io_submit, context, -(1L << 32), nullptr));
+  SHOW(syscall(SYS_io_getevents, context, 1L << 32, 1L, buffer, nullptr));
+  count_signal(SIGUSR1);
+  block_signal(SIGUSR1);
+  raise(SIGUSR1);
+  const sigset_t none = set_of(0);
+  const struct {
+    const sigset_t* set;
+    std::size_t size;
+  } mask{&none, 8};
+  SHOW(syscall(SYS_io_pgetevents, context, 1L, 1L, buffer, nullptr, &mask));
+  SHOW(signals_seen);
+}
+
 }  // namespace
 }  // namespace conformance
