@@ -99,6 +99,7 @@ nav:
       - design/backends.md
       - design/unmodified_programs.md
       - design/durability.md
+      - design/files.md
       - design/runtime.md
       - design/storage.md
       - design/scripts.md

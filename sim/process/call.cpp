@@ -33,7 +33,7 @@ const std::array<const CallSpec*, kCallNumbers>& call_table() {
     std::array<const CallSpec*, kCallNumbers> specs{};
     for (const auto area :
          {async_io_calls, attribute_calls, descriptor_calls, file_system_calls, folder_calls,
-          inotify_calls, machine_calls, mapping_calls, poll_calls, process_calls,
+          inotify_calls, io_uring_calls, machine_calls, mapping_calls, poll_calls, process_calls,
           signal_calls, socket_calls, splice_calls, time_calls, transfer_calls}) {
       for (const CallSpec& spec : area()) {
         const CallSpec*& entry = specs.at(static_cast<std::size_t>(spec.number));

@@ -162,6 +162,7 @@ std::span<const CallSpec> descriptor_calls();
 std::span<const CallSpec> file_system_calls();
 std::span<const CallSpec> folder_calls();
 std::span<const CallSpec> inotify_calls();
+std::span<const CallSpec> io_uring_calls();
 std::span<const CallSpec> machine_calls();
 std::span<const CallSpec> mapping_calls();
 std::span<const CallSpec> poll_calls();

@@ -124,7 +124,6 @@ constexpr CallSpec kMachineCalls[] = {
     // Programs probe for these optional features, and fall back to calls that are simulated.
     returning<-ENOSYS, Pointer<>, std::size_t>(SYS_clone3),
     returning<-ENOSYS, Pointer<>, Pointer<>, std::size_t, Pointer<>, Flags>(SYS_get_mempolicy),
-    returning<-ENOSYS, unsigned, Pointer<>>(SYS_io_uring_setup),
     returning<-ENOSYS, Pointer<>, std::size_t, int, Pointer<>, std::size_t, Flags>(SYS_mbind),
     returning<-ENOSYS, Fd, Path, Pointer<>, std::size_t>(SYS_openat2),
     returning<-ENOSYS, Pointer<>, pid_t, int, Fd, Flags>(SYS_perf_event_open),

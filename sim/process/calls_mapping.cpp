@@ -13,6 +13,7 @@
 
 #include "sim/process/call.hpp"
 #include "sim/process/disk_file.hpp"
+#include "sim/process/io_ring.hpp"
 
 namespace ordeal::sim::process {
 namespace {
@@ -66,6 +67,14 @@ void watch_mapped_file(System& system, const std::shared_ptr<Journal::Inode>& in
   system.journal().watch_mappings(inode);
 }
 
+// The offsets that select the queues of an io_uring are not those of its memory.
+Result map_ring(Call& call, const IoRing& ring) {
+  const auto [start, size, protection, flags, descriptor, offset] = call.tracee.arguments();
+  const Result real_offset = ring.mapped_offset(static_cast<off_t>(offset));
+  if (real_offset < 0) return real_offset;
+  return call.execute(SYS_mmap, start, size, protection, flags, descriptor, real_offset);
+}
+
 // Adds a seccomp filter that stops the process and its future children at each mprotect(2) with
 // PROT_WRITE. That call is too frequent to stop all programs at it.
 void trap_mprotect(Call& call) {
@@ -94,7 +103,10 @@ void trap_mprotect(Call& call) {
 Result sys_mmap(Call& call, Pointer<> /*start*/, std::size_t /*size*/, Flags protection,
                 Flags flags, Fd descriptor, off_t /*offset*/) {
   const auto file = std::dynamic_pointer_cast<DiskFile>(call.file(descriptor));
-  if (!file || (flags & MAP_ANONYMOUS) != 0) return kNative;
+  if (flags & MAP_ANONYMOUS) return kNative;
+  if (const auto* ring = dynamic_cast<IoRing*>(call.file(descriptor).get()))
+    return map_ring(call, *ring);
+  if (!file) return kNative;
   const Result address = call.tracee.execute();
   if (address < 0) return address;
   (protection & PROT_WRITE) != 0 ? watch_mapped_file(call.system, file->inode())

@@ -11,6 +11,7 @@ File::~File() {
 }
 
 void File::changed(std::uint32_t events) {
+  for (const auto& action : std::exchange(actions_, {})) action();
   system_.wake_waiters_of(*this);
   for (Epoll* watcher : watchers_) watcher->on_change(*this, events);
 }

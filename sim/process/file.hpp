@@ -63,6 +63,8 @@ class File {
 
   /// Wakes the threads and epoll instances that wait for one of `events`.
   void changed(std::uint32_t events);
+  /// Makes the next changed() call `action`, which must not close any file.
+  void on_next_change(std::function<void()> action) { actions_.push_back(std::move(action)); }
 
   int flags = O_RDWR;          ///< As returned by F_GETFL.
   Duration receive_timeout{};  ///< SO_RCVTIMEO; zero for none.
@@ -76,6 +78,7 @@ class File {
 
   System& system_;
   std::vector<Epoll*> watchers_;
+  std::vector<std::function<void()>> actions_;
 };
 
 /// An instance of epoll(7). Like the kernel's, it queues a file when an event occurs and polls it

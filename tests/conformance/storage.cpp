@@ -6,7 +6,7 @@
 
 #include <initializer_list>
 
-#include "tests/conformance/case.hpp"
+#include "tests/conformance/ring.hpp"
 
 namespace conformance {
 namespace {
@@ -58,6 +58,13 @@ void copy_step(const Step& step) {
   MUST(copy_file_range(open("a", O_RDONLY), nullptr, step.open_file(O_DSYNC), &to, 1, 0));
 }
 
+void ring_step(const Step& step, int operation, int open_flags) {
+  Ring ring;
+  const char* text = operation == IORING_OP_WRITE ? step.text : nullptr;
+  ring.add(operation, step.open_file(open_flags), text, strlen(step.text), step.number());
+  MUST(ring.result());
+}
+
 void punch_step(const Step& step) {
   MUST(fallocate(step.open_file(), FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, step.number(),
                  atol(step.text)));
@@ -105,6 +112,9 @@ constexpr struct {
     {"aio_fsync", [](S s) { submit_step(s, IOCB_CMD_FSYNC, 0, 0); }},
     {"sendfile_o_dsync", send_step},
     {"copy_o_dsync", copy_step},
+    {"ring", [](S s) { ring_step(s, IORING_OP_WRITE, 0); }},
+    {"ring_o_dsync", [](S s) { ring_step(s, IORING_OP_WRITE, O_DSYNC); }},
+    {"ring_fsync", [](S s) { ring_step(s, IORING_OP_FSYNC, 0); }},
     {"punch", punch_step},
     {"truncate", [](S s) { MUST(ftruncate(s.open_file(), s.number())); }},
     {"sync", [](S s) { MUST(fdatasync(s.open_file())); }},

@@ -75,5 +75,21 @@ TEST_CASE("tail follows a file through inotify") {
   CHECK(traced.host.unsupported().empty());
 }
 
+TEST_CASE("io_uring runs requests as Linux does") {
+  if (skips_tracing()) return;
+  for (const std::string name :
+       {"ring_files", "ring_registered_resources", "ring_sockets", "ring_polls_and_timeouts",
+        "ring_completes_in_the_background", "ring_order_and_overflow"}) {
+    for (std::uint64_t seed = 1; seed <= 3; ++seed) CHECK(run_checked_probe(name, seed).empty());
+  }
+}
+
+TEST_CASE("io_uring names the features of Linux 6.1 that it refuses") {
+  if (skips_tracing()) return;
+  CHECK(run_checked_probe("ring_refusals") ==
+        std::set<std::string>{"IORING_OP_PROVIDE_BUFFERS (refused)",
+                              "IORING_REGISTER_PBUF_RING (refused)"});
+}
+
 }  // namespace
 }  // namespace ordeal::sim::tests
