@@ -198,6 +198,8 @@ class Disk final : public FileSystem {
   /// Makes `files` the contents of this disk. try_sync() then only simulates latency and faults.
   /// REQUIRES: `files` outlives all further calls.
   void use_external(ExternalFiles& files) { external_ = &files; }
+  /// Returns true if a fault keeps all files from growing.
+  bool is_full() const { return has(SyncFault::Kind::full, ""); }
   /// Returns true if a fault keeps the file from growing, and counts that as a disrupted sync.
   bool refuses_growth(const std::string& name);
   /// Returns true if `rule` keeps change `number` at a crash, by the decision `<node>/disk/N/kept`.

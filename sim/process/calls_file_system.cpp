@@ -223,8 +223,10 @@ Result sys_statfs(Call& call, Name name, Pointer<struct statfs> out) {
   status.f_flags = kHasFlags | ST_NOATIME | (real.f_flags & ST_RDONLY);
   if ((real.f_flags & ST_RDONLY) == 0 && call.system.sandbox().device_number(device) != 0)
     status.f_bfree -= real.f_blocks - real.f_bfree;
-  if (call.system.sandbox().is_data_device(device))
+  if (call.system.sandbox().is_data_device(device)) {
     status.f_bfree += call.system.journal().removed_bytes() / kPageBytes;
+    if (call.system.node().disk().is_full()) status.f_bfree = 0;
+  }
   status.f_bavail = status.f_bfree;
   out.put(status);
   return 0;

@@ -49,6 +49,14 @@ TEST_CASE("the free space follows the size of files") {
       "10\n8\n0\n");
 }
 
+TEST_CASE("a full disk has no free space, and asking for that is not a failed write") {
+  if (skips_tracing()) return;
+  TracedNode traced;
+  traced.node.disk().begin({SyncFault::Kind::full, ""});
+  CHECK(traced.shell("stat -fc '%a %f' /data /tmp") == "0 0\n8388608 8388608\n");
+  CHECK(traced.node.disk().failed_writes() == 0);
+}
+
 TEST_CASE("a file that a power cut restores has its old time and inode number") {
   if (skips_tracing()) return;
   TracedNode traced;
