@@ -19,30 +19,6 @@ DescriptorMessage descriptor_message_at(Address address) {
   return {{nullptr, 0, nullptr, 0, control, CMSG_SPACE(sizeof(int)), 0}};
 }
 
-// Sends a descriptor of the tracer to the program over a temporary real socket pair. Returns the
-// lowest free number, which now refers to it, or a negative error number.
-Result inject_descriptor(Call& call, const Descriptor& real, bool close_on_exec) {
-  Tracee& tracee = call.tracee;
-  if (const Result error =
-          tracee.execute(SYS_socketpair, {AF_UNIX, SOCK_DGRAM, 0, kScratchAddress}))
-    return error;
-  const auto ends = tracee.get<std::array<unsigned, 2>>(kScratchAddress);
-  DescriptorMessage sent = descriptor_message_at(0);
-  sent.header.msg_control = &sent.length;
-  sent.descriptor = real.number();
-  checked(::sendmsg(call.borrow(static_cast<int>(ends[0])).number(), &sent.header, 0),
-          "pass a descriptor");
-  tracee.put(kScratchAddress, descriptor_message_at(kScratchAddress));
-  tracee.execute(SYS_recvmsg, {ends[1], kScratchAddress, MSG_DONTWAIT});
-  const auto received =
-      static_cast<unsigned>(tracee.get<DescriptorMessage>(kScratchAddress).descriptor);
-  const Result result =
-      tracee.execute(SYS_dup3, {received, ends[0], close_on_exec ? unsigned{O_CLOEXEC} : 0U});
-  tracee.execute(SYS_close, {ends[1]});
-  tracee.execute(SYS_close, {result < 0 ? ends[0] : received});
-  return result;
-}
-
 struct ControlSpec {
   int level;
   int type;
@@ -82,6 +58,29 @@ void add_passed_files(const Call& call, std::string_view descriptors, PassedFile
 }
 
 }  // namespace
+
+// Sends the descriptor over a temporary real socket pair.
+Result inject_descriptor(Call& call, const Descriptor& real, bool close_on_exec) {
+  Tracee& tracee = call.tracee;
+  if (const Result error =
+          tracee.execute(SYS_socketpair, {AF_UNIX, SOCK_DGRAM, 0, kScratchAddress}))
+    return error;
+  const auto ends = tracee.get<std::array<unsigned, 2>>(kScratchAddress);
+  DescriptorMessage sent = descriptor_message_at(0);
+  sent.header.msg_control = &sent.length;
+  sent.descriptor = real.number();
+  checked(::sendmsg(call.borrow(static_cast<int>(ends[0])).number(), &sent.header, 0),
+          "pass a descriptor");
+  tracee.put(kScratchAddress, descriptor_message_at(kScratchAddress));
+  tracee.execute(SYS_recvmsg, {ends[1], kScratchAddress, MSG_DONTWAIT});
+  const auto received =
+      static_cast<unsigned>(tracee.get<DescriptorMessage>(kScratchAddress).descriptor);
+  const Result result =
+      tracee.execute(SYS_dup3, {received, ends[0], close_on_exec ? unsigned{O_CLOEXEC} : 0U});
+  tracee.execute(SYS_close, {ends[1]});
+  tracee.execute(SYS_close, {result < 0 ? ends[0] : received});
+  return result;
+}
 
 Envelope read_control_messages(const Call& call, const msghdr& header) {
   Envelope envelope;

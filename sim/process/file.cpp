@@ -13,6 +13,7 @@ File::~File() {
 }
 
 void File::changed(std::uint32_t events) {
+  for (const auto& action : std::exchange(actions_, {})) action();
   system_.wake_waiters_of(*this);
   if (flags & O_ASYNC) send_sigio(system_, *this, events);
   for (Epoll* watcher : watchers_) watcher->on_change(*this, events);

@@ -19,6 +19,7 @@
 
 #include "sim/process/host.hpp"
 #include "sim/process/journal.hpp"
+#include "sim/process/metadata.hpp"
 #include "sim/process/ports.hpp"
 #include "sim/process/sandbox.hpp"
 #include "sim/process/tracee.hpp"
@@ -30,8 +31,10 @@ namespace ordeal::sim::process {
 
 class AsyncContext;
 class File;
+class Inotify;
 class IntervalTimer;
 class Socket;
+struct Call;
 struct Process;
 struct Thread;
 
@@ -131,6 +134,7 @@ struct Process {
   std::map<int, std::shared_ptr<IntervalTimer>> timers = {};
   std::map<Address, std::shared_ptr<AsyncContext>> async_contexts = {};  ///< See io_setup(2).
   bool stops_at_mprotect = false;                                        ///< See calls_mapping.cpp.
+  std::list<std::function<void(Call&)>> work = {};                       ///< See add_work().
   /// A signal has been sent to the process, and its first thread has not run since.
   bool prefers_first_thread = false;
   int parent_death_signal = 0;  ///< See PR_SET_PDEATHSIG.
@@ -211,8 +215,9 @@ class System final : ExternalFiles {
   std::map<pid_t, ProcessTimes> ended_processes;
 
   // Files
-  /// Modification times by the inode number on the disk; see stat(2).
-  std::map<ino_t, Duration> modified;
+  Metadata metadata;
+  std::vector<Inotify*> inotify_instances;  ///< Oldest first.
+  bool has_fifos = false;                   ///< Until a program makes one, no open(2) can block.
   /// Unix sockets by their abstract name, or by the device and inode of their path.
   std::map<std::string, std::weak_ptr<Socket>> unix_names;
   Ports ports;

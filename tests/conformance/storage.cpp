@@ -6,7 +6,7 @@
 
 #include <initializer_list>
 
-#include "tests/conformance/case.hpp"
+#include "tests/conformance/ring.hpp"
 
 namespace conformance {
 namespace {
@@ -53,6 +53,23 @@ void send_step(const Step& step) {
   MUST(sendfile(file, source, &from, strlen(step.text)));
 }
 
+void copy_step(const Step& step) {
+  off_t to = step.number();
+  MUST(copy_file_range(open("a", O_RDONLY), nullptr, step.open_file(O_DSYNC), &to, 1, 0));
+}
+
+void ring_step(const Step& step, int operation, int open_flags) {
+  Ring ring;
+  const char* text = operation == IORING_OP_WRITE ? step.text : nullptr;
+  ring.add(operation, step.open_file(open_flags), text, strlen(step.text), step.number());
+  MUST(ring.result());
+}
+
+void punch_step(const Step& step) {
+  MUST(fallocate(step.open_file(), FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, step.number(),
+                 atol(step.text)));
+}
+
 void set_view(void* address) {
   MUST(address == MAP_FAILED ? -1 : 0);
   view = static_cast<char*>(address);
@@ -94,6 +111,11 @@ constexpr struct {
     {"aio_rwf_dsync", [](S s) { submit_step(s, IOCB_CMD_PWRITE, 0, RWF_DSYNC); }},
     {"aio_fsync", [](S s) { submit_step(s, IOCB_CMD_FSYNC, 0, 0); }},
     {"sendfile_o_dsync", send_step},
+    {"copy_o_dsync", copy_step},
+    {"ring", [](S s) { ring_step(s, IORING_OP_WRITE, 0); }},
+    {"ring_o_dsync", [](S s) { ring_step(s, IORING_OP_WRITE, O_DSYNC); }},
+    {"ring_fsync", [](S s) { ring_step(s, IORING_OP_FSYNC, 0); }},
+    {"punch", punch_step},
     {"truncate", [](S s) { MUST(ftruncate(s.open_file(), s.number())); }},
     {"sync", [](S s) { MUST(fdatasync(s.open_file())); }},
     {"try_sync", [](S s) { fdatasync(s.open_file()); }},
@@ -102,6 +124,8 @@ constexpr struct {
     {"syncfs", [](S s) { MUST(syncfs(open(s.name, O_RDONLY))); }},
     {"sync_file_range", [](S s) { MUST(sync_file_range(s.open_file(), 0, 0, 7)); }},
     {"rename", [](S s) { MUST(rename(s.name, s.argument)); }},
+    {"exchange",
+     [](S s) { MUST(renameat2(AT_FDCWD, s.name, AT_FDCWD, s.argument, RENAME_EXCHANGE)); }},
     {"remove", [](S s) { MUST(remove(s.name)); }},
     {"mkdir", [](S s) { MUST(mkdir(s.name, 0755)); }},
     {"sleep", [](S s) { sleep(atoi(s.name)); }},
