@@ -52,9 +52,13 @@ def skip_unless_installed(text):
             skip(f"Debian's package {package} is not installed")
 
 
-def run_once(scenario, seed):
-    """Returns the record of one run. As a shard, `sim` does not repeat a failure to explain it."""
-    (record,) = run(scenario, "--seeds", f"{seed}..{seed + 1}", "--shard", "1/2")
+def run_once(scenario, seed, verdict):
+    """Returns the record of one run that should end in `verdict`, with the fewest repetitions.
+
+    As a shard, `sim` does not repeat a failure to explain it, but it does repeat a pass.
+    """
+    shard = ["--seeds", f"{seed}..{seed + 1}", "--shard", "1/2"]
+    (record,) = run(scenario, *(["--seed", str(seed)] if verdict == "pass" else shard))
     return record
 
 
@@ -68,7 +72,7 @@ def compare_with_model(model, text, real):
     """Ends the test unless the scenario `model` agrees with `text` and with its record `real`."""
     if shared_lines(model.read_text(encoding="utf-8")) != shared_lines(text):
         sys.exit(f"{model} may differ from the real scenario only in nodes and clients.command")
-    ours = run_once(str(model), real["seed"])
+    ours = run_once(str(model), real["seed"], real["verdict"])
     if any(ours.get(field) != real.get(field) for field in ("verdict", "violated", "code")):
         sys.exit(f"the model and the real system disagree:\n{ours}\n{real}")
 
@@ -86,12 +90,12 @@ def main(scenario, seeds=None):
             run(scenario, *shlex.split(options), "--seeds", seeds)
         return
     for seed in range(1, SEEDS_MAX + 1):
-        first = run_once(scenario, seed)
+        first = run_once(scenario, seed, verdict)
         if first["verdict"] != "pass" or verdict == "pass":
             break
     if first["verdict"] != verdict or not first["expected"] or first["ok"] < OPERATIONS_MIN:
         sys.exit(f"expected a {verdict} after at least {OPERATIONS_MIN} operations: {first}")
-    second = run_once(scenario, seed)
+    second = run_once(scenario, seed, verdict)
     if first["digest"] != second["digest"]:
         sys.exit(f"seed {seed} gave the digests {first['digest']} and {second['digest']}")
     for model in re.findall(r"^# Model: (.*)", text, re.MULTILINE):

@@ -131,8 +131,9 @@ std::uint64_t replay_stored_events(const RunResult& result, const OnEvent& on_ev
 bool is_repeatable(const ValidatedScenario& validated, const ExecuteOptions& requested,
                    const RunResult& result, sim::StackPool& stacks) {
   constexpr std::uint64_t kRepeatedEventsMax = 10'000'000;  // a few seconds
+  // External programs may first diverge in a recovery, which the beginning of a run lacks.
   const bool is_slow =
-      validated.scenario.traits().runs_processes || result.trace.event_count > kRepeatedEventsMax;
+      !validated.scenario.traits().runs_processes && result.trace.event_count > kRepeatedEventsMax;
   RunOptions options = options_of(requested, stacks);
   options.part = is_slow ? RunPart::beginning : RunPart::trace;
   return rerun_guarded(validated.scenario, *validated.spec, options, result.failure).trace.digest ==

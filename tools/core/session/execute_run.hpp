@@ -53,8 +53,9 @@ std::uint64_t retrace(const ValidatedScenario& validated, const ExecuteOptions& 
 /// cannot be repeated.
 std::uint64_t replay_stored_events(const RunResult& result, const OnEvent& on_event);
 
-/// Checks determinism by repeating the run. Returns true if the digests match. Of a run that takes
-/// more than a few seconds, only the first quarter is repeated.
+/// Checks determinism by repeating the run. Returns true if the digests match. A run of external
+/// programs is always repeated in full. Of another that takes more than a few seconds, only the
+/// first quarter is.
 bool is_repeatable(const ValidatedScenario& validated, const ExecuteOptions& requested,
                    const RunResult& result, sim::StackPool& stacks);
 
