@@ -51,8 +51,22 @@ Scenario with_more_clients(Scenario scenario, int before, int after) {
   return scenario;
 }
 
+// A run of traced programs may pass only because this is another machine, so it is never enough.
+std::uint64_t passing_runs_needed(const Scenario& regression) {
+  constexpr std::uint64_t kTracedRunsMin = 5;
+  const bool depends_on_machine = regression.determinism() == protocols::Determinism::same_machine;
+  return std::max<std::uint64_t>(regression.guards->runs, depends_on_machine ? kTracedRunsMin : 1);
+}
+
+// Returns true if the programs are known to be those that failed. No number of passing runs then
+// shows a fix.
+bool has_unchanged_programs(const Scenario& regression) {
+  const BinaryHashes& kept = regression.guards->binaries;
+  return !kept.empty() && changed_binaries_text(kept, regression).empty();
+}
+
 std::uint64_t replay_runs_max(const Scenario& regression) {
-  const std::uint64_t needed = regression.guards->runs;
+  const std::uint64_t needed = passing_runs_needed(regression);
   return regression.traits().has_slow_runs ? 4 * needed : 1'000 + 20 * needed;
 }
 
@@ -63,6 +77,10 @@ Scenario regression_variation(const Scenario& regression, std::uint64_t k) {
   if (k == 0) return near;
   near.seeds = {k, k};
   near.randomness = sim::Randomness::drawn;
+  if (!near.thread_pauses.empty() && k % 2 == 0) {  // Their sites may have moved.
+    near.thread_pauses.clear();
+    near.has_random_thread_pauses = true;
+  }
   if (near.traits().has_fixed_configuration) return near;
   if (k % 3 == 1) near = at_pace(std::move(near), 2, 1);
   if (k % 3 == 2) near = at_pace(std::move(near), 1, 2);
@@ -72,11 +90,12 @@ Scenario regression_variation(const Scenario& regression, std::uint64_t k) {
 
 RegressionResult replay_regression(const Scenario& regression, const RunFirstSeed& run) {
   const std::uint64_t most = replay_runs_max(regression);
+  const bool is_unchanged = has_unchanged_programs(regression);
+  const std::uint64_t needed = is_unchanged ? most : passing_runs_needed(regression);
   RegressionResult replay;
   replay.scenario = regression;
   bool is_answered = false;
-  while (replay.runs < most && replay.reached < regression.guards->runs &&
-         Watchdog::interrupted() == 0) {
+  while (replay.runs < most && replay.reached < needed && Watchdog::interrupted() == 0) {
     const Scenario near = regression_variation(regression, replay.runs);
     const RunResult result = run(near);
     ++replay.runs;
@@ -95,14 +114,12 @@ RegressionResult replay_regression(const Scenario& regression, const RunFirstSee
     if (replay.runs == 1) replay.missing = missing;
     if (missing.empty()) ++replay.reached;
   }
-  if (replay.reached < regression.guards->runs) {
-    if (replay.missing.empty()) {
-      replay.missing = "too few runs reach the trigger; the minimum is " +
-                       std::to_string(regression.guards->runs);
-    }
-    return replay;
-  }
-  if (is_answered || has_answered(run(without_faults(regression)))) {
+  if (is_unchanged) {
+    if (replay.missing.empty()) replay.missing = "the saved run does not replay on this machine";
+  } else if (replay.reached < needed) {
+    if (replay.missing.empty())
+      replay.missing = "too few runs reach the trigger; the minimum is " + std::to_string(needed);
+  } else if (is_answered || has_answered(run(without_faults(regression)))) {
     replay.regression_status = RegressionStatus::fixed;
   } else {
     replay.missing = "no client gets a response, even without the faults";

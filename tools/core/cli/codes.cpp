@@ -53,6 +53,7 @@ constexpr CodeText kRunAndCommandCodes[] = {
     {"EVD027", "a command of the `commands` workload never succeeded"},
     {"EVD028", "a program ended just after a disk error, which excuses that"},
     {"EVD029", "a program was not ready when its node went down or the run ended"},
+    {"EVD030", "a regression does not replay, although its programs have not changed"},
     {"EVD031", "a violation ended the run early, so checks that need its end were skipped"},
     {"EVD032", "a long history was checked during the run and not kept"},
     {"EVD040", "the search budget ran out before refused cas operations were checked"},

@@ -7,6 +7,7 @@
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/report/violation_context.hpp"
 #include "tools/core/run/crash_codes.hpp"
+#include "tools/core/run/regression_conditions.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/modules.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -35,6 +36,33 @@ CheckResult check_of(const RegressionResult& replay) {
                 counted(replay.runs, "run") + " near it, " + grouped(replay.reached) +
                 " reached that state and passed";
   return check;
+}
+
+// Says why the kept run may have had another outcome than when it was kept.
+void add_replay_warnings(const Scenario& scenario, const RegressionResult& replay,
+                         RunResult& result) {
+  const BinaryHashes& binaries = scenario.guards->binaries;
+  const std::string changed = changed_binaries_text(binaries, scenario);
+  const bool is_unchanged = !binaries.empty() && changed.empty();
+  const std::string no_replay =
+      "the saved run does not fail here although its programs are unchanged; this machine's "
+      "processor, kernel or libraries may differ. A search of " +
+      counted(replay.runs - 1, "similar run");
+  if (is_unchanged && replay.is_variation) {
+    const bool is_same = shows_failure(result, scenario.guards->breaks);
+    result.warnings.push_back(
+        {"EVD030", no_replay + (is_same ? " found the same failure" : " found another failure")});
+  } else if (is_unchanged && result.regression_status == RegressionStatus::stale) {
+    result.warnings.push_back({"EVD030", no_replay + " did not find the failure. If you have fixed "
+                                                     "it in a library or in the configuration, "
+                                                     "remove guards.binaries"});
+  } else if (replay.is_variation) {
+    result.warnings.push_back(
+        {"", "the saved run passes after an edit, but this similar run fails"});
+  }
+  if (changed.empty()) return;
+  result.warnings.push_back({"EVD022", "changed since the failure was kept: " + changed +
+                                           "; if that is intended, remove guards.binaries"});
 }
 
 // Saves the run. `report_text` is the report without its summary line.
@@ -70,20 +98,12 @@ DetailedRun::DetailedRun(RunSession& session, const ValidatedScenario& validated
 
 void DetailedRun::conclude(const RegressionResult& replay) {
   RunResult& result = run_.result;
-  result.regression_status = replay.regression_status;
-  if (replay.is_variation) {
-    result.warnings.push_back(
-        {"", "the saved run passes after an edit, but this similar run fails"});
-  }
-  if (const std::optional<RegressionGuard>& guards = validated_.scenario.guards) {
-    const std::string changed = changed_binaries_text(guards->binaries, validated_.scenario);
-    if (!changed.empty()) {
-      result.warnings.push_back(
-          {"EVD022", "changed since the failure was kept: " + changed +
-                         "; if that is intended, update or remove guards.binaries"});
-    }
-  }
-  if (replay.regression_status != RegressionStatus::fails) {
+  // Nondeterministic programs may pass in the replay and fail in this repetition of it.
+  const bool fails = replay.regression_status == RegressionStatus::fails ||
+                     result.verdict == RunVerdict::violation;
+  result.regression_status = fails ? RegressionStatus::fails : replay.regression_status;
+  add_replay_warnings(validated_.scenario, replay, result);
+  if (!fails) {
     // the check added below covers all runs
     std::erase_if(result.checks, [](const CheckResult& check) {
       return check.verdict == RunVerdict::inconclusive;

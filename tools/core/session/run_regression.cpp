@@ -18,6 +18,8 @@ void run_regression(RunSession& session, const ValidatedScenario& validated) {
     shown.scenario = run;
     shown.sets =
         is_kept ? std::vector<std::string>{} : std::vector<std::string>{"randomness=seeded"};
+    if (run.thread_pauses.size() != validated.scenario.thread_pauses.size())
+      shown.sets.emplace_back("thread_pauses=random");
   };
   const RunFirstSeed run_first = [&](const Scenario& run) {
     take(run);
