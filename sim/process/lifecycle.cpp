@@ -15,6 +15,7 @@
 #include "sim/process/pipe.hpp"
 #include "sim/process/special_files.hpp"
 #include "sim/process/system.hpp"
+#include "sim/process/thread_log.hpp"
 
 namespace ordeal::sim::process {
 namespace {
@@ -67,6 +68,7 @@ JobId System::start_job(Command command) {
   jobs_[job->id] = job;
   Process& process = processes_.emplace_back(Process{launch.id, launch.host_id, 0, launch.id, job});
   Thread& thread = threads_.emplace_back(Thread{tracee, launch.id, process});
+  ThreadLog::attach(node_, thread);
   auto [reader, writer] = make_pipe(*this, SIZE_MAX);
   if (job->command.has_input) job->input = writer;
   job->input_reader = reader;
@@ -109,6 +111,7 @@ Thread& System::adopt(Thread& parent, pid_t id, std::uint64_t flags) {
     if (flags & CLONE_VFORK) process->vfork_waiter = parent.id;
   }
   Thread& thread = threads_.emplace_back(Thread{tracee, id, *process});
+  ThreadLog::attach(node_, thread);
   thread.may_have_signals = parent.may_have_signals;
   make_runnable(thread);
   return thread;
@@ -165,6 +168,7 @@ void System::report_exit(const Process& process, int wait_status) {
   const std::shared_ptr<Job> job = process.job;
   const ExitStatus status{WIFEXITED(wait_status) ? WEXITSTATUS(wait_status) : 0,
                           WIFSIGNALED(wait_status) ? WTERMSIG(wait_status) : 0};
+  ThreadLog::on_process_end(node_, process, status);
   const bool is_first = process.id == job->first_process;
   const bool is_last = std::ranges::count(processes_, job, &Process::job) == 1;
   if (is_first || (is_last && job->status.is_success())) job->status = status;

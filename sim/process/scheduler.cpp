@@ -9,6 +9,7 @@
 #include "sim/process/call.hpp"
 #include "sim/process/program_limits.hpp"
 #include "sim/process/system.hpp"
+#include "sim/process/thread_log.hpp"
 
 namespace ordeal::sim::process {
 namespace {
@@ -135,6 +136,7 @@ bool System::handle_call(Thread& thread) {
   report_disk_errors();
   if (result == kGone) return false;
   if (result == kBlock && thread.may_have_signals) result = interrupt(thread);
+  if (thread.tracee.log) thread.tracee.log->on_handled(result);
   Wait& wait = thread.wait;
   if (result == kBlock) {
     thread.is_blocked = true;

@@ -9,6 +9,7 @@
 #include <csignal>
 #include <cstring>
 
+#include "sim/process/thread_log.hpp"
 #include "sim/process/tracer_thread.hpp"
 #include "sim/process/vdso.hpp"
 
@@ -95,8 +96,7 @@ void Tracee::store_registers() const { ::ptrace(PTRACE_SETREGS, id_, 0, &registe
 Tracee::Stop Tracee::resume(int signal) {
   unmodified_result_.reset();
   TracerThread::begin_watch(id_);
-  ::ptrace(PTRACE_CONT, id_, 0, signal);
-  const int status = wait();
+  const int status = continue_to_stop(signal);
   if (TracerThread::end_watch()) return {Stop::Kind::spin};
   if (is_dying(status)) return {Stop::Kind::exit};
   load_registers();
@@ -285,6 +285,21 @@ std::string Tracee::read_string(Address address) const {
 
 std::uint64_t Tracee::next_code() const {
   return static_cast<std::uint64_t>(::ptrace(PTRACE_PEEKTEXT, id_, registers_.rip, 0));
+}
+
+// Returns the wait status of the next stop that the thread would also make without a log.
+int Tracee::continue_to_stop(int signal) const {
+  if (log && signal != 0) log->on_signal(signal);
+  while (true) {
+    ::ptrace(log ? PTRACE_SYSCALL : PTRACE_CONT, id_, 0, std::exchange(signal, 0));
+    const int status = wait();
+    if (!log || !WIFSTOPPED(status) || WSTOPSIG(status) != kCallStop) return status;
+    __ptrace_syscall_info stop{};
+    ::ptrace(PTRACE_GET_SYSCALL_INFO, id_, sizeof stop, &stop);
+    if (stop.op == PTRACE_SYSCALL_INFO_EXIT) log->on_exit(stop.exit.rval);
+    if (stop.op == PTRACE_SYSCALL_INFO_ENTRY)
+      log->on_entry({stop.entry.nr, std::to_array(stop.entry.args)});
+  }
 }
 
 std::string Tracee::proc_path(const std::string& entry) const {

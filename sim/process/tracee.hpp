@@ -11,6 +11,7 @@
 #include <csignal>
 #include <cstdint>
 #include <initializer_list>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -20,6 +21,8 @@
 #include "sim/process/descriptor.hpp"
 
 namespace ordeal::sim::process {
+
+class ThreadLog;
 
 /// An address in a traced process.
 using Address = std::uint64_t;
@@ -117,7 +120,11 @@ class Tracee {
   /// Returns the path of `entry` in the thread's folder of the host's /proc.
   std::string proc_path(const std::string& entry) const;
 
+  /// If set, resume() reports every system call to it, at stops that it does not return.
+  std::shared_ptr<ThreadLog> log;
+
  private:
+  int continue_to_stop(int signal) const;
   std::vector<siginfo_t> queued_signals() const;
   int wait() const;
   int step() const;

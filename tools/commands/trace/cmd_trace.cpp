@@ -2,6 +2,7 @@
 
 #include "sim/trace/trace.hpp"
 #include "tools/commands/reference/read_reference.hpp"
+#include "tools/commands/trace/system_call_log.hpp"
 #include "tools/commands/trace/trace_text.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/run_flags.hpp"
@@ -114,11 +115,23 @@ Status conflict_with_at(const Invocation& call, Format format) {
   return {};
 }
 
+Status conflict_with_syscalls(const Invocation& call) {
+  if (!call.has(flag::kSyscalls)) return {};
+  for (const Flag* other : {&flag::kAt, &flag::kBetween, &flag::kCausal, &flag::kEvents,
+                            &flag::kHistory, &flag::kOnly}) {
+    if (!call.has(*other)) continue;
+    return usage_error("CLI007", "--syscalls prints no events, so it cannot be used with " +
+                                     std::string(other->name));
+  }
+  return {};
+}
+
 Status read_view_options(const Invocation& call, TraceViewOptions& requested, sim::Time& at) {
   ORDEAL_TRY(read_instant(call, flag::kAt, at));
   ORDEAL_TRY(read_instant(call, flag::kSince, requested.from));
   ORDEAL_TRY(read_instant(call, flag::kUntil, requested.to));
   ORDEAL_TRY(read_output_format(call, requested.format));
+  ORDEAL_TRY(conflict_with_syscalls(call));
   ORDEAL_TRY(conflict_with_at(call, requested.format));
   requested.is_causal = call.has(flag::kCausal);
   requested.nodes = split(call.values(flag::kNode));
@@ -175,6 +188,24 @@ Result<ExitCode> show_nodes(const ReferencedRun& run, sim::Time at,
   return ExitCode::ok;
 }
 
+Result<ExitCode> show_system_calls(const ReferencedRun& run, const TraceViewOptions& requested,
+                                   sim::StackPool& stacks, const Invocation& call) {
+  const Scenario& scenario = run.scenario.scenario;
+  if (scenario.determinism() != protocols::Determinism::same_machine) {
+    return usage_error("CLI007", "--syscalls needs nodes that are traced external programs");
+  }
+  const LoggedRun logged = log_system_calls(run, requested, stacks);
+  if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
+  warn_if_digest_differs(run, logged.finished.result.trace.digest, call.env);
+  ORDEAL_TRY(check_references(logged.finished.result, requested));
+  if (requested.format == Format::human) {
+    const Style style = call.out_style();
+    call.env.out << for_terminal(style, header_text(style, scenario, logged.finished.record));
+  }
+  call.env.out << logged.text << std::flush;
+  return ExitCode::ok;
+}
+
 }  // namespace
 
 Result<ExitCode> cmd_trace(const Invocation& call) {
@@ -185,6 +216,7 @@ Result<ExitCode> cmd_trace(const Invocation& call) {
   const WatchedRun run = ORDEAL_TRY(read_reference(call));
   sim::StackPool stacks(run.scenario.scenario.stack_size);
   if (call.has(flag::kAt)) return show_nodes(run, at, requested.nodes, stacks, call);
+  if (call.has(flag::kSyscalls)) return show_system_calls(run, requested, stacks, call);
   // Print each event on a single line when the output goes to a program, unless a screen width was
   // specified.
   requested.no_wrap = !env.out_is_terminal && terminal().columns == Terminal{}.columns;

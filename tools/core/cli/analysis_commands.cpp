@@ -93,7 +93,8 @@ constexpr CommandExample kTraceExamples[] = {
     {"trace @last --only send --format jsonl", "each message as a JSON object"},
     {"trace @last --causal", "with Lamport times and vector clocks"},
     {"trace @last --between 12,40", "did one happen before the other, and how?"},
-    {"trace @last --history 40", "the causal history of an event"}};
+    {"trace @last --history 40", "the causal history of an event"},
+    {"trace @last --syscalls --node db1", "a server's system calls, as with strace"}};
 constexpr FlagUse kTraceFlags[] = {
     flag::kCausal,
     flag::kOnly,
@@ -105,6 +106,7 @@ constexpr FlagUse kTraceFlags[] = {
     flag::kEvents,
     flag::kBetween,
     flag::kHistory,
+    flag::kSyscalls,
     FlagUse(flag::kJson, "the same as --format json"),
     FlagUse(flag::kFormat, "human (default), json: one document, or jsonl: one line per event")
         .one_of("human json jsonl"),

@@ -98,6 +98,8 @@ inline constexpr Flag kEvents{"--events", "A..B", "only events A to B, or the si
 inline constexpr Flag kBetween{"--between", "A,B",
                                "which of the two events happened before the other"};
 inline constexpr Flag kHistory{"--history", "A", "the events that happened before this one"};
+inline constexpr Flag kSyscalls{"--syscalls", "",
+                                "print the system calls of external programs instead of events"};
 
 // Checkers
 inline constexpr Flag kChecker{
