@@ -3,10 +3,10 @@
 #include <sys/wait.h>
 
 #include <algorithm>
-#include <cstring>
 #include <filesystem>
 
 #include "sim/net/transport.hpp"
+#include "sim/process/call_text.hpp"
 #include "sim/process/pipe.hpp"
 #include "sim/process/sandbox_root.hpp"
 #include "sim/process/socket.hpp"
@@ -15,9 +15,7 @@
 namespace ordeal::sim::process {
 
 std::string ExitStatus::text() const {
-  if (signal == 0) return "exit code " + std::to_string(code);
-  const char* name = ::sigabbrev_np(signal);
-  return "signal " + (name != nullptr ? std::string("SIG") + name : std::to_string(signal));
+  return signal == 0 ? "exit code " + std::to_string(code) : "signal " + signal_name(signal);
 }
 
 // These are the signals whose default action dumps core, except SIGQUIT. That one is a request to
@@ -90,6 +88,8 @@ bool Host::is_listening(std::uint16_t port) const {
 }
 
 const std::set<std::string>& Host::unsupported() const { return system_->unsupported(); }
+
+Diagnosis Host::diagnose() const { return system_->call_history.diagnose(*system_); }
 
 const std::set<Executable>& Host::executables() const { return system_->executables(); }
 

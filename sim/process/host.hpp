@@ -21,6 +21,7 @@
 #include <vector>
 
 #include "sim/node.hpp"
+#include "sim/process/diagnosis.hpp"
 
 namespace ordeal::sim::process {
 
@@ -134,6 +135,9 @@ class Host {
   /// Describes each system call, flag or option that a program used and that is not simulated, e.g.
   /// "system call inotify_init (refused)". These may affect the verdict.
   const std::set<std::string>& unsupported() const;
+  /// Returns the paths and the calls that have failed in the last incarnation, and the call in
+  /// which each thread waits now. Does not affect the run.
+  Diagnosis diagnose() const;
   /// Returns the files that programs and their descendants have executed, in any incarnation.
   const std::set<Executable>& executables() const;
 

@@ -136,6 +136,7 @@ bool System::handle_call(Thread& thread) {
   report_disk_errors();
   if (result == kGone) return false;
   if (result == kBlock && thread.may_have_signals) result = interrupt(thread);
+  call_history.record(*this, thread, result);
   if (thread.tracee.log) thread.tracee.log->on_handled(result);
   Wait& wait = thread.wait;
   if (result == kBlock) {

@@ -17,6 +17,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/process/call_history.hpp"
 #include "sim/process/host.hpp"
 #include "sim/process/journal.hpp"
 #include "sim/process/sandbox.hpp"
@@ -195,6 +196,7 @@ class System final : ExternalFiles {
   /// Records a use of something that is not simulated; see Host::unsupported().
   void report_unsupported(std::string description) { unsupported_.insert(std::move(description)); }
   const std::set<std::string>& unsupported() const { return unsupported_; }
+  CallHistory call_history;
 
  private:
   // ExternalFiles

@@ -8,7 +8,9 @@
 #include "tools/backends/servers/line_client.hpp"
 #include "tools/backends/servers/recovery_check.hpp"
 #include "tools/backends/servers/server.hpp"
+#include "tools/backends/servers/start_report.hpp"
 #include "tools/core/scenario/backends.hpp"
+#include "tools/core/support/numbers.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -74,6 +76,7 @@ class DeploymentProperties final : public protocols::Properties {
 
   std::vector<protocols::Diagnostic> diagnostics() const override {
     std::vector<protocols::Diagnostic> diagnostics = diagnostics_;
+    std::ranges::move(state_->start_explanation(), std::back_inserter(diagnostics));
     if (state_->first_failure) diagnostics.insert(diagnostics.begin(), *state_->first_failure);
     supervised_.add_diagnostics(diagnostics);
     state_->launcher().add_executables(world_, diagnostics);
@@ -103,16 +106,17 @@ class DeploymentProperties final : public protocols::Properties {
   // Fails the run and returns false if a server has never been ready.
   bool check_first_starts() {
     if (all()[no_crash_].is_violated()) return true;
+    std::vector<UnreadyNode> failed;
     for (const sim::NodeId id : servers_) {
       const std::string& after = state_->deployment().group_of(id.value).after;
       if (state_->supervision.has_been_ready(id)) continue;
       if (!after.empty() && !state_->has_started(after)) continue;
-      sim::Node& node = world_.node(id);
-      state_->fail_to_start(node, node.name() + " never became ready: " + unmet_condition(id));
-      return false;
+      failed.push_back(
+          {id, world_.node(id).name() + " never became ready: " + unmet_condition(id)});
     }
-    held(no_crash_);
-    return true;
+    if (failed.empty()) held(no_crash_);
+    fail_to_start(failed, {});
+    return failed.empty();
   }
 
   // While faults last, a server may be waiting for its peers, which is not a violation.
@@ -121,18 +125,53 @@ class DeploymentProperties final : public protocols::Properties {
     if (!unready || !state_->has_started()) return;
     const auto is_up = [this](sim::NodeId id) { return world_.is_up(id); };
     if (unready->empty() && std::ranges::all_of(servers_, is_up)) held(servers_ready_);
+    std::vector<UnreadyNode> overdue, late;
     for (const UnreadyNode& node : *unready) {
-      sim::Node& server = world_.node(node.id);
-      if (node.is_overdue) {
-        violated(servers_ready_, node.description, world_.now(), world_.trace().count());
-        diagnostics_.push_back({"The log of " + server.name(), state_->log_tail(node.id)});
-      } else if (node.is_late) {
-        state_->fail_to_start(server, node.description,
-                              {"Set time.recover, so that faults heal and the run waits for it."});
+      if (node.is_overdue || node.is_late) {
+        (node.is_overdue ? overdue : late).push_back(node);
       } else if (!all()[servers_ready_].pending) {
         supervised_.warn_of(node);
       }
     }
+    sort_by_suspicion(overdue);
+    for (const UnreadyNode& node : overdue)
+      violated(servers_ready_, node.description, world_.now(), world_.trace().count());
+    explain_starts(overdue);
+    fail_to_start(late, {"Set time.recover, so that faults heal and the run waits for it."});
+  }
+
+  // Servers often wait for a peer that has failed, so the first that is not ready may be innocent.
+  void sort_by_suspicion(std::vector<UnreadyNode>& nodes) {
+    std::map<sim::NodeId, Suspicion> suspicions;
+    for (const UnreadyNode& node : nodes) {
+      const auto* host = sim::process::Host::of(world_.node(node.id));
+      const auto log = state_->logs().find(node.id);
+      suspicions[node.id] = suspicion_of(log != state_->logs().end() ? log->second : "",
+                                         host ? host->diagnose() : sim::process::Diagnosis());
+    }
+    std::ranges::stable_sort(nodes, std::greater(),
+                             [&](const UnreadyNode& node) { return suspicions.at(node.id); });
+  }
+
+  // The order is only a guess, so the next suspects are shown too.
+  void explain_starts(const std::vector<UnreadyNode>& suspects) {
+    constexpr std::size_t kSuspectsMax = 3;
+    for (std::size_t i = 0; i < std::min(suspects.size(), kSuspectsMax); ++i) {
+      state_->explain_start(world_.node(suspects[i].id), i == 0 ? DeploymentState::kStartLogLines
+                                                                : DeploymentState::kUsualLogLines);
+    }
+  }
+
+  // Fails the run unless `nodes` is empty.
+  void fail_to_start(std::vector<UnreadyNode> nodes, std::vector<std::string> advice) {
+    if (nodes.empty()) return;
+    sort_by_suspicion(nodes);
+    std::vector<std::string> others;
+    for (std::size_t i = 1; i < nodes.size(); ++i)
+      others.push_back(world_.node(nodes[i].id).name());
+    if (!others.empty()) advice.push_back("Also not ready: " + enumerated(others));
+    state_->fail_to_start(world_.node(nodes.front().id), nodes.front().description, advice);
+    explain_starts(nodes);
   }
 
   void explain_failed_operations() {

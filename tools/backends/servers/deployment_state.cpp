@@ -5,6 +5,7 @@
 #include <system_error>
 
 #include "sim/sync.hpp"
+#include "tools/backends/servers/start_report.hpp"
 #include "tools/core/cli/child_modes.hpp"
 #include "tools/core/run/node_errors.hpp"
 #include "tools/core/support/modules.hpp"
@@ -123,9 +124,10 @@ Command DeploymentState::command(sim::Node& node, const Arguments& arguments,
   for (auto& [name, value] : variables) value = expand(node, value);
   Command command = launcher_.command(std::move(expanded), variables);
   command.on_output = [this, &node, on_line = std::move(on_line),
-                       buffers = std::array<LineBuffer, 2>()](int stream,
-                                                              std::string_view bytes) mutable {
-    for (const std::string& line : buffers[stream == 1 ? 0 : 1].add(bytes)) {
+                       buffers = std::make_shared<LineBuffers>()](int stream,
+                                                                  std::string_view bytes) {
+    last_output_[node.id()] = buffers;
+    for (const std::string& line : (*buffers)[stream == 1 ? 0 : 1].add(bytes)) {
       log(node, line);
       if (on_line) on_line(line);
     }
@@ -149,18 +151,22 @@ sim::process::JobId DeploymentState::start(sim::Node& node, Command command,
 }
 
 std::optional<ExitStatus> DeploymentState::run(sim::Node& node, Command command,
-                                               sim::Duration timeout) {
+                                               sim::Duration timeout,
+                                               const std::function<void()>& on_timeout) {
   sim::Future<ExitStatus> ended(node);
   command.on_exit = [&ended](ExitStatus status) { ended.set(status); };
   const sim::process::JobId job = start(node, std::move(command));
   const ExitStatus* status = ended.get(timeout);
+  if (status == nullptr && on_timeout) on_timeout();
   host(node).kill(job);
   return status != nullptr ? std::optional(*status) : std::nullopt;
 }
 
 void DeploymentState::fail_to_start(sim::Node& node, const std::string& title,
                                     const std::vector<std::string>& advice) {
-  std::vector<std::string> details = log_tail(node.id());
+  if (node.world().failure()) return;
+  explain_start(node, 0);
+  std::vector<std::string> details = log_tail(node.id(), kStartLogLines);
   if (details.empty()) details.emplace_back("its log is empty");
   details.insert(details.end(), advice.begin(), advice.end());
   if (const auto* traced = sim::process::Host::of(node)) {
@@ -171,23 +177,46 @@ void DeploymentState::fail_to_start(sim::Node& node, const std::string& title,
                      node_error_text(NodeError::cannot_start, title, details, {}));
 }
 
-void DeploymentState::log(sim::Node& node, const std::string& line) {
+void DeploymentState::explain_start(sim::Node& node, std::size_t log_lines) {
+  if (!explained_.insert(node.id()).second) return;
+  log_unfinished_lines(node);
+  if (logs_.contains(node.id())) {
+    start_log_files_.push_back(node.name() + ".log");
+    if (log_lines != 0)
+      start_sections_.push_back({kLogTitlePrefix + node.name(), log_tail(node.id(), log_lines)});
+  }
+  if (const auto* traced = sim::process::Host::of(node)) {
+    std::ranges::move(diagnosis_sections(node.name(), traced->diagnose()),
+                      std::back_inserter(start_sections_));
+  }
+}
+
+std::vector<protocols::Diagnostic> DeploymentState::start_explanation() const {
+  std::vector<protocols::Diagnostic> sections = start_sections_;
+  if (!start_log_files_.empty()) sections.push_back({kLogFilesTitle, start_log_files_});
+  return sections;
+}
+
+void DeploymentState::append_to_log(sim::Node& node, const std::string& line) {
   std::string& text = logs_[node.id()];
   if (text.size() > kLogBytesMax) text.replace(0, text.find('\n', kLogBytesMax / 2), "...");
   text += instant_text(node.kernel().now()) + "  " + line + '\n';
+}
+
+void DeploymentState::log(sim::Node& node, const std::string& line) {
+  append_to_log(node, line);
   node.emit(Log{line});
 }
 
-std::vector<std::string> DeploymentState::log_tail(sim::NodeId node) const {
-  constexpr std::ptrdiff_t kLines = 12;
-  constexpr std::size_t kColumns = 200;
-  if (!logs_.contains(node)) return {};
-  std::vector<std::string> lines = LineBuffer().add(logs_.at(node));
-  lines.erase(lines.begin(), lines.end() - std::min(kLines, std::ssize(lines)));
-  for (std::string& line : lines) {
-    if (line.size() > kColumns) line.replace(kColumns, std::string::npos, " ...");
+void DeploymentState::log_unfinished_lines(sim::Node& node) {
+  if (!last_output_.contains(node.id())) return;
+  for (LineBuffer& buffer : *last_output_.at(node.id())) {
+    if (const std::string rest = buffer.take_rest(); !rest.empty()) append_to_log(node, rest);
   }
-  return lines;
+}
+
+std::vector<std::string> DeploymentState::log_tail(sim::NodeId node, std::size_t count) const {
+  return logs_.contains(node) ? log_excerpt(logs_.at(node), count) : std::vector<std::string>();
 }
 
 bool DeploymentState::has_started(const std::string& group) const {

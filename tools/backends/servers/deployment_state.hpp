@@ -1,11 +1,14 @@
 #pragma once
 // Holds what the servers, the clients and the properties of one run share.
 
+#include <array>
 #include <functional>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "protocols/api/protocol_spec.hpp"
@@ -27,6 +30,8 @@ class LineBuffer {
  public:
   /// Adds `bytes` and returns the lines that are now complete, without their line ends.
   std::vector<std::string> add(std::string_view bytes);
+  /// Removes and returns the bytes after the last line end.
+  std::string take_rest() { return std::exchange(rest_, {}); }
 
  private:
   std::string rest_;
@@ -34,6 +39,10 @@ class LineBuffer {
 
 class DeploymentState {
  public:
+  /// The lengths of quoted logs: in general, and for the server whose start has failed.
+  static constexpr std::size_t kUsualLogLines = 12;
+  static constexpr std::size_t kStartLogLines = 60;
+
   /// Returns the state of the cluster's run. REQUIRES: the backend has prepared `cluster`.
   static std::shared_ptr<DeploymentState> of(const protocols::Cluster& cluster);
   /// `workload` is the kind of the workload. Starts no process.
@@ -57,19 +66,28 @@ class DeploymentState {
   /// REQUIRES: called from a fiber of `node`.
   sim::process::JobId start(sim::Node& node, sim::process::Command command,
                             Supervisor* supervisor = nullptr);
-  /// Starts `command` and blocks until it has ended. Kills it and returns nothing after `timeout`.
+  /// Starts `command` and blocks until it has ended. After `timeout`, calls `on_timeout` unless
+  /// that is null, kills the command and returns nothing.
   std::optional<sim::process::ExitStatus> run(sim::Node& node, sim::process::Command command,
-                                              sim::Duration timeout);
-  /// Fails the run because the programs of `node` do not work, and shows the end of its log,
-  /// followed by `advice`.
+                                              sim::Duration timeout,
+                                              const std::function<void()>& on_timeout = nullptr);
+  /// Fails the run because the programs of `node` do not work. Shows the end of its log, followed
+  /// by `advice` and by explain_start().
   void fail_to_start(sim::Node& node, const std::string& title,
                      const std::vector<std::string>& advice = {});
+  /// Adds to the report what may keep the programs of `node` from working: paths, refused calls and
+  /// waiting threads. The log is quoted first, unless `log_lines` is 0.
+  void explain_start(sim::Node& node, std::size_t log_lines);
+  /// Returns the sections that explain_start() has added, and the names of those nodes' log files.
+  std::vector<protocols::Diagnostic> start_explanation() const;
 
   /// Appends a line to the node's log, with the simulation time, and emits it as a Log event.
   void log(sim::Node& node, const std::string& line);
   const std::map<sim::NodeId, std::string>& logs() const { return logs_; }
-  /// Returns the last lines of the node's log.
-  std::vector<std::string> log_tail(sim::NodeId node) const;
+  /// Appends the node's last output to its log if that lacks a line end. Emits no event.
+  void log_unfinished_lines(sim::Node& node);
+  /// Returns the last `count` lines of the node's log; see log_excerpt().
+  std::vector<std::string> log_tail(sim::NodeId node, std::size_t count = kUsualLogLines) const;
 
   /// Returns true if all nodes of the group have been ready at some time; all groups if `group` is
   /// empty.
@@ -86,12 +104,19 @@ class DeploymentState {
   std::uint64_t role_changes = 0;
 
  private:
+  using LineBuffers = std::array<LineBuffer, 2>;  // For standard output and standard error.
+
   std::size_t server_count() const;
+  void append_to_log(sim::Node& node, const std::string& line);
 
   std::string workload_;
   Deployment deployment_;
   Launcher launcher_;
   std::map<sim::NodeId, std::string> logs_;
+  std::map<sim::NodeId, std::shared_ptr<LineBuffers>> last_output_;
+  std::set<sim::NodeId> explained_;
+  std::vector<protocols::Diagnostic> start_sections_;
+  std::vector<std::string> start_log_files_;
 };
 
 }  // namespace ordeal::tools

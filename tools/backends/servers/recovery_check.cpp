@@ -189,7 +189,7 @@ RecoveryCheck::Violation RecoveryCheck::unreadable(const Replica& replica,
                                                    const std::string& when) const {
   const std::string& name = replica.node->name();
   return {"the state command fails on " + name + when,
-          {"The log of " + name, state_->log_tail(replica.node->id())}};
+          {kLogTitlePrefix + name, state_->log_tail(replica.node->id())}};
 }
 
 std::optional<RecoveryCheck::Violation> RecoveryCheck::violation_in(const Group& group) const {

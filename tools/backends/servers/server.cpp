@@ -68,11 +68,12 @@ void Server::prepare_disk() {
     host.write_file(state_->expand(node_, path), state_->expand(node_, contents));
   }
   if (!group_.setup.empty()) {
-    const auto status = state_->run(node_, state_->command(node_, group_.setup), kSetupTimeout);
-    if (!status || !status->is_success()) {
-      state_->fail_to_start(node_, "the setup command of " + node_.name() +
-                                       (status ? " ended with " + status->text() : " did not end"));
-    }
+    const auto fail = [this](const std::string& outcome) {
+      state_->fail_to_start(node_, "the setup command of " + node_.name() + ' ' + outcome);
+    };
+    const auto status = state_->run(node_, state_->command(node_, group_.setup), kSetupTimeout,
+                                    [&] { fail("did not end"); });
+    if (status && !status->is_success()) fail("ended with " + status->text());
   }
   host.sync_disk();
   host.write_file(kMarker, "");
@@ -93,6 +94,7 @@ void Server::log(const std::string& event) { state_->log(node_, "[sim] the serve
 
 // A server that cannot even start without faults is misconfigured, which is not a violation.
 void Server::on_failure(const ProcessFailure& failure) {
+  state_->log_unfinished_lines(node_);
   log(failure.description);
   const bool is_first_start = node_.kernel().machine(node_.id()).incarnation == 1 &&
                               !state_->supervision.has_been_ready(node_.id());
@@ -101,9 +103,13 @@ void Server::on_failure(const ProcessFailure& failure) {
         node_, node_.name() + ' ' + failure.description + " before it was ready", failure.advice);
   }
   if (!state_->first_failure) {
-    std::vector<std::string> lines = state_->log_tail(node_.id());
+    const bool is_starting = state_->supervision.nodes.at(node_.id()).unready_since.has_value();
+    if (is_starting) state_->explain_start(node_, 0);
+    std::vector<std::string> lines =
+        state_->log_tail(node_.id(), is_starting ? DeploymentState::kStartLogLines
+                                                 : DeploymentState::kUsualLogLines);
     lines.insert(lines.end(), failure.advice.begin(), failure.advice.end());
-    state_->first_failure = {"The log of " + node_.name() + " before that", lines};
+    state_->first_failure = {kLogTitlePrefix + node_.name() + " before that", lines};
   }
   node_.emit(ServerFailed{failure.description});
 }

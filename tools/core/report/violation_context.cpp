@@ -8,6 +8,7 @@
 #include "sim/core/qualified_name.hpp"
 #include "sim/faults/registry.hpp"
 #include "tools/core/run/operation_cells.hpp"
+#include "tools/core/run/program_events.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -253,10 +254,13 @@ std::string protocol_diagnostics_text(const std::vector<protocols::Diagnostic>& 
   for (const protocols::Diagnostic& diagnostic : diagnostics) {
     if (!out.empty()) out += '\n';
     out += hanging("  ", diagnostic.title + ':');
+    const bool is_verbatim =
+        diagnostic.title.starts_with(kLogTitlePrefix) || diagnostic.title == kLogFilesTitle;
     for (std::size_t i = 0; i < std::min(diagnostic.lines.size(), lines_max); ++i) {
       const std::string& line = diagnostic.lines[i];
       const std::size_t indent = std::min(line.find_first_not_of(' '), line.size());
-      out += hanging(std::string(4 + indent, ' '), line.substr(indent));
+      out += (is_verbatim ? list_item_line : hanging)(std::string(4 + indent, ' '),
+                                                      line.substr(indent));
     }
     if (diagnostic.lines.size() > lines_max) {
       out += "    and " + grouped(diagnostic.lines.size() - lines_max) + " more\n";

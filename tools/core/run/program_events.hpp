@@ -20,5 +20,11 @@ BOOST_DESCRIBE_STRUCT(StateReport, (), (changes))
 
 /// The title of the diagnostic that lists the messages for which programs had no handler.
 inline constexpr const char* kUnhandledMessagesTitle = "Unhandled messages";
+/// Begins the title of a diagnostic that quotes a node's log. Its lines are wrapped only on a
+/// screen.
+inline constexpr const char* kLogTitlePrefix = "The log of ";
+/// The title of the diagnostic whose lines name log files. The report gives their paths in the
+/// run's folder, and omits the diagnostic if the run is not saved.
+inline constexpr const char* kLogFilesTitle = "Complete logs";
 
 }  // namespace ordeal::tools

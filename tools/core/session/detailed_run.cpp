@@ -7,6 +7,7 @@
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/report/violation_context.hpp"
 #include "tools/core/run/crash_codes.hpp"
+#include "tools/core/run/program_events.hpp"
 #include "tools/core/run/regression_conditions.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/modules.hpp"
@@ -63,6 +64,14 @@ void add_replay_warnings(const Scenario& scenario, const RegressionResult& repla
   if (changed.empty()) return;
   result.warnings.push_back({"EVD022", "changed since the failure was kept: " + changed +
                                            "; if that is intended, remove guards.binaries"});
+}
+
+// Completes the diagnostic kLogFilesTitle. `folder` is null if the run is not saved.
+void locate_log_files(const RunFolder* folder, std::vector<protocols::Diagnostic>& diagnostics) {
+  const auto files = std::ranges::find(diagnostics, kLogFilesTitle, &protocols::Diagnostic::title);
+  if (files == diagnostics.end()) return;
+  if (folder == nullptr) return void(diagnostics.erase(files));
+  for (std::string& name : files->lines) name = folder->path() / name;
 }
 
 // Saves the run. `report_text` is the report without its summary line.
@@ -182,6 +191,7 @@ void DetailedRun::examine(ExamineOptions examine_options) {
     if (record().verdict != RunVerdict::pass) analysis().explain();
   }
   classify_histories(validated_, run_);
+  locate_log_files(folder_ ? &*folder_ : nullptr, run_.result.protocol.diagnostics);
 }
 
 std::vector<FaultAttribution> DetailedRun::attributions() {
