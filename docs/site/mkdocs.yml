@@ -88,6 +88,7 @@ nav:
       - reference/exports.md
       - reference/library.md
       - reference/runtime.md
+      - reference/compatibility.md
       - design/glossary.md
       - C++ API: api/index.html
   - Design:

@@ -1,0 +1,16 @@
+# An HTTP server in JavaScript with a synced log. It runs on Node.js and on Deno.
+sim: 1
+nodes:
+  - name: db
+    command: [node, servers/store.mjs]
+    ready: {log: listening}
+clients:
+  count: 2
+  timeout: 3s
+  command: [/usr/bin/python3, clients/web.py, "http://db:8080"]
+workload: {kind: register, rate: 5/s, mix: {read: 50%, write: 50%, cas: 0%}}
+time: {run: 11s, recover: 4s}
+faults:
+  - {at: 3s, kill: db, for: 1s}
+  - {at: 7s, crash: db, disk: lose-unsynced, for: 1s}
+check: [linearizable]
