@@ -17,7 +17,7 @@ set(ORDEAL_SANITIZE "" CACHE STRING "Sanitizers to build with, for example addre
 include(tools/package/dependencies.cmake)
 include(tools/package/modules.cmake)
 
-ordeal_library(sim Boost::context)
+ordeal_library(sim Boost::context ${code_libraries})
 ordeal_library(checkers)
 ordeal_library(protocols ordeal::sim)
 ordeal_library(runtime ordeal::protocols $<$<BOOL:${OpenSSL_FOUND}>:OpenSSL::SSL>)
@@ -29,7 +29,7 @@ endif()
 
 # The simulator
 ordeal_module(sim CORE WITH sim/core sim/clock sim/disk sim/faults sim/net sim/trace)
-ordeal_module(sim/process)
+ordeal_module(sim/process PACKAGES libzydis-dev libdw-dev LINKS ordeal_code_libraries)
 ordeal_write_call_names()
 ordeal_module(sim/log LIBRARY runtime PACKAGES libspdlog-dev LINKS ordeal_spdlog
   ENTRY sim::real::open_log/0 sim::real::write_log/2)

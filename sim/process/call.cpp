@@ -101,10 +101,13 @@ std::vector<sock_filter> seccomp_filter() {
                                load(offsetof(seccomp_data, args) + 2 * sizeof(std::uint64_t)),
                                BPF_JUMP(BPF_JMP | BPF_JEQ, MADV_REMOVE, 1, 0), kAllow,
                                BPF_STMT(BPF_RET, SECCOMP_RET_TRACE)});
-  // Private mappings are frequent and need no handler.
-  filter.insert(filter.end(), {BPF_JUMP(BPF_JMP | BPF_JEQ, SYS_mmap, 0, 3),
+  // Private mappings are frequent, and need a handler only if they hold the code of a file.
+  filter.insert(filter.end(), {BPF_JUMP(BPF_JMP | BPF_JEQ, SYS_mmap, 0, 6),
                                load(offsetof(seccomp_data, args) + 3 * sizeof(std::uint64_t)),
-                               BPF_JUMP(BPF_JMP | BPF_JSET, MAP_SHARED, 1, 0), kAllow,
+                               BPF_JUMP(BPF_JMP | BPF_JSET, MAP_SHARED, 4, 0),
+                               BPF_JUMP(BPF_JMP | BPF_JSET, MAP_ANONYMOUS, 2, 0),
+                               load(offsetof(seccomp_data, args) + 2 * sizeof(std::uint64_t)),
+                               BPF_JUMP(BPF_JMP | BPF_JSET, PROT_EXEC, 1, 0), kAllow,
                                BPF_STMT(BPF_RET, SECCOMP_RET_TRACE)});
   return filter;
 }

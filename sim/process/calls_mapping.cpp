@@ -90,9 +90,18 @@ void trap_mprotect(Call& call) {
   }
 }
 
+// The seccomp filter stops at a private mapping only if it is of a file, and executable.
+Result map_code(Call& call, std::size_t size) {
+  const Result result = call.tracee.execute();
+  const auto begin = static_cast<Address>(result);
+  if (result >= 0) call.system.add_code(call.thread, begin, begin + size);
+  return result;
+}
+
 // A read-only mapping, such as that of etcd's database, is not watched until it becomes writable.
-Result sys_mmap(Call& call, Pointer<> /*start*/, std::size_t /*size*/, Flags protection,
-                Flags flags, Fd descriptor, off_t /*offset*/) {
+Result sys_mmap(Call& call, Pointer<> /*start*/, std::size_t size, Flags protection, Flags flags,
+                Fd descriptor, off_t /*offset*/) {
+  if ((flags & MAP_SHARED) == 0) return map_code(call, size);
   const auto file = std::dynamic_pointer_cast<DiskFile>(call.file(descriptor));
   if (!file || (flags & MAP_ANONYMOUS) != 0) return kNative;
   const Result address = call.tracee.execute();

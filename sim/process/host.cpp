@@ -93,6 +93,10 @@ const std::set<std::string>& Host::unsupported() const { return system_->unsuppo
 
 const std::set<Executable>& Host::executables() const { return system_->executables(); }
 
+PauseSummary Host::pauses() const { return system_->pauses().summary(); }
+
+std::vector<std::string> Host::busy_loops() const { return system_->busy_loops().descriptions(); }
+
 std::string address_text(NodeId node) {
   const std::uint32_t address = ip_address_of(node);
   std::string text = std::to_string(address >> 24);

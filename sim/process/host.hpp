@@ -21,6 +21,7 @@
 #include <vector>
 
 #include "sim/node.hpp"
+#include "sim/process/thread_events.hpp"
 
 namespace ordeal::sim::process {
 
@@ -63,6 +64,8 @@ struct Command {
   std::function<void()> on_disk_error = {};
   /// Called when a thread spins without system calls, just before the run fails for that reason.
   std::function<void()> on_spin = {};
+  /// If true, the pauses of HostOptions apply to the program and its descendants.
+  bool is_pausable = false;
 };
 
 /// A file that a process has executed. The paths are those in the sandbox.
@@ -86,6 +89,27 @@ struct HostOptions {
   /// The real processor time that a thread may use between two system calls. The run then ends with
   /// FailureKind::spin. Hosts on one thread share the limit of the host that was created last.
   Duration spin_limit = std::chrono::seconds(5);
+  /// If true, the seed decides where threads are paused; see docs/design/thread_pauses.md.
+  bool draws_pauses = false;
+  std::vector<ThreadPause> pauses = {};  ///< Those of other nodes are ignored.
+};
+
+/// A frame of a thread's stack.
+struct Frame {
+  std::string function;  ///< Empty if there is no symbol.
+  std::string site;      ///< See ThreadPause::site.
+  std::string line;      ///< E.g. "server.c:12". Empty without debugging information.
+};
+
+/// The thread pauses of a host so far.
+struct PauseSummary {
+  std::uint64_t count = 0;
+  Duration total{};
+  /// If HostOptions::pauses has only a few: those that occurred, with their innermost frames.
+  std::vector<std::pair<ThreadPause, std::vector<Frame>>> listed;
+  std::vector<ThreadPause> missed;  ///< The listed pauses that have not occurred.
+  bool has_searched = false;        ///< Programs were searched for sites of random pauses.
+  bool has_sites = false;           ///< One was found.
 };
 
 /// The operating system of one node. It belongs to the node and outlives its incarnations. All
@@ -136,6 +160,9 @@ class Host {
   const std::set<std::string>& unsupported() const;
   /// Returns the files that programs and their descendants have executed, in any incarnation.
   const std::set<Executable>& executables() const;
+  PauseSummary pauses() const;
+  /// Describes each thread that is spinning now, and each loop that has been slowed down.
+  std::vector<std::string> busy_loops() const;
 
  private:
   std::unique_ptr<System> system_;

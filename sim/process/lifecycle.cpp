@@ -90,6 +90,8 @@ void System::prepare_program(Thread& thread) {
   executables_.insert({rewrite_auxiliary_vector(thread.tracee, random_bytes(16)),
                        std::filesystem::read_symlink(thread.tracee.proc_path("exe"), ignored)});
   map_clock(thread.tracee);
+  process.code = {};
+  add_code(thread, 0, ~Address{0});
   for (SignalAction& action : process.actions) action = {action.handler == 1 ? Address{1} : 0};
   process.timers.erase(process.timers.lower_bound(0), process.timers.end());
   process.async_contexts.clear();
@@ -107,7 +109,9 @@ Thread& System::adopt(Thread& parent, pid_t id, std::uint64_t flags) {
     process = &processes_.emplace_back(Process{id, tracee.id(), process->id, process->group,
                                                process->job, process->files, process->actions});
     if (flags & CLONE_VFORK) process->vfork_waiter = parent.id;
+    process->code = parent.process.code;
   }
+  process->job->is_concurrent = true;
   Thread& thread = threads_.emplace_back(Thread{tracee, id, *process});
   thread.may_have_signals = parent.may_have_signals;
   make_runnable(thread);

@@ -7,18 +7,15 @@
 #include <csignal>
 
 #include "sim/process/call.hpp"
-#include "sim/process/program_limits.hpp"
 #include "sim/process/system.hpp"
 
 namespace ordeal::sim::process {
 namespace {
 
 constexpr std::int64_t kSystemCallNs = 1000;
-constexpr std::int64_t kClockReadsPerCall = 1000;
 constexpr std::uint64_t kQuantumMax = 32;  // In system calls.
 // The limit on how far running threads take the shared clock ahead of the node's.
 constexpr Duration kLeadMax = std::chrono::microseconds(100);
-constexpr Address kIgnoreSignal = 1;  // SIG_IGN
 constexpr SignalSet kIgnoredByDefault =
     signal_bit(SIGCHLD) | signal_bit(SIGURG) | signal_bit(SIGWINCH) | signal_bit(SIGCONT);
 constexpr SignalSet kStopByDefault =
@@ -27,16 +24,6 @@ constexpr SignalSet kStopByDefault =
 bool is_ignored(const Process& process, int signal) {
   const Address handler = process.actions[static_cast<std::size_t>(signal)].handler;
   return handler == kIgnoreSignal || (handler == 0 && (kIgnoredByDefault & signal_bit(signal)));
-}
-
-// Returns e.g. "ran for 5000 ms without a system call; ...".
-std::string spin_text() {
-  const auto ms = [](Duration span) { return std::to_string(span / std::chrono::milliseconds(1)); };
-  if (TracerThread::is_over_time_limit()) {
-    return "exceeded the limit of " + ms(program_limits().processor_time) + " ms of processor time";
-  }
-  return "ran for " + ms(TracerThread::spin_limit()) +
-         " ms without a system call; threads are preempted only at system calls";
 }
 
 }  // namespace
@@ -80,6 +67,7 @@ void System::run_processor() {
     while (!timers_.empty() && timers_.begin()->first.first <= monotonic()) {
       timers_.extract(timers_.begin()).mapped()();
     }
+    busy_loops_.wake_spinners();
     if (!runnable_.empty()) {
       run_turn(pick_thread());
     } else if (deferred_.empty()) {
@@ -103,19 +91,20 @@ Thread& System::pick_thread() {
   return thread;
 }
 
-// A thread is preempted only on entry to a system call, before the call has any effect.
+// A turn ends at a trap, or on entry to a system call, before the call has any effect.
 void System::run_turn(Thread& thread) {
   const Duration turn_end = monotonic() + kLeadMax;
   std::optional<std::uint64_t> calls_left;  // Drawn once another thread is waiting.
   try {
     while (!thread.is_in_call || handle_call(thread)) {
       const Duration before = monotonic();
-      clock_->reads_left = kClockReadsPerCall;
-      const Tracee::Stop stop = thread.tracee.resume(std::exchange(thread.signal_to_deliver, 0));
+      clock_->reads_left = thread.spin_hints.empty() ? kClockReadsPerCall : 0;
+      Tracee::Stop stop{};
+      const Trap trap = run_to_stop(thread, stop);
       clock_->monotonic_ns += kSystemCallNs;
       thread.processor_time += monotonic() - before;
       thread.process.processor_time += monotonic() - before;
-      if (!handle_stop(thread, stop)) return;
+      if (trap == Trap::turn_over || (trap == Trap::none && !handle_stop(thread, stop))) return;
       if (!calls_left && !runnable_.empty()) {
         calls_left = kQuantumMax - node_.draw_below("quantum", kQuantumMax);
       }
@@ -184,21 +173,12 @@ Result System::interrupt(Thread& thread) {
 // Returns false if the thread is gone.
 bool System::handle_stop(Thread& thread, Tracee::Stop stop) {
   using enum Tracee::Stop::Kind;
-  if (stop.kind == spin || TracerThread::is_over_time_limit()) {
-    const Command& command = thread.process.job->command;
-    if (command.on_spin) command.on_spin();
-    node_.kernel().fail(FailureKind::spin, "thread " + std::to_string(thread.id) + " of " +
-                                               command.arguments.front() + " on " + node_.name() +
-                                               ' ' + spin_text());
-    return false;
-  }
   if (stop.kind == system_call) return thread.is_in_call = true;
   if (stop.kind == exit) {
     remove_process(thread.process);
     return false;
   }
-  if (stop.signal == 0 || (stop.signal == SIGSEGV && emulate_time_stamp_counter(thread)))
-    return true;
+  if (stop.signal == 0) return true;
   SignalAction& action = thread.process.actions[static_cast<std::size_t>(stop.signal)];
   if (action.handler == 0 && (kStopByDefault & signal_bit(stop.signal))) {
     report_unsupported("stopping a process by a signal (ignored)");
@@ -206,33 +186,6 @@ bool System::handle_stop(Thread& thread, Tracee::Stop stop) {
   }
   if (action.handler > kIgnoreSignal && (action.flags & SA_RESETHAND)) action = {};
   thread.signal_to_deliver = stop.signal;
-  return true;
-}
-
-// Handles the trap of rdtsc or rdtscp, for a counter of 2 GHz. Returns false for any other SIGSEGV.
-bool System::emulate_time_stamp_counter(Thread& thread) {
-  Tracee& tracee = thread.tracee;
-  if (!tracee.is_protection_fault()) return false;
-  const std::uint64_t code = tracee.next_code();
-  const bool is_rdtscp = (code & 0xffffff) == 0xf9010f;
-  if (!is_rdtscp && (code & 0xffff) != 0x310f) return false;
-  // If SIGSEGV was blocked, the kernel has unblocked it and removed the program's handler.
-  const SignalAction& action = thread.process.actions[SIGSEGV];
-  if (action.handler != 0) {
-    constexpr Address kOld = kScratchAddress + sizeof action;
-    tracee.put(kScratchAddress, action);
-    tracee.execute(SYS_rt_sigaction, {SIGSEGV, kScratchAddress, kOld, 8});
-    if (action.handler != kIgnoreSignal && tracee.get<SignalAction>(kOld).handler == 0) {
-      tracee.set_blocked_signals(tracee.blocked_signals() | signal_bit(SIGSEGV));
-    }
-  }
-  const auto cycles = 2 * static_cast<std::uint64_t>(clock_->monotonic_ns);
-  user_regs_struct& registers = tracee.registers();
-  registers.rax = cycles & 0xffffffff;
-  registers.rdx = cycles >> 32;
-  if (is_rdtscp) registers.rcx = 0;
-  registers.rip += is_rdtscp ? 3 : 2;
-  tracee.store_registers();
   return true;
 }
 

@@ -31,8 +31,10 @@ System::System(Node& node, const HostOptions& options)
     : node_(node),
       tracer_thread_(TracerThread::acquire()),
       sandbox_(sandbox_options(node, options)),
-      journal_(node, sandbox_) {
-  tracer_thread_->set_spin_limit(options.spin_limit);
+      journal_(node, sandbox_),
+      pauses_(*this, options),
+      busy_loops_(*this) {
+  TracerThread::set_spin_limit(options.spin_limit);
   const Descriptor file = sandbox_.open(kClockFile, O_RDWR);
   void* page = ::mmap(nullptr, kPageBytes, PROT_READ | PROT_WRITE, MAP_SHARED, file.number(), 0);
   checked(page == MAP_FAILED ? -1 : 0, "map the clock of a node");
@@ -76,7 +78,7 @@ void System::cancel_timer(std::optional<TimerId>& timer) {
 std::string System::random_bytes(std::size_t count) {
   std::string bytes;
   while (bytes.size() < count) {
-    const std::uint64_t bits = mix(random_state_ += 0x9e3779b97f4a7c15ULL);
+    const std::uint64_t bits = random_bits();
     bytes.append(reinterpret_cast<const char*>(&bits), std::min(sizeof bits, count - bytes.size()));
   }
   return bytes;

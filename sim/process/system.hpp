@@ -17,9 +17,11 @@
 #include <string>
 #include <vector>
 
+#include "sim/process/busy_loops.hpp"
 #include "sim/process/host.hpp"
 #include "sim/process/journal.hpp"
 #include "sim/process/sandbox.hpp"
+#include "sim/process/thread_pauses.hpp"
 #include "sim/process/tracee.hpp"
 #include "sim/process/tracer_thread.hpp"
 #include "sim/process/vdso.hpp"
@@ -79,7 +81,14 @@ struct Thread {
   Duration processor_time{};
   Wait wait = {};
   std::int64_t empty_polls = 0;  ///< In a row, without another call in between.
+  /// The `pause` instructions whose breakpoints are removed until the thread's next call.
+  std::vector<Site> spin_hints = {};
 };
+
+/// Returns the id and the name of a thread, e.g. "5 (worker)".
+std::string thread_text(const Thread& thread);
+
+inline constexpr Address kIgnoreSignal = 1;  ///< SIG_IGN
 
 /// The kernel's `struct sigaction`.
 struct SignalAction {
@@ -96,7 +105,8 @@ struct Job {
   std::shared_ptr<File> input = nullptr;
   std::weak_ptr<File> input_reader = {};
   ExitStatus status = {};
-  bool is_abandoned = false;  ///< No more callbacks are wanted.
+  bool is_abandoned = false;   ///< No more callbacks are wanted.
+  bool is_concurrent = false;  ///< It has created a thread or a process.
 };
 
 struct Process {
@@ -117,6 +127,9 @@ struct Process {
   int parent_death_signal = 0;  ///< See PR_SET_PDEATHSIG.
   pid_t vfork_waiter = 0;       ///< The thread that waits for this process to execute or exit.
   Duration processor_time{};
+  ProcessCode code = {};
+  Duration next_code_search{};  ///< For generated code; see ThreadPauses.
+  Duration code_search_interval{};
 };
 
 class System final : ExternalFiles {
@@ -141,6 +154,7 @@ class System final : ExternalFiles {
   Duration with_slack(Duration timeout) const { return std::max(timeout, timer_slack_); }
   TimerId add_timer(Duration due, std::function<void()> action);
   void cancel_timer(std::optional<TimerId>& timer);
+  std::uint64_t random_bits() { return mix(random_state_ += 0x9e3779b97f4a7c15ULL); }
   std::string random_bytes(std::size_t count);
 
   // Scheduling
@@ -162,6 +176,17 @@ class System final : ExternalFiles {
   std::uint64_t next_sequence_number() { return ++sequence_; }
   /// Ends the current thread's turn after its call, and then runs `action`.
   void defer(std::function<void()> action) { deferred_.push_back(std::move(action)); }
+
+  // Traps (traps.cpp)
+  /// Prepares the code that the thread's process has mapped between the two addresses.
+  void add_code(Thread& thread, Address begin, Address end);
+  /// Keeps the running thread off the processor for `span`. Signals do not shorten that.
+  void hold(Thread& thread, Duration span);
+  /// Ends the run because the thread does not leave `loop`, or, if that is empty, because
+  /// ProgramLimits::processor_time has been used.
+  void fail_spinning(Thread& thread, const std::string& loop);
+  const ThreadPauses& pauses() const { return pauses_; }
+  const BusyLoops& busy_loops() const { return busy_loops_; }
 
   // Processes and signals (lifecycle.cpp)
   JobId start_job(Command command);
@@ -197,6 +222,14 @@ class System final : ExternalFiles {
   const std::set<std::string>& unsupported() const { return unsupported_; }
 
  private:
+  // What became of a stop that the tracer may have caused itself.
+  enum class Trap : std::uint8_t {
+    none,       // The program has caused it.
+    invisible,  // The thread continues, and the run is as if it had not stopped.
+    emulated,   // The thread continues as after a system call.
+    turn_over,  // The thread sleeps.
+  };
+
   // ExternalFiles
   void crash(UnsyncedWrites rule) override;
   bool has_unsynced_changes() override { return journal_.has_unsynced_changes(); }
@@ -214,7 +247,9 @@ class System final : ExternalFiles {
   bool handle_call(Thread& thread);
   Result interrupt(Thread& thread);
   bool handle_stop(Thread& thread, Tracee::Stop stop);
-  bool emulate_time_stamp_counter(Thread& thread);
+  Trap run_to_stop(Thread& thread, Tracee::Stop& stop);
+  Trap handle_trap(Thread& thread, const Tracee::Stop& stop);
+  Trap handle_breakpoint(Thread& thread);
   void release_vfork_waiter(Process& process);
   void report_exit(const Process& process, int wait_status);
   void report_disk_errors();
@@ -223,6 +258,8 @@ class System final : ExternalFiles {
   std::shared_ptr<TracerThread> tracer_thread_;
   Sandbox sandbox_;
   Journal journal_;
+  ThreadPauses pauses_;
+  BusyLoops busy_loops_;
   SharedClock* clock_ = nullptr;
   std::optional<WaitQueue> idle_;  // Exists while the processor's fiber does.
   Duration timer_slack_{};

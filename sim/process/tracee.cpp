@@ -1,5 +1,6 @@
 #include "sim/process/tracee.hpp"
 
+#include <elf.h>
 #include <sched.h>
 #include <sys/ptrace.h>
 #include <sys/wait.h>
@@ -17,7 +18,6 @@ namespace {
 
 constexpr int kCallStop = SIGTRAP | 0x80;
 constexpr std::uint64_t kSyscallInstruction = 0x050f;
-constexpr std::uint64_t kSyscallInstructionBytes = 2;
 constexpr std::uint64_t kNoCall = ~std::uint64_t{0};
 
 using Register = unsigned long long user_regs_struct::*;
@@ -92,17 +92,33 @@ int Tracee::wait() const {
 void Tracee::load_registers() { ::ptrace(PTRACE_GETREGS, id_, 0, &registers_); }
 void Tracee::store_registers() const { ::ptrace(PTRACE_SETREGS, id_, 0, &registers_); }
 
-Tracee::Stop Tracee::resume(int signal) {
+Tracee::Stop Tracee::resume(int signal, Duration processor_time) {
   unmodified_result_.reset();
-  TracerThread::begin_watch(id_);
+  TracerThread::begin_watch(id_, processor_time);
   ::ptrace(PTRACE_CONT, id_, 0, signal);
   const int status = wait();
-  if (TracerThread::end_watch()) return {Stop::Kind::spin};
+  const Duration computed = TracerThread::end_watch();
+  Stop stop = stop_of(status);
+  stop.computed = computed;
+  return stop;
+}
+
+std::optional<Tracee::Stop> Tracee::step_instruction() {
+  ::ptrace(PTRACE_SINGLESTEP, id_, 0, 0);
+  const Stop stop = stop_of(wait());
+  return stop.signal == SIGTRAP && stop.code == TRAP_TRACE ? std::nullopt : std::optional(stop);
+}
+
+Tracee::Stop Tracee::stop_of(int status) {
   if (is_dying(status)) return {Stop::Kind::exit};
   load_registers();
   is_at_call_entry_ = event_of(status) == PTRACE_EVENT_SECCOMP;
   if (is_at_call_entry_) return {Stop::Kind::system_call};
-  return {Stop::Kind::signal, event_of(status) == 0 ? WSTOPSIG(status) : 0};
+  if (event_of(status) == PTRACE_EVENT_STOP) return {Stop::Kind::interrupt};
+  const int signal = event_of(status) == 0 ? WSTOPSIG(status) : 0;
+  siginfo_t details{};
+  if (signal == SIGTRAP || signal == SIGSEGV) ::ptrace(PTRACE_GETSIGINFO, id_, 0, &details);
+  return {Stop::Kind::signal, signal, details.si_code};
 }
 
 std::array<std::uint64_t, 6> Tracee::arguments() const {
@@ -112,10 +128,10 @@ std::array<std::uint64_t, 6> Tracee::arguments() const {
 }
 
 int Tracee::step() const {
-  TracerThread::begin_watch(id_);
+  TracerThread::begin_watch(id_, TracerThread::kBlockedLimit);
   ::ptrace(PTRACE_SYSCALL, id_, 0, 0);
   const int status = wait();
-  if (TracerThread::end_watch() || is_dying(status)) throw TraceeLost{};
+  if (TracerThread::end_watch() != Duration::zero() || is_dying(status)) throw TraceeLost{};
   return status;
 }
 
@@ -142,15 +158,17 @@ std::int64_t Tracee::execute(long number, std::initializer_list<std::uint64_t> a
   changed.orig_rax = is_at_call_entry_ ? changed.rax : kNoCall;
   const Register* next = kArgumentRegisters;
   for (const std::uint64_t argument : arguments) changed.** next++ = argument;
+  // Elsewhere, a temporary `syscall` instruction is needed, which shared code cannot take.
+  const std::uint64_t code = is_at_call_entry_ ? 0 : next_code();
+  if (!is_at_call_entry_ && !poke(registers_.rip, (code & ~0xffffULL) | kSyscallInstruction))
+    changed.rip = kSyscallAddress;
   ::ptrace(PTRACE_SETREGS, id_, 0, &changed);
   if (is_at_call_entry_) return run_to_call_exit();
-  // Run a temporary `syscall` instruction. No signal handler may run before it.
-  const std::uint64_t code = next_code();
+  // No signal handler may run before the instruction.
   const SignalSet blocked = blocked_signals();
   set_blocked_signals(~SignalSet{0});
-  ::ptrace(PTRACE_POKETEXT, id_, registers_.rip, (code & ~0xffffULL) | kSyscallInstruction);
   while (WSTOPSIG(step()) != kCallStop) continue;
-  ::ptrace(PTRACE_POKETEXT, id_, registers_.rip, code);
+  poke(registers_.rip, code);
   const std::int64_t result = run_to_call_exit();
   set_blocked_signals(blocked);
   return result;
@@ -179,6 +197,7 @@ std::int64_t Tracee::execute_program(pid_t process, const std::vector<pid_t>& ot
     }
   }
   id_ = process;
+  hardware_breakpoints_ = {};
   run_to_call_exit();
   load_registers();
   return 0;
@@ -233,10 +252,50 @@ std::vector<siginfo_t> Tracee::queued_signals() const {
   return pending;
 }
 
-bool Tracee::is_protection_fault() const {
-  siginfo_t details{};
-  ::ptrace(PTRACE_GETSIGINFO, id_, 0, &details);
-  return details.si_signo == SIGSEGV && details.si_code == SI_KERNEL;
+std::string Tracee::vector_state() const {
+  std::string state(16 * 1024, '\0');
+  iovec piece{state.data(), state.size()};
+  ::ptrace(PTRACE_GETREGSET, id_, NT_X86_XSTATE, &piece);
+  return state;
+}
+
+std::optional<std::uint64_t> Tracee::peek(Address address) const {
+  errno = 0;
+  const auto word = static_cast<std::uint64_t>(::ptrace(PTRACE_PEEKTEXT, id_, address, 0));
+  return errno == 0 ? std::optional(word) : std::nullopt;
+}
+
+bool Tracee::poke(Address address, std::uint64_t word) const {
+  return ::ptrace(PTRACE_POKETEXT, id_, address, word) == 0;
+}
+
+std::string Tracee::code_at(Address address) const {
+  std::string code;
+  for (Address at = address - address % 8; code.size() < 24; at += 8) {
+    const std::optional<std::uint64_t> word = peek(at);
+    if (!word) break;
+    code.append(reinterpret_cast<const char*>(&*word), sizeof *word);
+  }
+  return code.substr(std::min(address % 8, code.size()), 16);
+}
+
+// Source: Intel 64 and IA-32 Architectures Software Developer's Manual, volume 3, "Debug
+// Registers".
+void Tracee::set_hardware_breakpoint(std::size_t slot, Address address) {
+  constexpr std::size_t kControlRegister = 7;
+  if (std::exchange(hardware_breakpoints_.at(slot), address) == address) return;
+  const auto set = [this](std::size_t index, std::uint64_t value) {
+    ::ptrace(PTRACE_POKEUSER, id_, offsetof(user, u_debugreg) + index * sizeof value, value);
+  };
+  if (address != 0) set(slot, address);
+  std::uint64_t enabled = 0;
+  for (std::size_t i = 0; i < kHardwareBreakpoints; ++i)
+    enabled |= std::uint64_t{hardware_breakpoints_[i] != 0} << 2 * i;
+  set(kControlRegister, enabled);
+}
+
+bool Tracee::has_hardware_breakpoint(Address address) const {
+  return std::ranges::count(hardware_breakpoints_, address) != 0;
 }
 
 void Tracee::read(Address address, void* out, std::size_t size) const {
@@ -281,10 +340,6 @@ std::string Tracee::read_string(Address address) const {
     if (length < size) break;
   }
   return text;
-}
-
-std::uint64_t Tracee::next_code() const {
-  return static_cast<std::uint64_t>(::ptrace(PTRACE_PEEKTEXT, id_, registers_.rip, 0));
 }
 
 std::string Tracee::proc_path(const std::string& entry) const {

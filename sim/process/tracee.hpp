@@ -17,6 +17,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/core/time.hpp"
 #include "sim/process/descriptor.hpp"
 
 namespace ordeal::sim::process {
@@ -40,11 +41,15 @@ class Tracee {
       system_call,  ///< It is about to make a call that the seccomp filter traps.
       signal,       ///< It is about to receive `signal`.
       exit,         ///< Its process is dying.
-      spin,         ///< It ran for too long without stopping; see TracerThread.
+      interrupt,    ///< The watchdog has stopped it; see TracerThread.
     };
     Kind kind;
     int signal = 0;
+    int code = 0;         ///< The `si_code` of SIGTRAP and SIGSEGV.
+    Duration computed{};  ///< For an interrupt: about the real processor time that it has used.
   };
+  static constexpr std::uint64_t kSyscallInstructionBytes = 2;
+  static constexpr std::size_t kHardwareBreakpoints = 4;
 
   /// `id` is the thread's id outside the sandbox.
   explicit Tracee(pid_t id) : id_(id) {}
@@ -62,8 +67,12 @@ class Tracee {
   int reap() const;
 
   // Running
-  /// Runs the thread until its next stop, first delivering `signal` unless it is 0.
-  Stop resume(int signal);
+  /// Runs the thread until its next stop, first delivering `signal` unless it is 0. The
+  /// watchdog interrupts it some milliseconds after it has used `processor_time`.
+  Stop resume(int signal, Duration processor_time);
+  /// Executes one instruction, which must not be a system call. Returns nullopt, or the stop that
+  /// occurred instead.
+  std::optional<Stop> step_instruction();
   std::uint64_t call_number() const { return registers_.orig_rax; }
   std::array<std::uint64_t, 6> arguments() const;
   /// Makes the kernel execute the pending call and returns its result or negative error number.
@@ -89,8 +98,23 @@ class Tracee {
   SignalSet pending_signals() const;
   /// Returns true if the signal of a timer from timer_create(2) is pending.
   bool has_timer_signal(int timer) const;
-  /// Returns true if the signal of the last stop was caused by a privileged instruction.
-  bool is_protection_fault() const;
+  /// Returns the floating-point and vector registers, in the format of `xsave`.
+  std::string vector_state() const;
+
+  // Code. None of these throws.
+  /// Returns the eight bytes at `address`, or nullopt if they are not mapped.
+  std::optional<std::uint64_t> peek(Address address) const;
+  /// Replaces eight bytes, even in a private read-only mapping. Returns false on failure.
+  bool poke(Address address, std::uint64_t word) const;
+  /// Returns the 16 bytes at `address`, or those that are mapped.
+  std::string code_at(Address address) const;
+  /// Returns the eight bytes of code at the instruction pointer.
+  std::uint64_t next_code() const { return peek(registers_.rip).value_or(0); }
+  /// Makes the thread stop with SIGTRAP before each execution of the instruction at `address`, or
+  /// no longer if that is 0. Has no effect on a host without debug registers.
+  /// REQUIRES: `slot` is less than kHardwareBreakpoints.
+  void set_hardware_breakpoint(std::size_t slot, Address address);
+  bool has_hardware_breakpoint(Address address) const;
 
   // Memory. All of these throw BadAddress.
   void read(Address address, void* out, std::size_t size) const;
@@ -111,8 +135,6 @@ class Tracee {
   void put(Address address, const T& value) const {
     if (address != 0) write(address, {reinterpret_cast<const char*>(&value), sizeof value});
   }
-  /// Returns the eight bytes of code at the instruction pointer.
-  std::uint64_t next_code() const;
 
   /// Returns the path of `entry` in the thread's folder of the host's /proc.
   std::string proc_path(const std::string& entry) const;
@@ -121,6 +143,7 @@ class Tracee {
   std::vector<siginfo_t> queued_signals() const;
   int wait() const;
   int step() const;
+  Stop stop_of(int status);
   std::int64_t run_to_call_exit();
   void load_registers();
 
@@ -130,6 +153,7 @@ class Tracee {
   // The result of the pending call, if the kernel has executed it unchanged.
   std::optional<std::int64_t> unmodified_result_;
   pid_t created_ = 0;
+  std::array<Address, kHardwareBreakpoints> hardware_breakpoints_{};
 };
 
 }  // namespace ordeal::sim::process

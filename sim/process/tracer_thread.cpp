@@ -1,6 +1,7 @@
 #include "sim/process/tracer_thread.hpp"
 
 #include <fcntl.h>
+#include <sys/ptrace.h>
 #include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
@@ -16,15 +17,18 @@
 namespace ordeal::sim::process {
 namespace {
 
-constexpr int kTicksPerSpinLimit = 5;
+constexpr Duration kTick = std::chrono::milliseconds(4);
+constexpr int kTicksPerLimitCheck = 50;
 
 // Shared with the signal handler, which runs on the same thread.
 struct Watch {
-  Duration tick{};  // The period of the timer.
+  Duration spin_limit{};
+  int all_ticks = 0;
   volatile pid_t running = 0;
   volatile int ticks = 0;  // Since begin_watch().
   volatile std::uint64_t first_processor_ns = 0;
-  volatile bool has_fired = false;
+  volatile std::int64_t allowed_ns = 0;
+  volatile std::int64_t interrupted_after_ns = 0;
   // The bound on the processor time of this thread plus the running one, or 0.
   volatile std::uint64_t processor_limit_ns = 0;
   volatile bool is_over_time_limit = false;
@@ -42,22 +46,30 @@ std::uint64_t processor_ns(pid_t thread) {
   return used_ns;
 }
 
+// An interrupt of a thread that has already stopped would be left over for its next system call.
+void interrupt_running_thread(Duration computed) {
+  unsigned long message = 0;
+  if (::ptrace(PTRACE_GETEVENTMSG, watch.running, 0, &message) == 0) return;
+  watch.interrupted_after_ns = computed.count();
+  ::ptrace(PTRACE_INTERRUPT, watch.running, 0, 0);
+}
+
 void on_watchdog_tick(int) {
   const int saved_errno = errno;
   const std::uint64_t used_ns = watch.running != 0 ? processor_ns(watch.running) : 0;
-  if (watch.processor_limit_ns != 0 &&
+  if (watch.processor_limit_ns != 0 && ++watch.all_ticks % kTicksPerLimitCheck == 0 &&
       processor_ns(::gettid()) + used_ns > watch.processor_limit_ns) {
     watch.is_over_time_limit = true;
   }
-  errno = saved_errno;
-  if (watch.running == 0) return;
-  if (watch.ticks == 0) watch.first_processor_ns = used_ns;
-  watch.ticks = watch.ticks + 1;
-  const bool spins =
-      Duration(used_ns - watch.first_processor_ns) >= (kTicksPerSpinLimit - 1) * watch.tick;
-  if (spins || watch.ticks * watch.tick > TracerThread::kBlockedLimit) {
-    watch.has_fired = true;
-    ::syscall(SYS_tkill, watch.running, SIGSTOP);
+  if (watch.running != 0 && watch.interrupted_after_ns == 0) {
+    if (watch.ticks == 0) watch.first_processor_ns = used_ns;
+    watch.ticks = watch.ticks + 1;
+    const Duration computed(used_ns - watch.first_processor_ns);
+    if (computed >= std::max(Duration(watch.allowed_ns), kTick / 2)) {
+      interrupt_running_thread(computed);
+    } else if (watch.ticks * kTick > TracerThread::kBlockedLimit) {
+      interrupt_running_thread(TracerThread::kBlockedLimit);
+    }
   }
   errno = saved_errno;
 }
@@ -90,16 +102,13 @@ TracerThread::TracerThread() {
   event.sigev_signo = SIGRTMIN;
   event._sigev_un._tid = ::gettid();
   checked(::timer_create(CLOCK_MONOTONIC, &event, &timer_), "create a timer");
-}
-
-void TracerThread::set_spin_limit(Duration limit) {
-  watch.tick = limit / kTicksPerSpinLimit;
-  const timespec tick{watch.tick.count() / 1'000'000'000, watch.tick.count() % 1'000'000'000};
-  const itimerspec periodic{tick, tick};
+  const itimerspec periodic{{0, kTick.count()}, {0, kTick.count()}};
   ::timer_settime(timer_, 0, &periodic, nullptr);
 }
 
-Duration TracerThread::spin_limit() { return kTicksPerSpinLimit * watch.tick; }
+void TracerThread::set_spin_limit(Duration limit) { watch.spin_limit = limit; }
+
+Duration TracerThread::spin_limit() { return watch.spin_limit; }
 
 TracerThread::~TracerThread() {
   ::timer_delete(timer_);
@@ -129,15 +138,16 @@ void TracerThread::claim_processor() {
   ::sched_setaffinity(0, sizeof cpus, &cpus);
 }
 
-void TracerThread::begin_watch(pid_t id) {
+void TracerThread::begin_watch(pid_t id, Duration processor_time) {
   watch.ticks = 0;
-  watch.has_fired = false;
+  watch.allowed_ns = processor_time.count();
+  watch.interrupted_after_ns = 0;
   watch.running = id;
 }
 
-bool TracerThread::end_watch() {
+Duration TracerThread::end_watch() {
   watch.running = 0;
-  return watch.has_fired;
+  return Duration(watch.interrupted_after_ns);
 }
 
 bool TracerThread::is_over_time_limit() { return watch.is_over_time_limit; }

@@ -15,8 +15,8 @@ namespace ordeal::sim::process {
 /// While an instance exists:
 /// - The thread and the programs that it starts share one processor. Only one of them runs at a
 ///   time, and switching on one processor is several times as fast as waking another.
-/// - A watchdog stops a traced thread that exceeds the spin limit, or blocks in the kernel for
-///   kBlockedLimit, without a traced system call.
+/// - A watchdog interrupts a traced thread that computes for some time, or blocks in the kernel for
+///   kBlockedLimit, without stopping.
 class TracerThread {
  public:
   static constexpr Duration kBlockedLimit = std::chrono::seconds(60);
@@ -28,13 +28,15 @@ class TracerThread {
   TracerThread& operator=(const TracerThread&) = delete;
   ~TracerThread();
 
-  /// Starts the watchdog; see HostOptions::spin_limit.
-  void set_spin_limit(Duration limit);
+  /// See HostOptions::spin_limit.
+  static void set_spin_limit(Duration limit);
   static Duration spin_limit();
-  /// Notifies the watchdog that the traced thread `id` is about to run.
-  static void begin_watch(pid_t id);
-  /// Returns true if the watchdog has stopped the thread since begin_watch().
-  static bool end_watch();
+  /// Notifies the watchdog that the traced thread `id` is about to run, and may use about
+  /// `processor_time`.
+  static void begin_watch(pid_t id, Duration processor_time);
+  /// Returns zero unless the watchdog has interrupted the thread since begin_watch(), and then the
+  /// processor time that the thread has used, or kBlockedLimit.
+  static Duration end_watch();
   /// Returns true once ProgramLimits::processor_time has been used since this instance was created.
   static bool is_over_time_limit();
 

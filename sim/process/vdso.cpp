@@ -26,6 +26,10 @@ asm(R"(
   jc 3f
   decq 16(%r8)
   js 3f
+  testb $14, 16(%r8)
+  jnz 7f
+  addq $9900, (%r8)
+7:
   addq $100, (%r8)
   mov (%r8), %rax
   mov $0x921, %ecx
@@ -88,7 +92,7 @@ extern "C" const char ordeal_vdso_clock_gettime[], ordeal_vdso_gettimeofday[], o
 namespace ordeal::sim::process {
 namespace {
 
-static_assert(kClockAddress == 0x6f0000000000 && kClockReadNs == 100, "used by the assembly code");
+static_assert(kClockAddress == 0x6f0000000000, "used by the assembly code");
 
 struct VdsoSymbol {
   const char* name;
@@ -183,6 +187,7 @@ std::string clock_file_contents() {
   add_symbols(image);
   std::string contents(kClockFileBytes, '\0');
   std::memcpy(&contents[kPageBytes], &image, sizeof image);
+  contents.replace(kSyscallAddress - kClockAddress, 2, "\x0f\x05");
   return contents;
 }
 

@@ -16,14 +16,18 @@ struct SharedClock {
   std::int64_t reads_left;
 };
 
-/// The time that one read of the clock takes. A loop that waits for the clock therefore ends.
-inline constexpr std::int64_t kClockReadNs = 100;
+/// A read of the clock takes 100 ns, so a loop that waits for the clock ends. Of every 16 reads in
+/// a row, the last two take 10 us. That ends the loops that repeat a computation of growing size
+/// until the clock can measure it. This many reads therefore take about 100 us.
+inline constexpr std::int64_t kClockReadsPerCall = 80;
 inline constexpr std::uint64_t kPageBytes = 4096;
 /// Every process maps the clock file here. The first page is the SharedClock, the second is the
 /// vDSO, and the third holds arguments of the system calls that the tracer makes for the process.
 inline constexpr std::uint64_t kClockAddress = 0x6f0000000000;
 inline constexpr std::uint64_t kVdsoAddress = kClockAddress + kPageBytes;
 inline constexpr std::uint64_t kScratchAddress = kVdsoAddress + kPageBytes;
+/// The vDSO ends with a `syscall` instruction, for Tracee::execute().
+inline constexpr std::uint64_t kSyscallAddress = kScratchAddress - 8;
 inline constexpr std::uint64_t kClockFileBytes = 3 * kPageBytes;
 inline constexpr const char* kClockFile = "/dev/.clock";
 

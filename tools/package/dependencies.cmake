@@ -47,6 +47,13 @@ if(spdlog_FOUND)
     $<TARGET_PROPERTY:spdlog::spdlog_header_only,INTERFACE_INCLUDE_DIRECTORIES>)
 endif()
 
+# The tracer decodes instructions with Zydis, and reads ELF files and stacks with elfutils.
+set(code_libraries Zydis dw elf)
+find_library(ZYDIS_LIBRARY Zydis ${required})
+find_path(LIBDW_HEADERS elfutils/libdwfl.h ${required})
+add_library(ordeal_code_libraries INTERFACE)
+target_link_libraries(ordeal_code_libraries INTERFACE ${code_libraries})
+
 # The database drivers of `sim record` load their client libraries at run time, so only the headers are
 # needed here. Without the headers, `sim record` reports which package to install.
 find_path(LIBPQ_HEADERS libpq-fe.h PATH_SUFFIXES postgresql)

@@ -108,6 +108,6 @@ set(CPACK_DEBIAN_PACKAGE_SECTION devel)
 set(CPACK_DEBIAN_MAIN_PACKAGE_RECOMMENDS "libpq5, libmariadb3")  # for `sim record`
 # Projects that link the library need these; .github/actions/setup-ordeal installs them.
 set(boost_context libboost-context${Boost_VERSION_MAJOR}.${Boost_VERSION_MINOR}-dev)
-set(CPACK_DEBIAN_MAIN_PACKAGE_SUGGESTS "bubblewrap, golang-go, g++, cmake, make, ${boost_context}, libyaml-cpp-dev, libsqlite3-dev, libssl-dev, libcli11-dev, nlohmann-json3-dev")
+set(CPACK_DEBIAN_MAIN_PACKAGE_SUGGESTS "bubblewrap, golang-go, g++, cmake, make, ${boost_context}, libyaml-cpp-dev, libsqlite3-dev, libssl-dev, libcli11-dev, nlohmann-json3-dev, libzydis-dev, libdw-dev")
 set(CPACK_PACKAGE_DIRECTORY ${PROJECT_BINARY_DIR})
 include(CPack)

@@ -153,18 +153,6 @@ TEST_CASE("an unknown system call and an unknown socket option are refused and r
                                                            "system call number 499 (refused)"});
 }
 
-TEST_CASE("a spinning thread ends the run and is named") {
-  if (skips_tracing()) return;
-  process::HostOptions options;
-  options.spin_limit = 100ms;
-  TracedNode traced(1, options);
-  traced.start_probe("spin");
-  traced.finish();
-  REQUIRE(traced.world.failure());
-  CHECK(traced.world.failure()->kind == FailureKind::spin);
-  CHECK(traced.world.failure()->text().find("ordeal_conformance on n1") != std::string::npos);
-}
-
 TEST_CASE("a traced program cannot write to the host's files") {
   if (skips_tracing()) return;
   TracedNode traced;

@@ -10,7 +10,8 @@ process::HostOptions with_conformance_programs(process::HostOptions options) {
   return options;
 }
 
-WorldOptions with_disk(WorldOptions options, const DiskOptions& disk) {
+WorldOptions with_disk(WorldOptions options, const DiskOptions& disk, const Overrides& overrides) {
+  options.overrides = overrides;
   options.disk = disk;
   return options;
 }
@@ -27,8 +28,9 @@ std::string conformance_program(const std::string& name) {
   return ORDEAL_CONFORMANCE_FOLDER "/" + name;
 }
 
-TracedNode::TracedNode(std::uint64_t seed, process::HostOptions options, const DiskOptions& disk)
-    : world(with_disk(constant_latency(1ms, seed), disk)),
+TracedNode::TracedNode(std::uint64_t seed, process::HostOptions options, const DiskOptions& disk,
+                       const Overrides& overrides)
+    : world(with_disk(constant_latency(1ms, seed), disk, overrides)),
       node(add_machine(world, "n1")),
       other(add_machine(world, "n2")),
       host(process::Host::create(node, with_conformance_programs(std::move(options)))) {}
@@ -41,7 +43,8 @@ process::JobId TracedNode::start(std::vector<std::string> arguments,
   return host.start({.arguments = std::move(arguments),
                      .environment = std::move(environment),
                      .on_output = [this](int, std::string_view bytes) { output += bytes; },
-                     .on_exit = [this](process::ExitStatus ended) { status = ended; }});
+                     .on_exit = [this](process::ExitStatus ended) { status = ended; },
+                     .is_pausable = true});
 }
 
 std::string TracedNode::finish() {

@@ -19,7 +19,7 @@ std::string conformance_program(const std::string& name = "ordeal_conformance");
 /// A world of two nodes. "n1" has a host, and "n2" is for the test's own fibers.
 struct TracedNode {
   explicit TracedNode(std::uint64_t seed = 1, process::HostOptions options = {},
-                      const DiskOptions& disk = {});
+                      const DiskOptions& disk = {}, const Overrides& overrides = {});
 
   /// Clears `output` and `status`, and starts a program. The node is started first if it is down.
   process::JobId start(std::vector<std::string> arguments,

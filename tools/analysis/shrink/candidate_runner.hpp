@@ -20,7 +20,8 @@ struct ShrinkResult {
   /// True if the search finished, and removing any single fault, step or override loses the
   /// failure. False if a budget or an interrupt ended it.
   bool is_minimal = false;
-  std::uint64_t runs = 0;  ///< candidates that the whole search ran
+  std::uint64_t runs = 0;                      ///< candidates that the whole search ran
+  std::vector<std::string> pause_report = {};  ///< the threads that are paused, with their stacks
 };
 
 /// Tests candidates against one violation, within a budget shared by all calls.

@@ -32,6 +32,17 @@ std::uint64_t workload_operations(const ShrinkResult& result) {
   return result.scenario.workload.is_script_only() ? 0 : unlisted_operations(result);
 }
 
+std::string pause_text(const sim::process::ThreadPause& pause) {
+  return "at: " + sim::duration_text(pause.at) + ", pause a thread of " + pause.node + " for " +
+         sim::duration_text(pause.length) + " at " + pause.site;
+}
+
+std::string pause_report_text(const ShrinkResult& result) {
+  std::string out = result.pause_report.empty() ? "" : "\n  Thread pauses:\n";
+  for (const std::string& line : result.pause_report) out += hanging("    ", line);
+  return out;
+}
+
 std::string elements_text(const Scenario& counterexample) {
   std::vector<std::pair<sim::Time, std::string>> lines;
   sim::Time last{};
@@ -43,6 +54,8 @@ std::string elements_text(const Scenario& counterexample) {
     const std::string text = without_braces(fault_text(fault));
     lines.emplace_back(fault.at.value_or(sim::Time{}), text.substr(text.find(", ") + 2));
   }
+  for (const sim::process::ThreadPause& pause : counterexample.thread_pauses)
+    lines.emplace_back(sim::Time{} + pause.at, pause_text(pause));
   std::ranges::stable_sort(lines, {}, &std::pair<sim::Time, std::string>::first);
   std::string out;
   for (const auto& [time, line] : lines) out += hanging("      ", line);
@@ -79,7 +92,8 @@ std::string remainder_text(const ShrinkResult& result) {
 std::string counterexample_text(const ShrinkResult& counterexample) {
   return hanging("  ", counterexample_heading(counterexample) + "; " +
                            necessity_text(counterexample) + ":") +
-         elements_text(counterexample.scenario) + remainder_text(counterexample);
+         elements_text(counterexample.scenario) + remainder_text(counterexample) +
+         pause_report_text(counterexample);
 }
 
 std::string counterexample_heading(const ShrinkResult& counterexample) {
@@ -102,6 +116,7 @@ std::string size_text(const ShrinkResult& counterexample) {
     if (count != 0) parts.push_back(counted(count, noun));
   };
   add(scenario.faults.size(), "fault");
+  add(scenario.thread_pauses.size(), "thread pause");
   if (const auto& arrivals = scenario.workload.arrivals) add(arrivals->bursts.size(), "burst");
   add(operations + workload_operations(counterexample), "operation");
   add(scenario.steps.size() - operations, "other step");

@@ -40,7 +40,8 @@ void count_down(sim::Overrides& overrides) {
 }  // namespace
 
 std::size_t size_of(const Scenario& scenario) {
-  return scenario.faults.size() + scenario.steps.size() + scenario.overrides.size();
+  return scenario.faults.size() + scenario.thread_pauses.size() + scenario.steps.size() +
+         scenario.overrides.size();
 }
 
 bool RunMinimizer::shrink() {
@@ -60,6 +61,8 @@ bool RunMinimizer::shrink() {
 void RunMinimizer::remove_unnecessary_items() {
   while (remove_any_items()) continue;
 }
+
+bool RunMinimizer::remove_thread_pauses() { return remove_items(&Scenario::thread_pauses); }
 
 bool RunMinimizer::remove_any_items() {
   const bool has_fewer_faults = remove_items(&Scenario::faults);

@@ -9,7 +9,7 @@
 
 namespace ordeal::tools {
 
-/// Returns the total number of faults, steps and overrides, which shrinking minimizes.
+/// Returns the total number of faults, pauses, steps and overrides, which shrinking minimizes.
 std::size_t size_of(const Scenario& scenario);
 
 class RunMinimizer {
@@ -23,6 +23,8 @@ class RunMinimizer {
   bool shrink();
   /// Like shrink(), but only removes faults, steps and overrides.
   void remove_unnecessary_items();
+  /// Removes listed thread pauses. Returns true if any were removed.
+  bool remove_thread_pauses();
 
  private:
   std::optional<std::uint64_t> accept(std::uint64_t count, const CandidateRunner::Make& make);

@@ -6,20 +6,35 @@
 #include "tools/analysis/shrink/rounding.hpp"
 #include "tools/analysis/shrink/run_minimizer.hpp"
 #include "tools/core/crash/guarded_run.hpp"
+#include "tools/core/crash/watchdog.hpp"
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/scenario/print.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-// Returns `run` with the faults that occurred in place of its generators.
-Scenario with_explicit_faults(Scenario run, const protocols::ProtocolSpec& spec) {
-  if (run.random_faults.empty() && !run.each_fault) return run;
+RunResult listing_run(const Scenario& run, const protocols::ProtocolSpec& spec) {
   RunOptions options;
   options.seed = run.seeds.first;
   options.list_decisions = true;
   options.part = RunPart::trace;
-  return with_effective_faults(run, run_guarded(run, spec, options));
+  return run_guarded(run, spec, options);
+}
+
+// Returns `run` with the faults and the thread pauses that occurred in place of random ones.
+Scenario with_explicit_faults(Scenario run, const protocols::ProtocolSpec& spec) {
+  const bool has_pauses = draws_thread_pauses(run);
+  if (run.random_faults.empty() && !run.each_fault && !has_pauses) return run;
+  const RunResult result = listing_run(run, spec);
+  if (has_pauses) {
+    run.has_random_thread_pauses = false;
+    run.thread_pauses = result.choices.thread_pauses;
+    std::erase_if(run.overrides, [](const auto& entry) {
+      return entry.first.starts_with("thread_pauses/") ||
+             entry.first.find("/thread_pause/") != std::string::npos;
+    });
+  }
+  return run.random_faults.empty() && !run.each_fault ? run : with_effective_faults(run, result);
 }
 
 // Exchanges two node names in the text of a fault.
@@ -62,13 +77,18 @@ class ServerRunMinimizer {
 
   std::optional<ShrinkResult> shrink(const std::vector<Scenario>& starts) {
     if (!accept(starts)) return std::nullopt;
+    remove_all_pauses();
     end_after_faults();
     remove_items();
+    remove_pauses();
     if (keep_one_fault()) remove_items();
     const bool is_shorter = end_after_faults();
     const bool has_fewer_clients = remove_clients();
     if (round_fault_times() || is_shorter || has_fewer_clients) remove_items();
+    if (is_shorter || has_fewer_clients) remove_pauses();
+    round_pauses();
     best_->is_minimal = !runner_.is_over();
+    describe_pauses();
     return best_;
   }
 
@@ -104,6 +124,53 @@ class ServerRunMinimizer {
     report();
   }
 
+  // Most failures that faults cause need no pause, but may need the timing that the pauses gave.
+  void remove_all_pauses() {
+    if (scenario().thread_pauses.empty()) return;
+    std::vector<Scenario> candidates(scenario().faults.empty() ? 1 : 4, scenario());
+    for (std::uint64_t i = 0; i < candidates.size(); ++i) {
+      candidates[i].thread_pauses.clear();
+      candidates[i].seeds.first = candidates[i].seeds.last += i;
+    }
+    accept(candidates);
+  }
+
+  // A pause may be needed only to shift the timing, so that another one overlaps an operation. That
+  // other pause then suffices if it is longer.
+  void remove_pauses() {
+    constexpr std::size_t kLengthenedMax = 12;
+    constexpr sim::Duration kLongPause = std::chrono::milliseconds(200);
+    RunMinimizer minimizer(runner_, *best_);
+    minimizer.remove_thread_pauses();
+    const std::vector<sim::process::ThreadPause> pauses = scenario().thread_pauses;
+    std::vector<Scenario> candidates;
+    for (std::size_t i = pauses.size(); pauses.size() > 1 && i-- > 0;) {
+      if (candidates.size() == kLengthenedMax) break;
+      auto& kept = candidates.emplace_back(scenario()).thread_pauses = {pauses[i]};
+      kept.front().length = std::max(pauses[i].length, kLongPause);
+    }
+    if (accept(candidates)) return;
+    while (minimizer.remove_thread_pauses()) continue;
+    report();
+  }
+
+  void round_pauses() {
+    Scenario rounded = scenario();
+    for (sim::process::ThreadPause& pause : rounded.thread_pauses) {
+      pause.at = std::chrono::floor<std::chrono::milliseconds>(pause.at);
+      pause.length = std::chrono::ceil<std::chrono::milliseconds>(pause.length);
+    }
+    if (!rounded.thread_pauses.empty()) accept({rounded});
+  }
+
+  void describe_pauses() {
+    if (scenario().thread_pauses.empty() || Watchdog::interrupted() != 0) return;
+    const RunResult result = listing_run(scenario(), runner_.spec());
+    for (const protocols::Diagnostic& each : result.protocol.diagnostics) {
+      if (each.title == sim::process::kThreadPausesTitle) best_->pause_report = each.lines;
+    }
+  }
+
   // Earlier faults are often needed only to make a certain node the leader, or to shift the timing.
   // Therefore tries each fault alone, the latest first, on other nodes and with another seed.
   bool keep_one_fault() {
@@ -130,6 +197,8 @@ class ServerRunMinimizer {
       if (fault.trigger) return false;
       end = std::max(end, fault.at->time_since_epoch() + fault.lasts.value_or(sim::Duration{}));
     }
+    for (const sim::process::ThreadPause& pause : scenario().thread_pauses)
+      end = std::max(end, pause.at + pause.length);
     std::vector<Scenario> candidates;
     for (const seconds slack : {seconds(1), seconds(5)}) {
       const sim::Duration run_time = std::chrono::ceil<seconds>(end) + slack;

@@ -10,9 +10,9 @@ namespace ordeal::tools {
 /// The number of candidates after which shrink_server_run() gives up.
 inline constexpr std::uint64_t kServerShrinkRunsMax = 80;
 
-/// Replaces the random faults of `run` by the faults that occurred, and removes as many faults and
-/// steps as possible. Then shortens the run, removes clients and rounds the times. Returns nullopt
-/// if the violation that `runner` looks for could not be reproduced.
+/// Replaces the random faults and thread pauses of `run` by those that occurred, and removes as
+/// many of them, and steps, as possible. Then shortens the run, removes clients and rounds the
+/// times. Returns nullopt if the violation that `runner` looks for could not be reproduced.
 std::optional<ShrinkResult> shrink_server_run(CandidateRunner& runner, const Scenario& run,
                                               const ShrinkOptions& options);
 

@@ -13,6 +13,7 @@
 #include "tools/backends/maelstrom/topology.hpp"
 #include "tools/backends/maelstrom/traced_program.hpp"
 #include "tools/backends/maelstrom/untraced_program.hpp"
+#include "tools/backends/supervisor/thread_reports.hpp"
 #include "tools/core/scenario/backends.hpp"
 #include "tools/core/support/comma_list.hpp"
 
@@ -134,6 +135,7 @@ class ExecProperties final : public protocols::Properties {
     if (auto stale = stale_program_warning(ExecState::of(cluster_)->command_line().front())) {
       warnings.push_back(*std::move(stale));
     }
+    add_thread_warnings(cluster_.world, warnings);
     std::ranges::move(supervised_.warnings(), std::back_inserter(warnings));
     std::ranges::move(selected_->warnings(), std::back_inserter(warnings));
     return warnings;

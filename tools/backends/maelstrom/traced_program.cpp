@@ -33,13 +33,7 @@ void TracedProgram::launch() {
   command.on_output = [this](int stream, std::string_view bytes) {
     stream == 1 ? on_output(bytes) : on_log(bytes);
   };
-  command.on_spin = [this] {
-    fail_not_reading(
-        "it is still busy",
-        {"A thread used seconds of processor time without waiting. Is it in an endless "
-         "loop? Time is simulated, and computing does not advance it.",
-         "To wait for something, sleep or block instead of polling in a loop."});
-  };
+  command.on_spin = [this] { fail_busy(); };
   output_.clear();
   job_ = supervisor_.launch(*host_, std::move(command));
 }
@@ -82,6 +76,13 @@ void TracedProgram::on_failure(const ProcessFailure& failure) {
   fail_child(failure.description, failure.advice);
 }
 
+void TracedProgram::fail_busy() {
+  fail_not_reading("it is still busy",
+                   {"A thread keeps running without waiting. Is it in an endless loop? Time is "
+                    "simulated, and computing does not advance it.",
+                    "To wait for something, sleep or block instead of polling in a loop."});
+}
+
 void TracedProgram::watch_init() {
   const sim::process::JobId job = job_;
   for (sim::Duration waited{}; waited < kInitTimeout;) {
@@ -91,6 +92,7 @@ void TracedProgram::watch_init() {
     if (!host_->is_syncing()) waited += kInitStep;
     // A program with a periodic timer is never idle.
     const bool is_done = host_->is_idle(kInitTimeout) || waited >= kInitTimeout;
+    if (is_done && !host_->busy_loops().empty()) fail_busy();
     if (is_done && is_silent() && host_->unread_input(job) == 0) fail_silent();
   }
   fail_init_timeout();
@@ -108,6 +110,7 @@ void TracedProgram::watch_input() {
     const bool is_stuck = !has_read && read < bytes_written_ && !host_->is_syncing();
     waited = is_stuck ? waited + kInputStep : sim::Duration();
   }
+  if (!host_->busy_loops().empty()) fail_busy();
   fail_not_reading("it has been unread for 10 s",
                    {"Is the thread that reads standard input asleep, or in a deadlock?"});
 }

@@ -19,6 +19,7 @@ class TracedProgram final : public ExecProgram {
  private:
   void launch() override;
   void write_line(std::string line) override;
+  void fail_busy();
   void watch_init() override;
   void on_initialised() override { supervisor_.set_ready(); }
   std::string_view partial_line() const override { return output_; }

@@ -8,6 +8,7 @@
 #include "tools/backends/servers/line_client.hpp"
 #include "tools/backends/servers/recovery_check.hpp"
 #include "tools/backends/servers/server.hpp"
+#include "tools/backends/supervisor/thread_reports.hpp"
 #include "tools/core/scenario/backends.hpp"
 
 namespace ordeal::tools {
@@ -76,6 +77,7 @@ class DeploymentProperties final : public protocols::Properties {
     std::vector<protocols::Diagnostic> diagnostics = diagnostics_;
     if (state_->first_failure) diagnostics.insert(diagnostics.begin(), *state_->first_failure);
     supervised_.add_diagnostics(diagnostics);
+    add_thread_pauses(world_, diagnostics);
     state_->launcher().add_executables(world_, diagnostics);
     return diagnostics;
   }
@@ -85,6 +87,7 @@ class DeploymentProperties final : public protocols::Properties {
   }
   std::vector<protocols::Warning> warnings() const override {
     std::vector<protocols::Warning> warnings = unsupported_feature_warnings(world_);
+    add_thread_warnings(world_, warnings);
     std::ranges::move(supervised_.warnings(), std::back_inserter(warnings));
     for (const auto& [name, error] : state_->command_errors) {
       if (error) warnings.push_back({"EVD027", "no " + name + " command succeeded: " + *error});

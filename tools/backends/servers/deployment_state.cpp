@@ -7,6 +7,7 @@
 #include "sim/sync.hpp"
 #include "tools/core/cli/child_modes.hpp"
 #include "tools/core/run/node_errors.hpp"
+#include "tools/core/scenario/scenario.hpp"
 #include "tools/core/support/modules.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/text.hpp"
@@ -91,10 +92,12 @@ std::shared_ptr<DeploymentState> DeploymentState::of(const protocols::Cluster& c
       std::const_pointer_cast<void>(cluster.shared_by_versions.at(sim::kNoNode)));
 }
 
-DeploymentState::DeploymentState(Deployment deployment, std::string workload)
-    : workload_(std::move(workload)),
+DeploymentState::DeploymentState(Deployment deployment, const Scenario& scenario)
+    : workload_(scenario.workload.kind),
       deployment_(with_driver_command(std::move(deployment), workload_)),
-      launcher_(command_lines(deployment_)) {}
+      launcher_(command_lines(deployment_)) {
+  launcher_.pause_threads(scenario);
+}
 
 std::size_t DeploymentState::server_count() const {
   std::size_t count = 0;

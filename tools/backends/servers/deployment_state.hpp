@@ -36,8 +36,8 @@ class DeploymentState {
  public:
   /// Returns the state of the cluster's run. REQUIRES: the backend has prepared `cluster`.
   static std::shared_ptr<DeploymentState> of(const protocols::Cluster& cluster);
-  /// `workload` is the kind of the workload. Starts no process.
-  DeploymentState(Deployment deployment, std::string workload);
+  /// Starts no process.
+  DeploymentState(Deployment deployment, const Scenario& scenario);
 
   /// For a built-in driver, the client's command has the first arguments of
   /// tools/core/cli/child_modes.hpp, up to ISOLATION.

@@ -85,6 +85,7 @@ sim::process::JobId Server::launch() {
           if (const auto group = rule.pattern.match(line)) rule.action(*group);
         }
       });
+  command.is_pausable = true;
   state_->log(node_, "[sim] starting " + arguments_.front());
   return state_->start(node_, std::move(command), &supervisor_);
 }

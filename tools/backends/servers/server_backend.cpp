@@ -87,7 +87,7 @@ class ServerBackend final : public NodeBackend {
 
   void prepare_run(const Scenario& scenario, protocols::Cluster& cluster) const override {
     cluster.shared_by_versions[sim::kNoNode] =
-        std::make_shared<DeploymentState>(deployment_, scenario.workload.kind);
+        std::make_shared<DeploymentState>(deployment_, scenario);
   }
 
   protocols::Determinism determinism(const Scenario&) const override {

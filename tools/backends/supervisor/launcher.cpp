@@ -7,6 +7,7 @@
 
 #include "tools/backends/host/search_path.hpp"
 #include "tools/core/run/node_errors.hpp"
+#include "tools/core/scenario/scenario.hpp"
 #include "tools/core/support/comma_list.hpp"
 
 namespace ordeal::tools {
@@ -86,6 +87,11 @@ void Launcher::add_program(const std::string& name) {
   options_.visible_paths.push_back(found);  // Its folder may be /tmp itself.
 }
 
+void Launcher::pause_threads(const Scenario& scenario) {
+  options_.draws_pauses = draws_thread_pauses(scenario);
+  options_.pauses = scenario.thread_pauses;
+}
+
 sim::process::Host& Launcher::host(sim::Node& node) const {
   try {
     return sim::process::Host::create(node, options_);
@@ -103,15 +109,9 @@ sim::process::Command Launcher::command(std::vector<std::string> arguments,
   for (std::string& argument : arguments) {
     if (files_.contains(argument)) argument = files_.at(argument);
   }
-  // OpenSSL would use the processor's random number instructions, which cannot be trapped.
   std::map<std::string, std::string> environment = {
-      {"HOME", "/data"},
-      {"LANG", "C.UTF-8"},
-      {"PATH", search_path().text},
-      {"TZ", "UTC"},
-      {"USER", "nobody"},
-      {"OPENSSL_ia32cap", "~0x4000000000000000:~0x40000"},
-      {"PYTHONDONTWRITEBYTECODE", "1"}};
+      {"HOME", "/data"}, {"LANG", "C.UTF-8"}, {"PATH", search_path().text},
+      {"TZ", "UTC"},     {"USER", "nobody"},  {"PYTHONDONTWRITEBYTECODE", "1"}};
   if (const auto program = programs_.find(arguments.front());
       program != programs_.end() && !variables.contains("PATH")) {
     arguments.front() = program->second;

@@ -17,6 +17,8 @@
 
 namespace ordeal::tools {
 
+struct Scenario;
+
 /// BackendTraits::simulation_only_reason of the backends that launch programs.
 inline constexpr std::string_view kExternalProgramsReason =
     "its nodes are external programs; start them yourself, and check them with `sim record`";
@@ -32,6 +34,10 @@ class Launcher {
   /// Prepares all command lines that any node may run.
   explicit Launcher(const std::vector<std::vector<std::string>>& command_lines,
                     Files files = Files::relocated);
+
+  /// Applies the scenario's `thread_pauses` to the commands that are marked as pausable.
+  /// REQUIRES: no host has been created.
+  void pause_threads(const Scenario& scenario);
 
   /// Returns the node's host, creating it first if needed. Fails the run if tracing is unavailable.
   /// REQUIRES: called from a fiber.

@@ -12,10 +12,18 @@ Json counterexample_json(const CounterexampleFile& found) {
   for (const auto& fault : result.scenario.faults) faults.push_back(fault_text(fault));
   for (const Step& step : result.scenario.steps) steps.push_back(step_text(step));
   for (const auto& [name, value] : result.scenario.overrides) overrides[name] = value;
-  return {{"file", found.file},        {"minimal", result.is_minimal},
-          {"candidates", result.runs}, {"nodes", result.scenario.nodes},
-          {"faults", faults},          {"steps", steps},
-          {"overrides", overrides},    {"run", to_json(result.record)}};
+  Json json = {{"file", found.file},        {"minimal", result.is_minimal},
+               {"candidates", result.runs}, {"nodes", result.scenario.nodes},
+               {"faults", faults},          {"steps", steps},
+               {"overrides", overrides},    {"run", to_json(result.record)}};
+  for (const sim::process::ThreadPause& pause : result.scenario.thread_pauses) {
+    json["thread_pauses"].push_back({{"node", pause.node},
+                                     {"at_ns", pause.at.count()},
+                                     {"for_ns", pause.length.count()},
+                                     {"site", pause.site}});
+  }
+  if (!result.pause_report.empty()) json["thread_pause_report"] = result.pause_report;
+  return json;
 }
 
 }  // namespace ordeal::tools

@@ -1,0 +1,236 @@
+#include "sim/process/process_code.hpp"
+
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+
+#include <algorithm>
+#include <charconv>
+#include <cinttypes>
+#include <cstdio>
+#include <cstring>
+#include <fstream>
+
+#include "sim/core/failure.hpp"
+#include "sim/process/code_file.hpp"
+#include "sim/process/vdso.hpp"
+
+namespace ordeal::sim::process {
+namespace {
+
+constexpr std::uint8_t kBreakpoint = 0xcc;  // int3
+constexpr std::uint8_t kLockPrefix = 0xf0;
+constexpr std::string_view kGeneratedCode = "generated";
+
+// A line of /proc/PID/maps.
+struct CodeRegion {
+  Address begin = 0;
+  Address end = 0;
+  std::uint64_t offset = 0;
+  std::string path = {};  // Empty for anonymous memory.
+};
+
+// Returns the private executable mappings. Shared ones cannot take breakpoints.
+std::vector<CodeRegion> code_regions(const Tracee& tracee) {
+  std::vector<CodeRegion> regions;
+  std::ifstream maps(tracee.proc_path("maps"));
+  for (std::string line; std::getline(maps, line);) {
+    if (line.compare(line.find(' ') + 3, 2, "xp") != 0) continue;
+    CodeRegion& region = regions.emplace_back();
+    int path = 0;
+    std::sscanf(line.c_str(), "%" SCNx64 "-%" SCNx64 " %*s %" SCNx64 " %*s %*s %n", &region.begin,
+                &region.end, &region.offset, &path);
+    region.path = line.substr(static_cast<std::size_t>(path));
+  }
+  return regions;
+}
+
+std::string site_name(const CodeFile* file, Address address) {
+  char digits[16];
+  return std::string(file != nullptr ? file->name() : kGeneratedCode) + "+0x" +
+         std::string(digits, std::to_chars(digits, std::end(digits), address, 16).ptr);
+}
+
+// Returns the `lock cmpxchg` at the start of `code`, even if it has a breakpoint, provided that the
+// next instruction tests whether it succeeded. Data is very unlikely to look like that.
+std::optional<Instruction> compare_and_swap_at(std::string_view code, Address address) {
+  constexpr std::string_view kTests[] = {"\x74",     "\x75",     "\x0f\x84",
+                                         "\x0f\x85", "\x0f\x94", "\x0f\x95"};
+  const auto without_rex = [](std::string_view bytes) {
+    return bytes.substr(!bytes.empty() && (bytes[0] & 0xf0) == 0x40 ? 1 : 0);
+  };
+  if (code.empty() || (code[0] != char(kLockPrefix) && code[0] != char(kBreakpoint)) ||
+      !without_rex(code.substr(1)).starts_with("\x0f\xb1")) {
+    return std::nullopt;
+  }
+  const std::optional<Instruction> found =
+      decode(char(kLockPrefix) + std::string(code.substr(1, kInstructionBytesMax)), address);
+  const auto follows = [&](std::string_view test) {
+    return without_rex(code.substr(found->size)).starts_with(test);
+  };
+  return found && found->size <= 7 && std::ranges::any_of(kTests, follows) ? found : std::nullopt;
+}
+
+std::optional<Site> generated_site_at(const Tracee& tracee, Address address) {
+  const auto found = compare_and_swap_at(tracee.code_at(address), address);
+  return found ? std::optional(Site{nullptr, *found}) : std::nullopt;
+}
+
+// Decoding that starts in the middle of an instruction falls into step after a few more.
+bool is_instruction_boundary(std::string_view code, std::size_t offset) {
+  constexpr std::size_t kLeadBytes = 48;
+  std::size_t at = offset - std::min(offset, kLeadBytes);
+  while (at < offset) {
+    const std::optional<Instruction> next = decode(code.substr(at), 0);
+    if (!next && offset - at < kLeadBytes / 2) return false;
+    at += next ? next->size : 1U;
+  }
+  return at == offset;
+}
+
+}  // namespace
+
+std::string Site::name() const { return site_name(file.get(), instruction.address); }
+
+void ProcessCode::update(const Tracee& tracee, const Sandbox& sandbox, Address begin, Address end) {
+  const auto overlaps = [&](const auto& range) { return range.begin < end && begin < range.end; };
+  std::erase_if(mappings_, overlaps);
+  for (const CodeRegion& region : code_regions(tracee)) {
+    if (!overlaps(region) || !region.path.starts_with('/')) continue;
+    const std::string path = sandbox.outside_path(region.path);
+    struct stat status {};
+    if (::stat(path.c_str(), &status) != 0) continue;
+    const auto file = CodeFile::open(path, sandbox.device_number(status.st_dev) == 0);
+    const auto first =
+        file ? file->address_of(region.offset, region.end - region.begin) : std::nullopt;
+    if (!first) continue;
+    mappings_.push_back({region.begin, region.end, region.begin - *first, file, path});
+    for (const Instruction& each : file->emulated_instructions()) insert(tracee, {file, each});
+  }
+}
+
+const ProcessCode::Mapping* ProcessCode::mapping_at(Address address) const {
+  const auto found = std::ranges::find_if(
+      mappings_, [&](const Mapping& each) { return each.begin <= address && address < each.end; });
+  return found != mappings_.end() ? &*found : nullptr;
+}
+
+// The process may have unmapped or rewritten the code since, so the instruction is compared first.
+bool ProcessCode::set_first_byte(const Tracee& tracee, const Site& site, std::uint8_t byte) const {
+  const Instruction& wanted = site.instruction;
+  const auto set = [&](Address address) {
+    const std::optional<std::uint64_t> word = tracee.peek(address);
+    const std::uint64_t mask = ~std::uint64_t{0} >> (64 - 8 * std::min<int>(wanted.size, 8));
+    const std::uint64_t trapping = (wanted.bytes & ~0xffULL) | kBreakpoint;
+    return word && ((*word & mask) == wanted.bytes || (*word & mask) == trapping) &&
+           ((*word & 0xff) == byte || tracee.poke(address, (*word & ~0xffULL) | byte));
+  };
+  if (!site.file) return set(wanted.address);
+  bool is_set = false;
+  for (const Mapping& each : mappings_) {
+    const Address address = wanted.address + each.bias;
+    if (each.file == site.file && each.begin <= address && address < each.end)
+      is_set |= set(address);
+  }
+  return is_set;
+}
+
+bool ProcessCode::insert(const Tracee& tracee, const Site& site) {
+  if (!site.file && !generated_site_at(tracee, site.instruction.address)) return false;
+  has_generated_sites_ |= !site.file;
+  return set_first_byte(tracee, site, kBreakpoint);
+}
+
+void ProcessCode::remove(const Tracee& tracee, const Site& site) const {
+  require(set_first_byte(tracee, site, static_cast<std::uint8_t>(site.instruction.bytes)),
+          "a breakpoint that a thread has reached can be removed");
+}
+
+// A compiler may copy its code together with our breakpoints, so they are recognized by their form.
+std::optional<Site> ProcessCode::breakpoint_at(const Tracee& tracee, Address address) const {
+  if (const Mapping* mapping = mapping_at(address)) {
+    const Instruction* known = mapping->file->known_instruction_at(address - mapping->bias);
+    if (known != nullptr && (known->bytes & 0xff) != kBreakpoint)
+      return Site{mapping->file, *known};
+  }
+  return has_generated_sites_ ? generated_site_at(tracee, address) : std::nullopt;
+}
+
+bool ProcessCode::remove_copy(Tracee& tracee, Address address) const {
+  if (mapping_at(address) != nullptr) return false;
+  const std::string code = tracee.code_at(address - CodeFile::kContextBytes);
+  for (const Mapping& mapping : mappings_) {
+    const Instruction* original = mapping.file->original_of(code);
+    if (original == nullptr) continue;
+    if (set_first_byte(tracee,
+                       {nullptr, {address, original->kind, original->size, original->bytes}},
+                       static_cast<std::uint8_t>(original->bytes))) {
+      return true;
+    }
+    // The memory is shared and read-only.
+    const Address page = address - address % kPageBytes;
+    if (tracee.execute(SYS_mprotect, {page, 1, PROT_READ | PROT_WRITE | PROT_EXEC}) != 0) break;
+    tracee.put(address, static_cast<std::uint8_t>(original->bytes));
+    return tracee.execute(SYS_mprotect, {page, 1, PROT_READ | PROT_EXEC}) == 0;
+  }
+  return false;
+}
+
+std::vector<Site> ProcessCode::generated_sites(const Tracee& tracee) {
+  constexpr std::size_t kRegionBytesMax = 8 << 20;  // Compilers fill a large region from its start.
+  std::vector<Site> sites;
+  std::string code;
+  for (const CodeRegion& region : code_regions(tracee)) {
+    if (!region.path.empty()) continue;
+    code.resize(std::min(region.end - region.begin, kRegionBytesMax));
+    try {
+      tracee.read(region.begin, code.data(), code.size());
+    } catch (const BadAddress&) {
+      continue;  // The code may be executed, but not read.
+    }
+    for (std::size_t at = 0; (at = code.find(char(kLockPrefix), at)) != std::string::npos; ++at) {
+      const auto found = compare_and_swap_at(std::string_view(code).substr(at), region.begin + at);
+      if (found && is_instruction_boundary(code, at)) sites.push_back({nullptr, *found});
+    }
+  }
+  return sites;
+}
+
+std::optional<Site> ProcessCode::find(const Tracee& tracee, const std::string& name) const {
+  const Address address = address_of(name);
+  if (name.starts_with(std::string(kGeneratedCode) + '+'))
+    return generated_site_at(tracee, address);
+  const Mapping* mapping = mapping_at(address);
+  const Instruction* found =
+      mapping != nullptr ? mapping->file->instruction_at(address - mapping->bias) : nullptr;
+  return found != nullptr ? std::optional(Site{mapping->file, *found}) : std::nullopt;
+}
+
+Address ProcessCode::address_of(const std::string& name) const {
+  const std::size_t plus = name.rfind("+0x");
+  if (plus == std::string::npos) return 0;
+  Address address = 0;
+  std::from_chars(name.data() + plus + 3, name.data() + name.size(), address, 16);
+  const std::string_view file = std::string_view(name).substr(0, plus);
+  for (const Mapping& each : mappings_) {
+    if (each.file->name() == file && mapping_at(address + each.bias) == &each)
+      return address + each.bias;
+  }
+  return file == kGeneratedCode ? address : 0;
+}
+
+std::string ProcessCode::name_of(Address address) const {
+  const Mapping* mapping = mapping_at(address);
+  return mapping != nullptr ? site_name(mapping->file.get(), address - mapping->bias)
+                            : site_name(nullptr, address);
+}
+
+std::string ProcessCode::function_at(Address address) const {
+  constexpr std::size_t kNameBytesMax = 100;  // The names of templates fill pages.
+  const Mapping* mapping = mapping_at(address);
+  const std::string name =
+      mapping != nullptr ? mapping->file->function_at(address - mapping->bias) : "";
+  return name.size() <= kNameBytesMax ? name : name.substr(0, kNameBytesMax) + "...";
+}
+
+}  // namespace ordeal::sim::process
