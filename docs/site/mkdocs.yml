@@ -98,6 +98,7 @@ nav:
       - design/composition.md
       - design/backends.md
       - design/unmodified_programs.md
+      - design/thread_pauses.md
       - design/durability.md
       - design/runtime.md
       - design/storage.md

@@ -23,7 +23,7 @@ void race_with(void (*increment)()) {
   const pthread_t other = in_thread(work);
   work();
   join(other);
-  std::puts(shared_counter == 2 * kIncrements ? "complete" : "lost");
+  put(1, shared_counter == 2 * kIncrements ? "complete\n" : "lost\n");
 }
 
 // Releases the caller, which spins, after 10 ms.
@@ -117,7 +117,8 @@ PROBE(spin_on_flag) {
 }
 
 PROBE(spin_until_signal) {
-  start_alarms();
+  count_signal(SIGALRM);
+  alarm(1);
   while (signals_seen == 0) continue;
   std::puts("signaled");
 }

@@ -32,7 +32,7 @@ TEST_CASE("a thread that spins forever is named") {
   traced.finish();
   CHECK(!traced.world.failure());
   REQUIRE(traced.host.busy_loops().size() == 1);
-  CHECK(traced.host.busy_loops()[0].find("in conformance::case_spin()") != std::string::npos);
+  CHECK(traced.host.busy_loops()[0].find("::case_spin() (ordeal_conformance+0x") != std::string::npos);
 }
 
 TEST_CASE("a computation whose registers repeat is not taken for a spin") {

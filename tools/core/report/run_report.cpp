@@ -172,8 +172,8 @@ std::string model_bounds_text(const RunResult& result) {
 std::string spin_text(const RunReportInput& input) {
   return '\n' + error_line(input.style, input.record.code, input.record.title) +
          hanging("  ", "The run stopped at " + instant_text(input.result.failure->time) +
-                           ". If the thread waits for another one, make it sleep or yield, for "
-                           "example by turning off the program's busy polling.");
+                           ". The thread is in an endless loop or in a long computation. If it "
+                           "waits for another one, turn off the program's busy polling.");
 }
 
 // Returns every reason why the run is inconclusive.

@@ -166,8 +166,8 @@ void mark_nondeterministic(const ValidatedScenario& validated, const ExecuteOpti
                            FinishedRun& run, sim::StackPool& stacks) {
   const char* const hint =
       validated.scenario.traits().runs_processes
-          ? "A program may use the processor's random number instructions, or read a file of this "
-            "machine that changes."
+          ? "A program may use the processor's random number instructions in generated code, or "
+            "read a file of this machine that changes."
           : "Look for rand(), a real clock, a pointer used as a key, uninitialized memory, or a "
             "static variable that survives from one run to the next.";
   // A verdict that cannot be reproduced is withdrawn, but the report still mentions it.
