@@ -99,6 +99,7 @@ nav:
       - design/composition.md
       - design/backends.md
       - design/unmodified_programs.md
+      - design/thread_pauses.md
       - design/durability.md
       - design/files.md
       - design/runtime.md

@@ -93,6 +93,10 @@ Diagnosis Host::diagnose() const { return system_->call_history.diagnose(*system
 
 const std::set<Executable>& Host::executables() const { return system_->executables(); }
 
+PauseSummary Host::pauses() const { return system_->pauses().summary(); }
+
+std::vector<std::string> Host::busy_loops() const { return system_->busy_loops().descriptions(); }
+
 std::string address_text(NodeId node) { return IpAddress::of(node, true).text(); }
 
 const std::string& tracing_obstacle() {

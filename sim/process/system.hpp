@@ -17,12 +17,14 @@
 #include <string>
 #include <vector>
 
+#include "sim/process/busy_loops.hpp"
 #include "sim/process/call_history.hpp"
 #include "sim/process/host.hpp"
 #include "sim/process/journal.hpp"
 #include "sim/process/metadata.hpp"
 #include "sim/process/ports.hpp"
 #include "sim/process/sandbox.hpp"
+#include "sim/process/thread_pauses.hpp"
 #include "sim/process/tracee.hpp"
 #include "sim/process/tracer_thread.hpp"
 #include "sim/process/vdso.hpp"
@@ -100,7 +102,14 @@ struct Thread {
   std::map<std::string, std::string> proc_settings = {};
   Wait wait = {};
   std::int64_t empty_polls = 0;  ///< In a row, without another call in between.
+  /// The `pause` instructions whose breakpoints are removed until the thread's next call.
+  std::vector<Site> spin_hints = {};
 };
+
+/// Returns the id and the name of a thread, e.g. "5 (worker)".
+std::string thread_text(const Thread& thread);
+
+inline constexpr Address kIgnoreSignal = 1;  ///< SIG_IGN
 
 /// The kernel's `struct sigaction`.
 struct SignalAction {
@@ -117,7 +126,8 @@ struct Job {
   std::shared_ptr<File> input = nullptr;
   std::weak_ptr<File> input_reader = {};
   ExitStatus status = {};
-  bool is_abandoned = false;  ///< No more callbacks are wanted.
+  bool is_abandoned = false;   ///< No more callbacks are wanted.
+  bool is_concurrent = false;  ///< It has created a thread or a process.
 };
 
 struct Process {
@@ -149,6 +159,9 @@ struct Process {
   std::optional<siginfo_t> unreported_change = {};  ///< A stop or continuation, for wait(2).
   std::optional<siginfo_t> last_child_change = {};  ///< The same of a child, for SIGCHLD.
   std::vector<std::weak_ptr<File>> pid_files = {};
+  ProcessCode code = {};
+  Duration next_code_search{};  ///< For generated code; see ThreadPauses.
+  Duration code_search_interval{};
 };
 
 class System final : ExternalFiles {
@@ -173,6 +186,7 @@ class System final : ExternalFiles {
   Duration with_slack(Duration timeout) const { return std::max(timeout, timer_slack_); }
   TimerId add_timer(Duration due, std::function<void()> action);
   void cancel_timer(std::optional<TimerId>& timer);
+  std::uint64_t random_bits() { return mix(random_state_ += 0x9e3779b97f4a7c15ULL); }
   std::string random_bytes(std::size_t count);
   std::string boot_id;  ///< Empty until a program reads it, and again after a power cut.
 
@@ -195,6 +209,17 @@ class System final : ExternalFiles {
   std::uint64_t next_sequence_number() { return ++sequence_; }
   /// Ends the current thread's turn after its call, and then runs `action`.
   void defer(std::function<void()> action) { deferred_.push_back(std::move(action)); }
+
+  // Traps (traps.cpp)
+  /// Prepares the code that the thread's process has mapped between the two addresses.
+  void add_code(Thread& thread, Address begin, Address end);
+  /// Keeps the running thread off the processor for `span`. Signals do not shorten that.
+  void hold(Thread& thread, Duration span);
+  /// Ends the run because the thread does not leave `loop`, or, if that is empty, because
+  /// ProgramLimits::processor_time has been used.
+  void fail_spinning(Thread& thread, const std::string& loop);
+  const ThreadPauses& pauses() const { return pauses_; }
+  const BusyLoops& busy_loops() const { return busy_loops_; }
 
   // Processes and signals (lifecycle.cpp)
   JobId start_job(Command command);
@@ -233,6 +258,14 @@ class System final : ExternalFiles {
   CallHistory call_history;
 
  private:
+  // What became of a stop that the tracer may have caused itself.
+  enum class Trap : std::uint8_t {
+    none,       // The program has caused it.
+    invisible,  // The thread continues, and the run is as if it had not stopped.
+    emulated,   // The thread continues as after a system call.
+    turn_over,  // The thread sleeps.
+  };
+
   // ExternalFiles
   void crash(UnsyncedWrites rule) override;
   bool has_unsynced_changes() override { return journal_.has_unsynced_changes(); }
@@ -250,7 +283,9 @@ class System final : ExternalFiles {
   bool handle_call(Thread& thread);
   Result interrupt(Thread& thread);
   bool handle_stop(Thread& thread, Tracee::Stop stop);
-  bool emulate_time_stamp_counter(Thread& thread);
+  Trap run_to_stop(Thread& thread, Tracee::Stop& stop);
+  Trap handle_trap(Thread& thread, const Tracee::Stop& stop);
+  Trap handle_breakpoint(Thread& thread);
   void release_vfork_waiter(Process& process);
   void report_exit(const Process& process, int wait_status);
   void report_disk_errors();
@@ -259,6 +294,8 @@ class System final : ExternalFiles {
   std::shared_ptr<TracerThread> tracer_thread_;
   Sandbox sandbox_;
   Journal journal_;
+  ThreadPauses pauses_;
+  BusyLoops busy_loops_;
   SharedClock* clock_ = nullptr;
   std::optional<WaitQueue> idle_;  // Exists while the processor's fiber does.
   Duration timer_slack_{};

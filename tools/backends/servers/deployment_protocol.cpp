@@ -9,6 +9,7 @@
 #include "tools/backends/servers/recovery_check.hpp"
 #include "tools/backends/servers/server.hpp"
 #include "tools/backends/servers/start_report.hpp"
+#include "tools/backends/supervisor/thread_reports.hpp"
 #include "tools/core/scenario/backends.hpp"
 #include "tools/core/support/numbers.hpp"
 
@@ -79,6 +80,7 @@ class DeploymentProperties final : public protocols::Properties {
     std::ranges::move(state_->start_explanation(), std::back_inserter(diagnostics));
     if (state_->first_failure) diagnostics.insert(diagnostics.begin(), *state_->first_failure);
     supervised_.add_diagnostics(diagnostics);
+    add_thread_pauses(world_, diagnostics);
     state_->launcher().add_executables(world_, diagnostics);
     return diagnostics;
   }
@@ -88,6 +90,7 @@ class DeploymentProperties final : public protocols::Properties {
   }
   std::vector<protocols::Warning> warnings() const override {
     std::vector<protocols::Warning> warnings = unsupported_feature_warnings(world_);
+    add_thread_warnings(world_, warnings);
     std::ranges::move(supervised_.warnings(), std::back_inserter(warnings));
     for (const auto& [name, error] : state_->command_errors) {
       if (error) warnings.push_back({"EVD027", "no " + name + " command succeeded: " + *error});
