@@ -11,6 +11,7 @@
 #include <filesystem>
 
 #include "sim/process/nested_calls.hpp"
+#include "sim/process/path_argument.hpp"
 
 namespace ordeal::sim::process {
 namespace {
@@ -61,12 +62,7 @@ const std::array<const CallSpec*, kCallNumbers>& call_table() {
 
 bool has_descriptor(const Tracee& tracee, int descriptor) {
   struct stat status {};
-  return ::lstat(tracee.proc_path("fd/" + std::to_string(descriptor)).c_str(), &status) == 0;
-}
-
-std::string link_target(const std::string& path) {
-  std::error_code ignored;
-  return std::filesystem::read_symlink(path, ignored);
+  return ::lstat(tracee.descriptor_link(descriptor).c_str(), &status) == 0;
 }
 
 }  // namespace
@@ -180,15 +176,13 @@ Descriptor Call::borrow(int descriptor) const {
 std::string Call::resolve(int folder, const std::string& path) const {
   if (path.empty()) return {};
   std::string absolute = path.substr(0, path.find_last_not_of('/') + 1);
-  if (path[0] != '/') {
-    const std::string entry = folder == AT_FDCWD ? "cwd" : "fd/" + std::to_string(folder);
-    absolute = link_target(tracee.proc_path(entry)) + '/' + absolute;
-  }
+  if (path[0] != '/') absolute = tracee.path_of(folder) + '/' + absolute;
   const std::size_t slash = absolute.rfind('/');
   if (slash == std::string::npos) return "/";
   const Descriptor parent = system.sandbox().open(absolute.substr(0, slash + 1), O_PATH);
   if (!parent) return {};
-  const std::string real = link_target("/proc/self/fd/" + std::to_string(parent.number()));
+  std::error_code ignored;
+  const std::string real = std::filesystem::read_symlink(reopening_path(parent), ignored);
   return (real == "/" ? "" : real) + absolute.substr(slash);
 }
 

@@ -199,6 +199,9 @@ void forget_closed_files(Thread& thread);
 Result inject_descriptor(Call& call, const Descriptor& real, bool close_on_exec);
 /// Raises SIGPIPE for a write to `file` that has failed with EPIPE, if Linux would.
 void raise_sigpipe(Call& call, const File& file);
+/// Returns a record of getdents64(2), or else of getdents(2). `type` is e.g. DT_DIR, and `next` is
+/// the position of the following entry.
+std::string encode_entry(const std::string& name, int type, ino_t number, off_t next, bool is_64);
 
 /// Returns the result of `action`, or the error that it throws as BadAddress or CallError.
 template <class Action>

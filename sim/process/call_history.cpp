@@ -173,9 +173,7 @@ void CallHistory::record(System& system, const Thread& thread, Result result) tr
 void CallHistory::record_path(const Thread& thread, int folder, std::string path, PathUse use) {
   if (path.empty()) return;
   if (path[0] != '/' && use.error != 0) {
-    std::error_code error;
-    const std::string entry = folder == AT_FDCWD ? "cwd" : "fd/" + std::to_string(folder);
-    const std::string start = std::filesystem::read_symlink(thread.tracee.proc_path(entry), error);
+    const std::string start = thread.tracee.path_of(folder);
     if (!start.starts_with('/')) return;
     path = start + (start == "/" ? "" : "/") + path;
   }

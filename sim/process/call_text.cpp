@@ -7,8 +7,6 @@
 #include <algorithm>
 #include <charconv>
 #include <cstring>
-#include <filesystem>
-#include <fstream>
 
 #include "sim/process/call.hpp"
 #include "sim/process/flag_names.hpp"
@@ -60,9 +58,7 @@ std::string show_descriptor(const ShownArgument& argument) {
   if (const auto found = files.find(descriptor); found != files.end()) {
     if (found->second->type() == S_IFSOCK) return number + "<socket>";
   }
-  std::error_code ignored;
-  const std::string path =
-      std::filesystem::read_symlink(argument.thread.tracee.proc_path("fd/" + number), ignored);
+  const std::string path = argument.thread.tracee.path_of(descriptor);
   if (!path.starts_with('/')) return number;
   const std::string literal = string_literal(path);
   return number + '<' + literal.substr(1, literal.size() - 2) + '>';
@@ -261,12 +257,6 @@ std::string result_text(Result result) {
 std::string signal_name(int signal) {
   const char* name = ::sigabbrev_np(signal);
   return name != nullptr ? std::string("SIG") + name : std::to_string(signal);
-}
-
-std::string name_of_thread(const Thread& thread) {
-  std::string name;
-  std::getline(std::ifstream(thread.tracee.proc_path("comm")), name);
-  return name;
 }
 
 }  // namespace ordeal::sim::process

@@ -37,7 +37,5 @@ std::string call_pattern(const Thread& thread, const CallRequest& request);
 std::string result_text(Result result);
 /// Returns e.g. "SIGTERM", or the number of a signal that has no name.
 std::string signal_name(int signal);
-/// Returns the name that the thread has given itself, or else that of its program.
-std::string name_of_thread(const Thread& thread);
 
 }  // namespace ordeal::sim::process

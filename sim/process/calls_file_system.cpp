@@ -6,7 +6,6 @@
 
 #include <algorithm>
 #include <cstdio>
-#include <filesystem>
 
 #include "sim/process/call.hpp"
 #include "sim/process/disk_file.hpp"
@@ -18,14 +17,8 @@
 namespace ordeal::sim::process {
 namespace {
 
-std::string descriptor_path(const Call& call, Result descriptor) {
-  return call.tracee.proc_path("fd/" + std::to_string(descriptor));
-}
-
-std::string name_of_descriptor(const Call& call, Result descriptor) {
-  std::error_code ignored;
-  return name_on_disk(std::filesystem::read_symlink(descriptor_path(call, descriptor), ignored))
-      .value_or("");
+std::string name_of_descriptor(const Call& call, int descriptor) {
+  return name_on_disk(call.tracee.path_of(descriptor)).value_or("");
 }
 
 // Opening
@@ -61,7 +54,7 @@ Result open_for_writing(Call& call, PathArgument path, int flags, mode_t mode) {
   }
   const std::shared_ptr<RealFile> file = observe_writes(call, descriptor);
   if (!file) {
-    if (truncates) std::ignore = ::truncate(descriptor_path(call, descriptor).c_str(), 0);
+    if (truncates) std::ignore = ::truncate(call.tracee.descriptor_link(descriptor).c_str(), 0);
     return descriptor;
   }
   if ((flags & O_TMPFILE) == O_TMPFILE)
@@ -239,9 +232,8 @@ Result sys_fallocate(Call& call, Fd descriptor, Flags mode, off_t offset, off_t 
 
 // Returns the inode number of an open file or folder, or 0 if it is not on the disk.
 ino_t inode_on_disk(const Call& call, int descriptor) {
-  struct stat status {};
-  const bool exists = ::stat(descriptor_path(call, descriptor).c_str(), &status) == 0;
-  return exists && call.system.sandbox().is_data_device(status.st_dev) ? status.st_ino : 0;
+  const struct stat status = status_of(call.tracee, descriptor);
+  return call.system.sandbox().is_data_device(status.st_dev) ? status.st_ino : 0;
 }
 
 Result sys_fsync(Call& call, Fd descriptor) {

@@ -62,19 +62,6 @@ std::vector<ListedEntry> entries_from(const Descriptor& folder, off_t begin) {
   return entries;
 }
 
-// The type is before the name for getdents64(2), and in the last byte for getdents(2).
-std::string encode_entry(const ListedEntry& entry, ino_t number, off_t next, bool is_64) {
-  const std::size_t size = (offsetof(dirent64, d_name) + entry.name.size() + 8) / 8 * 8;
-  const auto type = static_cast<char>(entry.type);
-  std::string bytes =
-      bytes_of(number) + bytes_of(next) + bytes_of(static_cast<std::uint16_t>(size));
-  if (is_64) bytes += type;
-  bytes += entry.name;
-  bytes.resize(size);
-  if (!is_64) bytes.back() = type;
-  return bytes;
-}
-
 template <bool kIs64>
 Result sys_getdents(Call& call, Fd descriptor, Buffer out, unsigned size) {
   const Descriptor folder = locate(call, descriptor);
@@ -88,7 +75,7 @@ Result sys_getdents(Call& call, Fd descriptor, Buffer out, unsigned size) {
   for (std::size_t i = 0; i < entries.size() && bytes.size() <= size; ++i) {
     const off_t next = i + 1 < entries.size() ? entries[i + 1].position : kEndOfFolder;
     const ino_t number = call.system.metadata.of(status.st_dev, entries[i].inode).number;
-    bytes += encode_entry(entries[i], number, next, kIs64);
+    bytes += encode_entry(entries[i].name, entries[i].type, number, next, kIs64);
     if (bytes.size() <= size && next != entries[i].position)
       std::tie(complete, position) = std::pair(bytes.size(), next);
   }
@@ -195,6 +182,18 @@ constexpr CallSpec kFolderCalls[] = {
 };
 
 }  // namespace
+
+// The type is before the name for getdents64(2), and in the last byte for getdents(2).
+std::string encode_entry(const std::string& name, int type, ino_t number, off_t next, bool is_64) {
+  const std::size_t size = (offsetof(dirent64, d_name) + name.size() + 8) / 8 * 8;
+  std::string bytes =
+      bytes_of(number) + bytes_of(next) + bytes_of(static_cast<std::uint16_t>(size));
+  if (is_64) bytes += static_cast<char>(type);
+  bytes += name;
+  bytes.resize(size);
+  if (!is_64) bytes.back() = static_cast<char>(type);
+  return bytes;
+}
 
 std::span<const CallSpec> folder_calls() { return kFolderCalls; }
 

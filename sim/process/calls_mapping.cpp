@@ -4,12 +4,8 @@
 
 #include <linux/seccomp.h>
 #include <sys/mman.h>
-#include <sys/sysmacros.h>
 
 #include <algorithm>
-#include <cinttypes>
-#include <cstdio>
-#include <fstream>
 
 #include "sim/process/call.hpp"
 #include "sim/process/disk_file.hpp"
@@ -28,20 +24,12 @@ struct SharedMapping {
 std::vector<SharedMapping> shared_mappings(System& system, const Tracee& tracee, Address address,
                                            std::uint64_t size) {
   std::vector<SharedMapping> found;
-  std::ifstream maps(tracee.proc_path("maps"));
-  for (std::string line; std::getline(maps, line);) {
-    std::uint64_t begin = 0, end = 0, offset = 0, inode = 0;
-    unsigned device_major = 0, device_minor = 0;
-    int path_at = 0;
-    const int count =
-        std::sscanf(line.c_str(), "%" SCNx64 "-%" SCNx64 " %*3cs %" SCNx64 " %x:%x %" SCNu64 " %n",
-                    &begin, &end, &offset, &device_major, &device_minor, &inode, &path_at);
-    if (count != 6 || !system.sandbox().is_data_device(makedev(device_major, device_minor)))
-      continue;
-    const Address first = std::max(begin, address), last = std::min(end, address + size);
-    if (first >= last) continue;
-    found.push_back({{inode, {offset + first - begin, offset + last - begin}},
-                     line.substr(static_cast<std::size_t>(path_at))});
+  for (const MemoryRegion& region : tracee.regions("s")) {
+    const Address first = std::max(region.begin, address),
+                  last = std::min(region.end, address + size);
+    if (first >= last || !system.sandbox().is_data_device(region.device)) continue;
+    const std::uint64_t offset = region.offset + first - region.begin;
+    found.push_back({{region.inode, {offset, offset + last - first}}, region.path});
   }
   return found;
 }

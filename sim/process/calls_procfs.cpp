@@ -8,14 +8,12 @@
 
 #include <filesystem>
 
-#include "sim/process/call.hpp"
+#include "sim/process/path_argument.hpp"
 #include "sim/process/procfs_file.hpp"
 #include "sim/process/special_files.hpp"
 
 namespace ordeal::sim::process::procfs {
 namespace {
-
-constexpr Fd kCurrentFolder{AT_FDCWD};
 
 std::shared_ptr<GeneratedFile> generated_file(const Call& call, int descriptor) {
   return std::dynamic_pointer_cast<GeneratedFile>(call.file(descriptor));
@@ -27,20 +25,11 @@ bool is_file(const Location& at) { return at.kind == Kind::file || at.kind == Ki
 bool is_generated(const Location& at) { return is_file(at) || at.kind == Kind::folder; }
 bool is_hidden(const Location& at) { return at.kind == Kind::absent || at.kind == Kind::missing; }
 
-std::string link_to(const Call& call, Result descriptor) {
-  return call.tracee.proc_path(descriptor == AT_FDCWD ? "cwd" : "fd/" + std::to_string(descriptor));
-}
-
-std::string path_of(const Call& call, Result descriptor) {
-  std::error_code ignored;
-  return std::filesystem::read_symlink(link_to(call, descriptor), ignored);
-}
-
 // Returns the absolute form of a path without following links, or nothing if it contains "..".
 std::string lexical_path(const Call& call, Fd folder, Path path) {
   std::string text = path.text();
   if (text.empty() || text.find("..") != std::string::npos) return {};
-  if (text.front() != '/') text = path_of(call, folder) + '/' + text;
+  if (text.front() != '/') text = call.tracee.path_of(folder) + '/' + text;
   if (text.find("//") != std::string::npos || text.find("/.") != std::string::npos)
     text = std::filesystem::path(text).lexically_normal();
   if (text.ends_with('/')) text.pop_back();
@@ -51,29 +40,16 @@ std::optional<Location> locate_path(const Call& call, Fd folder, Path path, bool
   return locate(call.system, call.thread, lexical_path(call, folder, path), follows);
 }
 
-std::optional<Location> locate_descriptor(const Call& call, Result descriptor) {
-  return locate(call.system, call.thread, path_of(call, descriptor), false);
+std::optional<Location> locate_descriptor(const Call& call, int descriptor) {
+  return locate(call.system, call.thread, call.tracee.path_of(descriptor), false);
 }
 
-// Lets the kernel resolve a path, and returns the result of `inspect` for a descriptor of it.
-template <class Inspect>
-auto with_resolved(Call& call, Fd folder, Path path, bool follows, Inspect inspect) {
-  const Result descriptor =
-      call.execute(SYS_openat, folder, path.address(), O_PATH | (follows ? 0 : O_NOFOLLOW));
-  auto result = inspect(descriptor);
-  if (descriptor >= 0) call.execute(SYS_close, descriptor);
-  return result;
-}
-
+// Lets the kernel resolve the path. Throws CallError if that fails.
 std::optional<Location> locate_exactly(Call& call, Fd folder, Path path, bool follows) {
-  return with_resolved(call, folder, path, follows,
-                       [&](Result descriptor) { return locate_descriptor(call, descriptor); });
-}
-
-struct stat status_of(const Call& call, Result descriptor) {
-  struct stat status {};
-  ::stat(link_to(call, descriptor).c_str(), &status);
-  return status;
+  const Descriptor file = process::locate(call, {folder, path}, follows ? 0 : AT_SYMLINK_NOFOLLOW);
+  std::error_code ignored;
+  return locate(call.system, call.thread,
+                std::filesystem::read_symlink(reopening_path(file), ignored), false);
 }
 
 // Like pass_on(), but never leaves the call to the kernel.
@@ -111,11 +87,10 @@ Result review_opened(Call& call, Result descriptor, const Location& location, in
 
 // Opens a path such as /dev/stderr, which leads to the socket that stands for an emulated file.
 Result reopen_emulated(Call& call, Fd folder, Path path, int flags) {
-  const struct stat wanted = with_resolved(
-      call, folder, path, true, [&](Result descriptor) { return status_of(call, descriptor); });
+  const struct stat wanted = status_of(process::locate(call, {folder, path}));
   if (!S_ISSOCK(wanted.st_mode)) return -ENXIO;
   for (const auto& [descriptor, file] : call.process.files) {
-    const struct stat status = status_of(call, descriptor);
+    const struct stat status = status_of(call.tracee, descriptor);
     if (status.st_dev == wanted.st_dev && status.st_ino == wanted.st_ino)
       return call.open(file, flags & O_CLOEXEC);
   }
@@ -135,12 +110,12 @@ Result sys_openat(Call& call, Fd folder, Path path, Flags flags, mode_t /*mode*/
   if (location && is_file(*location) && (flags & O_PATH) == 0)
     return open_generated(call, *location, flags);
   if (text == "/dev/ptmx") return call.refuse("pseudo-terminals", ENOENT);
-  const Result descriptor = complete(call);
+  const auto descriptor = static_cast<int>(complete(call));
   if (descriptor == -ENXIO) return reopen_emulated(call, folder, path, flags);
   if (flags & (O_ACCMODE | O_CREAT)) report_read_only(call, descriptor, text);
   if (descriptor < 0) return descriptor;
   if (location && is_hidden(*location)) return review_opened(call, descriptor, *location, flags);
-  const struct stat status = status_of(call, descriptor);
+  const struct stat status = status_of(call.tracee, descriptor);
   const bool is_random = status.st_rdev == makedev(1, 8) || status.st_rdev == makedev(1, 9);
   if (S_ISCHR(status.st_mode) && is_random && (flags & O_PATH) == 0)
     return call.install(descriptor, std::make_shared<RandomFile>(call.system));
@@ -150,7 +125,7 @@ Result sys_openat(Call& call, Fd folder, Path path, Flags flags, mode_t /*mode*/
 }
 
 Result sys_open(Call& call, Path path, Flags flags, mode_t mode) {
-  return sys_openat(call, kCurrentFolder, path, flags, mode);
+  return sys_openat(call, kWorkingFolder, path, flags, mode);
 }
 
 Result sys_creat(Call& call, Path path, mode_t mode) {
@@ -166,7 +141,7 @@ Result sys_mkdirat(Call& call, Fd folder, Path path, mode_t /*mode*/) {
 }
 
 Result sys_mkdir(Call& call, Path path, mode_t mode) {
-  return sys_mkdirat(call, kCurrentFolder, path, mode);
+  return sys_mkdirat(call, kWorkingFolder, path, mode);
 }
 
 // Inspecting
@@ -211,11 +186,11 @@ Result sys_newfstatat(Call& call, Fd folder, Path path, Pointer<struct stat> out
 }
 
 Result sys_stat(Call& call, Path path, Pointer<struct stat> out) {
-  return sys_newfstatat(call, kCurrentFolder, path, out, Flags{0});
+  return sys_newfstatat(call, kWorkingFolder, path, out, Flags{0});
 }
 
 Result sys_lstat(Call& call, Path path, Pointer<struct stat> out) {
-  return sys_newfstatat(call, kCurrentFolder, path, out, Flags{AT_SYMLINK_NOFOLLOW});
+  return sys_newfstatat(call, kWorkingFolder, path, out, Flags{AT_SYMLINK_NOFOLLOW});
 }
 
 Result sys_faccessat(Call& call, Fd folder, Path path, Flags wanted) {
@@ -230,7 +205,7 @@ Result sys_faccessat2(Call& call, Fd folder, Path path, Flags wanted, Flags /*fl
 }
 
 Result sys_access(Call& call, Path path, Flags wanted) {
-  return sys_faccessat(call, kCurrentFolder, path, wanted);
+  return sys_faccessat(call, kWorkingFolder, path, wanted);
 }
 
 // Runtimes recognize the version of cgroups by the type of the file system.
@@ -247,7 +222,7 @@ Result put_file_system(const Location& location, Pointer<struct statfs> out) {
 }
 
 Result sys_statfs(Call& call, Path path, Pointer<struct statfs> out) {
-  const std::optional<Location> location = locate_path(call, kCurrentFolder, path);
+  const std::optional<Location> location = locate_path(call, kWorkingFolder, path);
   return location && location->kind != Kind::link ? put_file_system(*location, out) : pass_on(call);
 }
 
@@ -285,24 +260,20 @@ Result sys_readlinkat(Call& call, Fd folder, Path path, Buffer out, int size) {
 }
 
 Result sys_readlink(Call& call, Path path, Buffer out, int size) {
-  return sys_readlinkat(call, kCurrentFolder, path, out, size);
+  return sys_readlinkat(call, kWorkingFolder, path, out, size);
 }
 
 // Reading
 
-Result sys_getdents64(Call& call, Fd descriptor, Buffer out, unsigned size) {
+template <bool kIs64>
+Result sys_getdents(Call& call, Fd descriptor, Buffer out, unsigned size) {
   const auto file = generated_file(call, descriptor);
-  return file && file->type() == 0 ? file->read_entries(out, size) : pass_on(call);
+  return file && file->type() == 0 ? file->read_entries(out, size, kIs64) : pass_on(call);
 }
 
 bool has_simulated_contents(const Call& call, Fd descriptor) {
   return generated_file(call, descriptor) ||
          std::dynamic_pointer_cast<RandomFile>(call.file(descriptor));
-}
-
-Result sys_getdents(Call& call, Fd descriptor, Buffer /*out*/, unsigned /*size*/) {
-  if (!generated_file(call, descriptor)) return pass_on(call);
-  return call.refuse("getdents in /proc and /sys", ENOSYS);
 }
 
 Result read_pieces(Call& call, Fd descriptor, const std::vector<iovec>& pieces, off_t offset) {
@@ -347,8 +318,8 @@ constexpr CallSpec kProcfsCalls[] = {
     handled<sys_faccessat2>(SYS_faccessat2),
     handled<sys_fstat>(SYS_fstat),
     handled<sys_fstatfs>(SYS_fstatfs),
-    handled<sys_getdents>(SYS_getdents),
-    handled<sys_getdents64>(SYS_getdents64),
+    handled<sys_getdents<false>>(SYS_getdents),
+    handled<sys_getdents<true>>(SYS_getdents64),
     handled<sys_lstat>(SYS_lstat),
     handled<sys_mkdir>(SYS_mkdir),
     handled<sys_mkdirat>(SYS_mkdirat),

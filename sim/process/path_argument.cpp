@@ -6,7 +6,7 @@ namespace ordeal::sim::process {
 Descriptor locate(const Call& call, PathArgument path, int flags) {
   if ((flags & AT_EMPTY_PATH) != 0 && path.name.text().empty()) {
     if (path.folder != AT_FDCWD) return locate(call, path.folder);
-    return Descriptor(::open(call.tracee.proc_path("cwd").c_str(), O_PATH | O_CLOEXEC));
+    return Descriptor(::open(call.tracee.descriptor_link(AT_FDCWD).c_str(), O_PATH | O_CLOEXEC));
   }
   const int open_flags = O_PATH | ((flags & AT_SYMLINK_NOFOLLOW) != 0 ? O_NOFOLLOW : 0);
   const auto opened =
@@ -34,6 +34,12 @@ std::string reopening_path(const Descriptor& file) {
 struct stat status_of(const Descriptor& file) {
   struct stat status {};
   checked(::fstat(file.number(), &status), "inspect a node's file");
+  return status;
+}
+
+struct stat status_of(const Tracee& tracee, int descriptor) {
+  struct stat status {};
+  ::stat(tracee.descriptor_link(descriptor).c_str(), &status);
   return status;
 }
 

@@ -31,5 +31,7 @@ Descriptor locate(const Call& call, Fd descriptor, int flags = 0);
 std::string reopening_path(const Descriptor& file);
 /// Returns the real status of an open file.
 struct stat status_of(const Descriptor& file);
+/// Likewise for a descriptor of a program. Returns zeros if it is not open.
+struct stat status_of(const Tracee& tracee, int descriptor);
 
 }  // namespace ordeal::sim::process

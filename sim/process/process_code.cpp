@@ -6,10 +6,7 @@
 
 #include <algorithm>
 #include <charconv>
-#include <cinttypes>
-#include <cstdio>
 #include <cstring>
-#include <fstream>
 
 #include "sim/core/failure.hpp"
 #include "sim/process/code_file.hpp"
@@ -22,28 +19,8 @@ constexpr std::uint8_t kBreakpoint = 0xcc;  // int3
 constexpr std::uint8_t kLockPrefix = 0xf0;
 constexpr std::string_view kGeneratedCode = "generated";
 
-// A line of /proc/PID/maps.
-struct CodeRegion {
-  Address begin = 0;
-  Address end = 0;
-  std::uint64_t offset = 0;
-  std::string path = {};  // Empty for anonymous memory.
-};
-
 // Returns the private executable mappings. Shared ones cannot take breakpoints.
-std::vector<CodeRegion> code_regions(const Tracee& tracee) {
-  std::vector<CodeRegion> regions;
-  std::ifstream maps(tracee.proc_path("maps"));
-  for (std::string line; std::getline(maps, line);) {
-    if (line.compare(line.find(' ') + 3, 2, "xp") != 0) continue;
-    CodeRegion& region = regions.emplace_back();
-    int path = 0;
-    std::sscanf(line.c_str(), "%" SCNx64 "-%" SCNx64 " %*s %" SCNx64 " %*s %*s %n", &region.begin,
-                &region.end, &region.offset, &path);
-    region.path = line.substr(static_cast<std::size_t>(path));
-  }
-  return regions;
-}
+std::vector<MemoryRegion> code_regions(const Tracee& tracee) { return tracee.regions("xp"); }
 
 std::string site_name(const CodeFile* file, Address address) {
   char digits[16];
@@ -95,7 +72,7 @@ std::string Site::name() const { return site_name(file.get(), instruction.addres
 void ProcessCode::update(const Tracee& tracee, const Sandbox& sandbox, Address begin, Address end) {
   const auto overlaps = [&](const auto& range) { return range.begin < end && begin < range.end; };
   std::erase_if(mappings_, overlaps);
-  for (const CodeRegion& region : code_regions(tracee)) {
+  for (const MemoryRegion& region : code_regions(tracee)) {
     if (!overlaps(region) || !region.path.starts_with('/')) continue;
     const std::string path = sandbox.outside_path(region.path);
     struct stat status {};
@@ -180,7 +157,7 @@ std::vector<Site> ProcessCode::generated_sites(const Tracee& tracee) {
   constexpr std::size_t kRegionBytesMax = 8 << 20;  // Compilers fill a large region from its start.
   std::vector<Site> sites;
   std::string code;
-  for (const CodeRegion& region : code_regions(tracee)) {
+  for (const MemoryRegion& region : code_regions(tracee)) {
     if (!region.path.empty()) continue;
     code.resize(std::min(region.end - region.begin, kRegionBytesMax));
     try {

@@ -3,20 +3,6 @@
 #include <dirent.h>
 
 namespace ordeal::sim::process::procfs {
-namespace {
-
-// Returns a `struct linux_dirent64`.
-std::string record_of(const Location& folder, const FolderEntry& entry, std::size_t next) {
-  const std::size_t size = (offsetof(dirent64, d_name) + entry.name.size() + 8) / 8 * 8;
-  const int type = entry.kind == Kind::folder ? DT_DIR : entry.kind == Kind::link ? DT_LNK : DT_REG;
-  std::string record = bytes_of(inode_of(folder.path + '/' + entry.name)) + bytes_of(next) +
-                       bytes_of(static_cast<std::uint16_t>(size)) + static_cast<char>(type) +
-                       entry.name;
-  record.resize(size);
-  return record;
-}
-
-}  // namespace
 
 Result GeneratedFile::read(std::string& out, std::size_t limit, bool /*peek*/) {
   const Result count = read_at(out, limit, position());
@@ -42,12 +28,15 @@ Result GeneratedFile::write(std::string_view bytes) {
   return std::ssize(bytes);
 }
 
-Result GeneratedFile::read_entries(Buffer out, std::size_t limit) {
+Result GeneratedFile::read_entries(Buffer out, std::size_t limit, bool is_64) {
   std::size_t index = position();
   if (index == 0 || entries_.empty()) entries_ = list(system(), location);
   std::string records;
   for (; index < entries_.size(); ++index) {
-    const std::string record = record_of(location, entries_[index], index + 1);
+    const auto& [name, kind] = entries_[index];
+    const int type = kind == Kind::folder ? DT_DIR : kind == Kind::link ? DT_LNK : DT_REG;
+    const std::string record = encode_entry(name, type, inode_of(location.path + '/' + name),
+                                            static_cast<off_t>(index + 1), is_64);
     if (records.size() + record.size() > limit) break;
     records += record;
   }

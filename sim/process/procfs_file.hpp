@@ -19,8 +19,8 @@ class GeneratedFile final : public File {
   /// Implements pread(2).
   Result read_at(std::string& out, std::size_t limit, std::size_t offset);
   Result write(std::string_view bytes) override;
-  /// Implements getdents64(2). The position in a folder is the index of its next entry.
-  Result read_entries(Buffer out, std::size_t limit);
+  /// Implements getdents64(2) and getdents(2). A position is the index of the next entry.
+  Result read_entries(Buffer out, std::size_t limit, bool is_64);
 
   const Location location;
 

@@ -190,23 +190,20 @@ std::string resident_sizes(std::uint64_t size_kib) {
 // Leaves out the kernel's vDSO, whose layout depends on its version, and the host's inode numbers.
 template <bool kHasSizes>
 std::string mappings(System& system, const Location& location) {
-  std::istringstream lines(location.process == 1 ? "" : kernel_file(system, location, "maps"));
+  const Thread* thread = system.find_thread(location.task());
+  if (thread == nullptr) return "";
   std::string text;
-  for (std::string line; std::getline(lines, line);) {
-    std::istringstream columns(line);
-    std::string range, access, offset, device, inode, name;
-    std::getline(columns >> range >> access >> offset >> device >> inode >> std::ws, name);
-    if (name.starts_with("[v")) continue;
-    if (name == kClockFile) name = "[vvar]";
+  for (const MemoryRegion& region : thread->tracee.regions()) {
+    if (region.path.starts_with("[v")) continue;
+    const std::string name = region.path == kClockFile ? "[vvar]" : region.path;
     const bool is_file = name.starts_with('/');
     const std::string head =
-        printed("%s %s %s %s %lu ", range.c_str(), access.c_str(), offset.c_str(),
-                is_file ? "fe:00" : "00:00", is_file ? hash_bytes(name) >> 40 : 0);
+        printed("%08lx-%08lx %s %08lx %s %lu ", region.begin, region.end, region.access.c_str(),
+                region.offset, is_file ? "fe:00" : "00:00", is_file ? hash_bytes(name) >> 40 : 0);
     text += name.empty() ? head + '\n' : printed("%-73s%s\n", head.c_str(), name.c_str());
-    if (!kHasSizes) continue;
-    const std::uint64_t size =
-        std::stoul(range.substr(range.find('-') + 1), nullptr, 16) - std::stoul(range, nullptr, 16);
-    text += printed("Size:           %8lu kB\n", size / 1024) + resident_sizes(0);
+    if (kHasSizes)
+      text += printed("Size:           %8lu kB\n", (region.end - region.begin) / 1024) +
+              resident_sizes(0);
   }
   return text;
 }

@@ -6,8 +6,10 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <fstream>
 
 #include "sim/process/call.hpp"
+#include "sim/process/procfs.hpp"
 #include "sim/process/sandbox_root.hpp"
 #include "sim/process/special_files.hpp"
 
@@ -32,6 +34,18 @@ std::string data_path(const Sandbox& sandbox, const std::string& name) {
 }
 
 }  // namespace
+
+std::string name_of_thread(const Thread& thread) {
+  const auto written = thread.proc_settings.find(procfs::kThreadNameKey);
+  if (written != thread.proc_settings.end()) return written->second;
+  std::string name;
+  std::getline(std::ifstream(thread.tracee.proc_path("comm")), name);
+  return name;
+}
+
+std::string thread_text(const Thread& thread) {
+  return std::to_string(thread.id) + " (" + name_of_thread(thread) + ')';
+}
 
 System::System(Node& node, const HostOptions& options)
     : node_(node),

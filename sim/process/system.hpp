@@ -106,6 +106,8 @@ struct Thread {
   std::vector<Site> spin_hints = {};
 };
 
+/// Returns the name that a program has given the thread, or else that of its program.
+std::string name_of_thread(const Thread& thread);
 /// Returns the id and the name of a thread, e.g. "5 (worker)".
 std::string thread_text(const Thread& thread);
 

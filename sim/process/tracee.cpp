@@ -6,9 +6,7 @@
 #include <sys/wait.h>
 
 #include <algorithm>
-#include <climits>
 #include <csignal>
-#include <cstring>
 
 #include "sim/process/thread_log.hpp"
 #include "sim/process/tracer_thread.hpp"
@@ -28,26 +26,6 @@ constexpr Register kArgumentRegisters[] = {&user_regs_struct::rdi, &user_regs_st
 
 int event_of(int status) { return status >> 16; }
 bool is_dying(int status) { return !WIFSTOPPED(status) || event_of(status) == PTRACE_EVENT_EXIT; }
-
-// Returns the parts of `pieces` that hold at most `limit` bytes after the first `skip`.
-std::vector<iovec> slice(std::span<const iovec> pieces, std::size_t skip, std::size_t& limit) {
-  std::vector<iovec> parts;
-  std::size_t total = 0;
-  for (const iovec& piece : pieces) {
-    const std::size_t skipped = std::min(skip, piece.iov_len);
-    const std::size_t size = std::min(piece.iov_len - skipped, limit - total);
-    skip -= skipped;
-    total += size;
-    const Address begin = reinterpret_cast<Address>(piece.iov_base) + skipped;
-    if (size > 0) parts.push_back({reinterpret_cast<void*>(begin), size});
-  }
-  limit = total;
-  return parts;
-}
-
-void require_transferred(ssize_t count, std::size_t size) {
-  if (count != static_cast<ssize_t>(size)) throw BadAddress{};
-}
 
 }  // namespace
 
@@ -336,50 +314,6 @@ bool Tracee::has_hardware_breakpoint(Address address) const {
   return std::ranges::count(hardware_breakpoints_, address) != 0;
 }
 
-void Tracee::read(Address address, void* out, std::size_t size) const {
-  if (size == 0) return;
-  const iovec local{out, size}, remote{reinterpret_cast<void*>(address), size};
-  require_transferred(::process_vm_readv(id_, &local, 1, &remote, 1, 0), size);
-}
-
-void Tracee::write(Address address, std::string_view bytes) const {
-  const iovec piece{reinterpret_cast<void*>(address), bytes.size()};
-  scatter({&piece, 1}, 0, bytes);
-}
-
-std::string Tracee::gather(std::span<const iovec> pieces, std::size_t skip,
-                           std::size_t limit) const {
-  const std::vector<iovec> parts = slice(pieces, skip, limit);
-  std::string bytes(limit, '\0');
-  if (limit == 0) return bytes;
-  const iovec local{bytes.data(), limit};
-  require_transferred(::process_vm_readv(id_, &local, 1, parts.data(), parts.size(), 0), limit);
-  return bytes;
-}
-
-void Tracee::scatter(std::span<const iovec> pieces, std::size_t skip,
-                     std::string_view bytes) const {
-  std::size_t size = bytes.size();
-  const std::vector<iovec> parts = slice(pieces, skip, size);
-  if (size == 0) return;
-  const iovec local{const_cast<char*>(bytes.data()), size};
-  require_transferred(::process_vm_writev(id_, &local, 1, parts.data(), parts.size(), 0), size);
-}
-
-std::string Tracee::read_string(Address address) const {
-  std::string text;
-  while (text.size() < PATH_MAX) {
-    char chunk[256];
-    const Address at = address + text.size();
-    const std::size_t size = std::min(sizeof chunk, kPageBytes - at % kPageBytes);
-    read(at, chunk, size);
-    const std::size_t length = ::strnlen(chunk, size);
-    text.append(chunk, length);
-    if (length < size) break;
-  }
-  return text;
-}
-
 // Returns the wait status of the next stop that the thread would also make without a log.
 int Tracee::continue_to_stop(int signal) const {
   if (log && signal != 0) log->on_signal(signal);
@@ -393,10 +327,6 @@ int Tracee::continue_to_stop(int signal) const {
     if (stop.op == PTRACE_SYSCALL_INFO_ENTRY)
       log->on_entry({stop.entry.nr, std::to_array(stop.entry.args)});
   }
-}
-
-std::string Tracee::proc_path(const std::string& entry) const {
-  return "/proc/" + std::to_string(id_) + '/' + entry;
 }
 
 }  // namespace ordeal::sim::process

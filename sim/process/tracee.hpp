@@ -37,6 +37,17 @@ struct BadAddress {};
 /// Thrown when a thread dies where it cannot cause that itself, e.g. because the host lacks memory.
 struct TraceeLost {};
 
+/// A line of proc_pid_maps(5).
+struct MemoryRegion {
+  Address begin = 0;
+  Address end = 0;
+  std::string access;  ///< E.g. "r-xp".
+  std::uint64_t offset = 0;
+  dev_t device = 0;  ///< This and the inode number are the real ones.
+  ino_t inode = 0;
+  std::string path;  ///< In the sandbox. Empty for anonymous memory.
+};
+
 class Tracee {
  public:
   /// The reason a thread stopped.
@@ -151,6 +162,12 @@ class Tracee {
 
   /// Returns the path of `entry` in the thread's folder of the host's /proc.
   std::string proc_path(const std::string& entry) const;
+  /// Returns the link in the host's /proc to the file of a descriptor, which may be AT_FDCWD.
+  std::string descriptor_link(int descriptor) const;
+  /// Returns the text of that link, such as a path in the sandbox. Empty if it does not exist.
+  std::string path_of(int descriptor) const;
+  /// Returns the mappings whose MemoryRegion::access ends with `access_suffix`.
+  std::vector<MemoryRegion> regions(std::string_view access_suffix = "") const;
 
   /// If set, resume() reports every system call to it, at stops that it does not return.
   std::shared_ptr<ThreadLog> log;

@@ -3,8 +3,6 @@
 
 #include <sys/syscall.h>
 
-#include <fstream>
-
 #include "sim/process/program_limits.hpp"
 #include "sim/process/system.hpp"
 
@@ -49,12 +47,6 @@ bool emulate_time_stamp_counter(Thread& thread, Duration now) {
 }
 
 }  // namespace
-
-std::string thread_text(const Thread& thread) {
-  std::string name;
-  std::getline(std::ifstream(thread.tracee.proc_path("comm")), name);
-  return std::to_string(thread.id) + " (" + name + ')';
-}
 
 void System::add_code(Thread& thread, Address begin, Address end) {
   thread.process.code.update(thread.tracee, sandbox_, begin, end);
