@@ -28,8 +28,7 @@ std::shared_ptr<RealFile> observe_writes(Call& call, int descriptor) {
   System& system = call.system;
   Descriptor shared = call.borrow(descriptor);
   const struct stat status = status_of(shared);
-  if (!S_ISREG(status.st_mode) || system.sandbox().device_number(status.st_dev) == 0)
-    return nullptr;
+  if (!S_ISREG(status.st_mode) || system.sandbox().is_host_device(status.st_dev)) return nullptr;
   const std::shared_ptr<Journal::Inode> inode = system.journal().find(reopening_path(shared));
   if (!inode) return std::make_shared<RealFile>(system, std::move(shared));
   return std::make_shared<DiskFile>(system, std::move(shared), inode,
@@ -84,9 +83,6 @@ Result sys_creat(Call& call, Path path, mode_t mode) {
 
 // Inspecting
 
-// The device of all files of the host.
-constexpr dev_t kHostDevice = 254 << 8;
-
 // Replaces the fields that depend on the host or on real time in the `struct stat` at `out`.
 // Regular files of the host keep their time of modification, because caches such as Python's record
 // it.
@@ -94,16 +90,16 @@ Result stat_file(Call& call, Pointer<struct stat> out, const std::shared_ptr<Fil
   if (const Result error = call.tracee.execute()) return error;
   const struct stat real = out.get();
   const FileRecord& record = call.system.metadata.of(real);
-  const dev_t device = call.system.sandbox().device_number(real.st_dev);
+  const bool is_of_host = call.system.sandbox().is_host_device(real.st_dev);
   struct stat status = real;
-  status.st_dev = device != 0 ? device : kHostDevice;
-  if (device == 0 && ((file && file->type() != 0) || S_ISSOCK(real.st_mode))) {
+  status.st_dev = call.system.sandbox().device_number(real.st_dev);
+  if (is_of_host && ((file && file->type() != 0) || S_ISSOCK(real.st_mode))) {
     status = {};
     status.st_mode = (file ? file->type() : S_IFIFO) | 0600;
     status.st_nlink = 1;
     status.st_uid = status.st_gid = kSandboxUser;
   }
-  const bool is_installed = device == 0 && S_ISREG(status.st_mode) && real.st_nlink > 0;
+  const bool is_installed = is_of_host && S_ISREG(status.st_mode) && real.st_nlink > 0;
   status.st_ino = record.number;
   status.st_blksize = kPageBytes;
   status.st_atim = is_installed ? real.st_mtim : record.accessed;
@@ -175,7 +171,7 @@ Result sys_statfs(Call& call, Name name, Pointer<struct statfs> out) {
   status.f_bfree = status.f_ffree = 1 << 23;
   status.f_namelen = 255;
   status.f_flags = kHasFlags | ST_NOATIME | (real.f_flags & ST_RDONLY);
-  if ((real.f_flags & ST_RDONLY) == 0 && call.system.sandbox().device_number(device) != 0)
+  if ((real.f_flags & ST_RDONLY) == 0 && !call.system.sandbox().is_host_device(device))
     status.f_bfree -= real.f_blocks - real.f_bfree;
   if (call.system.sandbox().is_data_device(device)) {
     status.f_bfree += call.system.journal().removed_bytes() / kPageBytes;

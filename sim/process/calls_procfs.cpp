@@ -155,7 +155,7 @@ mode_t mode_of(Kind kind) {
 Result put_status(Call& call, const Location& location, Pointer<struct stat> out) {
   if (is_hidden(location)) return -ENOENT;
   struct stat status {};
-  status.st_dev = location.path.starts_with("/proc") ? kProcDevice : kRootDevice;
+  status.st_dev = location.path.starts_with("/proc") ? kProcDevice : kSysDevice;
   status.st_ino = inode_of(location.path);
   status.st_mode = mode_of(location.kind);
   status.st_nlink = location.key == "/proc/PID/task" ? list(call.system, location).size() : 1;
@@ -236,9 +236,11 @@ std::string descriptor_link(Call& call, const Location& link, const std::string&
   const Thread* owner = call.system.find_thread(link.task());
   if (owner == nullptr || !link.key.starts_with("/proc/PID/fd/")) return "";
   const auto found = owner->process.files.find(number_at_end(link.path));
-  if (found == owner->process.files.end()) return target.substr(0, target.find('[')) + "[0]";
+  const ino_t inode = inode_of(call.system, *owner, number_at_end(link.path));
+  if (found == owner->process.files.end())
+    return target.substr(0, target.find('[')) + printed("[%lu]", inode);
   const auto* generated = dynamic_cast<const GeneratedFile*>(found->second.get());
-  return generated != nullptr ? generated->location.path : link_text(*found->second);
+  return generated != nullptr ? generated->location.path : link_text(*found->second, inode);
 }
 
 Result sys_readlinkat(Call& call, Fd folder, Path path, Buffer out, int size) {

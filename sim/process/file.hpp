@@ -61,10 +61,6 @@ class File {
   /// Called when a signal has been sent to a process that has this file open.
   virtual void on_signal() {}
 
-  /// Returns the number by which /proc identifies the file.
-  ino_t inode_number() {
-    return inode_number_ != 0 ? inode_number_ : inode_number_ = system_.next_sequence_number();
-  }
   /// Wakes the threads and epoll instances that wait for one of `events`.
   void changed(std::uint32_t events);
   /// Makes the next changed() call `action`, which must not close any file.
@@ -86,7 +82,6 @@ class File {
 
   System& system_;
   std::vector<Epoll*> watchers_;
-  ino_t inode_number_ = 0;
   std::vector<std::function<void()>> actions_;
 };
 

@@ -5,7 +5,7 @@
 namespace ordeal::sim::process {
 
 FileRecord& Metadata::of(dev_t device, ino_t inode) {
-  FileRecord*& record = by_real_id_[{device, inode}];
+  FileRecord*& record = by_real_id_[{device, device == proc_device ? 0 : inode}];
   if (record == nullptr) {
     const timespec start = timespec_of(System::kEpoch);
     record = &records_.emplace_back(FileRecord{records_.size() + 1, start, start, start, start});

@@ -37,6 +37,10 @@ class Metadata {
   /// Gives the record of the real inode `original` to `copy`, which replaces it on the same device.
   void replace(ino_t original, const struct stat& copy);
 
+  /// The real device of /proc. Its files share one record, because the kernel gives them new inode
+  /// numbers whenever it has dropped them from its cache.
+  dev_t proc_device = 0;
+
  private:
   std::deque<FileRecord> records_;
   std::map<std::pair<dev_t, ino_t>, FileRecord*> by_real_id_;

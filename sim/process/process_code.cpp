@@ -77,7 +77,7 @@ void ProcessCode::update(const Tracee& tracee, const Sandbox& sandbox, Address b
     const std::string path = sandbox.outside_path(region.path);
     struct stat status {};
     if (::stat(path.c_str(), &status) != 0) continue;
-    const auto file = CodeFile::open(path, sandbox.device_number(status.st_dev) == 0);
+    const auto file = CodeFile::open(path, sandbox.is_host_device(status.st_dev));
     const auto first =
         file ? file->address_of(region.offset, region.end - region.begin) : std::nullopt;
     if (!first) continue;

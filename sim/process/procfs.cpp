@@ -6,7 +6,9 @@
 #include <cstdio>
 #include <filesystem>
 
+#include "sim/process/inotify.hpp"
 #include "sim/process/job_control.hpp"
+#include "sim/process/path_argument.hpp"
 #include "sim/process/special_files.hpp"
 
 namespace ordeal::sim::process::procfs {
@@ -134,12 +136,19 @@ std::vector<FolderEntry> list(System& system, const Location& folder) {
   return entries;
 }
 
-std::string link_text(File& file) {
+std::string link_text(File& file, ino_t inode) {
   if (dynamic_cast<Epoll*>(&file) != nullptr) return "anon_inode:[eventpoll]";
   if (dynamic_cast<EventFile*>(&file) != nullptr) return "anon_inode:[eventfd]";
+  if (dynamic_cast<Inotify*>(&file) != nullptr) return "anon_inode:inotify";
   if (dynamic_cast<PidFile*>(&file) != nullptr) return "anon_inode:[pidfd]";
   if (dynamic_cast<TimerFile*>(&file) != nullptr) return "anon_inode:[timerfd]";
-  return printed("%s:[%lu]", file.type() == S_IFSOCK ? "socket" : "pipe", file.inode_number());
+  return printed("%s:[%lu]", file.type() == S_IFSOCK ? "socket" : "pipe", inode);
+}
+
+ino_t inode_of(const std::string& path) { return (hash_bytes(path) >> 33) + 1; }
+
+ino_t inode_of(System& system, const Thread& owner, int descriptor) {
+  return system.metadata.of(status_of(owner.tracee, descriptor)).number;
 }
 
 void create_empty_files(const std::string& folder) {

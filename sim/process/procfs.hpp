@@ -78,7 +78,12 @@ struct FolderEntry {
 /// Returns the entries of a folder, including "." and "..".
 std::vector<FolderEntry> list(System& system, const Location& folder);
 /// Returns the text of the link in /proc/PID/fd to an emulated file, e.g. "socket:[7]".
-std::string link_text(File& file);
+std::string link_text(File& file, ino_t inode);
+
+/// Returns the inode number of a Location::path.
+ino_t inode_of(const std::string& path);
+/// Returns the inode number that fstat(2) reports for a descriptor of `owner`.
+ino_t inode_of(System& system, const Thread& owner, int descriptor);
 
 /// Creates the folders and empty files below `folder`, which is "/proc/sys" or "/sys".
 void create_empty_files(const std::string& folder);

@@ -50,6 +50,4 @@ std::size_t GeneratedFile::position() const {
   return static_cast<std::size_t>(::lseek(shared_.number(), 0, SEEK_CUR));
 }
 
-ino_t inode_of(const std::string& path) { return (hash_bytes(path) >> 33) + 1; }
-
 }  // namespace ordeal::sim::process::procfs

@@ -32,7 +32,4 @@ class GeneratedFile final : public File {
   std::vector<FolderEntry> entries_;
 };
 
-/// Returns the inode number of a Location::path.
-ino_t inode_of(const std::string& path);
-
 }  // namespace ordeal::sim::process::procfs

@@ -14,14 +14,15 @@
 namespace ordeal::sim::process::procfs {
 namespace {
 
-// Returns the sockets of a family that processes have open, each once.
-std::vector<Socket*> open_sockets(System& system, int family) {
-  std::vector<Socket*> sockets;
-  for (const Process& process : system.processes()) {
-    for (const auto& [descriptor, file] : process.files) {
+// Returns the sockets of a family that processes have open, by their inode numbers.
+std::map<ino_t, Socket*> open_sockets(System& system, int family) {
+  std::map<ino_t, Socket*> sockets;
+  for (const Thread& thread : system.threads()) {
+    if (thread.id != thread.process.id) continue;
+    for (const auto& [descriptor, file] : thread.process.files) {
       auto* socket = dynamic_cast<Socket*>(file.get());
-      if (socket != nullptr && socket->family == family && std::ranges::count(sockets, socket) == 0)
-        sockets.push_back(socket);
+      if (socket != nullptr && socket->family == family)
+        sockets[inode_of(system, thread, descriptor)] = socket;
     }
   }
   return sockets;
@@ -55,7 +56,7 @@ std::string internet_sockets(System& system, const Location&) {
       "  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout "
       "inode\n";
   int slot = 0;
-  for (Socket* socket : open_sockets(system, kFamily)) {
+  for (const auto& [inode, socket] : open_sockets(system, kFamily)) {
     const std::string local = endpoint_text(kFamily, socket->local_name());
     const int state = connection_state(system, *socket);
     if (socket->kind != kKind || local.ends_with(":0000")) continue;
@@ -63,8 +64,8 @@ std::string internet_sockets(System& system, const Location&) {
     text +=
         printed("%4d: %s %s %02X %08zX:%08zX 00:00000000 00000000 %5u        0 %lu 1 %016x %s\n",
                 slot++, local.c_str(), endpoint_text(kFamily, socket->peer_name(false)).c_str(),
-                state, socket->unsent_bytes(), socket->readable_bytes(), kSandboxUser,
-                socket->inode_number(), 0, kKind == SOCK_STREAM ? "20 0 0 10 -1" : "0");
+                state, socket->unsent_bytes(), socket->readable_bytes(), kSandboxUser, inode, 0,
+                kKind == SOCK_STREAM ? "20 0 0 10 -1" : "0");
   }
   return text;
 }
@@ -72,21 +73,22 @@ std::string internet_sockets(System& system, const Location&) {
 std::string unix_sockets(System& system, const Location&) {
   constexpr int kAcceptsConnections = 0x10000, kUnconnected = 1, kConnected = 3;
   std::string text = "Num       RefCount Protocol Flags    Type St Inode Path\n";
-  for (Socket* socket : open_sockets(system, AF_UNIX)) {
+  for (const auto& [inode, socket] : open_sockets(system, AF_UNIX)) {
     std::string path = socket->local_name().substr(sizeof(sa_family_t));
     if (!path.empty() && path.front() != '\0') path.resize(std::strlen(path.c_str()));
     std::ranges::replace(path, '\0', '@');
     text += printed("0000000000000000: 00000002 00000000 %08X %04X %02X %5lu%s%s\n",
                     socket->is_listening() ? kAcceptsConnections : 0, socket->kind,
-                    socket->peer_name(false).empty() ? kUnconnected : kConnected,
-                    socket->inode_number(), path.empty() ? "" : " ", path.c_str());
+                    socket->peer_name(false).empty() ? kUnconnected : kConnected, inode,
+                    path.empty() ? "" : " ", path.c_str());
   }
   return text;
 }
 
 std::string socket_counts(System& system, const Location&) {
-  const std::vector<Socket*> sockets = open_sockets(system, AF_INET);
-  const long streams = std::ranges::count(sockets, SOCK_STREAM, &Socket::kind);
+  const std::map<ino_t, Socket*> sockets = open_sockets(system, AF_INET);
+  const long streams =
+      std::ranges::count(sockets, SOCK_STREAM, [](const auto& each) { return each.second->kind; });
   return printed("sockets: used %zu\nTCP: inuse %ld orphan 0 tw 0 alloc %ld mem 0\n",
                  sockets.size() + open_sockets(system, AF_UNIX).size(), streams, streams) +
          printed("UDP: inuse %ld mem 0\nRAW: inuse 0\n", std::ssize(sockets) - streams);

@@ -4,6 +4,7 @@
 // siblings.
 
 #include <elf.h>
+#include <sys/sysmacros.h>
 
 #include <algorithm>
 #include <cstdio>
@@ -187,7 +188,18 @@ std::string resident_sizes(std::uint64_t size_kib) {
   return text;
 }
 
-// Leaves out the kernel's vDSO, whose layout depends on its version, and the host's inode numbers.
+// Returns e.g. "fe:00 12". The kernel's numbers differ from those of stat(2) on an overlay.
+std::string mapped_file_numbers(System& system, const MemoryRegion& region) {
+  struct stat real {};
+  if (::stat(system.sandbox().outside_path(region.path).c_str(), &real) != 0) {  // It is deleted.
+    real.st_dev = region.device;
+    real.st_ino = region.inode;
+  }
+  const dev_t device = system.sandbox().device_number(real.st_dev);
+  return printed("%02x:%02x %lu", major(device), minor(device), system.metadata.of(real).number);
+}
+
+// Leaves out the kernel's vDSO, whose layout depends on its version.
 template <bool kHasSizes>
 std::string mappings(System& system, const Location& location) {
   const Thread* thread = system.find_thread(location.task());
@@ -196,10 +208,10 @@ std::string mappings(System& system, const Location& location) {
   for (const MemoryRegion& region : thread->tracee.regions()) {
     if (region.path.starts_with("[v")) continue;
     const std::string name = region.path == kClockFile ? "[vvar]" : region.path;
-    const bool is_file = name.starts_with('/');
-    const std::string head =
-        printed("%08lx-%08lx %s %08lx %s %lu ", region.begin, region.end, region.access.c_str(),
-                region.offset, is_file ? "fe:00" : "00:00", is_file ? hash_bytes(name) >> 40 : 0);
+    const std::string numbers =
+        name.starts_with('/') ? mapped_file_numbers(system, region) : "00:00 0";
+    const std::string head = printed("%08lx-%08lx %s %08lx %s ", region.begin, region.end,
+                                     region.access.c_str(), region.offset, numbers.c_str());
     text += name.empty() ? head + '\n' : printed("%-73s%s\n", head.c_str(), name.c_str());
     if (kHasSizes)
       text += printed("Size:           %8lu kB\n", (region.end - region.begin) / 1024) +
@@ -256,9 +268,11 @@ std::string mounts(System& system, const Location&) {
   for (const Mount& mount : kMounts) {
     struct stat status {};
     if (::lstat(system.sandbox().outside_path(mount.path).c_str(), &status) != 0) continue;
-    text += kIsDetailed ? printed("%d 1 0:%lu / %s %s,relatime - %s %s %s\n", ++id,
-                                  system.sandbox().device_number(status.st_dev), mount.path,
-                                  mount.access, mount.type, mount.source, mount.access)
+    const bool is_in_sys = std::string_view(mount.path).starts_with("/sys");
+    const dev_t device = is_in_sys ? kSysDevice : system.sandbox().device_number(status.st_dev);
+    text += kIsDetailed ? printed("%d 1 %u:%u / %s %s,relatime - %s %s %s\n", ++id, major(device),
+                                  minor(device), mount.path, mount.access, mount.type, mount.source,
+                                  mount.access)
                         : printed("%s %s %s %s,relatime 0 0\n", mount.source, mount.path,
                                   mount.type, mount.access);
   }

@@ -9,7 +9,7 @@ RealFile::RealFile(System& system, Descriptor shared) : File(system), shared_(st
   flags = ::fcntl(shared_.number(), F_GETFL);
   const struct stat status = status_of(shared_);
   if ((flags & O_ACCMODE) == O_RDONLY || !S_ISREG(status.st_mode)) return;
-  if (system.sandbox().device_number(status.st_dev) == 0) return;
+  if (system.sandbox().is_host_device(status.st_dev)) return;
   written_ = &system.metadata.of(status);
   ++written_->writers;
 }

@@ -39,6 +39,16 @@ constexpr const char* kRemedy =
     "Docker, add `--security-opt seccomp=unconfined --security-opt apparmor=unconfined "
     "--security-opt systempaths=unconfined`";
 
+// The file systems that the sandbox mounts, with the device numbers that programs see.
+constexpr std::pair<const char*, dev_t> kOwnFileSystems[] = {{kDataFolder, kDataDevice},
+                                                             {"/", kRootDevice},
+                                                             {"/proc", kProcDevice},
+                                                             {"/dev", 3},
+                                                             {"/run", 4},
+                                                             {"/tmp", 5},
+                                                             {"/var/log", 6},
+                                                             {"/var/tmp", 7}};
+
 // Unlike fork(), runs no handlers of this process's libraries.
 pid_t clone_process(long flags) {
   return static_cast<pid_t>(::syscall(SYS_clone, flags | SIGCHLD, 0, 0, 0, 0));
@@ -170,11 +180,10 @@ Sandbox::Sandbox(const SandboxOptions& options) : boot_folders_(options.boot_fol
     stop();
     throw std::runtime_error((reply.size() > 1 ? reply : "cannot enter the sandbox") + kRemedy);
   }
-  for (const char* folder :
-       {kDataFolder, "/", "/tmp", "/dev", "/proc", "/run", "/var/log", "/var/tmp"}) {
+  for (const auto& [folder, number] : kOwnFileSystems) {
     struct stat status {};
     ::lstat(outside_path(folder).c_str(), &status);
-    if (S_ISDIR(status.st_mode)) devices_.push_back(status.st_dev);
+    if (S_ISDIR(status.st_mode)) devices_.emplace(status.st_dev, number);
   }
 }
 
@@ -216,8 +225,8 @@ std::string Sandbox::outside_path(const std::string& path) const {
 }
 
 dev_t Sandbox::device_number(dev_t device) const {
-  const auto found = std::ranges::find(devices_, device);
-  return found == devices_.end() ? 0 : static_cast<dev_t>(found - devices_.begin() + 1);
+  const auto found = devices_.find(device);
+  return found != devices_.end() ? found->second : kRootDevice;
 }
 
 void Sandbox::clear_scratch_space() const {
@@ -228,7 +237,7 @@ void Sandbox::clear_scratch_space() const {
       struct statvfs mount {};
       ::lstat(entry.path().c_str(), &status);
       if (S_ISDIR(status.st_mode)) ::statvfs(entry.path().c_str(), &mount);
-      if (device_number(status.st_dev) != 0 && (mount.f_flag & ST_RDONLY) == 0)
+      if (!is_host_device(status.st_dev) && (mount.f_flag & ST_RDONLY) == 0)
         std::filesystem::remove_all(entry.path(), ignored);
     }
   };

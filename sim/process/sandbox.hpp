@@ -26,9 +26,11 @@ namespace ordeal::sim::process {
 /// The user id and group id of programs. It is not 0, because many servers refuse to run as root.
 inline constexpr uid_t kSandboxUser = 65534;
 inline constexpr const char* kDataFolder = "/data";
-/// Two results of Sandbox::device_number().
-inline constexpr dev_t kRootDevice = 2;
-inline constexpr dev_t kProcDevice = 5;
+/// The device numbers that programs see. The disks are /dev/vda and /dev/vdb, with the major 254.
+inline constexpr dev_t kRootDevice = 254 << 8;
+inline constexpr dev_t kDataDevice = kRootDevice + 16;
+inline constexpr dev_t kProcDevice = 1;
+inline constexpr dev_t kSysDevice = 2;
 
 struct SandboxOptions {
   std::string host_name;
@@ -67,12 +69,15 @@ class Sandbox {
   /// Returns the name under which this process can reach `path`.
   /// REQUIRES: `path` is absolute and contains no symbolic link except in its last component.
   std::string outside_path(const std::string& path) const;
-  /// Returns a small stable number for a file system of the sandbox, and 0 for one of the host.
+  /// Returns the number that programs see for a real device. All files of the host are on
+  /// kRootDevice.
   dev_t device_number(dev_t device) const;
-  bool is_data_device(dev_t device) const { return device == devices_.front(); }
+  bool is_host_device(dev_t device) const { return !devices_.contains(device); }
+  bool is_data_device(dev_t device) const { return device_number(device) == kDataDevice; }
   /// Returns true for the file systems that hold /proc and /sys.
   bool has_generated_files(dev_t device) const {
-    return device_number(device) == kRootDevice || device_number(device) == kProcDevice;
+    return !is_host_device(device) &&
+           (device_number(device) == kRootDevice || device_number(device) == kProcDevice);
   }
   /// Restores the initial state of the scratch space.
   void clear_scratch_space() const;
@@ -84,7 +89,7 @@ class Sandbox {
   Descriptor control_;
   Descriptor root_;
   std::set<std::string> boot_folders_;
-  std::vector<dev_t> devices_;  // The first is that of /data.
+  std::map<dev_t, dev_t> devices_;  // The results of device_number(), by the real number.
 };
 
 }  // namespace ordeal::sim::process

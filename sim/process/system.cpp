@@ -9,6 +9,7 @@
 #include <fstream>
 
 #include "sim/process/call.hpp"
+#include "sim/process/path_argument.hpp"
 #include "sim/process/procfs.hpp"
 #include "sim/process/sandbox_root.hpp"
 #include "sim/process/special_files.hpp"
@@ -55,6 +56,7 @@ System::System(Node& node, const HostOptions& options)
       pauses_(*this, options),
       busy_loops_(*this) {
   TracerThread::set_spin_limit(options.spin_limit);
+  metadata.proc_device = status_of(sandbox_.open("/proc", O_PATH)).st_dev;
   const Descriptor file = sandbox_.open(kClockFile, O_RDWR);
   void* page = ::mmap(nullptr, kPageBytes, PROT_READ | PROT_WRITE, MAP_SHARED, file.number(), 0);
   checked(page == MAP_FAILED ? -1 : 0, "map the clock of a node");
