@@ -4,6 +4,7 @@
 #include <linux/aio_abi.h>
 
 #include "sim/process/disk_file.hpp"
+#include "sim/process/nested_calls.hpp"
 #include "sim/process/special_files.hpp"
 
 namespace ordeal::sim::process {
@@ -44,8 +45,7 @@ Result sys_io_destroy(Call& call, aio_context_t id) {
 Result transfer_async(Call& call, const iocb& request, RealFile* file) {
   const std::uint64_t buffer = request.aio_buf, size = request.aio_nbytes;
   const auto execute = [&](long number) {
-    return call.tracee.execute(number, {request.aio_fildes, buffer, size,
-                                        static_cast<std::uint64_t>(request.aio_offset), 0});
+    return invoke_call(call, number, request.aio_fildes, buffer, size, request.aio_offset, 0);
   };
   const auto write = [&](const std::vector<iovec>& pieces) {
     return file->write_at(call.tracee.gather(pieces, 0, SIZE_MAX), request.aio_offset);

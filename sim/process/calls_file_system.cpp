@@ -68,8 +68,9 @@ Result sys_openat(Call& call, Fd folder, Path path, Flags flags, mode_t mode) {
     if (found != damaged.end()) ++found->second;
   }
   if (const std::optional<Result> opened = open_fifo(call, {folder, path}, flags)) return *opened;
-  if (flags & O_PATH) return kNative;  // Linux then ignores the access mode, O_CREAT and O_TRUNC.
-  if ((flags & (O_ACCMODE | O_CREAT | O_DIRECT | O_TRUNC)) == O_RDONLY) return kNative;
+  // With O_PATH, Linux ignores the access mode, O_CREAT and O_TRUNC.
+  if ((flags & O_PATH) != 0 || (flags & (O_ACCMODE | O_CREAT | O_DIRECT | O_TRUNC)) == O_RDONLY)
+    return call.tracee.execute();
   return open_for_writing(call, {folder, path}, flags, mode);
 }
 

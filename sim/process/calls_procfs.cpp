@@ -307,12 +307,6 @@ Result sys_preadv2(Call& call, Fd descriptor, Pointer<iovec> pieces, std::size_t
   return sys_preadv(call, descriptor, pieces, count, offset, offset_high);
 }
 
-// As for most files of /proc on Linux. Programs then fall back to read(2).
-Result sys_sendfile(Call& call, Fd /*to*/, Fd from, Pointer<off_t> /*offset*/,
-                    std::size_t /*size*/) {
-  return has_simulated_contents(call, from) ? -EINVAL : pass_on(call);
-}
-
 constexpr CallSpec kProcfsCalls[] = {
     handled<sys_access>(SYS_access),
     handled<sys_creat>(SYS_creat),
@@ -333,7 +327,6 @@ constexpr CallSpec kProcfsCalls[] = {
     handled<sys_preadv2>(SYS_preadv2),
     handled<sys_readlink>(SYS_readlink),
     handled<sys_readlinkat>(SYS_readlinkat),
-    handled<sys_sendfile>(SYS_sendfile),
     handled<sys_stat>(SYS_stat),
     handled<sys_statfs>(SYS_statfs),
 };

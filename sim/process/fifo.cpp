@@ -10,8 +10,11 @@ std::shared_ptr<Pipe> fifo_at(Call& call, PathArgument path, int flags) {
   const bool is_exclusive = (flags & O_CREAT) != 0 && (flags & O_EXCL) != 0;
   if (!call.system.has_fifos || is_exclusive || (flags & (O_PATH | O_DIRECTORY)) != 0)
     return nullptr;
-  const Descriptor file =
-      call.system.sandbox().open(resolved(call, path), O_PATH | (flags & O_NOFOLLOW));
+  Descriptor file = call.system.sandbox().open(resolved(call, path), O_PATH | (flags & O_NOFOLLOW));
+  result_of([&] {  // Only the thread can follow a link such as /dev/stdout.
+    if (!file && (flags & O_NOFOLLOW) == 0) file = locate(call, path);
+    return 0;
+  });
   if (!file || !S_ISFIFO(status_of(file).st_mode)) return nullptr;
   FileRecord& record = call.system.metadata.of(status_of(file));
   std::shared_ptr<Pipe> pipe = record.fifo.lock();

@@ -58,6 +58,8 @@ class File {
   virtual std::size_t readable_bytes() const { return 0; }
   /// Returns the type bits of stat(2), or 0 if the descriptor is real and the kernel knows best.
   virtual mode_t type() const { return S_IFIFO; }
+  /// Returns true if the file has no position.
+  bool is_stream() const { return type() == S_IFIFO || type() == S_IFSOCK; }
   /// Called when a signal has been sent to a process that has this file open.
   virtual void on_signal() {}
 

@@ -4,9 +4,9 @@
 
 namespace ordeal::sim::process::procfs {
 
-Result GeneratedFile::read(std::string& out, std::size_t limit, bool /*peek*/) {
+Result GeneratedFile::read(std::string& out, std::size_t limit, bool peek) {
   const Result count = read_at(out, limit, position());
-  if (count > 0) ::lseek(shared_.number(), count, SEEK_CUR);
+  if (count > 0 && !peek) ::lseek(shared_.number(), count, SEEK_CUR);
   return count;
 }
 

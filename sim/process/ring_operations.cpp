@@ -46,7 +46,7 @@ Result transfer_pieces(const Attempt& attempt, long number, Address pieces, std:
   request.full_size = 0;
   for (const iovec& piece : attempt.call.pieces_at(pieces, count))
     request.full_size += static_cast<Result>(std::min<std::size_t>(piece.iov_len, INT32_MAX));
-  const bool is_stream = request.file && dynamic_cast<RealFile*>(request.file.get()) == nullptr;
+  const bool is_stream = request.file && request.file->is_stream();
   const off_t offset = is_stream ? -1 : static_cast<off_t>(attempt.entry.off);
   return or_partial_count(
       attempt, attempt.on_file(number, pieces, count, offset, 0, attempt.entry.rw_flags));
