@@ -3,7 +3,9 @@
 // Sources: proc(5), cgroups(7), and Documentation/admin-guide/sysctl/ of Linux.
 
 #include <algorithm>
+#include <sstream>
 
+#include "sim/process/instruction.hpp"
 #include "sim/process/machine.hpp"
 #include "sim/process/procfs.hpp"
 #include "sim/process/vdso.hpp"
@@ -11,17 +13,46 @@
 namespace ordeal::sim::process::procfs {
 namespace {
 
-// Must agree with the emulation of the cpuid instruction.
-constexpr const char* kProcessorText =
-    "processor\t: 0\nvendor_id\t: AuthenticAMD\ncpu family\t: 23\nmodel\t\t: 49\n"
-    "model name\t: Ordeal virtual processor\nstepping\t: 0\ncpu MHz\t\t: 2000.000\n"
-    "cache size\t: 512 KB\nphysical id\t: 0\nsiblings\t: 1\ncore id\t\t: 0\ncpu cores\t: 1\n"
-    "apicid\t\t: 0\ninitial apicid\t: 0\nfpu\t\t: yes\nfpu_exception\t: yes\ncpuid level\t: 13\n"
-    "wp\t\t: yes\nflags\t\t: fpu vme de pse tsc msr pae mce cx8 apic sep mtrr pge mca cmov pat "
-    "pse36 clflush mmx fxsr sse sse2 syscall nx rdtscp lm constant_tsc nopl nonstop_tsc cpuid pni "
-    "pclmulqdq ssse3 fma cx16 sse4_1 sse4_2 movbe popcnt aes xsave avx f16c lahf_lm abm bmi1 avx2 "
-    "bmi2\nbugs\t\t:\nbogomips\t: 4000.00\nclflush size\t: 64\ncache_alignment\t: 64\n"
-    "address sizes\t: 48 bits physical, 48 bits virtual\npower management:\n";
+// The processor
+
+user_regs_struct cpuid_leaf(std::uint32_t number) {
+  user_regs_struct registers{};
+  registers.rax = number;
+  emulate_cpuid(registers);
+  return registers;
+}
+
+// Returns the names of the set bits. `names` begins with that of bit 0; "-" stands for none.
+std::string feature_names(std::uint64_t bits, const char* names) {
+  std::istringstream words(names);
+  std::string text;
+  for (std::string name; words >> name; bits >>= 1) {
+    if ((bits & 1) != 0 && name != "-") text += ' ' + name;
+  }
+  return text;
+}
+
+// The features depend on the host. The rest must agree with emulate_cpuid(), as must the caches.
+std::string processor_text(System&, const Location&) {
+  const user_regs_struct basic = cpuid_leaf(1), extended = cpuid_leaf(0x80000001);
+  return "processor\t: 0\nvendor_id\t: AuthenticAMD\ncpu family\t: 23\nmodel\t\t: 49\n"
+         "model name\t: Ordeal virtual processor\nstepping\t: 0\ncpu MHz\t\t: 2000.000\n"
+         "cache size\t: 512 KB\nphysical id\t: 0\nsiblings\t: 1\ncore id\t\t: 0\ncpu cores\t: 1\n"
+         "apicid\t\t: 0\ninitial apicid\t: 0\nfpu\t\t: yes\nfpu_exception\t: yes\n"
+         "cpuid level\t: 13\nwp\t\t: yes\nflags\t\t:" +
+         feature_names(basic.rdx,
+                       "fpu vme de pse tsc msr pae mce cx8 apic - sep mtrr pge mca cmov pat pse36 "
+                       "- clflush - - - mmx fxsr sse sse2") +
+         feature_names(extended.rdx >> 11, "syscall - - - - - - - - nx - - - - - - rdtscp - lm") +
+         " constant_tsc nopl nonstop_tsc cpuid" +
+         feature_names(basic.rcx,
+                       "pni pclmulqdq - - - - - - - ssse3 - - fma cx16 - - - - - sse4_1 sse4_2 - "
+                       "movbe popcnt - aes xsave - avx f16c") +
+         feature_names(extended.rcx, "lahf_lm - - - - abm") +
+         feature_names(cpuid_leaf(7).rbx, "- - - bmi1 - avx2 - - bmi2") +
+         "\nbugs\t\t:\nbogomips\t: 4000.00\nclflush size\t: 64\ncache_alignment\t: 64\n"
+         "address sizes\t: 48 bits physical, 48 bits virtual\npower management:\n\n";
+}
 
 // Processor time
 
@@ -156,7 +187,7 @@ constexpr Entry kMachineEntries[] = {
      "cpuacct\t0\t1\t1\nblkio\t0\t1\t1\nmemory\t0\t1\t1\npids\t0\t1\t1"},
     {"/proc/cmdline", "root=/dev/vda ro"},
     {"/proc/config.gz", Kind::absent},
-    {"/proc/cpuinfo", kProcessorText},
+    {"/proc/cpuinfo", processor_text},
     {"/proc/devices", "Character devices:\n  1 mem\n  5 /dev/tty\n\nBlock devices:\n254 virtblk"},
     {"/proc/diskstats",
      " 254       0 vda 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0\n"
@@ -229,7 +260,7 @@ constexpr Entry kMachineEntries[] = {
     CACHE("index0", "1", "Data", "32K", "8", "64"),
     CACHE("index1", "1", "Instruction", "32K", "8", "64"),
     CACHE("index2", "2", "Unified", "512K", "8", "1024"),
-    CACHE("index3", "3", "Unified", "8192K", "16", "8192"),
+    CACHE("index3", "3", "Unified", "8192K", "8", "16384"),
     {CPU "cpu0/topology/core_cpus", "1"},
     {CPU "cpu0/topology/core_cpus_list", "0"},
     {CPU "cpu0/topology/core_id", "0"},
