@@ -162,7 +162,7 @@ bool BusyLoops::on_interrupt(Thread& thread, Duration computed, Tracee::Stop& st
       const std::vector<iovec> memory = walk.memory();
       spinners_.push_back({thread.id, loop_text(thread, tracee.registers().rip), memory,
                            contents_of(tracee, memory).value_or("")});
-      return thread.is_blocked = true;
+      return thread.is_blocked = thread.is_spinning = true;
     }
     stop = walk.other_stop.value_or(stop);
     if (walk.other_stop) return false;
@@ -205,10 +205,22 @@ void BusyLoops::wake_spinners() {
   std::erase_if(spinners_, [&](const Spinner& each) {
     Thread* thread = system_.find_thread(each.thread);
     if (thread == nullptr) return true;
-    if (contents_of(thread->tracee, each.memory) == each.contents) return false;
+    if (thread->process.work.empty() && contents_of(thread->tracee, each.memory) == each.contents)
+      return false;
     system_.wake(*thread);
     return true;
   });
+}
+
+void BusyLoops::charge_spinners(Duration idle_time) {
+  if (spinners_.empty()) return;
+  const auto spins = [](const Thread& each) { return each.is_spinning && each.is_running(); };
+  const std::int64_t count = std::ranges::count_if(system_.threads(), spins);
+  for (Thread& thread : system_.threads()) {
+    if (!spins(thread)) continue;
+    thread.processor_time += idle_time / count;
+    thread.process.processor_time += idle_time / count;
+  }
 }
 
 std::vector<std::string> BusyLoops::descriptions() const {

@@ -36,8 +36,10 @@ class BusyLoops {
   /// the run if no thread has ever left that loop, within the spin limit in simulated time.
   bool on_hardware_breakpoint(Thread& thread);
   void on_system_call(const Thread& thread);
-  /// Wakes the sleeping threads whose memory has changed.
+  /// Wakes the sleeping threads whose memory has changed, or whose process has work.
   void wake_spinners();
+  /// Divides a time in which no thread ran among the sleeping threads, as their processor time.
+  void charge_spinners(Duration idle_time);
 
   /// See Host::busy_loops().
   std::vector<std::string> descriptions() const;

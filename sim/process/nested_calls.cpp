@@ -40,4 +40,11 @@ void run_work(Call& call) {
   for (auto& queue = call.process.work; !queue.empty(); queue.pop_front()) queue.front()(call);
 }
 
+void run_work_at_trap(System& system, Thread& thread) {
+  if (thread.process.work.empty()) return;
+  Call call{system, thread, thread.process, thread.tracee, thread.wait};
+  run_work(call);
+  thread.tracee.store_registers();
+}
+
 }  // namespace ordeal::sim::process

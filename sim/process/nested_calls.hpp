@@ -23,5 +23,8 @@ void add_work(System& system, Process& process, std::function<void(Call&)> work)
 /// Runs the work of the process until there is none left. Like invoke_with(), it may use up the
 /// pending call.
 void run_work(Call& call);
+/// Likewise for a thread that makes no calls, because it waits in a busy loop.
+/// REQUIRES: the thread is stopped between two instructions, with no signal to deliver.
+void run_work_at_trap(System& system, Thread& thread);
 
 }  // namespace ordeal::sim::process

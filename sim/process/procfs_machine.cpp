@@ -65,9 +65,7 @@ Duration busy_time(System& system) {
 }
 
 long running_threads(System& system) {
-  return std::ranges::count_if(system.threads(), [](const Thread& thread) {
-    return !thread.is_blocked && !thread.has_exited;
-  });
+  return std::ranges::count_if(system.threads(), &Thread::is_running);
 }
 
 std::string machine_stat(System& system, const Location&) {

@@ -60,8 +60,8 @@ struct Task {
     state = live.has_exited        ? "Z (zombie)"
             : process.is_stopped   ? "T (stopped)"
             : live.wait.is_syncing ? "D (disk sleep)"
-            : live.is_blocked      ? "S (sleeping)"
-                                   : "R (running)";
+            : live.is_running()    ? "R (running)"
+                                   : "S (sleeping)";
     times = process.times();
     if (is_one_thread) times.processor_time = live.processor_time;
     priority = live.priority;

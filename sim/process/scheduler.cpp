@@ -8,6 +8,7 @@
 
 #include "sim/process/call.hpp"
 #include "sim/process/job_control.hpp"
+#include "sim/process/nested_calls.hpp"
 #include "sim/process/system.hpp"
 #include "sim/process/thread_log.hpp"
 
@@ -71,7 +72,10 @@ void System::run_processor() {
     if (!runnable_.empty()) {
       if (Thread& thread = pick_thread(); !hold_if_stopped(thread)) run_turn(thread);
     } else if (deferred_.empty()) {
+      const Duration idle_since = monotonic();
       timers_.empty() ? idle_->wait() : void(idle_->wait(until(timers_.begin()->first.first)));
+      update_clock();
+      busy_loops_.charge_spinners(monotonic() - idle_since);
     }
   }
 }
@@ -96,6 +100,7 @@ void System::run_turn(Thread& thread) {
   const Duration turn_end = monotonic() + kLeadMax;
   std::optional<std::uint64_t> calls_left;  // Drawn once another thread is waiting.
   try {
+    if (std::exchange(thread.is_spinning, false)) run_work_at_trap(*this, thread);
     while (!thread.is_in_call || handle_call(thread)) {
       const Duration before = monotonic();
       clock_->reads_left = thread.spin_hints.empty() ? kClockReadsPerCall : 0;
@@ -105,6 +110,7 @@ void System::run_turn(Thread& thread) {
       thread.processor_time += monotonic() - before;
       thread.process.processor_time += monotonic() - before;
       if (trap == Trap::turn_over || (trap == Trap::none && !handle_stop(thread, stop))) return;
+      if (trap == Trap::emulated) run_work_at_trap(*this, thread);
       if (!calls_left && !runnable_.empty()) {
         calls_left = kQuantumMax - node_.draw_below("quantum", kQuantumMax);
       }

@@ -36,6 +36,10 @@ std::string data_path(const Sandbox& sandbox, const std::string& name) {
 
 }  // namespace
 
+bool Thread::is_running() const {
+  return !has_exited && !process.is_stopped && (!is_blocked || is_spinning);
+}
+
 std::string name_of_thread(const Thread& thread) {
   const auto written = thread.proc_settings.find(procfs::kThreadNameKey);
   if (written != thread.proc_settings.end()) return written->second;

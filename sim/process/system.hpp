@@ -87,12 +87,18 @@ struct ProcessTimes {
 };
 
 struct Thread {
+  /// Returns true if Linux would show the thread as running, although it may be held or spinning.
+  bool is_running() const;
+  /// See System::hold().
+  bool is_held() const { return !is_in_call && wait.timer; }
+
   Tracee tracee;
   pid_t id;  ///< Inside the sandbox, as are all ids except Tracee::id().
   Process& process;
   bool is_in_call = false;
   bool is_blocked = false;
-  bool has_exited = false;  ///< Only the first thread of a process lingers in this state.
+  bool is_spinning = false;  ///< It has not run since BusyLoops blocked it, outside of any call.
+  bool has_exited = false;   ///< Only the first thread of a process lingers in this state.
   bool may_have_signals = false;
   int signal_to_deliver = 0;
   Address clear_on_exit = 0;  ///< See set_tid_address(2).

@@ -208,7 +208,8 @@ std::int64_t Tracee::with_call(long number, const std::array<std::uint64_t, 6>& 
   return result;
 }
 
-// The thread repeats its `syscall` instruction. No signal handler may run before that.
+// The thread repeats the call in the vDSO, because its own `syscall` instruction may have received
+// a breakpoint meanwhile. No signal handler may run before that.
 void Tracee::keeping_call(const std::function<void()>& action) {
   const bool was_at_entry = is_at_call_entry_;
   action();
@@ -216,10 +217,12 @@ void Tracee::keeping_call(const std::function<void()>& action) {
   const user_regs_struct at_entry = registers_;
   const SignalSet blocked = blocked_signals();
   set_blocked_signals(~SignalSet{0});
+  registers_.rip = kSyscallAddress + kSyscallInstructionBytes;
   restart_call();
   while (event_of(step()) != PTRACE_EVENT_SECCOMP) continue;
   set_blocked_signals(blocked);
   registers_ = at_entry;
+  store_registers();
   is_at_call_entry_ = true;
 }
 
