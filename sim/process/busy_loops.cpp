@@ -117,10 +117,7 @@ std::optional<std::string> contents_of(const Tracee& tracee, std::span<const iov
 
 // Returns e.g. "thread 5 (worker) in wait_for_flag (server+0x1a2b)".
 std::string loop_text(const Thread& thread, Address address) {
-  const ProcessCode& code = thread.process.code;
-  const std::string function = code.function_at(address), site = code.name_of(address);
-  return "thread " + thread_text(thread) +
-         (function.empty() ? " at " + site : " in " + function + " (" + site + ')');
+  return "thread " + thread_text(thread) + ' ' + thread.process.code.location_text(address);
 }
 
 std::string loop_decision_prefix(const Node& node) { return node.name() + "/busy_loop/"; }

@@ -42,6 +42,10 @@ constexpr CallIntents kCallIntents[] = {{SYS_mkdir, {PathIntent::create}},
                                         {SYS_unlinkat, {PathIntent::remove}},
                                         {SYS_rmdir, {PathIntent::remove}},
                                         {SYS_execve, {PathIntent::execute}},
+                                        {SYS_execveat, {PathIntent::execute}},
+                                        {SYS_fgetxattr, {PathIntent::none}},
+                                        {SYS_fsetxattr, {PathIntent::none}},
+                                        {SYS_fremovexattr, {PathIntent::none}},
                                         {SYS_memfd_create, {PathIntent::none}}};
 
 // The paths that runtimes try at every start, as patterns of fnmatch(3).
@@ -127,15 +131,24 @@ int creation_error(const Sandbox& sandbox, const std::filesystem::path& path) {
   }
 }
 
+// Returns the reason why a thread that is not blocked in a call does not run, or an empty string.
+std::string hindrance_text(Thread& thread) {
+  if (thread.process.is_stopped) return "stopped by a signal";
+  if (!thread.is_spinning && !thread.is_held()) return "";
+  return (thread.is_spinning ? "spinning " : "paused ") +
+         thread.process.code.location_text(thread.tracee.registers().rip);
+}
+
 std::vector<WaitingThreads> waiting_threads(System& system) {
   std::vector<WaitingThreads> groups;
   std::map<std::pair<std::string, std::string>, std::size_t> positions;  // By name and pattern.
-  for (const Thread& thread : system.threads()) {
+  for (Thread& thread : system.threads()) {
     if (thread.has_exited) continue;
-    const bool waits = thread.is_blocked && thread.is_in_call;
+    const bool waits = thread.is_blocked && thread.is_in_call && !thread.process.is_stopped;
     const std::string name = name_of_thread(thread);
-    const std::string text = waits ? call_text(thread, pending_call(thread)) : "";
-    const std::string pattern = waits ? call_pattern(thread, pending_call(thread)) : "";
+    const std::string text =
+        waits ? call_text(thread, pending_call(thread)) : hindrance_text(thread);
+    const std::string pattern = waits ? call_pattern(thread, pending_call(thread)) : text;
     const auto [position, is_new] = positions.try_emplace({name, pattern}, groups.size());
     if (is_new) groups.push_back({{}, name, text});
     WaitingThreads& group = groups[position->second];

@@ -10,6 +10,7 @@
 
 #include "sim/process/call.hpp"
 #include "sim/process/flag_names.hpp"
+#include "sim/process/procfs_file.hpp"
 
 namespace ordeal::sim::process {
 namespace {
@@ -54,11 +55,13 @@ std::string show_descriptor(const ShownArgument& argument) {
   const auto descriptor = static_cast<int>(argument.value);
   if (descriptor == AT_FDCWD) return "AT_FDCWD";
   const std::string number = std::to_string(descriptor);
+  std::string path = argument.thread.tracee.path_of(descriptor);
   const auto& files = argument.thread.process.files;
   if (const auto found = files.find(descriptor); found != files.end()) {
     if (found->second->type() == S_IFSOCK) return number + "<socket>";
+    if (const auto* generated = dynamic_cast<const procfs::GeneratedFile*>(found->second.get()))
+      path = generated->location.path;
   }
-  const std::string path = argument.thread.tracee.path_of(descriptor);
   if (!path.starts_with('/')) return number;
   const std::string literal = string_literal(path);
   return number + '<' + literal.substr(1, literal.size() - 2) + '>';
@@ -147,7 +150,7 @@ constexpr ParameterFormat kParameterFormats[] = {
     {SYS_openat, 3, show_mode},         {SYS_mkdir, 1, show_mode},
     {SYS_mkdirat, 2, show_mode},        {SYS_kill, 1, show_signal},
     {SYS_tkill, 1, show_signal},        {SYS_tgkill, 2, show_signal},
-    {SYS_rt_sigaction, 0, show_signal}};
+    {SYS_rt_sigaction, 0, show_signal}, {SYS_execveat, 2, show_command_line}};
 
 // Returns nothing for an argument that is shown as an address.
 std::optional<std::string> show_by_kind(ParameterKind kind, const ShownArgument& argument) {

@@ -20,14 +20,16 @@ struct PathProblem {
 struct WaitingThreads {
   std::vector<pid_t> ids;
   std::string name;
-  std::string call;  ///< As strace(1) shows it. Empty for threads that do not wait.
+  /// As strace(1) shows it, or e.g. "stopped by a signal" or "spinning at server+0x1a2b". Empty for
+  /// threads that can run.
+  std::string call;
 };
 
 struct Diagnosis {
   /// Most recent first. Omits the misses of searches, except in /proc, /sys and /dev.
   std::vector<PathProblem> paths;
   /// The calls that failed for lack of support, even as harmless probes, most recent first. Each is
-  /// a name such as "io_uring_setup", with the arguments and the error if it depends on them.
+  /// a name such as "clone3", with the arguments and the error if it depends on them.
   std::vector<std::string> refused_calls;
   std::vector<WaitingThreads> threads;  ///< Oldest first.
 };

@@ -159,7 +159,7 @@ class Host {
   bool is_listening(std::uint16_t port) const;
 
   /// Describes each system call, flag or option that a program used and that is not simulated, e.g.
-  /// "system call inotify_init (refused)". These may affect the verdict.
+  /// "system call fanotify_init (refused)". These may affect the verdict.
   const std::set<std::string>& unsupported() const;
   /// Returns the paths and the calls that have failed in the last incarnation, and the call in
   /// which each thread waits now. Does not affect the run.

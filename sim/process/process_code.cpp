@@ -210,4 +210,9 @@ std::string ProcessCode::function_at(Address address) const {
   return name.size() <= kNameBytesMax ? name : name.substr(0, kNameBytesMax) + "...";
 }
 
+std::string ProcessCode::location_text(Address address) const {
+  const std::string function = function_at(address), site = name_of(address);
+  return function.empty() ? "at " + site : "in " + function + " (" + site + ')';
+}
+
 }  // namespace ordeal::sim::process

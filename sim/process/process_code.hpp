@@ -62,6 +62,8 @@ class ProcessCode {
   std::string name_of(Address address) const;
   /// Returns the name of the function at `address`, or an empty string.
   std::string function_at(Address address) const;
+  /// Returns e.g. "in main (server+0x1a2b)", or "at server+0x1a2b" without a symbol.
+  std::string location_text(Address address) const;
   /// Returns the innermost frames of a thread, up to the first of generated code.
   std::vector<Frame> stack_of(Tracee& thread) const;
 

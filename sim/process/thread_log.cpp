@@ -27,7 +27,7 @@ void ThreadLog::on_handled(Result result) {
   } else if (result != kAnswered) {
     on_exit(result);
   } else {  // The call has executed a program, or Tracee::restart_call() has withdrawn it.
-    end_call(thread_.tracee.call_number() == call_->request.number ? "0" : "? (to be restarted)");
+    end_call(static_cast<long>(thread_.tracee.call_number()) >= 0 ? "0" : "? (to be restarted)");
   }
 }
 

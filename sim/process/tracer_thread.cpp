@@ -61,7 +61,8 @@ void on_watchdog_tick(int) {
       processor_ns(::gettid()) + used_ns > watch.processor_limit_ns) {
     watch.is_over_time_limit = true;
   }
-  if (watch.running != 0 && watch.interrupted_after_ns == 0) {
+  // An interrupt is repeated, because any other stop cancels it, such as one for the log of calls.
+  if (watch.running != 0) {
     if (watch.ticks == 0) watch.first_processor_ns = used_ns;
     watch.ticks = watch.ticks + 1;
     const Duration computed(used_ns - watch.first_processor_ns);
