@@ -54,6 +54,10 @@ class Ring {
   }
   /// Returns the result of the request that was added last.
   long result() { return result(count_ - 1); }
+  /// Makes no system call.
+  bool has_completion() const {
+    return word(completions_, layout_.cq_off.head) != word(completions_, layout_.cq_off.tail);
+  }
   long enroll(int operation, const void* argument, unsigned count) const {
     return syscall(SYS_io_uring_register, descriptor, operation, argument, count);
   }
