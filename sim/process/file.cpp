@@ -19,31 +19,33 @@ void File::changed(std::uint32_t events) {
 }
 
 Epoll::~Epoll() {
-  for (const Interest& interest : interests_) std::erase(interest.file->watchers_, this);
+  for (const auto& [key, of_file] : interests_) {
+    std::erase(of_file.begin()->second.file->watchers_, this);
+  }
 }
 
 Result Epoll::control(Thread& thread, int operation, int descriptor, File& file, Event event) {
   require(&file != this, "an epoll instance does not watch itself");
-  auto interest = std::ranges::find_if(interests_, [&](const Interest& each) {
-    return each.descriptor == descriptor && each.file == &file;
-  });
-  const bool is_known = interest != interests_.end();
+  if (file.epoll_key_ == 0) file.epoll_key_ = system().next_sequence_number();
+  const auto watched = interests_.find(file.epoll_key_);
+  const bool is_watched = watched != interests_.end();
+  const bool is_known = is_watched && watched->second.contains(descriptor);
   if (is_known == (operation == EPOLL_CTL_ADD)) return is_known ? -EEXIST : -ENOENT;
   if (operation == EPOLL_CTL_DEL) {
-    const auto watcher = std::ranges::find(file.watchers_, this);
-    require(watcher != file.watchers_.end(), "a watched file knows its epoll instance");
-    file.watchers_.erase(watcher);
-    std::erase(ready_, &*interest);
-    interests_.erase(interest);
+    dequeue(watched->second.extract(descriptor).mapped());
+    if (!watched->second.empty()) return 0;
+    interests_.erase(watched);
+    std::erase(file.watchers_, this);
     return 0;
   }
-  if (!is_known) {
+  if (!is_watched) {
     if (is_watched_by(file)) return -ELOOP;
-    interest = interests_.insert(interests_.end(), {descriptor, &file, {}});
     file.watchers_.push_back(this);
   }
-  interest->event = {event.events | EPOLLERR | EPOLLHUP, event.user_value};
-  if (with_aliases(file.poll(thread)) & interest->event.events) enqueue(*interest);
+  Interest& interest =
+      interests_[file.epoll_key_].try_emplace(descriptor, Interest{&file}).first->second;
+  interest.event = {event.events | EPOLLERR | EPOLLHUP, event.user_value};
+  if (with_aliases(file.poll(thread)) & interest.event.events) enqueue(interest);
   return 0;
 }
 
@@ -54,35 +56,42 @@ bool Epoll::is_watched_by(const File& file) const {
 }
 
 void Epoll::enqueue(Interest& interest) {
-  if (std::ranges::count(ready_, &interest) == 0) ready_.push_back(&interest);
+  if (!interest.position) interest.position = ready_.insert(ready_.end(), &interest);
   changed(POLLIN);
 }
 
+void Epoll::dequeue(Interest& interest) {
+  if (interest.position) ready_.erase(*interest.position);
+  interest.position.reset();
+}
+
 void Epoll::on_change(const File& file, std::uint32_t events) {
-  for (Interest& interest : interests_) {
-    if (interest.file == &file && (interest.event.events & with_aliases(events)) != 0)
-      enqueue(interest);
+  const auto watched = interests_.find(file.epoll_key_);
+  require(watched != interests_.end(), "an epoll instance knows the files that notify it");
+  for (auto& [descriptor, interest] : watched->second) {
+    if (interest.event.events & with_aliases(events)) enqueue(interest);
   }
 }
 
 void Epoll::on_close(const File& file) {
-  std::erase_if(ready_, [&](const Interest* interest) { return interest->file == &file; });
-  interests_.remove_if([&](const Interest& interest) { return interest.file == &file; });
+  const auto watched = interests_.find(file.epoll_key_);
+  require(watched != interests_.end(), "an epoll instance knows the files that notify it");
+  for (auto& [descriptor, interest] : watched->second) dequeue(interest);
+  interests_.erase(watched);
 }
 
 std::vector<Epoll::Event> Epoll::collect(Thread& thread, std::size_t limit) {
-  require(ready_.size() <= interests_.size(), "each interest is queued at most once");
   std::vector<Event> events;
   for (std::size_t left = ready_.size(); left > 0 && events.size() < limit; --left) {
     Interest& interest = *ready_.front();
-    ready_.pop_front();
+    dequeue(interest);
     const std::uint32_t present = with_aliases(interest.file->poll(thread)) & interest.event.events;
     if (present == 0) continue;
     events.push_back({present, interest.event.user_value});
     if (interest.event.events & EPOLLONESHOT) {
       interest.event.events = 0;
     } else if ((interest.event.events & EPOLLET) == 0) {
-      ready_.push_back(&interest);
+      interest.position = ready_.insert(ready_.end(), &interest);
     }
   }
   return events;

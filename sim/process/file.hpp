@@ -9,7 +9,9 @@
 #include <cstdint>
 #include <deque>
 #include <list>
+#include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -78,6 +80,7 @@ class File {
  private:
   friend class Epoll;
 
+  std::uint64_t epoll_key_ = 0;  // Unique within the host; assigned by the first epoll_ctl(2).
   System& system_;
   std::vector<Epoll*> watchers_;
 };
@@ -106,16 +109,17 @@ class Epoll final : public File {
 
  private:
   struct Interest {
-    int descriptor;
     File* file;
-    Event event;  // No events once a one-shot interest has fired.
+    Event event = {};  // No events once a one-shot interest has fired.
+    std::optional<std::list<Interest*>::iterator> position = {};  // In `ready_`, if it is queued.
   };
 
   void enqueue(Interest& interest);
+  void dequeue(Interest& interest);
   bool is_watched_by(const File& file) const;
 
-  std::list<Interest> interests_;
-  std::deque<Interest*> ready_;
+  std::map<std::uint64_t, std::map<int, Interest>> interests_;  // By epoll key and descriptor.
+  std::list<Interest*> ready_;
 };
 
 }  // namespace ordeal::sim::process

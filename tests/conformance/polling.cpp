@@ -283,6 +283,21 @@ CASE(epoll_follows_the_description) {
   show_epoll(e);
 }
 
+CASE(epoll_removes_one_of_two_descriptors) {
+  const Pair p = pipe_pair();
+  const int e = epoll_create1(0), copy = dup(p.a);
+  watch(e, p.a, EPOLLIN, 1);
+  watch(e, copy, EPOLLIN | EPOLLET, 2);
+  put(p.b, "x");
+  SHOW(watch(e, p.a, 0, 0, EPOLL_CTL_DEL));
+  show_epoll(e);
+  put(p.b, "x");
+  show_epoll(e);
+  SHOW(watch(e, copy, 0, 0, EPOLL_CTL_DEL));
+  put(p.b, "x");
+  show_epoll(e);
+}
+
 CASE(epoll_errors) {
   const Pair p = pipe_pair();
   const int e = epoll_create1(0);
