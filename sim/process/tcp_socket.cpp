@@ -108,7 +108,7 @@ class TcpSocket final : public InetSocket {
 
   std::uint32_t poll(Thread&) override {
     if (listener_) return pending_.empty() ? 0 : POLLIN;
-    if (!connection_) return POLLOUT | POLLHUP;
+    if (!connection_) return POLLOUT | POLLHUP | (error_ != 0 ? POLLERR : 0U);
     if (is(Connection::State::connecting)) return 0;
     const bool is_closed = is(Connection::State::closed);
     const bool input_ended = is_closed || is_read_shut_ || connection_->has_peer_closed();
@@ -119,7 +119,7 @@ class TcpSocket final : public InetSocket {
   }
 
   Result read(std::string& out, std::size_t limit, bool peek) override {
-    if (!connection_) return -ENOTCONN;
+    if (!connection_) return error_ != 0 ? -take_error() : -ENOTCONN;
     out = connection_->readable().substr(0, limit);
     const bool has_input = readable_bytes() > 0;
     if (has_input && !peek) {
@@ -312,13 +312,16 @@ class TcpSocket final : public InetSocket {
     stop_listening();
     if (!connection_) return 0;
     connection_->on_change = nullptr;
+    if (is(Connection::State::established)) error_ = ECONNRESET;
     std::exchange(connection_, nullptr)->abort();
     has_reported_connection_ = is_read_shut_ = false;
     forget_peer();
+    changed(POLLIN | POLLOUT | POLLHUP);
     return 0;
   }
 
-  // In Linux, a segment for the same machine has arrived when the call that sent it returns.
+  // In Linux, a segment for the same machine has arrived when the call that sent it returns. The
+  // Network delivers such segments 1 ns apart, so the processor waits long enough for 100 of them.
   void deliver_locally() const {
     if (connection_->peer().node != own_node()) return;
     system().defer([&node = system().node()] { node.sleep(std::chrono::nanoseconds(100)); });

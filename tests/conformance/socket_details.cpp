@@ -123,7 +123,12 @@ CASE(tcp_discards_and_counts_input) {
 CASE(tcp_disconnect_resets) {
   const Pair p = tcp_pair();
   const sockaddr none{AF_UNSPEC, {}};
+  const pthread_t waiter = in_thread([=] { await(p.a, POLLHUP); });
+  sleep_ms(10);
   SHOW(connect(p.a, &none, sizeof none));
+  join(waiter);
+  show_read(p.a);
+  show_read(p.a);
   show_read(p.b);
 }
 
