@@ -182,5 +182,27 @@ PROBE(dual_stack_client) {
   show("outside", dial(SOCK_STREAM, "fd00::3", htons(1)));
 }
 
+// Sends datagrams or a stream to the dual-stack echo server at $PEER, and times the responses.
+void time_echoes(int kind) {
+  const long start_ms = now_ms();
+  const int s = dial(kind, getenv("PEER"), htons(1));
+  if (s < 0) return show("connect", s);
+  set_timeout(s, SO_RCVTIMEO, 2000);
+  for (char text[] = "a"; text[0] <= 'h'; ++text[0]) put(s, text);
+  for (char byte = 0; read(s, &byte, 1) == 1;) dprintf(1, "%d at %ld\n", byte, now_ms() - start_ms);
+}
+
+PROBE(echo_tcp_client) { time_echoes(SOCK_STREAM); }
+PROBE(echo_udp_client) { time_echoes(SOCK_DGRAM); }
+
+PROBE(echo_both_server) {
+  const int listener = serve(SOCK_STREAM, "::", htons(1)), udp = serve(SOCK_DGRAM, "::", htons(1));
+  in_thread([=] {
+    while (true) echo_datagram(udp);
+  });
+  const int s = MUST(accept(listener, nullptr, nullptr));
+  for (char byte = 0; read(s, &byte, 1) == 1;) MUST(write(s, &byte, 1));
+}
+
 }  // namespace
 }  // namespace conformance

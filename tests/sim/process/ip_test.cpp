@@ -2,10 +2,73 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
+#include <functional>
+#include <map>
+
 #include "tests/sim/process/traced_node.hpp"
 
 namespace ordeal::sim::tests {
 namespace {
+
+using NetworkFault = std::function<void(World&)>;
+
+void start_on_other_node(TracedNode& traced, const std::string& probe) {
+  process::Host::create(traced.other, {.visible_paths = {conformance_program()}})
+      .start({.arguments = {conformance_program(), probe}});
+  traced.world.run_for(1s);
+}
+
+// Returns the output of `client` if `fault` begins before it does. The server is at `address`.
+std::string echoes_under(const NetworkFault& fault, const std::string& client,
+                         const std::string& address) {
+  TracedNode traced;
+  start_on_other_node(traced, "echo_both_server");
+  fault(traced.world);
+  traced.start({conformance_program(), client}, {"PEER=" + address});
+  return traced.finish();
+}
+
+std::map<std::string, NetworkFault> network_faults() {
+  const auto rule = [](auto member, auto value) -> NetworkFault {
+    LinkRule changed;
+    changed.name = "fault";
+    changed.links = LinkSet::all();
+    changed.reorder_by = Distribution::constant(50ms);
+    changed.*member = value;
+    return [changed](World& world) { world.network().add_rule(changed); };
+  };
+  const auto gate = [](GateAction action) -> NetworkFault {
+    return [action](World& world) { world.network().close_gate({}, action, 0); };
+  };
+  const Probability half = Probability::per_million(500'000);
+  return {{"cut", rule(&LinkRule::cut, true)},
+          {"loss", rule(&LinkRule::loss, half)},
+          {"duplicate", rule(&LinkRule::duplicate, half)},
+          {"reorder", rule(&LinkRule::reorder, half)},
+          {"delay", rule(&LinkRule::extra_delay, Distribution::constant(50ms))},
+          {"corrupt", rule(&LinkRule::corruption, Corruption{half, false, ""})},
+          {"throttle", rule(&LinkRule::bytes_per_second, std::uint64_t{1000})},
+          {"hold", gate(GateAction::hold)},
+          {"drop", gate(GateAction::drop)},
+          {"pause", [](World& world) { world.pause({1}); }},
+          {"crash", [](World& world) { world.crash({1}); }}};
+}
+
+TEST_CASE("every network fault affects IPv6 exactly as it affects IPv4") {
+  if (skips_tracing()) return;
+  for (const std::string client : {"echo_tcp_client", "echo_udp_client"}) {
+    const std::string healthy = echoes_under([](World&) {}, client, "fd00::2");
+    CHECK(std::ranges::count(healthy, '\n') == 8);
+    for (const auto& entry : network_faults()) {
+      INFO(client, ", ", entry.first);
+      const std::string output = echoes_under(entry.second, client, "fd00::2");
+      CHECK(output == echoes_under(entry.second, client, "10.0.0.2"));
+      const bool is_hidden = entry.first == "duplicate" && client == "echo_tcp_client";
+      CHECK((output == healthy) == is_hidden);
+    }
+  }
+}
 
 TEST_CASE("nodes reach each other over IPv6 and IPv4, and only on the addresses that listen") {
   if (skips_tracing()) return;
