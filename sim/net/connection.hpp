@@ -83,6 +83,14 @@ class Connection : public std::enable_shared_from_this<Connection> {
   void shut_down();
   bool is_shut_down() const { return is_shut_down_; }
 
+  /// Returns the arrival time of the peer's latest segment, or time zero if there has been none.
+  Time last_heard() const { return last_heard_; }
+  /// Returns how often the oldest unacknowledged segment has been sent again. Probes of a closed
+  /// window do not count.
+  int retransmissions() const {
+    return state_ != State::established || next_to_send_ > acknowledged_ ? retries_ : 0;
+  }
+
   StreamError error() const { return error_; }
   /// Returns the pending error and clears it.
   StreamError take_error() { return std::exchange(error_, StreamError::none); }

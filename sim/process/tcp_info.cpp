@@ -63,9 +63,9 @@ std::string connection_info(const Connection& connection, const TcpStatistics& s
   info.tcpi_snd_cwnd = segments(connection.unacknowledged() + connection.writable());
   info.tcpi_last_data_sent = age_ms(statistics.last_write);
   info.tcpi_last_data_recv = age_ms(statistics.last_arrival);
-  const bool is_acknowledged = connection.unacknowledged() == 0;
-  info.tcpi_last_ack_recv =
-      std::min(info.tcpi_last_data_recv, is_acknowledged ? info.tcpi_last_data_sent : UINT32_MAX);
+  info.tcpi_last_ack_recv = age_ms(std::max(connection.last_heard(), statistics.last_arrival));
+  info.tcpi_retransmits = static_cast<std::uint8_t>(std::min(connection.retransmissions(), 255));
+  info.tcpi_backoff = info.tcpi_retransmits;
   info.tcpi_rtt = u32(std::chrono::ceil<std::chrono::microseconds>(statistics.round_trip).count());
   info.tcpi_rttvar = info.tcpi_rtt / 2;
   return info_bytes(info, {.acknowledged = statistics.written_bytes - connection.unacknowledged(),

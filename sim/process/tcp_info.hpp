@@ -1,6 +1,6 @@
 #pragma once
 // Describes a simulated TCP socket as the option TCP_INFO does. Source: <linux/tcp.h> of Linux 4.1.
-// The counts of segments and of retransmissions are not known, and are zero.
+// The totals of segments and of retransmissions are not counted, and are zero.
 
 #include <cstdint>
 #include <string>

@@ -112,6 +112,20 @@ CASE(tcp_info_follows_the_connection) {
   SHOW(info_of(server).tcpi_state);
 }
 
+// Sends to a port of the second node that never responds. The link is cut after 2.5 s.
+PROBE(tcp_info_of_a_one_way_stream) {
+  Endpoint peer{{AF_INET, htons(2), {inet_addr("10.0.0.2")}, {}}};
+  const int s = socket(AF_INET, SOCK_STREAM, 0);
+  MUST(connect(s, peer.raw(), peer.size));
+  for (const int span_ms : {2000, 10, 1000, 1000}) {
+    put(s, "x");
+    const tcp_info info = info_of(s);
+    sleep_ms(span_ms);
+    dprintf(1, "silent %u s, then %d retransmissions\n", (info.tcpi_last_ack_recv + 500) / 1000,
+            info_of(s).tcpi_retransmits);
+  }
+}
+
 CASE(tcp_discards_and_counts_input) {
   const Pair p = tcp_pair();
   set_option(p.b, IPPROTO_TCP, TCP_INQ, 1);

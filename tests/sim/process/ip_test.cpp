@@ -90,6 +90,18 @@ TEST_CASE("nodes reach each other over IPv6 and IPv4, and only on the addresses 
   }
 }
 
+TEST_CASE("TCP_INFO tells a silent application from an unreachable node") {
+  if (skips_tracing()) return;
+  TracedNode traced;
+  start_on_other_node(traced, "dual_stack_server");
+  traced.start_probe("tcp_info_of_a_one_way_stream");
+  traced.world.run_for(2500ms);
+  network_faults().at("cut")(traced.world);
+  CHECK(traced.finish() ==
+        "silent 0 s, then 0 retransmissions\nsilent 2 s, then 0 retransmissions\n"
+        "silent 0 s, then 0 retransmissions\nsilent 1 s, then 2 retransmissions\n");
+}
+
 TEST_CASE("names resolve to IPv4 unless a program asks for IPv6, and interfaces have both") {
   if (skips_tracing()) return;
   TracedNode traced;
