@@ -51,9 +51,11 @@ constexpr CallIntents kCallIntents[] = {{SYS_mkdir, {PathIntent::create}},
 // The paths that runtimes try at every start, as patterns of fnmatch(3).
 constexpr const char* kRoutineProbes[] = {
     // The dynamic loader
-    "*/glibc-hwcaps/*", "*/lib*/tls", "*/x86_64", "*/haswell", "*/avx512_1",
+    "*/glibc-hwcaps/*", "*/lib*/tls", "*/x86_64", "*/haswell", "*/avx512_1", "/etc/ld.so.preload",
     // The C library
     "*/locale/*", "*/locale-langpack/*", "*/gconv/*", "*/nscd/socket",
+    // libselinux, which many tools link
+    "/etc/selinux/config",
     // Python
     "*/lib*/python[23]*", "*/__pycache__*", "*/__init__.*", "*/pyvenv.cfg", "*/pybuilddir.txt",
     "*/Modules/Setup.local", "*._pth", "*/<*>"};
