@@ -14,7 +14,9 @@ install(TARGETS ordeal_cli COMPONENT program)
 if(ZYDIS_LIBRARY)
   file(GLOB zydis_files ${ZYDIS_LIBRARY}.*)
   install(FILES ${zydis_files} DESTINATION ${CMAKE_INSTALL_LIBDIR}/ordeal COMPONENT program)
-  set_target_properties(ordeal_cli PROPERTIES INSTALL_RPATH $ORIGIN/../${CMAKE_INSTALL_LIBDIR}/ordeal)
+  # CMake would otherwise pad the path of the built program with empty entries, which mean the working directory.
+  set_target_properties(ordeal_cli PROPERTIES INSTALL_RPATH $ORIGIN/../${CMAKE_INSTALL_LIBDIR}/ordeal
+    BUILD_WITH_INSTALL_RPATH ON INSTALL_RPATH_USE_LINK_PATH ON)
   file(GLOB zydis_licence /usr/share/doc/libzydis-dev/copyright)
   install(FILES ${zydis_licence} DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME copyright.zydis COMPONENT program)
 endif()
