@@ -151,6 +151,9 @@ void BusyLoops::before_running(Thread& thread) {
 
 bool BusyLoops::on_interrupt(Thread& thread, Duration computed, Tracee::Stop& stop) {
   Tracee& tracee = thread.tracee;
+  // The interrupt has overtaken a signal. If that is of a breakpoint, the thread is in the middle
+  // of an instruction.
+  if ((tracee.pending_signals() & ~tracee.blocked_signals()) != 0) return false;
   const bool is_at_limit = computed >= TracerThread::spin_limit();
   // A call that is passed through is in progress, and the kernel may restart it.
   Address address = tracee.registers().rip - Tracee::kSyscallInstructionBytes;
@@ -158,7 +161,12 @@ bool BusyLoops::on_interrupt(Thread& thread, Duration computed, Tracee::Stop& st
     LoopWalk walk(tracee);
     const std::int64_t steps =
         is_at_limit ? kStepsAtSpinLimit : kStepsMin + computed / kComputationPerStep;
-    if (walk.find_cycle(steps) && walk.step_to_canonical_state()) {
+    const bool is_fixed_point = walk.find_cycle(steps) && walk.step_to_canonical_state();
+    if (!walk.other_stop && thread.process.actions[SIGTRAP].handler == kIgnoreSignal) {
+      undo_forced_signal(thread, SIGTRAP);
+      tracee.store_registers();
+    }
+    if (is_fixed_point) {
       const std::vector<iovec> memory = walk.memory();
       spinners_.push_back({thread.id, loop_text(thread, tracee.registers().rip), memory,
                            contents_of(tracee, memory).value_or("")});

@@ -167,7 +167,6 @@ std::optional<Address> CodeFile::address_of(std::uint64_t offset, std::uint64_t 
   return std::nullopt;
 }
 
-// Returns the code up to the end of the segment.
 std::string_view CodeFile::code_from(Address address) const {
   for (const GElf_Phdr& segment : segments_) {
     const std::uint64_t offset = address - segment.p_vaddr;

@@ -39,6 +39,8 @@ class CodeFile {
   const std::string& name() const { return name_; }
   /// Returns the address of the first byte of code, and the address after the last.
   std::pair<Address, Address> code_range() const;
+  /// Returns the code from `address` to the end of its segment.
+  std::string_view code_from(Address address) const;
   /// Returns the address that `offset` in the file has, if code is among the `size` bytes there.
   std::optional<Address> address_of(std::uint64_t offset, std::uint64_t size) const;
 
@@ -66,7 +68,6 @@ class CodeFile {
 
   void read_sections();
   void find_lock_functions();
-  std::string_view code_from(Address address) const;
   const GoFunction* go_function_at(Address address) const;
   std::vector<Instruction> decode_around(Address address) const;
   std::vector<Instruction> search(Address begin, Address end, bool wants_emulated);

@@ -88,12 +88,27 @@ bool is_instruction_boundary(std::string_view code, std::size_t offset) {
   return at == offset;
 }
 
+// Returns true if `word` holds the first eight bytes of `code`, apart from breakpoints.
+bool holds_code(std::uint64_t word, std::string_view code) {
+  for (const char expected : code.substr(0, sizeof word)) {
+    const auto found = static_cast<std::uint8_t>(std::exchange(word, word >> 8));
+    if (found != static_cast<std::uint8_t>(expected) && found != kBreakpoint) return false;
+  }
+  return true;
+}
+
 }  // namespace
 
 std::string Site::name() const { return site_name(file.get(), instruction.address); }
 
 void ProcessCode::update(const Tracee& tracee, const Sandbox& sandbox, Address begin, Address end) {
   const auto overlaps = [&](const auto& range) { return range.begin < end && begin < range.end; };
+  // The rest of a mapping that is replaced in part keeps its breakpoints, so it is read again.
+  for (const Mapping& each : mappings_) {
+    if (!overlaps(each)) continue;
+    begin = std::min(begin, each.begin);
+    end = std::max(end, each.end);
+  }
   std::erase_if(mappings_, overlaps);
   for (const CodeRegion& region : code_regions(tracee)) {
     if (!overlaps(region) || !region.path.starts_with('/')) continue;
@@ -116,13 +131,17 @@ const ProcessCode::Mapping* ProcessCode::mapping_at(Address address) const {
 }
 
 // The process may have unmapped or rewritten the code since, so the instruction is compared first.
+// Data may equal a short instruction by chance, so a new breakpoint also needs the code after it.
 bool ProcessCode::set_first_byte(const Tracee& tracee, const Site& site, std::uint8_t byte) const {
   const Instruction& wanted = site.instruction;
+  const std::string_view expected =
+      site.file && byte == kBreakpoint ? site.file->code_from(wanted.address) : "";
   const auto set = [&](Address address) {
     const std::optional<std::uint64_t> word = tracee.peek(address);
     const std::uint64_t mask = ~std::uint64_t{0} >> (64 - 8 * std::min<int>(wanted.size, 8));
     const std::uint64_t trapping = (wanted.bytes & ~0xffULL) | kBreakpoint;
     return word && ((*word & mask) == wanted.bytes || (*word & mask) == trapping) &&
+           holds_code(*word, expected) &&
            ((*word & 0xff) == byte || tracee.poke(address, (*word & ~0xffULL) | byte));
   };
   if (!site.file) return set(wanted.address);
@@ -135,9 +154,8 @@ bool ProcessCode::set_first_byte(const Tracee& tracee, const Site& site, std::ui
   return is_set;
 }
 
-bool ProcessCode::insert(const Tracee& tracee, const Site& site) {
+bool ProcessCode::insert(const Tracee& tracee, const Site& site) const {
   if (!site.file && !generated_site_at(tracee, site.instruction.address)) return false;
-  has_generated_sites_ |= !site.file;
   return set_first_byte(tracee, site, kBreakpoint);
 }
 
@@ -147,13 +165,14 @@ void ProcessCode::remove(const Tracee& tracee, const Site& site) const {
 }
 
 // A compiler may copy its code together with our breakpoints, so they are recognized by their form.
+// That also covers those that the child of vfork() has inserted into its parent's memory.
 std::optional<Site> ProcessCode::breakpoint_at(const Tracee& tracee, Address address) const {
   if (const Mapping* mapping = mapping_at(address)) {
     const Instruction* known = mapping->file->known_instruction_at(address - mapping->bias);
     if (known != nullptr && (known->bytes & 0xff) != kBreakpoint)
       return Site{mapping->file, *known};
   }
-  return has_generated_sites_ ? generated_site_at(tracee, address) : std::nullopt;
+  return generated_site_at(tracee, address);
 }
 
 bool ProcessCode::remove_copy(Tracee& tracee, Address address) const {

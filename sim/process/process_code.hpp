@@ -44,7 +44,7 @@ class ProcessCode {
   std::vector<Mapping>& mappings() { return mappings_; }
 
   /// Inserts a breakpoint. Returns false if the process does not have that instruction.
-  bool insert(const Tracee& tracee, const Site& site);
+  bool insert(const Tracee& tracee, const Site& site) const;
   void remove(const Tracee& tracee, const Site& site) const;
   /// Returns the site of the breakpoint at `address`, or nullopt if the `int3` is the program's.
   std::optional<Site> breakpoint_at(const Tracee& tracee, Address address) const;
@@ -70,7 +70,6 @@ class ProcessCode {
   bool set_first_byte(const Tracee& tracee, const Site& site, std::uint8_t byte) const;
 
   std::vector<Mapping> mappings_;
-  bool has_generated_sites_ = false;
 };
 
 }  // namespace ordeal::sim::process

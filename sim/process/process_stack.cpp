@@ -87,9 +87,10 @@ std::vector<std::pair<Address, std::string>> unwind(
 
 // libdw needs a larger stack than a fiber has.
 std::vector<Frame> ProcessCode::stack_of(Tracee& thread) const {
+  const auto work = [&] { return unwind(thread, mappings_); };
   std::vector<Frame> frames;
-  for (const auto& [address, line] :
-       std::async(std::launch::async, unwind, std::ref(thread), std::cref(mappings_)).get()) {
+  auto unwound = std::async(std::launch::async, work);  // tidy-ok: nothing else runs meanwhile
+  for (const auto& [address, line] : unwound.get()) {
     if (mapping_at(address) == nullptr) break;
     frames.push_back({function_at(address), name_of(address), line});
   }

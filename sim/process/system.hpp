@@ -87,6 +87,10 @@ struct Thread {
 
 /// Returns the id and the name of a thread, e.g. "5 (worker)".
 std::string thread_text(const Thread& thread);
+/// The kernel forces the signal of a trap on a thread. If that was blocked or ignored, it unblocks
+/// the signal and removes the program's action. This restores both, if the program has an action.
+/// The caller then stores the registers.
+void undo_forced_signal(Thread& thread, int signal);
 
 inline constexpr Address kIgnoreSignal = 1;  ///< SIG_IGN
 

@@ -3,6 +3,7 @@
 #include <elf.h>
 #include <sched.h>
 #include <sys/ptrace.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 
 #include <algorithm>
@@ -42,6 +43,15 @@ std::vector<iovec> slice(std::span<const iovec> pieces, std::size_t skip, std::s
   }
   limit = total;
   return parts;
+}
+
+// Returns true for the calls that can take milliseconds in the kernel and end early for a signal,
+// as on a tmpfs or on /dev/zero. An interrupt by the watchdog would have the same effect.
+bool is_long_call(const user_regs_struct& call) {
+  constexpr std::uint64_t kLongReadBytes = 256 * 1024;
+  const bool reads = call.orig_rax == SYS_read || call.orig_rax == SYS_pread64;
+  return reads ? call.rdx >= kLongReadBytes
+               : call.orig_rax == SYS_fallocate || call.orig_rax == SYS_sendfile;
 }
 
 void require_transferred(ssize_t count, std::size_t size) {
@@ -94,6 +104,7 @@ void Tracee::store_registers() const { ::ptrace(PTRACE_SETREGS, id_, 0, &registe
 
 Tracee::Stop Tracee::resume(int signal, Duration processor_time) {
   unmodified_result_.reset();
+  if (is_at_call_entry_ && is_long_call(registers_)) run_to_call_exit();
   TracerThread::begin_watch(id_, processor_time);
   ::ptrace(PTRACE_CONT, id_, 0, signal);
   const int status = wait();
@@ -158,17 +169,21 @@ std::int64_t Tracee::execute(long number, std::initializer_list<std::uint64_t> a
   changed.orig_rax = is_at_call_entry_ ? changed.rax : kNoCall;
   const Register* next = kArgumentRegisters;
   for (const std::uint64_t argument : arguments) changed.** next++ = argument;
-  // Elsewhere, a temporary `syscall` instruction is needed, which shared code cannot take.
-  const std::uint64_t code = is_at_call_entry_ ? 0 : next_code();
-  if (!is_at_call_entry_ && !poke(registers_.rip, (code & ~0xffffULL) | kSyscallInstruction))
+  // Elsewhere, a `syscall` instruction is needed. Until the vDSO is mapped, it is a temporary one.
+  std::optional<std::uint64_t> replaced;
+  if (!is_at_call_entry_ && peek(kSyscallAddress) == kSyscallInstruction) {
     changed.rip = kSyscallAddress;
+  } else if (!is_at_call_entry_) {
+    replaced = next_code();
+    poke(registers_.rip, (*replaced & ~0xffffULL) | kSyscallInstruction);
+  }
   ::ptrace(PTRACE_SETREGS, id_, 0, &changed);
   if (is_at_call_entry_) return run_to_call_exit();
   // No signal handler may run before the instruction.
   const SignalSet blocked = blocked_signals();
   set_blocked_signals(~SignalSet{0});
   while (WSTOPSIG(step()) != kCallStop) continue;
-  poke(registers_.rip, code);
+  if (replaced) poke(registers_.rip, *replaced);
   const std::int64_t result = run_to_call_exit();
   set_blocked_signals(blocked);
   return result;

@@ -11,23 +11,22 @@
 namespace ordeal::sim::process {
 namespace {
 
-// The kernel forces the signal of a trap on the thread. If that was blocked or ignored, it has
-// unblocked the signal and removed the program's handler. The caller stores the registers.
-void undo_forced_signal(Thread& thread, int signal) {
-  Tracee& tracee = thread.tracee;
-  const SignalAction& action = thread.process.actions[static_cast<std::size_t>(signal)];
-  if (action.handler == 0) return;
-  constexpr Address kOld = kScratchAddress + sizeof action;
-  tracee.put(kScratchAddress, action);
-  tracee.execute(SYS_rt_sigaction, {static_cast<std::uint64_t>(signal), kScratchAddress, kOld, 8});
-  if (action.handler != kIgnoreSignal && tracee.get<SignalAction>(kOld).handler == 0)
-    tracee.set_blocked_signals(tracee.blocked_signals() | signal_bit(signal));
-}
+constexpr std::uint64_t kResumeFlag = 0x10000;
 
-// Go has a handler, and repairing it costs three stops. No program blocks only this signal.
+// Without a handler, nothing tells whether SIGTRAP was blocked. It is taken to be if the signals of
+// other faults are, as after sigfillset(3).
+//
+// Checking a handler costs three stops, and Go has one. That is skipped if no signal is blocked,
+// unless the thread may be in the handler itself, with only SIGTRAP blocked.
 void undo_forced_trap(Thread& thread) {
-  const Address handler = thread.process.actions[SIGTRAP].handler;
-  if (handler == kIgnoreSignal || (handler != 0 && thread.tracee.blocked_signals() != 0))
+  constexpr SignalSet kTrap = signal_bit(SIGTRAP);
+  constexpr SignalSet kFaults =
+      signal_bit(SIGILL) | signal_bit(SIGABRT) | signal_bit(SIGBUS) | signal_bit(SIGFPE);
+  const SignalAction& action = thread.process.actions[SIGTRAP];
+  const SignalSet blocked = thread.tracee.blocked_signals();
+  if (action.handler <= kIgnoreSignal && (blocked & kFaults) == kFaults)
+    thread.tracee.set_blocked_signals(blocked | kTrap);
+  if (action.handler == kIgnoreSignal || blocked != 0 || (action.mask & ~kTrap) == 0)
     undo_forced_signal(thread, SIGTRAP);
   thread.tracee.store_registers();
 }
@@ -49,6 +48,17 @@ bool emulate_time_stamp_counter(Thread& thread, Duration now) {
 }
 
 }  // namespace
+
+void undo_forced_signal(Thread& thread, int signal) {
+  Tracee& tracee = thread.tracee;
+  const SignalAction& action = thread.process.actions[static_cast<std::size_t>(signal)];
+  if (action.handler == 0) return;
+  constexpr Address kOld = kScratchAddress + sizeof action;
+  tracee.put(kScratchAddress, action);
+  tracee.execute(SYS_rt_sigaction, {static_cast<std::uint64_t>(signal), kScratchAddress, kOld, 8});
+  if (action.handler != kIgnoreSignal && tracee.get<SignalAction>(kOld).handler == 0)
+    tracee.set_blocked_signals(tracee.blocked_signals() | signal_bit(signal));
+}
 
 std::string thread_text(const Thread& thread) {
   std::string name;
@@ -123,7 +133,12 @@ System::Trap System::handle_breakpoint(Thread& thread) {
   } else {
     code.remove(thread.tracee, *site);
   }
-  if (instruction.is_emulated()) registers.rip += instruction.size;
+  if (instruction.is_emulated()) {
+    registers.rip += instruction.size;
+  } else if (thread.tracee.has_hardware_breakpoint(registers.rip)) {
+    // That breakpoint came before the `int3`, and must not repeat.
+    registers.eflags |= kResumeFlag;
+  }
   undo_forced_trap(thread);
   if (!instruction.is_emulated())
     return pauses_.on_breakpoint(thread, *site) ? Trap::turn_over : Trap::invisible;

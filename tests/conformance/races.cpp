@@ -90,6 +90,7 @@ table_in_text:
   .byte 0x0f, 0xa2, 0xf0, 0xff, 0x07, 0x0f, 0x05, 0xc3
 )");
 extern "C" const char copied_increment[12], table_in_text[8];
+extern "C" const char __executable_start[];  // NOLINT: the linker defines it
 
 // Copies a function to shared read-only memory while it has another thread, as .NET does.
 PROBE(copy_own_code) {
@@ -106,8 +107,29 @@ PROBE(copy_own_code) {
 PROBE(own_breakpoint) {
   count_signal(SIGTRAP);
   race_with([] { ++shared_counter; });
-  asm volatile("int3");
+  asm volatile("int3; int3");
   SHOW(signals_seen);
+}
+
+PROBE(block_all_signals) {
+  sigset_t mask;
+  sigfillset(&mask);
+  sigprocmask(SIG_BLOCK, &mask, nullptr);
+  race_with([] { ++shared_counter; });
+  sigprocmask(SIG_BLOCK, nullptr, &mask);
+  SHOW(sigismember(&mask, SIGTRAP));
+}
+
+// Puts data that looks like `syscall` instructions where it had mapped code.
+PROBE(reuse_unmapped_code) {
+  constexpr std::size_t kBytes = sizeof buffer;
+  const int file = MUST(open("/proc/self/exe", O_RDONLY));
+  void* place = mmap(nullptr, kBytes, PROT_READ | PROT_EXEC, MAP_PRIVATE, file, 0);
+  mmap(place, kBytes, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0);
+  for (std::size_t i = 0; i < kBytes; i += 2)
+    std::memcpy(static_cast<char*>(place) + i, "\x0f\x05", 2);
+  join(in_thread([] {}));
+  std::puts(std::memchr(place, 0xcc, kBytes) != nullptr ? "corrupt" : "intact");
 }
 
 PROBE(spin_on_flag) {
@@ -121,6 +143,20 @@ PROBE(spin_until_signal) {
   alarm(1);
   while (signals_seen == 0) continue;
   std::puts("signaled");
+}
+
+PROBE(spin_and_ignore_trap) {
+  signal(SIGTRAP, SIG_IGN);
+  release_later();
+  while (is_released == 0) continue;
+  std::puts(signal(SIGTRAP, SIG_DFL) == SIG_IGN ? "ignored" : "reset");
+}
+
+// The kernel ends this call early for a signal, or for an interrupt by a tracer.
+PROBE(read_many_zeros) {
+  constexpr long kBytes = 128 << 20;
+  std::puts(read(open("/dev/zero", O_RDONLY), std::malloc(kBytes), kBytes) == kBytes ? "all"
+                                                                                     : "some");
 }
 
 PROBE(spin_and_count) {
@@ -159,6 +195,13 @@ PROBE(processor) {
   bool is_valid = false;
   asm volatile("rdrand %0; rdseed %k1" : "=r"(wide), "+r"(narrow), "=@ccc"(is_valid));
   std::printf("%d %lu %lx %lx\n", is_valid, narrow >> 32, wide, narrow);
+}
+
+// Replaces the first page of its code by a writable mapping, and then uses the rest.
+PROBE(remap_own_code) {
+  mmap(const_cast<char*>(__executable_start) + 4096, 4096, PROT_READ | PROT_WRITE | PROT_EXEC,
+       MAP_PRIVATE | MAP_FIXED, MUST(open("/proc/self/exe", O_RDONLY)), 4096);
+  case_processor();
 }
 
 }  // namespace conformance

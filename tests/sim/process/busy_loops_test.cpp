@@ -32,12 +32,19 @@ TEST_CASE("a thread that spins forever is named") {
   traced.finish();
   CHECK(!traced.world.failure());
   REQUIRE(traced.host.busy_loops().size() == 1);
-  CHECK(traced.host.busy_loops()[0].find("::case_spin() (ordeal_conformance+0x") != std::string::npos);
+  CHECK(traced.host.busy_loops()[0].find("::case_spin() (ordeal_conformance+0x") !=
+        std::string::npos);
 }
 
 TEST_CASE("a computation whose registers repeat is not taken for a spin") {
   if (skips_tracing()) return;
   CHECK(output_of_probe("count_in_memory") == "counted\n");
+}
+
+TEST_CASE("the watchdog neither shortens a long call nor resets an ignored SIGTRAP") {
+  if (skips_tracing()) return;
+  CHECK(output_of_probe("read_many_zeros") == "all\n");
+  CHECK(output_of_probe("spin_and_ignore_trap") == "ignored\n");
 }
 
 TEST_CASE("a loop that doubles a computation until the clock measures it ends") {

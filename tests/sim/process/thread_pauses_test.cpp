@@ -108,8 +108,23 @@ TEST_CASE("breakpoints spare data among the code, copies of code and the program
   if (skips_tracing()) return;
   for (std::uint64_t seed = 1; seed <= 6; ++seed) {
     CHECK(run_paused("copy_own_code", seed).output == "1 0\n");
-    CHECK(run_paused("own_breakpoint", seed).output == "complete\nsignals_seen: 1\n");
+    CHECK(run_paused("own_breakpoint", seed).output == "complete\nsignals_seen: 2\n");
   }
+}
+
+TEST_CASE("breakpoints leave a full signal mask as it is") {
+  if (skips_tracing()) return;
+  for (std::uint64_t seed = 1; seed <= 4; ++seed)
+    CHECK(run_paused("block_all_signals", seed).output.ends_with(": 1\n"));
+}
+
+TEST_CASE("breakpoints follow code that is unmapped or mapped again") {
+  if (skips_tracing()) return;
+  const std::string program = conformance_program("ordeal_conformance_static");
+  for (std::uint64_t seed = 1; seed <= 4; ++seed) {
+    CHECK(run_paused("reuse_unmapped_code", seed, std::nullopt, program).output == "intact\n");
+  }
+  CHECK(run_paused("remap_own_code", 1).output.starts_with("Ordeal virtual processor"));
 }
 
 TEST_CASE("programs see a fixed processor, whose random numbers follow from the seed") {
