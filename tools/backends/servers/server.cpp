@@ -87,6 +87,7 @@ sim::process::JobId Server::launch() {
         }
       });
   command.is_pausable = true;
+  state_->log_unfinished_lines(node_);  // Of the setup command or of the previous server.
   state_->log(node_, "[sim] starting " + arguments_.front());
   return state_->start(node_, std::move(command), &supervisor_);
 }
