@@ -53,7 +53,7 @@ def native_passes(module, version):
         cases = parse_cases(output.read().decode(errors="replace").splitlines())
     passes = sorted(case for case, (result, _) in cases.items() if result == "pass")
     if not passes:
-        raise programs.Unavailable(f"no case of {module} passes natively")
+        raise programs.Broken(f"no case of {module} passes natively")
     cached.parent.mkdir(parents=True, exist_ok=True)
     cached.write_text(json.dumps(passes))
     return passes
@@ -74,8 +74,8 @@ def simulate_module(folder, module):
     return parse_cases(event.get("message", {}).get("line", "") for event in events)
 
 
-def simulate_class(folder, module, name):
-    """Runs a class alone. Returns the results of its cases, its warnings EVD020, and the outcome."""
+def simulate_alone(folder, module, name):
+    """Runs a class or a case. Returns the results of the cases, the warnings EVD020, and the outcome."""
     runs = folder / name
     record = programs.run_scenario(write_scenario(folder, module, name), "--keep", "all",
                                    "--runs-dir", runs)
@@ -88,23 +88,26 @@ def simulate_class(folder, module, name):
 def measure(module):
     """Returns the number of cases that pass natively, and those that do not pass when simulated.
 
-    The module runs as a whole. Only the classes with differences run again, to get their warnings.
+    The module runs as a whole. A case that differs runs again alone, so that the warning of another
+    case cannot excuse it. If it has no result, its class runs, because that may have ended early.
     """
     version = programs.debian_version(package())
     passes = native_passes(module, version)
     differences = []
     with tempfile.TemporaryDirectory() as folder:
         cases = simulate_module(Path(folder), module)
-        run_alone = functools.cache(functools.partial(simulate_class, Path(folder), module))
+        run_alone = functools.cache(functools.partial(simulate_alone, Path(folder), module))
         for case in passes:
-            if cases.get(case, [None])[0] == "pass":
-                continue
-            alone, warnings, outcome = run_alone(case.rpartition(".")[0])
-            # Another class may have ended the module's run.
+            alone, warnings, outcome = {}, [], ""
+            if case not in cases:
+                alone, warnings, outcome = run_alone(case.rpartition(".")[0])
             result, reason = cases.get(case) or alone.get(case) or ("no result", outcome)
-            if result != "pass":
-                differences.append({"case": case.removeprefix("test."), "result": result,
-                                    "reason": reason, "warnings": warnings})
+            if result == "pass":
+                continue
+            if result in RESULTS:
+                warnings = run_alone(case)[1]
+            differences.append({"case": case.removeprefix("test."), "result": result,
+                                "reason": reason, "warnings": warnings})
     return {"version": version, "native": len(passes), "differences": differences}
 
 

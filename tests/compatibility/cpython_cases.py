@@ -1,4 +1,4 @@
-"""cpython_cases.py MODULE [CLASS]: runs CPython's tests, and prints a line for each case.
+"""cpython_cases.py MODULE [CLASS | CASE]: runs CPython's tests, and prints a line for each case.
 
 Each class runs in a child process, so that one that hangs or dies does not affect the others.
 """
@@ -68,7 +68,7 @@ def run_class(cases, output):
         os.killpg(child, signal.SIGKILL)
 
 
-def main(module, only_class=None):
+def main(module, selection=None):
     import test.support
     test.support.use_resources, test.support.verbose = [], 0
     output = os.dup(1)
@@ -77,8 +77,8 @@ def main(module, only_class=None):
         if not any(part in case.id() for parts in EXCLUDED.values() for part in parts):
             classes.setdefault(case.id().rpartition(".")[0], []).append(case)
     for name, cases in classes.items():
-        if only_class in (None, name):
-            run_class(cases, output)
+        if selected := [case for case in cases if selection in (None, name, case.id())]:
+            run_class(selected, output)
 
 
 if __name__ == "__main__":

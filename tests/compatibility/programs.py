@@ -1,6 +1,8 @@
 """Finds the packaged programs, and runs `sim`."""
 import contextlib
 import ctypes
+import functools
+import hashlib
 import json
 import os
 import shutil
@@ -19,6 +21,10 @@ INSTALLATION = threading.Lock()
 
 class Unavailable(Exception):
     """A program is not installed and cannot be installed."""
+
+
+class Broken(Unavailable):
+    """A program is installed, but its test cannot be set up. That fails the test."""
 
 
 def debian_version(package):
@@ -50,6 +56,12 @@ def conda_package(specification):
     path = subprocess.check_output(["bash", "-c", activate], text=True,
                                    env={**os.environ, "CONDA_PREFIX": str(prefix)})
     return installed(), path.strip()
+
+
+@functools.cache
+def sim_hash():
+    """Identifies the build of `sim`, so that the seeds of different builds are not added up."""
+    return hashlib.sha256(Path(shutil.which("sim")).read_bytes()).hexdigest()
 
 
 def sim(*arguments, path=None):

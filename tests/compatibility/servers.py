@@ -64,57 +64,89 @@ def prepared_scenario(server, folder, path):
     done = subprocess.run(command[1], shell=True, cwd=copy, env={**os.environ, "PATH": path},
                           stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
     if done.returncode != 0:
-        raise programs.Unavailable(f"`{command[1]}` failed: {' '.join(done.stdout.split())[-300:]}")
+        raise programs.Broken(f"`{command[1]}` failed: {' '.join(done.stdout.split())[-300:]}")
     return copy / scenario.name
 
 
-def successes(folder):
-    """Returns the begin and the end of each operation that succeeded in a saved run, in ns."""
-    invoked, found = {}, []
+def steps_of(event):
+    """Returns the function and the value of an operation, or of each part of a transaction."""
+    if event["f"] == "txn":
+        return [("read" if part[0] == "r" else part[0], part[2]) for part in event["value"]]
+    return [(event["f"], event.get("value"))]
+
+
+def read_history(folder):
+    """Returns the begin and the end of each acknowledged update, in ns, and whether a read found data.
+
+    Other successes prove nothing, because a server that stores nothing also answers "no such key".
+    """
+    invoked, updates, has_read_data = {}, [], False
     for line in (folder / "history.jsonl").read_text(encoding="utf-8").splitlines()[1:]:
         event = json.loads(line)
         if event["type"] == "invoke":
             invoked[event["process"]] = event["time"]
-        elif event["type"] == "ok":
-            found.append((invoked[event["process"]], event["time"]))
-    return found
+        for function, value in steps_of(event) if event["type"] == "ok" else []:
+            if function != "read":
+                updates.append((invoked[event["process"]], event["time"]))
+            elif value not in (None, []):
+                has_read_data = True
+    return updates, has_read_data
 
 
-def served_periods(record, folder, has_clients):
-    """Says for the time before the first restart, and after each, whether the server worked then.
+def logged_times(log, text, begin, end):
+    """Returns the times, in ns, at which `sim` wrote `text` to a log during a period."""
+    found = re.findall(rf"^(\d+)\.(\d+) s  \[sim\] {text}", log, re.MULTILINE)
+    return [time for time in (int(seconds + ms) * 10**6 for seconds, ms in found) if begin <= time < end]
 
-    In a cluster, the peers could serve alone, so a period counts from when its last server became
-    ready. Without clients, that readiness is the only evidence.
+
+def period_problem(logs, updates, begin, end):
+    """Says why the servers did not work during a period, or returns None.
+
+    In a cluster, the peers could serve alone, so each server that starts in the period must become
+    ready, and only later updates count. Without clients, `updates` is None and readiness suffices.
     """
-    logs = "".join(log.read_text(errors="replace") for log in folder.glob("*.log"))
-    ready_ns = [int(seconds + ms) * 10**6 for seconds, ms in
-                re.findall(r"^(\d+)\.(\d+) s  \[sim\] the server is ready$", logs, re.MULTILINE)]
+    ready = []
+    for name, log in logs.items():
+        times = logged_times(log, "the server is ready", begin, end)
+        if logged_times(log, "starting ", begin, end) and not times:
+            return f"{name} did not become ready"
+        ready += times
+    if not ready:
+        return "no server became ready"
+    if updates is not None and not any(max(ready) <= first and last <= end for first, last in updates):
+        return "no update succeeded"
+    return None
+
+
+def service_problems(record, folder, has_clients):
+    """Returns a problem or None for the time before the first restart, and for that after each."""
+    if "faults" not in record or not (folder / "history.jsonl").exists():
+        return ["the run was not saved"]
+    logs = {log.stem: log.read_text(errors="replace") for log in sorted(folder.glob("*.log"))}
     restarts = [fault for fault in record["faults"] if fault["kind"] in RESTARTING_FAULTS]
     begins = [0] + [fault.get("ended_ns", math.inf) for fault in restarts]
     ends = [fault["began_ns"] for fault in restarts] + [math.inf]
-    operations = successes(folder)
-
-    def is_served(begin, end):
-        ready = max((time for time in ready_ns if begin <= time < end), default=None)
-        return ready is not None and (
-            not has_clients or any(ready <= first and last <= end for first, last in operations))
-
-    return [is_served(begin, end) for begin, end in zip(begins, ends)]
+    updates, has_read_data = read_history(folder) if has_clients else (None, True)
+    found = []
+    for index, (begin, end) in enumerate(zip(begins, ends)):
+        problem = period_problem(logs, updates, begin, end)
+        found.append(problem and problem + (f" after restart {index}" if index else " at first"))
+    if not has_read_data and not found[-1]:
+        found[-1] = "no read returned data"
+    return found
 
 
 def measure_seed(arguments, runs, path, has_clients):
     """Runs a pair: `sim run` repeats a run that it saves, and reports EVD011 if the digests differ."""
     record = programs.run_scenario(*arguments, "--keep", "all", "--runs-dir", runs, path=path)
-    has_run = (runs / "latest/history.jsonl").exists()
-    periods = served_periods(record, runs / "latest", has_clients) if has_run else [False]
+    by_period = service_problems(record, runs / "latest", has_clients)
     shutil.rmtree(runs, ignore_errors=True)
     notes = [] if record["verdict"] == "pass" else [programs.outcome_text(record)]
-    if False in periods:
-        restarts = periods.index(False)
-        notes.append("no service " + (f"after restart {restarts}" if restarts else "at first"))
-    return {"starts": periods[0],
-            "recovers": record["verdict"] == "pass" and len(periods) > 1 and all(periods),
-            "repeats": has_run and record.get("code") != "EVD011",
+    notes += [problem for problem in by_period if problem][:1]
+    starts = not by_period[0]
+    return {"starts": starts,
+            "recovers": not notes and len(by_period) > 1,
+            "repeats": starts and record.get("code") != "EVD011",
             "has_clients": has_clients, "digest": record.get("digest"), "notes": notes,
             "warnings": [text for text in record["warnings"] if text.startswith("EVD020")]}
 
@@ -134,7 +166,7 @@ def add_speed(result, arguments, path):
 def measure(server, seeds):
     """Returns the version, a hash of what was run, and the results by seed. Raises Unavailable."""
     version, path = find(server)
-    subject = f"{version} {server.command} {server.text()}"
+    subject = f"{programs.sim_hash()} {version} {server.command} {server.text()}"
     has_clients = "\nclients:" in server.text()
     results = {}
     with tempfile.TemporaryDirectory() as folder:

@@ -19,9 +19,10 @@ This page lists the packaged programs that the nightly tests run in the simulato
 
 Each server has ordinary settings, and its scenario kills it and, in most cases, cuts its power.
 
-- **Starts:** it became ready, and an operation of a client succeeded before the first fault.
-- **Recovers:** it became ready after each restart, a later operation succeeded, and all checks passed.
-- **Repeats:** the two runs of each seed had the same digest.
+- **Starts:** every node that was started became ready, and then an update succeeded, before the first fault.
+- **Recovers:** the same holds after each restart, some read returned data, and all checks passed.
+  The checks include the history unless the server may lose acknowledged writes.
+- **Repeats:** it started, and the two runs of each seed had the same digest.
 - **Speed:** simulated seconds per second of processor time of the simulator, the servers and the clients together,
   including their start. With "≥", real time was measured instead.
 """
@@ -30,8 +31,8 @@ CPYTHON_INTRODUCTION = """
 ## CPython's tests
 
 CPython's own tests of the operating system interface run natively, as a user other than root, and simulated. Only the
-cases that pass natively count. A difference is *silent* unless the run of its class had the warning EVD020, which names
-what is not simulated.
+cases that pass natively count. A difference is *silent* unless a run of that case alone, or of its class if the case
+had no result, gave the warning EVD020, which names what is not simulated.
 """
 
 
@@ -71,6 +72,8 @@ def server_cells(result):
     if "seeds" not in result:
         return ["skipped" if result else "not measured", "", "", "", ""]
     seeds = result["seeds"].values()
+    if not any(seed["starts"] for seed in seeds):
+        return ["no", "", "", "", len(seeds)]
     return [*(check_cell(seeds, check) for check in servers.CHECKS), speed_cell(seeds), len(seeds)]
 
 
