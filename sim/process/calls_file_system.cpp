@@ -202,8 +202,12 @@ Result sys_ftruncate(Call& call, Fd descriptor, off_t size) {
 Result sys_truncate(Call& call, Path path, off_t size) {
   if (size < 0) return -EINVAL;
   const Descriptor file = locate(call, path);
-  if (const auto inode = call.system.journal().find(reopening_path(file)))
+  if (const auto inode = call.system.journal().find(reopening_path(file))) {
+    // A power cut may repeat what the journal holds, so the permissions are checked first.
+    if (const Result error = call.execute(SYS_truncate, path.address(), size_of(inode->file)))
+      return error;
     call.system.journal().before_truncation(inode, size);
+  }
   const Result result = call.tracee.execute();
   if (result == 0) note_file_event(call.system, file, IN_MODIFY);
   return result;

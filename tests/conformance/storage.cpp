@@ -70,6 +70,11 @@ void punch_step(const Step& step) {
                  atol(step.text)));
 }
 
+void refused_truncate_step(const Step& step) {
+  MUST(chmod(step.name, 0444));
+  MUST(truncate(step.name, step.number()) == 0 ? -1 : 0);
+}
+
 void set_view(void* address) {
   MUST(address == MAP_FAILED ? -1 : 0);
   view = static_cast<char*>(address);
@@ -117,6 +122,7 @@ constexpr struct {
     {"ring_fsync", [](S s) { ring_step(s, IORING_OP_FSYNC, 0); }},
     {"punch", punch_step},
     {"truncate", [](S s) { MUST(ftruncate(s.open_file(), s.number())); }},
+    {"refused_truncate", refused_truncate_step},
     {"sync", [](S s) { MUST(fdatasync(s.open_file())); }},
     {"try_sync", [](S s) { fdatasync(s.open_file()); }},
     {"fsync", [](S s) { MUST(fsync(open(s.name, O_RDONLY))); }},

@@ -92,6 +92,8 @@ const CrashCase kSystemCallCases[] = {
     {"exchange a b; cut random", {"", "a=B b=old"}},
     {"exchange a b; write a 0 N; sync_directory; cut", {"a=B b=old"}},
     {"exchange a b; fsync a; cut", {""}, {"a=B b=old"}},
+    // Calls that fail
+    {"refused_truncate a 0; cut keep", {""}},
     // Holes
     {"punch a 1 1; cut random", {"", "a=o.d"}},
     {"punch a 1 99999999999; sync a; cut", {"a=o."}},
