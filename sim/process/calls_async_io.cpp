@@ -61,8 +61,7 @@ Result transfer_async(Call& call, const iocb& request, RealFile* file) {
       return file ? write(call.pieces_at(buffer, size)) : execute(SYS_pwritev);
     case IOCB_CMD_FSYNC:
     case IOCB_CMD_FDSYNC:
-      if (file) return 0;
-      [[fallthrough]];
+      return 0;
     default:
       call.refuse("AIO operation " + std::to_string(request.aio_lio_opcode), EINVAL);
       throw CallError{EINVAL};
@@ -91,8 +90,11 @@ void submit_async(Call& call, const std::shared_ptr<AsyncContext>& context, Addr
     if (counter) counter->write(bytes_of(std::uint64_t{1}));
   };
   const int operation = request.aio_lio_opcode;
-  if (file && (operation == IOCB_CMD_FSYNC || operation == IOCB_CMD_FDSYNC))
-    return start_sync(call.system, file->whole_file(), complete);
+  if (operation == IOCB_CMD_FSYNC || operation == IOCB_CMD_FDSYNC) {
+    if (const std::optional<SyncRequest> wanted = sync_request_of(call, descriptor))
+      return start_sync(call.system, *wanted, complete);
+    if (!real && call.execute(SYS_fsync, descriptor) != 0) throw CallError{EINVAL};
+  }
   const bool syncs = file && event.res > 0 &&
                      (operation == IOCB_CMD_PWRITE || operation == IOCB_CMD_PWRITEV) &&
                      ((file->flags & O_DSYNC) || (request.aio_rw_flags & (RWF_DSYNC | RWF_SYNC)));

@@ -17,10 +17,6 @@
 namespace ordeal::sim::process {
 namespace {
 
-std::string name_of_descriptor(const Call& call, int descriptor) {
-  return name_on_disk(call.tracee.path_of(descriptor)).value_or("");
-}
-
 // Opening
 
 // Returns the observer for a descriptor that is open for writing, or null if it needs none.
@@ -231,25 +227,13 @@ Result sys_fallocate(Call& call, Fd descriptor, Flags mode, off_t offset, off_t 
   return grows && !keeps_size ? file->truncate(offset + length) : 0;
 }
 
-// Returns the inode number of an open file or folder, or 0 if it is not on the disk.
-ino_t inode_on_disk(const Call& call, int descriptor) {
-  const struct stat status = status_of(call.tracee, descriptor);
-  return call.system.sandbox().is_data_device(status.st_dev) ? status.st_ino : 0;
-}
-
-Result sys_fsync(Call& call, Fd descriptor) {
-  if (call.wait.has_started) return sync_to_disk(call, {});
-  if (const auto file = disk_file(call, descriptor)) return sync_to_disk(call, file->whole_file());
-  const ino_t inode = inode_on_disk(call, descriptor);
-  if (inode == 0) return kNative;
-  if (const Result error = call.tracee.execute()) return error;  // For O_PATH or a FIFO.
-  return sync_to_disk(call, {{{inode}}, name_of_descriptor(call, descriptor)});
-}
+Result sys_fsync(Call& call, Fd descriptor) { return sync_file(call, descriptor); }
 
 Result sys_syncfs(Call& call, Fd descriptor) {
   if (call.wait.has_started) return sync_to_disk(call, {});
   if (!is_open_for_io(call, descriptor)) return -EBADF;
-  return inode_on_disk(call, descriptor) != 0 ? sync_to_disk(call, {}) : 0;
+  const dev_t device = status_of(call.tracee, descriptor).st_dev;
+  return call.system.sandbox().is_data_device(device) ? sync_to_disk(call, {}) : 0;
 }
 
 Result sys_sync(Call& call) { return sync_to_disk(call, {}); }

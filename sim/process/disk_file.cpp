@@ -1,5 +1,7 @@
 #include "sim/process/disk_file.hpp"
 
+#include "sim/process/path_argument.hpp"
+
 namespace ordeal::sim::process {
 namespace {
 
@@ -70,6 +72,22 @@ Result sync_to_disk(Call& call, const SyncRequest& request) {
   return kBlock;
 }
 
+std::optional<SyncRequest> sync_request_of(const Call& call, int descriptor, ByteRange range) {
+  if (const auto file = std::dynamic_pointer_cast<DiskFile>(call.file(descriptor)))
+    return file->sync_request(range);
+  const struct stat status = status_of(call.tracee, descriptor);
+  if (!call.system.sandbox().is_data_device(status.st_dev)) return std::nullopt;
+  if (const Result error = call.execute(SYS_fsync, descriptor))  // For O_PATH or a FIFO.
+    throw CallError{static_cast<int>(-error)};
+  return SyncRequest{{{status.st_ino, range}}, name_of_descriptor(call, descriptor)};
+}
+
+Result sync_file(Call& call, int descriptor, ByteRange range) {
+  if (call.wait.has_started) return sync_to_disk(call, {});
+  const std::optional<SyncRequest> request = sync_request_of(call, descriptor, range);
+  return request ? sync_to_disk(call, *request) : kNative;
+}
+
 Result finish_write(Call& call, const std::shared_ptr<File>& file, Result count, bool syncs) {
   const auto* on_disk = dynamic_cast<const DiskFile*>(file.get());
   if (on_disk == nullptr || count <= 0 || (!syncs && (file->flags & O_DSYNC) == 0)) return count;
@@ -94,6 +112,10 @@ std::optional<std::string> name_on_disk(const std::string& path) {
   const std::string prefix = std::string(kDataFolder) + '/';
   if (!path.starts_with(prefix)) return std::nullopt;
   return path.substr(prefix.size());
+}
+
+std::string name_of_descriptor(const Call& call, int descriptor) {
+  return name_on_disk(call.tracee.path_of(descriptor)).value_or("");
 }
 
 }  // namespace ordeal::sim::process

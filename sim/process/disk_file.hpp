@@ -30,10 +30,9 @@ class DiskFile final : public RealFile {
   Result punch_hole(off_t offset, off_t length) override;
   bool refuses_growth() override { return system().node().disk().refuses_growth(name_); }
   const std::shared_ptr<Journal::Inode>& inode() const { return inode_; }
-  /// Returns the request of fsync(2).
-  SyncRequest whole_file() const { return {{{inode_->number}}, name_}; }
+  SyncRequest sync_request(ByteRange range) const { return {{{inode_->number, range}}, name_}; }
   /// Returns the request that O_DSYNC adds to the last successful write through this object.
-  SyncRequest last_write() const { return {{{inode_->number, last_write_}}, name_}; }
+  SyncRequest last_write() const { return sync_request(last_write_); }
 
  private:
   std::shared_ptr<Journal::Inode> inode_;
@@ -50,6 +49,12 @@ void start_sync(System& system, const SyncRequest& request,
 /// needs to pass the request.
 Result sync_to_disk(Call& call, const SyncRequest& request);
 
+/// Returns the request that syncs `range` of an open file or folder, or nothing if that is not on
+/// the disk. Throws CallError if it cannot be synced.
+std::optional<SyncRequest> sync_request_of(const Call& call, int descriptor, ByteRange range = {});
+/// Implements fsync(2) for `range`. Returns kNative if the file is not on the disk.
+Result sync_file(Call& call, int descriptor, ByteRange range = {});
+
 /// Ends a call that has written `count` bytes to `file`, or failed with that result. If the file is
 /// on the disk, and has O_DSYNC or `syncs` is true, it starts a sync and returns kBlock. The
 /// handler must then return resume_write() for as long as Wait::is_syncing is true.
@@ -63,5 +68,7 @@ bool is_open_for_io(Call& call, int descriptor);
 
 /// Returns `path` relative to /data, or nothing if it is not below that folder.
 std::optional<std::string> name_on_disk(const std::string& path);
+/// Likewise for the path of an open file. Returns an empty string instead of nothing.
+std::string name_of_descriptor(const Call& call, int descriptor);
 
 }  // namespace ordeal::sim::process

@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
+#include "sim/process/disk_file.hpp"
 #include "sim/process/nested_calls.hpp"
-#include "sim/process/real_file.hpp"
 #include "sim/process/ring_request.hpp"
 
 namespace ordeal::sim::process {
@@ -85,6 +85,14 @@ Result transfer_on_socket(const Attempt& attempt) {
   if ((flags & MSG_WAITALL) == 0) return or_partial_count(attempt, result);
   if (!kHasHeader) attempt.request.full_size = entry.len;
   return result;
+}
+
+// Linux syncs the bytes from `off` up to and including `off + len`, or all if both are 0.
+Result sync_range(const Attempt& attempt) {
+  const std::uint64_t first = attempt.entry.off, last = first + attempt.entry.len;
+  const ByteRange range = static_cast<off_t>(last) > 0 ? ByteRange{first, last + 1} : ByteRange{};
+  const Result result = sync_file(attempt.call, attempt.descriptor, range);
+  return result == kNative ? attempt.on_file(SYS_fsync) : result;
 }
 
 // Descriptors
@@ -242,7 +250,7 @@ constexpr OperationSpec kRingOperations[] = {
     {"NOP", [](const Attempt&) { return Result{0}; }},
     {"READV", transfer_vector<SYS_preadv2>, true, Inputs::pieces},
     {"WRITEV", transfer_vector<SYS_pwritev2>, true, Inputs::pieces},
-    {"FSYNC", as_call<SYS_fsync>, true},
+    {"FSYNC", sync_range, true},
     {"READ_FIXED", transfer_registered_buffer<SYS_preadv2>, true},
     {"WRITE_FIXED", transfer_registered_buffer<SYS_pwritev2>, true},
     {"POLL_ADD", poll_for_events, true},
@@ -292,17 +300,6 @@ constexpr OperationSpec kRingOperations[] = {
 static_assert(std::size(kRingOperations) == IORING_OP_SENDMSG_ZC + 1);
 
 // Running
-
-// Exchanges the saved inputs with the program's memory. No thread runs before they are exchanged
-// again, so handlers and the kernel read them from their original addresses.
-void swap_inputs(const Tracee& tracee, std::vector<RingRequest::Input>& inputs) {
-  for (auto& [address, bytes] : inputs) {
-    std::string present(bytes.size(), '\0');
-    tracee.read(address, present.data(), present.size());
-    if (present != bytes) tracee.write(address, std::exchange(bytes, present));
-  }
-  std::ranges::reverse(inputs);  // They may overlap.
-}
 
 // Runs an operation on RingRequest::file. If the program has closed all its descriptors for that,
 // it gets one meanwhile. A request waits even for a file with O_NONBLOCK.
@@ -357,11 +354,11 @@ Result attempt_request(Call& call, IoRing& ring, RingRequest& request) {
     return call.refuse(std::string("IORING_OP_") + operation.name, EINVAL);
   if (entry.flags & IOSQE_BUFFER_SELECT) return call.refuse("IOSQE_BUFFER_SELECT", EOPNOTSUPP);
   return result_of([&] {
-    swap_inputs(call.tracee, request.inputs);
+    request.swap_inputs(call.tracee);
     const Result result = result_of([&] {
       return run_operation(operation, {call, ring, request, entry, entry.fd});
     });
-    swap_inputs(call.tracee, request.inputs);
+    request.swap_inputs(call.tracee);
     return result;
   });
 }

@@ -130,6 +130,15 @@ RingRequest::RingRequest(const Call& call, const std::shared_ptr<IoRing>& owner,
       completions_before(owner->posted - owner->timeouts),
       entry(std::make_unique<io_uring_sqe>(submitted)) {}
 
+void RingRequest::swap_inputs(const Tracee& tracee) {
+  for (auto& [address, bytes] : inputs) {
+    std::string present(bytes.size(), '\0');
+    tracee.read(address, present.data(), present.size());
+    if (present != bytes) tracee.write(address, std::exchange(bytes, present));
+  }
+  std::ranges::reverse(inputs);  // They may overlap.
+}
+
 std::uint32_t submit_requests(Call& call, const std::shared_ptr<IoRing>& ring,
                               std::uint32_t limit) {
   const std::vector<SharedRequest> taken = take_requests(call, ring, limit);

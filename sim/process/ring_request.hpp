@@ -30,6 +30,10 @@ struct RingRequest {
   RingRequest& operator=(const RingRequest&) = delete;
   ~RingRequest() { system.cancel_timer(wait.timer); }
 
+  /// Exchanges `inputs` with the program's memory. No thread runs before they are exchanged again,
+  /// so handlers and the kernel read them from their original addresses.
+  void swap_inputs(const Tracee& tracee);
+
   System& system;
   std::weak_ptr<IoRing> ring;
   pid_t process;

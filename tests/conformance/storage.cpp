@@ -28,13 +28,13 @@ void write_step(const Step& step, int open_flags, int write_flags) {
   close(file);
 }
 
-void submit_step(const Step& step, int operation, int open_flags, int write_flags) {
+void submit_step(const Step& step, int operation, int file, int write_flags) {
   aio_context_t context = 0;
   MUST(syscall(SYS_io_setup, 1, &context));
   iocb request{};
   request.aio_lio_opcode = operation;
   request.aio_rw_flags = write_flags;
-  request.aio_fildes = step.open_file(open_flags);
+  request.aio_fildes = file;
   request.aio_buf = reinterpret_cast<std::uintptr_t>(step.text);
   request.aio_nbytes = strlen(step.text);
   request.aio_offset = step.number();
@@ -111,10 +111,11 @@ constexpr struct {
     {"o_dsync_append", [](S s) { write_step(s, O_APPEND | O_DSYNC, 0); }},
     {"rwf_dsync", [](S s) { write_step(s, 0, RWF_DSYNC); }},
     {"rwf_sync", [](S s) { write_step(s, 0, RWF_SYNC); }},
-    {"aio", [](S s) { submit_step(s, IOCB_CMD_PWRITE, 0, 0); }},
-    {"aio_o_dsync", [](S s) { submit_step(s, IOCB_CMD_PWRITE, O_DSYNC, 0); }},
-    {"aio_rwf_dsync", [](S s) { submit_step(s, IOCB_CMD_PWRITE, 0, RWF_DSYNC); }},
-    {"aio_fsync", [](S s) { submit_step(s, IOCB_CMD_FSYNC, 0, 0); }},
+    {"aio", [](S s) { submit_step(s, IOCB_CMD_PWRITE, s.open_file(), 0); }},
+    {"aio_o_dsync", [](S s) { submit_step(s, IOCB_CMD_PWRITE, s.open_file(O_DSYNC), 0); }},
+    {"aio_rwf_dsync", [](S s) { submit_step(s, IOCB_CMD_PWRITE, s.open_file(), RWF_DSYNC); }},
+    {"aio_fsync", [](S s) { submit_step(s, IOCB_CMD_FSYNC, s.open_file(), 0); }},
+    {"aio_sync_directory", [](S s) { submit_step(s, IOCB_CMD_FSYNC, open(".", O_RDONLY), 0); }},
     {"sendfile_o_dsync", send_step},
     {"copy_o_dsync", copy_step},
     {"ring", [](S s) { ring_step(s, IORING_OP_WRITE, 0); }},
