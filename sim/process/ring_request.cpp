@@ -31,13 +31,18 @@ void start_request(const SharedRequest& request) {
   schedule_request(request);
 }
 
-// A request with IOSQE_IO_DRAIN runs after all earlier ones and before all later ones.
+// A request with IOSQE_IO_DRAIN runs after all earlier ones and before all later ones. The others
+// may run in any order, so syncs come first, where they cover none of the writes.
 void start_held_requests(const IoRing& ring) {
+  std::vector<SharedRequest> syncs, others;
   for (const SharedRequest& request : ring.requests) {
-    if (request->drains && request != ring.requests.front()) return;
-    if (request->state == RingRequest::State::held) start_request(request);
-    if (request->drains) return;
+    if (request->drains && request != ring.requests.front()) break;
+    if (request->state == RingRequest::State::held)
+      (request->entry->opcode == IORING_OP_FSYNC ? syncs : others).push_back(request);
+    if (request->drains) break;
   }
+  std::ranges::for_each(syncs, start_request);
+  std::ranges::for_each(others, start_request);
 }
 
 bool has_request_failed(const RingRequest& request, Result result) {
@@ -106,7 +111,7 @@ std::vector<SharedRequest> take_requests(Call& call, const std::shared_ptr<IoRin
     const SharedRequest request = std::make_shared<RingRequest>(call, ring, *entry);
     taken.push_back(ring->requests.emplace_back(request));
     if (!first) first = request;
-    if (entry->flags & IOSQE_IO_DRAIN) first->drains = ring->uses_drain = true;
+    if (entry->flags & IOSQE_IO_DRAIN) request->drains = first->drains = ring->uses_drain = true;
     if (last) request->state = RingRequest::State::linked;
     if (last && !last->timeout && entry->opcode == IORING_OP_LINK_TIMEOUT) {
       last->timeout = request;

@@ -65,6 +65,15 @@ void ring_step(const Step& step, int operation, int open_flags) {
   MUST(ring.result());
 }
 
+// Submits a write with `flags` and a sync together.
+void ring_batch_step(const Step& step, int flags) {
+  Ring ring;
+  const int file = step.open_file();
+  ring.add(IORING_OP_WRITE, file, step.text, strlen(step.text), step.number()).flags = flags;
+  ring.add(IORING_OP_FSYNC, file);
+  MUST(ring.result());
+}
+
 void punch_step(const Step& step) {
   MUST(fallocate(step.open_file(), FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, step.number(),
                  atol(step.text)));
@@ -121,6 +130,9 @@ constexpr struct {
     {"ring", [](S s) { ring_step(s, IORING_OP_WRITE, 0); }},
     {"ring_o_dsync", [](S s) { ring_step(s, IORING_OP_WRITE, O_DSYNC); }},
     {"ring_fsync", [](S s) { ring_step(s, IORING_OP_FSYNC, 0); }},
+    {"ring_unordered", [](S s) { ring_batch_step(s, 0); }},
+    {"ring_linked", [](S s) { ring_batch_step(s, IOSQE_IO_LINK); }},
+    {"ring_drained", [](S s) { ring_batch_step(s, IOSQE_IO_DRAIN); }},
     {"punch", punch_step},
     {"truncate", [](S s) { MUST(ftruncate(s.open_file(), s.number())); }},
     {"refused_truncate", refused_truncate_step},

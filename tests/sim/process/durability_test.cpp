@@ -95,6 +95,10 @@ const CrashCase kSystemCallCases[] = {
     {"exchange a b; fsync a; cut", {""}, {"a=B b=old"}},
     // Calls that fail
     {"refused_truncate a 0; cut keep", {""}},
+    // A write and a sync that are submitted together
+    {"ring_unordered a 0 new; cut", {""}},
+    {"ring_linked a 0 new; cut", {"a=new"}},
+    {"ring_drained a 0 new; cut", {"a=new"}},
     // Holes
     {"punch a 1 1; cut random", {"", "a=o.d"}},
     {"punch a 1 99999999999; sync a; cut", {"a=o."}},
