@@ -6,6 +6,7 @@
 #include <sys/socket.h>
 
 #include <algorithm>
+#include <charconv>
 #include <climits>
 #include <cstddef>
 #include <filesystem>
@@ -175,6 +176,13 @@ Descriptor Call::borrow(int descriptor) const {
 
 std::string Call::resolve(int folder, const std::string& path) const {
   if (path.empty()) return {};
+  // The tracer cannot follow the links to the program's descriptors.
+  for (const std::string_view links : {"/proc/self/fd/", "/dev/fd/"}) {
+    if (!path.starts_with(links)) continue;
+    int linked = -1;
+    const char* rest = std::from_chars(&path[links.size()], &path[path.size()], linked).ptr;
+    if (linked >= 0 && *rest == '/') return resolve(linked, std::string(".") + rest);
+  }
   std::string absolute = path.substr(0, path.find_last_not_of('/') + 1);
   if (path[0] != '/') absolute = tracee.path_of(folder) + '/' + absolute;
   const std::size_t slash = absolute.rfind('/');

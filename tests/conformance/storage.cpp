@@ -84,6 +84,12 @@ void refused_truncate_step(const Step& step) {
   MUST(truncate(step.name, step.number()) == 0 ? -1 : 0);
 }
 
+void rename_through_proc_step(const Step& step) {
+  char source[80];
+  snprintf(source, sizeof source, "/proc/self/fd/%d/%s", open(".", O_RDONLY), step.name);
+  MUST(rename(source, step.argument));
+}
+
 void set_view(void* address) {
   MUST(address == MAP_FAILED ? -1 : 0);
   view = static_cast<char*>(address);
@@ -143,6 +149,7 @@ constexpr struct {
     {"syncfs", [](S s) { MUST(syncfs(open(s.name, O_RDONLY))); }},
     {"sync_file_range", [](S s) { MUST(sync_file_range(s.open_file(), 0, 0, 7)); }},
     {"rename", [](S s) { MUST(rename(s.name, s.argument)); }},
+    {"rename_through_proc", rename_through_proc_step},
     {"exchange",
      [](S s) { MUST(renameat2(AT_FDCWD, s.name, AT_FDCWD, s.argument, RENAME_EXCHANGE)); }},
     {"remove", [](S s) { MUST(remove(s.name)); }},

@@ -89,6 +89,7 @@ const CrashCase kSystemCallCases[] = {
     {"mkdir d; fsync .; remove b; rename a d/c; fsync d; cut", {"a- b- d/c=old"}},
     {"mkdir c; rename a c/c; fsync c; remove c/c; rename c d; fsync .; cut", {"a-"}},
     {"rename a c; aio_sync_directory; cut", {"a- c=old"}},
+    {"rename_through_proc a c; cut", {""}},
     {"replace a 0 N; sleep 6; cut", {""}, {"a=N"}},
     {"exchange a b; cut random", {"", "a=B b=old"}},
     {"exchange a b; write a 0 N; sync_directory; cut", {"a=B b=old"}},
