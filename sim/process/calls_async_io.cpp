@@ -48,7 +48,7 @@ Result transfer_async(Call& call, const iocb& request, RealFile* file) {
     return invoke_call(call, number, request.aio_fildes, buffer, size, request.aio_offset, 0);
   };
   const auto write = [&](const std::vector<iovec>& pieces) {
-    return file->write_at(call.tracee.gather(pieces, 0, SIZE_MAX), request.aio_offset);
+    return file->write_at(call.tracee.gather(pieces, 0, kWriteBytesMax), request.aio_offset);
   };
   switch (request.aio_lio_opcode) {
     case IOCB_CMD_PREAD:

@@ -3,6 +3,7 @@
 
 #include <sys/mman.h>
 
+#include <algorithm>
 #include <bit>
 
 #include "sim/process/path_argument.hpp"
@@ -63,8 +64,9 @@ Result sys_io_uring_enter(Call& call, Fd descriptor, unsigned submissions, unsig
   Wait& wait = call.wait;
   if (!std::exchange(wait.has_started, true)) {
     const bool is_polled = (ring->setup_flags & IORING_SETUP_SQPOLL) != 0;
-    const std::uint32_t taken =
-        submit_requests(call, ring, is_polled ? kRingEntriesMax : submissions);
+    const std::uint32_t limit =
+        std::min(is_polled ? kRingEntriesMax : submissions, kRingEntriesMax);
+    const std::uint32_t taken = submit_requests(call, ring, limit);
     wait.transferred = is_polled ? submissions : taken;
     wait.result = static_cast<Result>(ring->timeouts);
     wait.files = {ring};

@@ -20,7 +20,6 @@ using Pieces = std::vector<iovec>;
 // The most that is copied from a program before it is known how much the file accepts. It exceeds
 // the size of every message.
 constexpr std::size_t kChunkBytes = 256 * 1024;
-constexpr std::size_t kWriteBytesMax = 0x7ffff000;  // As in Linux.
 constexpr int kKnownMessageFlags = MSG_PEEK | MSG_DONTWAIT | MSG_WAITALL | MSG_TRUNC |
                                    MSG_NOSIGNAL | MSG_MORE | MSG_EOR | MSG_CONFIRM |
                                    MSG_CMSG_CLOEXEC | MSG_WAITFORONE | MSG_ERRQUEUE |

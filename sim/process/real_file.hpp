@@ -10,6 +10,8 @@ namespace ordeal::sim::process {
 
 /// The size of the largest file on ext4.
 inline constexpr off_t kFileBytesMax = (off_t{1} << 44) - 4096;
+/// The most that Linux writes in one call.
+inline constexpr std::size_t kWriteBytesMax = 0x7ffff000;
 
 /// The methods that change the file return what the corresponding system calls do.
 class RealFile : public File {

@@ -78,6 +78,8 @@ Result transfer_registered_buffer(const Attempt& attempt) {
 template <long kNumber>
 Result transfer_on_socket(const Attempt& attempt) {
   const io_uring_sqe& entry = attempt.entry;
+  if (kNumber == SYS_sendto && entry.addr2 != 0)
+    return attempt.call.refuse("IORING_OP_SEND with an address", EINVAL);
   constexpr bool kHasHeader = kNumber == SYS_sendmsg || kNumber == SYS_recvmsg;
   const std::uint32_t flags = entry.msg_flags | MSG_NOSIGNAL;
   const Result result = kHasHeader ? attempt.on_file(kNumber, entry.addr, flags)

@@ -129,7 +129,8 @@ bool System::handle_call(Thread& thread) {
   Result result = dispatch(*this, thread);
   report_disk_errors();
   if (result == kGone) return false;
-  if (result == kBlock && thread.may_have_signals) result = interrupt(thread);
+  if (result == kBlock && thread.may_have_signals)
+    result = result_of([&] { return interrupt(thread); });
   call_history.record(*this, thread, result);
   if (thread.tracee.log) thread.tracee.log->on_handled(result);
   Wait& wait = thread.wait;
