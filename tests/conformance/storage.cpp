@@ -28,13 +28,13 @@ void write_step(const Step& step, int open_flags, int write_flags) {
   close(file);
 }
 
-void submit_step(const Step& step, int operation, int open_flags, int write_flags) {
+void submit_step(const Step& step, int operation, int file, int write_flags) {
   aio_context_t context = 0;
   MUST(syscall(SYS_io_setup, 1, &context));
   iocb request{};
   request.aio_lio_opcode = operation;
   request.aio_rw_flags = write_flags;
-  request.aio_fildes = step.open_file(open_flags);
+  request.aio_fildes = file;
   request.aio_buf = reinterpret_cast<std::uintptr_t>(step.text);
   request.aio_nbytes = strlen(step.text);
   request.aio_offset = step.number();
@@ -65,9 +65,29 @@ void ring_step(const Step& step, int operation, int open_flags) {
   MUST(ring.result());
 }
 
+// Submits a write with `flags` and a sync together.
+void ring_batch_step(const Step& step, int flags) {
+  Ring ring;
+  const int file = step.open_file();
+  ring.add(IORING_OP_WRITE, file, step.text, strlen(step.text), step.number()).flags = flags;
+  ring.add(IORING_OP_FSYNC, file);
+  MUST(ring.result());
+}
+
 void punch_step(const Step& step) {
   MUST(fallocate(step.open_file(), FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, step.number(),
                  atol(step.text)));
+}
+
+void refused_truncate_step(const Step& step) {
+  MUST(chmod(step.name, 0444));
+  MUST(truncate(step.name, step.number()) == 0 ? -1 : 0);
+}
+
+void rename_through_proc_step(const Step& step) {
+  char source[80];
+  snprintf(source, sizeof source, "/proc/self/fd/%d/%s", open(".", O_RDONLY), step.name);
+  MUST(rename(source, step.argument));
 }
 
 void set_view(void* address) {
@@ -106,17 +126,22 @@ constexpr struct {
     {"o_dsync_append", [](S s) { write_step(s, O_APPEND | O_DSYNC, 0); }},
     {"rwf_dsync", [](S s) { write_step(s, 0, RWF_DSYNC); }},
     {"rwf_sync", [](S s) { write_step(s, 0, RWF_SYNC); }},
-    {"aio", [](S s) { submit_step(s, IOCB_CMD_PWRITE, 0, 0); }},
-    {"aio_o_dsync", [](S s) { submit_step(s, IOCB_CMD_PWRITE, O_DSYNC, 0); }},
-    {"aio_rwf_dsync", [](S s) { submit_step(s, IOCB_CMD_PWRITE, 0, RWF_DSYNC); }},
-    {"aio_fsync", [](S s) { submit_step(s, IOCB_CMD_FSYNC, 0, 0); }},
+    {"aio", [](S s) { submit_step(s, IOCB_CMD_PWRITE, s.open_file(), 0); }},
+    {"aio_o_dsync", [](S s) { submit_step(s, IOCB_CMD_PWRITE, s.open_file(O_DSYNC), 0); }},
+    {"aio_rwf_dsync", [](S s) { submit_step(s, IOCB_CMD_PWRITE, s.open_file(), RWF_DSYNC); }},
+    {"aio_fsync", [](S s) { submit_step(s, IOCB_CMD_FSYNC, s.open_file(), 0); }},
+    {"aio_sync_directory", [](S s) { submit_step(s, IOCB_CMD_FSYNC, open(".", O_RDONLY), 0); }},
     {"sendfile_o_dsync", send_step},
     {"copy_o_dsync", copy_step},
     {"ring", [](S s) { ring_step(s, IORING_OP_WRITE, 0); }},
     {"ring_o_dsync", [](S s) { ring_step(s, IORING_OP_WRITE, O_DSYNC); }},
     {"ring_fsync", [](S s) { ring_step(s, IORING_OP_FSYNC, 0); }},
+    {"ring_unordered", [](S s) { ring_batch_step(s, 0); }},
+    {"ring_linked", [](S s) { ring_batch_step(s, IOSQE_IO_LINK); }},
+    {"ring_drained", [](S s) { ring_batch_step(s, IOSQE_IO_DRAIN); }},
     {"punch", punch_step},
     {"truncate", [](S s) { MUST(ftruncate(s.open_file(), s.number())); }},
+    {"refused_truncate", refused_truncate_step},
     {"sync", [](S s) { MUST(fdatasync(s.open_file())); }},
     {"try_sync", [](S s) { fdatasync(s.open_file()); }},
     {"fsync", [](S s) { MUST(fsync(open(s.name, O_RDONLY))); }},
@@ -124,6 +149,7 @@ constexpr struct {
     {"syncfs", [](S s) { MUST(syncfs(open(s.name, O_RDONLY))); }},
     {"sync_file_range", [](S s) { MUST(sync_file_range(s.open_file(), 0, 0, 7)); }},
     {"rename", [](S s) { MUST(rename(s.name, s.argument)); }},
+    {"rename_through_proc", rename_through_proc_step},
     {"exchange",
      [](S s) { MUST(renameat2(AT_FDCWD, s.name, AT_FDCWD, s.argument, RENAME_EXCHANGE)); }},
     {"remove", [](S s) { MUST(remove(s.name)); }},

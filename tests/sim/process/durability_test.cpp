@@ -88,10 +88,18 @@ const CrashCase kSystemCallCases[] = {
     {"mkdir d; write d/c 0 C; fsync d/c; fsync d; cut", {""}, {"d/c=C"}},
     {"mkdir d; fsync .; remove b; rename a d/c; fsync d; cut", {"a- b- d/c=old"}},
     {"mkdir c; rename a c/c; fsync c; remove c/c; rename c d; fsync .; cut", {"a-"}},
+    {"rename a c; aio_sync_directory; cut", {"a- c=old"}},
+    {"rename_through_proc a c; cut", {""}},
     {"replace a 0 N; sleep 6; cut", {""}, {"a=N"}},
     {"exchange a b; cut random", {"", "a=B b=old"}},
     {"exchange a b; write a 0 N; sync_directory; cut", {"a=B b=old"}},
     {"exchange a b; fsync a; cut", {""}, {"a=B b=old"}},
+    // Calls that fail
+    {"refused_truncate a 0; cut keep", {""}},
+    // A write and a sync that are submitted together
+    {"ring_unordered a 0 new; cut", {""}},
+    {"ring_linked a 0 new; cut", {"a=new"}},
+    {"ring_drained a 0 new; cut", {"a=new"}},
     // Holes
     {"punch a 1 1; cut random", {"", "a=o.d"}},
     {"punch a 1 99999999999; sync a; cut", {"a=o."}},
@@ -108,6 +116,7 @@ const CrashCase kSystemCallCases[] = {
     {kPages + "write b 8192 x; ring_o_dsync b 0 y; cut", {"b=y."}},
     {kPages + "write b 8192 x; ring b 0 y; cut", {"b=B."}},
     {kPages + "write b 8192 x; ring b 0 y; ring_fsync b; cut", {"b=y.x."}},
+    {kPages + "write b 8192 x; ring b 0 y; ring_fsync b 0 y; cut", {"b=y."}},
     {kPages + "write b 8192 x; aio b 0 y; cut", {"b=B."}},
     {kPages + "write b 8192 x; aio b 0 y; aio_fsync b; cut", {"b=y.x."}},
     {kPages + "write b 4095 wx; o_dsync b 0 y; write b 1 z; cut", {"b=y.w."}},
