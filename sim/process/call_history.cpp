@@ -21,6 +21,8 @@ constexpr std::size_t kProblemsOnDiskMax = 5;
 constexpr std::size_t kProblemsElsewhereMax = 12;
 constexpr int kPathErrors[] = {ENOENT, EROFS, EACCES};
 constexpr int kRefusalErrors[] = {ENOSYS, EOPNOTSUPP, EAFNOSUPPORT, EPROTONOSUPPORT, ENOPROTOOPT};
+// These are left to the kernel only once their file has been found; see calls_procfs.cpp.
+constexpr std::uint64_t kCallsOnFoundFiles[] = {SYS_open, SYS_openat, SYS_readlink, SYS_readlinkat};
 
 // Any other call looks up its first path.
 struct CallIntents {
@@ -169,6 +171,8 @@ void CallHistory::record(System& system, const Thread& thread, Result result) tr
     *this = {};
     incarnation_ = incarnation;
   }
+  if (result == kNative && std::ranges::count(kCallsOnFoundFiles, thread.tracee.call_number()) != 0)
+    result = 0;
   std::optional<int> error;
   if (result != kNative) error = result < 0 ? static_cast<int>(-result) : 0;
   const bool has_failed = error.value_or(0) != 0;

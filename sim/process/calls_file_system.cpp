@@ -70,7 +70,7 @@ Result sys_openat(Call& call, Fd folder, Path path, Flags flags, mode_t mode) {
   if (const std::optional<Result> opened = open_fifo(call, {folder, path}, flags)) return *opened;
   // With O_PATH, Linux ignores the access mode, O_CREAT and O_TRUNC.
   if ((flags & O_PATH) != 0 || (flags & (O_ACCMODE | O_CREAT | O_DIRECT | O_TRUNC)) == O_RDONLY)
-    return call.tracee.execute();
+    return call.system.has_fifos ? call.tracee.execute() : kNative;  // open_fifo() may make calls.
   return open_for_writing(call, {folder, path}, flags, mode);
 }
 

@@ -52,6 +52,19 @@ std::optional<Location> locate_exactly(Call& call, Fd folder, Path path, bool fo
                 std::filesystem::read_symlink(reopening_path(file), ignored), false);
 }
 
+// Returns true if the tracer finds a readable file, folder or link at the absolute `path`, and that
+// is not generated. The call then needs no second stop, which costs far more than this test. The
+// tracer cannot follow the links in /proc, so any file that it finds is the program's too.
+bool is_ordinary_file(const Sandbox& sandbox, const std::string& path, int flags) {
+  const Descriptor file = sandbox.open(path, O_PATH | flags);
+  if (!file) return false;
+  const struct stat status = status_of(file);
+  const mode_t mode = status.st_mode;
+  const mode_t readable = sandbox.is_host_device(status.st_dev) ? S_IROTH : S_IRUSR;
+  return (S_ISREG(mode) || S_ISDIR(mode) || S_ISLNK(mode)) && (mode & readable) != 0 &&
+         !sandbox.has_generated_files(status.st_dev);
+}
+
 // Like pass_on(), but never leaves the call to the kernel.
 Result complete(Call& call) {
   const Result result = pass_on(call);
@@ -110,9 +123,12 @@ Result sys_openat(Call& call, Fd folder, Path path, Flags flags, mode_t /*mode*/
   if (location && is_file(*location) && (flags & O_PATH) == 0)
     return open_generated(call, *location, flags);
   if (text == "/dev/ptmx") return call.refuse("pseudo-terminals", ENOENT);
+  const bool writes = (flags & (O_ACCMODE | O_CREAT)) != 0;
+  if (!location && !writes && is_ordinary_file(call.system.sandbox(), text, 0))
+    return pass_on(call);
   const auto descriptor = static_cast<int>(complete(call));
   if (descriptor == -ENXIO) return reopen_emulated(call, folder, path, flags);
-  if (flags & (O_ACCMODE | O_CREAT)) report_read_only(call, descriptor, text);
+  if (writes) report_read_only(call, descriptor, text);
   if (descriptor < 0) return descriptor;
   if (location && is_hidden(*location)) return review_opened(call, descriptor, *location, flags);
   const struct stat status = status_of(call.tracee, descriptor);
@@ -245,7 +261,9 @@ std::string descriptor_link(Call& call, const Location& link, const std::string&
 
 Result sys_readlinkat(Call& call, Fd folder, Path path, Buffer out, int size) {
   if (size <= 0) return -EINVAL;
-  std::optional<Location> link = locate_path(call, folder, path, false);
+  const std::string text = lexical_path(call, folder, path);
+  std::optional<Location> link = locate(call.system, call.thread, text, false);
+  if (!link && is_ordinary_file(call.system.sandbox(), text, O_NOFOLLOW)) return pass_on(call);
   if (link && link->kind != Kind::link) return is_generated(*link) ? -EINVAL : -ENOENT;
   const Result count =
       call.execute(SYS_readlinkat, folder, path.address(), kScratchAddress, kPageBytes);
