@@ -7,6 +7,7 @@
 #include <sys/wait.h>
 
 #include <algorithm>
+#include <climits>
 #include <csignal>
 
 #include "sim/process/thread_log.hpp"
@@ -30,10 +31,20 @@ bool is_dying(int status) { return !WIFSTOPPED(status) || event_of(status) == PT
 
 // Returns true for the calls that can take milliseconds in the kernel and end early for a signal,
 // as on a tmpfs or on /dev/zero. An interrupt by the watchdog would have the same effect.
-bool is_long_call(const user_regs_struct& call) {
-  constexpr std::uint64_t kLongReadBytes = 256 * 1024;
-  const bool reads = call.orig_rax == SYS_read || call.orig_rax == SYS_pread64;
-  return reads ? call.rdx >= kLongReadBytes : call.orig_rax == SYS_fallocate;
+bool is_long_call(const Tracee& tracee) try {
+  const std::uint64_t number = tracee.call_number();
+  const Address buffer = tracee.arguments()[1];
+  const std::uint64_t count = tracee.arguments()[2];
+  if (number == SYS_read || number == SYS_pread64) return count >= Tracee::kLongReadBytes;
+  if (number != SYS_readv && number != SYS_preadv && number != SYS_preadv2)
+    return number == SYS_fallocate;
+  std::vector<iovec> pieces(std::min<std::uint64_t>(count, IOV_MAX));
+  tracee.read(buffer, pieces.data(), pieces.size() * sizeof(iovec));
+  std::size_t size = 0;
+  for (const iovec& piece : pieces) size += piece.iov_len;
+  return size >= Tracee::kLongReadBytes;
+} catch (const BadAddress&) {
+  return false;
 }
 
 }  // namespace
@@ -82,7 +93,7 @@ void Tracee::store_registers() const { ::ptrace(PTRACE_SETREGS, id_, 0, &registe
 
 Tracee::Stop Tracee::resume(int signal, Duration processor_time) {
   unmodified_result_.reset();
-  if (is_at_call_entry_ && is_long_call(registers_)) {
+  if (is_at_call_entry_ && is_long_call(*this)) {
     const std::int64_t result = run_to_call_exit();
     if (log) log->on_exit(result);
   }

@@ -65,6 +65,8 @@ class Tracee {
   };
   static constexpr std::uint64_t kSyscallInstructionBytes = 2;
   static constexpr std::size_t kHardwareBreakpoints = 4;
+  /// resume() protects a read of at least this size from the watchdog, if the thread stops at it.
+  static constexpr std::uint32_t kLongReadBytes = 256 * 1024;
 
   /// `id` is the thread's id outside the sandbox.
   explicit Tracee(pid_t id) : id_(id) {}

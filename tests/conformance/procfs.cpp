@@ -5,6 +5,7 @@
 #include <sys/auxv.h>
 #include <sys/sendfile.h>
 #include <sys/statfs.h>
+#include <sys/uio.h>
 
 #include "tests/conformance/case.hpp"
 
@@ -116,6 +117,14 @@ CASE(proc_reopens_pipe_through_link) {
   MUST(symlink(path, "log"));
   put(MUST(open("log", O_WRONLY | O_APPEND)), "line");
   show_read(p.a);
+}
+
+PROBE(read_many_zeros_in_pieces) {
+  constexpr long kBytes = 128 << 20;
+  const iovec piece{std::malloc(kBytes), kBytes};
+  const int zeros = MUST(open("/dev/zero", O_RDONLY));
+  dprintf(1, "%ld ", kBytes - readv(zeros, &piece, 1));
+  dprintf(1, "%ld\n", kBytes - pread(zeros, piece.iov_base, kBytes, 0));
 }
 
 // Prints the release of the kernel, read in every indirect way.

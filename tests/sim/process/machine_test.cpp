@@ -68,6 +68,13 @@ TEST_CASE("all of /proc is the same in two runs") {
   CHECK(run() == first);
 }
 
+TEST_CASE("the watchdog shortens neither readv nor pread of /dev/zero") {
+  if (skips_tracing()) return;
+  TracedNode traced;
+  traced.start_probe("read_many_zeros_in_pieces");
+  CHECK(traced.finish() == "0 0\n");
+}
+
 TEST_CASE("the boot id changes at a power cut only") {
   if (skips_tracing()) return;
   TracedNode traced;
