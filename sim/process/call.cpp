@@ -65,6 +65,19 @@ bool has_descriptor(const Tracee& tracee, int descriptor) {
   return ::lstat(tracee.descriptor_link(descriptor).c_str(), &status) == 0;
 }
 
+// Databases call pread(2) frequently, so it stops only for the descriptor numbers that have needed
+// it. Filters cannot be removed, so once there are many, the last one covers all descriptors.
+void trap_pread(const Call& call, int descriptor) {
+  constexpr std::size_t kFiltersMax = 8;
+  std::set<int>& trapped = call.process.pread_descriptors;
+  if (trapped.size() == kFiltersMax || !trapped.insert(descriptor).second) return;
+  const bool is_added =
+      trapped.size() == kFiltersMax
+          ? add_stop(call, SYS_pread64, 0, BPF_JGE, 0)
+          : add_stop(call, SYS_pread64, 0, BPF_JEQ, static_cast<std::uint32_t>(descriptor));
+  if (!is_added) call.system.report_unsupported("pread of /proc, /sys or /dev/urandom (ignored)");
+}
+
 }  // namespace
 
 const CallSpec* find_call(std::uint64_t number) {
@@ -113,6 +126,11 @@ std::vector<sock_filter> seccomp_filter() {
                                load(offsetof(seccomp_data, args) + 2 * sizeof(std::uint64_t)),
                                BPF_JUMP(BPF_JMP | BPF_JEQ, MADV_REMOVE, 1, 0), kAllow,
                                BPF_STMT(BPF_RET, SECCOMP_RET_TRACE)});
+  // A short pread(2) stops only through trap_pread().
+  filter.insert(filter.end(), {BPF_JUMP(BPF_JMP | BPF_JEQ, SYS_pread64, 0, 4),
+                               load(offsetof(seccomp_data, args) + 2 * sizeof(std::uint64_t)),
+                               BPF_JUMP(BPF_JMP | BPF_JGE, Tracee::kLongReadBytes, 1, 0), kAllow,
+                               BPF_STMT(BPF_RET, SECCOMP_RET_TRACE)});
   // Private mappings are frequent, and need a handler only if they hold the code of a file.
   filter.insert(filter.end(), {BPF_JUMP(BPF_JMP | BPF_JEQ, SYS_mmap, 0, 6),
                                load(offsetof(seccomp_data, args) + 3 * sizeof(std::uint64_t)),
@@ -122,6 +140,27 @@ std::vector<sock_filter> seccomp_filter() {
                                BPF_JUMP(BPF_JMP | BPF_JSET, PROT_EXEC, 1, 0), kAllow,
                                BPF_STMT(BPF_RET, SECCOMP_RET_TRACE)});
   return filter;
+}
+
+bool add_stop(const Call& call, std::uint32_t number, std::size_t index, int test,
+              std::uint32_t operand) {
+  struct Filter {
+    sock_fprog header;
+    sock_filter code[6];
+  };
+  const auto argument =
+      static_cast<std::uint32_t>(offsetof(seccomp_data, args) + index * sizeof(std::uint64_t));
+  Filter program{
+      {},
+      {BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(seccomp_data, nr)),
+       BPF_JUMP(BPF_JMP | BPF_JEQ, number, 0, 3), BPF_STMT(BPF_LD | BPF_W | BPF_ABS, argument),
+       BPF_JUMP(BPF_JMP | test, operand, 0, 1), BPF_STMT(BPF_RET, SECCOMP_RET_TRACE),
+       BPF_STMT(BPF_RET, SECCOMP_RET_ALLOW)}};
+  program.header.len = sizeof program.code / sizeof(sock_filter);
+  program.header.filter = reinterpret_cast<sock_filter*>(kScratchAddress + offsetof(Filter, code));
+  call.tracee.put(kScratchAddress, program);
+  constexpr std::uint64_t kFlags = SECCOMP_FILTER_FLAG_TSYNC | SECCOMP_FILTER_FLAG_SPEC_ALLOW;
+  return call.tracee.execute(SYS_seccomp, {SECCOMP_SET_MODE_FILTER, kFlags, kScratchAddress}) == 0;
 }
 
 // Descriptors
@@ -159,6 +198,7 @@ Result Call::open_pair(std::pair<std::shared_ptr<File>, std::shared_ptr<File>> f
 Result Call::install(Result descriptor, std::shared_ptr<File> opened) const {
   if (descriptor < 0) return descriptor;
   const auto replaced = process.files.extract(static_cast<int>(descriptor));
+  if (opened && opened->has_simulated_contents()) trap_pread(*this, static_cast<int>(descriptor));
   if (opened) process.files.emplace(descriptor, std::move(opened));
   return descriptor;
 }

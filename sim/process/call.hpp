@@ -68,6 +68,7 @@ struct Call {
   Result open_pair(std::pair<std::shared_ptr<File>, std::shared_ptr<File>> files, int flags,
                    Pointer<std::array<int, 2>> out) const;
   /// Makes `descriptor`, unless it is negative, refer to `opened`, which may be null. Returns it.
+  /// Unless it is null, this may use kScratchAddress, and the handler must not return kNative.
   Result install(Result descriptor, std::shared_ptr<File> opened) const;
 
   /// Returns kBlock until `timeout` has passed since the call began, and then `on_timeout`. An
@@ -191,6 +192,11 @@ std::string call_name(std::uint64_t number);
 Result dispatch(System& system, Thread& thread);
 /// Returns the seccomp program that stops a thread at every call that needs a handler.
 std::vector<sock_filter> seccomp_filter();
+/// Makes the process and its future children stop at a call that is too frequent to stop all
+/// programs, whenever its argument number `index` passes `test`, e.g. BPF_JEQ, with `operand`.
+/// Returns false on failure. The handler must not return kNative afterwards.
+bool add_stop(const Call& call, std::uint32_t number, std::size_t index, int test,
+              std::uint32_t operand);
 
 /// Removes the files whose descriptors the kernel has closed, e.g. in execve().
 void forget_closed_files(Thread& thread);

@@ -2,7 +2,6 @@
 // The kernel's list of a process's mappings is the only record of their addresses, so munmap(2),
 // mremap(2) and fork(2) need no handling.
 
-#include <linux/seccomp.h>
 #include <sys/mman.h>
 
 #include <algorithm>
@@ -63,28 +62,11 @@ Result map_ring(Call& call, const IoRing& ring) {
   return call.execute(SYS_mmap, start, size, protection, flags, descriptor, real_offset);
 }
 
-// Adds a seccomp filter that stops the process and its future children at each mprotect(2) with
-// PROT_WRITE. That call is too frequent to stop all programs at it.
+// Stops the process at each mprotect(2) with PROT_WRITE from now on.
 void trap_mprotect(Call& call) {
   if (std::exchange(call.process.stops_at_mprotect, true)) return;
-  struct Filter {
-    sock_fprog header;
-    sock_filter code[6];
-  };
-  Filter program{
-      {},
-      {BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(seccomp_data, nr)),
-       BPF_JUMP(BPF_JMP | BPF_JEQ, SYS_mprotect, 0, 3),
-       BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(seccomp_data, args) + 2 * sizeof(std::uint64_t)),
-       BPF_JUMP(BPF_JMP | BPF_JSET, PROT_WRITE, 0, 1), BPF_STMT(BPF_RET, SECCOMP_RET_TRACE),
-       BPF_STMT(BPF_RET, SECCOMP_RET_ALLOW)}};
-  program.header.len = sizeof program.code / sizeof(sock_filter);
-  program.header.filter = reinterpret_cast<sock_filter*>(kScratchAddress + offsetof(Filter, code));
-  call.tracee.put(kScratchAddress, program);
-  constexpr std::uint64_t kFlags = SECCOMP_FILTER_FLAG_TSYNC | SECCOMP_FILTER_FLAG_SPEC_ALLOW;
-  if (call.tracee.execute(SYS_seccomp, {SECCOMP_SET_MODE_FILTER, kFlags, kScratchAddress}) != 0) {
+  if (!add_stop(call, SYS_mprotect, 2, BPF_JSET, PROT_WRITE))
     call.system.report_unsupported("writes to a mapping after mprotect (durable at once)");
-  }
 }
 
 // The seccomp filter stops at a private mapping only if it is of a file, and executable.

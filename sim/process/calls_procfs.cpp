@@ -292,8 +292,8 @@ Result sys_getdents(Call& call, Fd descriptor, Buffer out, unsigned size) {
 }
 
 bool has_simulated_contents(const Call& call, Fd descriptor) {
-  return generated_file(call, descriptor) ||
-         std::dynamic_pointer_cast<RandomFile>(call.file(descriptor));
+  const std::shared_ptr<File> file = call.file(descriptor);
+  return file && file->has_simulated_contents();
 }
 
 Result read_pieces(Call& call, Fd descriptor, const std::vector<iovec>& pieces, off_t offset) {

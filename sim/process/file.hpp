@@ -62,6 +62,8 @@ class File {
   virtual mode_t type() const { return S_IFIFO; }
   /// Returns true if the file has no position.
   bool is_stream() const { return type() == S_IFIFO || type() == S_IFSOCK; }
+  /// Returns true if pread(2) is valid, but the kernel must not answer it.
+  virtual bool has_simulated_contents() const { return false; }
   /// Called when a signal has been sent to a process that has this file open.
   virtual void on_signal() {}
 

@@ -117,6 +117,7 @@ Thread& System::adopt(Thread& parent, pid_t id, std::uint64_t flags) {
     process->started = monotonic();
     if (flags & CLONE_VFORK) process->vfork_waiter = parent.id;
     process->code = parent.process.code;
+    process->pread_descriptors = parent.process.pread_descriptors;
   }
   process->job->is_concurrent = true;
   Thread& thread = threads_.emplace_back(Thread{tracee, id, *process});

@@ -14,6 +14,7 @@ class GeneratedFile final : public File {
   GeneratedFile(System& system, Location opened, Descriptor shared)
       : File(system), location(std::move(opened)), shared_(std::move(shared)) {}
   mode_t type() const override { return location.kind == Kind::folder ? 0 : S_IFREG; }
+  bool has_simulated_contents() const override { return location.kind != Kind::folder; }
 
   Result read(std::string& out, std::size_t limit, bool peek) override;
   /// Implements pread(2).

@@ -28,6 +28,7 @@ class RandomFile final : public File {
   Result read(std::string& out, std::size_t limit, bool peek) override;
   Result write(std::string_view bytes) override { return static_cast<Result>(bytes.size()); }
   mode_t type() const override { return 0; }
+  bool has_simulated_contents() const override { return true; }
 };
 
 class EventFile final : public File {

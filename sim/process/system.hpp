@@ -158,6 +158,8 @@ struct Process {
   std::map<Address, std::shared_ptr<AsyncContext>> async_contexts = {};  ///< See io_setup(2).
   bool stops_at_mprotect = false;                                        ///< See calls_mapping.cpp.
   std::list<std::function<void(Call&)>> work = {};                       ///< See add_work().
+  /// The descriptor numbers for which a seccomp filter stops pread(2); see call.cpp.
+  std::set<int> pread_descriptors = {};
   /// A signal has been sent to the process, and its first thread has not run since.
   bool prefers_first_thread = false;
   int parent_death_signal = 0;  ///< See PR_SET_PDEATHSIG.

@@ -69,6 +69,12 @@ CASE(proc_is_fresh_at_offset_zero) {
   SHOW(by_descriptor.st_ino == by_name.st_ino);
 }
 
+CASE(proc_pread_of_duplicates) {
+  const int file = MUST(open("/proc/version", O_RDONLY));
+  for (int i = 0; i < 12; ++i) SHOW(pread(dup(file), buffer, 5, 1));
+  show_exit(in_child([=] { SHOW(pread(file, buffer, 5, 1)); }));
+}
+
 CASE(proc_lists_threads_and_descriptors) {
   DIR* threads = opendir("/proc/self/task");
   DIR* descriptors = opendir("/dev/fd");
