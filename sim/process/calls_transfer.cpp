@@ -9,6 +9,7 @@
 #include "sim/process/call.hpp"
 #include "sim/process/control_messages.hpp"
 #include "sim/process/disk_file.hpp"
+#include "sim/process/job_control.hpp"
 #include "sim/process/socket.hpp"
 #include "sim/process/special_files.hpp"
 
@@ -89,11 +90,22 @@ Result receive(Call& call, const std::shared_ptr<File>& file, const Pieces& piec
   }
 }
 
+// REQUIRES: one of the file's signals is pending.
+Result read_signals(Call& call, Fd descriptor, const SignalFile& file, TransferMemory memory) {
+  if ((file.signals & signal_bit(SIGCHLD)) == 0) return kNative;
+  const Pieces pieces = memory.pieces(call);
+  const Result count = call.execute(memory.is_array ? SYS_readv : SYS_read, descriptor,
+                                    memory.address, memory.count);
+  if (count > 0) correct_signal_records(call.thread, pieces, static_cast<std::size_t>(count));
+  return count;
+}
+
 Result read_file(Call& call, Fd descriptor, TransferMemory memory, int flags = 0) {
   const std::shared_ptr<File> file = file_in_use(call, descriptor);
   if (!file || dynamic_cast<RealFile*>(file.get()) != nullptr) return kNative;
-  if (dynamic_cast<SignalFile*>(file.get()) != nullptr) {
-    return file->poll(call.thread) != 0 ? kNative : call.block_on(file, {});
+  if (const auto* signals = dynamic_cast<SignalFile*>(file.get())) {
+    if (file->poll(call.thread) == 0) return call.block_on(file, {});
+    return read_signals(call, descriptor, *signals, memory);
   }
   const Pieces pieces = memory.pieces(call);
   const auto size = static_cast<Result>(total_size(pieces));

@@ -1,5 +1,7 @@
 #include "sim/process/job_control.hpp"
 
+#include <sys/signalfd.h>
+
 #include <algorithm>
 
 #include "sim/process/call.hpp"
@@ -62,6 +64,23 @@ siginfo_t corrected_signal(const Process& receiver, siginfo_t details) {
     return receiver.last_child_change.value_or(details);
   if (details.si_code > 0) details.si_utime = details.si_stime = 0;
   return details;
+}
+
+void correct_signal_records(const Thread& reader, std::span<const iovec> pieces, std::size_t size) {
+  signalfd_siginfo record{};
+  for (std::size_t at = 0; at < size; at += sizeof record) {
+    reader.tracee.gather(pieces, at, sizeof record)
+        .copy(reinterpret_cast<char*>(&record), sizeof record);
+    if (record.ssi_signo != SIGCHLD) continue;
+    const std::optional<siginfo_t>& change = reader.process.last_child_change;
+    if (record.ssi_code == SI_USER && record.ssi_pid == 0 && change) {
+      record.ssi_code = change->si_code;
+      record.ssi_pid = static_cast<std::uint32_t>(change->si_pid);
+      record.ssi_status = change->si_status;
+    }
+    record.ssi_utime = record.ssi_stime = 0;
+    reader.tracee.scatter(pieces, at, bytes_of(record));
+  }
 }
 
 std::vector<pid_t> record_end(System& system, Process& process) {

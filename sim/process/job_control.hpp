@@ -23,6 +23,8 @@ bool hold_if_stopped(Thread& thread);
 /// Returns the details of a signal for `receiver` without the host's processor times, and with the
 /// child that has stopped or continued.
 siginfo_t corrected_signal(const Process& receiver, siginfo_t details);
+/// Does the same to the `size` bytes that a read of a signalfd(2) has just stored in `pieces`.
+void correct_signal_records(const Thread& reader, std::span<const iovec> pieces, std::size_t size);
 
 /// Records the end of a process that is about to be removed: keeps its times, wakes its pidfds, and
 /// gives its children to the nearest subreaper. Returns the children that must die with it.

@@ -5,6 +5,7 @@
 #include <linux/futex.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
+#include <sys/signalfd.h>
 #include <sys/timex.h>
 
 #include "tests/conformance/case.hpp"
@@ -55,6 +56,18 @@ CASE(stop_self_signals_parent) {
   SHOW(waitid(P_PID, child, &details, WSTOPPED));
   SHOW(details.si_status);
   kill(child, SIGCONT);
+  show_exit(child);
+}
+
+CASE(stop_is_reported_by_signalfd) {
+  const sigset_t awaited = block_signal(SIGCHLD);
+  const int file = MUST(signalfd(-1, &awaited, 0));
+  const pid_t child = in_child([] { raise(SIGSTOP); });
+  signalfd_siginfo details{};
+  SHOW(read(file, &details, sizeof details));
+  SHOW(details.ssi_code == CLD_STOPPED && static_cast<pid_t>(details.ssi_pid) == child);
+  SHOW(details.ssi_status);
+  kill(child, SIGKILL);
   show_exit(child);
 }
 
