@@ -2,8 +2,6 @@
 
 #include <linux/futex.h>
 
-#include <climits>
-
 namespace ordeal::sim::process {
 namespace {
 
@@ -19,6 +17,7 @@ Result wait_for_owner(Call& call, Address word, Flags flags, Pointer<timespec> d
   wait.futex = word;
   wait.is_futex_shared = (flags & FUTEX_PRIVATE_FLAG) == 0;
   wait.futex_bits = FUTEX_BITSET_MATCH_ANY;
+  if (wait.futex_order == 0) wait.futex_order = call.system.next_sequence_number();
   if (!deadline) return kBlock;
   const bool is_wall_clock =
       (flags & FUTEX_CMD_MASK) == FUTEX_LOCK_PI || (flags & FUTEX_CLOCK_REALTIME) != 0;
@@ -35,18 +34,25 @@ Result futex_lock(Call& call, Pointer<std::uint32_t> word, Flags flags,
     word.put(value | static_cast<std::uint32_t>(call.thread.id));
     return 0;
   }
-  if (owner == call.thread.id) return -EDEADLK;
+  if (owner == call.thread.id) return call.wait.result.value_or(-EDEADLK);  // Or handed over.
   if (call.system.find_thread(owner) == nullptr) return -ESRCH;
   if ((flags & FUTEX_CMD_MASK) == FUTEX_TRYLOCK_PI) return -EAGAIN;
   word.put(value | FUTEX_WAITERS);
   return wait_for_owner(call, word.address(), flags, deadline);
 }
 
-// All waiters try again, and those that lose set FUTEX_WAITERS again.
+// As in Linux, the oldest waiter gets the lock, so that its owner cannot starve the others. The
+// waiters of a shared futex are not known exactly, so all of those try again instead.
 Result futex_unlock(Call& call, const Process* scope, Pointer<std::uint32_t> word) {
   if (static_cast<pid_t>(word.get() & FUTEX_TID_MASK) != call.thread.id) return -EPERM;
-  word.put(0);
-  call.system.wake_futex(scope, word.address(), INT_MAX);
+  const Thread* next = nullptr;
+  for (const Thread& each : call.system.threads()) {
+    const Wait& wait = each.wait;
+    if (&each.process != scope || wait.futex != word.address() || wait.is_futex_shared) continue;
+    if (next == nullptr || wait.futex_order < next->wait.futex_order) next = &each;
+  }
+  word.put(next != nullptr ? static_cast<std::uint32_t>(next->id) | FUTEX_WAITERS : 0U);
+  call.system.wake_futex(scope, word.address(), 1);
   return 0;
 }
 

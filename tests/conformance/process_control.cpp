@@ -205,6 +205,17 @@ CASE(futex_priority_inheritance) {
   join(in_thread([=] { SHOW(pthread_mutex_timedlock(&lock, &past)); }));
 }
 
+CASE(futex_lock_is_handed_over) {
+  static volatile unsigned word = 0;
+  SHOW(syscall(SYS_futex, &word, FUTEX_LOCK_PI_PRIVATE, 0, nullptr));
+  const pthread_t waiter =
+      in_thread([] { MUST(syscall(SYS_futex, &word, FUTEX_LOCK_PI_PRIVATE, 0, nullptr)); });
+  while ((word & FUTEX_WAITERS) == 0) sleep_ms(1);
+  MUST(syscall(SYS_futex, &word, FUTEX_UNLOCK_PI_PRIVATE));
+  SHOW((word & FUTEX_TID_MASK) != 0);
+  join(waiter);
+}
+
 CASE(futex_wake_with_operation) {
   static int first = 0, second = 0;
   const pthread_t waiter = in_thread([] { syscall(SYS_futex, &second, FUTEX_WAIT_PRIVATE, 0, 0); });
