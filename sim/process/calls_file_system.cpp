@@ -1,5 +1,6 @@
 // Handles the system calls that open, inspect, resize and sync files and folders.
 
+#include <linux/magic.h>
 #include <sys/statfs.h>
 #include <sys/statvfs.h>
 #include <sys/sysmacros.h>
@@ -156,8 +157,8 @@ Result sys_statx(Call& call, Fd folder, Path path, Flags flags, Flags wanted,
   return 0;
 }
 
-// Describes an ext4 file system of 64 GiB, half of which was free before the programs wrote to it.
-// `Name` is Path or Fd.
+// Describes a file system of 64 GiB, half of which was free before the programs wrote to it. As in
+// /proc/mounts, the disks are ext4, and the scratch space is a tmpfs. `Name` is Path or Fd.
 template <class Name>
 Result sys_statfs(Call& call, Name name, Pointer<struct statfs> out) {
   constexpr int kHasFlags = 0x20;  // ST_VALID
@@ -166,7 +167,8 @@ Result sys_statfs(Call& call, Name name, Pointer<struct statfs> out) {
   struct statfs real {};
   checked(::fstatfs(file.number(), &real), "inspect a node's file system");
   struct statfs status {};
-  status.f_type = 0xef53;
+  const bool is_disk = major(call.system.sandbox().device_number(device)) != 0;
+  status.f_type = is_disk ? EXT4_SUPER_MAGIC : TMPFS_MAGIC;
   status.f_bsize = status.f_frsize = kPageBytes;
   status.f_blocks = status.f_files = 1 << 24;
   status.f_bfree = status.f_ffree = 1 << 23;

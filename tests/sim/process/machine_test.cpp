@@ -36,6 +36,7 @@ TEST_CASE("programs see one fixed machine") {
   CHECK(traced.shell("uname -nr; nproc; grep MemTotal /proc/meminfo; cat /proc/self/cgroup; "
                      "stat -fc %T /sys/fs/cgroup; grep -c Ordeal /proc/cpuinfo") ==
         "n1 6.1.0\n1\nMemTotal:        4194304 kB\n0::/\ncgroup2fs\n1\n");
+  CHECK(traced.shell("stat -fc %t /data /tmp /dev/shm") == "ef53\n1021994\n1021994\n");
   CHECK(traced.host.unsupported().empty());
 }
 
