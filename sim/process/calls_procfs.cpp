@@ -113,7 +113,8 @@ Result reopen_emulated(Call& call, Fd folder, Path path, int flags) {
 // Packaged servers keep their data below /var by default, where no fault could reach it.
 void report_read_only(Call& call, Result error, const std::string& path) {
   if ((error != -EROFS && error != -EACCES) || !path.starts_with("/var/")) return;
-  const std::string folder = path.substr(0, path.find('/', path.find('/', 5) + 1));
+  const std::size_t second_end = std::min(path.find('/', 5), path.size());
+  const std::string folder = path.substr(0, path.find('/', second_end + 1));
   call.system.report_unsupported("writing to " + folder + " (refused; the node's disk is /data)");
 }
 

@@ -39,7 +39,10 @@ class PidFile final : public File {
   /// `id` may be that of a zombie.
   static std::shared_ptr<PidFile> create(System& system, pid_t id);
   PidFile(System& system, pid_t process) : File(system), id(process) {}
-  std::uint32_t poll(Thread&) override { return system().find_process(id) == nullptr ? POLLIN : 0; }
+  /// The first process of the sandbox is not traced, but never ends.
+  std::uint32_t poll(Thread&) override {
+    return id != 1 && system().find_process(id) == nullptr ? POLLIN : 0;
+  }
 
   const pid_t id;
 };

@@ -60,13 +60,16 @@ bool has_owner(System& system, const Location& location) {
   return ::access(system.sandbox().outside_path(path).c_str(), F_OK) == 0;
 }
 
+// The longest prefix of the key that is in the table decides.
 Kind kind_of_key(const std::string& key) {
-  if (const auto found = table().find(key); found != table().end()) return found->second->kind;
-  const std::string folder = parent_of(key);
-  if (folder.empty()) return Kind::missing;
-  if (folder == "/proc/PID/fd") return Kind::link;
-  const Kind above = kind_of_key(folder);
-  return above == Kind::link || above == Kind::absent ? above : Kind::missing;
+  for (std::string prefix = key; !prefix.empty(); prefix = parent_of(prefix)) {
+    const auto found = table().find(prefix);
+    if (found == table().end()) continue;
+    const Kind kind = found->second->kind;
+    if (prefix == key || kind == Kind::link || kind == Kind::absent) return kind;
+    return prefix == "/proc/PID/fd" ? Kind::link : Kind::missing;
+  }
+  return Kind::missing;
 }
 
 // Returns the entries of a folder of the kernel that are numbers: processes, threads, descriptors.

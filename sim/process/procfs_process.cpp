@@ -40,8 +40,8 @@ struct Task {
   Task(System& system, const Location& location) : thread(system.find_thread(location.task())) {
     Location name_file = location;
     name_file.key = kThreadNameKey;
-    name = generate(system, name_file).value_or("\n");
-    name.pop_back();
+    name = generate(system, name_file).value_or("");
+    if (!name.empty()) name.pop_back();
     const std::string text = kernel_file(system, location, "stat");
     std::istringstream rest(text.substr(text.rfind(')') + 1));
     fields.insert(fields.end(), std::istream_iterator<std::string>(rest), {});
@@ -116,7 +116,7 @@ std::string task_status(System& system, const Location& location) {
   copy({"Tgid", "Pid", "PPid"});
   const std::string ids = printed("\t%u", kSandboxUser);
   text += "TracerPid:\t0\nUid:" + ids + ids + ids + ids + "\nGid:" + ids + ids + ids + ids + '\n';
-  copy({"FDSize"});
+  if (location.process != 1) copy({"FDSize"});  // That of the first process is the tracer's.
   text += "Groups:\t \n";
   copy({"NStgid", "NSpid", "NSpgid", "NSsid"});
   // clang-format off

@@ -34,8 +34,9 @@ Result OutputFile::write(std::string_view bytes) {
 }
 
 Result RandomFile::read(std::string& out, std::size_t limit, bool /*peek*/) {
-  out = system().random_bytes(limit);
-  return static_cast<Result>(limit);
+  constexpr std::size_t kBytesMax = 1 << 25;  // As for getrandom(2).
+  out = system().random_bytes(std::min(limit, kBytesMax));
+  return std::ssize(out);
 }
 
 std::uint32_t EventFile::poll(Thread&) {

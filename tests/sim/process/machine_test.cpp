@@ -25,9 +25,10 @@ TEST_CASE("the scratch space survives a kill but not a power cut, and mounts sta
 TEST_CASE("a write to a package's data folder is refused and reported") {
   if (skips_tracing()) return;
   TracedNode traced;
-  traced.shell("mkdir -p /var/lib/server/db");
+  traced.shell("mkdir -p /var/lib/server/db; mkdir /var/server");
   CHECK(traced.host.unsupported() ==
-        std::set<std::string>{"writing to /var/lib/server (refused; the node's disk is /data)"});
+        std::set<std::string>{"writing to /var/lib/server (refused; the node's disk is /data)",
+                              "writing to /var/server (refused; the node's disk is /data)"});
 }
 
 TEST_CASE("programs see one fixed machine") {
