@@ -52,6 +52,19 @@ std::optional<Location> locate_exactly(Call& call, Fd folder, Path path, bool fo
                 std::filesystem::read_symlink(reopening_path(file), ignored), false);
 }
 
+// Returns true if the tracer finds a readable file, folder or link at the absolute `path`, and that
+// is not generated. The call then needs no second stop, which costs far more than this test. The
+// tracer cannot follow the links in /proc, so any file that it finds is the program's too.
+bool is_ordinary_file(const Sandbox& sandbox, const std::string& path, int flags) {
+  const Descriptor file = sandbox.open(path, O_PATH | flags);
+  if (!file) return false;
+  const struct stat status = status_of(file);
+  const mode_t mode = status.st_mode;
+  const mode_t readable = sandbox.is_host_device(status.st_dev) ? S_IROTH : S_IRUSR;
+  return (S_ISREG(mode) || S_ISDIR(mode) || S_ISLNK(mode)) && (mode & readable) != 0 &&
+         !sandbox.has_generated_files(status.st_dev);
+}
+
 // Like pass_on(), but never leaves the call to the kernel.
 Result complete(Call& call) {
   const Result result = pass_on(call);
@@ -100,7 +113,8 @@ Result reopen_emulated(Call& call, Fd folder, Path path, int flags) {
 // Packaged servers keep their data below /var by default, where no fault could reach it.
 void report_read_only(Call& call, Result error, const std::string& path) {
   if ((error != -EROFS && error != -EACCES) || !path.starts_with("/var/")) return;
-  const std::string folder = path.substr(0, path.find('/', path.find('/', 5) + 1));
+  const std::size_t second_end = std::min(path.find('/', 5), path.size());
+  const std::string folder = path.substr(0, path.find('/', second_end + 1));
   call.system.report_unsupported("writing to " + folder + " (refused; the node's disk is /data)");
 }
 
@@ -110,9 +124,12 @@ Result sys_openat(Call& call, Fd folder, Path path, Flags flags, mode_t /*mode*/
   if (location && is_file(*location) && (flags & O_PATH) == 0)
     return open_generated(call, *location, flags);
   if (text == "/dev/ptmx") return call.refuse("pseudo-terminals", ENOENT);
+  const bool writes = (flags & (O_ACCMODE | O_CREAT)) != 0;
+  if (!location && !writes && is_ordinary_file(call.system.sandbox(), text, 0))
+    return pass_on(call);
   const auto descriptor = static_cast<int>(complete(call));
   if (descriptor == -ENXIO) return reopen_emulated(call, folder, path, flags);
-  if (flags & (O_ACCMODE | O_CREAT)) report_read_only(call, descriptor, text);
+  if (writes) report_read_only(call, descriptor, text);
   if (descriptor < 0) return descriptor;
   if (location && is_hidden(*location)) return review_opened(call, descriptor, *location, flags);
   const struct stat status = status_of(call.tracee, descriptor);
@@ -245,7 +262,9 @@ std::string descriptor_link(Call& call, const Location& link, const std::string&
 
 Result sys_readlinkat(Call& call, Fd folder, Path path, Buffer out, int size) {
   if (size <= 0) return -EINVAL;
-  std::optional<Location> link = locate_path(call, folder, path, false);
+  const std::string text = lexical_path(call, folder, path);
+  std::optional<Location> link = locate(call.system, call.thread, text, false);
+  if (!link && is_ordinary_file(call.system.sandbox(), text, O_NOFOLLOW)) return pass_on(call);
   if (link && link->kind != Kind::link) return is_generated(*link) ? -EINVAL : -ENOENT;
   const Result count =
       call.execute(SYS_readlinkat, folder, path.address(), kScratchAddress, kPageBytes);
@@ -274,8 +293,8 @@ Result sys_getdents(Call& call, Fd descriptor, Buffer out, unsigned size) {
 }
 
 bool has_simulated_contents(const Call& call, Fd descriptor) {
-  return generated_file(call, descriptor) ||
-         std::dynamic_pointer_cast<RandomFile>(call.file(descriptor));
+  const std::shared_ptr<File> file = call.file(descriptor);
+  return file && file->has_simulated_contents();
 }
 
 Result read_pieces(Call& call, Fd descriptor, const std::vector<iovec>& pieces, off_t offset) {

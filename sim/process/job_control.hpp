@@ -23,6 +23,8 @@ bool hold_if_stopped(Thread& thread);
 /// Returns the details of a signal for `receiver` without the host's processor times, and with the
 /// child that has stopped or continued.
 siginfo_t corrected_signal(const Process& receiver, siginfo_t details);
+/// Does the same to the `size` bytes that a read of a signalfd(2) has just stored in `pieces`.
+void correct_signal_records(const Thread& reader, std::span<const iovec> pieces, std::size_t size);
 
 /// Records the end of a process that is about to be removed: keeps its times, wakes its pidfds, and
 /// gives its children to the nearest subreaper. Returns the children that must die with it.
@@ -37,7 +39,10 @@ class PidFile final : public File {
   /// `id` may be that of a zombie.
   static std::shared_ptr<PidFile> create(System& system, pid_t id);
   PidFile(System& system, pid_t process) : File(system), id(process) {}
-  std::uint32_t poll(Thread&) override { return system().find_process(id) == nullptr ? POLLIN : 0; }
+  /// The first process of the sandbox is not traced, but never ends.
+  std::uint32_t poll(Thread&) override {
+    return id != 1 && system().find_process(id) == nullptr ? POLLIN : 0;
+  }
 
   const pid_t id;
 };

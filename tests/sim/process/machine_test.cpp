@@ -25,9 +25,10 @@ TEST_CASE("the scratch space survives a kill but not a power cut, and mounts sta
 TEST_CASE("a write to a package's data folder is refused and reported") {
   if (skips_tracing()) return;
   TracedNode traced;
-  traced.shell("mkdir -p /var/lib/server/db");
+  traced.shell("mkdir -p /var/lib/server/db; mkdir /var/server");
   CHECK(traced.host.unsupported() ==
-        std::set<std::string>{"writing to /var/lib/server (refused; the node's disk is /data)"});
+        std::set<std::string>{"writing to /var/lib/server (refused; the node's disk is /data)",
+                              "writing to /var/server (refused; the node's disk is /data)"});
 }
 
 TEST_CASE("programs see one fixed machine") {
@@ -36,6 +37,7 @@ TEST_CASE("programs see one fixed machine") {
   CHECK(traced.shell("uname -nr; nproc; grep MemTotal /proc/meminfo; cat /proc/self/cgroup; "
                      "stat -fc %T /sys/fs/cgroup; grep -c Ordeal /proc/cpuinfo") ==
         "n1 6.1.0\n1\nMemTotal:        4194304 kB\n0::/\ncgroup2fs\n1\n");
+  CHECK(traced.shell("stat -fc %t /data /tmp /dev/shm") == "ef53\n1021994\n1021994\n");
   CHECK(traced.host.unsupported().empty());
 }
 
@@ -66,6 +68,13 @@ TEST_CASE("all of /proc is the same in two runs") {
   const std::string first = run();
   CHECK(first.find("socket:[") != std::string::npos);
   CHECK(run() == first);
+}
+
+TEST_CASE("the watchdog shortens neither readv nor pread of /dev/zero") {
+  if (skips_tracing()) return;
+  TracedNode traced;
+  traced.start_probe("read_many_zeros_in_pieces");
+  CHECK(traced.finish() == "0 0\n");
 }
 
 TEST_CASE("the boot id changes at a power cut only") {
