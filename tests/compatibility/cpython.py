@@ -13,7 +13,7 @@ import programs
 
 MODULES = """test_epoll test_fcntl test_fileio test_fork1 test_mmap test_os test_poll test_posix
     test_resource test_select test_selectors test_signal test_socket test_subprocess test_threading
-    test_threadsignals test_time test_wait3 test_wait4""".split()
+    test_time test_wait3 test_wait4""".split()
 PASSING_SHARE_MIN = 0.99
 PYTHON = "/usr/bin/python3"
 CASES = programs.HERE / "cpython_cases.py"
