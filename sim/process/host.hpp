@@ -90,6 +90,9 @@ struct HostOptions {
   /// The real processor time that a thread may use between two system calls. The run then ends with
   /// FailureKind::spin. Hosts on one thread share the limit of the host that was created last.
   Duration spin_limit = std::chrono::seconds(5);
+  /// Allows faster stops. While the host exists, this process must then run hosts on only one
+  /// thread, leave the handler of SIGSEGV alone, and start other programs only with fork().
+  bool owns_process = false;
   /// If true, the seed decides where threads are paused; see docs/design/thread_pauses.md.
   bool draws_pauses = false;
   std::vector<ThreadPause> pauses = {};  ///< Those of other nodes are ignored.

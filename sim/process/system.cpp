@@ -60,6 +60,7 @@ System::System(Node& node, const HostOptions& options)
       pauses_(*this, options),
       busy_loops_(*this) {
   TracerThread::set_spin_limit(options.spin_limit);
+  if (options.owns_process) TracerThread::trap_own_counter();
   metadata.proc_device = status_of(sandbox_.open("/proc", O_PATH)).st_dev;
   const Descriptor file = sandbox_.open(kClockFile, O_RDWR);
   void* page = ::mmap(nullptr, kPageBytes, PROT_READ | PROT_WRITE, MAP_SHARED, file.number(), 0);

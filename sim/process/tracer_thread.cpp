@@ -1,6 +1,8 @@
 #include "sim/process/tracer_thread.hpp"
 
 #include <fcntl.h>
+#include <pthread.h>
+#include <sys/prctl.h>
 #include <sys/ptrace.h>
 #include <sys/resource.h>
 #include <sys/socket.h>
@@ -32,6 +34,8 @@ struct Watch {
   // The bound on the processor time of this thread plus the running one, or 0.
   volatile std::uint64_t processor_limit_ns = 0;
   volatile bool is_over_time_limit = false;
+  bool wants_counter_trapped = false;
+  volatile bool is_counter_trapped = false;
 };
 thread_local Watch watch;
 
@@ -75,6 +79,24 @@ void on_watchdog_tick(int) {
   errno = saved_errno;
 }
 
+struct sigaction earlier_fault_action;
+
+void release_counter() {
+  ::prctl(PR_SET_TSC, PR_TSC_ENABLE);
+  watch.is_counter_trapped = false;
+}
+
+// The instruction is repeated after this returns. If it was not `rdtsc`, it faults again.
+void on_tracer_fault(int signal, siginfo_t* details, void*) {
+  int mode = PR_TSC_ENABLE;
+  ::prctl(PR_GET_TSC, &mode);
+  release_counter();
+  if (mode == PR_TSC_SIGSEGV && details->si_code == SI_KERNEL) return;
+  watch.wants_counter_trapped = false;
+  ::sigaction(signal, &earlier_fault_action, nullptr);
+  if (details->si_code <= SI_USER) ::raise(signal);
+}
+
 }  // namespace
 
 std::shared_ptr<TracerThread> TracerThread::acquire() {
@@ -111,7 +133,21 @@ void TracerThread::set_spin_limit(Duration limit) { watch.spin_limit = limit; }
 
 Duration TracerThread::spin_limit() { return watch.spin_limit; }
 
+void TracerThread::trap_own_counter() {
+  if (std::exchange(watch.wants_counter_trapped, true)) return;
+  [[maybe_unused]] static const int registered =
+      ::pthread_atfork(nullptr, nullptr, release_counter);
+  struct sigaction action {};
+  action.sa_sigaction = on_tracer_fault;
+  action.sa_flags = SA_SIGINFO | SA_ONSTACK;
+  ::sigaction(SIGSEGV, &action, &earlier_fault_action);
+}
+
 TracerThread::~TracerThread() {
+  if (std::exchange(watch.wants_counter_trapped, false)) {
+    release_counter();
+    ::sigaction(SIGSEGV, &earlier_fault_action, nullptr);
+  }
   ::timer_delete(timer_);
   ::sched_setaffinity(0, sizeof processors_before_, &processors_before_);
 }
@@ -140,6 +176,10 @@ void TracerThread::claim_processor() {
 }
 
 void TracerThread::begin_watch(pid_t id, Duration processor_time) {
+  if (watch.wants_counter_trapped && !watch.is_counter_trapped) {
+    watch.is_counter_trapped = true;
+    ::prctl(PR_SET_TSC, PR_TSC_SIGSEGV);
+  }
   watch.ticks = 0;
   watch.allowed_ns = processor_time.count();
   watch.interrupted_after_ns = 0;

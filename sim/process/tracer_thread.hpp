@@ -31,6 +31,11 @@ class TracerThread {
   /// See HostOptions::spin_limit.
   static void set_spin_limit(Duration limit);
   static Duration spin_limit();
+  /// Makes `rdtsc` trap on this thread too, until the instance is destroyed. The kernel then need
+  /// not write a control register at each switch between tracer and program, which is half the cost
+  /// of a stop in a virtual machine. A signal handler lets this thread read the clock anyway.
+  /// REQUIRES: see HostOptions::owns_process.
+  static void trap_own_counter();
   /// Notifies the watchdog that the traced thread `id` is about to run, and may use about
   /// `processor_time`.
   static void begin_watch(pid_t id, Duration processor_time);

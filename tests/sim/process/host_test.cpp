@@ -153,6 +153,22 @@ TEST_CASE("an unknown system call and an unknown socket option are refused and r
                                                            "system call number 499 (refused)"});
 }
 
+TEST_CASE("a process that traps its own time stamp counter still reads the clock and forks") {
+  if (skips_tracing()) return;
+  process::HostOptions options;
+  options.owns_process = true;
+  TracedNode traced(1, options);
+  for (int round = 0; round < 2; ++round) {
+    CHECK(traced.shell("echo ran") == "ran\n");
+    const pid_t child = ::fork();
+    if (child == 0) ::_exit(::execl("/bin/true", "true", nullptr));
+    int status = -1;
+    ::waitpid(child, &status, 0);
+    CHECK(status == 0);
+    CHECK(std::chrono::steady_clock::now().time_since_epoch().count() > 0);
+  }
+}
+
 TEST_CASE("a traced program cannot write to the host's files") {
   if (skips_tracing()) return;
   TracedNode traced;

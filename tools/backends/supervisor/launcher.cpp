@@ -50,6 +50,7 @@ std::string relative_file(const fs::path& file, const fs::path& folder) {
 }
 
 Launcher::Launcher(const std::vector<std::vector<std::string>>& command_lines, Files files) {
+  options_.owns_process = true;
   options_.visible_paths = search_path().visible_paths;
   for (const std::vector<std::string>& arguments : command_lines) {
     if (!arguments.empty()) add_program(arguments.front());
