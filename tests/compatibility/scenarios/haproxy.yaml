@@ -14,6 +14,7 @@ nodes:
           timeout client 9s
           timeout server 9s
           server one cache:11211 check
+    after: cache
     command: [haproxy, -W, -db, -f, haproxy.cfg]
     ready: {port: 7000}
 clients:
