@@ -101,8 +101,13 @@ void Server::on_failure(const ProcessFailure& failure) {
   const bool is_first_start = node_.kernel().machine(node_.id()).incarnation == 1 &&
                               !state_->supervision.has_been_ready(node_.id());
   if (is_first_start && failure.main_status) {
+    std::vector<std::string> advice = failure.advice;
+    if (failure.main_status->is_crash() && state_->host(node_).pauses().count > 0) {
+      advice.emplace_back(
+          "Its threads were paused. If it starts with --set thread_pauses=none, it has a race.");
+    }
     return state_->fail_to_start(
-        node_, node_.name() + ' ' + failure.description + " before it was ready", failure.advice);
+        node_, node_.name() + ' ' + failure.description + " before it was ready", advice);
   }
   if (!state_->first_failure) {
     const bool is_starting = state_->supervision.nodes.at(node_.id()).unready_since.has_value();
@@ -124,11 +129,17 @@ bool Server::succeeds(const Probe& probe) {
   return status && status->is_success();
 }
 
-// Without a condition, a server that has not exited after a moment counts as ready.
+// Without a condition, a server that has not exited after a moment counts as ready. Thread pauses
+// do not count toward that moment, or they would make a server that cannot start look ready.
 void Server::await_readiness(sim::process::JobId job) {
   if (group_.ready && !group_.ready->log.empty()) return;
   const sim::process::Host& host = state_->host(node_);
-  if (!group_.ready) node_.sleep(milliseconds(100));
+  sim::Duration paused = host.pauses().total;
+  for (sim::Duration left = milliseconds(100); !group_.ready && left > sim::Duration::zero();) {
+    node_.sleep(left);
+    const sim::Duration before = std::exchange(paused, host.pauses().total);
+    left = paused - before;
+  }
   while (group_.ready && host.is_running(job) && !succeeds(*group_.ready)) {
     node_.sleep(group_.ready->port != 0 ? kPollInterval : kProbeInterval);
   }
