@@ -30,6 +30,7 @@ constexpr std::string_view kLockFunctions[] = {"mtx_lock",
 using OpcodeSet = std::array<bool, 1 << 16>;
 
 // Returns the opcodes, and the lock prefix, of the instructions that are searched for.
+// Without its prefix, `rdpid` reads as `rdseed`, and so is found too.
 const OpcodeSet& opcodes_of(bool wants_emulated) {
   static const auto sets = [] {
     std::array<OpcodeSet, 2> made{};

@@ -48,6 +48,8 @@ Instruction::Kind classify(const ZydisDecodedInstruction& decoded, Address addre
     case ZYDIS_MNEMONIC_RDRAND:
     case ZYDIS_MNEMONIC_RDSEED:
       return hardware_random;
+    case ZYDIS_MNEMONIC_RDPID:
+      return processor_number;
     case ZYDIS_MNEMONIC_PAUSE:
       return spin_hint;
     case ZYDIS_MNEMONIC_SYSCALL:
@@ -76,6 +78,14 @@ Address operand_address(const ZydisDecodedOperandMem& operand, user_regs_struct&
   if (operand.segment == ZYDIS_REGISTER_FS) address += registers.fs_base;
   if (operand.segment == ZYDIS_REGISTER_GS) address += registers.gs_base;
   return address;
+}
+
+ZydisDecodedOperand first_operand(const Instruction& instruction) {
+  ZydisDecodedInstruction decoded;
+  Operands operands{};
+  ZydisDecoderDecodeFull(&decoder(), &instruction.bytes, sizeof instruction.bytes, &decoded,
+                         operands.data());
+  return operands[0];
 }
 
 // In the order eax, ebx, ecx, edx.
@@ -167,14 +177,15 @@ void emulate_cpuid(user_regs_struct& registers) {
 void emulate_random(const Instruction& instruction, std::uint64_t bits,
                     user_regs_struct& registers) {
   constexpr std::uint64_t kArithmeticFlags = 0x8d5, kCarryFlag = 1;
-  ZydisDecodedInstruction decoded;
-  Operands operands;
-  ZydisDecoderDecodeFull(&decoder(), &instruction.bytes, sizeof instruction.bytes, &decoded,
-                         operands.data());
-  unsigned long long& target = general_register(registers, operands[0].reg.value);
-  const std::uint64_t kept = operands[0].size == 16 ? target & ~0xffffULL : 0;
-  target = kept | bits >> (64 - operands[0].size);
+  const ZydisDecodedOperand operand = first_operand(instruction);
+  unsigned long long& target = general_register(registers, operand.reg.value);
+  const std::uint64_t kept = operand.size == 16 ? target & ~0xffffULL : 0;
+  target = kept | bits >> (64 - operand.size);
   registers.eflags = (registers.eflags & ~kArithmeticFlags) | kCarryFlag;
+}
+
+void emulate_processor_number(const Instruction& instruction, user_regs_struct& registers) {
+  general_register(registers, first_operand(instruction).reg.value) = 0;
 }
 
 }  // namespace ordeal::sim::process

@@ -18,8 +18,9 @@ struct Instruction {
   enum class Kind : std::uint8_t {
     // These always trap.
     cpuid,
-    hardware_random,  ///< `rdrand` or `rdseed`.
-    spin_hint,        ///< `pause`.
+    hardware_random,   ///< `rdrand` or `rdseed`.
+    processor_number,  ///< `rdpid`.
+    spin_hint,         ///< `pause`.
     // A thread may be paused before these.
     atomic,
     lock_call,  ///< A call of, or a jump to, a function such as pthread_mutex_lock().
@@ -54,5 +55,7 @@ void emulate_cpuid(user_regs_struct& registers);
 /// Sets `registers` as `instruction`, of the kind `hardware_random`, would if it returned `bits`.
 void emulate_random(const Instruction& instruction, std::uint64_t bits,
                     user_regs_struct& registers);
+/// Sets `registers` as `instruction`, of the kind `processor_number`, would on processor 0.
+void emulate_processor_number(const Instruction& instruction, user_regs_struct& registers);
 
 }  // namespace ordeal::sim::process

@@ -122,6 +122,8 @@ System::Trap System::handle_breakpoint(Thread& thread) {
     emulate_cpuid(registers);
   } else if (instruction.kind == Instruction::Kind::hardware_random) {
     emulate_random(instruction, random_bits(), registers);
+  } else if (instruction.kind == Instruction::Kind::processor_number) {
+    emulate_processor_number(instruction, registers);
   } else {
     code.remove(thread.tracee, *site);
   }

@@ -197,6 +197,13 @@ PROBE(processor) {
   std::printf("%d %lu %lx %lx\n", is_valid, narrow >> 32, wide, narrow);
 }
 
+PROBE(processor_number) {
+  std::uint64_t number = ~0UL;
+  bool is_equal = false;
+  asm volatile("cmp %0, %0; rdpid %0" : "+r"(number), "=@ccz"(is_equal));
+  dprintf(1, "%lu %d\n", number, is_equal);
+}
+
 // Replaces the first page of its code by a writable mapping, and then uses the rest.
 PROBE(remap_own_code) {
   mmap(const_cast<char*>(__executable_start) + 4096, 4096, PROT_READ | PROT_WRITE | PROT_EXEC,

@@ -139,5 +139,10 @@ TEST_CASE("programs see a fixed processor, whose random numbers follow from the 
   }
 }
 
+TEST_CASE("rdpid returns 0 and leaves the flags alone") {
+  if (skips_tracing()) return;
+  CHECK(TracedNode().run({conformance_program(), "processor_number"}) == "0 1\n");
+}
+
 }  // namespace
 }  // namespace ordeal::sim::tests
