@@ -4,6 +4,8 @@
 #include <sys/file.h>
 #include <sys/ioctl.h>
 
+#include <algorithm>
+
 #include "sim/process/call.hpp"
 #include "sim/process/interfaces.hpp"
 #include "sim/process/pipe.hpp"
@@ -69,6 +71,43 @@ Result wait_for_lock(Call& call, Result attempt) {
   return call.retry_later();
 }
 
+// Returns a process whose lock conflicts with Wait::lock, or a number below 1. The waiter asks the
+// kernel itself, because locks may have changed since its last attempt, and its own do not count.
+pid_t lock_holder(Thread& waiter) {
+  Tracee& tracee = waiter.tracee;
+  const auto descriptor = static_cast<std::uint64_t>(waiter.wait.lock->descriptor);
+  tracee.put(kScratchAddress, waiter.wait.lock->range);
+  if (tracee.execute(SYS_fcntl, {descriptor, F_GETLK, kScratchAddress}) != 0) return 0;
+  const auto conflict = tracee.get<struct flock>(kScratchAddress);
+  return conflict.l_type == F_UNLCK ? 0 : conflict.l_pid;
+}
+
+// Returns true if the chain of holders that wait for locks leads back to the caller. As in Linux,
+// the search is bounded, and locks belong to processes and not to threads.
+bool closes_lock_cycle(const Call& call) {
+  constexpr int kChainMax = 12;
+  std::list<Thread>& threads = call.system.threads();
+  Thread* waiter = &call.thread;
+  for (int length = 0; length < kChainMax; ++length) {
+    const pid_t holder = lock_holder(*waiter);
+    if (holder == call.process.id) return true;
+    const auto next = std::ranges::find_if(threads, [holder](const Thread& each) {
+      return each.process.id == holder && each.wait.lock && !each.process.is_stopped;
+    });
+    if (next == threads.end()) break;
+    waiter = &*next;
+  }
+  return false;
+}
+
+// Implements F_SETLKW.
+Result wait_for_record_lock(Call& call, Fd descriptor, Address range) {
+  const Result result = wait_for_lock(call, call.execute(SYS_fcntl, descriptor, F_SETLK, range));
+  if (result != kBlock) return result;
+  call.wait.lock = LockRequest{descriptor, call.tracee.get<struct flock>(range)};
+  return closes_lock_cycle(call) ? -EDEADLK : kBlock;
+}
+
 Result sys_flock(Call& call, Fd descriptor, Flags operation) {
   if (operation & (LOCK_NB | LOCK_UN)) return kNative;
   return wait_for_lock(call, call.execute(SYS_flock, descriptor, operation | LOCK_NB));
@@ -95,7 +134,7 @@ Result sys_fcntl(Call& call, Fd descriptor, int command, std::uint64_t argument)
     case F_SETFL:
       return set_status_flags(call, descriptor, file.get(), static_cast<int>(argument));
     case F_SETLKW:
-      return wait_for_lock(call, call.execute(SYS_fcntl, descriptor, F_SETLK, argument));
+      return wait_for_record_lock(call, descriptor, argument);
     case F_OFD_SETLKW:
       return wait_for_lock(call, call.execute(SYS_fcntl, descriptor, F_OFD_SETLK, argument));
     case F_GETPIPE_SZ:

@@ -7,6 +7,8 @@
 // system calls. A blocked call is not suspended in the middle: its handler runs again whenever the
 // thread is woken, and finds its earlier state in Thread::wait.
 
+#include <fcntl.h>
+
 #include <deque>
 #include <functional>
 #include <list>
@@ -51,12 +53,19 @@ inline constexpr Result kGone = -10004;      ///< The thread no longer exists.
 /// The due time on the monotonic clock, and a sequence number.
 using TimerId = std::pair<Duration, std::uint64_t>;
 
+/// The arguments of F_SETLKW; see fcntl(2).
+struct LockRequest {
+  int descriptor;
+  struct flock range;
+};
+
 /// The state of a system call between the runs of its handler.
 struct Wait {
   std::optional<Duration> deadline;  ///< On the monotonic clock.
   std::optional<TimerId> timer;
   std::optional<Duration> retry_until;  ///< The timeout of a call that uses Call::retry_later().
   std::vector<std::shared_ptr<File>> files;  ///< A change of one of these wakes the thread.
+  std::optional<LockRequest> lock;           ///< The record lock that the thread waits for.
   Address futex = 0;
   bool is_futex_shared = false;
   std::uint32_t futex_bits = 0;

@@ -186,6 +186,38 @@ CASE(lock_ends_with_process) {
   SHOW(lock_range(f, F_SETLKW, 5));
 }
 
+// Returns a child that holds the range at 10, and soon waits for the caller's range at 0. It exits
+// with 1 after EDEADLK.
+pid_t start_lock_rival(int file) {
+  const Pair p = pipe_pair();
+  MUST(lock_range(file, F_SETLK, 0));
+  const pid_t child = in_child([=] {
+    MUST(lock_range(file, F_SETLK, 10));
+    put(p.b, "locked");
+    _exit(lock_range(file, F_SETLKW, 0) == -1 && errno == EDEADLK);
+  });
+  show_read(p.a);
+  sleep_ms(12);
+  return child;
+}
+
+CASE(lock_deadlock_fails_one_process) {
+  const int f = create("file");
+  const pid_t child = start_lock_rival(f);
+  const bool has_failed = lock_range(f, F_SETLKW, 10) == -1 && errno == EDEADLK;
+  close(f);
+  int status = 0;
+  MUST(waitpid(child, &status, 0));
+  SHOW(has_failed + WEXITSTATUS(status));
+}
+
+CASE(lock_that_was_released_is_no_deadlock) {
+  const pid_t child = start_lock_rival(create("file"));
+  close(create("file"));  // Releases the locks of this process.
+  SHOW(lock_range(create("file"), F_SETLKW, 10));
+  show_exit(child);
+}
+
 CASE(lock_of_description) {
   const int f = create("file"), other = create("file");
   SHOW(lock_range(f, F_OFD_SETLK, 0));
