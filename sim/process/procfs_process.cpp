@@ -87,6 +87,8 @@ std::string task_stat(System& system, const Location& location) {
     fields[23] = std::to_string(kVirtualSizeKib * 1024);
     fields[24] = std::to_string(kResidentPages);
   }
+  // The exit status. That of a live thread would show the stops of ptrace(2).
+  if (task.thread == nullptr && task.state[0] == 'Z') fields[52] = task.fields[52];
   fields[8] = "-1";  // There is no terminal.
   fields[14] = std::to_string(task.times.processor_time / kClockTick);
   fields[16] = std::to_string(task.times.children_time / kClockTick);

@@ -42,6 +42,7 @@ CASE(proc_follows_child) {
   snprintf(path, sizeof path, "/proc/%d", child);
   MUST(syscall(SYS_pidfd_send_signal, open(path, O_RDONLY), SIGKILL, nullptr, 0));
   while (state_of(child) != 'Z') sleep_ms(1);
+  SHOW(atoi(strrchr(proc_text("/proc/%d/stat", child), ' ')));  // The exit status.
   snprintf(path, sizeof path, "/proc/%d/stat", child);
   const int kept = open(path, O_RDONLY);
   show_exit(child);
