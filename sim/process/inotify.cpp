@@ -1,10 +1,12 @@
 #include "sim/process/inotify.hpp"
 
 #include <sys/inotify.h>
+#include <sys/sysmacros.h>
 
 #include <algorithm>
 
 #include "sim/process/path_argument.hpp"
+#include "sim/process/procfs.hpp"
 
 namespace ordeal::sim::process {
 namespace {
@@ -30,7 +32,8 @@ Result sys_inotify_add_watch(Call& call, Fd descriptor, Path path, Flags flags) 
     call.system.report_unsupported(
         "the inotify events IN_ACCESS, IN_OPEN and IN_CLOSE_NOWRITE (never delivered)");
   }
-  return instance->add_watch(call.system.metadata.of(status), mask);
+  return instance->add_watch(call.system.metadata.of(status),
+                             call.system.sandbox().device_number(status.st_dev), mask);
 }
 
 Result sys_inotify_rm_watch(Call& call, Fd descriptor, int id) {
@@ -55,8 +58,8 @@ Inotify::Inotify(System& system) : File(system) {
 
 Inotify::~Inotify() { std::erase(system().inotify_instances, this); }
 
-Result Inotify::add_watch(const FileRecord& file, std::uint32_t mask) {
-  const auto [entry, is_new] = watches_.try_emplace(file.number, Watch{last_id_ + 1, 0});
+Result Inotify::add_watch(const FileRecord& file, dev_t device, std::uint32_t mask) {
+  const auto [entry, is_new] = watches_.try_emplace(file.number, Watch{last_id_ + 1, 0, device});
   if (is_new) ++last_id_;
   if (!is_new && (mask & IN_MASK_CREATE) != 0) return -EEXIST;
   Watch& watch = entry->second;
@@ -69,6 +72,17 @@ Result Inotify::remove_watch(int id) {
     return -EINVAL;
   enqueue(id, {IN_IGNORED});
   return 0;
+}
+
+std::string Inotify::watches_text() const {
+  constexpr std::uint32_t kShown = IN_ALL_EVENTS | IN_EXCL_UNLINK | IN_ONESHOT;
+  std::string text;
+  for (const auto& [inode, watch] : watches_) {
+    text += procfs::printed("inotify wd:%x ino:%lx sdev:%x mask:%x ignored_mask:0\n",
+                            static_cast<unsigned>(watch.id), inode,
+                            major(watch.device) << 20 | minor(watch.device), watch.mask & kShown);
+  }
+  return text;
 }
 
 void Inotify::notice(const FileRecord& file, const Event& event) {

@@ -23,8 +23,10 @@ class Inotify final : public File {
   ~Inotify() override;
 
   /// These two return what inotify_add_watch(2) and inotify_rm_watch(2) do.
-  Result add_watch(const FileRecord& file, std::uint32_t mask);
+  Result add_watch(const FileRecord& file, dev_t device, std::uint32_t mask);
   Result remove_watch(int id);
+  /// Returns the lines of proc_pid_fdinfo(5) that list the watches.
+  std::string watches_text() const;
   /// Queues the event if a watch of `file` asks for it. IN_DELETE_SELF removes the watch.
   void notice(const FileRecord& file, const Event& event);
 
@@ -37,6 +39,7 @@ class Inotify final : public File {
   struct Watch {
     int id;
     std::uint32_t mask;
+    dev_t device;  // As programs see it.
   };
 
   void enqueue(int id, const Event& event);

@@ -12,6 +12,7 @@
 #include <sstream>
 
 #include "sim/process/call.hpp"
+#include "sim/process/inotify.hpp"
 #include "sim/process/machine.hpp"
 #include "sim/process/procfs.hpp"
 
@@ -154,14 +155,18 @@ std::string limits(System& system, const Location& location) {
 std::string descriptor_info(System& system, const Location& location) {
   long position = 0;
   unsigned flags = 0;
+  std::string watches;
   std::sscanf(copied(system, location).c_str(), "pos: %ld flags: %o", &position, &flags);
   if (const Thread* thread = system.find_thread(location.task())) {
     const auto& files = thread->process.files;
     const auto found = files.find(number_at_end(location.path));
     if (found != files.end() && found->second->type() != 0)
       flags = (flags & O_CLOEXEC) | static_cast<unsigned>(found->second->flags);
+    const File* file = found != files.end() ? found->second.get() : nullptr;
+    if (const auto* instance = dynamic_cast<const Inotify*>(file))
+      watches = instance->watches_text();
   }
-  return printed("pos:\t%ld\nflags:\t0%o\nmnt_id:\t1\n", position, flags);
+  return printed("pos:\t%ld\nflags:\t0%o\nmnt_id:\t1\n", position, flags) + watches;
 }
 
 // All children are listed under the first thread.

@@ -3,6 +3,7 @@
 #include <dirent.h>
 #include <elf.h>
 #include <sys/auxv.h>
+#include <sys/inotify.h>
 #include <sys/sendfile.h>
 #include <sys/statfs.h>
 #include <sys/uio.h>
@@ -48,6 +49,14 @@ CASE(proc_follows_child) {
   show_exit(child);
   SHOW(read(kept, buffer, 100));
   SHOW(access(path, R_OK));
+}
+
+CASE(proc_lists_inotify_watches) {
+  const int instance = MUST(inotify_init());
+  MUST(inotify_add_watch(instance, ".", IN_CREATE));
+  const char* text = proc_text("/proc/self/fdinfo/%d", instance);
+  SHOW(strstr(text, "\ninotify wd:1 ino:") != nullptr);
+  SHOW(strstr(text, " mask:100 ") != nullptr);
 }
 
 CASE(proc_is_fresh_at_offset_zero) {
