@@ -6,6 +6,7 @@
 #include "sim/net/transport.hpp"
 #include "tools/backends/servers/deployment_state.hpp"
 #include "tools/backends/servers/line_client.hpp"
+#include "tools/backends/servers/log_pattern.hpp"
 #include "tools/backends/servers/recovery_check.hpp"
 #include "tools/backends/servers/server.hpp"
 #include "tools/backends/servers/start_report.hpp"
@@ -197,6 +198,10 @@ class DeploymentProperties final : public protocols::Properties {
              listening_ports_text(world_.node(node));
     }
     if (ready->log.empty()) return "the command under \"ready\" never succeeded";
+    for (const std::string& line : state_->unfinished_lines(node)) {
+      if (LogPattern(state_->expand(world_.node(node), ready->log)).match(line))
+        return "the line of its log that matches \"" + ready->log + "\" lacks its newline";
+    }
     return std::string(state->second.last_ready ? "no new line" : "no line") +
            " of its log matches \"" + ready->log + '"';
   }

@@ -218,6 +218,15 @@ void DeploymentState::log_unfinished_lines(sim::Node& node) {
   }
 }
 
+std::vector<std::string> DeploymentState::unfinished_lines(sim::NodeId node) const {
+  std::vector<std::string> lines;
+  if (!last_output_.contains(node)) return lines;
+  for (const LineBuffer& buffer : *last_output_.at(node)) {
+    if (!buffer.rest().empty()) lines.push_back(buffer.rest());
+  }
+  return lines;
+}
+
 std::vector<std::string> DeploymentState::log_tail(sim::NodeId node, std::size_t count) const {
   return logs_.contains(node) ? log_excerpt(logs_.at(node), count) : std::vector<std::string>();
 }

@@ -30,6 +30,8 @@ class LineBuffer {
  public:
   /// Adds `bytes` and returns the lines that are now complete, without their line ends.
   std::vector<std::string> add(std::string_view bytes);
+  /// Returns the bytes after the last line end.
+  const std::string& rest() const { return rest_; }
   /// Removes and returns the bytes after the last line end.
   std::string take_rest() { return std::exchange(rest_, {}); }
 
@@ -86,6 +88,8 @@ class DeploymentState {
   const std::map<sim::NodeId, std::string>& logs() const { return logs_; }
   /// Appends the node's last output to its log if that lacks a line end. Emits no event.
   void log_unfinished_lines(sim::Node& node);
+  /// Returns the output that log_unfinished_lines() would append.
+  std::vector<std::string> unfinished_lines(sim::NodeId node) const;
   /// Returns the last `count` lines of the node's log; see log_excerpt().
   std::vector<std::string> log_tail(sim::NodeId node, std::size_t count = kUsualLogLines) const;
 
