@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <csignal>
+#include <cstdio>
 #include <filesystem>
 
 #include "sim/process/call.hpp"
@@ -51,6 +52,25 @@ void map_clock(Tracee& tracee) {
   tracee.store_registers();
 }
 
+// Describes the file for which execve(2) of `program` has failed with ENOENT. If the program
+// exists, that is the interpreter of a script or the loader of an ELF file.
+std::string missing_file_text(const Sandbox& sandbox, const std::string& program) {
+  if (program.find('/') == std::string::npos) return program;
+  const Descriptor file =
+      sandbox.open(std::filesystem::path(kDataFolder) / program, O_RDONLY | O_NONBLOCK);
+  char head[256] = {};
+  if (!file || ::read(file.number(), head, sizeof head - 1) < 0) return program;
+  char name[256] = {};
+  if (std::sscanf(head, "#!%*[ \t]%255[^ \t\n]", name) != 1 &&
+      std::sscanf(head, "#!%255[^ \t\n]", name) != 1) {
+    return "the loader of " + program;
+  }
+  std::string interpreter = name;
+  if (interpreter.ends_with('\r'))
+    interpreter = interpreter.substr(0, interpreter.size() - 1) + "\\r";
+  return "the interpreter " + interpreter + " of " + program;
+}
+
 }  // namespace
 
 JobId System::start_job(Command command) {
@@ -62,7 +82,10 @@ JobId System::start_job(Command command) {
   tracee.attach();
   sandbox_.release();
   if (const int error = tracee.run_to_program()) {
-    throw std::system_error(error, std::generic_category(), "cannot run " + command.arguments[0]);
+    const std::string& program = command.arguments[0];
+    throw std::system_error(
+        error, std::generic_category(),
+        "cannot run " + (error == ENOENT ? missing_file_text(sandbox_, program) : program));
   }
   require(find_thread(launch.id) == nullptr, "thread ids are unique");
   const auto job = std::make_shared<Job>(Job{++sequence_, std::move(command), launch.id});

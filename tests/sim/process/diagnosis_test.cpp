@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstring>
+#include <system_error>
 
 #include "tests/sim/process/traced_node.hpp"
 
@@ -51,6 +52,23 @@ TEST_CASE("a diagnosis names refused calls, and merges threads that wait alike")
   CHECK(diagnosis.threads[1].ids.size() == 3);
   CHECK(diagnosis.threads[1].name == "worker");
   CHECK(diagnosis.threads[1].call == "futex(0x..., FUTEX_WAIT, 7, NULL)");
+}
+
+TEST_CASE("a failed start names the missing interpreter of a script") {
+  if (skips_tracing()) return;
+  TracedNode traced;
+  CHECK(traced.shell(R"(echo '#!/no/sh -e' >a; printf '#! /bin/sh\r\n' >b; chmod +x a b)") == "");
+  const auto error_of = [&](const std::string& program) -> std::string {
+    try {
+      traced.start({program});
+    } catch (const std::system_error& error) {
+      return error.what();
+    }
+    return "";
+  };
+  CHECK(error_of("./a").starts_with("cannot run the interpreter /no/sh of ./a: "));
+  CHECK(error_of("./b").starts_with("cannot run the interpreter /bin/sh\\r of ./b: "));
+  CHECK(error_of("./c").starts_with("cannot run ./c: "));
 }
 
 }  // namespace
