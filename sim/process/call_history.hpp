@@ -2,7 +2,7 @@
 // Remembers the last paths that the programs of one incarnation used, and the calls that were
 // refused, in order to explain a failed start. The kernel executes many calls without a second
 // stop, so their results are unknown; such paths are tested only when a diagnosis is wanted. Calls
-// that are passed through, such as chdir(2), are not seen at all.
+// that are passed through are not seen at all.
 
 #include <cstdint>
 #include <map>

@@ -265,7 +265,7 @@ constexpr CallSpec kFileSystemCalls[] = {
     passed_through<Path, Flags>(SYS_access),
     passed_through<Fd, Path, Flags>(SYS_faccessat),
     passed_through<Fd, Path, Flags, Flags>(SYS_faccessat2),
-    passed_through<Path>(SYS_chdir),
+    returning<kNative, Path>(SYS_chdir),  // It stops only for the CallHistory.
     passed_through<Fd>(SYS_fchdir),
     passed_through<Buffer, std::size_t>(SYS_getcwd),
     passed_through<Path, Buffer, int>(SYS_readlink),

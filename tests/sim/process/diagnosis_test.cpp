@@ -71,5 +71,14 @@ TEST_CASE("a failed start names the missing interpreter of a script") {
   CHECK(error_of("./c").starts_with("cannot run ./c: "));
 }
 
+TEST_CASE("a diagnosis names a folder that could not be entered") {
+  if (skips_tracing()) return;
+  TracedNode traced;
+  traced.shell("cd /usr; cd /no/folder");
+  const process::Diagnosis diagnosis = traced.host.diagnose();
+  REQUIRE(diagnosis.paths.size() == 1);
+  CHECK(diagnosis.paths[0].path == "/no/folder");
+}
+
 }  // namespace
 }  // namespace ordeal::sim::tests
