@@ -21,6 +21,8 @@ constexpr std::size_t kProblemsOnDiskMax = 5;
 constexpr std::size_t kProblemsElsewhereMax = 12;
 constexpr int kPathErrors[] = {ENOENT, EROFS, EACCES};
 constexpr int kRefusalErrors[] = {ENOSYS, EOPNOTSUPP, EAFNOSUPPORT, EPROTONOSUPPORT, ENOPROTOOPT};
+// The C library tries these in every program, and does without them.
+constexpr std::uint64_t kRoutineCalls[] = {SYS_clone3, SYS_rseq};
 // These are left to the kernel only once their file has been found; see calls_procfs.cpp.
 constexpr std::uint64_t kCallsOnFoundFiles[] = {SYS_open, SYS_openat, SYS_readlink, SYS_readlinkat};
 
@@ -211,6 +213,7 @@ void CallHistory::record_path(const Thread& thread, int folder, std::string path
 // The arguments may be the reason unless the call is missing altogether, which futex(2) never is.
 void CallHistory::record_refusal(const Thread& thread, int error) {
   const CallRequest request = pending_call(thread);
+  if (std::ranges::count(kRoutineCalls, request.number) != 0) return;
   const bool is_missing = error == ENOSYS && request.number != SYS_futex;
   refusals_[is_missing ? call_name(request.number)
                        : call_pattern(thread, request) + " = " + ::strerrorname_np(error)] =

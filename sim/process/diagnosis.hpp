@@ -29,7 +29,8 @@ struct Diagnosis {
   /// Most recent first. Omits the misses of searches, except in /proc, /sys and /dev.
   std::vector<PathProblem> paths;
   /// The calls that failed for lack of support, even as harmless probes, most recent first. Each is
-  /// a name such as "clone3", with the arguments and the error if it depends on them.
+  /// a name such as "openat2", with the arguments and the error if it depends on them. The
+  /// probes that the C library makes in every program are omitted.
   std::vector<std::string> refused_calls;
   std::vector<WaitingThreads> threads;  ///< Oldest first.
 };

@@ -46,6 +46,8 @@ TEST_CASE("a diagnosis names refused calls, and merges threads that wait alike")
   REQUIRE(diagnosis.refused_calls.size() >= 2);
   CHECK(std::ranges::count(diagnosis.refused_calls, "number 499") == 1);
   CHECK(std::ranges::count(diagnosis.refused_calls, "perf_event_open") == 1);
+  CHECK(std::ranges::count(diagnosis.refused_calls, "rseq") == 0);
+  CHECK(std::ranges::count(diagnosis.refused_calls, "clone3") == 0);
   REQUIRE(diagnosis.threads.size() == 2);
   CHECK(diagnosis.threads[0].name == "main");
   CHECK(diagnosis.threads[0].call == "poll([3], 1, -1)");
