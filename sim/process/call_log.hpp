@@ -11,7 +11,7 @@
 
 namespace ordeal::sim::process {
 
-/// A system call, the delivery of a signal, or the end of a process.
+/// A system call, the delivery of a signal, a thread pause, or the end of a process.
 struct CallLogEntry {
   Time time;
   std::string node;

@@ -42,6 +42,11 @@ void ThreadLog::on_signal(int signal) {
   write("--- " + signal_name(signal) + " ---");
 }
 
+void ThreadLog::on_pause(Duration length, const std::string& location) {
+  identify();
+  write("--- paused for " + duration_text(length) + ' ' + location + " ---");
+}
+
 void ThreadLog::identify() {
   id_ = thread_.id;
   name_ = name_of_thread(thread_);

@@ -30,6 +30,8 @@ class ThreadLog {
   /// Does nothing if the result of the last call has been logged.
   void on_exit(Result result);
   void on_signal(int signal);
+  /// `location` is a ProcessCode::location_text().
+  void on_pause(Duration length, const std::string& location);
 
  private:
   struct OpenCall {
@@ -45,7 +47,7 @@ class ThreadLog {
 
   Node& node_;
   const Thread& thread_;
-  pid_t id_ = 0;  // This and the name are as of the last entry or signal.
+  pid_t id_ = 0;  // This and the name are as of the last entry, signal or pause.
   std::string name_;
   std::optional<OpenCall> call_;
 };

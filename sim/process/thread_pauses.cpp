@@ -4,6 +4,7 @@
 
 #include "sim/process/code_file.hpp"
 #include "sim/process/system.hpp"
+#include "sim/process/thread_log.hpp"
 
 namespace ordeal::sim::process {
 namespace {
@@ -188,6 +189,8 @@ void ThreadPauses::pause(Thread& thread) {
   if (countdown_->listed != nullptr) countdown_->listed->has_occurred = true;
   if (countdown_->listed != nullptr && listed_.size() <= kStacksMax)
     summary_.listed.push_back({event, thread.process.code.stack_of(thread.tracee)});
+  if (const auto& log = thread.tracee.log)
+    log->on_pause(event.length, thread.process.code.location_text(countdown_->address));
   system_.hold(thread, event.length);
   system_.node().emit(ThreadPause(event));
 }

@@ -45,6 +45,24 @@ TEST_CASE("the log shows handled, native and blocked calls, signals and exits in
   CHECK(calls.text.find("+++ exit code 3 +++") != std::string::npos);
 }
 
+TEST_CASE("the log has a line for each thread pause") {
+  if (skips_tracing()) return;
+  process::HostOptions options;
+  options.draws_pauses = true;
+  std::uint64_t lines = 0;
+  for (std::uint64_t seed = 1; seed <= 24 && lines == 0; ++seed) {
+    const CollectedCalls calls;
+    TracedNode traced(seed, options);
+    traced.run({conformance_program(), "race_at_lock"});
+    std::istringstream text(calls.text);
+    for (std::string line; std::getline(text, line);) {
+      if (line.find(": --- paused for ") != std::string::npos) ++lines;
+    }
+    CHECK(lines == traced.host.pauses().count);
+  }
+  CHECK(lines > 0);
+}
+
 TEST_CASE("the log changes neither the output of a conformance case nor its trace") {
   if (skips_tracing()) return;
   const auto run = [](const std::string& name) {
