@@ -2,6 +2,8 @@
 
 #include <linux/futex.h>
 
+#include <tuple>
+
 namespace ordeal::sim::process {
 namespace {
 
@@ -24,6 +26,29 @@ Result wait_for_owner(Call& call, Address word, Flags flags, Pointer<timespec> d
   return call.block_until(duration_of(deadline.get()), is_wall_clock, -ETIMEDOUT);
 }
 
+// The device, inode number and path of a shared mapping's file, and an offset in it. The path tells
+// System V segments from anonymous memory, whose inode numbers may be the same.
+using SharedLocation = std::tuple<dev_t, ino_t, std::string, std::uint64_t>;
+
+std::optional<SharedLocation> shared_location(const Tracee& tracee, Address address) {
+  for (const MemoryRegion& region : tracee.regions("s")) {
+    if (region.begin <= address && address < region.end)
+      return SharedLocation{region.device, region.inode, region.path,
+                            region.offset + address - region.begin};
+  }
+  return std::nullopt;
+}
+
+// Returns true if `thread` waits for the futex that the caller has at `word`.
+bool waits_for_word(const Thread& thread, const Call& call, Address word, bool is_shared) {
+  const Wait& wait = thread.wait;
+  if (wait.futex == 0 || wait.is_futex_shared != is_shared) return false;
+  if (&thread.process == &call.process && wait.futex == word) return true;
+  if (!is_shared || (wait.futex - word) % kPageBytes != 0) return false;
+  const std::optional<SharedLocation> own = shared_location(call.tracee, word);
+  return own && own == shared_location(thread.tracee, wait.futex);
+}
+
 }  // namespace
 
 Result futex_lock(Call& call, Pointer<std::uint32_t> word, Flags flags,
@@ -41,18 +66,24 @@ Result futex_lock(Call& call, Pointer<std::uint32_t> word, Flags flags,
   return wait_for_owner(call, word.address(), flags, deadline);
 }
 
-// As in Linux, the oldest waiter gets the lock, so that its owner cannot starve the others. The
-// waiters of a shared futex are not known exactly, so all of those try again instead.
+// As in Linux, the oldest waiter gets the lock, so that its owner cannot starve the others.
 Result futex_unlock(Call& call, const Process* scope, Pointer<std::uint32_t> word) {
   if (static_cast<pid_t>(word.get() & FUTEX_TID_MASK) != call.thread.id) return -EPERM;
-  const Thread* next = nullptr;
-  for (const Thread& each : call.system.threads()) {
-    const Wait& wait = each.wait;
-    if (&each.process != scope || wait.futex != word.address() || wait.is_futex_shared) continue;
-    if (next == nullptr || wait.futex_order < next->wait.futex_order) next = &each;
+  Thread* next = nullptr;
+  for (Thread& each : call.system.threads()) {
+    if (each.process.is_stopped || !waits_for_word(each, call, word.address(), scope == nullptr))
+      continue;
+    if (next == nullptr || each.wait.futex_order < next->wait.futex_order) next = &each;
   }
-  word.put(next != nullptr ? static_cast<std::uint32_t>(next->id) | FUTEX_WAITERS : 0U);
-  call.system.wake_futex(scope, word.address(), 1);
+  if (next == nullptr) {
+    word.put(0U);
+    call.system.wake_futex(scope, word.address(), 1);  // A file may be mapped under two names.
+    return 0;
+  }
+  word.put(static_cast<std::uint32_t>(next->id) | FUTEX_WAITERS);
+  next->wait.futex = 0;
+  next->wait.result = 0;
+  call.system.wake(*next);
   return 0;
 }
 

@@ -216,6 +216,17 @@ CASE(futex_lock_is_handed_over) {
   join(waiter);
 }
 
+CASE(futex_lock_is_handed_to_another_process) {
+  auto* word = static_cast<volatile unsigned*>(
+      mmap(nullptr, 4096, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0));
+  SHOW(syscall(SYS_futex, word, FUTEX_LOCK_PI, 0, nullptr));
+  const pid_t waiter = in_child([=] { MUST(syscall(SYS_futex, word, FUTEX_LOCK_PI, 0, nullptr)); });
+  while ((*word & FUTEX_WAITERS) == 0) sleep_ms(1);
+  MUST(syscall(SYS_futex, word, FUTEX_UNLOCK_PI));
+  SHOW((*word & FUTEX_TID_MASK) != 0);
+  show_exit(waiter);
+}
+
 CASE(futex_wake_with_operation) {
   static int first = 0, second = 0;
   const pthread_t waiter = in_thread([] { syscall(SYS_futex, &second, FUTEX_WAIT_PRIVATE, 0, 0); });
