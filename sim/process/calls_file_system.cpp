@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <filesystem>
 
 #include "sim/process/call.hpp"
 #include "sim/process/disk_file.hpp"
@@ -32,15 +33,24 @@ std::shared_ptr<RealFile> observe_writes(Call& call, int descriptor) {
                                     name_of_descriptor(call, descriptor));
 }
 
+// `absolute` is the resolved `path`. Only the thread can follow links such as /dev/stdout.
+bool is_dangling_link(Call& call, PathArgument path, const std::string& absolute) {
+  std::error_code ignored;
+  return std::filesystem::is_symlink(call.system.sandbox().outside_path(absolute), ignored) &&
+         call.execute(SYS_faccessat, path.folder, path.name.address(), F_OK) == -ENOENT;
+}
+
 // The tracer truncates the file itself, so that the journal sees its old contents.
 Result open_for_writing(Call& call, PathArgument path, int flags, mode_t mode) {
   System& system = call.system;
-  const std::string absolute = (flags & O_CREAT) != 0 ? resolved(call, path) : "";
+  std::string absolute = (flags & O_CREAT) != 0 ? resolved(call, path) : "";
   const FolderEntry before = folder_entry_at(system, absolute);
-  const bool creates = before.folder != nullptr && before.file == nullptr;
+  const bool creates_target = before.file != nullptr && is_dangling_link(call, path, absolute);
+  const bool creates = creates_target || (before.folder != nullptr && before.file == nullptr);
   const auto descriptor = static_cast<int>(call.execute(
       SYS_openat, path.folder, path.name.address(), flags & ~(O_TRUNC | O_DIRECT), mode));
   if (descriptor < 0) return descriptor;
+  if (creates_target) absolute = call.tracee.path_of(descriptor);
   if (creates && name_on_disk(absolute)) system.journal().after_folder_change(absolute, {});
   if (creates) note_creation(system, folder_entry_at(system, absolute));
   const bool truncates = (flags & O_TRUNC) != 0 && !creates;

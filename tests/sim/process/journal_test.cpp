@@ -52,6 +52,12 @@ TEST_CASE("a power cut undoes new files and folders, renames and removals") {
   CHECK(across_power_cut(setup + "echo 3 >>a; rm -r a d", "cat a; ls") == "1\na\nb\nd\n");
 }
 
+TEST_CASE("a power cut undoes the creation of a file through a dangling link") {
+  if (skips_tracing()) return;
+  CHECK(across_power_cut("ln -s f l; sync; echo 1 >l", "ls") == "l\n");
+  CHECK(across_power_cut("ln -s f l; sync; echo 1 >l; sync", "cat f") == "1\n");
+}
+
 TEST_CASE("changes to folders survive a power cut in order") {
   if (skips_tracing()) return;
   CHECK(outcomes_of_power_cuts(":>a; :>b", "echo *", UnsyncedWrites::random) ==
