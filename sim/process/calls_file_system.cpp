@@ -163,8 +163,8 @@ Result sys_statx(Call& call, Fd folder, Path path, Flags flags, Flags wanted,
   return 0;
 }
 
-// Describes a file system of 64 GiB, half of which was free before the programs wrote to it. As in
-// /proc/mounts, the disks are ext4, and the scratch space is a tmpfs. `Name` is Path or Fd.
+// As in /proc/mounts, the disks are ext4, and the scratch space is a tmpfs of its real size. A disk
+// has 64 GiB, half of which was free before the programs wrote to it. `Name` is Path or Fd.
 template <class Name>
 Result sys_statfs(Call& call, Name name, Pointer<struct statfs> out) {
   constexpr int kHasFlags = 0x20;  // ST_VALID
@@ -182,6 +182,10 @@ Result sys_statfs(Call& call, Name name, Pointer<struct statfs> out) {
   status.f_flags = kHasFlags | ST_NOATIME | (real.f_flags & ST_RDONLY);
   if ((real.f_flags & ST_RDONLY) == 0 && !call.system.sandbox().is_host_device(device))
     status.f_bfree -= real.f_blocks - real.f_bfree;
+  if (!is_disk) {
+    status.f_blocks = real.f_blocks;
+    status.f_bfree = real.f_bfree;
+  }
   if (call.system.sandbox().is_data_device(device)) {
     status.f_bfree += call.system.journal().removed_bytes() / kPageBytes;
     if (call.system.node().disk().is_full()) status.f_bfree = 0;

@@ -22,6 +22,11 @@ TEST_CASE("the scratch space survives a kill but not a power cut, and mounts sta
         "/run/files/1/bin\n/run/lock\n");
 }
 
+TEST_CASE("statfs reports the real size of the scratch space") {
+  if (skips_tracing()) return;
+  CHECK(TracedNode().shell("stat -f -c '%b %S' /tmp /dev/shm") == "262144 4096\n262144 4096\n");
+}
+
 TEST_CASE("a write to a package's data folder is refused and reported") {
   if (skips_tracing()) return;
   TracedNode traced;
