@@ -80,6 +80,7 @@ void set_limit(int resource, rlim_t value) {
 
 // Gives programs the same process state regardless of the state of `sim`.
 void reset_process_state() {
+  ::prctl(PR_SET_TSC, PR_TSC_ENABLE);  // See TracerThread::trap_own_counter().
   const std::uint64_t default_action[4] = {};
   for (int signal = 1; signal <= 64; ++signal) {
     ::syscall(SYS_rt_sigaction, signal, default_action, nullptr, 8);

@@ -13,6 +13,8 @@
 #include <csignal>
 #include <cstdint>
 #include <cstring>
+#include <fstream>
+#include <string>
 
 #include "sim/process/program_limits.hpp"
 
@@ -86,6 +88,25 @@ void release_counter() {
   watch.is_counter_trapped = false;
 }
 
+// Also runs in a forked child, which may install a handler of its own before it runs a host.
+void stop_trapping_counter() {
+  release_counter();
+  if (std::exchange(watch.wants_counter_trapped, false))
+    ::sigaction(SIGSEGV, &earlier_fault_action, nullptr);
+}
+
+// A fault is fatal while its signal is blocked, and a debugger would stop at each one.
+bool can_handle_faults() {
+  sigset_t blocked;
+  ::pthread_sigmask(SIG_BLOCK, nullptr, &blocked);
+  if (::sigismember(&blocked, SIGSEGV) != 0) return false;
+  std::ifstream status("/proc/self/status");
+  for (std::string line; std::getline(status, line);) {
+    if (line.starts_with("TracerPid:")) return line == "TracerPid:\t0";
+  }
+  return true;
+}
+
 // The instruction is repeated after this returns. If it was not `rdtsc`, it faults again.
 void on_tracer_fault(int signal, siginfo_t* details, void*) {
   int mode = PR_TSC_ENABLE;
@@ -134,20 +155,20 @@ void TracerThread::set_spin_limit(Duration limit) { watch.spin_limit = limit; }
 Duration TracerThread::spin_limit() { return watch.spin_limit; }
 
 void TracerThread::trap_own_counter() {
-  if (std::exchange(watch.wants_counter_trapped, true)) return;
+  if (watch.wants_counter_trapped || !can_handle_faults()) return;
+  watch.wants_counter_trapped = true;
   [[maybe_unused]] static const int registered =
-      ::pthread_atfork(nullptr, nullptr, release_counter);
+      ::pthread_atfork(nullptr, nullptr, stop_trapping_counter);
   struct sigaction action {};
   action.sa_sigaction = on_tracer_fault;
   action.sa_flags = SA_SIGINFO | SA_ONSTACK;
+  // Another handler that interrupted this one and read the clock would fault with SIGSEGV blocked.
+  ::sigfillset(&action.sa_mask);
   ::sigaction(SIGSEGV, &action, &earlier_fault_action);
 }
 
 TracerThread::~TracerThread() {
-  if (std::exchange(watch.wants_counter_trapped, false)) {
-    release_counter();
-    ::sigaction(SIGSEGV, &earlier_fault_action, nullptr);
-  }
+  if (watch.wants_counter_trapped) stop_trapping_counter();
   ::timer_delete(timer_);
   ::sched_setaffinity(0, sizeof processors_before_, &processors_before_);
 }

@@ -34,6 +34,7 @@ class TracerThread {
   /// Makes `rdtsc` trap on this thread too, until the instance is destroyed. The kernel then need
   /// not write a control register at each switch between tracer and program, which is half the cost
   /// of a stop in a virtual machine. A signal handler lets this thread read the clock anyway.
+  /// Does nothing under a debugger, or if SIGSEGV is blocked.
   /// REQUIRES: see HostOptions::owns_process.
   static void trap_own_counter();
   /// Notifies the watchdog that the traced thread `id` is about to run, and may use about

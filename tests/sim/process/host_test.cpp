@@ -169,6 +169,38 @@ TEST_CASE("a process that traps its own time stamp counter still reads the clock
   }
 }
 
+TEST_CASE("a forked child gets the earlier handler of SIGSEGV back") {
+  if (skips_tracing()) return;
+  const auto fault_handler = [] {
+    struct sigaction action {};
+    ::sigaction(SIGSEGV, nullptr, &action);
+    return action.sa_handler;
+  };
+  const auto earlier = fault_handler();
+  process::HostOptions options;
+  options.owns_process = true;
+  const TracedNode traced(1, options);
+  const pid_t child = ::fork();
+  if (child == 0) ::_exit(fault_handler() == earlier ? 0 : 1);
+  int status = -1;
+  ::waitpid(child, &status, 0);
+  CHECK(status == 0);
+}
+
+TEST_CASE("a process that has blocked SIGSEGV still reads the clock") {
+  if (skips_tracing()) return;
+  sigset_t fault, earlier;
+  ::sigemptyset(&fault);
+  ::sigaddset(&fault, SIGSEGV);
+  ::pthread_sigmask(SIG_BLOCK, &fault, &earlier);
+  process::HostOptions options;
+  options.owns_process = true;
+  TracedNode traced(1, options);
+  CHECK(traced.shell("echo ran") == "ran\n");
+  CHECK(std::chrono::steady_clock::now().time_since_epoch().count() > 0);
+  ::pthread_sigmask(SIG_SETMASK, &earlier, nullptr);
+}
+
 TEST_CASE("a traced program cannot write to the host's files") {
   if (skips_tracing()) return;
   TracedNode traced;
