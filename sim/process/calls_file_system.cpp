@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <filesystem>
 
 #include "sim/process/call.hpp"
 #include "sim/process/disk_file.hpp"
@@ -32,15 +33,24 @@ std::shared_ptr<RealFile> observe_writes(Call& call, int descriptor) {
                                     name_of_descriptor(call, descriptor));
 }
 
+// `absolute` is the resolved `path`. Only the thread can follow links such as /dev/stdout.
+bool is_dangling_link(Call& call, PathArgument path, const std::string& absolute) {
+  std::error_code ignored;
+  return std::filesystem::is_symlink(call.system.sandbox().outside_path(absolute), ignored) &&
+         call.execute(SYS_faccessat, path.folder, path.name.address(), F_OK) == -ENOENT;
+}
+
 // The tracer truncates the file itself, so that the journal sees its old contents.
 Result open_for_writing(Call& call, PathArgument path, int flags, mode_t mode) {
   System& system = call.system;
-  const std::string absolute = (flags & O_CREAT) != 0 ? resolved(call, path) : "";
+  std::string absolute = (flags & O_CREAT) != 0 ? resolved(call, path) : "";
   const FolderEntry before = folder_entry_at(system, absolute);
-  const bool creates = before.folder != nullptr && before.file == nullptr;
+  const bool creates_target = before.file != nullptr && is_dangling_link(call, path, absolute);
+  const bool creates = creates_target || (before.folder != nullptr && before.file == nullptr);
   const auto descriptor = static_cast<int>(call.execute(
       SYS_openat, path.folder, path.name.address(), flags & ~(O_TRUNC | O_DIRECT), mode));
   if (descriptor < 0) return descriptor;
+  if (creates_target) absolute = call.tracee.path_of(descriptor);
   if (creates && name_on_disk(absolute)) system.journal().after_folder_change(absolute, {});
   if (creates) note_creation(system, folder_entry_at(system, absolute));
   const bool truncates = (flags & O_TRUNC) != 0 && !creates;
@@ -153,8 +163,8 @@ Result sys_statx(Call& call, Fd folder, Path path, Flags flags, Flags wanted,
   return 0;
 }
 
-// Describes a file system of 64 GiB, half of which was free before the programs wrote to it. As in
-// /proc/mounts, the disks are ext4, and the scratch space is a tmpfs. `Name` is Path or Fd.
+// As in /proc/mounts, the disks are ext4, and the scratch space is a tmpfs of its real size. A disk
+// has 64 GiB, half of which was free before the programs wrote to it. `Name` is Path or Fd.
 template <class Name>
 Result sys_statfs(Call& call, Name name, Pointer<struct statfs> out) {
   constexpr int kHasFlags = 0x20;  // ST_VALID
@@ -172,6 +182,10 @@ Result sys_statfs(Call& call, Name name, Pointer<struct statfs> out) {
   status.f_flags = kHasFlags | ST_NOATIME | (real.f_flags & ST_RDONLY);
   if ((real.f_flags & ST_RDONLY) == 0 && !call.system.sandbox().is_host_device(device))
     status.f_bfree -= real.f_blocks - real.f_bfree;
+  if (!is_disk) {
+    status.f_blocks = real.f_blocks;
+    status.f_bfree = real.f_bfree;
+  }
   if (call.system.sandbox().is_data_device(device)) {
     status.f_bfree += call.system.journal().removed_bytes() / kPageBytes;
     if (call.system.node().disk().is_full()) status.f_bfree = 0;
@@ -265,7 +279,7 @@ constexpr CallSpec kFileSystemCalls[] = {
     passed_through<Path, Flags>(SYS_access),
     passed_through<Fd, Path, Flags>(SYS_faccessat),
     passed_through<Fd, Path, Flags, Flags>(SYS_faccessat2),
-    passed_through<Path>(SYS_chdir),
+    returning<kNative, Path>(SYS_chdir),  // It stops only for the CallHistory.
     passed_through<Fd>(SYS_fchdir),
     passed_through<Buffer, std::size_t>(SYS_getcwd),
     passed_through<Path, Buffer, int>(SYS_readlink),

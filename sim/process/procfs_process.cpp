@@ -12,6 +12,7 @@
 #include <sstream>
 
 #include "sim/process/call.hpp"
+#include "sim/process/inotify.hpp"
 #include "sim/process/machine.hpp"
 #include "sim/process/procfs.hpp"
 
@@ -87,6 +88,8 @@ std::string task_stat(System& system, const Location& location) {
     fields[23] = std::to_string(kVirtualSizeKib * 1024);
     fields[24] = std::to_string(kResidentPages);
   }
+  // The exit status. That of a live thread would show the stops of ptrace(2).
+  if (task.thread == nullptr && task.state[0] == 'Z') fields[52] = task.fields[52];
   fields[8] = "-1";  // There is no terminal.
   fields[14] = std::to_string(task.times.processor_time / kClockTick);
   fields[16] = std::to_string(task.times.children_time / kClockTick);
@@ -152,14 +155,18 @@ std::string limits(System& system, const Location& location) {
 std::string descriptor_info(System& system, const Location& location) {
   long position = 0;
   unsigned flags = 0;
+  std::string watches;
   std::sscanf(copied(system, location).c_str(), "pos: %ld flags: %o", &position, &flags);
   if (const Thread* thread = system.find_thread(location.task())) {
     const auto& files = thread->process.files;
     const auto found = files.find(number_at_end(location.path));
     if (found != files.end() && found->second->type() != 0)
       flags = (flags & O_CLOEXEC) | static_cast<unsigned>(found->second->flags);
+    const File* file = found != files.end() ? found->second.get() : nullptr;
+    if (const auto* instance = dynamic_cast<const Inotify*>(file))
+      watches = instance->watches_text();
   }
-  return printed("pos:\t%ld\nflags:\t0%o\nmnt_id:\t1\n", position, flags);
+  return printed("pos:\t%ld\nflags:\t0%o\nmnt_id:\t1\n", position, flags) + watches;
 }
 
 // All children are listed under the first thread.

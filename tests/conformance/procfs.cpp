@@ -3,6 +3,7 @@
 #include <dirent.h>
 #include <elf.h>
 #include <sys/auxv.h>
+#include <sys/inotify.h>
 #include <sys/sendfile.h>
 #include <sys/statfs.h>
 #include <sys/uio.h>
@@ -42,11 +43,20 @@ CASE(proc_follows_child) {
   snprintf(path, sizeof path, "/proc/%d", child);
   MUST(syscall(SYS_pidfd_send_signal, open(path, O_RDONLY), SIGKILL, nullptr, 0));
   while (state_of(child) != 'Z') sleep_ms(1);
+  SHOW(atoi(strrchr(proc_text("/proc/%d/stat", child), ' ')));  // The exit status.
   snprintf(path, sizeof path, "/proc/%d/stat", child);
   const int kept = open(path, O_RDONLY);
   show_exit(child);
   SHOW(read(kept, buffer, 100));
   SHOW(access(path, R_OK));
+}
+
+CASE(proc_lists_inotify_watches) {
+  const int instance = MUST(inotify_init());
+  MUST(inotify_add_watch(instance, ".", IN_CREATE));
+  const char* text = proc_text("/proc/self/fdinfo/%d", instance);
+  SHOW(strstr(text, "\ninotify wd:1 ino:") != nullptr);
+  SHOW(strstr(text, " mask:100 ") != nullptr);
 }
 
 CASE(proc_is_fresh_at_offset_zero) {
