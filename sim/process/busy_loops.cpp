@@ -15,6 +15,7 @@ constexpr std::size_t kKnownLoopsMax = Tracee::kHardwareBreakpoints - kFirstLoop
 constexpr std::int64_t kStepsMin = 16;
 constexpr Duration kComputationPerStep = std::chrono::microseconds(500);
 constexpr std::int64_t kStepsAtSpinLimit = 10'000;
+constexpr Duration kReportedSpin = std::chrono::milliseconds(500);  // See Command::on_spin.
 constexpr Address kWordBytes = 8;
 
 // The instruction pointer, the stack pointer, and then all registers.
@@ -167,6 +168,7 @@ bool BusyLoops::on_interrupt(Thread& thread, Duration computed, Tracee::Stop& st
       const std::vector<iovec> memory = walk.memory();
       spinners_.push_back({thread.id, loop_text(thread, tracee.registers().rip), memory,
                            contents_of(tracee, memory).value_or("")});
+      if (thread.process.job->command.on_spin) report_later(thread.id);
       return thread.is_blocked = thread.is_spinning = true;
     }
     stop = walk.other_stop.value_or(stop);
@@ -177,6 +179,16 @@ bool BusyLoops::on_interrupt(Thread& thread, Duration computed, Tracee::Stop& st
   offer_override(thread.process.code.name_of(address));
   system_.fail_spinning(thread, loop_text(thread, address));
   return true;
+}
+
+void BusyLoops::report_later(pid_t id) {
+  const Duration since = spinners_.back().since = system_.monotonic();
+  system_.add_timer(since + kReportedSpin, [this, id, since] {
+    const auto spinner = std::ranges::find(spinners_, id, &Spinner::thread);
+    const Thread* thread = system_.find_thread(id);
+    if (thread != nullptr && spinner != spinners_.end() && spinner->since == since)
+      thread->process.job->command.on_spin();
+  });
 }
 
 // A loop that is known already has no effect if the host has no hardware breakpoints.

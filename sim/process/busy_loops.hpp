@@ -58,8 +58,10 @@ class BusyLoops {
     std::string description;
     std::vector<iovec> memory;
     std::string contents;
+    Duration since{};  // Set by report_later().
   };
 
+  void report_later(pid_t id);
   void offer_override(const std::string& site);
 
   System& system_;

@@ -54,6 +54,10 @@ void Host::kill(JobId job) {
   while (Process* process = system_->first_process_of(job)) system_->kill(*process);
 }
 
+void Host::end_start_up() {
+  for (const Process& process : system_->processes()) process.job->command.is_starting = false;
+}
+
 void Host::close_input(JobId job) {
   if (const Process* process = system_->first_process_of(job)) process->job->input.reset();
 }

@@ -63,10 +63,14 @@ struct Command {
   std::function<void(ExitStatus)> on_child_crash = {};
   /// Called when a fault has made a write or a sync fail, for any program of the node.
   std::function<void()> on_disk_error = {};
-  /// Called when a thread spins without system calls, just before the run fails for that reason.
+  /// Called when a thread has waited in a spin for half a second of simulated time, and just before
+  /// the run fails because a thread has reached the spin limit.
   std::function<void()> on_spin = {};
   /// If true, the pauses of HostOptions apply to the program and its descendants.
   bool is_pausable = false;
+  /// If true, random pauses last at most 1 ms until Host::end_start_up(), so that they hardly delay
+  /// a program that is starting.
+  bool is_starting = false;
 };
 
 /// A file that a process has executed. The paths are those in the sandbox.
@@ -142,6 +146,8 @@ class Host {
   /// Kills all processes of the job.
   void kill(JobId job);
 
+  /// See Command::is_starting. Applies to all jobs.
+  void end_start_up();
   /// Ends the job's standard input after the bytes that have been written.
   void close_input(JobId job);
   /// Returns the number of bytes from write_input() that the job has not read yet.

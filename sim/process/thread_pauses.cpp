@@ -128,7 +128,7 @@ void ThreadPauses::insert_spent() {
   spent_.pop_back();
 }
 
-std::optional<ThreadPauses::Countdown> ThreadPauses::draw(const Site& site) {
+std::optional<ThreadPauses::Countdown> ThreadPauses::draw(const Site& site, Duration length_max) {
   ThreadPause drawn;
   drawn.site = site.name();
   SiteHistory& history = histories_[drawn.site];
@@ -141,9 +141,8 @@ std::optional<ThreadPauses::Countdown> ThreadPauses::draw(const Site& site) {
   const auto text = [&](const char* last) { return [&prefix, last] { return prefix + last; }; };
   if (!decisions.chance(Name::parse(prefix + "happens"), probability_, text("happens")))
     return std::nullopt;
-  drawn.length =
-      decisions.duration(Name::parse(prefix + "for"),
-                         Distribution::uniform(length_max_ / 2, length_max_), text("for"));
+  drawn.length = decisions.duration(Name::parse(prefix + "for"),
+                                    Distribution::uniform(length_max / 2, length_max), text("for"));
   drawn.length = std::chrono::ceil<std::chrono::microseconds>(std::max(drawn.length, Duration(1)));
   if (site.instruction.kind != Instruction::Kind::system_call) {
     // The first hit is as likely as all later ones together, and the second is the next most.
@@ -154,7 +153,8 @@ std::optional<ThreadPauses::Countdown> ThreadPauses::draw(const Site& site) {
 }
 
 bool ThreadPauses::on_breakpoint(Thread& thread, const Site& site) {
-  std::optional<Countdown> chosen = is_drawing() ? draw(site) : std::nullopt;
+  const Duration length_max = thread.process.job->command.is_starting ? 1ms : length_max_;
+  std::optional<Countdown> chosen = is_drawing() ? draw(site, length_max) : std::nullopt;
   const std::string name = listed_.empty() ? "" : site.name();
   for (Listed& each : listed_) {
     if (each.has_occurred || each.pause.at > running_since_ || each.pause.site != name) continue;

@@ -61,7 +61,7 @@ class ThreadPauses {
   void insert_listed(Thread& thread);
   void insert_all(Thread& thread);
   void insert_spent();
-  std::optional<Countdown> draw(const Site& site);
+  std::optional<Countdown> draw(const Site& site, Duration length_max);
   void pause(Thread& thread);
 
   System& system_;

@@ -163,7 +163,8 @@ TEST_CASE("--set is validated like the file and has its own source location") {
         "  --> --set wrokload.keys=8\n"
         "   = did you mean \"workload\"?\n"
         "   = keys of a scenario: sim, scenario, about, nodes, services, requests, clients, "
-        "network, disk, clocks, workload, time, faults, steps, check, expect, guards, seeds, "
+        "network, disk, clocks, workload, time, faults, thread_pauses, steps, check, expect, "
+        "guards, seeds, "
         "randomness, override, limits\n");
   CHECK(diagnostics_of("workload.keys=many") ==
         "error[YAML204]: the number of keys must be a whole number, not \"many\"\n"

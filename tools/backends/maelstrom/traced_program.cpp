@@ -92,7 +92,6 @@ void TracedProgram::watch_init() {
     if (!host_->is_syncing()) waited += kInitStep;
     // A program with a periodic timer is never idle.
     const bool is_done = host_->is_idle(kInitTimeout) || waited >= kInitTimeout;
-    if (is_done && !host_->busy_loops().empty()) fail_busy();
     if (is_done && is_silent() && host_->unread_input(job) == 0) fail_silent();
   }
   fail_init_timeout();

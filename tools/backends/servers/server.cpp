@@ -87,6 +87,7 @@ sim::process::JobId Server::launch() {
         }
       });
   command.is_pausable = true;
+  command.is_starting = !state_->supervision.has_been_ready(node_.id());
   state_->log_unfinished_lines(node_);  // Of the setup command or of the previous server.
   state_->log(node_, "[sim] starting " + arguments_.front());
   return state_->start(node_, std::move(command), &supervisor_);
@@ -147,7 +148,9 @@ void Server::await_readiness(sim::process::JobId job) {
 }
 
 void Server::become_ready() {
-  if (supervisor_.set_ready()) log("is ready");
+  if (!supervisor_.set_ready()) return;
+  state_->host(node_).end_start_up();
+  log("is ready");
 }
 
 void Server::poll_role(const std::string& role, const Probe& probe) {

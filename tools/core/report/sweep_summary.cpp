@@ -265,7 +265,9 @@ std::string SweepSummary::warnings_summary(const Style& style) const {
   std::string out;
   for (const auto& [code, group] : warnings_) {
     const bool is_common = !is_search_ && 2 * group.seeds > run_;
-    if (code != kNondeterministicCode && !is_common) continue;
+    // Even one such warning casts doubt on a verdict.
+    const bool is_serious = code == kNondeterministicCode || code == "EVD020" || code == "EVD024";
+    if (!is_serious && !is_common) continue;
     if (code == kNoEffectCode && covers_faults) continue;
     out += hanging(lead("warning") + " in " + counted(group.seeds, "seed") + ", first in " +
                        std::to_string(group.first_seed) + ": ",
