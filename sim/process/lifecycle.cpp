@@ -119,6 +119,7 @@ void System::prepare_program(Thread& thread) {
                        std::filesystem::read_symlink(thread.tracee.proc_path("exe"), ignored)});
   map_clock(thread.tracee);
   process.code = {};
+  process.alone_since = monotonic();
   add_code(thread, 0, ~Address{0});
   for (SignalAction& action : process.actions) action = {action.handler == 1 ? Address{1} : 0};
   process.timers.erase(process.timers.lower_bound(0), process.timers.end());
@@ -143,6 +144,7 @@ Thread& System::adopt(Thread& parent, pid_t id, std::uint64_t flags) {
     process->pread_descriptors = parent.process.pread_descriptors;
   }
   process->job->is_concurrent = true;
+  parent.process.alone_since = {};
   Thread& thread = threads_.emplace_back(Thread{tracee, id, *process});
   ThreadLog::attach(node_, thread);
   thread.may_have_signals = parent.may_have_signals;

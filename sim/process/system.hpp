@@ -183,6 +183,8 @@ struct Process {
   std::optional<siginfo_t> last_child_change = {};  ///< The same of a child, for SIGCHLD.
   std::vector<std::weak_ptr<File>> pid_files = {};
   ProcessCode code = {};
+  /// The time of its execve(2), until it has created a thread or a process; see ThreadPauses.
+  Duration alone_since{};
   Duration next_code_search{};  ///< For generated code; see ThreadPauses.
   Duration code_search_interval{};
 };

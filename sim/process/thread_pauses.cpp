@@ -23,6 +23,8 @@ constexpr std::int64_t kCreditMax = 64 * kStopsPerTrap;
 constexpr std::uint64_t kChunksMax = 64;
 // A site that all callers share, as in an interpreter, is reached several times in one operation.
 constexpr std::uint64_t kHitMax = 8;
+// A new program gets no breakpoints for this long, or its loader would use up the total delay.
+constexpr Duration kLoadingTime = 1ms;
 constexpr std::size_t kStacksMax = 8;  // Longer lists of pauses are steps of shrinking.
 constexpr std::size_t kCountdownSlot = 0;
 
@@ -67,6 +69,7 @@ void ThreadPauses::before_running(Thread& thread) {
   const Duration before = std::exchange(running_since_, system_.monotonic() - System::kUptime);
   insert_listed(thread);
   if (!is_drawing() || !thread.process.job->is_concurrent) return;
+  if (system_.monotonic() < thread.process.alone_since + kLoadingTime) return;
   credit_ =
       std::min(credit_ + 1 + running_since_ / kTimePerStop - before / kTimePerStop, kCreditMax);
   insert_all(thread);

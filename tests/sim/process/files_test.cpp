@@ -53,7 +53,7 @@ TEST_CASE("a full disk has no free space, and asking for that is not a failed wr
   if (skips_tracing()) return;
   TracedNode traced;
   traced.node.disk().begin({SyncFault::Kind::full, ""});
-  CHECK(traced.shell("stat -fc '%a %f' /data /tmp") == "0 0\n8388608 8388608\n");
+  CHECK(traced.shell("stat -fc '%a %f' /data /tmp") == "0 0\n262144 262144\n");
   CHECK(traced.node.disk().failed_writes() == 0);
 }
 

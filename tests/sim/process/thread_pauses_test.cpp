@@ -92,7 +92,8 @@ TEST_CASE("a listed pause is reported with its stack, and one that cannot occur 
   const std::uint64_t seed = first_losing_seed("race_at_lock");
   bool is_named = false;
   for (ThreadPause pause : run_paused("race_at_lock", seed).pauses) {
-    pause.length = 10ms;  // Alone, a shorter one may overlap no increment.
+    pause.at = {};  // Without the other pauses, the program ends earlier.
+    pause.length = 10ms;
     const PausedRun run = run_paused("race_at_lock", seed, std::vector{pause});
     if (run.output != "lost\n") continue;
     REQUIRE(run.summary.listed.size() == 1);
