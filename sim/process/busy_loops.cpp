@@ -176,7 +176,8 @@ bool BusyLoops::on_interrupt(Thread& thread, Duration computed, Tracee::Stop& st
     address = walk.loop_address();
   }
   if (!is_at_limit) return false;
-  offer_override(thread.process.code.name_of(address));
+  // A command with `on_spin` treats the loop as an error, so there is no reason to run it again.
+  if (!thread.process.job->command.on_spin) offer_override(thread.process.code.name_of(address));
   system_.fail_spinning(thread, loop_text(thread, address));
   return true;
 }
