@@ -151,7 +151,7 @@ bool BusyLoops::on_interrupt(Thread& thread, Duration computed, Tracee::Stop& st
   Tracee& tracee = thread.tracee;
   // The interrupt has overtaken a signal. If that is of a breakpoint, the thread is in the middle
   // of an instruction.
-  if ((tracee.pending_signals() & ~tracee.blocked_signals()) != 0) return false;
+  if (tracee.has_deliverable_signal()) return false;
   const bool is_at_limit = computed >= TracerThread::spin_limit();
   // A call that is passed through is in progress, and the kernel may restart it.
   Address address = tracee.registers().rip - Tracee::kSyscallInstructionBytes;

@@ -229,8 +229,7 @@ std::string Call::resolve(int folder, const std::string& path) const {
   if (slash == std::string::npos) return "/";
   const Descriptor parent = system.sandbox().open(absolute.substr(0, slash + 1), O_PATH);
   if (!parent) return {};
-  std::error_code ignored;
-  const std::string real = std::filesystem::read_symlink(reopening_path(parent), ignored);
+  const std::string real = path_of(parent);
   return (real == "/" ? "" : real) + absolute.substr(slash);
 }
 

@@ -47,9 +47,7 @@ std::optional<Location> locate_descriptor(const Call& call, int descriptor) {
 // Lets the kernel resolve the path. Throws CallError if that fails.
 std::optional<Location> locate_exactly(Call& call, Fd folder, Path path, bool follows) {
   const Descriptor file = process::locate(call, {folder, path}, follows ? 0 : AT_SYMLINK_NOFOLLOW);
-  std::error_code ignored;
-  return locate(call.system, call.thread,
-                std::filesystem::read_symlink(reopening_path(file), ignored), false);
+  return locate(call.system, call.thread, path_of(file), false);
 }
 
 // Returns true if the tracer finds a readable file, folder or link at the absolute `path`, and that

@@ -49,8 +49,7 @@ bool is_move(const FolderEntry& from, const FolderEntry& to) {
 // Reports an event to the folder through which the file was opened, under its present name.
 void publish_to_folder(System& system, const Descriptor& file, std::uint32_t mask) {
   constexpr std::string_view kUnlinked = " (deleted)";
-  std::error_code ignored;
-  std::string path = std::filesystem::read_symlink(reopening_path(file), ignored);
+  std::string path = path_of(file);
   const bool is_unlinked = path.ends_with(kUnlinked);
   if (is_unlinked) path.resize(path.size() - kUnlinked.size());
   const FolderEntry entry = folder_entry_at(system, path);

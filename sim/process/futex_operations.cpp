@@ -9,8 +9,7 @@ namespace {
 
 // These locks never fail with EINTR: the kernel repeats the call after the signal's handler.
 Result wait_for_owner(Call& call, Address word, Flags flags, Pointer<timespec> deadline) {
-  if (call.thread.may_have_signals &&
-      (call.tracee.pending_signals() & ~call.tracee.blocked_signals()) != 0) {
+  if (call.thread.may_have_signals && call.tracee.has_deliverable_signal()) {
     call.tracee.restart_call();
     return kAnswered;
   }

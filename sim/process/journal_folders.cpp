@@ -8,6 +8,7 @@
 
 #include "sim/core/failure.hpp"
 #include "sim/process/journal.hpp"
+#include "sim/process/path_argument.hpp"
 
 namespace ordeal::sim::process {
 namespace {
@@ -108,7 +109,7 @@ void Journal::restore(const Entry& entry, const std::string& outside_path) const
   } else if (!entry.inode) {
     ::mknod(path, entry.mode, 0);
   } else {
-    const std::string source = "/proc/self/fd/" + std::to_string(entry.inode->file.number());
+    const std::string source = reopening_path(entry.inode->file);
     if (::linkat(AT_FDCWD, source.c_str(), AT_FDCWD, path, AT_SYMLINK_FOLLOW) != 0)
       std::filesystem::copy_file(source, path);
   }

@@ -1,5 +1,7 @@
 #include "sim/process/path_argument.hpp"
 
+#include <filesystem>
+
 namespace ordeal::sim::process {
 
 // The thread opens the path itself, because only it can follow links such as /proc/self/fd/3.
@@ -29,6 +31,11 @@ Descriptor locate(const Call& call, Fd descriptor, int /*flags*/) {
 
 std::string reopening_path(const Descriptor& file) {
   return "/proc/self/fd/" + std::to_string(file.number());
+}
+
+std::string path_of(const Descriptor& file) {
+  std::error_code ignored;
+  return std::filesystem::read_symlink(reopening_path(file), ignored);
 }
 
 struct stat status_of(const Descriptor& file) {

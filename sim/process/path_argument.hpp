@@ -29,6 +29,8 @@ Descriptor locate(const Call& call, Fd descriptor, int flags = 0);
 
 /// Returns the name under which the tracer can open one of its own descriptors again.
 std::string reopening_path(const Descriptor& file);
+/// Returns the path of an open file in the sandbox, or an empty string if it is unknown.
+std::string path_of(const Descriptor& file);
 /// Returns the real status of an open file.
 struct stat status_of(const Descriptor& file);
 /// Likewise for a descriptor of a program. Returns zeros if it is not open.

@@ -10,6 +10,7 @@
 
 #include "sim/core/failure.hpp"
 #include "sim/process/code_file.hpp"
+#include "sim/process/flag_names.hpp"
 #include "sim/process/vdso.hpp"
 
 namespace ordeal::sim::process {
@@ -23,9 +24,7 @@ constexpr std::string_view kGeneratedCode = "generated";
 std::vector<MemoryRegion> code_regions(const Tracee& tracee) { return tracee.regions("xp"); }
 
 std::string site_name(const CodeFile* file, Address address) {
-  char digits[16];
-  return std::string(file != nullptr ? file->name() : kGeneratedCode) + "+0x" +
-         std::string(digits, std::to_chars(digits, std::end(digits), address, 16).ptr);
+  return std::string(file != nullptr ? file->name() : kGeneratedCode) + '+' + hex_text(address);
 }
 
 // Returns the `lock cmpxchg` at the start of `code`, even if it has a breakpoint, provided that the

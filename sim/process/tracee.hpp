@@ -119,6 +119,8 @@ class Tracee {
   void set_blocked_signals(SignalSet blocked) const;
   /// Returns the signals that are pending for this thread or its process.
   SignalSet pending_signals() const;
+  /// Returns true if a pending signal is not blocked.
+  bool has_deliverable_signal() const { return (pending_signals() & ~blocked_signals()) != 0; }
   /// Returns true if the signal of a timer from timer_create(2) is pending.
   bool has_timer_signal(int timer) const;
   /// These two access the details of the signal of the last stop.
