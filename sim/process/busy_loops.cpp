@@ -9,7 +9,7 @@
 namespace ordeal::sim::process {
 namespace {
 
-constexpr std::size_t kFirstLoopSlot = 1;  // Of the hardware breakpoints; see ThreadPauses.
+constexpr std::size_t kFirstLoopSlot = 1;  // ThreadPauses uses hardware breakpoint 0.
 constexpr std::size_t kKnownLoopsMax = Tracee::kHardwareBreakpoints - kFirstLoopSlot;
 // Stepping adds about 6% to a long computation, and finds short loops first.
 constexpr std::int64_t kStepsMin = 16;

@@ -29,7 +29,7 @@ constexpr std::uint64_t kCallsOnFoundFiles[] = {SYS_open, SYS_openat, SYS_readli
 // Any other call looks up its first path.
 struct CallIntents {
   std::uint64_t call;
-  std::array<PathIntent, 2> intents;  // Of its first and its second path.
+  std::array<PathIntent, 2> intents;  // For its first and its second path argument.
 };
 constexpr CallIntents kCallIntents[] = {{SYS_mkdir, {PathIntent::create}},
                                         {SYS_mkdirat, {PathIntent::create}},

@@ -17,7 +17,7 @@ class Sandbox;
 class System;
 struct Thread;
 
-/// What a call does with a path.
+/// The operation that a call performs on a path.
 enum class PathIntent : std::uint8_t { none, look_up, execute, create, remove };
 
 class CallHistory {

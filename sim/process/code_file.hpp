@@ -27,7 +27,7 @@ class CodeFile {
   static constexpr std::size_t kContextBytes = 4;  ///< See original_of().
 
   /// Returns the file at `path`, or null if it is not an x86-64 ELF file. A file that `is_stable`,
-  /// which means that nobody changes it in place, is analyzed once for all runs of this thread.
+  /// which means that it is never changed in place, is analyzed once for all runs of this thread.
   static std::shared_ptr<CodeFile> open(const std::string& path, bool is_stable);
   /// Takes ownership of `elf`.
   CodeFile(std::string name, Elf* elf);

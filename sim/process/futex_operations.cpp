@@ -25,8 +25,8 @@ Result wait_for_owner(Call& call, Address word, Flags flags, Pointer<timespec> d
   return call.block_until(duration_of(deadline.get()), is_wall_clock, -ETIMEDOUT);
 }
 
-// The device, inode number and path of a shared mapping's file, and an offset in it. The path tells
-// System V segments from anonymous memory, whose inode numbers may be the same.
+// The device, inode number and path of a shared mapping's file, and an offset in it. The path
+// distinguishes System V segments from anonymous memory, whose inode numbers may be the same.
 using SharedLocation = std::tuple<dev_t, ino_t, std::string, std::uint64_t>;
 
 std::optional<SharedLocation> shared_location(const Tracee& tracee, Address address) {

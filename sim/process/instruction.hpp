@@ -44,7 +44,7 @@ std::optional<Instruction> decode(std::string_view code, Address address,
 
 /// Returns the memory that the instruction at the start of `code` may read or write if it is
 /// executed with `registers`. Returns nullopt if that is unknown, if the instruction enters the
-/// kernel, or if it could tell that it is being single-stepped.
+/// kernel, or if it could detect that it is being single-stepped.
 std::optional<std::vector<iovec>> accessed_memory(std::string_view code,
                                                   user_regs_struct registers);
 

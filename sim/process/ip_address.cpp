@@ -14,7 +14,7 @@ namespace {
 using AddressHalves = std::array<std::uint64_t, 2>;
 
 constexpr std::uint64_t kNodePrefix = 0xfd00ULL << 48;
-constexpr std::uint32_t kHostMask = 0xffffff;  // Of 10.0.0.0/8.
+constexpr std::uint32_t kHostMask = 0xffffff;  // The host part of 10.0.0.0/8.
 
 }  // namespace
 

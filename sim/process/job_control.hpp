@@ -1,5 +1,5 @@
 #pragma once
-// Stops and continues processes, and tells parents about their children. The kernel never sees a
+// Stops and continues processes, and notifies their parents. The kernel never sees a
 // process stop: it would first wait for every thread, although the tracer holds all but one.
 // Sources: signal(7), wait(2), pidfd_open(2).
 

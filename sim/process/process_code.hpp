@@ -2,7 +2,7 @@
 // Keeps track of the code that a process has mapped, and inserts breakpoints into it.
 //
 // A breakpoint replaces the first byte of an instruction by `int3`. Nothing records which
-// breakpoints a process has, because the files tell the original bytes, so fork() costs nothing.
+// breakpoints a process has, because the files hold the original bytes, so fork() costs nothing.
 
 #include <memory>
 #include <optional>

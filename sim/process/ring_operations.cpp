@@ -205,7 +205,8 @@ Result cancel_requests(const Attempt& attempt) {
 
 // The table
 
-// What the fields `addr` and `addr2` of an entry point to, apart from the bytes of a transfer.
+// The data to which the fields `addr` and `addr2` of an entry point, apart from the bytes of a
+// transfer.
 enum class Inputs : std::uint8_t {
   none,
   pieces,

@@ -104,7 +104,7 @@ void run_request(Call& call, const SharedRequest& request) {
 std::vector<SharedRequest> take_requests(Call& call, const std::shared_ptr<IoRing>& ring,
                                          std::uint32_t limit) {
   std::vector<SharedRequest> taken;
-  SharedRequest first, last;  // Of the chain that the next entry continues.
+  SharedRequest first, last;  // The ends of the chain that the next entry continues.
   while (taken.size() < limit) {
     const std::optional<io_uring_sqe> entry = ring->take_submission();
     if (!entry) break;

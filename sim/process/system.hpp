@@ -283,7 +283,7 @@ class System final : ExternalFiles {
   CallHistory call_history;
 
  private:
-  // What became of a stop that the tracer may have caused itself.
+  // The outcome of a stop that the tracer may have caused itself.
   enum class Trap : std::uint8_t {
     none,       // The program has caused it.
     invisible,  // The thread continues, and the run is as if it had not stopped.

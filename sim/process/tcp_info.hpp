@@ -9,7 +9,7 @@
 
 namespace ordeal::sim::process {
 
-/// What a socket has observed of its connection.
+/// The statistics that a socket keeps about its connection.
 struct TcpStatistics {
   Duration round_trip{};  ///< Of the handshake. Zero if it is not known.
   std::uint64_t written_bytes = 0;

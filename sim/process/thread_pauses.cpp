@@ -19,7 +19,7 @@ constexpr Duration kPauseBurst = 100ms;
 constexpr std::int64_t kStopsPerTrap = 32;
 constexpr Duration kTimePerStop = 1ms;
 constexpr std::int64_t kCreditMax = 64 * kStopsPerTrap;
-// Of a larger file, each run uses a sample of about this many chunks, or 4 MiB.
+// Each run samples about this many chunks, or 4 MiB, from a larger file.
 constexpr std::uint64_t kChunksMax = 64;
 // A site that all callers share, as in an interpreter, is reached several times in one operation.
 constexpr std::uint64_t kHitMax = 8;

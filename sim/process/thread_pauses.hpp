@@ -66,7 +66,7 @@ class ThreadPauses {
 
   System& system_;
   std::vector<Listed> listed_;  // By time.
-  Probability probability_{};   // Of a pause at a breakpoint.
+  Probability probability_{};   // The chance of a pause at a breakpoint.
   Duration length_max_{};
   Duration running_since_{};  // On the node's clock, as are all times here.
   std::optional<Countdown> countdown_;

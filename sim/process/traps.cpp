@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::uint64_t kResumeFlag = 0x10000;
 
-// Without a handler, nothing tells whether SIGTRAP was blocked. It is taken to be if the signals of
+// Without a handler, it is unknown whether SIGTRAP was blocked. It is taken to be if the signals of
 // other faults are, as after sigfillset(3).
 //
 // Checking a handler costs three stops, and Go has one. That is skipped if no signal is blocked,
