@@ -86,8 +86,15 @@ off_t size_of(const Descriptor& file) {
 std::string read_range(const Descriptor& file, off_t offset, off_t length) {
   if (length <= 0) return {};
   std::string bytes(static_cast<std::size_t>(length), '\0');
-  const ssize_t count = ::pread(file.number(), bytes.data(), bytes.size(), offset);
-  bytes.resize(static_cast<std::size_t>(std::max<ssize_t>(count, 0)));
+  std::size_t filled = 0;
+  // The watchdog's signal can cut short a read from a device, at a point that depends on real time.
+  while (filled < bytes.size()) {
+    const ssize_t count = ::pread(file.number(), bytes.data() + filled, bytes.size() - filled,
+                                  offset + static_cast<off_t>(filled));
+    if (count <= 0) break;
+    filled += static_cast<std::size_t>(count);
+  }
+  bytes.resize(filled);
   return bytes;
 }
 
