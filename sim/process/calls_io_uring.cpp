@@ -14,7 +14,7 @@ namespace ordeal::sim::process {
 namespace {
 
 constexpr std::uint32_t kRingEntriesMax = 32768;
-constexpr std::uint32_t kRegisteredMax = 16384;  // The limit for both files and buffers.
+constexpr std::uint32_t kRegisteredMax = 16384;  // For files (as RLIMIT_NOFILE) and buffers.
 constexpr std::uint32_t kKnownSetupFlags = 2 * IORING_SETUP_DEFER_TASKRUN - 1;
 constexpr std::uint32_t kRingFeatures = 2 * IORING_FEAT_LINKED_FILE - 1;
 

@@ -10,7 +10,6 @@
 
 #include "sim/core/failure.hpp"
 #include "sim/process/code_file.hpp"
-#include "sim/process/flag_names.hpp"
 #include "sim/process/vdso.hpp"
 
 namespace ordeal::sim::process {
@@ -24,7 +23,9 @@ constexpr std::string_view kGeneratedCode = "generated";
 std::vector<MemoryRegion> code_regions(const Tracee& tracee) { return tracee.regions("xp"); }
 
 std::string site_name(const CodeFile* file, Address address) {
-  return std::string(file != nullptr ? file->name() : kGeneratedCode) + '+' + hex_text(address);
+  char digits[16];
+  return std::string(file != nullptr ? file->name() : kGeneratedCode) + "+0x" +
+         std::string(digits, std::to_chars(digits, std::end(digits), address, 16).ptr);
 }
 
 // Returns the `lock cmpxchg` at the start of `code`, even if it has a breakpoint, provided that the

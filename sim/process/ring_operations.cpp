@@ -205,8 +205,7 @@ Result cancel_requests(const Attempt& attempt) {
 
 // The table
 
-// The data to which the fields `addr` and `addr2` of an entry point, apart from the bytes of a
-// transfer.
+// The data that an entry references in `addr` and `addr2`, apart from the bytes of a transfer.
 enum class Inputs : std::uint8_t {
   none,
   pieces,
