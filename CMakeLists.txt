@@ -110,6 +110,7 @@ ordeal_module(tools/backends/drivers PACKAGES libpq-dev libmariadb-dev LINKS ord
 ordeal_module(tools/backends/host)
 ordeal_module(tools/backends/supervisor NEEDS sim/process backends/host)
 ordeal_module(tools/backends/maelstrom NEEDS backends/supervisor ENTRY tools::make_maelstrom_backend/0)
+ordeal_module(tools/backends/containers)
 ordeal_module(tools/backends/servers NEEDS backends/supervisor ENTRY tools::make_server_backend/0)
 ordeal_module(tools/backends/service_graph NEEDS patterns/services ENTRY tools::make_service_graph_backend/1)
 ordeal_module(tools/backends/record ENTRY tools::make_running_backend/0)
