@@ -117,6 +117,7 @@ TEST_CASE("every diagnostic code has an example file and is in the table") {
   // These two codes do not concern a file's contents; see scenario_load.cpp.
   shown.insert("YAML099");
   shown.insert("YAML112");
+  shown.insert({"SEM340", "SEM341", "SEM440", "SEM441"});  // See compose_test.cpp.
   CHECK(shown == known);
 }
 

@@ -91,6 +91,12 @@ constexpr std::array kCodes = {
     ScenarioCodeSpec{kRunningSystem,
                      "Only the command `record` tests a system that already runs, and it cannot "
                      "apply the parts of a scenario that need the simulator."},
+    ScenarioCodeSpec{kUnsupportedCompose,
+                     "The compose file uses a feature that cannot be simulated. Remove it, or give "
+                     "the service a profile, which leaves it out."},
+    ScenarioCodeSpec{kInvalidCompose,
+                     "A value in the compose file, or in an environment file or Dockerfile that it "
+                     "names, is invalid or refers to something that does not exist."},
     ScenarioCodeSpec{kAfterTheEnd, "The fault would begin after the run has ended."},
     ScenarioCodeSpec{kNodeInNoGroup,
                      "A node that is in no group of a partition keeps all of its links."},
@@ -102,6 +108,12 @@ constexpr std::array kCodes = {
                      "and the steps."},
     ScenarioCodeSpec{kMisleadingLoad,
                      "The load or the checks of a call graph are probably not the intended ones."},
+    ScenarioCodeSpec{kIgnoredCompose,
+                     "These keys of the compose file have no meaning in a simulation, or an "
+                     "override file is not read."},
+    ScenarioCodeSpec{kUnsetVariable,
+                     "A variable of the compose file is not set and has no default, so it is "
+                     "empty. Set it in the environment or in the file .env."},
 };
 
 }  // namespace

@@ -71,6 +71,8 @@ inline constexpr std::string_view kCannotCheck = "SEM321";
 inline constexpr std::string_view kNoSuchVersion = "SEM322";
 inline constexpr std::string_view kNoSuchDomain = "SEM323";
 inline constexpr std::string_view kRunningSystem = "SEM324";
+inline constexpr std::string_view kUnsupportedCompose = "SEM340";
+inline constexpr std::string_view kInvalidCompose = "SEM341";
 
 inline constexpr std::string_view kAfterTheEnd = "SEM410";
 inline constexpr std::string_view kNodeInNoGroup = "SEM411";
@@ -78,6 +80,8 @@ inline constexpr std::string_view kNoMatchingNode = "SEM412";
 inline constexpr std::string_view kDurationHasNoEffect = "SEM413";
 inline constexpr std::string_view kUnmetPrerequisite = "SEM420";
 inline constexpr std::string_view kMisleadingLoad = "SEM421";
+inline constexpr std::string_view kIgnoredCompose = "SEM440";
+inline constexpr std::string_view kUnsetVariable = "SEM441";
 
 }  // namespace codes
 

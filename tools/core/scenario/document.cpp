@@ -109,10 +109,14 @@ std::vector<const Key*> Value::keys_among(const std::vector<std::string>& tokens
   return found;
 }
 
-Document::Document(SourceText source, std::vector<SetOption> sets)
+Document::Document(SourceText source, std::vector<SetOption> sets, YamlDialect dialect)
     : source_(std::move(source)), sets_(std::move(sets)) {
-  if (reject_invalid_text()) return;
-  if (!build_tree(*this, source_, -1, root_)) return;
+  if (reject_invalid_text(dialect)) return;
+  if (!build_tree(*this, source_, -1, root_, dialect)) return;
+  if (dialect == YamlDialect::compose && !root_.is_map()) {
+    error(codes::kWrongShape, root_.location, "a compose file is a map with the key \"services\"");
+    return;
+  }
   if (root_.kind == Value::Kind::null && !root_.is_reported) {
     error(codes::kEmpty, YamlLocation{}, source_.name() + " is empty",
           "a scenario begins with sim: 1");
@@ -129,7 +133,7 @@ Document::Document(SourceText source, std::vector<SetOption> sets)
 
 // Rejects input that must not reach the parser: excessive size or nesting, invalid UTF-8, and tabs.
 // Returns true if it reported an error.
-bool Document::reject_invalid_text() {
+bool Document::reject_invalid_text(YamlDialect dialect) {
   if (source_.text().size() > kBytesMax) {
     const auto [line, column] = source_.location_of(kBytesMax);
     error(codes::kTooLarge, YamlLocation{line, column, 1, -1},
@@ -148,6 +152,7 @@ bool Document::reject_invalid_text() {
           "is a [ or a { not closed?");
     return true;
   }
+  if (dialect == YamlDialect::compose) return false;
   for (int line = 1; line <= source_.line_count(); ++line) {
     for (const std::size_t tab : tabs_in(source_.line(line))) {
       error(codes::kTab, YamlLocation{line, source_.column(line, tab), 1, -1}, "a tab",

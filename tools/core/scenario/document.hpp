@@ -56,12 +56,16 @@ struct Value {
   std::vector<const Key*> keys_among(const std::vector<std::string>& tokens) const;
 };
 
+/// The kind of a YAML file. Only a compose file may have anchors, aliases, merge keys and tabs.
+enum class YamlDialect { scenario, compose };
+
 /// A scenario file being loaded: its tree and the diagnostics reported so far.
 class Document {
  public:
   /// Parses `source` and applies `sets`. If no usable tree results, has_tree() is false and
   /// diagnostics() gives the reason.
-  Document(SourceText source, std::vector<SetOption> sets);
+  Document(SourceText source, std::vector<SetOption> sets,
+           YamlDialect dialect = YamlDialect::scenario);
 
   bool has_tree() const { return has_tree_; }
   const Value& root() const { return root_; }
@@ -81,7 +85,7 @@ class Document {
  private:
   Diagnostic& add(Severity severity, std::string_view code, const YamlLocation& location,
                   std::string message, std::string help);
-  bool reject_invalid_text();
+  bool reject_invalid_text(YamlDialect dialect);
   void apply_set_option(int set);
 
   SourceText source_;

@@ -6,6 +6,7 @@
 #include <yaml-cpp/parser.h>
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <sstream>
 #include <utility>
@@ -17,11 +18,22 @@ namespace ordeal::tools {
 namespace {
 
 constexpr const char* kNoAliases = "anchors and aliases are not supported in scenarios";
+// Limits the values that aliases copy, because nested aliases grow exponentially.
+constexpr std::size_t kAliasedValuesMax = 100'000;
+
+std::size_t count_values(const Value& value) {
+  std::size_t count = 1;
+  for (const Value& item : value.items) count += count_values(item);
+  return count;
+}
 
 class TreeBuilder final : public YAML::EventHandler {
  public:
-  TreeBuilder(Document& document, const SourceText& source, int set)
-      : document_(document), source_(source), set_(set) {}
+  TreeBuilder(Document& document, const SourceText& source, int set, YamlDialect dialect)
+      : document_(document),
+        source_(source),
+        set_(set),
+        is_compose_(dialect == YamlDialect::compose) {}
 
   std::optional<Value> take_root() { return std::move(root_); }
   const YamlLocation& document_start() const { return document_start_; }
@@ -33,10 +45,11 @@ class TreeBuilder final : public YAML::EventHandler {
     Value value = make(Value::Kind::null, mark, "", anchor);
     value.text = null_spelling(value.location);
     value.location.length = std::max(1, static_cast<int>(value.text.size()));
-    finish(std::move(value));
+    finish(std::move(value), anchor);
   }
-  void OnAlias(const YAML::Mark& mark, YAML::anchor_t) override {
+  void OnAlias(const YAML::Mark& mark, YAML::anchor_t anchor) override {
     Value value = make(Value::Kind::null, mark, "", 1);
+    if (is_compose_) expand_alias(anchor, value);
     finish(std::move(value));
   }
   void OnScalar(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
@@ -49,16 +62,16 @@ class TreeBuilder final : public YAML::EventHandler {
       document_.error(codes::kNotYaml, value.location, "not YAML: this quote is never closed");
       value.is_reported = true;
     }
-    finish(std::move(value));
+    finish(std::move(value), anchor);
   }
   void OnSequenceStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
                        YAML::EmitterStyle::value) override {
-    open_.push_back({make(Value::Kind::list, mark, tag, anchor), false});
+    open_.push_back({make(Value::Kind::list, mark, tag, anchor), anchor, false});
   }
   void OnSequenceEnd() override { close(); }
   void OnMapStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
                   YAML::EmitterStyle::value) override {
-    open_.push_back({make(Value::Kind::map, mark, tag, anchor), true});
+    open_.push_back({make(Value::Kind::map, mark, tag, anchor), anchor, true});
   }
   void OnMapEnd() override { close(); }
 
@@ -77,6 +90,7 @@ class TreeBuilder final : public YAML::EventHandler {
  private:
   struct Open {
     Value value;
+    YAML::anchor_t anchor;
     bool awaits_key;
     bool is_key_bad = false;  // if so, the value is dropped without a further error
   };
@@ -88,8 +102,8 @@ class TreeBuilder final : public YAML::EventHandler {
     value.location = location(mark);
     const bool is_tagged = !tag.empty() && tag != "?" && tag != "!";
     if (is_tagged) {
-      reject(value, "tags are not supported in scenarios");
-    } else if (anchor != 0) {
+      reject(value, is_compose_ ? "tags are not supported" : "tags are not supported in scenarios");
+    } else if (anchor != 0 && !is_compose_) {
       reject(value, kNoAliases);
     }
     return value;
@@ -163,7 +177,35 @@ class TreeBuilder final : public YAML::EventHandler {
     return rest;
   }
 
-  void finish(Value&& value) {
+  void expand_alias(YAML::anchor_t anchor, Value& value) {
+    const auto found = anchored_.find(anchor);
+    if (found == anchored_.end()) return reject(value, "this alias is inside of its own anchor");
+    if (aliased_values_ > kAliasedValuesMax) return;  // already reported
+    aliased_values_ += count_values(found->second);
+    if (aliased_values_ > kAliasedValuesMax) return reject(value, "aliases copy too many values");
+    value = found->second;
+  }
+
+  // Replaces the key `<<` with those entries of its maps whose keys `map` does not have yet.
+  void apply_merge_key(Value& map) {
+    const auto key = std::ranges::find(map.keys, "<<", &Key::text);
+    if (key == map.keys.end()) return;
+    const auto item = map.items.begin() + (key - map.keys.begin());
+    std::vector<Value> sources = item->is_list() ? item->items : std::vector<Value>{*item};
+    map.keys.erase(key);
+    map.items.erase(item);
+    for (Value& source : sources) {
+      if (!source.is_map() && !source.is_reported) reject(source, "only maps can be merged");
+      for (std::size_t i = 0; i < source.keys.size(); ++i) {
+        if (map.find(source.keys[i].text) != nullptr) continue;
+        map.keys.push_back(source.keys[i]);
+        map.items.push_back(std::move(source.items[i]));
+      }
+    }
+  }
+
+  void finish(Value&& value, YAML::anchor_t anchor = 0) {
+    if (anchor != 0 && is_compose_) anchored_[anchor] = value;
     if (open_.empty()) {
       root_ = std::move(value);
       return;
@@ -173,7 +215,7 @@ class TreeBuilder final : public YAML::EventHandler {
       parent.value.items.push_back(std::move(value));
     } else if (parent.awaits_key) {
       parent.awaits_key = false;
-      if (value.text == "<<" && !value.is_quoted && !value.is_reported) {
+      if (value.text == "<<" && !value.is_quoted && !value.is_reported && !is_compose_) {
         reject(value, "merge keys are not supported in scenarios");
       }
       parent.is_key_bad = !value.is_scalar() || value.is_reported;
@@ -194,9 +236,11 @@ class TreeBuilder final : public YAML::EventHandler {
 
   void close() {
     Value value = std::move(open_.back().value);
+    const YAML::anchor_t anchor = open_.back().anchor;
     open_.pop_back();
     drop_duplicates(value);
-    finish(std::move(value));
+    if (is_compose_) apply_merge_key(value);
+    finish(std::move(value), anchor);
   }
 
   void drop_duplicates(Value& map) {
@@ -220,6 +264,9 @@ class TreeBuilder final : public YAML::EventHandler {
   Document& document_;
   const SourceText& source_;
   int set_;
+  bool is_compose_;
+  std::map<YAML::anchor_t, Value> anchored_;
+  std::size_t aliased_values_ = 0;
   YamlLocation document_start_;
   std::vector<Open> open_;
   std::optional<Value> root_;
@@ -240,8 +287,9 @@ std::string syntax_help(const std::string& message) {
 
 }  // namespace
 
-bool build_tree(Document& document, const SourceText& source, int set, Value& root) {
-  TreeBuilder builder(document, source, set);
+bool build_tree(Document& document, const SourceText& source, int set, Value& root,
+                YamlDialect dialect) {
+  TreeBuilder builder(document, source, set, dialect);
   try {
     std::istringstream text(source.text());
     YAML::Parser parser(text);
@@ -253,7 +301,8 @@ bool build_tree(Document& document, const SourceText& source, int set, Value& ro
                      "a file holds one scenario, and a second document begins here");
     }
   } catch (const YAML::Exception& exception) {
-    if (exception.msg.starts_with("the referenced anchor is not defined")) {
+    if (dialect == YamlDialect::scenario &&
+        exception.msg.starts_with("the referenced anchor is not defined")) {
       document.error(codes::kUnsupportedYaml, builder.location(exception.mark), kNoAliases,
                      "write the value out, or quote a string that begins with *");
       return false;
