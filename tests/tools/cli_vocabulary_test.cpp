@@ -46,7 +46,7 @@ TEST_CASE("every command with a result has --json, and every parallel search has
     if (!has(cli::flag::kJson)) without_json += std::string(command->name) + ' ';
     if (has(cli::flag::kJobs)) with_jobs += std::string(command->name) + ' ';
   }
-  CHECK(without_json == "export ui serve new schema completion ");
+  CHECK(without_json == "export ui serve init new schema completion ");
   CHECK(with_jobs == "run fuzz maelstrom shrink explain open compare check teach ");
 }
 

@@ -1,12 +1,10 @@
 #include <filesystem>
 #include <map>
-#include <sstream>
 
 #include "tools/core/cli/commands.hpp"
-#include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/copied_folder.hpp"
+#include "tools/core/support/project_template.hpp"
 #include "tools/core/support/suggest.hpp"
-#include "tools/core/support/version.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -31,15 +29,10 @@ std::string class_name(const std::string& name) {
   return out;
 }
 
-// Returns the substitutions for a project template: the project's name, and the description of this
-// installation that tools/package/package.cmake recorded, which the workflow needs.
+// Returns the substitutions for a project template: the project's name, and those of the workflow.
 Renames template_renames(const fs::path& shared, const std::string& name) {
-  Renames renames = {
-      {"keeper", name}, {"Keeper", class_name(name)}, {"@ORDEAL_VERSION@", sim_version()}};
-  std::istringstream origin(read_file_or_empty(shared / "origin"));
-  for (std::string key, value; std::getline(origin, key, '=') && std::getline(origin, value);) {
-    renames.emplace_back('@' + key + '@', value);
-  }
+  Renames renames = workflow_renames(shared);
+  renames.insert(renames.begin(), {{"keeper", name}, {"Keeper", class_name(name)}});
   return renames;
 }
 
@@ -140,18 +133,14 @@ void print_next_steps(const fs::path& shared, const std::string& name, bool is_p
   } else {
     env.out << "  cmake -B build && cmake --build build\n  ./build/" << name << " run scenarios\n";
   }
-  if (read_file_or_empty(shared / "origin").find("ORDEAL_REPOSITORY=\n") != std::string::npos) {
-    env.out << "before the first push, configure the source from which CI installs Ordeal: see "
-               ".github/workflows/ordeal.yml\n";
-  }
+  print_workflow_advice(shared, env.out);
 }
 
 }  // namespace
 
 Result<ExitCode> cmd_new(const Invocation& call) {
   Environment& env = call.env;
-  const fs::path shared = find_shared(env, "templates/keeper").parent_path().parent_path();
-  if (shared.empty()) return Error{ExitCode::not_found, "the project template is not installed"};
+  const fs::path shared = ORDEAL_TRY(find_template_root(env));
   ORDEAL_TRY(check(call, shared));
   const std::string& name = call.positionals.front();
   FolderDraft draft{fs::path(name)};

@@ -35,6 +35,7 @@ Result<ExitCode> cmd_compare(const Invocation& call);
 Result<ExitCode> cmd_explain(const Invocation& call);
 Result<ExitCode> cmd_export(const Invocation& call);
 Result<ExitCode> cmd_fuzz(const Invocation& call);
+Result<ExitCode> cmd_init(const Invocation& call);
 Result<ExitCode> cmd_keep(const Invocation& call);
 Result<ExitCode> cmd_learn(const Invocation& call);
 Result<ExitCode> cmd_lint(const Invocation& call);

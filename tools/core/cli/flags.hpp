@@ -257,6 +257,8 @@ inline constexpr Flag kCacert{
 inline constexpr Flag kPort{"--port", "N", "the port on 127.0.0.1; default: any free port"};
 
 // Projects and the course
+inline constexpr Flag kCompose{
+    "--compose", "FILE", "the compose file; default: the one in this folder", {}, "<files>"};
 inline constexpr Flag kFrom{"--from",
                             "PROTOCOL",
                             "start from a copy of a built-in protocol, such as raft",

@@ -5,6 +5,23 @@
 namespace ordeal::tools {
 namespace {
 
+constexpr CommandExample kInitExamples[] = {
+    {"init", "find the compose file and the test command"},
+    {"init --compose deploy/compose.yaml", "with another compose file"},
+    {"init -- node --test test/", "with this test command"}};
+constexpr FlagUse kInitFlags[] = {flag::kCompose};
+constexpr Subcommand kInitCommand{
+    .name = "init",
+    .run = &cmd_init,
+    .summary = "add a scenario and a CI workflow to an existing application",
+    .about =
+        "writes the scenario ordeal.yaml and a CI workflow for the application in this folder, "
+        "from its compose file and its test command. It overwrites no file.",
+    .usage = "[flags] [-- TEST_COMMAND...]",
+    .examples = kInitExamples,
+    .flags = kInitFlags,
+    .takes_program = true};
+
 constexpr CommandExample kNewExamples[] = {
     {"new mailbox", "in the new folder mailbox/"},
     {"new store --template service", "a key-value store that our Raft replicates"},
@@ -76,7 +93,7 @@ constexpr Subcommand kTeachCommand{
 }  // namespace
 
 CommandGroup project_commands() {
-  static constexpr Subcommand kAll[] = {kNewCommand, kLearnCommand, kTeachCommand};
+  static constexpr Subcommand kAll[] = {kInitCommand, kNewCommand, kLearnCommand, kTeachCommand};
   return {"Build and learn", kAll};
 }
 

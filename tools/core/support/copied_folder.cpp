@@ -7,7 +7,9 @@ namespace {
 
 namespace fs = std::filesystem;
 
-std::string renamed(std::string text, const Renames& renames) {
+}  // namespace
+
+std::string apply_renames(std::string text, const Renames& renames) {
   for (const auto& [from, to] : renames) {
     for (std::size_t at = 0; (at = text.find(from, at)) != std::string::npos; at += to.size()) {
       text.replace(at, from.size(), to);
@@ -15,8 +17,6 @@ std::string renamed(std::string text, const Renames& renames) {
   }
   return text;
 }
-
-}  // namespace
 
 void write_into(FolderDraft& draft, const std::string& file, const std::string& text) {
   std::error_code ignored;
@@ -27,8 +27,8 @@ void write_into(FolderDraft& draft, const std::string& file, const std::string& 
 void copy_into(FolderDraft& draft, const fs::path& from, const fs::path& to,
                const Renames& renames) {
   const auto copy_file = [&](const fs::path& file, const fs::path& destination) {
-    write_into(draft, renamed(destination.string(), renames),
-               renamed(read_file_or_empty(file), renames));
+    write_into(draft, apply_renames(destination.string(), renames),
+               apply_renames(read_file_or_empty(file), renames));
   };
   if (!fs::is_directory(from)) return copy_file(from, to);
   for (const auto& entry : fs::recursive_directory_iterator(from)) {

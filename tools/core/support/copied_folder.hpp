@@ -14,6 +14,9 @@ namespace ordeal::tools {
 /// Pairs of (old text, new text). Every occurrence is replaced.
 using Renames = std::vector<std::pair<std::string, std::string>>;
 
+/// Returns `text` after each of the `renames` in turn.
+std::string apply_renames(std::string text, const Renames& renames);
+
 /// Writes `file` in the draft, creating its parent directories.
 void write_into(FolderDraft& draft, const std::string& file, const std::string& text);
 
