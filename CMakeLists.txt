@@ -31,6 +31,7 @@ endif()
 ordeal_module(sim CORE WITH sim/core sim/clock sim/disk sim/faults sim/net sim/trace)
 ordeal_module(sim/process PACKAGES libzydis-dev libdw-dev LINKS ordeal_code_libraries)
 ordeal_write_call_names()
+ordeal_write_sdk_library()
 ordeal_module(sim/log LIBRARY runtime PACKAGES libspdlog-dev LINKS ordeal_spdlog
   ENTRY sim::real::open_log/0 sim::real::write_log/2)
 target_compile_options(ordeal_sim_log_objects PRIVATE -O0)  # spdlog is slow to compile
@@ -111,7 +112,8 @@ ordeal_module(tools/backends/host)
 ordeal_module(tools/backends/supervisor NEEDS sim/process backends/host)
 ordeal_module(tools/backends/maelstrom NEEDS backends/supervisor ENTRY tools::make_maelstrom_backend/0)
 ordeal_module(tools/backends/containers)
-ordeal_module(tools/backends/servers NEEDS backends/supervisor ENTRY tools::make_server_backend/0)
+ordeal_module(tools/backends/servers NEEDS backends/supervisor backends/containers
+  ENTRY tools::make_server_backend/0 tools::test_section_type/0)
 ordeal_module(tools/backends/service_graph NEEDS patterns/services ENTRY tools::make_service_graph_backend/1)
 ordeal_module(tools/backends/record ENTRY tools::make_running_backend/0)
 ordeal_module(tools/backends/cluster NEEDS backends/record protocols/runtime)

@@ -38,6 +38,7 @@ endfunction()
 # fit in 1.5 GB each. The compiler reports name clashes between their anonymous namespaces.
 function(ordeal_doctests folder library units)
   file(GLOB_RECURSE sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS ${folder}/*.cpp)
+  list(FILTER sources EXCLUDE REGEX /fixtures/)
   add_executable(ordeal_tests_${folder} ${sources} ${ARGN})
   target_link_libraries(ordeal_tests_${folder} PRIVATE
     ${library} ordeal_flags ordeal_doctest doctest::doctest)
@@ -174,6 +175,14 @@ if(NOT ORDEAL_SANITIZE)
     ordeal_optional_test(servers servers/races/${language}/seeds nightly ${races} ${language} 500)
   endforeach()
   ordeal_optional_test(servers servers/races/go unit ${races} go 10)
+  set(applications ${CMAKE_CURRENT_SOURCE_DIR}/applications)
+  foreach(example payments jobs settings)
+    ordeal_optional_test(servers applications/${example}/seeds nightly
+      ${applications}/with_images ${applications}/check ${example} 100)
+  endforeach()
+  foreach(example jobs settings)  # The guide covers the third.
+    ordeal_optional_test(servers applications/${example} unit ${applications}/with_images ${applications}/check ${example} 2)
+  endforeach()
   file(GLOB real_scenarios CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/real/*.yaml)
   foreach(scenario IN LISTS real_scenarios)
     cmake_path(GET scenario STEM name)

@@ -25,6 +25,7 @@ nav:
       - tutorial/run_on_real_machines.md
       - gallery.md
   - How-to guides:
+      - how_to/test_your_application.md
       - how_to/test_your_own_server.md
       - how_to/test_an_existing_library.md
       - how_to/test_a_retry_policy.md
@@ -76,6 +77,7 @@ nav:
       - protocols/rolling_upgrades.md
   - Reference:
       - reference/scenario.md
+      - reference/applications.md
       - reference/scenario_keys.md
       - Command line: reference/sim.md
       - reference/load.md
@@ -99,6 +101,7 @@ nav:
       - design/composition.md
       - design/backends.md
       - design/unmodified_programs.md
+      - design/applications.md
       - design/thread_pauses.md
       - design/durability.md
       - design/files.md

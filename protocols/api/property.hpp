@@ -11,6 +11,10 @@
 
 #include "sim/core/time.hpp"
 
+namespace ordeal::sim {
+class FaultDriver;
+}
+
 namespace ordeal::protocols {
 
 /// The kinds of property:
@@ -19,6 +23,12 @@ namespace ordeal::protocols {
 ///   a violation.
 /// - `eventually`: a liveness condition, which must be true at the end of the run.
 enum class PropertyKind : std::uint8_t { always, sometimes, eventually };
+
+/// The runs in which a property must be checked, or come true, for a pass to mean something.
+enum class RequiredIn : std::uint8_t { no_run, some_run, every_run };
+
+/// The progress of the work that precedes the fault phase; see Properties::advance_setup().
+enum class SetupState : std::uint8_t { running, complete, failed };
 
 /// One property and its results in a run.
 struct Property {
@@ -33,6 +43,7 @@ struct Property {
   /// Set if an `eventually` property was false at the end of the run, but had not had the time that
   /// it may take. Describes the state, e.g. "n3 still has 4 undelivered hints".
   std::optional<std::string> pending;
+  RequiredIn required_in = RequiredIn::no_run;
 
   bool is_violated() const { return kind == PropertyKind::sometimes ? false : violations > 0; }
 };
@@ -72,6 +83,11 @@ struct NodeLog {
 class Properties {
  public:
   virtual ~Properties() = default;
+  /// Called once per simulated second until it no longer returns `running`, if the scenario has a
+  /// set-up phase, as the tests of an application do. `failed` ends the run.
+  virtual SetupState advance_setup() { return SetupState::complete; }
+  /// Called when the fault phase begins. `faults` lives until the run ends.
+  virtual void before_faults(sim::FaultDriver& /*faults*/) {}
   /// Checks the `eventually` properties against the current state. Called repeatedly after the
   /// faults have been healed, to decide how long recovery lasts; only the results of the last call
   /// are kept. It must therefore have no effect other than those results. Not called if the run has
@@ -106,8 +122,10 @@ class Properties {
 
  protected:
   /// Declares a property and returns its index for held() and violated().
-  std::size_t declare(std::string_view name, PropertyKind kind) {
+  std::size_t declare(std::string_view name, PropertyKind kind,
+                      RequiredIn required_in = RequiredIn::no_run) {
     Property property;
+    property.required_in = required_in;
     property.name = name;
     property.kind = kind;
     properties_.push_back(std::move(property));

@@ -25,6 +25,7 @@ struct FaultEnumeration {
   std::uint64_t times = 1;  ///< Covers the first `times` hits of each failpoint, by any node.
   bool pairs = false;       ///< Also enumerates runs with two faults.
   Duration lasts{};
+  bool has_listed_failpoints = false;  ///< False if `failpoints` are all that the protocol has.
 
   /// faults() returns the number of single faults; combinations() also counts the pairs, if
   /// enabled.

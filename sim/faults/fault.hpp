@@ -73,7 +73,7 @@ class FaultContext {
   FaultContext with_trigger_node(NodeId node) const;
   /// Returns the ids of the named nodes or clients, sorted. Unknown names are skipped.
   std::vector<NodeId> find(const std::vector<std::string>& names) const;
-  /// Returns the members of nodes() that are not in `nodes`.
+  /// Returns the members of nodes() and of any other node group, without those in `nodes`.
   std::vector<NodeId> others(const std::vector<NodeId>& nodes) const;
   /// Formats `nodes` for display, e.g. "n3" or "{n1 n2}".
   std::string text(const std::vector<NodeId>& nodes) const;

@@ -123,8 +123,10 @@ std::vector<NodeId> FaultContext::find(const std::vector<std::string>& names) co
 
 std::vector<NodeId> FaultContext::others(const std::vector<NodeId>& nodes) const {
   std::vector<NodeId> rest;
-  for (const NodeId node : nodes_) {
-    if (std::find(nodes.begin(), nodes.end(), node) == nodes.end()) rest.push_back(node);
+  for (NodeId node{0}; node.value < world_.node_count(); ++node.value) {
+    const bool is_peer =
+        std::ranges::count(nodes_, node) > 0 || !world_.kernel().machine(node).group.empty();
+    if (is_peer && std::ranges::count(nodes, node) == 0) rest.push_back(node);
   }
   return rest;
 }

@@ -50,6 +50,8 @@ class FaultDraw {
   /// Returns true if there are at least `count` nodes. Otherwise the caller must return no fault,
   /// and the cluster's size is reported as the reason.
   virtual bool require_nodes(std::size_t count) = 0;
+  /// Like require_nodes(), for a second node from which one could be isolated.
+  virtual bool require_peer() { return require_nodes(2); }
   /// Chooses the target of a fault that leaves the node available.
   virtual Target choose_target() = 0;
   /// Chooses a node that becomes unavailable. Returns nullopt if too many are unavailable already.

@@ -29,7 +29,7 @@ FaultSpec isolate_spec() {
         return isolate_fault(arguments.value<Target>());
       },
       .draw = [](FaultDraw& draw) -> FaultPointer {
-        if (!draw.require_nodes(2)) return nullptr;
+        if (!draw.require_peer()) return nullptr;
         const std::optional<Target> target = draw.take_down_one(Unavailability::disconnected);
         return target ? isolate_fault(*target) : nullptr;
       },

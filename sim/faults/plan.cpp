@@ -37,6 +37,7 @@ FaultDriver::Position FaultDriver::insert(std::size_t source, PlannedFault plann
 }
 
 void FaultDriver::arm() {
+  origin_ = context_.world().now().time_since_epoch();
   for (const auto& [position, planned] : plan_) arm(position);
   watch();
 }
@@ -44,7 +45,7 @@ void FaultDriver::arm() {
 void FaultDriver::arm(Position position) {
   const PlannedFault& planned = plan_.at(position);
   if (planned.at) {
-    schedule(*planned.at, planned.trigger ? Act::await : Act::begin, position, 0);
+    schedule(*planned.at + origin_, planned.trigger ? Act::await : Act::begin, position, 0);
   } else {
     awaiting_.push_back({position, &planned.trigger.value()});
   }
@@ -168,7 +169,7 @@ void FaultDriver::begin(Position position, bool mid_event, std::uint64_t cause,
                         NodeId trigger_node) {
   const std::string name = plan_.at(position).name();
   World& world = context_.world();
-  if (stopped_) return;
+  if (stopped_ || world.now() < suspended_until_) return;
   if (!world.decisions().chance(Name::parse(name) / kHappens, kAlways,
                                 [&] { return name + "/happens"; })) {
     disabled_.insert(plan_.at(position).id);
@@ -260,6 +261,11 @@ void FaultDriver::update_effects() {
 void FaultDriver::end_all() {
   stopped_ = true;
   due_.clear();
+  suspend({});
+}
+
+void FaultDriver::suspend(Duration span) {
+  suspended_until_ = std::max(suspended_until_, context_.world().now() + span);
   while (!active_.empty()) end(active_.front().planned);
 }
 

@@ -74,11 +74,14 @@ class FaultDriver {
   FaultDriver(const FaultDriver&) = delete;
   FaultDriver& operator=(const FaultDriver&) = delete;
 
-  /// Schedules all planned faults. Call once, before the run starts.
+  /// Schedules all planned faults. Their times, and those of later additions, count from now.
+  /// Call once.
   void arm();
   /// Heals all active faults now and prevents any more from starting. Used for the recovery phase
   /// of a run.
   void end_all();
+  /// Heals all active faults now, and skips those that are due within `span`.
+  void suspend(Duration span);
   /// Injects an unplanned fault now, ignoring its start time and trigger. Set `mid_event` if a node
   /// is in the middle of handling an event and will continue afterwards.
   /// REQUIRES: the fault's id is not in use.
@@ -147,6 +150,8 @@ class FaultDriver {
   std::set<std::string> disabled_;
   std::vector<FaultRecord> records_;
   bool stopped_ = false;
+  Duration origin_{};  // The time of arm().
+  Time suspended_until_{};
 };
 
 }  // namespace ordeal::sim

@@ -269,6 +269,7 @@ class Draw final : public FaultDraw {
   }
 
   const Names& nodes() const override { return nodes_; }
+  bool require_peer() override { return generator_.has_untargeted_peer || require_nodes(2); }
   bool require_nodes(std::size_t count) override {
     has_too_few_nodes_ = nodes_.size() < count;
     return !has_too_few_nodes_;

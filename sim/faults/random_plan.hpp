@@ -62,6 +62,8 @@ struct RandomFaults {
   /// The target of each fault: one node, or all nodes of a zone or rack.
   enum class Unit : std::uint8_t { node, zone, rack };
   Unit unit = Unit::node;
+  /// The cluster has a node that is never targeted, but from which others can be isolated.
+  bool has_untargeted_peer = false;
 };
 
 /// A fault that a generator drew but left out of the plan.

@@ -13,6 +13,7 @@
 
 #include "sim/process/nested_calls.hpp"
 #include "sim/process/path_argument.hpp"
+#include "sim/process/sdk.hpp"
 
 namespace ordeal::sim::process {
 namespace {
@@ -36,7 +37,8 @@ const std::array<const CallSpec*, kCallNumbers>& ordinary_calls() {
     for (const auto area :
          {async_io_calls, attribute_calls, descriptor_calls, file_system_calls, folder_calls,
           inotify_calls, io_uring_calls, machine_calls, mapping_calls, poll_calls, priority_calls,
-          process_calls, signal_calls, socket_calls, splice_calls, time_calls, transfer_calls}) {
+          process_calls, sdk_calls, signal_calls, socket_calls, splice_calls, time_calls,
+          transfer_calls, user_calls}) {
       for (const CallSpec& spec : area()) {
         const CallSpec*& entry = specs.at(static_cast<std::size_t>(spec.number));
         require(entry == nullptr, "no system call is in the tables twice");
@@ -100,15 +102,19 @@ std::string call_name(std::uint64_t number) {
 Result dispatch(System& system, Thread& thread) {
   require(thread.is_in_call && !thread.has_exited, "a handler runs for a live thread in a call");
   Call call{system, thread, thread.process, thread.tracee, thread.wait};
+  system.caller = &thread;
   if (!call.process.work.empty()) call.tracee.keeping_call([&] { run_work(call); });
   const std::uint64_t number = thread.tracee.call_number();
   const CallSpec* spec = find_call(number);
   if (spec == nullptr) return call.refuse("system call " + call_name(number), ENOSYS);
   require(spec->handler != nullptr, "a call that is passed through does not stop the thread");
-  return result_of([&] { return spec->handler(call); });
+  return result_of([&] {
+    const std::optional<Result> redirected = redirect_to_sdk_library(call, *spec);
+    return redirected ? *redirected : spec->handler(call);
+  });
 }
 
-std::vector<sock_filter> seccomp_filter() {
+std::vector<sock_filter> seccomp_filter(bool has_image) {
   const auto load = [](std::size_t offset) -> sock_filter {
     return BPF_STMT(BPF_LD | BPF_W | BPF_ABS, static_cast<std::uint32_t>(offset));
   };
@@ -117,8 +123,11 @@ std::vector<sock_filter> seccomp_filter() {
       load(offsetof(seccomp_data, arch)), BPF_JUMP(BPF_JMP | BPF_JEQ, AUDIT_ARCH_X86_64, 1, 0),
       BPF_STMT(BPF_RET, SECCOMP_RET_ERRNO | ENOSYS), load(offsetof(seccomp_data, nr))};
   for (const CallSpec* spec : call_table()) {
+    if (spec == nullptr) continue;
     // Only the processes that need it stop at mprotect(2); see calls_mapping.cpp.
-    if (spec == nullptr || (spec->handler != nullptr && spec->number != SYS_mprotect)) continue;
+    const bool is_exempt =
+        spec->number == SYS_mprotect || (!has_image && needs_simulated_users(spec->number));
+    if (spec->handler != nullptr && !is_exempt) continue;
     const auto number = static_cast<std::uint32_t>(spec->number);
     filter.insert(filter.end(), {BPF_JUMP(BPF_JMP | BPF_JEQ, number, 0, 1), kAllow});
   }

@@ -169,11 +169,13 @@ std::span<const CallSpec> mapping_calls();
 std::span<const CallSpec> poll_calls();
 std::span<const CallSpec> priority_calls();
 std::span<const CallSpec> process_calls();
+std::span<const CallSpec> sdk_calls();
 std::span<const CallSpec> signal_calls();
 std::span<const CallSpec> socket_calls();
 std::span<const CallSpec> splice_calls();
 std::span<const CallSpec> time_calls();
 std::span<const CallSpec> transfer_calls();
+std::span<const CallSpec> user_calls();
 namespace procfs {
 /// These entries take the place of those in the other tables, which they reach through pass_on().
 std::span<const CallSpec> overriding_calls();
@@ -191,7 +193,7 @@ std::string call_name(std::uint64_t number);
 /// Runs the handler of the thread's pending call. A call without one is reported and refused.
 Result dispatch(System& system, Thread& thread);
 /// Returns the seccomp program that stops a thread at every call that needs a handler.
-std::vector<sock_filter> seccomp_filter();
+std::vector<sock_filter> seccomp_filter(bool has_image);
 /// Makes the process and its future children stop at a call that is too frequent to stop all
 /// programs, whenever its argument number `index` passes `test`, e.g. BPF_JEQ, with `operand`.
 /// Returns false on failure. The handler must not return kNative afterwards.

@@ -1,5 +1,5 @@
 // Handles the system calls that set the mode, the owner and the times of a file, and those of
-// extended attributes. The kernel checks the former, and keeps modes and owners.
+// extended attributes. The kernel checks the former, and keeps the modes.
 
 #include <linux/limits.h>
 #include <sys/statvfs.h>
@@ -14,32 +14,47 @@ namespace {
 
 // Modes and owners
 
-// The sandbox knows one user, so the kernel considers all others invalid instead of forbidden.
-Result change_mode_or_owner(Call& call, const Descriptor& file, bool changes_owner) {
+bool is_read_only(const Descriptor& file) {
+  struct statvfs mount {};
+  return ::fstatvfs(file.number(), &mount) == 0 && (mount.f_flag & ST_RDONLY) != 0;
+}
+
+Result change_mode(Call& call, const Descriptor& file) {
   const Result result = call.tracee.execute();
   if (result == 0) note_file_event(call.system, file, IN_ATTRIB);
-  return changes_owner && result == -EINVAL ? -EPERM : result;
+  return result;
+}
+
+// Without an image, the kernel considers all other users invalid instead of forbidden.
+Result set_owner(Call& call, const Descriptor& file, Owner owner) {
+  if (!call.system.sandbox().has_image()) {
+    const Result result = change_mode(call, file);
+    return result == -EINVAL ? -EPERM : result;
+  }
+  if (is_read_only(file)) return -EROFS;
+  if (!change_owner(call.system, call.process.credentials, status_of(file), owner)) return -EPERM;
+  note_file_event(call.system, file, IN_ATTRIB);
+  return 0;
 }
 
 // In these templates, `Name` is Path or Fd, and `kFlags` are those of locate().
 template <class Name>
 Result sys_chmod(Call& call, Name file, mode_t /*mode*/) {
-  return change_mode_or_owner(call, locate(call, file), false);
+  return change_mode(call, locate(call, file));
 }
 
 Result sys_fchmodat(Call& call, Fd folder, Path path, mode_t /*mode*/) {
-  return change_mode_or_owner(call, locate(call, {folder, path}), false);
+  return change_mode(call, locate(call, {folder, path}));
 }
 
 template <class Name, int kFlags = 0>
-Result sys_chown(Call& call, Name file, uid_t /*user*/, gid_t /*group*/) {
-  return change_mode_or_owner(call, locate(call, file, kFlags), true);
+Result sys_chown(Call& call, Name file, uid_t user, gid_t group) {
+  return set_owner(call, locate(call, file, kFlags), {user, group});
 }
 
-Result sys_fchownat(Call& call, Fd folder, Path path, uid_t /*user*/, gid_t /*group*/,
-                    Flags flags) {
+Result sys_fchownat(Call& call, Fd folder, Path path, uid_t user, gid_t group, Flags flags) {
   if (flags & ~(AT_SYMLINK_NOFOLLOW | AT_EMPTY_PATH)) return -EINVAL;
-  return change_mode_or_owner(call, locate(call, {folder, path}, flags), true);
+  return set_owner(call, locate(call, {folder, path}, flags), {user, group});
 }
 
 // Times
@@ -97,9 +112,7 @@ using Attributes = std::map<std::string, std::string>;
 Attributes& permitted_attributes(Call& call, const Descriptor& file, const std::string& name,
                                  bool changes) {
   if (name.empty() || name.size() > XATTR_NAME_MAX) throw CallError{ERANGE};
-  struct statvfs mount {};
-  if (changes && ::fstatvfs(file.number(), &mount) == 0 && (mount.f_flag & ST_RDONLY) != 0)
-    throw CallError{EROFS};
+  if (changes && is_read_only(file)) throw CallError{EROFS};
   const struct stat status = status_of(file);
   const bool is_privileged = name.starts_with("security.") || name.starts_with("trusted.");
   if (!is_privileged && !name.starts_with("user.")) throw CallError{EOPNOTSUPP};

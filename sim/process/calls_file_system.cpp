@@ -8,12 +8,14 @@
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
+#include <tuple>
 
 #include "sim/process/call.hpp"
 #include "sim/process/disk_file.hpp"
 #include "sim/process/fifo.hpp"
 #include "sim/process/file_events.hpp"
 #include "sim/process/nested_calls.hpp"
+#include "sim/process/sdk.hpp"
 #include "sim/process/special_files.hpp"
 
 namespace ordeal::sim::process {
@@ -28,6 +30,8 @@ std::shared_ptr<RealFile> observe_writes(Call& call, int descriptor) {
   const struct stat status = status_of(shared);
   if (!S_ISREG(status.st_mode) || system.sandbox().is_host_device(status.st_dev)) return nullptr;
   const std::shared_ptr<Journal::Inode> inode = system.journal().find(reopening_path(shared));
+  if (!inode && is_record_file(system, path_of(shared)))
+    return std::make_shared<RecordFile>(system, std::move(shared));
   if (!inode) return std::make_shared<RealFile>(system, std::move(shared));
   return std::make_shared<DiskFile>(system, std::move(shared), inode,
                                     name_of_descriptor(call, descriptor));
@@ -51,7 +55,8 @@ Result open_for_writing(Call& call, PathArgument path, int flags, mode_t mode) {
       SYS_openat, path.folder, path.name.address(), flags & ~(O_TRUNC | O_DIRECT), mode));
   if (descriptor < 0) return descriptor;
   if (creates_target) absolute = call.tracee.path_of(descriptor);
-  if (creates && name_on_disk(absolute)) system.journal().after_folder_change(absolute, {});
+  if (creates && system.sandbox().name_on_disk(absolute))
+    system.journal().after_folder_change(absolute, {});
   if (creates) note_creation(system, folder_entry_at(system, absolute));
   const bool truncates = (flags & O_TRUNC) != 0 && !creates;
   if ((flags & O_ACCMODE) == O_RDONLY) {
@@ -71,7 +76,8 @@ Result open_for_writing(Call& call, PathArgument path, int flags, mode_t mode) {
 
 Result sys_openat(Call& call, Fd folder, Path path, Flags flags, mode_t mode) {
   if (auto& damaged = call.system.damaged_files; !damaged.empty()) {
-    const auto found = damaged.find(name_on_disk(resolved(call, {folder, path})).value_or(""));
+    const auto name = call.system.sandbox().name_on_disk(resolved(call, {folder, path}));
+    const auto found = damaged.find(name.value_or(""));
     if (found != damaged.end()) ++found->second;
   }
   if (const std::optional<Result> opened = open_fifo(call, {folder, path}, flags)) return *opened;
@@ -105,9 +111,12 @@ Result stat_file(Call& call, Pointer<struct stat> out, const std::shared_ptr<Fil
     status = {};
     status.st_mode = (file ? file->type() : S_IFIFO) | 0600;
     status.st_nlink = 1;
-    status.st_uid = status.st_gid = kSandboxUser;
+    std::tie(status.st_uid, status.st_gid) = call.process.credentials.effective();
+  } else {
+    std::tie(status.st_uid, status.st_gid) = owner_of(call.system, real);
   }
-  const bool is_installed = is_of_host && S_ISREG(status.st_mode) && real.st_nlink > 0;
+  const bool is_installed = call.system.sandbox().is_from_host(real) && !record.has_own_times &&
+                            S_ISREG(status.st_mode) && real.st_nlink > 0;
   status.st_ino = record.number;
   status.st_blksize = kPageBytes;
   status.st_atim = is_installed ? real.st_mtim : record.accessed;

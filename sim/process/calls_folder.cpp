@@ -11,6 +11,7 @@
 #include "sim/process/disk_file.hpp"
 #include "sim/process/file_events.hpp"
 #include "sim/process/path_argument.hpp"
+#include "sim/process/sdk.hpp"
 
 namespace ordeal::sim::process {
 namespace {
@@ -91,8 +92,12 @@ Result sys_getdents(Call& call, Fd descriptor, Buffer out, unsigned size) {
 Result change_folder(Call& call, PathArgument path) {
   System& system = call.system;
   const std::string absolute = resolved(call, path);
-  const bool is_on_disk = name_on_disk(absolute).has_value();
+  const bool is_on_disk = system.sandbox().name_on_disk(absolute).has_value();
   const FolderEntry old_entry = folder_entry_at(system, absolute);
+  const std::uint64_t number = call.tracee.call_number();
+  if (number != SYS_unlink && number != SYS_unlinkat && is_record_file(system, absolute))
+    return call.refuse("replacing " + absolute, EBUSY);
+  if (old_entry.file != nullptr) prepare_entry_change(system, absolute);
   Journal::Entry before = is_on_disk ? system.journal().entry_at(absolute) : Journal::Entry{};
   if (const Result error = call.tracee.execute()) return error;
   if (is_on_disk) system.journal().after_folder_change(absolute, std::move(before));
@@ -143,8 +148,10 @@ Result sys_renameat2(Call& call, Fd old_folder, Path old_path, Fd new_folder, Pa
   System& system = call.system;
   const std::string source = resolved(call, {old_folder, old_path});
   const std::string target = resolved(call, {new_folder, new_path});
+  if (is_record_file(system, target)) return call.refuse("replacing " + target, EBUSY);
   const FolderEntry from = folder_entry_at(system, source), to = folder_entry_at(system, target);
-  const bool changes_disk = name_on_disk(target) && from.file != to.file;
+  const bool changes_disk = system.sandbox().name_on_disk(target) && from.file != to.file;
+  for (const std::string& path : {source, target}) prepare_entry_change(system, path);
   const bool exchanges = (flags & RENAME_EXCHANGE) != 0;
   Journal::Entry before = changes_disk ? system.journal().entry_at(target) : Journal::Entry{};
   if (const Result error = call.tracee.execute()) return error;

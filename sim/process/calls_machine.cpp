@@ -89,6 +89,10 @@ Result sys_prctl(Call& call, int option, std::uint64_t argument, std::uint64_t /
     case PR_SET_CHILD_SUBREAPER:
       call.process.is_subreaper = argument != 0;
       return kNative;
+    case PR_SET_KEEPCAPS:
+      call.process.credentials.keeps_privileges =
+          argument != 0 && call.process.credentials.is_privileged();
+      return kNative;
     case PR_SET_TSC:
     case PR_SET_SECCOMP:
       return call.refuse("prctl option " + std::to_string(option), EINVAL);

@@ -28,7 +28,13 @@ std::vector<SharedMapping> shared_mappings(System& system, const Tracee& tracee,
                   last = std::min(region.end, address + size);
     if (first >= last || !system.sandbox().is_data_device(region.device)) continue;
     const std::uint64_t offset = region.offset + first - region.begin;
-    found.push_back({{region.inode, {offset, offset + last - first}}, region.path});
+    // Before Linux 6.8, a file that an overlay has copied is listed with the inode of the copy.
+    struct stat status {};
+    const bool is_copy = ::stat(system.sandbox().outside_path(region.path).c_str(), &status) == 0 &&
+                         system.sandbox().is_from_host(status);
+    found.push_back({{is_copy ? system.sandbox().file_id(status) : region.inode,
+                      {offset, offset + last - first}},
+                     region.path});
   }
   return found;
 }
@@ -121,7 +127,7 @@ Result sys_msync(Call& call, Pointer<> start, std::size_t size, Flags flags) {
   for (const SharedMapping& mapping :
        shared_mappings(call.system, call.tracee, start.address(), size)) {
     request.extents.push_back(mapping.extent);
-    request.name = name_on_disk(mapping.path).value_or("");
+    request.name = call.system.sandbox().name_on_disk(mapping.path).value_or("");
   }
   return request.extents.empty() ? 0 : sync_to_disk(call, request);
 }

@@ -32,11 +32,14 @@ Thread& scheduled_thread(const Call& call, pid_t id) {
 // Returns the threads that the arguments of setpriority(2) select, or throws CallError if none.
 std::vector<Priority*> selected_priorities(const Call& call, int which, pid_t who) {
   if (which < PRIO_PROCESS || which > PRIO_USER) throw CallError{EINVAL};
-  const pid_t own[] = {call.thread.id, call.process.group, kSandboxUser};
+  const auto id_of = [which](const Thread& thread) {
+    const auto user = static_cast<pid_t>(thread.process.credentials.users[0]);
+    return which == PRIO_PROCESS ? thread.id : which == PRIO_PGRP ? thread.process.group : user;
+  };
   std::vector<Priority*> selected;
   for (Thread& thread : call.system.threads()) {
-    const pid_t ids[] = {thread.id, thread.process.group, kSandboxUser};
-    if (ids[which] == (who == 0 ? own[which] : who)) selected.push_back(&thread.priority);
+    if (id_of(thread) == (who == 0 ? id_of(call.thread) : who))
+      selected.push_back(&thread.priority);
   }
   if (selected.empty()) throw CallError{ESRCH};
   return selected;

@@ -73,6 +73,12 @@ Result sys_execve(Call& call, Path /*path*/, Pointer<Address> /*arguments*/,
   for (Thread* thread : others) call.system.remove_thread(*thread);
   call.thread.id = call.process.id;
   call.system.prepare_program(call.thread);
+  if (const auto job = call.process.job;
+      job->command.on_exec && job->first_process == call.process.id) {
+    call.system.defer([job] {
+      if (!job->is_abandoned) job->command.on_exec();
+    });
+  }
   return kAnswered;
 }
 
@@ -177,13 +183,6 @@ Result sys_pidfd_open(Call& call, pid_t id, Flags flags) {
   return call.install(descriptor, file);
 }
 
-// The sandbox has only one user and one group, so the kernel calls all other ids invalid.
-template <class... Ids>
-Result set_ids(Call& call, Ids... /*ids*/) {
-  const Result error = call.tracee.execute();
-  return error == -EINVAL ? -EPERM : error;
-}
-
 // The kernel would apply a limit of processor time to the real time, which differs between runs.
 Result sys_prlimit64(Call& call, pid_t id, int resource, Pointer<rlimit> limit,
                      Pointer<rlimit> old) {
@@ -229,25 +228,6 @@ constexpr CallSpec kProcessCalls[] = {
     passed_through<pid_t>(SYS_getpgid),
     passed_through(SYS_getpgrp),
     passed_through<pid_t>(SYS_getsid),
-    passed_through(SYS_getuid),
-    passed_through(SYS_geteuid),
-    passed_through(SYS_getgid),
-    passed_through(SYS_getegid),
-    passed_through<Pointer<uid_t>, Pointer<uid_t>, Pointer<uid_t>>(SYS_getresuid),
-    passed_through<Pointer<gid_t>, Pointer<gid_t>, Pointer<gid_t>>(SYS_getresgid),
-    returning<0, int, Pointer<gid_t>>(
-        SYS_getgroups),  // The real ones are those of the host's user.
-    handled<set_ids<uid_t>>(SYS_setuid),
-    handled<set_ids<gid_t>>(SYS_setgid),
-    handled<set_ids<uid_t, uid_t>>(SYS_setreuid),
-    handled<set_ids<gid_t, gid_t>>(SYS_setregid),
-    handled<set_ids<uid_t, uid_t, uid_t>>(SYS_setresuid),
-    handled<set_ids<gid_t, gid_t, gid_t>>(SYS_setresgid),
-    passed_through<int, Pointer<gid_t>>(SYS_setgroups),
-    passed_through<Pointer<>, Pointer<>>(SYS_capget),
-    passed_through<Pointer<>, Pointer<>>(SYS_capset),
-    passed_through<uid_t>(SYS_setfsuid),
-    passed_through<gid_t>(SYS_setfsgid),
     passed_through<int, Pointer<rlimit>>(SYS_getrlimit),
     handled<sys_setrlimit>(SYS_setrlimit),
     handled<sys_prlimit64>(SYS_prlimit64),

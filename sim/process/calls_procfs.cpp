@@ -7,6 +7,7 @@
 #include <sys/sysmacros.h>
 
 #include <filesystem>
+#include <tuple>
 
 #include "sim/process/path_argument.hpp"
 #include "sim/process/procfs_file.hpp"
@@ -111,6 +112,7 @@ Result reopen_emulated(Call& call, Fd folder, Path path, int flags) {
 // Packaged servers keep their data below /var by default, where no fault could reach it.
 void report_read_only(Call& call, Result error, const std::string& path) {
   if ((error != -EROFS && error != -EACCES) || !path.starts_with("/var/")) return;
+  if (call.system.sandbox().has_image()) return;
   const std::size_t second_end = std::min(path.find('/', 5), path.size());
   const std::string folder = path.substr(0, path.find('/', second_end + 1));
   call.system.report_unsupported("writing to " + folder + " (refused; the node's disk is /data)");
@@ -174,7 +176,7 @@ Result put_status(Call& call, const Location& location, Pointer<struct stat> out
   status.st_ino = inode_of(location.path);
   status.st_mode = mode_of(location.kind);
   status.st_nlink = location.key == "/proc/PID/task" ? list(call.system, location).size() : 1;
-  status.st_uid = status.st_gid = kSandboxUser;
+  std::tie(status.st_uid, status.st_gid) = call.process.credentials.effective();
   status.st_blksize = 1024;
   status.st_atim = status.st_mtim = status.st_ctim = timespec_of(System::kEpoch);
   out.put(status);

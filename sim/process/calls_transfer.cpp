@@ -166,11 +166,12 @@ Result write_file(Call& call, Fd descriptor, TransferMemory memory,
   if (call.wait.is_syncing) return resume_write(call);
   const std::shared_ptr<File> file = file_in_use(call, descriptor);
   if (!file) return kNative;
-  if (auto* on_disk = dynamic_cast<DiskFile*>(file.get())) {
+  auto* real = dynamic_cast<RealFile*>(file.get());
+  if (real != nullptr && real->intercepts_writes()) {
     const std::string bytes = call.tracee.gather(memory.pieces(call), 0, kWriteBytesMax);
-    return finish_write(call, file, on_disk->write_at(bytes, offset), syncs);
+    return finish_write(call, file, real->write_at(bytes, offset), syncs);
   }
-  if (auto* real = dynamic_cast<RealFile*>(file.get())) {
+  if (real != nullptr) {
     if (memory.count > 0) real->note_write();
     return kNative;
   }

@@ -96,7 +96,8 @@ Envelope read_control_messages(const Call& call, const msghdr& header) {
       envelope.controls.push_back({control.cmsg_level, control.cmsg_type, value});
     } else if (control.cmsg_type == SCM_RIGHTS) {
       add_passed_files(call, value, envelope.files);
-    } else if (value != bytes_of(ucred{call.process.id, kSandboxUser, kSandboxUser})) {
+    } else if (const auto [user, group] = call.process.credentials.effective();
+               value != bytes_of(ucred{call.process.id, user, group})) {
       throw CallError{EPERM};
     }
     at += CMSG_ALIGN(control.cmsg_len);

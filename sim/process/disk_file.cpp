@@ -79,7 +79,8 @@ std::optional<SyncRequest> sync_request_of(const Call& call, int descriptor, Byt
   if (!call.system.sandbox().is_data_device(status.st_dev)) return std::nullopt;
   if (const Result error = call.execute(SYS_fsync, descriptor))  // For O_PATH or a FIFO.
     throw CallError{static_cast<int>(-error)};
-  return SyncRequest{{{status.st_ino, range}}, name_of_descriptor(call, descriptor)};
+  return SyncRequest{{{call.system.sandbox().file_id(status), range}},
+                     name_of_descriptor(call, descriptor)};
 }
 
 Result sync_file(Call& call, int descriptor, ByteRange range) {
@@ -108,14 +109,8 @@ bool is_open_for_io(Call& call, int descriptor) {
   return flags >= 0 && (flags & O_PATH) == 0;
 }
 
-std::optional<std::string> name_on_disk(const std::string& path) {
-  const std::string prefix = std::string(kDataFolder) + '/';
-  if (!path.starts_with(prefix)) return std::nullopt;
-  return path.substr(prefix.size());
-}
-
 std::string name_of_descriptor(const Call& call, int descriptor) {
-  return name_on_disk(call.tracee.path_of(descriptor)).value_or("");
+  return call.system.sandbox().name_on_disk(call.tracee.path_of(descriptor)).value_or("");
 }
 
 }  // namespace ordeal::sim::process

@@ -25,6 +25,7 @@ class DiskFile final : public RealFile {
       : RealFile(system, std::move(shared)), inode_(std::move(inode)), name_(std::move(name)) {}
   ~DiskFile() override { system().journal().after_close(inode_); }
 
+  bool intercepts_writes() const override { return true; }
   Result write_at(std::string_view bytes, std::optional<off_t> offset) override;
   Result truncate(off_t size) override;
   Result punch_hole(off_t offset, off_t length) override;
@@ -66,9 +67,7 @@ Result resume_write(Call& call);
 /// syncs. The handler must not return kNative afterwards.
 bool is_open_for_io(Call& call, int descriptor);
 
-/// Returns `path` relative to /data, or nothing if it is not below that folder.
-std::optional<std::string> name_on_disk(const std::string& path);
-/// Likewise for the path of an open file. Returns an empty string instead of nothing.
+/// Returns Sandbox::name_on_disk() for an open file, or an empty string if it is not on the disk.
 std::string name_of_descriptor(const Call& call, int descriptor);
 
 }  // namespace ordeal::sim::process

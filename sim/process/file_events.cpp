@@ -27,6 +27,7 @@ void note_link_count(System& system, const FolderEntry& entry) {
 
 // Linux also waits until the readers have closed the file, but those are not observed.
 void note_if_deleted(System& system, const FolderEntry& removed) {
+  if (removed.links == 1 && std::exchange(removed.file->pin, {})) --system.metadata.pin_count;
   if (removed.is_folder || (removed.links == 1 && removed.file->writers == 0))
     publish(system, *removed.file, {IN_DELETE_SELF});
 }
@@ -70,9 +71,37 @@ FolderEntry folder_entry_at(System& system, const std::string& path) {
   return {folder, name, &system.metadata.of(status), S_ISDIR(status.st_mode), status.st_nlink};
 }
 
+FileRecord& changing_record(System& system, const Descriptor& file) {
+  const struct stat real = status_of(file);
+  FileRecord& record = system.metadata.of(real);
+  const Sandbox& sandbox = system.sandbox();
+  if (!sandbox.is_from_host(real) || sandbox.is_host_device(real.st_dev)) return record;
+  if (std::exchange(record.has_own_times, true)) return record;
+  record.owner = owner_of(system, real);
+  if (!S_ISREG(real.st_mode)) return record;
+  record.modified = real.st_mtim;
+  constexpr int kPinsMax = 2048;  // `chown -R` must not use up the tracer's descriptors.
+  if (system.metadata.pin_count < kPinsMax)
+    record.pin = Descriptor(::open(reopening_path(file).c_str(), O_PATH | O_CLOEXEC));
+  if (record.pin) {
+    ++system.metadata.pin_count;
+  } else {
+    system.report_unsupported(
+        "stable inode numbers for so many changed files of an image or a project");
+  }
+  return record;
+}
+
+void prepare_entry_change(System& system, const std::string& path) {
+  const FileLayout& files = system.options().files;
+  if (files.image.empty() && files.volumes.empty()) return;
+  if (const Descriptor file = system.sandbox().open(path, O_PATH | O_NOFOLLOW))
+    changing_record(system, file);
+}
+
 void note_file_event(System& system, const Descriptor& file, std::uint32_t event) {
   const struct stat status = status_of(file);
-  FileRecord& record = system.metadata.of(status);
+  FileRecord& record = changing_record(system, file);
   if (event != IN_CLOSE_WRITE) record.changed = timespec_of(system.wall());
   if (event == IN_MODIFY) record.modified = record.changed;
   if (system.inotify_instances.empty()) return;
@@ -85,6 +114,7 @@ void note_file_event(System& system, const Descriptor& file, std::uint32_t event
 
 void note_birth(System& system, FileRecord& file) {
   file.born = file.accessed = file.modified = file.changed = timespec_of(system.wall());
+  file.owner = system.caller->process.credentials.effective();
 }
 
 // A file from O_TMPFILE is open for writing when it gets its first link.

@@ -23,9 +23,14 @@ struct FolderEntry {
 /// Returns the present entry at `path`, which is a result of Call::resolve().
 FolderEntry folder_entry_at(System& system, const std::string& path);
 
+/// Returns the record of a file that is about to change, or just has. If the file came from the
+/// host, the record takes over its owner and its time of modification.
+FileRecord& changing_record(System& system, const Descriptor& file);
+/// Likewise for the entry at `path`, if there is one, before it is renamed, replaced or removed.
+void prepare_entry_change(System& system, const std::string& path);
 /// Records IN_MODIFY, IN_ATTRIB, IN_ACCESS or IN_CLOSE_WRITE for a file that the tracer has open.
 void note_file_event(System& system, const Descriptor& file, std::uint32_t event);
-/// Sets all times of a new file.
+/// Sets the times and the owner of a file that the current system call has created.
 void note_birth(System& system, FileRecord& file);
 /// Records a new file, folder or link, given its entry after the change.
 void note_creation(System& system, const FolderEntry& created);

@@ -7,6 +7,8 @@
 
 #include "sim/net/transport.hpp"
 #include "sim/process/call_text.hpp"
+#include "sim/process/file_events.hpp"
+#include "sim/process/path_argument.hpp"
 #include "sim/process/pipe.hpp"
 #include "sim/process/sandbox_root.hpp"
 #include "sim/process/socket.hpp"
@@ -75,15 +77,44 @@ bool Host::is_syncing() const {
 
 bool Host::is_idle(Duration span) const { return system_->is_idle(span) && !is_syncing(); }
 
+// Links are resolved inside the sandbox, because an absolute one would otherwise lead to the host.
 void Host::write_file(const std::string& path, const std::string& contents) {
-  write_host_file(system_->sandbox().outside_path(kDataFolder + ('/' + path)), contents);
+  const Sandbox& sandbox = system_->sandbox();
+  const std::filesystem::path target = system_->absolute_path(path);
+  std::filesystem::path folder;
+  for (const std::filesystem::path& name : target.parent_path()) {
+    ::mkdirat(sandbox.open(folder, O_PATH).number(), name.c_str(), 0755);
+    folder /= name;
+  }
+  const Descriptor file = sandbox.open(target, O_WRONLY | O_CREAT, 0644);
+  checked(file.number(), ("write " + target.string()).c_str());
+  changing_record(*system_, file);
+  write_host_file(reopening_path(file), contents);
 }
 
 bool Host::has_file(const std::string& path) const {
-  return std::filesystem::exists(system_->sandbox().outside_path(kDataFolder + ('/' + path)));
+  return static_cast<bool>(system_->sandbox().open(system_->absolute_path(path), O_PATH));
 }
 
-void Host::clear_disk() { system_->journal().power_cut(UnsyncedWrites::wipe); }
+std::vector<ListedFile> Host::list_folder(const std::string& path) const {
+  const Sandbox& sandbox = system_->sandbox();
+  const std::filesystem::path absolute = system_->absolute_path(path);
+  const Descriptor folder = sandbox.open(absolute, O_PATH);
+  std::vector<ListedFile> files;
+  std::error_code ignored;
+  for (const auto& entry : std::filesystem::directory_iterator(reopening_path(folder), ignored)) {
+    const Descriptor file = sandbox.open(absolute / entry.path().filename(), O_PATH);
+    const mode_t mode = file ? status_of(file).st_mode : 0;
+    files.push_back({entry.path().filename(), S_ISDIR(mode), (mode & S_IXUSR) != 0});
+  }
+  std::ranges::sort(files, {}, &ListedFile::name);
+  return files;
+}
+
+void Host::clear_disk() {
+  sync_disk();
+  system_->sandbox().clear_volumes();
+}
 
 void Host::sync_disk() { system_->journal().commit(system_->journal().begin_sync({})); }
 

@@ -22,6 +22,7 @@
 
 #include "sim/node.hpp"
 #include "sim/process/diagnosis.hpp"
+#include "sim/process/file_layout.hpp"
 #include "sim/process/thread_events.hpp"
 
 namespace ordeal::sim::process {
@@ -31,6 +32,10 @@ class System;
 /// The failpoints that every host reaches: before a sync of a file takes effect, and after.
 inline constexpr NamePart kBeforeSync = "fsync";
 inline constexpr NamePart kAfterSync = "synced";
+/// The failpoint after each system call that changes the disk; see HostOptions.
+inline constexpr NamePart kDiskChange = "disk_change";
+/// The k-th random number of an SDK is the decision `<node>/random/input/<k>`.
+inline constexpr NamePart kSdkRandom = "input";
 
 /// How a process ended.
 struct ExitStatus {
@@ -59,6 +64,8 @@ struct Command {
   std::function<void(ExitStatus)> on_exit = {};
   /// Like `on_exit`, but called as soon as the first process has ended. Others may still run.
   std::function<void(ExitStatus)> on_main_exit = {};
+  /// Called when the first process has replaced its program with execve(2).
+  std::function<void()> on_exec = {};
   /// Called when a descendant crashes; see ExitStatus::is_crash().
   std::function<void(ExitStatus)> on_child_crash = {};
   /// Called when a fault has made a write or a sync fail, for any program of the node.
@@ -71,6 +78,9 @@ struct Command {
   /// If true, random pauses last at most 1 ms until Host::end_start_up(), so that they hardly delay
   /// a program that is starting.
   bool is_starting = false;
+  /// On a node with an image: the user and the group of the program, and its other groups.
+  Owner user = {};
+  std::vector<std::uint32_t> groups = {};
 };
 
 /// A file that a process has executed. The paths are those in the sandbox.
@@ -80,6 +90,13 @@ struct Executable {
       binary;  ///< The file that the kernel loaded: a link's target, a script's interpreter.
 
   auto operator<=>(const Executable&) const = default;
+};
+
+/// An entry of a folder on a node. A link is described by its target.
+struct ListedFile {
+  std::string name;
+  bool is_folder = false;
+  bool is_executable = false;
 };
 
 /// Identifies a started program together with its descendants. Never 0.
@@ -100,6 +117,15 @@ struct HostOptions {
   /// If true, the seed decides where threads are paused; see docs/design/thread_pauses.md.
   bool draws_pauses = false;
   std::vector<ThreadPause> pauses = {};  ///< Those of other nodes are ignored.
+  FileLayout files = {};
+  std::vector<std::pair<std::string, NodeId>> aliases = {};  ///< More entries of /etc/hosts.
+  /// The node and the port that a TCP connection to each port of localhost reaches, unless a
+  /// program of this node listens there.
+  std::map<std::uint16_t, std::pair<NodeId, std::uint16_t>> forwarded_ports = {};
+  bool reaches_disk_changes = false;  ///< Enables the failpoint kDiskChange.
+  /// If set, programs can use the SDKs of Antithesis; see sdk_environment(). Receives each of their
+  /// records, and a description of its process. It runs like the callbacks of a Command.
+  std::function<void(const std::string& process, const std::string& record)> on_record = {};
 };
 
 /// A frame of a thread's stack.
@@ -135,7 +161,7 @@ class Host {
   /// For the hosts of other nodes.
   System& system() { return *system_; }
 
-  /// Starts a program in /data, the node's disk. Throws std::system_error if it cannot be executed.
+  /// Starts a program in the working folder. Throws std::system_error if it cannot be executed.
   /// REQUIRES: the node is up.
   JobId start(Command command);
   /// Returns true if a process of the job is alive. The next three do nothing otherwise.
@@ -157,10 +183,14 @@ class Host {
   /// Returns true if no thread will run within `span` unless it gets input, a packet or a signal.
   bool is_idle(Duration span) const;
 
-  /// Creates a durable file and its folders. `path` is relative to /data.
+  /// Creates a durable file and its folders. `path` is relative to the working folder.
   void write_file(const std::string& path, const std::string& contents);
   bool has_file(const std::string& path) const;
-  /// Durably removes everything from the disk. REQUIRES: no program is running.
+  /// Returns the entries of a folder, sorted by name, or none if there is no such folder. Does not
+  /// affect the run.
+  std::vector<ListedFile> list_folder(const std::string& path) const;
+  /// Durably empties /data and the other volumes that have no source.
+  /// REQUIRES: no program is running.
   void clear_disk();
   /// Makes everything on the disk durable, as sync(1) does, without taking time.
   void sync_disk();
@@ -182,6 +212,10 @@ class Host {
  private:
   std::unique_ptr<System> system_;
 };
+
+/// Returns the environment variables with which programs find the channels of
+/// HostOptions::on_record.
+std::vector<std::pair<std::string, std::string>> sdk_environment();
 
 /// Returns the IPv4 address of a node, e.g. "10.0.0.1".
 std::string address_text(NodeId node);

@@ -24,7 +24,7 @@ void notify_parent(System& system, Process& child, int code, int signal) {
   change.si_signo = SIGCHLD;
   change.si_code = code;
   change.si_pid = child.id;
-  change.si_uid = kSandboxUser;
+  change.si_uid = child.credentials.users[0];
   change.si_status = signal;
   child.unreported_change = change;
   Process* parent = system.find_process(child.parent);

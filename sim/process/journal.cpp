@@ -3,7 +3,6 @@
 #include <fcntl.h>
 
 #include <algorithm>
-#include <filesystem>
 
 #include "sim/core/failure.hpp"
 
@@ -110,12 +109,13 @@ std::shared_ptr<Journal::Inode> Journal::find(const std::string& outside_path) {
       !sandbox_.is_data_device(status.st_dev)) {
     return nullptr;
   }
-  std::shared_ptr<Inode> inode = inodes_[status.st_ino].lock();
+  const ino_t number = sandbox_.file_id(status);
+  std::shared_ptr<Inode> inode = inodes_[number].lock();
   if (inode) return inode;
   inode = std::make_shared<Inode>();
-  inode->number = status.st_ino;
+  inode->number = number;
   inode->file = open_as_owner(outside_path, status.st_mode, O_RDONLY);
-  inodes_[status.st_ino] = inode;
+  inodes_[number] = inode;
   return inode;
 }
 
@@ -343,18 +343,11 @@ void Journal::power_cut(UnsyncedWrites rule) {
   review_mappings({});
   next_write_back_ = {};
   write_back_old_changes();
-  if (rule == UnsyncedWrites::wipe) {
-    for (const auto& entry :
-         std::filesystem::directory_iterator(sandbox_.outside_path(kDataFolder))) {
-      std::filesystem::remove_all(entry.path());
-    }
-  } else {
-    while (!folder_changes_.empty() && node_.disk().keeps(folder_changes_.front().number, rule)) {
-      commit_folders_in_order(folder_changes_.front().number);
-    }
-    for (const auto& [number, inode] : dirty_) resolve(*inode, rule);
-    for (; !folder_changes_.empty(); folder_changes_.pop_back()) undo(folder_changes_.back());
+  while (!folder_changes_.empty() && node_.disk().keeps(folder_changes_.front().number, rule)) {
+    commit_folders_in_order(folder_changes_.front().number);
   }
+  for (const auto& [number, inode] : dirty_) resolve(*inode, rule);
+  for (; !folder_changes_.empty(); folder_changes_.pop_back()) undo(folder_changes_.back());
   dirty_.clear();
   folder_changes_.clear();
   rolled_back_.clear();

@@ -1,5 +1,5 @@
 #pragma once
-// Tracks the changes to a node's /data folder that are not yet durable, and undoes them at a power
+// Tracks the changes to a node's disk that are not yet durable, and undoes them at a power
 // cut. The files themselves are real, because databases map them into memory.
 //
 // docs/design/durability.md states the rules, which are those of sim::Disk.
@@ -24,6 +24,7 @@
 namespace ordeal::sim::process {
 
 /// Paths are absolute in the sandbox, and contain no symbolic link except in the last component.
+/// Inode numbers are results of Sandbox::file_id().
 class Journal {
  public:
   /// A regular file and its unsynced changes.
@@ -66,6 +67,7 @@ class Journal {
   struct Entry {
     mode_t mode = 0;  ///< 0 if there was no entry.
     ino_t number = 0;
+    ino_t real_number = 0;
     std::shared_ptr<Inode> inode;  ///< For a regular file.
     std::string target;            ///< For a symbolic link.
   };
@@ -105,7 +107,9 @@ class Journal {
   /// Returns the bytes that files without a name occupy. Most are kept only to undo their removal.
   std::uint64_t removed_bytes() const;
   bool has_unsynced_changes();
-  /// Applies a power cut. REQUIRES: no program is running.
+  /// Returns the number of changes so far.
+  std::uint64_t change_count() const { return changes_; }
+  /// Applies a power cut. REQUIRES: no program is running, and `rule` is not `wipe`.
   void power_cut(UnsyncedWrites rule);
 
  private:

@@ -6,7 +6,6 @@
 #include <cstdio>
 #include <filesystem>
 
-#include "sim/core/failure.hpp"
 #include "sim/process/journal.hpp"
 #include "sim/process/path_argument.hpp"
 
@@ -17,13 +16,42 @@ bool is_below(const std::string& path, const std::string& folder) {
   return !folder.empty() && path.starts_with(folder + '/');
 }
 
+// Reaches an entry of a folder without following any link to the host, and lets the tracer change
+// that folder meanwhile: unlike root in an image, it is bound by the folder's mode.
+class WritableEntry {
+ public:
+  WritableEntry(const Sandbox& sandbox, const std::filesystem::path& path)
+      : folder_(sandbox.open(path.parent_path(), O_PATH | O_DIRECTORY)) {
+    if (!folder_ && errno == EACCES) checked(-1, ("undo a change of " + path.string()).c_str());
+    if (!folder_) return;
+    path_ = reopening_path(folder_) + '/' + path.filename().string();
+    mode_ = status_of(folder_).st_mode;
+    if (is_restricted()) ::chmod(reopening_path(folder_).c_str(), mode_ | S_IRWXU);
+  }
+  WritableEntry(const WritableEntry&) = delete;
+  WritableEntry& operator=(const WritableEntry&) = delete;
+  ~WritableEntry() {
+    if (is_restricted()) ::chmod(reopening_path(folder_).c_str(), mode_);
+  }
+
+  // Empty if the folder does not exist.
+  const std::string& path() const { return path_; }
+
+ private:
+  bool is_restricted() const { return (mode_ & S_IRWXU) != S_IRWXU; }
+
+  Descriptor folder_;
+  std::string path_;
+  mode_t mode_ = S_IRWXU;
+};
+
 }  // namespace
 
 Journal::Entry Journal::entry_at(const std::string& path) {
   const std::string outside = sandbox_.outside_path(path);
   struct stat status {};
   if (::lstat(outside.c_str(), &status) != 0) return {};
-  Entry entry{status.st_mode, status.st_ino, nullptr, ""};
+  Entry entry{status.st_mode, sandbox_.file_id(status), status.st_ino, nullptr, ""};
   if (S_ISREG(status.st_mode)) entry.inode = find(outside);
   if (S_ISLNK(status.st_mode)) entry.target = std::filesystem::read_symlink(outside);
   return entry;
@@ -33,11 +61,11 @@ Journal::Entry Journal::entry_at(const std::string& path) {
 // when it is closed after a truncation to 0 bytes. The next commit of the journal waits for that.
 void Journal::after_folder_change(const std::string& path, Entry before,
                                   const std::string& renamed_from, bool is_exchange) {
-  require(path.starts_with(kDataFolder), "the journal records only changes on the disk");
   write_back_old_changes();
   const auto number_at = [this](const std::string& each) {
     struct stat status {};
-    return ::lstat(sandbox_.outside_path(each).c_str(), &status) == 0 ? status.st_ino : 0;
+    return ::lstat(sandbox_.outside_path(each).c_str(), &status) == 0 ? sandbox_.file_id(status)
+                                                                      : 0;
   };
   std::vector<ino_t> folders;
   for (const std::string& each : {path, renamed_from}) {
@@ -87,14 +115,16 @@ void Journal::commit_one_folder(ino_t folder, std::uint64_t covered) {
 
 void Journal::undo(const FolderChange& change) const {
   if (change.path.empty()) return;
-  const std::string path = sandbox_.outside_path(change.path);
-  const std::string source = sandbox_.outside_path(change.renamed_from);
+  const WritableEntry entry(sandbox_, change.path);
+  const std::string& path = entry.path();
+  if (path.empty()) return;
   if (change.renamed_from.empty()) {
     std::error_code ignored;
     std::filesystem::remove_all(path, ignored);
   } else {
     const unsigned flags = change.is_exchange ? RENAME_EXCHANGE : 0;
-    ::renameat2(AT_FDCWD, path.c_str(), AT_FDCWD, source.c_str(), flags);
+    const WritableEntry source(sandbox_, change.renamed_from);
+    ::renameat2(AT_FDCWD, path.c_str(), AT_FDCWD, source.path().c_str(), flags);
   }
   if (change.before.mode != 0 && !change.is_exchange) restore(change.before, path);
 }
@@ -114,7 +144,7 @@ void Journal::restore(const Entry& entry, const std::string& outside_path) const
       std::filesystem::copy_file(source, path);
   }
   struct stat copy {};
-  if (::lstat(path, &copy) == 0) metadata_.replace(entry.number, copy);
+  if (::lstat(path, &copy) == 0) metadata_.replace(entry.real_number, copy);
 }
 
 }  // namespace ordeal::sim::process

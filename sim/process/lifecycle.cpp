@@ -11,6 +11,7 @@
 #include <csignal>
 #include <cstdio>
 #include <filesystem>
+#include <tuple>
 
 #include "sim/process/call.hpp"
 #include "sim/process/job_control.hpp"
@@ -54,10 +55,10 @@ void map_clock(Tracee& tracee) {
 
 // Describes the file for which execve(2) of `program` has failed with ENOENT. If the program
 // exists, that is the interpreter of a script or the loader of an ELF file.
-std::string missing_file_text(const Sandbox& sandbox, const std::string& program) {
+std::string missing_file_text(System& system, const std::string& program) {
   if (program.find('/') == std::string::npos) return program;
   const Descriptor file =
-      sandbox.open(std::filesystem::path(kDataFolder) / program, O_RDONLY | O_NONBLOCK);
+      system.sandbox().open(system.absolute_path(program), O_RDONLY | O_NONBLOCK);
   char head[256] = {};
   if (!file || ::read(file.number(), head, sizeof head - 1) < 0) return program;
   char name[256] = {};
@@ -85,7 +86,7 @@ JobId System::start_job(Command command) {
     const std::string& program = command.arguments[0];
     throw std::system_error(
         error, std::generic_category(),
-        "cannot run " + (error == ENOENT ? missing_file_text(sandbox_, program) : program));
+        "cannot run " + (error == ENOENT ? missing_file_text(*this, program) : program));
   }
   require(find_thread(launch.id) == nullptr, "thread ids are unique");
   const auto job = std::make_shared<Job>(Job{++sequence_, std::move(command), launch.id});
@@ -94,6 +95,8 @@ JobId System::start_job(Command command) {
   Process& process = processes_.emplace_back(Process{launch.id, launch.host_id, 0, launch.id, job});
   Thread& thread = threads_.emplace_back(Thread{tracee, launch.id, process});
   process.started = monotonic();
+  if (const auto [user, group] = job->command.user; sandbox_.has_image())
+    process.credentials = {{user, user, user}, {group, group, group}, job->command.groups};
   ThreadLog::attach(node_, thread);
   auto [reader, writer] = make_pipe(*this, SIZE_MAX);
   if (job->command.has_input) job->input = writer;
@@ -124,6 +127,9 @@ void System::prepare_program(Thread& thread) {
   for (SignalAction& action : process.actions) action = {action.handler == 1 ? Address{1} : 0};
   process.timers.erase(process.timers.lower_bound(0), process.timers.end());
   process.async_contexts.clear();
+  Credentials& ids = process.credentials;
+  ids.keeps_privileges = false;
+  std::tie(ids.users[2], ids.groups[2]) = ids.effective();
   thread.clear_on_exit = 0;
   thread.proc_settings.erase(procfs::kThreadNameKey);
   forget_closed_files(thread);
@@ -141,6 +147,7 @@ Thread& System::adopt(Thread& parent, pid_t id, std::uint64_t flags) {
     process->started = monotonic();
     if (flags & CLONE_VFORK) process->vfork_waiter = parent.id;
     process->code = parent.process.code;
+    process->credentials = parent.process.credentials;
     process->pread_descriptors = parent.process.pread_descriptors;
   }
   process->job->is_concurrent = true;

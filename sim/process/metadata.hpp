@@ -7,8 +7,11 @@
 #include <deque>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
+
+#include "sim/process/file_layout.hpp"
 
 namespace ordeal::sim::process {
 
@@ -21,6 +24,12 @@ struct FileRecord {
   int writers = 0;  ///< The open file descriptions that can write to it.
   std::map<std::string, std::string> attributes = {};
   std::weak_ptr<Pipe> fifo = {};  ///< The buffer of a FIFO that is open.
+  /// For a file or folder from the host: it has changed, so the times above replace the host's.
+  bool has_own_times = false;
+  std::optional<Owner> owner = {};  ///< See owner_of().
+  /// Keeps a changed file from the host in the kernel's cache. An overlay would otherwise give it
+  /// another inode number at a time that depends on the host.
+  Descriptor pin = {};
 };
 
 /// Numbers files in the order in which they are first seen. Records are never removed.
@@ -40,6 +49,7 @@ class Metadata {
   /// The real device of /proc. Its files share one record, because the kernel gives them new inode
   /// numbers whenever it has dropped them from its cache.
   dev_t proc_device = 0;
+  int pin_count = 0;  ///< See FileRecord::pin.
 
  private:
   std::deque<FileRecord> records_;

@@ -43,6 +43,7 @@ void run_work(Call& call) {
 void run_work_at_trap(System& system, Thread& thread) {
   if (thread.process.work.empty()) return;
   Call call{system, thread, thread.process, thread.tracee, thread.wait};
+  system.caller = &thread;
   run_work(call);
   thread.tracee.store_registers();
 }

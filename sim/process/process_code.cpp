@@ -92,7 +92,8 @@ void ProcessCode::update(const Tracee& tracee, const Sandbox& sandbox, Address b
     const std::string path = sandbox.outside_path(region.path);
     struct stat status {};
     if (::stat(path.c_str(), &status) != 0) continue;
-    const auto file = CodeFile::open(path, sandbox.is_host_device(status.st_dev));
+    const std::optional<std::string> original = sandbox.original_of(region.path, status);
+    const auto file = CodeFile::open(original.value_or(path), original.has_value());
     const auto first =
         file ? file->address_of(region.offset, region.end - region.begin) : std::nullopt;
     if (!first) continue;

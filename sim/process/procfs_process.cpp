@@ -117,8 +117,9 @@ std::string task_status(System& system, const Location& location) {
   copy({"Umask"});
   text += "State:\t" + task.state + '\n';
   copy({"Tgid", "Pid", "PPid"});
-  const std::string ids = printed("\t%u", kSandboxUser);
-  text += "TracerPid:\t0\nUid:" + ids + ids + ids + ids + "\nGid:" + ids + ids + ids + ids + '\n';
+  const auto [user, group] = ids_of_process(system, location.process);
+  text += printed("TracerPid:\t0\nUid:\t%u\t%u\t%u\t%u\n", user, user, user, user) +
+          printed("Gid:\t%u\t%u\t%u\t%u\n", group, group, group, group);
   if (location.process != 1) copy({"FDSize"});  // That of the first process is the tracer's.
   text += "Groups:\t \n";
   copy({"NStgid", "NSpid", "NSpgid", "NSsid"});
@@ -272,9 +273,13 @@ template <bool kIsDetailed>
 std::string mounts(System& system, const Location&) {
   std::string text;
   int id = 0;
-  for (const Mount& mount : kMounts) {
+  for (Mount mount : kMounts) {
     struct stat status {};
     if (::lstat(system.sandbox().outside_path(mount.path).c_str(), &status) != 0) continue;
+    if (system.sandbox().has_image() && system.sandbox().is_data_device(status.st_dev)) {
+      if (id != 0) continue;  // It is a folder of the root.
+      mount = {"/dev/vdb", "/", "ext4", "rw"};
+    }
     const bool is_in_sys = std::string_view(mount.path).starts_with("/sys");
     const dev_t device = is_in_sys ? kSysDevice : system.sandbox().device_number(status.st_dev);
     text += kIsDetailed ? printed("%d 1 %u:%u / %s %s,relatime - %s %s %s\n", ++id, major(device),

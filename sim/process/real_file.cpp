@@ -10,7 +10,7 @@ RealFile::RealFile(System& system, Descriptor shared) : File(system), shared_(st
   const struct stat status = status_of(shared_);
   if ((flags & O_ACCMODE) == O_RDONLY || !S_ISREG(status.st_mode)) return;
   if (system.sandbox().is_host_device(status.st_dev)) return;
-  written_ = &system.metadata.of(status);
+  written_ = &changing_record(system, shared_);
   ++written_->writers;
 }
 

@@ -29,6 +29,8 @@ class RealFile : public File {
   virtual Result punch_hole(off_t offset, off_t length);
   /// Returns true if a fault keeps the file from growing, and counts that as a failed write.
   virtual bool refuses_growth() { return false; }
+  /// Returns true if all writes must go through write_at(), instead of to the kernel.
+  virtual bool intercepts_writes() const { return false; }
   /// Must be called for a write that the kernel performs.
   void note_write();
 

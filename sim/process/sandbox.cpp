@@ -1,6 +1,7 @@
 #include "sim/process/sandbox.hpp"
 
 #include <fcntl.h>
+#include <linux/capability.h>
 #include <linux/openat2.h>
 #include <linux/seccomp.h>
 #include <sched.h>
@@ -9,7 +10,6 @@
 #include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
-#include <sys/statvfs.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 
@@ -21,12 +21,13 @@
 
 #include "sim/process/program_limits.hpp"
 #include "sim/process/sandbox_root.hpp"
+#include "sim/process/volumes.hpp"
 
 namespace ordeal::sim::process {
 namespace {
 
 // The descriptor of the control socket inside the sandbox. Its messages are:
-//   init to tracer: "+" once the sandbox is ready, or an error message
+//   init to tracer: "+" once the sandbox is ready, or an error message; "-" precedes a MountError
 //   tracer to init: the arguments, then the environment, each string followed by a null byte and
 //                   preceded by 'a' or 'e'
 //   child to tracer: its process id; the tracer replies when it has attached
@@ -38,16 +39,6 @@ constexpr const char* kRemedy =
     "runners, enable them with `sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0`; in "
     "Docker, add `--security-opt seccomp=unconfined --security-opt apparmor=unconfined "
     "--security-opt systempaths=unconfined`";
-
-// The file systems that the sandbox mounts, with the device numbers that programs see.
-constexpr std::pair<const char*, dev_t> kOwnFileSystems[] = {{kDataFolder, kDataDevice},
-                                                             {"/", kRootDevice},
-                                                             {"/proc", kProcDevice},
-                                                             {"/dev", 3},
-                                                             {"/run", 4},
-                                                             {"/tmp", 5},
-                                                             {"/var/log", 6},
-                                                             {"/var/tmp", 7}};
 
 // Unlike fork(), runs no handlers of this process's libraries.
 pid_t clone_process(long flags) {
@@ -102,7 +93,8 @@ void reset_process_state() {
   ::setsid();
 }
 
-[[noreturn]] void execute_request(std::string& request, std::vector<sock_filter> filter) {
+[[noreturn]] void execute_request(std::string& request, const SandboxOptions& options) {
+  std::vector<sock_filter> filter = options.seccomp_filter;
   std::vector<char*> arguments, environment;
   for (std::size_t at = 0; at < request.size(); at = request.find('\0', at) + 1) {
     (request[at] == 'a' ? arguments : environment).push_back(&request[at + 1]);
@@ -114,13 +106,16 @@ void reset_process_state() {
   send_message(kControl, std::to_string(::getpid()));
   receive_message(kControl);
   ::close(kControl);
+  ::close(kDiskDescriptor);
+  // With this capability, root would reach the host through /proc/1.
+  if (::prctl(PR_CAPBSET_DROP, CAP_SYS_PTRACE) != 0) ::_exit(errno);
   // Placeholders for the emulated standard streams; see Call::open().
   for (int number = 0; number < 3; ++number) ::socket(AF_UNIX, SOCK_STREAM, 0);
   environ = environment.data();
   for (const auto& [resource, value] : program_limits().resources) set_limit(resource, value);
   const sock_fprog program{static_cast<unsigned short>(filter.size()), filter.data()};
   const bool is_ready =
-      ::chdir(kDataFolder) == 0 && ::personality(ADDR_NO_RANDOMIZE) >= 0 &&
+      ::chdir(options.files.working_folder.c_str()) == 0 && ::personality(ADDR_NO_RANDOMIZE) >= 0 &&
       ::prctl(PR_SET_TSC, PR_TSC_SIGSEGV) == 0 && ::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
       ::syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_SPEC_ALLOW, &program) ==
           0;
@@ -128,43 +123,63 @@ void reset_process_state() {
   ::_exit(errno);
 }
 
-[[noreturn]] void run_init(const SandboxOptions& options, int control, uid_t user, gid_t group) {
+// `descriptors` holds the control socket, and then the shared mount of each volume or -1.
+[[noreturn]] void run_init(const SandboxOptions& options, std::vector<int> descriptors, uid_t user,
+                           gid_t group) {
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-  ::dup2(control, kControl);
-  ::syscall(SYS_close_range, 0, kControl - 1, 0);
-  ::syscall(SYS_close_range, kControl + 1, ~0U, 0);
+  // The copies are above all of the numbers that the descriptors will have.
+  const int end = kDiskDescriptor + static_cast<int>(descriptors.size());
+  for (int& descriptor : descriptors) descriptor = ::fcntl(descriptor, F_DUPFD, end);
+  ::syscall(SYS_close_range, 0, end - 1, 0);
+  ::dup2(descriptors.front(), kControl);
+  std::vector<int> shared_mounts;
+  for (int number = kDiskDescriptor + 1; number < end; ++number)
+    shared_mounts.push_back(::dup2(descriptors[shared_mounts.size() + 1], number));
+  ::syscall(SYS_close_range, end, ~0U, 0);
   try {
     reset_process_state();
-    const std::string inside = std::to_string(kSandboxUser) + ' ';
-    write_host_file("/proc/self/setgroups", "deny");
-    write_host_file("/proc/self/uid_map", inside + std::to_string(user) + " 1");
-    write_host_file("/proc/self/gid_map", inside + std::to_string(group) + " 1");
+    map_user(options.files.image.empty() ? kSandboxUser : 0, user, group);
     checked(::sethostname(options.host_name.data(),
                           std::min<std::size_t>(options.host_name.size(), 64)),
             "set the host name");
-    enter_sandbox_root(options);
+    checked(::dup2(enter_sandbox_root(options, shared_mounts).number(), kDiskDescriptor),
+            "keep the disk open");
+    ::syscall(SYS_close_range, kDiskDescriptor + 1, ~0U, 0);
     ::signal(SIGCHLD, SIG_IGN);  // The kernel then reaps orphans at a deterministic point.
     send_message(kControl, "+");
     for (std::string request; !(request = receive_message(kControl)).empty();) {
       // The child has the socket to itself until it has executed the program or died.
       const pid_t child = checked(clone_process(CLONE_VFORK), "start a process");
-      if (child == 0) execute_request(request, options.seccomp_filter);
+      if (child == 0) execute_request(request, options);
     }
   } catch (const std::exception& error) {
-    ::send(kControl, error.what(), std::strlen(error.what()), MSG_NOSIGNAL);
+    const std::string reply =
+        (dynamic_cast<const MountError*>(&error) != nullptr ? "-" : "") + std::string(error.what());
+    ::send(kControl, reply.data(), reply.size(), MSG_NOSIGNAL);
   }
   ::_exit(0);
 }
 
 }  // namespace
 
-Sandbox::Sandbox(const SandboxOptions& options) : boot_folders_(options.boot_folders) {
+Sandbox::Sandbox(SandboxOptions options) : boot_folders_(options.boot_folders) {
+  std::vector<Volume>& volumes = options.files.volumes;
+  if (options.files.image.empty() && std::ranges::count(volumes, kDataFolder, &Volume::path) == 0)
+    volumes.push_back({kDataFolder});
+  std::ranges::stable_sort(volumes, {}, &Volume::path);  // A folder precedes those inside it.
+  files_ = options.files;
   int sockets[2];
   checked(::socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, sockets), "create a socket");
   control_ = Descriptor(sockets[0]);
   Descriptor inner(sockets[1]);
   const int on = 1;
   ::setsockopt(control_.number(), SOL_SOCKET, SO_PASSCRED, &on, sizeof on);
+  std::vector<Descriptor> shared_mounts;
+  std::vector<int> inherited = {inner.number()};
+  for (const Volume& volume : volumes) {
+    shared_mounts.push_back(volume.shared ? volume.shared->take_mount() : Descriptor());
+    inherited.push_back(shared_mounts.back().number());
+  }
   const uid_t user = ::geteuid();
   const gid_t group = ::getegid();
   init_ = clone_process(CLONE_NEWUSER | CLONE_NEWPID | CLONE_NEWNS | CLONE_NEWNET | CLONE_NEWUTS |
@@ -173,19 +188,16 @@ Sandbox::Sandbox(const SandboxOptions& options) : boot_folders_(options.boot_fol
     throw std::runtime_error(std::string("cannot create namespaces: ") + std::strerror(errno) +
                              kRemedy);
   }
-  if (init_ == 0) run_init(options, inner.number(), user, group);
+  if (init_ == 0) run_init(options, inherited, user, group);
   inner = {};
   const std::string reply = receive_message(control_.number());
   root_ = Descriptor(::open(outside_path("/").c_str(), O_PATH | O_CLOEXEC));
   if (reply != "+" || !root_) {
     stop();
+    if (reply.starts_with('-')) throw MountError(reply.substr(1));
     throw std::runtime_error((reply.size() > 1 ? reply : "cannot enter the sandbox") + kRemedy);
   }
-  for (const auto& [folder, number] : kOwnFileSystems) {
-    struct stat status {};
-    ::lstat(outside_path(folder).c_str(), &status);
-    if (S_ISDIR(status.st_mode)) devices_.emplace(status.st_dev, number);
-  }
+  find_devices();
 }
 
 Sandbox::~Sandbox() { stop(); }
@@ -223,28 +235,6 @@ Descriptor Sandbox::open(const std::string& path, int flags, mode_t mode) const 
 
 std::string Sandbox::outside_path(const std::string& path) const {
   return "/proc/" + std::to_string(init_) + "/root" + path;
-}
-
-dev_t Sandbox::device_number(dev_t device) const {
-  const auto found = devices_.find(device);
-  return found != devices_.end() ? found->second : kRootDevice;
-}
-
-void Sandbox::clear_scratch_space() const {
-  const auto clear = [this](const char* folder) {
-    std::error_code ignored;
-    for (const auto& entry : std::filesystem::directory_iterator(outside_path(folder), ignored)) {
-      struct stat status {};
-      struct statvfs mount {};
-      ::lstat(entry.path().c_str(), &status);
-      if (S_ISDIR(status.st_mode)) ::statvfs(entry.path().c_str(), &mount);
-      if (!is_host_device(status.st_dev) && (mount.f_flag & ST_RDONLY) == 0)
-        std::filesystem::remove_all(entry.path(), ignored);
-    }
-  };
-  std::ranges::for_each(kScratchMounts, clear);
-  clear("/dev/shm");
-  create_boot_folders(outside_path(""), boot_folders_);
 }
 
 }  // namespace ordeal::sim::process

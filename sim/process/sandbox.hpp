@@ -8,18 +8,22 @@
 //   /proc, /sys      generated; see procfs.hpp
 //   everything else  the host's files, read-only
 //
+// A FileLayout adds volumes. With an image, everything but /dev, /proc and /sys is on the disk.
+//
 // The first process of the namespace only starts programs. It dies with this process, even after
 // SIGKILL, and the kernel then removes every process and mount of the sandbox.
 
 #include <linux/filter.h>
-#include <sys/types.h>
+#include <sys/stat.h>
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "sim/process/descriptor.hpp"
+#include "sim/process/file_layout.hpp"
 
 namespace ordeal::sim::process {
 
@@ -41,12 +45,13 @@ struct SandboxOptions {
   std::map<std::string, std::string> mounts;  ///< See HostOptions.
   std::vector<sock_filter> seccomp_filter;
   std::set<std::string> boot_folders = {};  ///< Empty folders that the scratch space begins with.
+  FileLayout files = {};
 };
 
 class Sandbox {
  public:
   /// Throws std::runtime_error, with the reason and the remedy, if namespaces are not available.
-  explicit Sandbox(const SandboxOptions& options);
+  explicit Sandbox(SandboxOptions options);
   Sandbox(const Sandbox&) = delete;
   Sandbox& operator=(const Sandbox&) = delete;
   /// REQUIRES: this process has reaped all programs that it traces in the sandbox.
@@ -82,13 +87,49 @@ class Sandbox {
   /// Restores the initial state of the scratch space.
   void clear_scratch_space() const;
 
+  bool has_image() const { return !files_.image.empty(); }
+  /// Returns the name by which faults and traces know the file `path`, or nothing if its folder is
+  /// not on the disk. That is the path itself, or the part after "/data/".
+  /// REQUIRES: as for outside_path().
+  std::optional<std::string> name_on_disk(const std::string& path) const;
+  /// Returns the outside_path() of a result of name_on_disk().
+  std::string path_on_disk(const std::string& name) const;
+  /// Returns the sorted names of the regular files that are not empty, and that are stored on the
+  /// disk and not only in a folder of the host.
+  std::vector<std::string> stored_files() const;
+  /// Empties the volumes that have no source and are not shared. Returns false if the disk has
+  /// other parts, which keep their files.
+  bool clear_volumes() const;
+  /// Returns true if the file came from the host, even if a program has changed its copy since.
+  bool is_from_host(const struct stat& real) const;
+  /// Returns a number that identifies a file among all parts of the disk.
+  ino_t file_id(const struct stat& real) const;
+  /// Returns the inode number on the host of a file that came from the image, and otherwise 0.
+  ino_t inode_in_image(const struct stat& real) const;
+  /// Returns a path under which this process can read the host's original of the file at `path`,
+  /// whose status is `real`. Returns nothing if there is none, or if the node's copy has changed.
+  std::optional<std::string> original_of(const std::string& path, const struct stat& real) const;
+
  private:
+  // The image or a volume.
+  struct DiskPart {
+    std::string path;    // Without links, and empty for the root.
+    std::string source;  // See Volume::source.
+    std::string store;   // The folder with its changes, as this process reaches it.
+    Descriptor mount = {};
+    dev_t device = 0;
+  };
+
+  void find_devices();
   void stop();
 
   pid_t init_ = -1;
   Descriptor control_;
   Descriptor root_;
   std::set<std::string> boot_folders_;
+  FileLayout files_;
+  std::vector<DiskPart> disk_parts_;
+  dev_t image_device_ = 0;
   std::map<dev_t, dev_t> devices_;  // The results of device_number(), by the real number.
 };
 

@@ -13,6 +13,7 @@
 
 #include "sim/process/procfs.hpp"
 #include "sim/process/vdso.hpp"
+#include "sim/process/volumes.hpp"
 
 namespace ordeal::sim::process {
 namespace {
@@ -21,32 +22,10 @@ namespace fs = std::filesystem;
 
 // The host's root is mounted here while the sandbox is being built.
 constexpr const char* kHostRoot = "/.host";
+// The tmpfs of the node's disk is mounted here meanwhile.
+constexpr const char* kDiskRoot = "/.disk";
 // Top-level folders that the sandbox does not take from the host.
-constexpr std::string_view kReplacedFolders[] = {"data", "dev", "proc", "run", "sys", "tmp"};
-
-void mount_tmpfs(const std::string& path, const char* options) {
-  fs::create_directories(path);
-  checked(::mount("tmpfs", path.c_str(), "tmpfs", MS_NOSUID, options), "mount a tmpfs");
-}
-
-void bind_mount(const std::string& source, const std::string& target) {
-  if (fs::is_directory(source)) {
-    fs::create_directories(target);
-  } else if (!fs::exists(target)) {
-    write_host_file(target, "");
-  }
-  checked(::mount(source.c_str(), target.c_str(), nullptr, MS_BIND | MS_REC, nullptr),
-          "bind a folder of the host");
-}
-
-void make_read_only(const std::string& path, bool with_submounts) {
-  constexpr std::uint64_t kReadOnly = 1;  // MOUNT_ATTR_RDONLY
-  constexpr int kRecursive = 0x8000;      // AT_RECURSIVE
-  const std::uint64_t attributes[4] = {kReadOnly, 0, 0, 0};
-  checked(::syscall(SYS_mount_setattr, AT_FDCWD, path.c_str(), with_submounts ? kRecursive : 0,
-                    attributes, sizeof attributes),
-          "make a mount read-only (Linux 5.12 or later is needed)");
-}
+constexpr std::string_view kReplacedFolders[] = {"/data", "/dev", "/proc", "/run", "/sys", "/tmp"};
 
 void show_host_path(const std::string& path) {
   const std::string source = kHostRoot + path;
@@ -57,18 +36,32 @@ void show_host_path(const std::string& path) {
   make_read_only(path, true);
 }
 
-bool is_replaced(const fs::path& name) {
-  return std::ranges::count(kReplacedFolders, name.string()) != 0;
+// Returns true if a mount point or the working folder has to be created below the host's `folder`.
+bool needs_new_entries(const FileLayout& files, const std::string& folder) {
+  std::error_code ignored;
+  const auto is_missing = [&](const std::string& path) {
+    return path.starts_with(folder + '/') && !fs::exists(kHostRoot + path, ignored);
+  };
+  const bool is_needed = std::ranges::any_of(files.volumes, is_missing, &Volume::path) ||
+                         is_missing(files.working_folder);
+  return is_needed && fs::is_directory(fs::symlink_status(kHostRoot + folder, ignored));
 }
 
 // The sets make the order of creation, and with it the inode numbers, independent of the host.
-void show_host_folders() {
+void show_host_folders(const FileLayout& files, const std::string& folder = "") {
   std::set<std::string> paths;
-  for (const fs::directory_entry& entry : fs::directory_iterator(kHostRoot)) {
-    const fs::path name = entry.path().filename();
-    if (!is_replaced(name) && name.string()[0] != '.') paths.insert("/" + name.string());
+  for (const fs::directory_entry& entry : fs::directory_iterator(kHostRoot + folder)) {
+    const std::string path = folder + '/' + entry.path().filename().string();
+    if (std::ranges::count(kReplacedFolders, path) == 0 && !path.starts_with("/."))
+      paths.insert(path);
   }
-  for (const std::string& path : paths) show_host_path(path);
+  for (const std::string& path : paths) {
+    if (!needs_new_entries(files, path)) {
+      show_host_path(path);
+    } else if (fs::create_directory(path)) {
+      show_host_folders(files, path);
+    }
+  }
 }
 
 void make_scratch_space(const SandboxOptions& options) {
@@ -131,6 +124,11 @@ void replace_configuration(const SandboxOptions& options) {
       {"/etc/resolv.conf", "nameserver 127.0.0.1\n"},
       {"/etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files\nservices: files\n"}};
   for (const auto& [path, contents] : files) {
+    if (!options.files.image.empty()) {
+      fs::remove(path);
+      write_host_file(path, contents);
+      continue;
+    }
     write_host_file("/proc" + path, contents);
     if (!fs::is_regular_file(path)) continue;
     bind_mount("/proc" + path, path);
@@ -140,7 +138,6 @@ void replace_configuration(const SandboxOptions& options) {
 
 // The kernel's procfs also covers the originals of the files that replace_configuration() mounts.
 void make_proc_and_sys() {
-  fs::create_directory("/sys");
   fs::create_directory("/proc/sys");
   procfs::create_empty_files("/sys");
   procfs::create_empty_files("/proc/sys");
@@ -150,6 +147,23 @@ void make_proc_and_sys() {
           "mount /proc");
   bind_mount("/proc/self/fd/" + std::to_string(settings.number()), "/proc/sys");
   make_read_only("/proc/sys", false);
+}
+
+void change_root(const std::string& folder) {
+  const std::string old_root = folder + kHostRoot;
+  fs::create_directory(old_root);
+  checked(::syscall(SYS_pivot_root, folder.c_str(), old_root.c_str()), "change the root folder");
+  checked(::chdir("/"), "change the root folder");
+}
+
+// Replaces the root by the image, and updates `sources`. The folders that the simulator generates
+// stay on the old root, because they are not a part of the disk.
+void enter_image(const FileLayout& files, MountSources& sources) {
+  constexpr const char* kImageRoot = "/.image";
+  mount_overlay(sources, {kImageRoot, files.image}, kImageStore);
+  change_root(kImageRoot);
+  sources = {kHostRoot + sources.host, kHostRoot + sources.disk};
+  for (const std::string folder : {"/dev", "/proc", "/sys"}) bind_mount(kHostRoot + folder, folder);
 }
 
 }  // namespace
@@ -183,25 +197,45 @@ void write_host_file(const std::string& path, const std::string& contents) {
   checked(::write(file.number(), contents.data(), contents.size()), action.c_str());
 }
 
-void enter_sandbox_root(const SandboxOptions& options) {
+Descriptor enter_sandbox_root(const SandboxOptions& options,
+                              const std::vector<int>& shared_mounts) {
+  const FileLayout& files = options.files;
+  const bool has_image = !files.image.empty();
   checked(::mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr), "make mounts private");
   // Any folder can serve as the mount point, because pivot_root() uncovers it again.
   mount_tmpfs("/tmp", "mode=755");
-  const std::string host_root = std::string("/tmp") + kHostRoot;
-  fs::create_directory(host_root);
-  checked(::syscall(SYS_pivot_root, "/tmp", host_root.c_str()), "change the root folder");
-  checked(::chdir("/"), "change the root folder");
-  mount_tmpfs(kDataFolder, "mode=700,size=4g");
+  change_root("/tmp");
+  make_read_only(kHostRoot, true);  // A path or a link of an image could lead there.
+  mount_tmpfs(kDiskRoot, "mode=700,size=4g");
+  Descriptor disk(checked(::open(kDiskRoot, O_PATH | O_CLOEXEC), "open the disk"));
   mount_tmpfs("/dev", "mode=755,size=1g");
   fs::create_directory("/proc");
+  fs::create_directory("/sys");
   make_devices();
-  show_host_folders();
-  make_scratch_space(options);
+  MountSources sources{kHostRoot, kDiskRoot};
+  if (has_image) {
+    enter_image(files, sources);
+  } else {
+    show_host_folders(files);
+    make_scratch_space(options);
+  }
   replace_configuration(options);
+  for (std::size_t i = 0; i < files.volumes.size(); ++i) {
+    try {
+      mount_volume(sources, files, i, shared_mounts[i]);
+    } catch (const std::exception& error) {
+      throw MountError(files.volumes[i].path + ": " + error.what());
+    }
+  }
+  fs::create_directories(files.working_folder);
   make_proc_and_sys();
-  checked(::umount2(kHostRoot, MNT_DETACH), "unmount the host's root");
-  fs::remove(kHostRoot);
-  make_read_only("/", false);
+  for (const char* folder : {kHostRoot, kDiskRoot}) {
+    if (!fs::exists(folder)) continue;
+    checked(::umount2(folder, MNT_DETACH), "unmount the host's root");
+    fs::remove(folder);
+  }
+  make_read_only(has_image ? "/sys" : "/", false);
+  return disk;
 }
 
 }  // namespace ordeal::sim::process

@@ -126,8 +126,11 @@ void System::run_turn(Thread& thread) {
 
 // Returns true if the thread goes on at once.
 bool System::handle_call(Thread& thread) {
+  const std::uint64_t earlier_changes = journal_.change_count();
   Result result = dispatch(*this, thread);
   report_disk_errors();
+  if (options_.reaches_disk_changes && journal_.change_count() != earlier_changes)
+    defer([this] { node_.reached(kDiskChange); });
   if (result == kGone) return false;
   if (result == kBlock && thread.may_have_signals)
     result = result_of([&] { return interrupt(thread); });

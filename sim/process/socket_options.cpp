@@ -216,8 +216,9 @@ void set_socket_option(const Call& call, Socket& socket, int level, int name, Bu
 
 std::string get_socket_option(const Call& call, Socket& socket, int level, int name) {
   if (level == SOL_SOCKET && name == SO_PEERCRED) {
-    const uid_t user = socket.peer_owner != 0 ? kSandboxUser : ~0U;
-    return bytes_of(ucred{socket.peer_owner, user, user});
+    const auto [user, group] =
+        socket.peer_owner != 0 ? ids_of_process(call.system, socket.peer_owner) : Owner(~0U, ~0U);
+    return bytes_of(ucred{socket.peer_owner, user, group});
   }
   if (level == SOL_SOCKET) {
     if (const std::optional<int> property = socket_property(socket, name))

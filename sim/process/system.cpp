@@ -12,6 +12,7 @@
 #include "sim/process/path_argument.hpp"
 #include "sim/process/procfs.hpp"
 #include "sim/process/sandbox_root.hpp"
+#include "sim/process/sdk.hpp"
 #include "sim/process/special_files.hpp"
 
 namespace ordeal::sim::process {
@@ -26,12 +27,15 @@ SandboxOptions sandbox_options(Node& node, const HostOptions& options) {
       hosts += IpAddress::of({i}, is_v4).text() + ' ' + node.world().node({i}).name() + '\n';
     }
   }
-  return {node.name(),      hosts, options.visible_paths, options.mounts, seccomp_filter(),
-          package_folders()};
-}
-
-std::string data_path(const Sandbox& sandbox, const std::string& name) {
-  return sandbox.outside_path(kDataFolder + ('/' + name));
+  for (const auto& [name, id] : options.aliases) hosts += address_text(id) + ' ' + name + '\n';
+  const bool has_image = !options.files.image.empty();
+  return {node.name(),
+          hosts,
+          options.visible_paths,
+          options.mounts,
+          seccomp_filter(has_image),
+          package_folders(),
+          options.files};
 }
 
 }  // namespace
@@ -54,6 +58,7 @@ std::string thread_text(const Thread& thread) {
 
 System::System(Node& node, const HostOptions& options)
     : node_(node),
+      options_(options),
       tracer_thread_(TracerThread::acquire()),
       sandbox_(sandbox_options(node, options)),
       journal_(node, sandbox_, metadata),
@@ -66,6 +71,8 @@ System::System(Node& node, const HostOptions& options)
   void* page = ::mmap(nullptr, kPageBytes, PROT_READ | PROT_WRITE, MAP_SHARED, file.number(), 0);
   checked(page == MAP_FAILED ? -1 : 0, "map the clock of a node");
   clock_ = static_cast<SharedClock*>(page);
+  if (options.on_record) install_sdk(sandbox_);
+  adopt_volume_owners(*this);
   node.disk().use_external(*this);
   // A deadline on the wall clock moves when the clock is stepped.
   node.world().watch_clocks([this](const Node& adjusted) {
@@ -109,6 +116,10 @@ std::string System::random_bytes(std::size_t count) {
     bytes.append(reinterpret_cast<const char*>(&bits), std::min(sizeof bits, count - bytes.size()));
   }
   return bytes;
+}
+
+std::string System::absolute_path(const std::string& path) const {
+  return std::filesystem::path(options_.files.working_folder) / path;
 }
 
 Thread* System::find_thread(pid_t id) {
@@ -187,28 +198,19 @@ void System::crash(UnsyncedWrites rule) {
   kill_all();
   journal_.review_mappings({});
   if (!node_.disk().is_power_cut(rule)) return;
-  journal_.power_cut(rule);
+  journal_.power_cut(rule == UnsyncedWrites::wipe ? UnsyncedWrites::lose : rule);
+  if (rule == UnsyncedWrites::wipe && !sandbox_.clear_volumes())
+    report_unsupported("wiping an image or the project (only the other volumes were emptied)");
   sandbox_.clear_scratch_space();
   boot_id.clear();
 }
 
-std::vector<std::string> System::files() const {
-  const std::string folder = data_path(sandbox_, "");
-  std::vector<std::string> names;
-  for (const auto& entry : std::filesystem::recursive_directory_iterator(folder)) {
-    if (entry.is_symlink() || !entry.is_regular_file() || entry.file_size() == 0) continue;
-    names.push_back(entry.path().string().substr(folder.size()));
-  }
-  std::ranges::sort(names);
-  return names;
-}
-
 std::uint64_t System::durable_size(const std::string& name) const {
-  return std::filesystem::file_size(data_path(sandbox_, name));
+  return std::filesystem::file_size(sandbox_.path_on_disk(name));
 }
 
 void System::flip(const std::string& name, std::uint64_t bit) {
-  const auto inode = journal_.find(data_path(sandbox_, name));
+  const auto inode = journal_.find(sandbox_.path_on_disk(name));
   const auto offset = static_cast<off_t>(bit / 8);
   const char flipped = static_cast<char>(read_range(inode->file, offset, 1).at(0) ^ 1 << bit % 8);
   checked(::pwrite(inode->open_for_writing().number(), &flipped, 1, offset),

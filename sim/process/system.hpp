@@ -29,6 +29,7 @@
 #include "sim/process/thread_pauses.hpp"
 #include "sim/process/tracee.hpp"
 #include "sim/process/tracer_thread.hpp"
+#include "sim/process/users.hpp"
 #include "sim/process/vdso.hpp"
 #include "sim/sync.hpp"
 
@@ -187,6 +188,7 @@ struct Process {
   Duration alone_since{};
   Duration next_code_search{};  ///< For generated code; see ThreadPauses.
   Duration code_search_interval{};
+  Credentials credentials = {};
 };
 
 class System final : ExternalFiles {
@@ -199,6 +201,7 @@ class System final : ExternalFiles {
   ~System();
 
   Node& node() { return node_; }
+  const HostOptions& options() const { return options_; }
   Sandbox& sandbox() { return sandbox_; }
   Journal& journal() { return journal_; }
 
@@ -216,6 +219,7 @@ class System final : ExternalFiles {
   std::string boot_id;  ///< Empty until a program reads it, and again after a power cut.
 
   // Scheduling
+  Thread* caller = nullptr;  ///< Valid only while the handler of its system call runs.
   std::list<Thread>& threads() { return threads_; }
   std::list<Process>& processes() { return processes_; }
   Thread* find_thread(pid_t id);
@@ -266,6 +270,8 @@ class System final : ExternalFiles {
   std::map<pid_t, ProcessTimes> ended_processes;
 
   // Files
+  /// Returns `path` as a program that has just started would resolve it.
+  std::string absolute_path(const std::string& path) const;
   Metadata metadata;
   std::vector<Inotify*> inotify_instances;  ///< Oldest first.
   bool has_fifos = false;                   ///< Until a program makes one, no open(2) can block.
@@ -294,7 +300,7 @@ class System final : ExternalFiles {
   // ExternalFiles
   void crash(UnsyncedWrites rule) override;
   bool has_unsynced_changes() override { return journal_.has_unsynced_changes(); }
-  std::vector<std::string> files() const override;
+  std::vector<std::string> files() const override { return sandbox_.stored_files(); }
   std::uint64_t durable_size(const std::string& name) const override;
   void flip(const std::string& name, std::uint64_t bit) override;
   std::uint64_t read_count(const std::string& name) const override;
@@ -316,6 +322,7 @@ class System final : ExternalFiles {
   void report_disk_errors();
 
   Node& node_;
+  const HostOptions options_;
   std::shared_ptr<TracerThread> tracer_thread_;
   Sandbox sandbox_;
   Journal journal_;

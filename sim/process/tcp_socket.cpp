@@ -80,6 +80,12 @@ class TcpSocket final : public InetSocket {
     if (listener_ || has_reported_connection_) return -EISCONN;
     if (connection_) return finish_connecting();
     Route route = route_to(name, local_.address);
+    const auto& forwarded = system().options().forwarded_ports;
+    if (route.to.address.is_loopback() && forwarded.contains(route.to.port) &&
+        !transport().is_listening(route.to.port)) {
+      const auto [node, port] = forwarded.at(route.to.port);
+      route = route_to(IpEndpoint{IpAddress::of(node, true), port}, local_.address);
+    }
     if (local_.port == 0) route.from.port = transport().ephemeral_port();
     const SocketAddress peer{node_at(route.to.address), route.to.port,
                              route.to.address.is_loopback()};

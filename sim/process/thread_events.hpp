@@ -1,5 +1,5 @@
 #pragma once
-// Declares the trace events with which the tracer reports that it has held a thread back. See
+// Declares the trace events of the tracer. Most report that it has held a thread back; see
 // docs/design/thread_pauses.md.
 
 #include <boost/describe.hpp>
@@ -39,5 +39,11 @@ struct BusyLoopFound {
   std::string value;
 };
 BOOST_DESCRIBE_STRUCT(BusyLoopFound, (), (decision, value))
+
+/// Trace event: a program has asked that all faults be healed, and that none begin for `length`.
+struct FaultsStopped {
+  Duration length{};
+};
+BOOST_DESCRIBE_STRUCT(FaultsStopped, (), (length))
 
 }  // namespace ordeal::sim::process

@@ -77,7 +77,8 @@ class UnixSocket : public Socket {
     received_controls.clear();
     if (kind != SOCK_STREAM) add_timestamp(origins_.front().time);
     if (is_set(SOL_SOCKET, SO_PASSCRED)) {
-      const ucred sender{origins_.front().process, kSandboxUser, kSandboxUser};
+      const auto [user, group] = ids_of_process(system(), origins_.front().process);
+      const ucred sender{origins_.front().process, user, group};
       received_controls.push_back({SOL_SOCKET, SCM_CREDENTIALS, bytes_of(sender)});
       limit = std::min(limit, origins_.front().size);
     }

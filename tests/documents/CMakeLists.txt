@@ -16,6 +16,9 @@ foreach(document IN LISTS documents)
   file(STRINGS ${PROJECT_SOURCE_DIR}/${document} library REGEX "^[$] .*cmake -B" LIMIT_COUNT 1)
   if(document STREQUAL docs/how_to/test_your_own_server.md)  # needs Redis
     ordeal_optional_test(servers ${document} document ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
+  elseif(document MATCHES "^(docs/how_to/test_your_application|tests/tools/applications/images).md$")
+    ordeal_optional_test(servers ${document} document ${PROJECT_SOURCE_DIR}/tests/applications/with_images
+      ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
   elseif(document STREQUAL docs/how_to/test_an_existing_library.md)
     ordeal_optional_test(libraries ${document} document ${CMAKE_CURRENT_SOURCE_DIR}/with_libraft
       ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})

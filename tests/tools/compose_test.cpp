@@ -69,6 +69,10 @@ TEST_CASE_FIXTURE(ComposeFixture, "compose: environment files have quotes and co
   CHECK(assignments(service("env_file: [a.env, {path: b.env, required: false}]").environment) ==
         "V1=a#b|V2=$x\\n|V3=a#b\n$\"\nz|V4=");
   CHECK(codes_of(read_keys("env_file: b.env")) == "SEM341");
+  write("b.env", "V=\"x\"y");
+  CHECK(read_keys("env_file: b.env").diagnostics.size() == 1);
+  write("b.env", "V='C:\\\\'");
+  CHECK(read_keys("env_file: b.env").diagnostics.empty());
   write("b.env", "V=1\nW='open\n");
   const Diagnostic error = read_keys("env_file: b.env").diagnostics.at(0);
   CHECK(error.location.text() == path("b.env") + ":2:1");
@@ -178,13 +182,12 @@ TEST_CASE_FIXTURE(ComposeFixture, "compose: ports") {
 TEST_CASE("compose: a Dockerfile's stages inherit their settings") {
   const std::string text =
       "ARG TAG=20\nFROM --platform=x node:${TAG} AS Base\nARG TAG\nARG MODE=dev\nWORKDIR /app\n"
-      "ENV A=$MODE \\\n  # comment\n  B=\"x $TAG\" PATH=/bin:$PATH\nenv C a b\nEXPOSE 80 53/udp\n"
+      "ENV A=$MODE \\\n  # comment\n  B=\"x $TAG\" PATH=/bin\nenv C a b\nEXPOSE 80 53/udp\n"
       "RUN <<'END' sh\nCMD no\nFROM no\nEND\nCMD node a.js\n"
       "FROM other AS unused\nENV X=${Y%z}\n"
       "FROM base\nWORKDIR src/\nEXPOSE 81/tcp\nENTRYPOINT [\"run\", \"$A\"]\n";
   const ComposeBuild last = *read_dockerfile(text, "", {{"MODE", "prod"}});
-  CHECK(last.base_image == "node:20");
-  CHECK(assignments(last.environment) == "A=prod|B=x 20|C=a b");
+  CHECK(assignments(last.environment) == "A=prod|B=x 20|PATH=/bin|C=a b");
   CHECK(last.working_folder == "/app/src");
   CHECK(last.ports == std::vector<std::uint16_t>{80, 81});
   CHECK(last.entrypoint == Texts{"run", "$A"});

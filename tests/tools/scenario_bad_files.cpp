@@ -118,6 +118,7 @@ TEST_CASE("every diagnostic code has an example file and is in the table") {
   shown.insert("YAML099");
   shown.insert("YAML112");
   shown.insert({"SEM340", "SEM341", "SEM440", "SEM441"});  // See compose_test.cpp.
+  shown.insert("SEM342");                                  // See applications/errors.md.
   CHECK(shown == known);
 }
 

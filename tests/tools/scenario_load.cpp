@@ -162,7 +162,8 @@ TEST_CASE("--set is validated like the file and has its own source location") {
         "error[YAML104]: unknown key \"wrokload\"\n"
         "  --> --set wrokload.keys=8\n"
         "   = did you mean \"workload\"?\n"
-        "   = keys of a scenario: sim, scenario, about, nodes, services, requests, clients, "
+        "   = keys of a scenario: sim, scenario, about, nodes, services, requests, project, "
+        "source_root, compose, tests, clients, "
         "network, disk, clocks, workload, time, faults, thread_pauses, steps, check, expect, "
         "guards, seeds, "
         "randomness, override, limits\n");

@@ -148,6 +148,22 @@ function(ordeal_write_call_names)
   endif()
 endfunction()
 
+# Assembles libvoidstar.so, and writes its bytes for sim/process/calls_sdk.cpp.
+function(ordeal_write_sdk_library)
+  if(NOT ORDEAL_CALL_NUMBERS)
+    return()
+  endif()
+  set(source ${PROJECT_SOURCE_DIR}/sim/process/libvoidstar.S)
+  set(library ${PROJECT_BINARY_DIR}/libvoidstar.so)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${source})
+  execute_process(COMMAND ${CMAKE_CXX_COMPILER} -nostdlib -shared -s ${source} -o ${library}
+    -Wl,-soname,libvoidstar.so,-e,stop_faults_main,--build-id=none,--eh-frame-hdr,--hash-style=both
+    COMMAND_ERROR_IS_FATAL ANY)
+  file(READ ${library} bytes HEX)
+  string(REGEX REPLACE "(..)" "0x\\1," bytes ${bytes})
+  file(CONFIGURE OUTPUT generated/sim/process/libvoidstar.inc CONTENT "${bytes}\n" @ONLY)
+endfunction()
+
 # ordeal_embed(TEMPLATE VARIABLE=FILE,FILE...): writes the header for TEMPLATE, a file *.hpp.in, in which each
 # @VARIABLE@ stands for the concatenated FILEs. They are relative to the template's folder.
 function(ordeal_embed template)

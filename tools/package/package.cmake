@@ -105,7 +105,7 @@ set(CPACK_DEB_COMPONENT_INSTALL ON)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_SECTION devel)
-set(CPACK_DEBIAN_MAIN_PACKAGE_RECOMMENDS "libpq5, libmariadb3")  # for `sim record`
+set(CPACK_DEBIAN_MAIN_PACKAGE_RECOMMENDS "libpq5, libmariadb3, skopeo, umoci")  # for `sim record` and images
 # Projects that link the library need these; .github/actions/setup-ordeal installs them.
 set(boost_context libboost-context${Boost_VERSION_MAJOR}.${Boost_VERSION_MINOR}-dev)
 set(CPACK_DEBIAN_MAIN_PACKAGE_SUGGESTS "bubblewrap, golang-go, g++, cmake, make, ${boost_context}, libyaml-cpp-dev, libsqlite3-dev, libssl-dev, libcli11-dev, nlohmann-json3-dev, libzydis-dev, libdw-dev")

@@ -5,6 +5,7 @@
 
 #include "tools/analysis/failure/wait_graph.hpp"
 #include "tools/core/crash/watchdog.hpp"
+#include "tools/core/run/program_events.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -21,7 +22,9 @@ bool add_timeline(const ValidatedScenario& validated, const ExecuteOptions& requ
   };
   auto timeline = validated.scenario.backend->timeline(run.result, replay);
   if (timeline && !timeline->lines.empty()) {
-    run.result.protocol.diagnostics.insert(run.result.protocol.diagnostics.begin(), *timeline);
+    std::vector<protocols::Diagnostic>& all = run.result.protocol.diagnostics;
+    const bool has_output = !all.empty() && all.front().title.starts_with(kOutputTitlePrefix);
+    all.insert(all.begin() + has_output, *timeline);
     run.record.diagnostics = run.result.protocol.diagnostics;
   }
   return timeline.has_value();

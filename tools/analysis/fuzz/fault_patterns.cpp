@@ -54,6 +54,7 @@ class PatternDraw final : public sim::FaultDraw {
   }
   const Names& nodes() const override { return space_.nodes; }
   const Names& message_types() const override { return space_.vocabulary.messages; }
+  bool require_peer() override { return space_.has_untargeted_peer || require_nodes(2); }
   bool require_nodes(std::size_t count) override {
     return space_.nodes.size() + (form_.targets_clients ? 1 : 0) >= count;
   }

@@ -29,6 +29,7 @@ struct FaultSpace {
   sim::Duration time_scale{};  ///< See FuzzSpec::run_time.
   bool is_gentle = false;      ///< Fewer faults, for servers that take seconds to restart.
   std::vector<sim::Target> domains = {};  ///< The zones and racks of the nodes.
+  bool has_untargeted_peer = false;       ///< See sim::RandomFaults.
 };
 
 /// Returns explicit faults that all begin, or begin to wait for their trigger, before

@@ -60,7 +60,7 @@ void select_kinds(const Names& kinds, std::vector<FuzzFault>& faults) {
 }
 
 // Programs that were not written for Ordeal are assumed to tolerate an asynchronous network, and
-// to survive a restart only if they sync files.
+// to survive a restart only if they sync files or belong to an application.
 void restrict_to_external_programs(const FuzzTemplate& base, FuzzSpec& fuzz) {
   std::erase_if(fuzz.faults, [](const FuzzFault& form) {
     return form.targets_clients || form.name == "frozen_pause" || form.name == "lossy_crash";
@@ -71,6 +71,8 @@ void restrict_to_external_programs(const FuzzTemplate& base, FuzzSpec& fuzz) {
                              "slow", "loss", "reorder"});
   if (contains(base.observed.failpoints, std::string(sim::process::kBeforeSync.text))) {
     kinds.insert(kinds.end(), {"crash", "kill", "stall"});
+  } else if (base.scenario.traits().is_application) {
+    kinds.insert(kinds.end(), {"crash", "kill"});
   }
   select_kinds(kinds, fuzz.faults);
 }

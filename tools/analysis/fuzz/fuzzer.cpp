@@ -335,8 +335,11 @@ class ScenarioDraw {
         base_.is_fixed("time.run") ? std::min(scenario_.run_time, fuzz_.run_time) : fuzz_.run_time,
         scenario_.traits().starts_slowly};
     space.domains = domain_targets(scenario_);
+    space.has_untargeted_peer = scenario_.traits().has_untargeted_peer;
+    for (const std::string& idle : scenario_.backend->idle_nodes()) std::erase(space.nodes, idle);
     for (const protocols::FuzzFault& form : fuzz_.faults) {
-      if (hold(form.when) && scenario_.nodes.size() >= form.nodes_min &&
+      const bool counts_peer = space.has_untargeted_peer && form.kind == "isolate";
+      if (hold(form.when) && space.nodes.size() + (counts_peer ? 1 : 0) >= form.nodes_min &&
           !(form.targets_clients && space.clients.empty())) {
         space.faults.push_back(&form);
       }

@@ -22,6 +22,8 @@ struct ShrinkResult {
   bool is_minimal = false;
   std::uint64_t runs = 0;                      ///< candidates that the whole search ran
   std::vector<std::string> pause_report = {};  ///< the threads that are paused, with their stacks
+  /// True if overrides set random inputs to 0. They simplify the run, and are not required.
+  bool has_zeroed_inputs = false;
 };
 
 /// Tests candidates against one violation, within a budget shared by all calls.

@@ -104,6 +104,7 @@ std::string counterexample_heading(const ShrinkResult& counterexample) {
 
 std::string necessity_text(const ShrinkResult& counterexample) {
   if (!counterexample.is_minimal) return "some may be unnecessary";
+  if (counterexample.has_zeroed_inputs) return "the zeros only simplify the run";
   return workload_operations(counterexample) == 0 ? "each is required"
                                                   : "the workload is not minimized";
 }

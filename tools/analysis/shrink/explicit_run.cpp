@@ -21,13 +21,13 @@ std::vector<sim::PlannedFault> effective_faults(const Scenario& scenario, const 
     const auto planned = plan.find(record.id);
     if (planned == plan.end() || !record.affected_any_node) continue;
     sim::PlannedFault& fault = faults.emplace_back(*planned->second);
-    const sim::Duration rest = sim::Time{} + scenario.run_time - record.began;
+    const sim::Duration rest = sim::Time{result.setup_time} + scenario.run_time - record.began;
     if (record.ended && (!fault.lasts || *fault.lasts > rest)) fault.lasts = rest;
   }
   // A fault has no record if the code under test crashed as it began, for example in a destructor.
   if (!result.failure || result.failure->crash_slice == 0) return faults;
   for (const sim::PlannedFault& planned : result.choices.plan) {
-    const bool is_due = !planned.at || *planned.at <= result.failure->time;
+    const bool is_due = !planned.at || *planned.at + result.setup_time <= result.failure->time;
     const bool has_begun =
         std::ranges::count(result.faults, planned.id, &sim::FaultRecord::id) != 0;
     if (is_due && !has_begun) faults.push_back(planned);

@@ -186,6 +186,11 @@ std::optional<Scenario> new_regression(const Scenario& run, const RunFirstSeed& 
       failure_conditions_of(regression, result);
   Neighbours neighbours = probe_neighbours(regression, failure_conditions, run_first);
   guards.reached = choose(failure_conditions, neighbours);
+  // An assertion that is no longer reached, or no longer exists, has not been shown to hold.
+  const std::optional<protocols::Property>& property =
+      failure.leading_check() != nullptr ? failure.leading_check()->property : std::nullopt;
+  if (property && property->required_in != protocols::RequiredIn::no_run)
+    guards.reached.push_back({FailureCondition::Kind::property, property->name, "", ""});
   const std::uint64_t failed = neighbours.failed.size() + 1;
   const std::uint64_t reached = neighbours.passed.size() + failed;
   const std::uint64_t due = run.traits().has_slow_runs ? kSlowFailuresDue : kFailuresDue;

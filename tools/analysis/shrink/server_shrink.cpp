@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/process/host.hpp"
 #include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/analysis/shrink/rounding.hpp"
 #include "tools/analysis/shrink/run_minimizer.hpp"
@@ -19,6 +20,15 @@ RunResult listing_run(const Scenario& run, const protocols::ProtocolSpec& spec) 
   options.list_decisions = true;
   options.part = RunPart::trace;
   return run_guarded(run, spec, options);
+}
+
+std::vector<std::string> inputs_of(const RunResult& listing) {
+  const std::string infix = "/random/" + std::string(sim::process::kSdkRandom.text) + '/';
+  std::vector<std::string> names;
+  for (const sim::DecisionRecord& decision : listing.choices.decisions) {
+    if (decision.name.find(infix) != std::string::npos) names.push_back(decision.name);
+  }
+  return names;
 }
 
 // Returns `run` with the faults and the thread pauses that occurred in place of random ones.
@@ -87,6 +97,9 @@ class ServerRunMinimizer {
     if (round_fault_times() || is_shorter || has_fewer_clients) remove_items();
     if (is_shorter || has_fewer_clients) remove_pauses();
     round_pauses();
+    const std::size_t overrides = scenario().overrides.size();
+    zero_inputs();
+    best_->has_zeroed_inputs = scenario().overrides.size() > overrides;
     best_->is_minimal = !runner_.is_over();
     describe_pauses();
     return best_;
@@ -161,6 +174,24 @@ class ServerRunMinimizer {
       pause.length = std::chrono::ceil<std::chrono::milliseconds>(pause.length);
     }
     if (!rounded.thread_pauses.empty()) accept({rounded});
+  }
+
+  // Replaces the random numbers that programs draw through an SDK by zero: all of them, or else
+  // halves, quarters and eighths. This comes last, because each number becomes an override.
+  void zero_inputs() {
+    constexpr std::size_t kPartsMax = 8, kInputsMax = 256;
+    if (!scenario().traits().has_dynamic_properties || runner_.is_over()) return;
+    const std::vector<std::string> inputs = inputs_of(listing_run(scenario(), runner_.spec()));
+    if (inputs.size() > kInputsMax) return;
+    for (std::size_t parts = 1; parts <= kPartsMax && parts < 2 * inputs.size(); parts *= 2) {
+      for (std::size_t part = 0; part < parts; ++part) {
+        Scenario changed = scenario();
+        for (std::size_t i = 0; i < inputs.size(); ++i) {
+          if (i * parts / inputs.size() == part) changed.overrides[inputs[i]] = "0";
+        }
+        if (changed.overrides != scenario().overrides) accept({changed});
+      }
+    }
   }
 
   void describe_pauses() {

@@ -25,13 +25,19 @@ struct ComposePort {
   std::uint16_t target = 0;
 };
 
-/// What the last stage of a service's Dockerfile declares. No instruction is executed.
+/// One source of a COPY or ADD instruction that reads the context.
+struct ComposeCopy {
+  std::string source;  ///< Relative to the context.
+  std::string target;  ///< Relative if no WORKDIR precedes it. A final slash marks a folder.
+};
+
+/// The declarations of the last stage of a service's Dockerfile. No instruction is executed.
 struct ComposeBuild {
-  std::string context;     ///< An absolute path of the host.
-  std::string base_image;  ///< The image in FROM, through any earlier stages.
+  std::string context;  ///< An absolute path of the host.
   std::vector<std::string> entrypoint;
   std::vector<std::string> command;
-  std::vector<std::pair<std::string, std::string>> environment;  ///< Without PATH.
+  std::vector<std::pair<std::string, std::string>> environment;
+  std::vector<ComposeCopy> copies;
   std::string working_folder;        ///< Empty if the stage has no WORKDIR.
   std::vector<std::uint16_t> ports;  ///< The TCP ports of EXPOSE.
 };
@@ -55,7 +61,8 @@ struct ComposeService {
   std::vector<ComposeVolume> volumes;     ///< Includes `secrets` and `configs` from files.
   std::vector<ComposePort> ports;
   std::size_t replicas = 1;
-  bool restarts = false;   ///< Its restart policy is other than "no".
+  bool restarts = false;               ///< Its restart policy is other than "no".
+  bool restarts_after_success = true;  ///< False for the policy "on-failure".
   bool completes = false;  ///< Another service waits for `service_completed_successfully`.
 };
 

@@ -197,6 +197,7 @@ void ComposeReader::read_env_file(const fs::path& path, VariableList& variables)
 }
 
 std::optional<std::string> ComposeReader::variable(const std::string& name) const {
+  if (name == "PWD") return host_path(".");  // A replay may start in another folder.
   if (const char* value = std::getenv(name.c_str())) return value;
   return find_variable(dot_env_, name);
 }

@@ -102,6 +102,7 @@ void read_restart(ComposeReader& reader, const Value& value, ServiceDraft& servi
   constexpr std::string_view kRestarts[] = {"always", "any", "on-failure", "unless-stopped"};
   const std::string policy = reader.text(value);
   service.restarts = std::ranges::count(kRestarts, policy.substr(0, policy.find(':'))) > 0;
+  service.restarts_after_success = !policy.starts_with("on-failure");
   if (service.restarts || std::ranges::count(kNever, policy) > 0) return;
   reader.invalid(value.location, '"' + policy + "\" is not a restart policy",
                  "write no, always, on-failure or unless-stopped");

@@ -6,6 +6,7 @@
 #include <span>
 
 #include "tools/backends/containers/compose_reader.hpp"
+#include "tools/backends/containers/image.hpp"
 #include "tools/core/support/json.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -88,7 +89,8 @@ class DockerfileReader {
         {"from", &DockerfileReader::from},     {"arg", &DockerfileReader::arg},
         {"env", &DockerfileReader::env},       {"workdir", &DockerfileReader::workdir},
         {"expose", &DockerfileReader::expose}, {"shell", &DockerfileReader::shell},
-        {"cmd", &DockerfileReader::cmd},       {"entrypoint", &DockerfileReader::entrypoint}};
+        {"cmd", &DockerfileReader::cmd},       {"entrypoint", &DockerfileReader::entrypoint},
+        {"copy", &DockerfileReader::copy},     {"add", &DockerfileReader::copy}};
     for (const auto& [keyword, handler] : kHandlers) {
       if (keyword != instruction.keyword) continue;
       const Status status = (this->*handler)(instruction.operands);
@@ -104,9 +106,7 @@ class DockerfileReader {
     if (chosen == nullptr)
       return Error{ExitCode::invalid_file, "it has no stage \"" + target + '"'};
     ORDEAL_TRY(chosen->status);
-    ComposeBuild build = chosen->build;
-    std::erase_if(build.environment, [](const auto& entry) { return entry.first == "PATH"; });
-    return build;
+    return chosen->build;
   }
 
  private:
@@ -120,6 +120,7 @@ class DockerfileReader {
   static Result<std::vector<std::string>> words(const std::string& text, const DockerStage& scope) {
     Interpolator variables([&](const std::string& name) {
       const auto value = find_variable(scope.build.environment, name);
+      if (!value && name == "PATH") return std::optional<std::string>(kImageSearchPath);
       return value ? value : find_variable(scope.arguments, name);
     });
     return split_shell_words(text, &variables);
@@ -130,7 +131,6 @@ class DockerfileReader {
     std::vector<std::string> parts = ORDEAL_TRY(words(operands, stages_.front()));
     std::erase_if(parts, [](const std::string& part) { return part.starts_with("--"); });
     parts.resize(3);  // IMAGE AS NAME
-    stage().build.base_image = parts[0];
     if (const DockerStage* base = find_stage(parts[0])) stage() = *base;
     stage().name = lower_case(parts[2]);
     stage().has_own_command = false;
@@ -166,6 +166,19 @@ class DockerfileReader {
     const std::vector<std::string> parts = ORDEAL_TRY(words(operands, stage()));
     std::string& folder = stage().build.working_folder;
     folder = normalized_path(std::filesystem::path("/") / folder / joined(parts, " "));
+    return {};
+  }
+
+  Status copy(const std::string& operands) {
+    const Result<std::vector<std::string>> split = words(operands, stage());
+    if (!split.ok() || operands.find("--from=") != std::string::npos) return {};
+    std::vector<std::string> parts = exec_form(operands).value_or(*split);
+    std::erase_if(parts, [](const std::string& part) { return part.starts_with("--"); });
+    ComposeBuild& build = stage().build;
+    for (std::size_t i = 0; i + 1 < parts.size(); ++i) {
+      const auto target = std::filesystem::path(build.working_folder) / parts.back();
+      build.copies.push_back({parts[i], target.lexically_normal()});
+    }
     return {};
   }
 

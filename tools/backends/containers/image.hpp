@@ -13,6 +13,10 @@
 
 namespace ordeal::tools {
 
+/// Docker's PATH for an image that sets none.
+inline constexpr const char* kImageSearchPath =
+    "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
 /// An unpacked image and its configuration.
 struct Image {
   std::string digest;  ///< Of its manifest, e.g. "sha256:1f0c...".
@@ -34,6 +38,9 @@ struct Image {
 /// ".", ends in ".tar", ".tar.gz" or ".tgz", or exists relative to `folder` as an archive or an OCI
 /// layout. A name with a transport of skopeo, such as "oci-archive:shop.tar", is a reference.
 bool is_image_path(const std::string& source, const std::string& folder);
+
+/// Returns the length of a prefix such as "oci-archive:", after which `source` has a path, or 0.
+std::size_t image_transport_length(const std::string& source);
 
 /// Returns the image `source`, and unpacks it first unless it is cached. `source` is the path of a
 /// Docker archive, an OCI archive or an OCI layout, or a reference that skopeo can copy, such as

@@ -1,5 +1,7 @@
 #include "tools/backends/containers/image_source.hpp"
 
+#include <sys/stat.h>
+
 #include <algorithm>
 #include <fstream>
 
@@ -42,15 +44,17 @@ bool has_bytes_at(const fs::path& file, std::streamoff offset, std::string_view 
 bool is_gzip_file(const fs::path& file) { return has_bytes_at(file, 0, "\x1f\x8b"); }
 bool is_tar_file(const fs::path& file) { return has_bytes_at(file, 257, "ustar"); }
 
-// Returns the canonical path, size and modification time of an archive, or of a folder's index.
+// Returns the canonical path and the identity of an archive, or of a folder's index. Reproducible
+// builds fix the time of modification, but no program can set the time of the last status change.
 std::string file_version(fs::path path) {
   std::error_code ignored;
   for (const char* index : {"index.json", "manifest.json"}) {
     if (fs::exists(path / index, ignored)) path /= index;
   }
-  return fs::canonical(path, ignored).string() + ' ' +
-         std::to_string(fs::file_size(path, ignored)) + ' ' +
-         std::to_string(fs::last_write_time(path, ignored).time_since_epoch().count());
+  struct stat status {};
+  ::stat(path.c_str(), &status);
+  return fs::canonical(path, ignored).string() + ' ' + std::to_string(status.st_size) + ' ' +
+         std::to_string(status.st_ctim.tv_sec) + '.' + std::to_string(status.st_ctim.tv_nsec);
 }
 
 // Docker ignores the tag in NAME:TAG@DIGEST, but skopeo refuses it.
@@ -118,6 +122,11 @@ bool is_image_path(const std::string& source, const std::string& folder) {
   std::error_code ignored;
   return fs::exists(path / "oci-layout", ignored) ||
          (fs::is_regular_file(path, ignored) && (is_tar_file(path) || is_gzip_file(path)));
+}
+
+std::size_t image_transport_length(const std::string& source) {
+  const ImageTransport* transport = transport_of(source);
+  return transport != nullptr && transport->is_local ? transport->prefix.size() : 0;
 }
 
 Result<ImageSource> identify_image_source(const std::string& name) {

@@ -62,7 +62,7 @@ Result<std::string> take_shell_word(std::string_view& text, Interpolator* variab
 // Returns the replacement of a backslash and `c` within `quote`, or nullopt if both are literal.
 std::optional<std::string> env_escape(char c, char quote) {
   if (c == quote) return std::string(1, c);
-  if (quote == '\'') return std::nullopt;
+  if (quote == '\'') return c == '\\' ? std::optional<std::string>("\\\\") : std::nullopt;
   if (c == '$') return "$$";
   const std::size_t index = std::string_view("nrt\\").find(c);
   if (index == std::string_view::npos) return std::nullopt;
@@ -84,7 +84,9 @@ Result<std::string> take_quoted_env_value(std::string_view& text) {
     }
   }
   if (text.empty()) return syntax_failure(std::string("the quote ") + quote + " is never closed");
-  take_prefix(text, text.find('\n'));
+  const std::string_view rest = without_blanks(take_prefix(text, text.find('\n')).substr(1));
+  if (!rest.empty() && rest[0] != '#')
+    return syntax_failure("text follows the closing quote: quote the whole value");
   return value;
 }
 
@@ -93,6 +95,16 @@ Result<std::string> take_quoted_env_value(std::string_view& text) {
 std::optional<std::string> find_variable(const VariableList& variables, const std::string& name) {
   const auto found = std::ranges::find(variables, name, &VariableList::value_type::first);
   return found == variables.end() ? std::nullopt : std::optional(found->second);
+}
+
+std::string escape_placeholders(const std::string& text) {
+  std::string escaped;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const bool may_open = text[at] == '{' && !escaped.ends_with('$') &&
+                          (is_letter(text[at + 1]) || text[at + 1] == '_');
+    escaped += may_open ? "{lbrace}" : text.substr(at, 1);
+  }
+  return escaped;
 }
 
 void assign_variable(VariableList& variables, const std::string& name, std::string value) {

@@ -1,5 +1,5 @@
 #pragma once
-// Substitutes variables, splits commands into arguments, and parses environment files.
+// Substitutes variables, splits and escapes commands, and parses environment files.
 // Source: the Compose Specification, "Interpolation" and "Env_file format".
 
 #include <functional>
@@ -21,6 +21,9 @@ using VariableLookup = std::function<std::optional<std::string>(const std::strin
 std::optional<std::string> find_variable(const VariableList& variables, const std::string& name);
 /// Replaces the value of `name`, or appends the variable.
 void assign_variable(VariableList& variables, const std::string& name, std::string value);
+
+/// Returns `text` with each brace escaped that a scenario could take for a placeholder.
+std::string escape_placeholders(const std::string& text);
 
 /// Substitutes $NAME, ${NAME}, and ${NAME-x}, ${NAME+x} and ${NAME?x} with or without a colon.
 class Interpolator {
@@ -45,7 +48,8 @@ class Interpolator {
 };
 
 /// Splits `text` at blanks and removes quotes and backslashes, as a shell does. With `variables`,
-/// also substitutes references outside single quotes. Fails if a quote is not closed.
+/// also substitutes references outside single quotes; unlike a shell, it neither splits their
+/// values nor drops empty ones. Fails if a quote is not closed.
 Result<std::vector<std::string>> split_shell_words(std::string_view text,
                                                    Interpolator* variables = nullptr);
 

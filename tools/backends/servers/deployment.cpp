@@ -1,5 +1,6 @@
 #include "tools/backends/servers/deployment.hpp"
 
+#include <algorithm>
 #include <csignal>
 #include <stdexcept>
 
@@ -37,6 +38,7 @@ std::optional<std::string> placeholder_value(const std::string& placeholder,
                                              const std::vector<NodeGroup>& groups,
                                              const PlaceholderScope& scope) {
   if (placeholder == "sim") return complete_program();
+  if (placeholder == "lbrace") return "{";
   const std::size_t dot = placeholder.find('.');
   if (dot == std::string::npos) return field_of(scope, placeholder);
   const std::string owner = placeholder.substr(0, dot), field = placeholder.substr(dot + 1);
@@ -74,6 +76,52 @@ std::size_t placeholder_end(const std::string& text, std::size_t open) {
 
 }  // namespace
 
+std::string VolumeSpec::text() const {
+  return (source.empty() ? "" : source + ':') + target + (is_read_only ? ":ro" : "");
+}
+
+void NodeGroup::set_size(std::size_t count) {
+  nodes.clear();
+  while (nodes.size() < count) nodes.push_back(name + std::to_string(nodes.size() + 1));
+}
+
+Arguments NodeGroup::command_line(const Arguments& arguments) const {
+  Arguments line = entrypoint;
+  if (unpacked_image && !stated.contains("entrypoint")) {
+    line = unpacked_image->entrypoint;
+    const Arguments& rest = unpacked_image->command;
+    if (arguments.empty()) line.insert(line.end(), rest.begin(), rest.end());
+    for (std::string& argument : line) argument = escape_placeholders(argument);
+  }
+  line.insert(line.end(), arguments.begin(), arguments.end());
+  return line;
+}
+
+std::size_t Deployment::server_count() const {
+  std::size_t count = 0;
+  for (const NodeGroup& group : groups) count += group.nodes.size();
+  return count;
+}
+
+// Test runners such as Jest watch for changes unless CI is set.
+Deployment with_test_runner(Deployment deployment) {
+  if (!deployment.tests) return deployment;
+  NodeGroup runner = deployment.tests->runner;
+  runner.name = kTestRunner;
+  runner.nodes = {kTestRunner};
+  const auto service =
+      std::ranges::find(deployment.groups, deployment.tests->service, &NodeGroup::name);
+  if (service != deployment.groups.end()) {
+    runner.environment.insert(service->environment.begin(), service->environment.end());
+    runner.path_prefix = service->path_prefix;
+    if (runner.working_folder.empty()) runner.working_folder = service->working_folder;
+    if (!runner.stated.contains("volumes")) runner.volumes = service->volumes;
+  }
+  runner.environment.try_emplace("CI", "true");
+  deployment.groups.push_back(std::move(runner));
+  return deployment;
+}
+
 const NodeGroup& Deployment::group_of(std::size_t node) const {
   auto group = groups.begin();
   for (; node >= group->nodes.size(); ++group) node -= group->nodes.size();
@@ -103,9 +151,9 @@ std::string expand_placeholders(const std::string& text, const std::vector<NodeG
 }
 
 const std::map<std::string, int>& stop_signals() {
-  static const std::map<std::string, int> signals = {{"SIGHUP", SIGHUP},   {"SIGINT", SIGINT},
-                                                     {"SIGQUIT", SIGQUIT}, {"SIGTERM", SIGTERM},
-                                                     {"SIGUSR1", SIGUSR1}, {"SIGUSR2", SIGUSR2}};
+  static const std::map<std::string, int> signals = {
+      {"SIGHUP", SIGHUP},   {"SIGINT", SIGINT},   {"SIGQUIT", SIGQUIT},  {"SIGTERM", SIGTERM},
+      {"SIGUSR1", SIGUSR1}, {"SIGUSR2", SIGUSR2}, {"SIGWINCH", SIGWINCH}};
   return signals;
 }
 

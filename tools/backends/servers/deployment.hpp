@@ -3,14 +3,25 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "sim/core/time.hpp"
+#include "tools/backends/containers/image.hpp"
 
 namespace ordeal::tools {
+
+/// The path of the project on each node.
+inline constexpr const char* kProjectFolder = "/project";
+/// The name of the node that runs the tests.
+inline constexpr const char* kTestRunner = "test-runner";
+/// The value of `image` that selects the host's files.
+inline constexpr const char* kHostImage = "host";
+
+inline constexpr std::size_t kGroupSizeMax = 100;
 
 using Arguments = std::vector<std::string>;
 using Variables = std::map<std::string, std::string>;
@@ -22,10 +33,14 @@ using StatedKeySet = std::set<std::string>;
 /// file.
 template <class T>
 struct ListedMap : std::map<std::string, T> {
+  void set(const std::string& key, T value) {
+    if (this->insert_or_assign(key, std::move(value)).second) order.push_back(key);
+  }
+
   std::vector<std::string> order;
 };
 
-/// A test of a server's state. Exactly one member is set.
+/// A test of a server's state. Either `log` is set, or one or both of the others.
 struct Probe {
   std::string log;         ///< A POSIX extended regular expression that a log line matches.
   std::uint16_t port = 0;  ///< The server listens on this TCP port.
@@ -42,25 +57,73 @@ struct RecoveryOptions {
   StatedKeySet stated;
 };
 
+/// An item of `volumes`.
+struct VolumeSpec {
+  bool is_of_host() const { return source.find_first_of("./~") == 0; }
+  std::string text() const;
+
+  /// A path of the host, which begins with ".", "/" or "~"; the name of a volume; or empty.
+  std::string source;
+  std::string target;
+  bool is_read_only = false;
+};
+
+/// An item of `ports`.
+struct PortSpec {
+  std::string text() const { return std::to_string(published) + ':' + std::to_string(target); }
+
+  std::uint16_t published = 0;
+  std::uint16_t target = 0;
+};
+
 /// Nodes that run the same server. All texts may contain placeholders; see expand_placeholders().
 struct NodeGroup {
+  /// Names the nodes `name` followed by 1, 2, ..., `count`.
+  void set_size(std::size_t count);
+  /// Returns the entry point followed by `arguments`, with the defaults of the image, as in Docker.
+  Arguments command_line(const Arguments& arguments) const;
+
   std::string name;
   std::vector<std::string> nodes;  ///< `name` followed by 1, 2, ..., or `name` for a single node.
   Arguments command;
+  Arguments entrypoint;
   Arguments setup;  ///< Runs before the server if the disk is empty.
   ListedMap<std::string> environment;
   ListedMap<std::string> files;  ///< Contents by path. They are written if the disk is empty.
   std::optional<Probe> ready;
-  std::string after;  ///< The first start waits until this group is ready.
+  Arguments after;         ///< The first start waits until these groups are ready.
+  bool runs_once = false;  ///< The group is ready when its command has succeeded.
   ListedMap<Probe> roles;
   ListedMap<std::string> failpoints;  ///< Regular expressions for log lines, by name.
   ListedMap<Arguments> versions;
   /// If set, the server may exit by itself, and is started again after this delay.
   std::optional<sim::Duration> restart;
+  bool restarts_after_success = true;  ///< False for a compose file's policy `on-failure`.
   std::string stop_signal = "SIGTERM";
   std::vector<std::string> packages;  ///< The Debian packages that provide the programs.
   std::optional<RecoveryOptions> recovery;
+  std::string image;  ///< See load_image(). Empty or kHostImage for the host's files.
+  std::shared_ptr<const Image> unpacked_image;
+  std::string user;
+  Account account;  ///< The result for `user`, or for the image's own.
+  std::string working_folder;
+  std::vector<VolumeSpec> volumes;
+  std::vector<PortSpec> ports;
+  Arguments aliases;        ///< More host names.
+  std::string path_prefix;  ///< A Dockerfile's own folders of programs, each followed by a colon.
   StatedKeySet stated;
+};
+
+/// The section `tests`; see test_runner.hpp.
+struct TestPlan {
+  std::vector<Arguments> first, parallel, once, finally;
+  std::string template_folder;  ///< Relative to the project, or a path on the nodes.
+  bool waits_for_setup = false;
+  sim::Duration every = std::chrono::seconds(1);
+  sim::Duration timeout = std::chrono::minutes(10);
+  bool may_fail = false;
+  std::string service;
+  NodeGroup runner;  ///< The keys of the node kTestRunner. Its `stated` covers the whole section.
 };
 
 /// The program that each client runs. It has either a command or URLs, unless there are no clients.
@@ -75,10 +138,23 @@ struct ClientProgram {
 struct Deployment {
   /// Returns the group of a node, by its position among all nodes.
   const NodeGroup& group_of(std::size_t node) const;
+  std::size_t server_count() const;
 
   std::vector<NodeGroup> groups;
   ClientProgram client;
+  std::optional<TestPlan> tests;
+  /// Folders of the host, of which at most one is set. Like all paths of the host in a deployment,
+  /// they are absolute or relative to the working directory.
+  std::string project, source_root;
+  /// The compose file, if any. Its services are the first groups. A printed scenario names it, and
+  /// has only the keys that override each service. A regression thus follows changes to that file,
+  /// and holds no secrets from its variables.
+  std::string compose;
+  std::vector<NodeGroup> service_overrides;
 };
+
+/// Returns `deployment` with a last group for the node kTestRunner, if it has tests.
+Deployment with_test_runner(Deployment deployment);
 
 /// The node for which placeholders are expanded.
 struct PlaceholderScope {
@@ -95,7 +171,8 @@ struct PlaceholderScope {
 ///   {db.each:TEXT}              TEXT for each node of the group, separated by commas
 ///   {db.lines:TEXT}             likewise, on separate lines
 /// Braces after `$`, and braces around anything other than a name, are left alone. `{{name}}`
-/// stands for `{name}`. Throws std::invalid_argument, with the placeholder, if one is unknown.
+/// stands for `{name}`, and `{lbrace}` for a brace. Throws std::invalid_argument, with the
+/// placeholder, if one is unknown.
 std::string expand_placeholders(const std::string& text, const std::vector<NodeGroup>& groups,
                                 const PlaceholderScope& scope);
 

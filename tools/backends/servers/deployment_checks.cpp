@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "tools/backends/drivers/driver.hpp"
+#include "tools/backends/servers/compose_groups.hpp"
 #include "tools/backends/servers/deployment_parser.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/text_values.hpp"
@@ -83,9 +84,12 @@ void check_driver(ParseContext& context, const Deployment& deployment, const Val
 }  // namespace
 
 void check_deployment(ParseContext& context, const Fields& fields, const Deployment& deployment) {
-  for (std::size_t i = 0; i < deployment.groups.size(); ++i) {
-    const Value* recovery = fields.find("nodes")->items[i].find("recovery");
-    if (recovery != nullptr) check_recovery(context, deployment.groups[i], *recovery);
+  for (const NodeGroup& group : deployment.groups) {
+    if (!group.recovery) continue;
+    for (const Value& item : fields.find("nodes")->items) {
+      if (group_name_of(item.find("name")->text) == group_name_of(group.name))
+        check_recovery(context, group, *item.find("recovery"));
+    }
   }
   if (!deployment.client.urls.empty()) check_driver(context, deployment, *fields.find("clients"));
   const Workload& workload = context.scenario.workload;

@@ -8,7 +8,6 @@
 
 #include "tools/backends/servers/deployment_parser.hpp"
 #include "tools/backends/servers/log_pattern.hpp"
-#include "tools/backends/supervisor/launcher.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/support/json.hpp"
 
@@ -49,30 +48,7 @@ std::string read_template(const Input& in) {
   return value.text;
 }
 
-Arguments read_templates(const Input& in) {
-  Arguments items;
-  for (const Value& item : list_items(in.document, in.value, "expected a list that is not empty",
-                                      "for example [redis-server, --port, \"6379\"]")) {
-    items.push_back(read_template(in.of_part(item)));
-  }
-  return items;
-}
-
-Arguments read_server_command(const Input& in) {
-  Arguments arguments = read_templates(in);
-  const auto folder = std::filesystem::path(in.document.source().name()).parent_path();
-  for (std::string& argument : arguments) {
-    // The result does not depend on how the scenario's own path is spelled.
-    const std::filesystem::path path = argument;
-    std::error_code ignored;
-    if (path.is_relative() && std::filesystem::is_regular_file(folder / path, ignored)) {
-      argument = relative_file(folder / path, ".");
-    }
-  }
-  return arguments;
-}
-
-Arguments read_urls(const Input& in) {
+Arguments read_one_or_more(const Input& in) {
   return in.value.is_list() ? read_templates(in) : Arguments{read_template(in)};
 }
 
@@ -95,7 +71,7 @@ Codec json_codec(Codec type, T& field, T (*parse)(const Input&)) {
 
 Codec arguments_type() { return as::list(Form::scalar).named("arguments"); }
 Codec command_codec(Arguments& arguments) {
-  return json_codec(arguments_type(), arguments, read_server_command);
+  return json_codec(arguments_type(), arguments, read_templates);
 }
 Codec template_codec(std::string& text) { return json_codec(Form::scalar, text, read_template); }
 Codec pattern_codec(std::string& text) { return json_codec(Form::text, text, read_log_pattern); }
@@ -132,8 +108,8 @@ Codec listed_codec(ListedMap<T>& map, Codec (*item)(T&), void (*check_key)(const
     for (const auto& [name, value] :
          map_entries(in.document, in.value, "expected a map", "for example {KEY: VALUE}")) {
       check_key(in.of_part(name));
+      map.set(name.text, {});
       item(map[name.text]).read(in.of_part(*value));
-      map.order.push_back(name.text);
     }
   };
   return as::dictionary(item(defaults<T>())).with(read, [=, &map] {
@@ -145,7 +121,7 @@ Codec listed_codec(ListedMap<T>& map, Codec (*item)(T&), void (*check_key)(const
 }
 
 void check_key_name(const Input& in) { read_name(in.document, in.value, "this key"); }
-void check_key_template(const Input& in) { expanded_value(in); }
+void accept_any_key(const Input&) {}
 
 void check_file_path(const Input& in) {
   const std::filesystem::path path = std::filesystem::path(in.value.text).lexically_normal();
@@ -154,11 +130,6 @@ void check_file_path(const Input& in) {
              "for example conf/server.conf");
   }
   expanded_value(in);
-}
-
-KeySet only_stated(KeySet keys, const StatedKeySet& stated) {
-  for (KeySpec& spec : keys.keys()) spec.is_printed = stated.contains(spec.name);
-  return keys;
 }
 
 KeySet probe_keys(Probe& probe) {
@@ -174,20 +145,20 @@ KeySet probe_keys(Probe& probe) {
 
 void read_probe(ParseContext& context, const Fields& fields) {
   fields.read(context);
-  if (fields.value().keys.size() == 1) return;
+  const std::size_t count = fields.value().keys.size();
+  if (count == 1 || (count == 2 && fields.find("log") == nullptr)) return;
   context.document.error(codes::kExclusiveKeys, fields.location(),
-                         "a condition has exactly one key",
+                         "a condition has one key, or both port and command",
                          "{log: PATTERN}, {port: 6379} or {command: [PROGRAM, ...]}");
 }
 
 Codec probe_codec(Probe& probe) {
-  Codec codec = object_codec(probe, probe_keys, "a condition", read_probe);
-  codec.form = Form::single_key;
-  return codec;
+  return object_codec(probe, probe_keys, "a condition", read_probe);
 }
 
 Codec role_codec(Probe& probe) {
   Codec codec = probe_codec(probe);
+  codec.form = Form::single_key;
   codec.keys = [&probe] { return probe_keys(probe).only({"log", "command"}); };
   codec.read = [&probe](const Input& in) {
     if (const Value* port = in.value.find("port")) {
@@ -233,22 +204,50 @@ Codec server_recovery_codec(RecoveryOptions& options) {
 }
 
 KeySpec variables_key(ListedMap<std::string>& variables) {
-  return key("env", listed_codec(variables, template_codec, check_key_template),
+  return key("env", listed_codec(variables, template_codec, accept_any_key),
              "the program's environment variables");
+}
+
+// An empty list replaces the image's entry point by none.
+Codec entrypoint_codec(Arguments& arguments) {
+  return json_codec<Arguments>(as::list(Form::scalar, 0), arguments, [](const Input& in) {
+    return in.value.is_list() && in.value.items.empty() ? Arguments() : read_templates(in);
+  });
+}
+
+// Accepts one name or a list of names.
+Codec names_codec(Arguments& names) {
+  return as::any_of({Form::text, as::list(Form::text)})
+      .with([&names](const Input& in) { names = read_one_or_more(in); },
+            [&names] { return compact_json(names.size() == 1 ? Json(names[0]) : Json(names)); });
 }
 
 // REQUIRES: it is parsed after the name of the group.
 Codec group_size_codec(NodeGroup& group) {
   const auto read = [&group](const Input& in) {
-    group.nodes.resize(
-        read_count(in.document, in.value, "the number of nodes", 1, 100).value_or(1));
-    for (std::size_t i = 0; i < group.nodes.size(); ++i)
-      group.nodes[i] = group.name + std::to_string(i + 1);
+    group.set_size(
+        read_count(in.document, in.value, "the number of nodes", 1, kGroupSizeMax).value_or(1));
   };
-  return as::count({}, 1, 100).with(read, [&group] { return std::to_string(group.nodes.size()); });
+  return as::count({}, 1, kGroupSizeMax).with(read, [&group] {
+    return std::to_string(group.nodes.size());
+  });
 }
 
 }  // namespace
+
+KeySet only_stated(KeySet keys, const StatedKeySet& stated) {
+  for (KeySpec& spec : keys.keys()) spec.is_printed = stated.contains(spec.name);
+  return keys;
+}
+
+Arguments read_templates(const Input& in) {
+  Arguments items;
+  for (const Value& item : list_items(in.document, in.value, "expected a list that is not empty",
+                                      "for example [redis-server, --port, \"6379\"]")) {
+    items.push_back(read_template(in.of_part(item)));
+  }
+  return items;
+}
 
 StatedKeySet stated_keys(const Value& map) {
   StatedKeySet stated;
@@ -260,50 +259,58 @@ KeySet server_group_keys(NodeGroup& group) {
   const char* example = "{name: db, count: 3, command: [server, \"{address}\"]}";
   Strings signals;
   for (const auto& entry : stop_signals()) signals.push_back(entry.first);
-  KeySet keys = {key("name", as::quoted(as::name(group.name)), "the name of the group")
-                     .called("the name of a group")
-                     .required(example),
-                 key("count", group_size_codec(group), "the number of nodes in the group"),
-                 key("command", command_codec(group.command), "the server's program and arguments")
-                     .required(example),
-                 key("setup", command_codec(group.setup),
-                     "a command that runs before the first start on an empty disk"),
-                 variables_key(group.environment),
-                 key("files", listed_codec(group.files, template_codec, check_file_path),
-                     "the contents of files, by their path"),
-                 key("ready", as::optional(group.ready, probe_codec),
-                     "the condition under which the server counts as started"),
-                 key("after", template_codec(group.after).typed(Form::text),
-                     "an earlier group that must be ready before this one starts"),
-                 key("roles", listed_codec(group.roles, role_codec, check_key_name),
-                     "the condition under which a node has each role"),
-                 key("failpoints", listed_codec(group.failpoints, pattern_codec, check_key_name),
-                     "the log pattern of each failpoint"),
-                 key("versions", listed_codec(group.versions, server_version_codec, check_key_name),
-                     "other commands, for `restart_as`"),
-                 key("restart", delay_codec(group.restart),
-                     "allows the server to exit, and restarts it after this delay"),
-                 key("stop_signal", as::quoted(as::choice(group.stop_signal, signals)),
-                     "the signal of the fault `shutdown`"),
-                 key("packages", json_codec(arguments_type(), group.packages, read_templates),
-                     "the Debian packages that the scenario needs"),
-                 key("recovery", as::optional(group.recovery, server_recovery_codec),
-                     "checks that replicas agree and survive a restart")};
+  KeySet keys = {
+      key("name", as::quoted(as::name(group.name)), "the name of the group")
+          .called("the name of a group")
+          .required(example),
+      key("count", group_size_codec(group), "the number of nodes in the group"),
+      key("command", command_codec(group.command),
+          "the server's program and arguments; optional with an image or a compose file"),
+      key("entrypoint", entrypoint_codec(group.entrypoint),
+          "the arguments that precede `command`; default: those of the image"),
+      key("setup", command_codec(group.setup),
+          "a command that runs before the first start on an empty disk"),
+      variables_key(group.environment),
+      key("files", listed_codec(group.files, template_codec, check_file_path),
+          "the contents of files, by their path"),
+      key("ready", as::optional(group.ready, probe_codec),
+          "the condition under which the server counts as started"),
+      key("after", names_codec(group.after),
+          "the groups that must be ready before this one starts"),
+      key("once", as::boolean(group.runs_once),
+          "whether the command is a job, such as a migration, that must succeed once"),
+      key("roles", listed_codec(group.roles, role_codec, check_key_name),
+          "the condition under which a node has each role"),
+      key("failpoints", listed_codec(group.failpoints, pattern_codec, check_key_name),
+          "the log pattern of each failpoint"),
+      key("versions", listed_codec(group.versions, server_version_codec, check_key_name),
+          "other commands, for `restart_as`"),
+      key("restart", delay_codec(group.restart),
+          "allows the server to exit, and restarts it after this delay"),
+      key("stop_signal", as::quoted(as::choice(group.stop_signal, signals)),
+          "the signal of the fault `shutdown`"),
+      key("packages", json_codec(arguments_type(), group.packages, read_templates),
+          "the Debian packages that the scenario needs"),
+      key("recovery", as::optional(group.recovery, server_recovery_codec),
+          "checks that replicas agree and survive a restart")};
+  keys.add_all(container_keys(group));
+  keys.add(ports_key(group));
+  keys.add(key("aliases", names_codec(group.aliases), "other host names of the nodes"));
   keys.add_all(domain_list_keys());
   return only_stated(std::move(keys), group.stated);
 }
 
 KeySet client_program_keys(ClientProgram& client) {
-  return only_stated(
-      {key("command", command_codec(client.command),
-           "for servers and running systems: the client program"),
-       key("connect",
-           json_codec(as::any_of({Form::scalar, as::list(Form::scalar)}), client.urls, read_urls),
-           "for servers and running systems: the URLs for a built-in driver"),
-       key("isolation", template_codec(client.isolation),
-           "the isolation level of a built-in SQL driver"),
-       variables_key(client.environment)},
-      client.stated);
+  return only_stated({key("command", command_codec(client.command),
+                          "for servers and running systems: the client program"),
+                      key("connect",
+                          json_codec(as::any_of({Form::scalar, as::list(Form::scalar)}),
+                                     client.urls, read_one_or_more),
+                          "for servers and running systems: the URLs for a built-in driver"),
+                      key("isolation", template_codec(client.isolation),
+                          "the isolation level of a built-in SQL driver"),
+                      variables_key(client.environment)},
+                     client.stated);
 }
 
 }  // namespace ordeal::tools

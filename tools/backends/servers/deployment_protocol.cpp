@@ -4,18 +4,22 @@
 
 #include "sim/net/segment.hpp"
 #include "sim/net/transport.hpp"
+#include "tools/backends/servers/assertions.hpp"
 #include "tools/backends/servers/deployment_state.hpp"
 #include "tools/backends/servers/line_client.hpp"
 #include "tools/backends/servers/log_pattern.hpp"
 #include "tools/backends/servers/recovery_check.hpp"
 #include "tools/backends/servers/server.hpp"
 #include "tools/backends/servers/start_report.hpp"
+#include "tools/backends/servers/test_runner.hpp"
 #include "tools/backends/supervisor/thread_reports.hpp"
 #include "tools/core/scenario/backends.hpp"
 #include "tools/core/support/numbers.hpp"
 
 namespace ordeal::tools {
 namespace {
+
+constexpr const char* kUnusedSetupCode = "EVD043";
 
 // Returns e.g. "TCP port 2379, 2380 (only on loopback)" or "no TCP port".
 std::string listening_ports_text(sim::Node& node) {
@@ -29,7 +33,7 @@ std::string listening_ports_text(sim::Node& node) {
   return text.empty() ? "no TCP port" : text;
 }
 
-class DeploymentProperties final : public protocols::Properties {
+class DeploymentProperties final : public PropertyRecorder {
  public:
   explicit DeploymentProperties(const protocols::Cluster& cluster)
       : world_(cluster.world),
@@ -37,7 +41,13 @@ class DeploymentProperties final : public protocols::Properties {
         state_(DeploymentState::of(cluster)),
         supervised_(world_, state_->supervision,
                     [this](sim::NodeId id) { return unmet_condition(id); }),
-        recovery_(cluster, std::bind_front(&DeploymentProperties::on_recovery_result, this)) {
+        recovery_(cluster, std::bind_front(&DeploymentProperties::on_recovery_result, this)),
+        assertions_(*state_, *this) {
+    if (state_->deployment().tests) tests_.emplace(world_, *state_, *this);
+    world_.watch<sim::process::FaultsStopped>([this](const auto& stop, sim::Node&) {
+      faults_stopped_until_ = std::max(faults_stopped_until_, world_.now() + stop.length);
+      world_.kernel().at(world_.now(), [this] { suspend_faults(); });
+    });
     for (const char* name : recovery_.properties())
       declare(name, protocols::PropertyKind::eventually);
     world_.watch<ServerFailed>([this](const ServerFailed& event, sim::Node& node) {
@@ -45,7 +55,18 @@ class DeploymentProperties final : public protocols::Properties {
     });
   }
 
-  void before_healing() override { supervised_.before_healing(); }
+  protocols::SetupState advance_setup() override { return tests_->advance_setup(); }
+
+  void before_faults(sim::FaultDriver& faults) override {
+    faults_ = &faults;
+    suspend_faults();
+    if (tests_) tests_->before_faults(faults);
+  }
+
+  void before_healing() override {
+    supervised_.before_healing();
+    if (tests_) tests_->before_healing();
+  }
 
   // Only the recovery check resumes a replica that it holds back, so recovery does not wait for
   // one.
@@ -58,9 +79,13 @@ class DeploymentProperties final : public protocols::Properties {
     }
   }
 
-  // The recovery check comes first, because it restarts the servers.
+  // The recovery check precedes the wait for the servers, because it restarts them.
   sim::Duration extend_run() override {
-    const sim::Duration step = recovery_.advance();
+    sim::Duration step = tests_ && !have_tests_ended_ ? tests_->extend_run() : sim::Duration();
+    have_tests_ended_ = step == sim::Duration::zero();
+    if (have_tests_ended_ && !tests_ && !state_->deployment().project.empty())
+      state_->recheck_readiness();
+    if (have_tests_ended_) step = recovery_.advance();
     return step != sim::Duration::zero() || !state_->has_started() ? step
                                                                    : supervised_.extend_run();
   }
@@ -68,6 +93,7 @@ class DeploymentProperties final : public protocols::Properties {
   void finish() override {
     if (!check_first_starts()) return;
     check_restarts();
+    if (tests_) tests_->finish();
     if (state_->has_operation_succeeded || world_.find("c1") == nullptr) return;
     if (state_->has_client_responded) return explain_failed_operations();
     std::vector<std::string> lines = state_->log_tail(world_.find("c1")->id());
@@ -79,6 +105,7 @@ class DeploymentProperties final : public protocols::Properties {
   std::vector<protocols::Diagnostic> diagnostics() const override {
     std::vector<protocols::Diagnostic> diagnostics = diagnostics_;
     std::ranges::move(state_->start_explanation(), std::back_inserter(diagnostics));
+    if (tests_) tests_->add_diagnostics(diagnostics);
     if (state_->first_failure) diagnostics.insert(diagnostics.begin(), *state_->first_failure);
     supervised_.add_diagnostics(diagnostics);
     add_thread_pauses(world_, diagnostics);
@@ -96,6 +123,9 @@ class DeploymentProperties final : public protocols::Properties {
     for (const auto& [name, error] : state_->command_errors) {
       if (error) warnings.push_back({"EVD027", "no " + name + " command succeeded: " + *error});
     }
+    assertions_.add_warnings(warnings);
+    if (tests_) tests_->add_warnings(warnings);
+    warn_of_unused_setup(warnings);
     return warnings;
   }
 
@@ -107,14 +137,41 @@ class DeploymentProperties final : public protocols::Properties {
   }
 
  private:
+  void suspend_faults() {
+    if (faults_ != nullptr && faults_stopped_until_ > world_.now())
+      faults_->suspend(faults_stopped_until_ - world_.now());
+  }
+
+  void warn_of_unused_setup(std::vector<protocols::Warning>& warnings) const {
+    const std::optional<TestPlan>& plan = state_->deployment().tests;
+    const std::optional<sim::Time> record = state_->setup_record_at;
+    const bool has_early_fault = record && faults_ != nullptr && !faults_->records().empty() &&
+                                 faults_->records().front().began < *record;
+    if (has_early_fault || (state_->tests_began_at && record > state_->tests_began_at)) {
+      warnings.push_back(
+          {kUnusedSetupCode,
+           "the set-up record came at " + instant_text(*record) +
+               ", after tests or faults had begun; set tests.wait_for_setup to true"});
+    }
+    if (plan && !plan->template_folder.empty()) return;
+    for (const sim::NodeId id : servers_) {
+      const sim::process::Host* host = sim::process::Host::of(world_.node(id));
+      if (host == nullptr || host->list_folder(kImageTemplates).empty()) continue;
+      return warnings.push_back({kUnusedSetupCode, world_.node(id).name() +
+                                                       " has test templates, which did not run; " +
+                                                       "set tests.template to " + kImageTemplates});
+    }
+  }
+
   // Fails the run and returns false if a server has never been ready.
   bool check_first_starts() {
     if (all()[no_crash_].is_violated()) return true;
     std::vector<UnreadyNode> failed;
     for (const sim::NodeId id : servers_) {
-      const std::string& after = state_->deployment().group_of(id.value).after;
-      if (state_->supervision.has_been_ready(id)) continue;
-      if (!after.empty() && !state_->has_started(after)) continue;
+      const Arguments& after = state_->deployment().group_of(id.value).after;
+      const auto has_started = [this](const auto& group) { return state_->has_started(group); };
+      if (state_->supervision.has_been_ready(id) || !std::ranges::all_of(after, has_started))
+        continue;
       failed.push_back(
           {id, world_.node(id).name() + " never became ready: " + unmet_condition(id)});
     }
@@ -190,13 +247,15 @@ class DeploymentProperties final : public protocols::Properties {
   std::string unmet_condition(sim::NodeId node) const {
     const std::optional<Probe>& ready = state_->deployment().group_of(node.value).ready;
     const auto state = state_->supervision.nodes.find(node);
+    if (state_->deployment().group_of(node.value).runs_once) return "its command has not succeeded";
     if (state == state_->supervision.nodes.end() || !state->second.is_launched)
       return "its command has not started";
     if (!ready) return "it never ran for 100 ms";
-    if (ready->port != 0) {
+    if (ready->port != 0 && !world_.node(node).transport().is_listening(ready->port)) {
       return "it does not listen on port " + std::to_string(ready->port) + ", but on " +
              listening_ports_text(world_.node(node));
     }
+    if (state->second.is_rechecked) return "the command under \"ready\" fails";
     if (ready->log.empty()) return "the command under \"ready\" never succeeded";
     for (const std::string& line : state_->unfinished_lines(node)) {
       if (LogPattern(state_->expand(world_.node(node), ready->log)).match(line))
@@ -223,6 +282,11 @@ class DeploymentProperties final : public protocols::Properties {
   std::vector<protocols::Diagnostic> diagnostics_;
   SupervisionCheck supervised_;
   RecoveryCheck recovery_;
+  Assertions assertions_;
+  std::optional<TestRunner> tests_;
+  bool have_tests_ended_ = false;
+  sim::FaultDriver* faults_ = nullptr;
+  sim::Time faults_stopped_until_{};
 };
 
 }  // namespace
@@ -249,6 +313,11 @@ protocols::ProtocolSpec deployment_protocol() {
     for (const sim::NodeId node : cluster.nodes) {
       cluster.world.kernel().machine(node).group = deployment.group_of(node.value).name;
     }
+    if (cluster.nodes.size() == deployment.server_count()) return;
+    const auto program = sim::runs<Server>(DeploymentState::of(cluster), std::string());
+    const sim::NodeId runner = cluster.world.add_node(kTestRunner, program).id();
+    cluster.world.kernel().machine(runner).group = kTestRunner;
+    cluster.world.start(runner);
   };
   spec.client = make_line_client;
   spec.properties =

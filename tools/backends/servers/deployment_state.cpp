@@ -5,7 +5,9 @@
 #include <system_error>
 
 #include "sim/sync.hpp"
+#include "tools/backends/host/search_path.hpp"
 #include "tools/backends/servers/start_report.hpp"
+#include "tools/backends/servers/test_commands.hpp"
 #include "tools/core/cli/child_modes.hpp"
 #include "tools/core/run/node_errors.hpp"
 #include "tools/core/scenario/scenario.hpp"
@@ -40,16 +42,34 @@ Deployment with_driver_command(Deployment deployment, const std::string& workloa
   return deployment;
 }
 
+// Hides relative paths from the Launcher, because programs start in the project. The scripts of a
+// virtual environment name the project's own path, so that must be visible too.
+void keep_paths_in_project(const std::string& project, std::vector<Arguments>& lines) {
+  for (Arguments& line : lines) {
+    for (std::string& argument : line) {
+      if (!argument.starts_with('/') && is_host_file(argument)) argument.clear();
+    }
+  }
+  lines.push_back({"", std::filesystem::weakly_canonical(std::filesystem::absolute(project))});
+}
+
 std::vector<Arguments> command_lines(const Deployment& deployment) {
   std::vector<Arguments> lines = {deployment.client.command,
                                   paths_in(deployment.client.environment)};
   for (const NodeGroup& group : deployment.groups) {
-    lines.insert(lines.end(), {group.command, group.setup, paths_in(group.environment)});
+    if (group.unpacked_image) continue;
+    lines.insert(lines.end(),
+                 {group.command_line(group.command), group.setup, paths_in(group.environment)});
     if (group.ready) lines.push_back(group.ready->command);
     if (group.recovery) lines.push_back(group.recovery->state);
     for (const auto& [role, probe] : group.roles) lines.push_back(probe.command);
     for (const auto& [name, command] : group.versions) lines.push_back(command);
   }
+  if (deployment.tests && !deployment.tests->runner.unpacked_image) {
+    for (const TestCommand& test : listed_commands(*deployment.tests, nullptr))
+      lines.push_back(test.arguments);
+  }
+  if (!deployment.project.empty()) keep_paths_in_project(deployment.project, lines);
   const std::filesystem::path sim = complete_program();
   bool runs_sim = false;
   for (Arguments& line : lines) {
@@ -95,21 +115,24 @@ std::shared_ptr<DeploymentState> DeploymentState::of(const protocols::Cluster& c
 
 DeploymentState::DeploymentState(Deployment deployment, const Scenario& scenario)
     : workload_(scenario.workload.kind),
-      deployment_(with_driver_command(std::move(deployment), workload_)),
-      launcher_(command_lines(deployment_)) {
+      deployment_(with_driver_command(with_test_runner(std::move(deployment)), workload_)),
+      launcher_(command_lines(deployment_), Launcher::Files::relocated, deployment_.source_root) {
   launcher_.pause_threads(scenario);
 }
 
-std::size_t DeploymentState::server_count() const {
-  std::size_t count = 0;
-  for (const NodeGroup& group : deployment_.groups) count += group.nodes.size();
-  return count;
+sim::process::Host& DeploymentState::host(sim::Node& node) {
+  return launcher_.host(node, [&](sim::process::HostOptions& options) {
+    configure_host(deployment_, node.id(), shared_volumes_, options);
+    options.on_record = [this, &node](const std::string& process, const std::string& record) {
+      on_record(node, process, record);
+    };
+  });
 }
 
 std::string DeploymentState::expand(const sim::Node& node, const std::string& text) const {
   const std::size_t id = node.id().value;
-  PlaceholderScope scope{node.name(), id, id + 1 - server_count()};
-  if (id < server_count()) {
+  PlaceholderScope scope{node.name(), id, id + 1 - deployment_.server_count()};
+  if (id < deployment_.server_count()) {
     const std::vector<std::string>& members = deployment_.group_of(id).nodes;
     scope.index =
         static_cast<std::size_t>(std::ranges::find(members, node.name()) - members.begin() + 1);
@@ -117,15 +140,30 @@ std::string DeploymentState::expand(const sim::Node& node, const std::string& te
   return expand_placeholders(text, deployment_.groups, scope);
 }
 
+void DeploymentState::recheck_readiness() {
+  if (std::exchange(has_rechecked_, true)) return;
+  for (const auto& entry : readiness_checks) entry.second();
+}
+
 Command DeploymentState::command(sim::Node& node, const Arguments& arguments,
                                  std::function<void(const std::string&)> on_line) {
   const std::size_t id = node.id().value;
   Arguments expanded;
   for (const std::string& argument : arguments) expanded.push_back(expand(node, argument));
-  Variables variables =
-      id < server_count() ? deployment_.group_of(id).environment : deployment_.client.environment;
+  const NodeGroup* group = id < deployment_.server_count() ? &deployment_.group_of(id) : nullptr;
+  Variables variables = group != nullptr ? group->environment : deployment_.client.environment;
   for (auto& [name, value] : variables) value = expand(node, value);
-  Command command = launcher_.command(std::move(expanded), variables);
+  for (const auto& [name, value] : sim::process::sdk_environment()) variables[name] = value;
+  const bool has_image = group != nullptr && group->unpacked_image;
+  if (has_image) {
+    variables.try_emplace("HOSTNAME", node.name());
+  } else if (!deployment_.project.empty()) {
+    const std::string folders =
+        (group != nullptr ? group->path_prefix : "") + project_search_path(deployment_.project);
+    if (!folders.empty()) variables.try_emplace("PATH", folders + search_path().text);
+  }
+  Command command = has_image ? image_command(*group, std::move(expanded), variables)
+                              : launcher_.command(std::move(expanded), variables);
   command.on_output = [this, &node, on_line = std::move(on_line),
                        buffers = std::make_shared<LineBuffers>()](int stream,
                                                                   std::string_view bytes) {
@@ -232,7 +270,7 @@ std::vector<std::string> DeploymentState::log_tail(sim::NodeId node, std::size_t
 }
 
 bool DeploymentState::has_started(const std::string& group) const {
-  for (std::uint32_t id = 0; id < server_count(); ++id) {
+  for (std::uint32_t id = 0; id < deployment_.server_count(); ++id) {
     const bool is_member = group.empty() || deployment_.group_of(id).name == group;
     if (is_member && !supervision.has_been_ready({id})) return false;
   }

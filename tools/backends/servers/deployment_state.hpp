@@ -13,6 +13,7 @@
 
 #include "protocols/api/protocol_spec.hpp"
 #include "tools/backends/servers/deployment.hpp"
+#include "tools/backends/servers/node_files.hpp"
 #include "tools/backends/supervisor/launcher.hpp"
 #include "tools/backends/supervisor/supervisor.hpp"
 #include "tools/core/run/program_events.hpp"
@@ -50,12 +51,13 @@ class DeploymentState {
   /// Starts no process.
   DeploymentState(Deployment deployment, const Scenario& scenario);
 
-  /// For a built-in driver, the client's command has the first arguments of
-  /// tools/core/cli/child_modes.hpp, up to ISOLATION.
+  /// Has the group of the test runner; see with_test_runner(). For a built-in driver, the client's
+  /// command has the first arguments of tools/core/cli/child_modes.hpp, up to ISOLATION.
   const Deployment& deployment() const { return deployment_; }
   const std::string& workload() const { return workload_; }
   const Launcher& launcher() const { return launcher_; }
-  sim::process::Host& host(sim::Node& node) const { return launcher_.host(node); }
+  /// See Launcher::host().
+  sim::process::Host& host(sim::Node& node);
   /// Returns `text` with the placeholders expanded for `node`, a server or a client.
   std::string expand(const sim::Node& node, const std::string& text) const;
 
@@ -96,7 +98,17 @@ class DeploymentState {
   /// Returns true if all nodes of the group have been ready at some time; all groups if `group` is
   /// empty.
   bool has_started(const std::string& group = "") const;
+  /// Returns true once the clients may begin: after the start, and after the tests' set-up.
+  bool is_set_up() const { return has_started() && (!deployment_.tests || tests_began_at); }
+  /// Makes the servers that are ready meet their condition again. Only the first call has an
+  /// effect.
+  void recheck_readiness();
   Supervision supervision;
+  std::map<sim::NodeId, std::function<void()>> readiness_checks;  ///< Each server adds its own.
+  /// Receives the records of programs; see HostOptions::on_record.
+  std::function<void(sim::Node&, const std::string& process, const std::string& record)> on_record;
+  std::optional<sim::Time> setup_record_at;  ///< When the first set-up record arrived.
+  std::optional<sim::Time> tests_began_at;   ///< When the set-up of the tests ended.
   /// The end of the log and the advice for the first ServerFailed event.
   std::optional<protocols::Diagnostic> first_failure;
   bool has_client_responded = false;
@@ -110,12 +122,13 @@ class DeploymentState {
  private:
   using LineBuffers = std::array<LineBuffer, 2>;  // For standard output and standard error.
 
-  std::size_t server_count() const;
   void append_to_log(sim::Node& node, const std::string& line);
 
+  bool has_rechecked_ = false;
   std::string workload_;
   Deployment deployment_;
   Launcher launcher_;
+  SharedVolumes shared_volumes_;
   std::map<sim::NodeId, std::string> logs_;
   std::map<sim::NodeId, std::shared_ptr<LineBuffers>> last_output_;
   std::set<sim::NodeId> explained_;

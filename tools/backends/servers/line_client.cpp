@@ -28,7 +28,7 @@ class LineClient final : public protocols::Client {
     const Arguments& urls = state_->deployment().client.urls;
     if (urls.empty()) return;
     // As in `sim record`, a client moves on to the next URL after an indeterminate operation.
-    const std::size_t clients = cluster.world.node_count() - cluster.nodes.size();
+    const std::size_t clients = cluster.world.node_count() - state_->deployment().server_count();
     const auto index = static_cast<std::size_t>(process - 1);
     arguments_.push_back(std::to_string(process));
     arguments_.push_back(std::to_string(index % clients + index / clients));
@@ -39,7 +39,7 @@ class LineClient final : public protocols::Client {
   }
 
   void await_service() override {
-    while (!state_->has_started()) machine_.sleep(std::chrono::milliseconds(10));
+    while (!state_->is_set_up()) machine_.sleep(std::chrono::milliseconds(10));
   }
 
   Outcome perform(const protocols::Operation& requested) override {

@@ -9,6 +9,7 @@
 #include "sim/core/hash.hpp"
 #include "sim/trace/trace.hpp"
 #include "tools/backends/host/search_path.hpp"
+#include "tools/backends/servers/node_files.hpp"
 #include "tools/backends/supervisor/launcher.hpp"
 
 namespace ordeal::tools {
@@ -17,13 +18,16 @@ namespace {
 // Receives a command line, and the PATH that the scenario sets for it or else an empty string.
 using CommandLineVisitor = std::function<void(Arguments& line, const std::string& path)>;
 
-// Lets `visit` see, and possibly change, each command line, in the order of the printed scenario.
+// Lets `visit` see, and possibly change, each command line that runs with the host's files, in the
+// order of the printed scenario.
 void visit_command_lines(Deployment& deployment, const CommandLineVisitor& visit) {
   const auto visit_in = [&](const Variables& environment, Arguments& line) {
     if (!line.empty()) visit(line, environment.contains("PATH") ? environment.at("PATH") : "");
   };
   for (NodeGroup& group : deployment.groups) {
+    if (group.unpacked_image) continue;
     const auto visit_line = std::bind_front(visit_in, std::cref(group.environment));
+    visit_line(group.entrypoint);
     visit_line(group.command);
     visit_line(group.setup);
     if (group.ready) visit_line(group.ready->command);
@@ -57,12 +61,45 @@ std::uint64_t fold_file(std::uint64_t hash, const std::string& path) {
   return hash;
 }
 
+// Folds the names and the contents of a project's files into `hash`, apart from caches and
+// installed dependencies. Lock files stand for the latter.
+std::uint64_t fold_project(std::uint64_t hash, const std::filesystem::path& folder,
+                           const std::set<std::filesystem::path>& hidden) {
+  std::set<std::filesystem::directory_entry> entries;
+  std::error_code ignored;
+  for (const auto& entry : std::filesystem::directory_iterator(folder, ignored))
+    entries.insert(entry);
+  for (const auto& entry : entries) {
+    const std::string name = entry.path().filename();
+    const bool is_folder = entry.is_directory(ignored) && !entry.is_symlink(ignored);
+    const bool is_generated = name.starts_with('.') || name == "node_modules" || name == "venv" ||
+                              name == "__pycache__" || hidden.contains(entry.path());
+    if (is_folder ? is_generated : !is_host_file(entry.path())) continue;
+    hash = sim::fold(hash, sim::hash_bytes(name));
+    hash = is_folder ? fold_project(hash, entry, hidden) : fold_file(hash, entry.path());
+  }
+  return hash;
+}
+
+void relocate_path(std::string& path, const std::filesystem::path& folder) {
+  if (path.starts_with('.')) path = relative_path(path, folder);
+}
+
+void relocate_container(NodeGroup& group, const std::filesystem::path& folder) {
+  const std::size_t begin = image_transport_length(group.image);
+  std::string path = group.image.substr(begin);
+  relocate_path(path, folder);
+  group.image.replace(begin, std::string::npos, path);
+  for (VolumeSpec& volume : group.volumes) relocate_path(volume.source, folder);
+}
+
 }  // namespace
 
 BinaryHashes hash_program_files(Deployment deployment) {
   std::set<std::string> seen;
   std::map<std::string, std::uint64_t> hashes;
   const auto add = [&](const std::string& path) {
+    if (!deployment.project.empty() && !path.starts_with('/')) return;
     if (!is_host_file(path) || !seen.insert(path).second) return;
     std::uint64_t& hash = hashes[std::filesystem::path(path).filename()];
     hash = fold_file(hash, path);
@@ -76,12 +113,58 @@ BinaryHashes hash_program_files(Deployment deployment) {
       for (std::string word; script >> word;) add(program_path(word, path));
     }
   });
+  if (!deployment.project.empty()) {
+    const std::filesystem::path project = deployment.project;
+    std::set<std::filesystem::path> hidden;
+    for (const std::string& path : hidden_paths(project)) hidden.insert(project / path);
+    hashes["project"] = fold_project(0, project, hidden);
+  }
+  for (std::size_t i = 0; i < deployment.service_overrides.size(); ++i) {
+    const NodeGroup& group = deployment.groups[i];
+    Arguments texts = group.command_line(group.command);
+    for (const auto& [name, value] : group.environment) texts.push_back(name + '=' + value);
+    for (const std::string& text : texts)
+      hashes["compose"] = sim::fold(hashes["compose"], sim::hash_bytes(text));
+  }
+  for (const NodeGroup& group : with_test_runner(deployment).groups) {
+    if (group.unpacked_image)
+      hashes[group.name + ".image"] = sim::hash_bytes(group.unpacked_image->digest);
+  }
   BinaryHashes texts;
   for (const auto& [name, hash] : hashes) texts[name] = sim::digest_text(hash);
   return texts;
 }
 
+// The source root is the scenario's folder, or its parent, if that holds a file of the commands.
+void locate_program_files(Deployment& deployment, const std::filesystem::path& folder) {
+  if (!deployment.project.empty()) return;
+  std::vector<std::string> files;
+  visit_command_lines(deployment, [&](Arguments& line, const std::string&) {
+    for (std::string& path : line) {
+      std::error_code ignored;
+      if (!path.starts_with('/') && std::filesystem::is_regular_file(folder / path, ignored))
+        files.push_back(path = relative_file(folder / path, "."));
+    }
+  });
+  if (files.empty() || !deployment.source_root.empty()) return;
+  for (const std::filesystem::path& root :
+       {folder / ".", folder / "..", std::filesystem::path(files.front()).parent_path() / "."}) {
+    deployment.source_root = relative_path(root, ".");
+    const auto is_inside = [&](const std::string& file) {
+      return !relative_file(file, root).starts_with("../");
+    };
+    if (std::ranges::any_of(files, is_inside)) return;
+  }
+}
+
 void relocate_program_files(Deployment& deployment, const std::filesystem::path& folder) {
+  relocate_path(deployment.project, folder);
+  relocate_path(deployment.source_root, folder);
+  relocate_path(deployment.compose, folder);
+  for (NodeGroup& group : deployment.groups) relocate_container(group, folder);
+  for (NodeGroup& group : deployment.service_overrides) relocate_container(group, folder);
+  if (deployment.tests) relocate_container(deployment.tests->runner, folder);
+  if (!deployment.project.empty()) return;
   visit_command_lines(deployment, [&](Arguments& line, const std::string&) {
     for (std::string& path : line) {
       if (!path.starts_with('/') && is_host_file(path)) path = relative_file(path, folder);

@@ -11,10 +11,16 @@ namespace ordeal::tools {
 
 /// Returns the hashes of the programs and files that the command lines name, including programs in
 /// the text after `sh -c`. Libraries and imported modules are not covered. Files of the same name
-/// share one hash.
+/// share one hash. A project is hashed as a whole, without its installed dependencies, and an image
+/// by its digest.
 BinaryHashes hash_program_files(Deployment deployment);
 
-/// Rewrites the relative paths in command lines for a scenario file that is stored in `folder`.
+/// Rewrites the arguments that name files relative to `folder`, which holds the scenario, so that
+/// the result does not depend on how the scenario's own path is spelled. Also chooses the default
+/// of Deployment::source_root.
+void locate_program_files(Deployment& deployment, const std::filesystem::path& folder);
+
+/// Rewrites all relative paths of the host for a scenario file that is stored in `folder`.
 void relocate_program_files(Deployment& deployment, const std::filesystem::path& folder);
 
 }  // namespace ordeal::tools

@@ -20,22 +20,37 @@ Server::Server(sim::Node& node, std::shared_ptr<DeploymentState> state, const st
     : node_(node),
       state_(std::move(state)),
       group_(state_->deployment().group_of(node.id().value)),
-      arguments_(group_.versions.contains(version) ? group_.versions.at(version) : group_.command),
+      arguments_(group_.command_line(group_.versions.contains(version) ? group_.versions.at(version)
+                                                                       : group_.command)),
       supervisor_(node, state_->supervision,
                   {.start = [this] { await_readiness(launch()); },
                    .log = [this](const std::string& event) { log(event); },
                    .on_failure = [this](const ProcessFailure& failure) { on_failure(failure); },
-                   .restart = group_.restart}) {}
+                   .restart = group_.restart,
+                   .restarts_after_success = group_.restarts_after_success}) {}
+
+Server::~Server() { state_->readiness_checks.erase(node_.id()); }
 
 void Server::start() {
   node_.on_shutdown() = [this] {
     supervisor_.shut_down(state_->host(node_), stop_signals().at(group_.stop_signal));
   };
+  if (group_.name == kTestRunner) {
+    state_->host(node_);
+    return void(supervisor_.set_ready());
+  }
   add_log_rules();
-  while (!group_.after.empty() && !state_->has_started(group_.after)) node_.sleep(kPollInterval);
+  for (const std::string& other : group_.after) {
+    while (!state_->has_started(other)) node_.sleep(kPollInterval);
+  }
   node_.sleep(node_.draw("start", sim::Distribution::uniform({}, kStartSpread)));
   prepare_disk();
+  if (group_.runs_once) return run_once();
   const sim::process::JobId job = launch();
+  state_->readiness_checks[node_.id()] = [this] {
+    if (!group_.ready || !group_.ready->log.empty() || !supervisor_.revoke_readiness()) return;
+    node_.spawn("readiness", [this, job = supervisor_.job()] { await_readiness(job); });
+  };
   for (const auto& role : group_.roles) {
     if (role.second.command.empty()) continue;
     node_.spawn("role probe", [this, &role] { poll_role(role.first, role.second); });
@@ -60,10 +75,11 @@ void Server::add_log_rules() {
 
 // A marker file shows that the preparation has completed. It is lost only if the disk is wiped.
 void Server::prepare_disk() {
-  constexpr const char* kMarker = ".prepared";
+  const std::string marker =
+      (group_.unpacked_image ? kMarkerFolder : "/data") + std::string("/.prepared");
   sim::process::Host& host = state_->host(node_);
-  if ((group_.files.empty() && group_.setup.empty()) || host.has_file(kMarker)) return;
-  host.clear_disk();
+  if ((group_.files.empty() && group_.setup.empty()) || host.has_file(marker)) return;
+  if (!group_.unpacked_image) host.clear_disk();  // The volumes of an image begin with its files.
   for (const auto& [path, contents] : group_.files) {
     host.write_file(state_->expand(node_, path), state_->expand(node_, contents));
   }
@@ -76,7 +92,24 @@ void Server::prepare_disk() {
     if (status && !status->is_success()) fail("ended with " + status->text());
   }
   host.sync_disk();
-  host.write_file(kMarker, "");
+  host.write_file(marker, "");
+}
+
+// With `restart`, a job that fails is repeated.
+void Server::run_once() {
+  const sim::Time deadline = node_.kernel().now() + kSetupTimeout;
+  const auto fail = [this](const std::string& outcome) {
+    state_->fail_to_start(node_, node_.name() + ", which must succeed once, " + outcome);
+  };
+  while (!state_->supervision.has_been_ready(node_.id())) {
+    log_start();
+    const auto status = state_->run(node_, state_->command(node_, arguments_), kSetupTimeout,
+                                    [&] { fail("did not end"); });
+    if (!status || status->is_success()) break;
+    if (!group_.restart || node_.kernel().now() > deadline) fail("ended with " + status->text());
+    node_.sleep(*group_.restart);
+  }
+  become_ready();
 }
 
 sim::process::JobId Server::launch() {
@@ -88,15 +121,35 @@ sim::process::JobId Server::launch() {
       });
   command.is_pausable = true;
   command.is_starting = !state_->supervision.has_been_ready(node_.id());
+  // Like `setup`, an image's entry script prepares the disk durably. Few of them sync their work,
+  // because a real first start is long past when the power fails.
+  const bool has_entry_script = group_.unpacked_image && !group_.stated.contains("entrypoint") &&
+                                !group_.unpacked_image->entrypoint.empty();
+  if (has_entry_script && command.is_starting) {
+    command.on_exec = [this] {
+      if (!state_->supervision.has_been_ready(node_.id())) state_->host(node_).sync_disk();
+    };
+  }
   state_->log_unfinished_lines(node_);  // Of the setup command or of the previous server.
-  state_->log(node_, "[sim] starting " + arguments_.front());
+  log_start();
   return state_->start(node_, std::move(command), &supervisor_);
+}
+
+// A relative path depends on the working directory of `sim`, which the trace must not.
+void Server::log_start() {
+  const std::string& program = arguments_.front();
+  const std::size_t begin = program.starts_with('/') ? 0 : program.rfind('/') + 1;
+  state_->log(node_, "[sim] starting " + program.substr(begin));
 }
 
 void Server::log(const std::string& event) { state_->log(node_, "[sim] the server " + event); }
 
 // A server that cannot even start without faults is misconfigured, which is not a violation.
-void Server::on_failure(const ProcessFailure& failure) {
+void Server::on_failure(ProcessFailure failure) {
+  if (failure.main_status && failure.main_status->is_success() && failure.advice.empty() &&
+      !state_->deployment().project.empty())
+    failure.advice.emplace_back(
+        "If it is a job, such as a migration, give it `once: true` under `nodes`.");
   state_->log_unfinished_lines(node_);
   log(failure.description);
   const bool is_first_start = node_.kernel().machine(node_.id()).incarnation == 1 &&
@@ -123,7 +176,8 @@ void Server::on_failure(const ProcessFailure& failure) {
 }
 
 bool Server::succeeds(const Probe& probe) {
-  if (probe.port != 0) return state_->host(node_).is_listening(probe.port);
+  if (probe.port != 0 && !state_->host(node_).is_listening(probe.port)) return false;
+  if (probe.command.empty()) return true;
   sim::process::Command command = state_->command(node_, probe.command);
   command.on_output = nullptr;
   const auto status = state_->run(node_, std::move(command), kProbeTimeout);
@@ -142,7 +196,8 @@ void Server::await_readiness(sim::process::JobId job) {
     left = paused - before;
   }
   while (group_.ready && host.is_running(job) && !succeeds(*group_.ready)) {
-    node_.sleep(group_.ready->port != 0 ? kPollInterval : kProbeInterval);
+    const bool awaits_port = group_.ready->port != 0 && !host.is_listening(group_.ready->port);
+    node_.sleep(awaits_port ? kPollInterval : kProbeInterval);
   }
   if (host.is_running(job)) become_ready();
 }

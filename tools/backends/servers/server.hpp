@@ -19,6 +19,7 @@ class Server {
  public:
   /// `version` is a key of NodeGroup::versions. If the group has no such key, its `command` runs.
   Server(sim::Node& node, std::shared_ptr<DeploymentState> state, const std::string& version);
+  ~Server();
   void start();
 
  private:
@@ -31,9 +32,11 @@ class Server {
 
   void add_log_rules();
   void prepare_disk();
+  void run_once();
   sim::process::JobId launch();
+  void log_start();
   void log(const std::string& event);
-  void on_failure(const ProcessFailure& failure);
+  void on_failure(ProcessFailure failure);
   bool succeeds(const Probe& probe);
   void await_readiness(sim::process::JobId job);
   void become_ready();
@@ -43,7 +46,7 @@ class Server {
   sim::Node& node_;
   std::shared_ptr<DeploymentState> state_;
   const NodeGroup& group_;
-  const Arguments& arguments_;
+  const Arguments arguments_;
   std::list<LogRule> log_rules_;
   Supervisor supervisor_;
 };

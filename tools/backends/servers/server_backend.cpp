@@ -6,12 +6,38 @@
 #include "tools/backends/servers/program_files.hpp"
 #include "tools/backends/servers/server_timeline.hpp"
 #include "tools/core/scenario/backends.hpp"
+#include "tools/core/scenario/codes.hpp"
+#include "tools/core/scenario/print.hpp"
 
 namespace ordeal::tools {
 namespace {
 
 void add_new_name(std::vector<std::string>& names, const std::string& name) {
   if (!contains(names, name)) names.push_back(name);
+}
+
+// Tests end after the faults have been healed, so a run with tests always has a recovery phase.
+void allow_tests_to_end(ParseContext& context, const Fields& fields) {
+  Scenario& scenario = context.scenario;
+  if (scenario.recovery_time != sim::Duration::zero()) return;
+  scenario.recovery_time = scenario.recovery_time_max = std::chrono::milliseconds(1);
+  if (fields.find("faults") == nullptr) return;
+  context.document.warning(codes::kUnmetPrerequisite, fields.location_of("time"),
+                           "`recover: 0s` has no effect with tests",
+                           "the faults are healed, so that the tests can end");
+}
+
+// These measure from the start of the run, which would include the set-up.
+void reject_timed_checks(ParseContext& context, const Fields& fields) {
+  const Scenario& scenario = context.scenario;
+  const auto is_timed = [](const Check& check) {
+    return check.is<AvailabilityCheck>() || check.load() != nullptr;
+  };
+  if (!scenario.workload.arrivals && std::ranges::none_of(scenario.checks, is_timed)) return;
+  context.document.error(codes::kExclusiveKeys, fields.location_of("tests"),
+                         "tests cannot be combined with `arrivals`, or with checks of availability "
+                         "or load",
+                         "measure those in a scenario without `tests`");
 }
 
 class ServerBackend final : public NodeBackend {
@@ -24,6 +50,7 @@ class ServerBackend final : public NodeBackend {
                .starts_slowly = true,
                .has_fixed_configuration = true,
                .pauses_threads = true,
+               .has_dynamic_properties = true,
                .rewinding = Rewinding::replay,
                .stall_seconds_min = 100,  // The tracer's watchdog names the thread.
                .has_default_clients = false,
@@ -47,8 +74,14 @@ class ServerBackend final : public NodeBackend {
   }
 
   void read_nodes(ParseContext& context, const Fields& fields) override {
-    deployment_.groups = read_node_groups(context, *fields.find("nodes"));
-    if (deployment_.groups.empty()) return;
+    if (!read_deployment(context, fields, deployment_)) return;
+    traits_.is_application = !deployment_.project.empty();
+    traits_.has_setup_phase = deployment_.tests.has_value();
+    traits_.has_untargeted_peer = deployment_.tests && !deployment_.groups.empty();
+    if (deployment_.tests) {
+      context.scenario.run_time = std::chrono::seconds(10);
+      context.scenario.recovery_time = std::chrono::seconds(1);
+    }
     context.scenario.protocol = kDeployment;
     context.nodes_are_known = true;
     declare_names(context);
@@ -58,25 +91,41 @@ class ServerBackend final : public NodeBackend {
     if (context.spec != nullptr) read_client_program(context, fields, deployment_.client);
   }
 
+  void finish_environment(ParseContext& context, const Fields&) override {
+    locate_program_files(deployment_,
+                         std::filesystem::path(context.document.source().name()).parent_path());
+  }
+
   void finish_script(ParseContext& context, const Fields& fields) override {
+    if (deployment_.tests) allow_tests_to_end(context, fields);
     if (context.document.error_count() == 0) check_deployment(context, fields, deployment_);
   }
 
   // A server's crash must fail the run even if the scenario lists only checkers.
-  void finish_checks(ParseContext& context, const Fields&) override {
+  void finish_checks(ParseContext& context, const Fields& fields) override {
     Scenario& scenario = context.scenario;
+    if (deployment_.tests) reject_timed_checks(context, fields);
     if (has_check<AllPropertiesCheck>(scenario)) return;
     std::erase_if(scenario.checks, [](const Check& check) { return check.is<PropertyCheck>(); });
     scenario.checks.emplace_back().kind = AllPropertiesCheck{};
   }
 
   std::string nodes_text(const Scenario& scenario) const override {
-    std::string text = "nodes:\n";
-    for (const NodeGroup& group : deployment_.groups) {
-      text += "  - " + server_group_keys(for_printing(group)).text("\n    ") +
-              placement_keys(scenario, group.nodes, "\n    ") + '\n';
+    std::string text;
+    if (!deployment_.project.empty()) text += "project: " + yaml_quoted(deployment_.project) + '\n';
+    if (!deployment_.source_root.empty())
+      text += "source_root: " + yaml_quoted(deployment_.source_root) + '\n';
+    if (!deployment_.compose.empty()) text += "compose: " + yaml_quoted(deployment_.compose) + '\n';
+    const std::vector<NodeGroup>& overrides = deployment_.service_overrides;
+    std::string items;
+    for (std::size_t i = 0; i < deployment_.groups.size(); ++i) {
+      const NodeGroup& group = i < overrides.size() ? overrides[i] : deployment_.groups[i];
+      items += "  - " + server_group_keys(for_printing(group)).text("\n    ") +
+               placement_keys(scenario, deployment_.groups[i].nodes, "\n    ") + '\n';
     }
-    return text;
+    if (!items.empty()) text += "nodes:\n" + items;
+    if (!deployment_.tests) return text;
+    return text + "tests:" + test_keys(for_printing(*deployment_.tests)).block() + '\n';
   }
 
   std::shared_ptr<const NodeBackend> relocated(const std::filesystem::path& folder) const override {
@@ -96,7 +145,9 @@ class ServerBackend final : public NodeBackend {
 
   BinaryHashes binary_hashes() const override { return hash_program_files(deployment_); }
 
-  std::string system_name() const override { return deployment_.groups.front().name; }
+  std::string system_name() const override {
+    return deployment_.tests ? "tests" : deployment_.groups.front().name;
+  }
 
   DeclaredNames declared_names() const override {
     DeclaredNames names;
@@ -105,7 +156,16 @@ class ServerBackend final : public NodeBackend {
       for (const auto& failpoint : group.failpoints)
         add_new_name(names.failpoints, failpoint.first);
     }
+    if (traits_.is_application) names.failpoints.emplace_back(sim::process::kDiskChange.text);
     return names;
+  }
+
+  std::vector<std::string> idle_nodes() const override {
+    std::vector<std::string> nodes;
+    for (const NodeGroup& group : deployment_.groups) {
+      if (group.runs_once) nodes.insert(nodes.end(), group.nodes.begin(), group.nodes.end());
+    }
+    return nodes.size() < deployment_.server_count() ? nodes : std::vector<std::string>();
   }
 
   std::vector<std::vector<std::string>> interchangeable_nodes() const override {

@@ -37,7 +37,12 @@ void ServerTimeline::add(const sim::TraceEvent& event) {
   if (event.time < window_.begin || event.time > window_.end) return;
   if (event.kind == sim::EventKind::fault) return add_entry(event, event.label);
   if (!event.payload) return;
-  if (event.payload.holds<Log>()) return add_entry(event, event.payload.get<Log>().line);
+  if (event.payload.holds<Log>()) {
+    const std::string& line = event.payload.get<Log>().line;
+    // The output of a test has a section of its own.
+    if (result_.node_names[event.node.value] == kTestRunner && !line.starts_with("[sim]")) return;
+    return add_entry(event, line);
+  }
   if (event.payload.holds<sim::Segment>() && event.node != event.peer) add_segment(event);
 }
 

@@ -15,6 +15,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
+constexpr const char* kSourceRootMount = "/run/files/1";
+
 // Returns true if `path` is, or is a link to, a file that each node's kernel provides.
 bool is_kernel_file(const std::string& path) {
   constexpr int kLinksMax = 40;
@@ -49,7 +51,23 @@ std::string relative_file(const fs::path& file, const fs::path& folder) {
   return error ? file : (parent / file.filename()).lexically_normal();
 }
 
-Launcher::Launcher(const std::vector<std::vector<std::string>>& command_lines, Files files) {
+std::string relative_path(const fs::path& path, const fs::path& folder) {
+  // The path to `folder` or to one of its ancestors must not depend on their names.
+  std::error_code error;
+  const fs::path here = fs::current_path(error);
+  std::string text = fs::proximate(here / path, here / folder, error);
+  if (error || text.find_first_not_of("./") != std::string::npos)
+    text = relative_file(path, folder);
+  if (text.size() > 1 && text.ends_with('/')) text.pop_back();
+  const bool has_prefix = text == "." || text == ".." || text.starts_with("../") || text[0] == '/';
+  return has_prefix ? text : "./" + text;
+}
+
+Launcher::Launcher(const std::vector<std::vector<std::string>>& command_lines, Files files,
+                   const std::string& source_root) {
+  std::error_code ignored;
+  if (!source_root.empty())
+    options_.mounts[kSourceRootMount] = source_root_ = fs::canonical(source_root, ignored);
   options_.owns_process = true;
   options_.visible_paths = search_path().visible_paths;
   for (const std::vector<std::string>& arguments : command_lines) {
@@ -66,8 +84,21 @@ void Launcher::add_file(const std::string& argument, Files files) {
     options_.visible_paths.push_back(argument);
     options_.visible_paths.push_back(fs::canonical(argument, ignored));
   }
-  if (!fs::is_regular_file(argument, ignored) || programs_.contains(argument)) return;
+  const bool is_program = programs_.contains(argument);
+  const bool is_in_path = is_program && argument.find('/') == std::string::npos;
+  if (!fs::is_regular_file(argument, ignored) || is_in_path) return;
   const fs::path file = fs::canonical(argument, ignored);
+  const fs::path named =
+      fs::canonical(fs::absolute(argument).parent_path(), ignored) / fs::path(argument).filename();
+  // The interpreter of a virtual environment is a link, whose own location selects the packages.
+  const bool keeps_link = fs::exists(named.parent_path().parent_path() / "pyvenv.cfg", ignored);
+  const std::string inside = (keeps_link ? named : file).lexically_relative(source_root_);
+  if (!argument.starts_with('/') && !inside.empty() && !inside.starts_with("../")) {
+    if (keeps_link) options_.visible_paths.insert(options_.visible_paths.end(), {file, named});
+    files_[argument] = kSourceRootMount + ('/' + inside);
+    return;
+  }
+  if (is_program) return;
   const bool is_script = argument.starts_with('/') && ::access(argument.c_str(), X_OK) != 0 &&
                          file.has_extension() && !argument.starts_with("/usr/") &&
                          !argument.starts_with("/etc/");
@@ -93,14 +124,19 @@ void Launcher::pause_threads(const Scenario& scenario) {
   options_.pauses = scenario.thread_pauses;
 }
 
-sim::process::Host& Launcher::host(sim::Node& node) const {
+sim::process::Host& Launcher::host(
+    sim::Node& node, const std::function<void(sim::process::HostOptions&)>& configure) const {
+  if (sim::process::Host* existing = sim::process::Host::of(node)) return *existing;
   try {
-    return sim::process::Host::create(node, options_);
+    sim::process::HostOptions options = options_;
+    if (configure) configure(options);
+    return sim::process::Host::create(node, options);
   } catch (const std::runtime_error& error) {
-    node.kernel().fail(
-        sim::FailureKind::program,
-        node_error_text(NodeError::cannot_start, "this machine cannot run traced programs",
-                        {error.what()}, {}));
+    const std::string title = dynamic_cast<const sim::process::MountError*>(&error) != nullptr
+                                  ? "a volume of " + node.name() + " cannot be mounted"
+                                  : "this machine cannot run traced programs";
+    node.kernel().fail(sim::FailureKind::program,
+                       node_error_text(NodeError::cannot_start, title, {error.what()}, {}));
     throw;
   }
 }

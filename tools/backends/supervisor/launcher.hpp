@@ -7,6 +7,7 @@
 //   mounted.
 
 #include <filesystem>
+#include <functional>
 #include <map>
 #include <string>
 #include <string_view>
@@ -31,17 +32,20 @@ class Launcher {
     in_place,   ///< Absolute paths are kept if possible, so that a script can import "../library".
   };
 
-  /// Prepares all command lines that any node may run.
+  /// Prepares all command lines that any node may run. The files below `source_root`, unless that
+  /// is empty, share one mount of that folder, so that they can refer to each other.
   explicit Launcher(const std::vector<std::vector<std::string>>& command_lines,
-                    Files files = Files::relocated);
+                    Files files = Files::relocated, const std::string& source_root = "");
 
   /// Applies the scenario's `thread_pauses` to the commands that are marked as pausable.
   /// REQUIRES: no host has been created.
   void pause_threads(const Scenario& scenario);
 
   /// Returns the node's host, creating it first if needed. Fails the run if tracing is unavailable.
-  /// REQUIRES: called from a fiber.
-  sim::process::Host& host(sim::Node& node) const;
+  /// `configure`, unless it is null, adapts the options of a new host.
+  /// REQUIRES: the host exists, or this is called from a fiber.
+  sim::process::Host& host(
+      sim::Node& node, const std::function<void(sim::process::HostOptions&)>& configure = {}) const;
   /// Builds a Command from `arguments` and the environment `variables`. The caller sets its
   /// callbacks.
   sim::process::Command command(std::vector<std::string> arguments,
@@ -56,6 +60,7 @@ class Launcher {
   std::string text_of(const sim::process::Executable& executable) const;
 
   sim::process::HostOptions options_;
+  std::filesystem::path source_root_;
   std::map<std::string, std::string> files_;     // The paths in the sandbox, by argument.
   std::map<std::string, std::string> programs_;  // Likewise, for programs found in PATH.
 };
@@ -67,6 +72,9 @@ bool is_host_file(const std::string& path);
 /// Returns the path of `file` relative to `folder`. Both may be relative to the working directory.
 /// Symbolic links are resolved in folders, but not in the file's own name.
 std::string relative_file(const std::filesystem::path& file, const std::filesystem::path& folder);
+
+/// Like relative_file(), but also for a folder. The result begins with a dot.
+std::string relative_path(const std::filesystem::path& path, const std::filesystem::path& folder);
 
 /// Returns a warning for each feature of Linux that a traced program used and that is not
 /// simulated.

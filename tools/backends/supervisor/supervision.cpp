@@ -9,6 +9,7 @@ namespace {
 
 // An incarnation that becomes ready late is watched for this long, because it may crash at once.
 constexpr sim::Duration kObservationTime = std::chrono::seconds(1);
+constexpr int kCrashLoopExits = 3;
 
 }  // namespace
 
@@ -50,12 +51,25 @@ bool SupervisionCheck::is_awaited(sim::NodeId id) const {
   if (node.unready_since)
     return !is_overdue(id) && (*node.unready_since <= last_start || !has_recovered(node));
   if (node.restarts_at) return std::max(world_.now(), *node.restarts_at) <= last_start;
+  if (world_.now() < node.stable_at && node.stable_at <= last_start + kStableUptime) return true;
   return node.first_ready && *node.first_ready > healed_at_ &&
          world_.now() - *node.first_ready < kObservationTime;
 }
 
+// Once the run has been extended, only the failures since then count.
+bool SupervisionCheck::is_in_crash_loop(const SupervisedNode& node) const {
+  const auto is_recent = [this](sim::Time at) {
+    return at >= waiting_since_.value_or(sim::Time{});
+  };
+  return (node.restarts_at || world_.now() < node.stable_at) &&
+         std::ranges::count_if(node.failed_exits, is_recent) >= kCrashLoopExits;
+}
+
 bool SupervisionCheck::is_overdue(sim::NodeId id) const {
   const SupervisedNode& node = supervision_.nodes.at(id);
+  if (waiting_since_ && is_in_crash_loop(node) &&
+      node.restarts_at.value_or(node.failed_exits.back()) > *waiting_since_ + kReadyTimeout)
+    return true;
   return waiting_since_ && node.unready_since && !node.is_shutting_down &&
          world_.now() - std::max(calm_since_, *node.unready_since) >= kReadyTimeout;
 }
@@ -70,6 +84,14 @@ sim::Duration SupervisionCheck::extend_run() {
 std::string SupervisionCheck::describe(sim::NodeId id) const {
   const SupervisedNode& node = supervision_.nodes.at(id);
   const std::string& name = world_.node(id).name();
+  if (node.unready_since && node.is_rechecked)
+    return name + " is no longer ready: " + unmet_condition_(id);
+  const bool was_ready_lately =
+      !node.failed_exits.empty() && node.last_ready > node.failed_exits.front();
+  if (is_in_crash_loop(node) && (was_ready_lately || !node.unready_since)) {
+    return name + " keeps failing: it has ended " + counted(node.failed_exits.size(), "time") +
+           " in a row, last with " + node.last_failure;
+  }
   if (node.unready_since) {
     return name + " never became ready" + (node.last_ready ? " after its restart: " : ": ") +
            unmet_condition_(id);
@@ -83,7 +105,8 @@ std::optional<std::vector<UnreadyNode>> SupervisionCheck::unready_nodes() const 
   std::vector<UnreadyNode> unready;
   for (const auto& [id, node] : supervision_.nodes) {
     const bool is_stopped = node.is_shutting_down || (node.restarts_at && !node.unready_since);
-    if (!world_.is_up(id) || (!is_stopped && !node.unready_since)) continue;
+    if (!world_.is_up(id) || (!is_stopped && !node.unready_since && !is_in_crash_loop(node)))
+      continue;
     const sim::Duration usual = 2 * node.first_startup + std::chrono::seconds(1);
     const bool is_late = !waiting_since_ && node.unready_since && !world_.is_paused(id) &&
                          world_.now() - *node.unready_since > usual;

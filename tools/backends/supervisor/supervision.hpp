@@ -13,6 +13,9 @@
 
 namespace ordeal::tools {
 
+/// A process that has run for this long is not in a crash loop.
+inline constexpr sim::Duration kStableUptime = std::chrono::seconds(10);
+
 /// The state of a node's program. It outlives the incarnations of the node.
 struct SupervisedNode {
   /// The first start that has not been followed by readiness. Unset if there is none.
@@ -24,6 +27,14 @@ struct SupervisedNode {
   bool is_launched = false;              ///< False until this incarnation has started a process.
   bool is_shutting_down = false;         ///< This incarnation has been asked to stop.
   bool has_failed = false;               ///< It has ended without an excuse, and not started again.
+  bool is_rechecked = false;  ///< `unready_since` is the time of a second check, not of a start.
+  /// The times of the latest exits that `restart` has excused, if they were failures and came in
+  /// quick succession.
+  std::vector<sim::Time> failed_exits;
+  std::string last_failure;  ///< E.g. "exit code 1".
+  /// After a failure or a fault, a program with `restart` is watched until this time. If it is
+  /// still running then, the series of failures ends.
+  sim::Time stable_at{};
 };
 
 struct Supervision {
@@ -81,6 +92,7 @@ class SupervisionCheck {
   bool has_any_failed() const;
   bool is_awaited(sim::NodeId id) const;
   bool is_overdue(sim::NodeId id) const;
+  bool is_in_crash_loop(const SupervisedNode& node) const;
   bool has_recovered(const SupervisedNode& node) const;
   std::string describe(sim::NodeId id) const;
 

@@ -1,5 +1,6 @@
 #include "tools/backends/supervisor/supervisor.hpp"
 
+#include <algorithm>
 #include <array>
 #include <csignal>
 #include <utility>
@@ -32,7 +33,12 @@ Supervisor::Supervisor(sim::Node& node, Supervision& supervision, Options option
       options_(std::move(options)) {
   state_.unready_since = node.kernel().now();
   state_.restarts_at = state_.first_ready = std::nullopt;
-  state_.is_launched = state_.is_shutting_down = state_.has_failed = false;
+  state_.is_launched = state_.is_shutting_down = state_.has_failed = state_.is_rechecked = false;
+}
+
+Supervisor::~Supervisor() {
+  if (state_.is_launched && !state_.restarts_at && node_.kernel().now() >= state_.stable_at)
+    state_.failed_exits.clear();
 }
 
 sim::process::JobId Supervisor::launch(sim::process::Host& host, sim::process::Command command) {
@@ -44,8 +50,12 @@ sim::process::JobId Supervisor::launch(sim::process::Host& host, sim::process::C
   has_had_disk_error_ = false;
   if (!state_.unready_since) state_.unready_since = launched_at_;
   state_.restarts_at.reset();
+  const bool follows_fault =
+      !state_.is_launched && node_.kernel().machine(node_.id()).incarnation > 1;
+  const bool is_watched = options_.restart && (follows_fault || !state_.failed_exits.empty());
+  state_.stable_at = is_watched ? launched_at_ + kStableUptime : launched_at_;
   state_.is_launched = true;
-  state_.has_failed = false;
+  state_.has_failed = state_.is_rechecked = false;
   return job_ = host.start(std::move(command));
 }
 
@@ -57,19 +67,36 @@ bool Supervisor::set_ready() {
   return true;
 }
 
+bool Supervisor::revoke_readiness() {
+  if (host_ == nullptr || !host_->is_running(job_) || state_.unready_since ||
+      state_.is_shutting_down)
+    return false;
+  state_.unready_since = node_.kernel().now();
+  return state_.is_rechecked = true;
+}
+
+void Supervisor::count_exit(ExitStatus status) {
+  if (status.is_success() || node_.kernel().now() - launched_at_ >= kStableUptime)
+    state_.failed_exits.clear();
+  if (status.is_success()) return;
+  state_.failed_exits.push_back(node_.kernel().now());
+  state_.last_failure = status.text();
+}
+
 void Supervisor::on_main_exit(ExitStatus status) {
   const bool has_orphans = host_->is_running(job_);
   host_->kill(job_);
   const bool may_be_daemon = has_orphans && status.is_success();
   const std::string event = "ended with " + status.text();
-  std::optional<sim::Duration> delay = options_.restart;
+  bool restarts = options_.restart && (options_.restarts_after_success || !status.is_success());
   if (state_.is_shutting_down && !status.is_crash()) {
     options_.log(event);
   } else if (is_excused_by_disk(status, options_.restart.has_value())) {
     ++supervision_.disk_error_exits;
     excuse(event + " after a disk error");
-    delay = delay.value_or(kRestartAfterDiskError);
-  } else if (options_.restart && !status.is_crash() && !(may_be_daemon && state_.unready_since)) {
+    restarts = true;
+  } else if (restarts && !status.is_crash() && !(may_be_daemon && state_.unready_since)) {
+    count_exit(status);
     excuse(event + ", which \"restart\" allows" +
            (has_orphans ? "; its other processes were killed" : ""));
   } else {
@@ -79,9 +106,10 @@ void Supervisor::on_main_exit(ExitStatus status) {
     fail(std::move(failure));
   }
   if (state_.is_shutting_down) return finish_shutdown();
-  if (!delay) return;
-  state_.restarts_at = node_.kernel().now() + *delay;
-  node_.after(*delay, [this] { options_.start(); });
+  if (!restarts) return;
+  const sim::Duration delay = options_.restart.value_or(kRestartAfterDiskError);
+  state_.restarts_at = node_.kernel().now() + delay;
+  node_.after(delay, [this] { options_.start(); });
 }
 
 void Supervisor::on_child_crash(ExitStatus status) {

@@ -39,24 +39,32 @@ class Supervisor {
     std::function<void(const ProcessFailure&)> on_failure;
     /// If set, the program may exit by itself, and is started again after this delay.
     std::optional<sim::Duration> restart = {};
+    bool restarts_after_success = true;  ///< If false, `restart` does not excuse the exit code 0.
   };
 
   /// REQUIRES: `supervision` outlives this object, which ends with the node's incarnation.
   Supervisor(sim::Node& node, Supervision& supervision, Options options);
+  ~Supervisor();
   Supervisor(const Supervisor&) = delete;
   Supervisor& operator=(const Supervisor&) = delete;
 
   /// Starts `command` as the node's program, which is not ready until set_ready() is called. Throws
   /// std::system_error if it cannot be executed. REQUIRES: no earlier program is running.
   sim::process::JobId launch(sim::process::Host& host, sim::process::Command command);
+  /// Returns the result of the last launch().
+  sim::process::JobId job() const { return job_; }
   /// Records that the program has met its readiness condition. Returns false if that was known.
   bool set_ready();
+  /// Requires set_ready() to be called again. Returns false, and does nothing, unless the program
+  /// is running and ready.
+  bool revoke_readiness();
   /// Sends `signal` to the main process, and kills the node when that has ended, or after 30 s.
   /// Blocks. `host` is the node's.
   void shut_down(sim::process::Host& host, int signal);
 
  private:
   void on_main_exit(sim::process::ExitStatus status);
+  void count_exit(sim::process::ExitStatus status);
   void on_child_crash(sim::process::ExitStatus status);
   void on_disk_error();
   bool is_excused_by_disk(sim::process::ExitStatus status, bool may_abort) const;

@@ -62,7 +62,7 @@ std::optional<ResumedRun> resume(const ReferencedRun& referenced, int jobs) {
   if (rewinding == Rewinding::replay) continuations = {10, jobs, 300};
   // A continuation gets as much time as the run had. Given a day, all of them would fail.
   Scenario scenario = validated.scenario;
-  if (!result.ended_by.empty()) scenario.run_time = result.simulated;
+  if (!result.ended_by.empty()) scenario.run_time = result.simulated - result.setup_time;
   const auto bound = find_failure_probability(
       scenario, *validated.spec, options, violation_of(result), broken_at(result), continuations);
   if (!bound) return {};

@@ -20,7 +20,7 @@ namespace fs = std::filesystem;
 
 constexpr const char* kInitWorkflow = ".github/workflows/ordeal.yml";
 constexpr const char* kInitFaults =
-    "faults: [{every: 1s..4s, random: [kill, crash, partition, pause], for: 200ms..2s}]\n";
+    "faults: [{every: 1s..4s, random: [kill, crash, isolate, pause], for: 200ms..2s}]\n";
 
 // Returns `word` as a YAML scalar that is valid in a flow list, and is read as a string.
 std::string flow_scalar(const std::string& word) {
@@ -32,7 +32,11 @@ std::string flow_scalar(const std::string& word) {
 }
 
 std::string initial_scenario(const std::string& compose, const Args& test_command) {
-  const std::string command = '[' + joined(test_command, ", ", flow_scalar) + "]\n";
+  const std::string command =
+      '[' +
+      joined(test_command, ", ",
+             [](const std::string& word) { return flow_scalar(escape_placeholders(word)); }) +
+      "]\n";
   std::string text = "sim: 1\n";
   if (compose.empty()) {
     text +=
@@ -47,6 +51,8 @@ std::string initial_scenario(const std::string& compose, const Args& test_comman
   text += "tests:\n  # Repeated under faults. If the tests do not retry, add `may_fail: true`.\n";
   text += "  parallel: " + command;
   text += "  # Run once more after all faults have healed.\n  finally: " + command;
+  if (const Args volumes = cache_volumes(test_command); !volumes.empty())
+    text += "  volumes: [" + joined(volumes, ", ", flow_scalar) + "]\n";
   return text + (compose.empty() ? "" : kInitFaults) + "seeds: 10\n";
 }
 

@@ -1,6 +1,7 @@
 #include "tools/commands/init/project_kinds.hpp"
 
 #include <filesystem>
+#include <map>
 #include <nlohmann/json.hpp>
 
 #include "tools/backends/containers/variables.hpp"
@@ -30,6 +31,8 @@ Words node_test_command() {
   if (!scripts.contains("test") || !scripts["test"].is_string()) return {};
   const std::string script = scripts["test"];
   if (script.empty() || script.find("no test specified") != std::string::npos) return {};
+  if (script.find("--watchAll") != std::string::npos)
+    return {"npm", "test", "--", "--watchAll=false"};
   // Node alone starts faster than through npm, but only npm runs a shell and the hooks.
   const bool needs_npm = !script.starts_with("node ") || scripts.contains("pretest") ||
                          scripts.contains("posttest") ||
@@ -120,6 +123,16 @@ std::vector<std::string> detect_test_command() {
     if (Words command = kind.test_command(); !command.empty()) return command;
   }
   return {};
+}
+
+// On a node, HOME is /data.
+std::vector<std::string> cache_volumes(const std::vector<std::string>& test_command) {
+  const std::map<std::string, Words> folders = {{"go", {"go/pkg/mod", ".cache/go-build"}},
+                                                {"cargo", {".cargo", ".rustup"}}};
+  const auto found = folders.find(test_command.front());
+  Words volumes = found != folders.end() ? found->second : Words();
+  for (std::string& folder : volumes) folder = "~/" + folder + ":/data/" + folder;
+  return volumes;
 }
 
 std::vector<std::string> detect_install_commands() {

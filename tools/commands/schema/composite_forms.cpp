@@ -81,7 +81,8 @@ KeySet check_keys() {
   return keys;
 }
 
-KeySpec graph_section(const std::string& name) {
+KeySpec backend_section(const std::string& name) {
+  if (name == "tests") return key(name, test_section_type());
   return *make_service_graph_backend(nullptr)->node_keys().find(name);
 }
 
@@ -206,8 +207,8 @@ Json Writer::composite(const Codec& type) {
       return map(all_client_keys());
     case Form::version:
       return map(all_version_keys());
-    case Form::graph:
-      return of(graph_section(type.id).codec);
+    case Form::section:
+      return of(backend_section(type.id).codec);
     default:
       static const std::map<Form, Json (Writer::*)()> others = {
           {Form::distribution, &Writer::distribution},

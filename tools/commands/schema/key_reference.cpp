@@ -78,8 +78,8 @@ void add_nodes(KeyReference& reference) {
   reference.add("A group of servers", "nodes.GROUP", make_server_backend()->node_keys(), false);
   reference.add("A node of a running system", "nodes.NODE", make_running_backend()->node_keys(),
                 false);
-  for (const char* name : {"services", "requests"}) {
-    reference.add_nested(name, schema::graph_section(name).codec, false);
+  for (const char* name : {"tests", "services", "requests"}) {
+    reference.add_nested(name, schema::backend_section(name).codec, false);
   }
   reference.add("clients", schema::all_client_keys(), true);
 }

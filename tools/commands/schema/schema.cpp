@@ -154,7 +154,8 @@ Json scenario_schema(const protocols::ProtocolCatalog& specs) {
                           open_map({{"run", run_type(specs, false)}}));
   std::vector<Json> constraints = {
       open_map({{"nodes", nodes}}),
-      when(having("services"), having_one({"nodes", "services"}), having("nodes"))};
+      when(having("services"), having_one({"nodes", "services"}),
+           when(any_of({having("compose"), having("tests")}), Json::object(), having("nodes")))};
   for (const protocols::ProtocolEntry& entry : with_backends(specs))
     constraints.push_back(protocol_constraints(writer, entry.get()));
 

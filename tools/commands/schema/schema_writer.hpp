@@ -85,6 +85,6 @@ KeySet listed_fault_keys(const sim::FaultSpec& spec);
 /// Returns the keys of `check:`, with the types of their values.
 KeySet check_keys();
 /// Returns the section `services` or `requests`.
-KeySpec graph_section(const std::string& name);
+KeySpec backend_section(const std::string& name);
 
 }  // namespace ordeal::tools::schema

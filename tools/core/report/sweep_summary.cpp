@@ -98,12 +98,35 @@ bool SweepSummary::sets_aside(const RunRecord& record) const {
 }
 
 // An enumeration is exhaustive, so it is no weaker if some of its combinations cannot occur.
-bool SweepSummary::lacks_evidence() const {
+bool SweepSummary::has_too_few_conclusive_runs() const {
   if (set_aside_ == run_) return run_ > 0;
   return are_too_many_inconclusive(set_aside_ - impossible_, run_ - impossible_);
 }
 
+// A failed run ends early, so the assertions that it has not reached mean nothing.
+std::vector<std::string> SweepSummary::unmet_assertions() const {
+  const auto assertions = totals_.coverage.find(kAssertionsCategory);
+  const bool has_passed = run_ > 1 && run_ == with(RunVerdict::pass) + set_aside_;
+  if (!has_passed || is_search_ || assertions == totals_.coverage.end()) return {};
+  std::vector<std::string> names;
+  for (const auto& [name, is_met] : assertions->second) {
+    if (!is_met) names.push_back('"' + name + '"');
+  }
+  return names;
+}
+
 SweepSummary::Kind SweepSummary::little_evidence() const {
+  if (!has_too_few_conclusive_runs()) {
+    const std::string title = "no run reached or satisfied these assertions or tests: ";
+    return {RunVerdict::inconclusive,
+            false,
+            kLittleEvidenceCode,
+            "",
+            0,
+            title + joined(unmet_assertions(), ", "),
+            run_,
+            first_};
+  }
   const Kind* commonest = nullptr;
   for (const Kind& kind : kinds_) {
     if (!sets_aside(kind.verdict, kind.code)) continue;
@@ -268,7 +291,7 @@ std::string SweepSummary::warnings_summary(const Style& style) const {
     // Even one such warning casts doubt on a verdict.
     const bool is_serious = code == kNondeterministicCode || code == "EVD020" || code == "EVD024";
     if (!is_serious && !is_common) continue;
-    if (code == kNoEffectCode && covers_faults) continue;
+    if ((code == kNoEffectCode && covers_faults) || code == kUnmetAssertionCode) continue;
     out += hanging(lead("warning") + " in " + counted(group.seeds, "seed") + ", first in " +
                        std::to_string(group.first_seed) + ": ",
                    group.text);
@@ -341,7 +364,7 @@ void SweepSummary::add_confidence(const std::vector<std::string>& failpoints, Js
     json["fault_effects"] = fault_effects_json(effects);
     json["fault_warnings"] = describe_ineffective(scenario_, effects);
   }
-  if (is_fuzzed_) json["coverage"] = totals_.coverage;
+  if (is_fuzzed_ || !totals_.coverage.empty()) json["coverage"] = totals_.coverage;
   json["checks"] = tallies_json(checks());
   for (const Kind& kind : kinds_) {
     if (!sets_aside(kind.verdict, kind.code)) continue;

@@ -131,7 +131,11 @@ class SweepSummary {
     return !is_search_ && run_ > 1 && run_ == with(RunVerdict::pass) + set_aside_ &&
            !lacks_evidence();
   }
-  bool lacks_evidence() const;
+  bool has_too_few_conclusive_runs() const;
+  std::vector<std::string> unmet_assertions() const;
+  bool lacks_evidence() const {
+    return has_too_few_conclusive_runs() || !unmet_assertions().empty();
+  }
   std::uint64_t clean_seeds_needed() const;
   std::vector<std::string> never_reached(std::vector<std::string> failpoints) const;
   std::string headline(const Style& style, std::int64_t wall_ns) const;

@@ -35,7 +35,9 @@ std::string nothing_succeeded_text(std::uint64_t operations) {
 void require_evaluated_checks(const Scenario& scenario, RunResult& result) {
   for (CheckResult& check : result.checks) {
     if (check.verdict != RunVerdict::pass || check.evidence > 0) continue;
-    if (check.check.is<AllPropertiesCheck>()) continue;
+    const bool is_required =
+        check.property && check.property->required_in == protocols::RequiredIn::every_run;
+    if (check.check.is<AllPropertiesCheck>() && !is_required) continue;
     set_verdict(check, RunVerdict::inconclusive, kNotEvaluatedCode,
                 "nothing in this run could have violated it");
   }

@@ -21,6 +21,8 @@ constexpr NodeErrorCode kNodeErrorCodes[] = {{NodeError::ended, "NODE001"},
                                              {NodeError::cannot_start, "NODE008"},
                                              {NodeError::message_storm, "NODE009"},
                                              {NodeError::invalid_report, "NODE010"},
+                                             {NodeError::invalid_record, "NODE011"},
+                                             {NodeError::no_tests, "NODE012"},
                                              {NodeError::wrong_response, "RPC001"}};
 
 struct Language {

@@ -20,6 +20,8 @@ enum class NodeError {
   never_waits,     ///< the program does not wait for more input
   cannot_start,    ///< a server or client program cannot be started
   message_storm,   ///< the traffic between nodes grows without bound
+  invalid_record,  ///< a program sent a malformed record of an assertion
+  no_tests,        ///< a test command succeeded without running any test
 };
 
 /// Formats a diagnostic: the code and `title` ("NODE002: n1 wrote ..."), the indented `details`

@@ -23,6 +23,8 @@ inline constexpr const char* kUnhandledMessagesTitle = "Unhandled messages";
 /// Begins the title of a diagnostic that quotes a node's log. Its lines are wrapped only on a
 /// screen.
 inline constexpr const char* kLogTitlePrefix = "The log of ";
+/// Likewise for the output of a test.
+inline constexpr const char* kOutputTitlePrefix = "The output of ";
 /// The title of the diagnostic whose lines name log files. The report gives their paths in the
 /// run's folder, and omits the diagnostic if the run is not saved.
 inline constexpr const char* kLogFilesTitle = "Complete logs";

@@ -14,6 +14,7 @@
 #include "tools/core/run/check_run.hpp"
 #include "tools/core/run/collect_result.hpp"
 #include "tools/core/run/early_end.hpp"
+#include "tools/core/run/event_reader.hpp"
 #include "tools/core/run/healthy_nodes.hpp"
 #include "tools/core/run/programs.hpp"
 #include "tools/core/run/script.hpp"
@@ -40,6 +41,7 @@ class OngoingRun::Run {
         options_(options),
         role_number_(spec.vocabulary.role_number),
         world_(world_options(scenario, options)),
+        events_(world_, options),
         storm_detector_(world_, scenario),
         cluster_{world_, {}, scenario.variant, {}} {
     if (options.list_decisions) world_.decisions().start_recording();
@@ -48,7 +50,7 @@ class OngoingRun::Run {
     if (spec.availability.leader_condition)
       leader_condition_ = spec.availability.leader_condition(cluster_.settings);
     if (spec.add_auxiliary_nodes) spec.add_auxiliary_nodes(cluster_);
-    if (measures_cost(scenario)) metered_nodes_ = world_.node_count();
+    if (measures_cost(scenario)) events_.meter_nodes();
     if (spec.properties) properties_ = spec.properties(cluster_);
     if (spec.client) workload_ = std::make_unique<WorkloadDriver>(cluster_, spec, scenario);
     if (workload_ && options.list_decisions) workload_->record_requests();
@@ -82,18 +84,13 @@ class OngoingRun::Run {
   ~Run() { world_.end(); }
 
   void start() {
-    for (std::size_t i = 0; i < world_.node_count(); ++i) {
-      node_names_.push_back(world_.node({static_cast<std::uint32_t>(i)}).name());
-    }
-    faults_->arm();
-    draw_faults();
-    if (scenario_.each_fault) {
-      add_to_plan(scenario_.random_faults.size() + 1,
-                  sim::combination(*scenario_.each_fault, options_.seed));
-    }
+    events_.start();
+    const bool has_setup = scenario_.traits().has_setup_phase;
+    if (has_setup) next_phase_ = Phase{sim::Time{}, &Run::set_up};
+    if (!has_setup) arm_faults();
     for (const sim::NodeId node : cluster_.all_nodes()) world_.start(node);
     if (workload_) workload_->start();
-    if (script_) script_->start();
+    if (script_ && !has_setup) script_->start();
   }
 
   // Advances up to and including `instant`, or to the end of the run if that comes first.
@@ -101,35 +98,37 @@ class OngoingRun::Run {
     while (next_phase_) {
       const auto [at, take] = *next_phase_;
       const bool continues =
-          pass_checkpoints(std::min(at, instant)) && run_until(std::min(at, instant));
+          pass_checkpoints(std::min(at, instant)) && events_.run_until(std::min(at, instant));
       if (continues && instant < at) return;
       next_phase_ = continues ? (this->*take)() : std::nullopt;
     }
   }
 
   void change_seed(std::uint64_t seed) {
+    if (checkpoint_ == sim::kEndOfTime) return world_.decisions().reseed(seed);
     faults_->cancel_drawn();
-    generators_->forget_after(world_.now());
+    generators_->forget_after(world_.now() - setup_time_);
     world_.decisions().reseed(seed);
     draw_faults();
   }
 
   RunResult result() {
-    process_new_events();
     RunResult result;
+    events_.finish(result);
     result.seed = options_.seed;
     result.trace.digest = world_.trace().digest();
     result.trace.prefix_digest = prefix_digest_.value_or(result.trace.digest);
     result.trace.event_count = world_.trace().count();
     result.simulated = world_.now().time_since_epoch();
+    result.setup_time = setup_time_;
     result.ended_by = ended_by_;
     if (workload_) add_workload(result);
     if (script_) result.clients.operations_as_scripted = script_->stated_count();
     faults_->update_effects();
     result.faults = faults_->records();
-    result.fault_effects = fault_effects(scenario_, *faults_, generators_->skipped(), world_.now());
+    result.fault_effects =
+        fault_effects(scenario_, *faults_, generators_->skipped(), world_.now() - setup_time_);
     result.cluster.roles = std::move(roles_);
-    result.cluster.traffic = std::move(traffic_);
     result.cluster.failpoints.insert(world_.failpoints().begin(), world_.failpoints().end());
     result.cluster.role_number = role_number_;
     result.cluster.nodes_needed = nodes_needed_;
@@ -138,10 +137,8 @@ class OngoingRun::Run {
     if (properties_) collect_properties(*properties_, *had_time_to_converge_, result);
     result.failure = world_.failure();
     if (result.failure) storm_detector_.explain_livelock(*result.failure);
-    result.node_names = node_names_;
     warn_of_unhandled(world_, result);
     warn_of_damage(world_, result);
-    result.trace.events = std::move(events_);
     result.choices.decisions = world_.decisions().records();
     result.choices.plan = std::move(plan_);
     result.choices.thread_pauses = std::move(thread_pauses_);
@@ -186,6 +183,20 @@ class OngoingRun::Run {
     sim::Time at;
     NextPhase (Run::*take)();
   };
+  NextPhase set_up() {
+    setup_time_ = world_.now().time_since_epoch();
+    const protocols::SetupState state = properties_->advance_setup();
+    if (state == protocols::SetupState::failed) return std::nullopt;
+    if (state == protocols::SetupState::running)
+      return Phase{world_.now() + std::chrono::seconds(1), &Run::set_up};
+    arm_faults();
+    if (script_) script_->start();
+    return prefix_phase();
+  }
+  Phase prefix_phase() const {
+    return {sim::Time{setup_time_} + std::min(scenario_.run_time / 4, kPrefixMax),
+            &Run::end_prefix};
+  }
   NextPhase end_prefix() {
     prefix_digest_ = world_.trace().digest();
     if (options_.part == RunPart::beginning) return std::nullopt;
@@ -241,7 +252,7 @@ class OngoingRun::Run {
     if (!now.is_update_pending || world_.now() - now.waiting_since >= kProgressTimeout) return {};
     return Phase{world_.now() + std::chrono::milliseconds(50), &Run::await_progress};
   }
-  sim::Time healing_time() const { return sim::Time{} + scenario_.run_time; }
+  sim::Time healing_time() const { return sim::Time{setup_time_} + scenario_.run_time; }
   std::optional<sim::Time> recovery_step(sim::Duration limit) const {
     return next_recovery_step(workload_end_, world_.now(), workload_end_ + limit);
   }
@@ -251,8 +262,8 @@ class OngoingRun::Run {
   // if a violation calls for that, or draws the random faults up to the next checkpoint. Their
   // times do not depend on how the caller advances the run. Returns false if the run has ended.
   bool pass_checkpoints(sim::Time end) {
-    while (checkpoint_ <= end && checkpoint_ < sim::Time{} + scenario_.run_time) {
-      if (!run_until(checkpoint_)) return false;
+    while (checkpoint_ <= end && checkpoint_ < healing_time()) {
+      if (!events_.run_until(checkpoint_)) return false;
       const std::optional<Violation> violation = final_violation();
       if (violation && violation->at + kGracePeriod <= checkpoint_) {
         ended_by_ = violation->check;
@@ -285,9 +296,21 @@ class OngoingRun::Run {
     }
   }
 
+  void arm_faults() {
+    checkpoint_ = world_.now() + kGracePeriod;
+    faults_->arm();
+    draw_faults();
+    if (scenario_.each_fault) {
+      add_to_plan(scenario_.random_faults.size() + 1,
+                  sim::combination(*scenario_.each_fault, options_.seed));
+    }
+    if (properties_) properties_->before_faults(*faults_);
+  }
+
   void draw_faults() {
     std::size_t source = 0;
-    for (std::vector<sim::PlannedFault>& faults : generators_->draw(world_.now(), checkpoint_)) {
+    for (std::vector<sim::PlannedFault>& faults :
+         generators_->draw(world_.now() - setup_time_, checkpoint_ - setup_time_)) {
       add_to_plan(++source, std::move(faults));
     }
   }
@@ -297,42 +320,13 @@ class OngoingRun::Run {
     faults_->add(source, std::move(faults));
   }
 
-  // Like World::run_until(). If events are being observed, advances in short time slices so that
-  // few events are buffered. Observers are not called when an event is emitted, because that
-  // happens on a fiber's small stack.
-  bool run_until(sim::Time end) {
-    if (!world_.trace().keeps_events()) return world_.run_until(end);
-    constexpr std::size_t kFew = 1'000;
-    constexpr std::size_t kMany = 10'000;
-    while (true) {
-      const sim::Time now = world_.now();
-      const bool is_last = end - now <= batch_span_;
-      if (!world_.run_until(is_last ? end : now + batch_span_)) return false;
-      const std::size_t seen = process_new_events();
-      if (is_last) return true;
-      if (seen < kFew) batch_span_ *= 2;
-      if (seen > kMany) batch_span_ = std::max(batch_span_ / 2, sim::Duration(1));
-    }
-  }
-
-  // Processes the events emitted since the last call and returns their number.
-  std::size_t process_new_events() {
-    world_.trace().take_events(new_events_);
-    for (sim::TraceEvent& event : new_events_) {
-      ++seen_;
-      count_traffic(event, metered_nodes_, traffic_);
-      if (options_.on_event) options_.on_event(seen_, event, {&node_names_});
-      if (options_.keep_events) events_.push_back(std::move(event));
-    }
-    return new_events_.size();
-  }
-
   const Scenario& scenario_;
   const RunOptions& options_;
   const std::string role_number_;
   std::vector<NodesNeeded> nodes_needed_;
   protocols::LeaderCondition leader_condition_;
   sim::World world_;
+  EventReader events_;
   StormDetector storm_detector_;
   protocols::Cluster cluster_;
   std::deque<protocols::Cluster> versions_;
@@ -344,24 +338,16 @@ class OngoingRun::Run {
   std::vector<sim::PlannedFault> plan_;
   std::vector<sim::process::ThreadPause> thread_pauses_;
   std::optional<sim::FaultGenerators> generators_;
-  sim::Time checkpoint_ = sim::Time{} + kGracePeriod;  // the next one
+  sim::Duration setup_time_{};
+  sim::Time checkpoint_ = sim::kEndOfTime;  // the next one, once the fault phase has begun
   std::string ended_by_;
   std::vector<RoleChange> roles_;
-  std::size_t metered_nodes_ = 0;  // the number of servers if the run measures its cost
-  Traffic traffic_;
   std::vector<std::uint64_t> message_counts_;
-  std::vector<std::string> node_names_;
   std::optional<std::uint64_t> prefix_digest_;
-  NextPhase next_phase_ =
-      Phase{sim::Time{} + std::min(scenario_.run_time / 4, kPrefixMax), &Run::end_prefix};
+  NextPhase next_phase_ = prefix_phase();
   bool is_healed_ = false;
   sim::Time workload_end_{};
   std::optional<bool> had_time_to_converge_;  // set by check_final_state()
-
-  sim::Duration batch_span_ = std::chrono::milliseconds(1);
-  std::vector<sim::TraceEvent> new_events_;  // the batch of events being processed
-  std::uint64_t seen_ = 0;
-  std::vector<sim::TraceEvent> events_;
 };
 
 OngoingRun::OngoingRun(const Scenario& scenario, const protocols::ProtocolSpec& spec,

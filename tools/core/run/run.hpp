@@ -208,6 +208,7 @@ struct RunResult {
   std::vector<protocols::Warning> warnings;
   protocols::Determinism determinism = protocols::Determinism::full;
   sim::Duration simulated{};
+  sim::Duration setup_time{};  ///< see BackendTraits::has_setup_phase
   /// The check whose violation ended the run early (see early_end.hpp), or empty if none did.
   std::string ended_by;
 

@@ -77,6 +77,14 @@ void add_spin(const sim::Failure& failure, RunRecord& record) {
   record.line = 0;
 }
 
+// Records which of the properties that a sweep requires were reached.
+void add_assertions(const RunResult& result, RunRecord& record) {
+  for (const protocols::Property& property : result.protocol.properties) {
+    if (property.required_in == protocols::RequiredIn::some_run)
+      record.coverage[kAssertionsCategory][property.name] = property.checks > 0;
+  }
+}
+
 }  // namespace
 
 RunRecord record_of(const Scenario& scenario, const RunResult& result) {
@@ -111,6 +119,7 @@ RunRecord record_of(const Scenario& scenario, const RunResult& result) {
   }
   record.fault_effects = result.fault_effects;
   record.failpoints.assign(result.cluster.failpoints.begin(), result.cluster.failpoints.end());
+  add_assertions(result, record);
   record.diagnostics = result.protocol.diagnostics;
   record.warnings = result.warnings;
   record.unused_overrides = result.choices.unused_overrides;

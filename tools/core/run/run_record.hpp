@@ -22,6 +22,11 @@ inline constexpr std::string_view kNondeterministicCode = "EVD011";
 /// The code of a run that fails in a sweep and passes alone.
 inline constexpr std::string_view kSurvivingStateCode = "EVD014";
 
+/// The code of the warning that a run did not satisfy an assertion that a sweep requires.
+inline constexpr std::string_view kUnmetAssertionCode = "EVD041";
+/// The category of the properties that must be checked in some run of a sweep.
+inline constexpr const char* kAssertionsCategory = "assertions";
+
 /// Maps a category, such as "settings", to its items and whether each was reached.
 using Coverage = std::map<std::string, std::map<std::string, bool>>;
 
@@ -127,7 +132,7 @@ struct RunRecord {
   std::vector<FaultSummary> faults;
   std::vector<FaultEffect> fault_effects;
   std::vector<std::string> failpoints;  ///< Failpoints that were reached.
-  Coverage coverage;                    ///< Empty except in `sim fuzz`.
+  Coverage coverage;                    ///< Only kAssertionsCategory, except in `sim fuzz`.
   std::vector<protocols::Diagnostic> diagnostics;
   std::vector<Metric> metrics;  ///< Only those of load_metrics(), unless events were analyzed.
   std::vector<protocols::Warning> warnings;

@@ -59,6 +59,7 @@ void Script::on_lifecycle_change(sim::NodeId id) {
 }
 
 void Script::start() {
+  origin_ = world_.now().time_since_epoch();
   if (admin_ != nullptr) world_.start(admin_->id());
   watch();
   schedule_resume();
@@ -140,8 +141,8 @@ bool Script::attempt(const Step& step, bool mid_event) {
   switch (step.kind) {
     case StepKind::perform:
     case StepKind::begin:
-      if (step.at && world_.now() < *step.at) {
-        if (is_new) schedule_resume(*step.at - world_.now());
+      if (step.at && world_.now() < *step.at + origin_) {
+        if (is_new) schedule_resume(*step.at + origin_ - world_.now());
         return false;
       }
       if (!progress_.is_requested && !is_free(step)) return false;

@@ -94,6 +94,7 @@ class Script {
   WorkloadDriver* workload_;
   sim::FaultDriver& faults_;
   sim::World& world_;
+  sim::Duration origin_{};  // The time of start(), from which the times of steps count.
   sim::Node* admin_ = nullptr;
   std::size_t next_ = 0;
   std::uint64_t cause_ = 0;  // cause of the current action, when outside a node's event

@@ -9,6 +9,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "checkers/history/history.hpp"
@@ -55,7 +56,9 @@ class WorkloadDriver {
   /// longer workload has not yet made up for that.
   bool needs_more_updates() const;
   /// From now on, a process doubles its timeout after each indeterminate operation.
-  void start_backoff() { is_backing_off_ = true; }
+  void start_backoff() {
+    if (!std::exchange(is_backing_off_, true)) healed_at_ = world_.now();
+  }
   /// Stops processes from starting new operations. Pending operations continue.
   void stop_new_operations();
   /// Starts the final reads selected by `Workload::final_reads`. Each client first finishes its
@@ -192,6 +195,7 @@ class WorkloadDriver {
   bool is_set_up_ = false;
   bool is_stopping_ = false;
   bool is_backing_off_ = false;
+  sim::Time healed_at_{};  // Set when the backoff starts.
   bool has_tried_update_ = false;
   bool has_data_at_risk_ = false;  // an operation from before the healing wrote or read data
   bool is_history_over_ = false;

@@ -70,7 +70,7 @@ bool WorkloadDriver::must_hold_new_operations() const {
   constexpr sim::Duration kHoldMax = std::chrono::milliseconds(500);
   if (!is_backing_off_ || is_stopping_) return false;
   if (must_preserve_data()) return true;
-  const sim::Duration since_healing = world_.now().time_since_epoch() - scenario_.run_time;
+  const sim::Duration since_healing = world_.now() - healed_at_;
   return since_healing < kHoldMax && std::ranges::any_of(processes_, [](const Process& process) {
            return process.busy && process.began_before_healing;
          });

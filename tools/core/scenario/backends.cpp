@@ -26,7 +26,8 @@ const Value* selecting_value(const BackendEntry& backend, const Value& nodes) {
   if (!is_group_list || has_protocol_groups(nodes)) return nullptr;
   const auto has_key = [&](const BackendEntry& each) {
     return each.has_groups && std::ranges::any_of(nodes.items, [&](const Value& group) {
-             return group.find(each.key) != nullptr;
+             const bool has_image = each.make == &make_server_backend && group.find("image");
+             return has_image || group.find(each.key) != nullptr;
            });
   };
   return has_key(backend) || std::ranges::none_of(kBackends, has_key) ? &nodes : nullptr;
@@ -63,10 +64,24 @@ protocols::ProtocolCatalog with_backends(const protocols::ProtocolCatalog& specs
 
 std::shared_ptr<NodeBackend> select_backend(Document& document, const Fields& fields,
                                             const LoadOptions& options) {
+  const std::vector<const Key*> sections =
+      fields.value().keys_among({"compose", "project", "source_root", "tests"});
+  const Value* nodes = fields.find("nodes");
+  if (!sections.empty()) {
+    const bool has_groups = nodes == nullptr || (nodes->is_list() && !has_protocol_groups(*nodes));
+    if (!has_groups || !fields.value().keys_among({"services", "requests"}).empty()) {
+      document.error(codes::kExclusiveKeys, sections[0]->location,
+                     '"' + sections[0]->text + "\" applies only to unmodified programs",
+                     "write nodes: [{name: db, command: [COMMAND]}], or remove this key");
+      return nullptr;
+    }
+    if (options.allows_programs) return make_server_backend();
+    report_disabled_backend(document, *find_backend("servers"), *fields.find(sections[0]->text));
+    return nullptr;
+  }
   if (fields.find("services") != nullptr || fields.find("requests") != nullptr) {
     return make_service_graph_backend(nullptr);
   }
-  const Value* nodes = fields.find("nodes");
   for (const BackendEntry& backend : kBackends) {
     const Value* selecting = nodes != nullptr ? selecting_value(backend, *nodes) : nullptr;
     if (selecting == nullptr) continue;

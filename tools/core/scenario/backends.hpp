@@ -11,6 +11,7 @@
 namespace ordeal::tools {
 
 class Document;
+struct Codec;
 struct LoadOptions;
 
 /// The entry points of the modules in tools/backends. Each returns a backend that has not parsed a
@@ -20,6 +21,8 @@ std::shared_ptr<NodeBackend> make_server_backend();
 std::shared_ptr<NodeBackend> make_running_backend();
 /// `spec` is the protocol that `nodes` has selected, or null if the scenario declares `services`.
 std::shared_ptr<NodeBackend> make_service_graph_backend(const protocols::ProtocolSpec* spec);
+/// Returns the type of the section `tests`, for the schema. Belongs to the backend of servers.
+Codec test_section_type();
 
 /// A backend that starts external programs. It brings its own ProtocolSpec, which is in no catalog.
 struct BackendEntry {

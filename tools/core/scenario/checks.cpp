@@ -266,7 +266,7 @@ std::optional<std::string> read_expected_violation(ParseContext& context, const 
 }
 
 KeySet expect_keys(Expectation& expect) {
-  return {key("violation", as::reference(expect.violation_name, read_expected_violation),
+  return {key("violation", as::check_name(expect.violation_name, read_expected_violation),
               "a code such as LIN001, a checker or a property")
               .required("expect: {violation: LIN001}")};
 }
@@ -373,7 +373,7 @@ std::optional<std::string> read_violation(ParseContext& context, const Value& va
   const Strings properties = property_names(context);
   known.insert(known.end(), properties.begin(), properties.end());
   known.insert(known.end(), tokens.begin(), tokens.end());
-  if (contains(known, *subject)) return subject;
+  if (contains(known, *subject) || context.scenario.traits().has_dynamic_properties) return subject;
   report_unknown(context.document, codes::kNoSuchViolation, value.location, "unknown violation",
                  *subject, known,
                  "write a code such as LIN001, or a checker's or a property's name");

@@ -7,6 +7,7 @@
 #include "tools/core/scenario/arrivals.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/print.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 
@@ -166,6 +167,14 @@ Codec reference(Field<std::string> field,
                 std::optional<std::string> (*parse)(ParseContext&, const Value&), Form form) {
   const auto look_up = [=](const Input& in) { return parse(in.context, in.value); };
   return bound(form, field, look_up, std::identity());
+}
+
+Codec check_name(Field<std::string> field,
+                 std::optional<std::string> (*parse)(ParseContext&, const Value&)) {
+  const std::string name = field.get().value_or("");
+  const bool is_plain = name.empty() || (is_letter(name[0]) && !is_implicit_boolean(name) &&
+                                         name != "null" && has_only_word_characters(name, "-_./"));
+  return is_plain ? reference(field, parse) : quoted(reference(field, parse));
 }
 
 Codec node(Field<std::string> field, bool allow_client) {

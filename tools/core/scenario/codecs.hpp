@@ -101,6 +101,9 @@ Codec name(Field<std::string> field);
 Codec reference(Field<std::string> field,
                 std::optional<std::string> (*parse)(ParseContext&, const Value&),
                 Form form = Form::text);
+/// A reference to a check or a property. Prints it in quotation marks unless it is a plain name.
+Codec check_name(Field<std::string> field,
+                 std::optional<std::string> (*parse)(ParseContext&, const Value&));
 Codec node(Field<std::string> field, bool allow_client);
 Codec nodes(Field<Strings> field, bool allow_client);
 /// Prints the value of `codec` in quotation marks.

@@ -97,6 +97,8 @@ constexpr std::array kCodes = {
     ScenarioCodeSpec{kInvalidCompose,
                      "A value in the compose file, or in an environment file or Dockerfile that it "
                      "names, is invalid or refers to something that does not exist."},
+    ScenarioCodeSpec{kBadImage,
+                     "An image cannot be found or unpacked, or it does not have the user."},
     ScenarioCodeSpec{kAfterTheEnd, "The fault would begin after the run has ended."},
     ScenarioCodeSpec{kNodeInNoGroup,
                      "A node that is in no group of a partition keeps all of its links."},

@@ -73,6 +73,7 @@ inline constexpr std::string_view kNoSuchDomain = "SEM323";
 inline constexpr std::string_view kRunningSystem = "SEM324";
 inline constexpr std::string_view kUnsupportedCompose = "SEM340";
 inline constexpr std::string_view kInvalidCompose = "SEM341";
+inline constexpr std::string_view kBadImage = "SEM342";
 
 inline constexpr std::string_view kAfterTheEnd = "SEM410";
 inline constexpr std::string_view kNodeInNoGroup = "SEM411";

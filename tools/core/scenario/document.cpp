@@ -233,6 +233,11 @@ Diagnostic& Document::add(Severity severity, std::string_view code, const YamlLo
   return diagnostics_.back();
 }
 
+void Document::add(Diagnostic diagnostic) {
+  error_count_ += diagnostic.severity == Severity::error;
+  diagnostics_.push_back(std::move(diagnostic));
+}
+
 Diagnostic& Document::error(std::string_view code, const YamlLocation& location,
                             std::string message, std::string help) {
   ++error_count_;

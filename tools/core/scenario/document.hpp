@@ -79,6 +79,8 @@ class Document {
                     std::string help = "");
   Diagnostic& warning(std::string_view code, const YamlLocation& location, std::string message,
                       std::string help = "");
+  /// Adds a diagnostic about another file, which the scenario refers to.
+  void add(Diagnostic diagnostic);
   /// Converts `location` to a location that names the file or the `--set` option.
   SourceLocation source_location(const YamlLocation& location) const;
 

@@ -75,6 +75,37 @@ Codec among_codec(sim::RandomFaults& random) {
       .with(read, print);
 }
 
+Codec failpoints_codec(Strings& failpoints) {
+  const auto read = [&failpoints](const Input& in) {
+    for (const Value& item : list_items(in.document, in.value, "\"failpoints\" is a list of names",
+                                        "for example [disk_change]")) {
+      if (const auto name = read_failpoint(in.context, item)) failpoints.push_back(*name);
+    }
+  };
+  return as::list(Form::text).with(read, [&failpoints] { return sim::names_text(failpoints); });
+}
+
+// Returns the nodes of the scenario that are worth a fault.
+Strings busy_nodes(const ParseContext& context) {
+  Strings nodes = context.scenario.nodes;
+  for (const std::string& idle : context.backend->idle_nodes()) std::erase(nodes, idle);
+  return nodes;
+}
+
+// A quorum limits the faults of a replicated server. The services of an application have none, and
+// neither do one or two servers.
+void adapt_to_programs(const ParseContext& context, const Fields& fields,
+                       sim::RandomFaults& random) {
+  const BackendTraits& traits = context.backend->traits();
+  if (!traits.has_fixed_configuration || random.unit != sim::RandomFaults::Unit::node) return;
+  random.has_untargeted_peer = traits.has_untargeted_peer;
+  if (random.among.empty() && !context.backend->idle_nodes().empty())
+    random.among = busy_nodes(context);
+  const std::size_t count = (random.among.empty() ? context.scenario.nodes : random.among).size();
+  if (fields.find("max_down") == nullptr && (traits.is_application || count < 3))
+    random.minority_down = false;
+}
+
 }  // namespace
 
 sim::RandomFaults default_random_faults() {
@@ -121,6 +152,8 @@ KeySet enumeration_keys(sim::FaultEnumeration& each) {
       fault_id_key(each.id),
       key("each", fault_kinds_codec(each.kinds, kinds, kinds, "one of each fault"),
           "injects each of these kinds into each node at each failpoint"),
+      key("failpoints", failpoints_codec(each.failpoints), "the failpoints to use; default: all")
+          .printed_if(each.has_listed_failpoints),
       key("times", as::count(each.times, 1, 1'000),
           "the number of occurrences of each failpoint to use"),
       key("pairs", as::boolean(each.pairs), "whether to run pairs of these faults too"),
@@ -152,6 +185,7 @@ void read_random(ParseContext& context, const Value& item, std::size_t position)
                       random_faults_keys(random));
   if (!fields.read(context) || !check_fault_id_is_unique(context, item, random.id)) return;
   if (context.spec != nullptr) add_protocol_names(context.scenario, *context.spec, random);
+  adapt_to_programs(context, fields, random);
   // "all" stands for the kinds that can act; a kind that is named and cannot is an error.
   const Value& given = *item.find("random");
   const Strings kinds = std::exchange(random.kinds, {});
@@ -170,10 +204,13 @@ void read_each(ParseContext& context, const Value& item, std::size_t position) {
   const bool is_valid = Fields(document, item, "each fault", enumeration_keys(each)).read(context);
   if (!check_fault_id_is_unique(context, item, each.id) || !is_valid || context.spec == nullptr)
     return;
-  each.nodes = context.scenario.nodes;
-  each.failpoints = names_enabled_by(
-      *context.spec, settings_with_optional_features(context.scenario, *context.spec),
-      context.spec->vocabulary.failpoints);
+  each.nodes = busy_nodes(context);
+  each.has_listed_failpoints = !each.failpoints.empty();
+  if (!each.has_listed_failpoints) {
+    each.failpoints = names_enabled_by(
+        *context.spec, settings_with_optional_features(context.scenario, *context.spec),
+        context.spec->vocabulary.failpoints);
+  }
   if (each.failpoints.empty()) {
     document.error(codes::kNoSuchFailpoint, item.location,
                    context.spec->name + " has no failpoints",

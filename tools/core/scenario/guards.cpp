@@ -19,6 +19,11 @@ std::optional<std::string> read_fault_id(ParseContext& context, const Value& val
   return std::nullopt;
 }
 
+std::optional<std::string> read_reached_property(ParseContext& context, const Value& value) {
+  if (!context.scenario.traits().has_dynamic_properties) return read_property(context, value);
+  return read_text(context.document, value, "the name of a property");
+}
+
 KeySet condition_keys(FailureCondition& condition) {
   using Kind = FailureCondition::Kind;
   const bool is_fault = condition.kind == Kind::fault;
@@ -34,7 +39,7 @@ KeySet condition_keys(FailureCondition& condition) {
       key("failpoint", as::quoted(as::reference(condition.name, read_failpoint)),
           "the protocol reached this failpoint")
           .printed_if(condition.kind == Kind::failpoint),
-      key("property", as::reference(condition.name, read_property),
+      key("property", as::check_name(condition.name, read_reached_property),
           "this property became true or was exercised")
           .printed_if(condition.kind == Kind::property)};
   keys.set_print_order({"role", "node"});
@@ -79,7 +84,7 @@ std::optional<std::string> read_broken_check(ParseContext& context, const Value&
 }
 
 KeySet guard_keys(RegressionGuard& guards) {
-  return {key("breaks", as::reference(guards.breaks, read_broken_check),
+  return {key("breaks", as::check_name(guards.breaks, read_broken_check),
               "the violated check: a code, a checker or a property")
               .required("guards: {breaks: linearizable}"),
           key("reached", as::maps(guards.reached, condition_keys, read_reached),

@@ -47,8 +47,8 @@ enum class Form : std::uint8_t {
   // These have parameters in the Codec.
   count, decimal, choice, list, dictionary, any_of, map, single_key,
   // These have alternatives, or keys that depend on a registry.
-  distribution, target, node_list, start, result, nodes, clients, version, graph, workload, fault,
-  step, check,
+  distribution, target, node_list, start, result, nodes, clients, version, section, workload,
+  fault, step, check,
   // clang-format on
 };
 

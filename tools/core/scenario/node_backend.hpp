@@ -50,6 +50,14 @@ struct BackendTraits {
   /// scenario must therefore keep its nodes, its clients and the durations of its faults.
   bool has_fixed_configuration = false;
   bool pauses_threads = false;  ///< The section `thread_pauses` applies.
+  /// The nodes are the services of a project, which need no quorum and restart after any fault.
+  bool is_application = false;
+  /// A set-up of unknown length precedes the fault phase. The times of faults and `time.run` count
+  /// from its end; see Properties::advance_setup().
+  bool has_setup_phase = false;
+  bool has_untargeted_peer = false;  ///< See RandomFaults::has_untargeted_peer.
+  /// The programs declare properties as they run, so the loader cannot validate their names.
+  bool has_dynamic_properties = false;
   Rewinding rewinding = Rewinding::snapshot;
   /// The watchdog waits at least this long for the next trace event, so that a backend's own
   /// watchdog can report a stall first.
@@ -152,6 +160,8 @@ class NodeBackend {
   /// Returns a name for the system under test, or an empty string to use that of the protocol.
   virtual std::string system_name() const { return ""; }
   virtual DeclaredNames declared_names() const { return {}; }
+  /// Returns the nodes that random faults should spare, because they run nothing for long.
+  virtual std::vector<std::string> idle_nodes() const { return {}; }
   /// Returns sets of nodes that can take each other's place in a fault, for shrinking a scenario
   /// that has a fixed configuration.
   virtual std::vector<std::vector<std::string>> interchangeable_nodes() const { return {}; }

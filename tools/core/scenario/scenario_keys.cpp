@@ -122,10 +122,17 @@ bool is_decision_name(const std::string& name) {
 KeySet scenario_keys(Scenario& scenario) {
   KeySet keys = header_keys(scenario);
   keys.add(key("nodes", Form::nodes, "the nodes and the protocol or program that they run"));
-  keys.add(key("services", Codec(Form::graph).named("services"),
+  keys.add(key("services", Codec(Form::section).named("services"),
                "a call graph of services, by name; it replaces `nodes`"));
-  keys.add(key("requests", Codec(Form::graph).named("requests"),
+  keys.add(key("requests", Codec(Form::section).named("requests"),
                "the classes of requests that clients send to `services`, by name"));
+  keys.add(key("project", Form::text,
+               "an application's folder; its programs start in a writable copy at /project"));
+  keys.add(key("source_root", Form::text,
+               "without `project`: the folder that is visible whole, and read-only, to the "
+               "programs that it holds; default: the scenario's"));
+  keys.add(key("compose", Form::text, "a compose file, whose services become node groups"));
+  keys.add(key("tests", Codec(Form::section).named("tests"), "an application's own tests"));
   keys.add_all(section_keys(scenario));
   return keys;
 }

@@ -111,7 +111,8 @@ class SweepRunner {
       run.confirm_failure();
     }
     RunRecord record = run.record();
-    if (own.fuzzer) record.coverage = reached_in(*own.fuzzer, own.scenario, run.result());
+    if (own.fuzzer)
+      merge_coverage(reached_in(*own.fuzzer, own.scenario, run.result()), record.coverage);
     if (own.draws_faults()) record.fault_effects.clear();  // They cannot be summed over seeds.
     if ((session_.is_human() || session_.flags().shard) && record.verdict == RunVerdict::pass &&
         record.expected) {

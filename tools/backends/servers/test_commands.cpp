@@ -1,0 +1,130 @@
+#include "tools/backends/servers/test_commands.hpp"
+
+#include <algorithm>
+
+#include "tools/backends/containers/variables.hpp"
+#include "tools/core/run/node_errors.hpp"
+#include "tools/core/support/text.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+using TestKind = TestCommand::Kind;
+using Templates = std::map<std::string, std::vector<TestCommand>>;  // By folder.
+
+constexpr std::pair<std::string_view, TestKind> kCommandPrefixes[] = {
+    {"first_", TestKind::first},
+    {"singleton_driver_", TestKind::once},
+    {"anytime_", TestKind::repeated},
+    {"parallel_driver_", TestKind::parallel_driver},
+    {"serial_driver_", TestKind::serial_driver},
+    {"eventually_", TestKind::eventually},
+    {"finally_", TestKind::finally}};
+
+void fail_template(sim::Node& node, const std::string& title) {
+  const std::string prefixes =
+      joined(kCommandPrefixes, ", ", [](auto& each) { return each.first; });
+  node.kernel().fail(sim::FailureKind::program,
+                     node_error_text(NodeError::cannot_start, title,
+                                     {"A command is an executable file whose name begins with one "
+                                      "of " +
+                                          prefixes + '.',
+                                      "The names of other executable files begin with helper_."},
+                                     {}));
+}
+
+// Adds the commands of `folder`, or else those of its subfolders.
+void find_commands(DeploymentState& state, sim::Node& node, const std::string& folder,
+                   bool may_descend, Templates& templates) {
+  std::vector<sim::process::ListedFile> files = state.host(node).list_folder(folder);
+  std::erase_if(files, [](const auto& file) { return file.name.starts_with("helper_"); });
+  for (const auto& [name, is_folder, is_executable] : files) {
+    const auto* prefix = std::ranges::find_if(kCommandPrefixes, [&name = name](const auto& each) {
+      return name.starts_with(each.first);
+    });
+    const bool has_prefix = prefix != std::end(kCommandPrefixes);
+    const std::string path = folder + '/' + name;
+    if (is_folder) continue;
+    if (has_prefix != is_executable) {
+      fail_template(node, path + " on " + node.name() +
+                              (has_prefix ? " is not executable" : " has no known prefix"));
+    } else if (has_prefix) {
+      templates[folder].push_back({prefix->second, &node, {escape_placeholders(path)}, name, true});
+    }
+  }
+  for (const sim::process::ListedFile& file : files) {
+    if (file.is_folder && may_descend && !templates.contains(folder))
+      find_commands(state, node, folder + '/' + file.name, false, templates);
+  }
+}
+
+// Keeps one of the commands of `kind`.
+void keep_one(sim::Node& runner, TestKind kind, std::vector<TestCommand>& commands) {
+  const auto count = std::ranges::count(commands, kind, &TestCommand::kind);
+  if (count < 2) return;
+  const std::uint64_t kept = runner.draw_below("test_command", static_cast<std::uint64_t>(count));
+  std::uint64_t index = 0;
+  std::erase_if(commands, [&](auto& each) { return each.kind == kind && index++ != kept; });
+}
+
+// A singleton driver is the only driver of its run.
+void choose_drivers(sim::Node& runner, std::vector<TestCommand>& commands) {
+  const auto is_singleton = [](const TestCommand& each) { return each.kind == TestKind::once; };
+  const auto is_other = [](const TestCommand& each) {
+    return each.kind == TestKind::parallel_driver || each.kind == TestKind::serial_driver;
+  };
+  if (std::ranges::none_of(commands, is_singleton) || std::ranges::none_of(commands, is_other))
+    return;
+  std::erase_if(commands, runner.draw_below("test_singleton", 2) == 0 ? +is_singleton : +is_other);
+}
+
+}  // namespace
+
+std::vector<TestCommand> listed_commands(const TestPlan& plan, sim::Node* runner) {
+  std::vector<TestCommand> commands;
+  for (const auto& [kind, lines] : {std::pair(TestKind::first, &plan.first),
+                                    {TestKind::once, &plan.once},
+                                    {TestKind::repeated, &plan.parallel},
+                                    {TestKind::finally, &plan.finally}}) {
+    for (const Arguments& line : *lines) {
+      constexpr std::size_t kNameBytesMax = 80;
+      std::string name = joined(line, " ");
+      std::ranges::replace(name, '\n', ' ');
+      constexpr std::string_view kBrace = "{lbrace}";
+      for (std::size_t at = 0; (at = name.find(kBrace, at)) != std::string::npos;)
+        name.replace(at++, kBrace.size(), "{");
+      if (name.size() > kNameBytesMax) {
+        name = name.substr(0, name.rfind(' ', kNameBytesMax)) + " ... (" +
+               std::to_string(commands.size() + 1) + ')';
+      }
+      commands.push_back({kind, runner, line, name});
+    }
+  }
+  return commands;
+}
+
+std::vector<TestCommand> draw_template(DeploymentState& state, sim::Node& runner) {
+  std::string folder = state.deployment().tests->template_folder;
+  if (folder.size() > 1 && folder.ends_with('/')) folder.pop_back();
+  Templates templates;
+  if (!folder.starts_with('/')) {
+    find_commands(state, runner, kProjectFolder + ('/' + folder), true, templates);
+  }
+  for (std::uint32_t id = 0; folder.starts_with('/') && id <= runner.id().value; ++id) {
+    find_commands(state, runner.world().node({id}), folder, true, templates);
+  }
+  if (templates.empty()) {
+    fail_template(runner, "the test template " + folder + " has no commands");
+    return {};
+  }
+  const std::uint64_t index = runner.draw_below("test_template", templates.size());
+  std::vector<TestCommand> commands =
+      std::next(templates.begin(), static_cast<std::ptrdiff_t>(index))->second;
+  choose_drivers(runner, commands);
+  for (const TestKind kind :
+       {TestKind::first, TestKind::once, TestKind::eventually, TestKind::finally})
+    keep_one(runner, kind, commands);
+  return commands;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,353 @@
+#include "tools/backends/servers/test_runner.hpp"
+
+#include <algorithm>
+
+#include "sim/sync.hpp"
+#include "tools/backends/servers/test_output.hpp"
+#include "tools/core/run/node_errors.hpp"
+#include "tools/core/support/numbers.hpp"
+#include "tools/core/support/text.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+using protocols::SetupState;
+
+constexpr const char* kTestCaveatCode = "EVD042";
+// The set-up fails if no server has become ready for this long.
+constexpr sim::Duration kSetupStallMax = std::chrono::minutes(2);
+constexpr sim::Duration kTestPollInterval = std::chrono::milliseconds(100);
+constexpr std::size_t kOutputBytesMax = 4 << 20;  // The older half is then dropped.
+constexpr std::size_t kDriversMax = 4;
+
+// Returns e.g. `the test "pays once" and 2 others failed (exit code 1)`.
+std::string failure_text(const TestOutput& output, const sim::process::ExitStatus& status) {
+  if (output.failed.empty()) return "it failed with " + status.text();
+  const std::size_t others = output.failed.size() - 1;
+  return "the test \"" + output.failed.front() + '"' +
+         (others == 0 ? "" : " and " + counted(others, "other")) + " failed (" + status.text() +
+         ')';
+}
+
+bool are_servers_ready(const Supervision& supervision) {
+  return std::ranges::none_of(supervision.nodes, [](const auto& entry) {
+    const SupervisedNode& node = entry.second;
+    return node.unready_since || node.restarts_at || node.is_shutting_down;
+  });
+}
+
+}  // namespace
+
+TestRunner::TestRunner(sim::World& world, DeploymentState& state, PropertyRecorder& properties)
+    : world_(world), state_(state), plan_(*state.deployment().tests), properties_(properties) {
+  add(listed_commands(plan_, world.find(kTestRunner)));
+  world.watch_lifecycle([this](sim::NodeId node) { on_lifecycle(node); });
+}
+
+// A command that is listed for several phases is one property.
+void TestRunner::add(std::vector<TestCommand> commands) {
+  for (TestCommand& command : commands) {
+    const auto same = std::ranges::find(tests_, command.name, &Test::name);
+    const std::size_t property =
+        same != tests_.end() ? same->property
+                             : properties_.declare(command.name, protocols::PropertyKind::always,
+                                                   protocols::RequiredIn::some_run);
+    tests_.push_back({std::move(command), property});
+  }
+}
+
+std::vector<TestRunner::Test*> TestRunner::tests_of(Kind kind) {
+  std::vector<Test*> found;
+  for (Test& test : tests_) {
+    if (test.kind == kind) found.push_back(&test);
+  }
+  return found;
+}
+
+bool TestRunner::is_running(const std::function<bool(const Test&)>& selects) const {
+  return std::ranges::any_of(running_, [&](const auto& each) { return selects(*each->test); });
+}
+
+bool TestRunner::has_failed() const {
+  const auto is_failed = [](const auto& entry) { return entry.second.has_failed; };
+  return !failure_.empty() || std::ranges::any_of(state_.supervision.nodes, is_failed);
+}
+
+bool TestRunner::has_faults_begun() const {
+  return faults_ != nullptr &&
+         std::ranges::any_of(faults_->records(), &sim::FaultRecord::affected_any_node);
+}
+
+// Phases
+
+SetupState TestRunner::advance_setup() {
+  if (has_failed()) return SetupState::failed;
+  if (phase_ == Phase::starting) {
+    sim::Time progress{};
+    for (const auto& [id, node] : state_.supervision.nodes)
+      progress = std::max(progress, node.first_ready.value_or(sim::Time{}));
+    const bool is_stalled = world_.now() - progress >= kSetupStallMax;
+    if (state_.has_started() && (state_.setup_record_at || !plan_.waits_for_setup)) {
+      begin_first_commands();
+    } else if (is_stalled && state_.has_started()) {
+      world_.kernel().fail(
+          sim::FailureKind::program,
+          node_error_text(NodeError::cannot_start, "no program has sent the set-up record",
+                          {"Call the SDK's setup_complete, or set tests.wait_for_setup to false."},
+                          {}));
+    }
+    if (phase_ == Phase::starting) return is_stalled ? SetupState::failed : SetupState::running;
+  }
+  if (world_.failure()) return SetupState::failed;
+  return queue_.empty() && running_.empty() ? SetupState::complete : SetupState::running;
+}
+
+void TestRunner::begin_first_commands() {
+  if (!plan_.template_folder.empty()) add(draw_template(state_, runner()));
+  phase_ = Phase::first;
+  std::ranges::copy(tests_of(Kind::first), std::back_inserter(queue_));
+  step_at(world_.now());
+}
+
+void TestRunner::before_faults(const sim::FaultDriver& faults) {
+  faults_ = &faults;
+  phase_ = Phase::faults;
+  state_.tests_began_at = world_.now();
+  // The delay keeps a repetition from starting at the very end of `time.run`.
+  step_at(world_.now() + std::chrono::microseconds(1));
+}
+
+// A template ends either with its `eventually_` command or with its `finally_` command.
+void TestRunner::before_healing() {
+  phase_ = Phase::healed;
+  step_at(world_.now());
+  for (const std::shared_ptr<Execution>& execution : running_) {
+    if (!has_faults_begun() || execution->began - *state_.tests_began_at > kTestPollInterval)
+      continue;
+    caveats_.insert(execution->test->name +
+                    " outlasted the faults; increase time.run to test all of it");
+  }
+  if (tests_of(Kind::eventually).empty()) return;
+  if (std::ranges::any_of(tests_of(Kind::finally), &Test::is_from_template) &&
+      runner().draw_below("test_ending", 2) == 0)
+    return;
+  has_killed_command_ = true;
+  for (const std::shared_ptr<Execution>& execution : std::vector(running_)) {
+    if (!execution->test->is_from_template) continue;
+    state_.host(*execution->test->node).kill(execution->job);
+    end(*execution);
+  }
+}
+
+sim::Duration TestRunner::extend_run() {
+  if (has_failed()) return {};
+  if (!running_.empty() || !queue_.empty()) return kTestPollInterval;
+  if (phase_ == Phase::last) return {};
+  if (!idle_since_) idle_since_ = world_.now();
+  state_.recheck_readiness();
+  if (are_servers_ready(state_.supervision)) {
+    begin_last_commands();
+  } else if (world_.now() - *idle_since_ > SupervisionCheck::kReadyTimeout) {
+    phase_ = Phase::last;  // `servers-ready` reports the cause.
+  }
+  return kTestPollInterval;
+}
+
+void TestRunner::begin_last_commands() {
+  phase_ = Phase::last;
+  if (has_killed_command_)
+    std::ranges::copy(tests_of(Kind::eventually), std::back_inserter(queue_));
+  for (Test* test : tests_of(Kind::finally)) {
+    if (!test->is_from_template || !has_killed_command_) queue_.push_back(test);
+  }
+  step_at(world_.now());
+}
+
+// Makes the run inconclusive unless every final command has passed, and any command has passed
+// since the set-up. The property of a command does not show that, because it covers all phases.
+void TestRunner::finish() {
+  if (has_failed()) return;
+  const auto miss = [this](const std::string& name) {
+    properties_.declare(name, protocols::PropertyKind::always, protocols::RequiredIn::every_run);
+  };
+  for (const Test* test : tests_of(Kind::finally)) {
+    if (!test->is_from_template && !test->has_passed) miss("finally: " + test->name);
+  }
+  for (const std::string& name : masking_commands_) miss(name + ", without a failed test");
+  const auto is_evidence = [](const Test& test) {
+    return test.kind != Kind::first && test.has_passed;
+  };
+  const bool is_only_setup = tests_of(Kind::first).size() == tests_.size();
+  const bool has_clients = !state_.deployment().client.command.empty();
+  const bool needs_none = tests_.empty() || (is_only_setup && (has_clients || !has_faults_begun()));
+  if (!needs_none && std::ranges::none_of(tests_, is_evidence)) {
+    miss("a test after the set-up");
+  } else if (!needs_none && !has_clients && has_faults_begun() && !has_passed_since_fault_) {
+    miss("a test during or after a fault");
+  }
+  const auto runs_under_faults = [](const Test& test) {
+    return test.kind != Kind::first && test.kind < Kind::eventually;
+  };
+  if (has_faults_begun() && !has_overlapped_fault_ &&
+      std::ranges::any_of(tests_, runs_under_faults)) {
+    caveats_.insert(
+        "no test was running during any fault; lower tests.every, or start the faults "
+        "earlier");
+  }
+}
+
+// Scheduling
+
+void TestRunner::step_at(sim::Time time) {
+  world_.kernel().at(time, [this] { step(); });
+}
+
+// Starts the commands that are due. A `once` command whose node was down starts after the healing.
+void TestRunner::step() {
+  if (has_failed()) return;
+  if (!queue_.empty() && running_.empty() && world_.is_up(queue_.front()->node->id())) {
+    start(*queue_.front());
+    queue_.pop_front();
+  }
+  if (phase_ != Phase::faults && phase_ != Phase::healed) return;
+  for (Test& test : tests_) {
+    const bool repeats = test.kind == Kind::repeated && phase_ == Phase::faults &&
+                         test.next_start <= world_.now() &&
+                         !is_running([&](const Test& other) { return &other == &test; });
+    const bool is_due = repeats || (test.kind == Kind::once && !test.has_started);
+    if (!is_due || !world_.is_up(test.node->id())) continue;
+    start(test);
+    if (repeats) step_at(test.next_start = world_.now() + plan_.every);
+  }
+  if (phase_ == Phase::faults && next_driver_at_ <= world_.now()) start_driver();
+}
+
+void TestRunner::start_driver() {
+  std::vector<Test*> drivers = tests_of(Kind::parallel_driver);
+  std::ranges::copy(tests_of(Kind::serial_driver), std::back_inserter(drivers));
+  std::erase_if(drivers, [this](const Test* each) { return !world_.is_up(each->node->id()); });
+  if (drivers.empty()) return;
+  if (std::ranges::count(drivers, next_driver_) == 0)
+    next_driver_ = drivers[runner().draw_below("test_driver", drivers.size())];
+  const auto count = [this](Kind kind) {
+    const auto is_of_kind = [kind](const auto& each) { return each->test->kind == kind; };
+    return static_cast<std::size_t>(std::ranges::count_if(running_, is_of_kind));
+  };
+  const std::size_t limit = next_driver_->kind == Kind::serial_driver ? 1 : kDriversMax;
+  if (count(Kind::serial_driver) > 0 || count(Kind::parallel_driver) >= limit) return;
+  start(*std::exchange(next_driver_, nullptr));
+  // Half of the drivers start together with the previous one, so that even short ones overlap.
+  const bool waits = runner().draw_below("test_overlap", 2) == 0;
+  const auto pause = sim::Distribution::uniform({}, waits ? 2 * plan_.every : sim::Duration(1000));
+  step_at(next_driver_at_ = world_.now() + runner().draw("test_pause", pause));
+}
+
+void TestRunner::start(Test& test) {
+  test.has_started = true;
+  const auto execution = std::make_shared<Execution>(Execution{&test, world_.now()});
+  running_.push_back(execution);
+  test.node->spawn("test", [this, execution] { execute(*execution); });
+}
+
+// Runs on a fiber of the test's node. As with a server, the command ends with its main process.
+void TestRunner::execute(Execution& execution) {
+  if (execution.is_over) return;
+  sim::Node& node = *execution.test->node;
+  sim::process::Command command = state_.command(node, execution.test->arguments);
+  command.on_output = [&execution, log = command.on_output](int stream, std::string_view bytes) {
+    if (execution.output.size() > kOutputBytesMax) execution.output.erase(0, kOutputBytesMax / 2);
+    execution.output += bytes;
+    log(stream, bytes);
+  };
+  sim::Future<sim::process::ExitStatus> ended(node);
+  command.on_main_exit = [&ended](sim::process::ExitStatus status) { ended.set(status); };
+  command.is_pausable = true;
+  command.is_starting = phase_ == Phase::first;
+  state_.log(node, "[sim] starting the test " + execution.test->name);
+  execution.job = state_.start(node, std::move(command));
+  const sim::process::ExitStatus* status = ended.get(plan_.timeout);
+  if (execution.is_over) return;
+  state_.log_unfinished_lines(node);
+  if (status == nullptr && failure_.empty()) state_.explain_start(node, 0);
+  state_.host(node).kill(execution.job);
+  evaluate(execution, status != nullptr ? std::optional(*status) : std::nullopt);
+  end(execution);
+}
+
+void TestRunner::end(Execution& execution) {
+  execution.is_over = true;
+  const auto overlaps = [&](const sim::FaultRecord& fault) {
+    return fault.affected_any_node && fault.ended.value_or(sim::kEndOfTime) > execution.began;
+  };
+  has_overlapped_fault_ |= faults_ != nullptr && std::ranges::any_of(faults_->records(), overlaps);
+  std::erase_if(running_, [&](const auto& each) { return each.get() == &execution; });
+  step_at(world_.now());
+}
+
+void TestRunner::on_lifecycle(sim::NodeId node) {
+  if (world_.is_up(node)) return step_at(world_.now());
+  for (const std::shared_ptr<Execution>& execution : std::vector(running_)) {
+    if (execution->test->node->id() != node) continue;
+    has_killed_command_ = true;
+    end(*execution);
+  }
+}
+
+// Results
+
+void TestRunner::evaluate(const Execution& execution,
+                          std::optional<sim::process::ExitStatus> status) {
+  Test& test = *execution.test;
+  const TestOutput output = read_test_output(execution.output);
+  const bool is_under_faults = test.kind < Kind::eventually && has_faults_begun();
+  const bool has_passed = status && status->is_success();
+  const std::string outcome =
+      has_passed ? "it passed"
+      : status   ? failure_text(output, *status)
+               : "it did not end within " + sim::duration_text(plan_.timeout) + " (tests.timeout)";
+  state_.log(*test.node, "[sim] " + test.name + ": " + outcome);
+  if (has_passed && output.has_run_nothing) {
+    if (is_under_faults) return void(caveats_.insert(test.name + " ran no test after a fault"));
+    world_.kernel().fail(
+        sim::FailureKind::program,
+        node_error_text(NodeError::no_tests, test.name + " ran no test", output.excerpt, {}));
+  } else if (has_passed && !output.failed.empty()) {
+    caveats_.insert(test.name + " succeeded, but reports that " + output.failed[0] +
+                    " failed; it must exit with the test runner's status");
+    if (!is_under_faults || !plan_.may_fail) masking_commands_.insert(test.name);
+  } else if (has_passed) {
+    test.has_passed = true;
+    has_passed_since_fault_ |= has_faults_begun();
+    properties_.held(test.property);
+  } else if (is_under_faults && plan_.may_fail) {
+    caveats_.insert(test.name + " failed under faults, which tests.may_fail allows");
+  } else {
+    const char* phase = test.kind == Kind::first        ? ", in the set-up"
+                        : test.kind >= Kind::eventually ? ", in the final phase"
+                                                        : "";
+    properties_.violated(test.property, outcome + phase, world_.now(), world_.trace().count());
+    if (!failure_.empty()) return;
+    failure_.push_back(
+        {kOutputTitlePrefix + test.name + ", which began at " + instant_text(execution.began),
+         output.excerpt.empty() ? Arguments{"(none)"} : output.excerpt});
+    if (!status) {
+      failure_.push_back({"If its tests have ended",
+                          {"It may be watching files or holding connections. Try --watchAll=false "
+                           "and --forceExit for Jest, --run for Vitest, or --exit for Mocha."}});
+    }
+    if (!is_under_faults) return;
+    failure_.push_back({"If this test is not written to survive an outage",
+                        {"Let it retry, or set tests.may_fail to true and check the outcome under "
+                         "tests.finally."}});
+  }
+}
+
+void TestRunner::add_diagnostics(std::vector<protocols::Diagnostic>& diagnostics) const {
+  diagnostics.insert(diagnostics.begin(), failure_.begin(), failure_.end());
+}
+
+void TestRunner::add_warnings(std::vector<protocols::Warning>& warnings) const {
+  for (const std::string& caveat : caveats_) warnings.push_back({kTestCaveatCode, caveat});
+}
+
+}  // namespace ordeal::tools

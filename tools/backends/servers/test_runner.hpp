@@ -1,0 +1,94 @@
+#pragma once
+// Runs an application's tests in the phases of a run. Each command is an `always` property, which a
+// failure of the command violates.
+//
+// 1. Set-up: once all servers are ready, the `first` commands run one after the other.
+// 2. Faults: the other commands start, until `time.run` has passed.
+// 3. The faults are healed, and the commands that are still running get the time that they need.
+// 4. Once all servers are ready again, the final commands run one after the other.
+
+#include <deque>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "sim/faults/plan.hpp"
+#include "tools/backends/servers/property_recorder.hpp"
+#include "tools/backends/servers/test_commands.hpp"
+
+namespace ordeal::tools {
+
+class TestRunner {
+ public:
+  /// REQUIRES: the deployment has tests, and the arguments outlive this object.
+  TestRunner(sim::World& world, DeploymentState& state, PropertyRecorder& properties);
+  TestRunner(const TestRunner&) = delete;
+  TestRunner& operator=(const TestRunner&) = delete;
+
+  // These follow the functions of protocols::Properties.
+  protocols::SetupState advance_setup();
+  void before_faults(const sim::FaultDriver& faults);
+  void before_healing();
+  sim::Duration extend_run();
+  void finish();
+  void add_diagnostics(std::vector<protocols::Diagnostic>& diagnostics) const;
+  void add_warnings(std::vector<protocols::Warning>& warnings) const;
+
+ private:
+  using Kind = TestCommand::Kind;
+  enum class Phase : std::uint8_t { starting, first, faults, healed, last };
+
+  struct Test : TestCommand {
+    std::size_t property = 0;
+    sim::Time next_start = {};
+    bool has_started = false;
+    bool has_passed = false;
+  };
+  struct Execution {
+    Test* test;
+    sim::Time began;
+    sim::process::JobId job = 0;
+    std::string output = {};
+    bool is_over = false;
+  };
+
+  sim::Node& runner() const { return *world_.find(kTestRunner); }
+  std::vector<Test*> tests_of(Kind kind);
+  bool is_running(const std::function<bool(const Test&)>& selects) const;
+  bool has_failed() const;
+  bool has_faults_begun() const;
+  void add(std::vector<TestCommand> commands);
+  void begin_first_commands();
+  void begin_last_commands();
+  void step_at(sim::Time time);
+  void step();
+  void start_driver();
+  void start(Test& test);
+  void execute(Execution& execution);
+  void end(Execution& execution);
+  void evaluate(const Execution& execution, std::optional<sim::process::ExitStatus> status);
+  void on_lifecycle(sim::NodeId node);
+
+  sim::World& world_;
+  DeploymentState& state_;
+  const TestPlan& plan_;
+  PropertyRecorder& properties_;
+  const sim::FaultDriver* faults_ = nullptr;
+  Phase phase_ = Phase::starting;
+  std::deque<Test> tests_;
+  std::deque<Test*> queue_;  // The commands that run alone, in order.
+  std::vector<std::shared_ptr<Execution>> running_;
+  Test* next_driver_ = nullptr;
+  sim::Time next_driver_at_{};
+  std::optional<sim::Time> idle_since_;  // When the last command under faults had ended.
+  bool has_killed_command_ = false;
+  bool has_overlapped_fault_ = false;
+  bool has_passed_since_fault_ = false;
+  std::set<std::string> masking_commands_;      // They have succeeded although a test failed.
+  std::vector<protocols::Diagnostic> failure_;  // The output and the advice for the first one.
+  std::set<std::string> caveats_;
+};
+
+}  // namespace ordeal::tools

@@ -1,0 +1,6 @@
+FROM python:3.11-slim
+WORKDIR /app
+COPY *.py ./
+ENV HOST=0.0.0.0 PYTHONDONTWRITEBYTECODE=1
+EXPOSE 8080
+CMD ["python3", "server.py"]

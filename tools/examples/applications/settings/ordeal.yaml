@@ -1,0 +1,7 @@
+sim: 1
+compose: compose.yaml
+tests:
+  parallel: [python3, -m, pytest]
+  finally: [python3, -m, pytest]
+faults: [{every: 1s..4s, random: [kill, crash, isolate, pause], for: 200ms..2s}]
+seeds: 10
