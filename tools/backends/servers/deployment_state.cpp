@@ -43,14 +43,16 @@ Deployment with_driver_command(Deployment deployment, const std::string& workloa
 }
 
 // Hides relative paths from the Launcher, because programs start in the project. The scripts of a
-// virtual environment name the project's own path, so that must be visible too.
+// virtual environment name the project's own path, so that must be visible too, as must the
+// interpreter to which the environment links.
 void keep_paths_in_project(const std::string& project, std::vector<Arguments>& lines) {
   for (Arguments& line : lines) {
     for (std::string& argument : line) {
       if (!argument.starts_with('/') && is_host_file(argument)) argument.clear();
     }
   }
-  lines.push_back({"", std::filesystem::weakly_canonical(std::filesystem::absolute(project))});
+  const std::string path = std::filesystem::weakly_canonical(std::filesystem::absolute(project));
+  lines.push_back({"", path, path + "/.venv/bin/python", path + "/venv/bin/python"});
 }
 
 std::vector<Arguments> command_lines(const Deployment& deployment) {

@@ -17,18 +17,31 @@ namespace fs = std::filesystem;
 
 constexpr const char* kSourceRootMount = "/run/files/1";
 
+// Returns `path`, and then the target of each symbolic link that follows from it. All are absolute.
+std::vector<std::string> link_chain(const std::string& path) {
+  constexpr std::size_t kLinksMax = 40;
+  std::vector<std::string> chain;
+  std::error_code error;
+  for (fs::path file = fs::absolute(path, error); !error && chain.size() < kLinksMax;
+       file = file.parent_path() / fs::read_symlink(file, error)) {
+    chain.push_back(file.lexically_normal());
+  }
+  return chain;
+}
+
 // Returns true if `path` is, or is a link to, a file that each node's kernel provides.
 bool is_kernel_file(const std::string& path) {
-  constexpr int kLinksMax = 40;
-  std::error_code error;
-  fs::path file = fs::absolute(path, error);
-  for (int links = 0; !error && links < kLinksMax; ++links) {
-    const std::string text = file.lexically_normal();
-    if (text.starts_with("/proc/") || text.starts_with("/sys/")) return true;
-    if (text.starts_with("/dev/") && !text.starts_with("/dev/shm/")) return true;
-    file = file.parent_path() / fs::read_symlink(file, error);
-  }
-  return false;
+  return std::ranges::any_of(link_chain(path), [](const std::string& file) {
+    return file.starts_with("/proc/") || file.starts_with("/sys/") ||
+           (file.starts_with("/dev/") && !file.starts_with("/dev/shm/"));
+  });
+}
+
+// Makes `path` readable on the nodes, with the links that lead from it to its file.
+void show_path(const std::string& path, std::vector<std::string>& visible_paths) {
+  std::ranges::move(link_chain(path), std::back_inserter(visible_paths));
+  std::error_code ignored;
+  visible_paths.push_back(fs::canonical(path, ignored));
 }
 
 // Returns true if the sandbox has a folder of its own in place of the one that holds `file`.
@@ -82,7 +95,7 @@ void Launcher::add_file(const std::string& argument, Files files) {
   std::error_code ignored;
   if (argument.starts_with('/') && fs::exists(argument, ignored)) {
     options_.visible_paths.push_back(argument);
-    options_.visible_paths.push_back(fs::canonical(argument, ignored));
+    show_path(argument, options_.visible_paths);
   }
   const bool is_program = programs_.contains(argument);
   const bool is_in_path = is_program && argument.find('/') == std::string::npos;
@@ -94,7 +107,7 @@ void Launcher::add_file(const std::string& argument, Files files) {
   const bool keeps_link = fs::exists(named.parent_path().parent_path() / "pyvenv.cfg", ignored);
   const std::string inside = (keeps_link ? named : file).lexically_relative(source_root_);
   if (!argument.starts_with('/') && !inside.empty() && !inside.starts_with("../")) {
-    if (keeps_link) options_.visible_paths.insert(options_.visible_paths.end(), {file, named});
+    if (keeps_link) show_path(named, options_.visible_paths);
     files_[argument] = kSourceRootMount + ('/' + inside);
     return;
   }
