@@ -1,8 +1,13 @@
-# Three etcd members stay linearizable under partitions, pauses, power cuts and clock faults.
+# Three etcd members stay linearizable and agree, under faults and an operator's commands.
 sim: 1
 scenario: etcd
 about: >-
-  Unmodified etcd. Each client reads, writes and swaps keys through one member's HTTP gateway.
+  Unmodified etcd with short timeouts. Each client reads, writes and swaps keys through one member's
+  HTTP gateway. `sim fuzz` also draws transactions, watches and a single member.
+settings:
+  snapshot_count: 5..10000
+  pre_vote: ["true", "false"]
+  watch: [events, events, progress]
 nodes:
   - name: etcd
     count: 3
@@ -15,15 +20,32 @@ nodes:
       ETCD_LISTEN_PEER_URLS: "http://{address}:2380"
       ETCD_INITIAL_ADVERTISE_PEER_URLS: "http://{address}:2380"
       ETCD_INITIAL_CLUSTER: "{etcd.each:{name}=http://{address}:2380}"
+      ETCD_HEARTBEAT_INTERVAL: "50"
+      ETCD_ELECTION_TIMEOUT: "250"
+      ETCD_PRE_VOTE: "{settings.pre_vote}"
+      ETCD_SNAPSHOT_COUNT: "{settings.snapshot_count}"
+      ETCD_EXPERIMENTAL_SNAPSHOT_CATCHUP_ENTRIES: "{settings.snapshot_count}"
     ready: {log: ready to serve client requests}
     roles:
       leader: {log: "became leader at term ([0-9]+)"}
       follower: {log: "became follower at term ([0-9]+)"}
-clients: {count: 5, timeout: 2s, command: [python3, -S, clients/etcd.py, "{etcd.address}"]}
+    commands:
+      compact: [python3, -S, clients/etcd.py, "{address}", compact]
+      defragment: [python3, -S, clients/etcd.py, "{address}", defragment]
+      move_leader: [python3, -S, clients/etcd.py, "{address}", move-leader]
+    replicas: {state: [python3, -S, clients/etcd.py, "{address}", state], every: 5s, within: 30s}
+clients:
+  count: 5
+  timeout: 1s
+  command: [python3, -S, clients/etcd.py, "{etcd.address}", "{settings.watch}"]
 workload: {kind: register, rate: 10/s}
-time: {run: 20s, recover: 20s}
+time: {run: 10s, recover: 1s}
 faults:
-  - {every: 2s..6s, random: [partition, pause, crash, kill, clock], for: 1s..4s}
+  - {every: 500ms..2s, random: [partition, pause, crash, kill, clock], for: 200ms..800ms}
+  - {every: 2s..4s, operate: any, command: compact}
 check: [linearizable]
+fuzz:
+  workloads: {list-append: strict-serializable, watch: watch}
+  count: {etcd: [1, 3, 3, 3]}
 expect: pass
 seeds: 1..10

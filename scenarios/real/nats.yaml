@@ -1,9 +1,9 @@
-# A JetStream stream with three replicas should keep acknowledged messages under faults.
+# A JetStream stream with three replicas should keep acknowledged messages, on every replica.
 sim: 1
 scenario: nats
 about: >-
   Unmodified NATS. Each client publishes through one server, and the stream is read at the end.
-  Power cuts are left out, because NATS acknowledges before it syncs; see nats_power_cut.yaml.
+  NATS 2.9 cannot sync each message, so a power cut loses data there; see nats_power_cut.yaml.
 nodes:
   - name: nats
     count: 3
@@ -13,24 +13,35 @@ nodes:
       nats.conf: |
         server_name: {name}
         host: {address}
-        jetstream { store_dir: store }
+        http_port: 8222
+        jetstream {
+          store_dir: store
+          sync_interval: always
+        }
         cluster {
           name: test
           listen: "{address}:6222"
           routes: [{nats.each:"nats://{address}:6222"}]
         }
+    setup: [sh, -c, "nats-server -t --config nats.conf || sed -i /sync_interval/d nats.conf"]
     ready: {log: Server is ready}
     roles:
       leader: {log: JetStream cluster new stream leader}
+    commands:
+      step_down: [python3, -S, clients/nats.py, "{address}", step-down]
+    replicas: {state: [python3, -S, clients/nats.py, "{address}", state]}
   - name: admin
     after: nats
-    setup: [python3, -S, clients/nats.py, "{nats1.address}", create]
-    command: [sleep, infinity]
+    once: true
+    command: [python3, -S, clients/nats.py, "{nats1.address}", create]
 clients: {count: 3, timeout: 3s, command: [python3, -S, clients/nats.py, "{nats.address}"]}
-workload: {kind: set, rate: 5/s, mix: {add: 100%, read: 0%}}
-time: {run: 30s, recover: 60s}
+workload: {kind: set, rate: 2/s, mix: {add: 100%, read: 0%}}
+time: {run: 30s, recover: 10s..2m}
 faults:
-  - {first: 5s, every: 3s..8s, random: [partition, pause, kill], for: 1s..10s, among: [nats]}
+  - {first: 5s, every: 3s..8s, random: [partition, pause, kill], for: 1s..10s}
 check: [set, invariants]
+fuzz:
+  # Snapshots are left out, because NATS 2.15 rightly refuses to start with a damaged one.
+  damage: ["*/streams/*.blk"]
 expect: pass
 seeds: 1..10

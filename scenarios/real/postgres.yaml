@@ -8,42 +8,53 @@ nodes:
   - name: pg
     packages: [postgresql, python3]
     files:
+      path.sh: |
+        initdb=$(command -v initdb || ls -v /usr/lib/postgresql/*/bin/initdb | tail -n 1)
+        PATH=$(dirname "$(realpath "$initdb")"):$PATH
       setup.sh: |
-        bin=$(ls -dv /usr/lib/postgresql/*/bin | tail -n 1)
-        $bin/initdb --username postgres --auth trust --no-locale --no-sync --wal-segsize 1 db
+        . ./path.sh
+        initdb --username postgres --auth trust --no-locale --no-sync --wal-segsize 1 db
         echo 'create table lists (key text primary key, elements bigint[])' |
-          $bin/postgres --single -D db postgres
+          postgres --single -D db postgres
         printf 'host %s all all trust\n' all replication >>db/pg_hba.conf
+        keep='wal_keep_size = 64MB'
+        grep -q wal_keep_size db/postgresql.conf || keep='wal_keep_segments = 64'  # before 13
+        echo "$keep" >>settings.conf
         cat settings.conf >>db/postgresql.conf
       settings.conf: |
         listen_addresses = '*'
         unix_socket_directories = ''
         shared_buffers = 8MB
-        wal_keep_size = 64MB
+        deadlock_timeout = 50ms
+        wal_retrieve_retry_interval = 200ms
         synchronous_standby_names = 'any 1 (*)'
     setup: [sh, -e, setup.sh]
-    command: [sh, -c, "exec $(ls -v /usr/lib/postgresql/*/bin/postgres | tail -n 1) -D db"]
+    command: [sh, -c, ". ./path.sh; exec postgres -D db"]
     stop_signal: SIGINT
     ready: {log: ready to accept connections}
     roles: {primary: {log: ready to accept connections}}
   - name: standby
     count: 2
     after: pg
+    files:
+      path.sh: |
+        initdb=$(command -v initdb || ls -v /usr/lib/postgresql/*/bin/initdb | tail -n 1)
+        PATH=$(dirname "$(realpath "$initdb")"):$PATH
     setup:
       - sh
       - -c
       - >-
-        $(ls -v /usr/lib/postgresql/*/bin/pg_basebackup | tail -n 1) --host pg --username postgres
-        --pgdata db --write-recovery-conf --checkpoint fast --no-sync --no-manifest
-    command: [sh, -c, "exec $(ls -v /usr/lib/postgresql/*/bin/postgres | tail -n 1) -D db"]
+        . ./path.sh; pg_basebackup --host pg --username postgres
+        --pgdata db --write-recovery-conf --checkpoint fast --no-sync
+    command: [sh, -c, ". ./path.sh; exec postgres -D db"]
     stop_signal: SIGINT
     ready: {log: started streaming WAL}
     roles: {standby: {log: entering standby mode}}
-clients: {count: 4, timeout: 2s, command: [python3, -S, clients/postgres.py, "{pg.address}"]}
-workload: {kind: list-append, rate: 5/s}
-time: {run: 18s, recover: 8s}
+clients: {count: 6, timeout: 1s, command: [python3, -S, clients/postgres.py, "{pg.address}"]}
+workload: {kind: list-append, rate: 20/s}
+time: {run: 8s, recover: 1s}
 faults:
-  - {first: 4s, every: 2s..6s, random: [partition, pause, crash, kill], for: 1s..4s}
+  - {first: 3s, every: 1s..3s, random: [partition, pause, crash, kill], for: 200ms..1s}
 check: [strict-serializable, invariants]
 expect: pass
 seeds: 1..10

@@ -4,6 +4,8 @@ scenario: zookeeper
 about: >-
   Unmodified ZooKeeper on the JVM. Each client reads, writes and swaps znodes at one server. It
   writes before each read, because `sync` is not enough; see zookeeper_stale_read.yaml.
+settings:
+  snap_count: 4..1000
 nodes:
   - name: zk
     count: 3
@@ -16,11 +18,12 @@ nodes:
       zoo.cfg: |
         dataDir=/data
         clientPort=2181
-        tickTime=500
-        initLimit=10
+        tickTime=100
+        initLimit=20
         syncLimit=4
         maxSessionTimeout=30000
         preAllocSize=64
+        snapCount={settings.snap_count}
         # The first snapshot is not synced, so an early power cut leaves only the log.
         snapshot.trust.empty=true
         admin.enableServer=false
@@ -30,11 +33,12 @@ nodes:
       leader: {log: "Peer state changed: leading - broadcast"}
       follower: {log: "Peer state changed: following"}
       candidate: {log: "Peer state changed: looking"}
-clients: {count: 3, timeout: 2s, command: [python3, -S, clients/zookeeper.py, "{zk.address}"]}
+    replicas: {state: [python3, -S, clients/zookeeper.py, "{address}", state], every: 5s}
+clients: {count: 3, timeout: 1s, command: [python3, -S, clients/zookeeper.py, "{zk.address}"]}
 workload: {kind: register, rate: 5/s}
-time: {run: 10s, recover: 6s}
+time: {run: 10s, recover: 1s}
 faults:
-  - {first: 2s, every: 2s..5s, random: [partition, pause, crash, kill, clock], for: 1s..4s}
+  - {first: 2s, every: 1s..3s, random: [partition, pause, crash, kill, clock], for: 300ms..1s}
 check: [linearizable, invariants]
 expect: pass
 seeds: 1..10

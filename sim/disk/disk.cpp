@@ -6,6 +6,7 @@
 #include "sim/core/failure.hpp"
 #include "sim/core/kernel.hpp"
 #include "sim/disk/durability.hpp"
+#include "sim/disk/file_pattern.hpp"
 #include "sim/world.hpp"
 
 namespace ordeal::sim {
@@ -290,10 +291,10 @@ bool Disk::refuses_growth(const std::string& name) {
 }
 
 bool Disk::has(SyncFault::Kind kind, const std::string& name) const {
-  return std::any_of(
-      active_faults_.begin(), active_faults_.end(), [&](const SyncFault& sync_fault) {
-        return sync_fault.kind == kind && (sync_fault.file.empty() || sync_fault.file == name);
-      });
+  return std::any_of(active_faults_.begin(), active_faults_.end(),
+                     [&](const SyncFault& sync_fault) {
+                       return sync_fault.kind == kind && matches_file(sync_fault.file, name);
+                     });
 }
 
 void Disk::end(const SyncFault& sync_fault) {
@@ -306,7 +307,7 @@ void Disk::end(const SyncFault& sync_fault) {
 std::uint64_t Disk::disrupted_syncs(const std::string& name) const {
   std::uint64_t total = 0;
   for (const auto& [file, count] : disrupted_syncs_) {
-    if (name.empty() || name == file) total += count;
+    if (matches_file(name, file)) total += count;
   }
   return total;
 }

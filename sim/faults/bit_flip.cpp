@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "sim/disk/file_pattern.hpp"
 #include "sim/faults/fault_text.hpp"
 #include "sim/faults/kinds.hpp"
 
@@ -16,15 +17,14 @@ ActiveFault flip_bit(Disk& disk, const std::string& file, std::uint64_t bit) {
 }
 
 PreparedFault prepare_bit_flip(const FaultContext& context, const std::string& name,
-                               const Target& target, const std::string& only_file) {
+                               const Target& target, const std::string& pattern) {
   const std::vector<NodeId> victims = context.resolve(target, name);
   const std::string no_match =
       "a bit on the disk of " + target_phrase(target) + ": no matching node";
   if (victims.empty()) return {no_match};
   Node& victim = context.world().node(victims.front());
   std::vector<std::string> files = victim.disk().files();
-  if (!only_file.empty())
-    std::erase_if(files, [&](const std::string& file) { return file != only_file; });
+  std::erase_if(files, [&](const std::string& file) { return !matches_file(pattern, file); });
   if (files.empty()) return {no_match};
   Decisions& decisions = context.world().decisions();
   const std::string which = name + "/file";
@@ -47,7 +47,7 @@ PreparedFault prepare_bit_flip(const FaultContext& context, const std::string& n
 
 FaultPointer bit_flip_fault(Target target, std::string file) {
   FaultFields fields = {{"bit_flip", target_text(target)}};
-  if (!file.empty()) fields.push_back({"file", file});
+  if (!file.empty()) fields.push_back({"file", file_text(file)});
   return make_fault(fields, [=](const FaultContext& context, const std::string& name) {
     return prepare_bit_flip(context, name, target, file);
   });
@@ -65,7 +65,7 @@ FaultSpec bit_flip_spec() {
       },
       .draw = [](FaultDraw& draw) -> FaultPointer {
         draw.mark_permanent();
-        return bit_flip_fault(draw.choose_target());
+        return bit_flip_fault(draw.choose_target(), draw.specified("file").value_or(""));
       },
       .is_drawn_by_default = false,
       .facility = Facility::disk,

@@ -43,7 +43,7 @@ FaultPointer disk_fault(Target target, SyncFault sync_fault) {
   static constexpr const char* kEffects[] = {" stalls", " takes no writes", " is full"};
   const auto kind = static_cast<std::size_t>(sync_fault.kind);
   FaultFields fields = {{kKinds[kind], target_text(target)}};
-  if (!sync_fault.file.empty()) fields.push_back({"file", sync_fault.file});
+  if (!sync_fault.file.empty()) fields.push_back({"file", file_text(sync_fault.file)});
   const auto prepare = [=](const FaultContext& context, const std::string& name) -> PreparedFault {
     const std::vector<NodeId> victims = context.resolve(target, name);
     const std::string subject =

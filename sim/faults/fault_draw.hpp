@@ -2,6 +2,7 @@
 // Defines the interface through which a fault kind draws a random instance of itself. The
 // generators in random_plan.hpp implement it.
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -62,11 +63,19 @@ class FaultDraw {
   virtual bool uses_triggers() const = 0;
   /// Returns the protocol's message types, or an empty list if they are unknown.
   virtual const std::vector<std::string>& message_types() const = 0;
-  /// For an option that is never drawn, because few protocols tolerate it: returns the index of the
-  /// one of `choices` that the caller asks for, if any.
-  virtual std::optional<std::size_t> specified_index(const std::string& /*purpose*/,
-                                                     const std::vector<std::string>& /*choices*/) {
+  /// For an option that is never drawn, because few protocols tolerate it or because only the
+  /// scenario knows its values: returns the value that the caller asks for, if any.
+  virtual std::optional<std::string> specified(const std::string& /*purpose*/) {
     return std::nullopt;
+  }
+  /// Returns the position of that value. REQUIRES: it is one of `choices`.
+  std::optional<std::size_t> specified_index(const std::string& purpose,
+                                             const std::vector<std::string>& choices) {
+    const std::optional<std::string> value = specified(purpose);
+    if (!value) return std::nullopt;
+    const auto found = std::ranges::find(choices, *value);
+    require(found != choices.end(), "FuzzFault::choices must name choices of the fault kind");
+    return found - choices.begin();
   }
   /// Reports that the fault being drawn is a one-time change, which needs no duration.
   virtual void mark_permanent() {}

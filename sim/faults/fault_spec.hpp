@@ -33,10 +33,12 @@ enum class ParameterType : std::uint8_t {
   text,          ///< any non-empty text; std::string
   name,          ///< an identifier; std::string
   version,       ///< a software version of the fault's target; std::string
+  command,       ///< one of the `commands` of unmodified servers; std::string
   message_type,  ///< `Prepare` or `all`; std::string
   position,      ///< `2`, or `all` for 0; std::uint64_t
   probability,   ///< `20%`; Probability
   distribution,  ///< `1ms..5ms`; Distribution
+  duration,      ///< `50ms`, which is positive; Duration
   offset,        ///< `-5s`; Duration
   drift,         ///< `200ppm`; std::int64_t
   bandwidth,     ///< `20kB/s`; bytes per second as std::uint64_t
@@ -116,6 +118,7 @@ enum class IdleReason : std::uint8_t {
   no_sync,
   file_not_read,
   clock_not_read,
+  command_failed,
 };
 
 /// Classifies a fault for the liveness check, which may excuse a gray failure of a leader.

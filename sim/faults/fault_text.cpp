@@ -108,6 +108,13 @@ std::string target_phrase(const Target& target) {
   return "";
 }
 
+std::string file_text(const std::string& file) {
+  if (file.find_first_of("*?[]{},:#&!|>'\"%@`\\ ") == std::string::npos) return file;
+  std::string text = "'";
+  for (const char c : file) text.append(c == '\'' ? 2 : 1, c);
+  return text + '\'';
+}
+
 std::string names_text(const std::vector<std::string>& names) {
   std::string text = "[";
   for (const std::string& name : names) text += (text.size() > 1 ? ", " : "") + name;

@@ -31,6 +31,9 @@ std::string target_text(const Target& target);
 /// matched.
 std::string target_phrase(const Target& target);
 
+/// Formats the name or the pattern of a file, in quotation marks if YAML needs them.
+std::string file_text(const std::string& file);
+
 /// Formats a YAML list, e.g. "[n1, n2]".
 std::string names_text(const std::vector<std::string>& names);
 

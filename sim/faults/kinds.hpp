@@ -123,10 +123,14 @@ FaultSpec shutdown_spec();
 /// garbage collection pause, during which clocks keep running, or a virtual machine migration,
 /// during which they may stop. Messages that arrive meanwhile are handled after the pause. Overdue
 /// timers may fire before those messages; in that case ZooKeeper 3.8.0, for example, expires
-/// sessions whose heartbeats are still in its socket buffers.
+/// sessions whose heartbeats are still in its socket buffers. With `stagger`, each TCP connection
+/// stays silent for up to that much longer; see Transport::stagger().
 FaultPointer pause_fault(Target target, ClocksInPause clocks = ClocksInPause::run,
-                         ResumeOrder resume_order = ResumeOrder::in_order);
+                         ResumeOrder resume_order = ResumeOrder::in_order, Duration stagger = {});
 FaultSpec pause_spec();
+
+/// See operate.hpp.
+FaultSpec operate_spec();
 
 /// Simulates CPU starvation, unless the node is already slow. Each event on the node (a message, a
 /// timer, a sync completion) takes a processing time given by the decision `<fault>/<node>/<k>`,

@@ -1,8 +1,11 @@
 #include "sim/faults/fault_text.hpp"
 #include "sim/faults/kinds.hpp"
+#include "sim/net/transport.hpp"
 
 namespace ordeal::sim {
 namespace {
+
+constexpr Duration kDrawnStaggerMax = std::chrono::milliseconds(100);
 
 // Returns the scenario keywords for ResumeOrder, in enumerator order.
 std::vector<std::string> resume_order_names() {
@@ -10,7 +13,7 @@ std::vector<std::string> resume_order_names() {
 }
 
 ActiveFault pause_nodes(World& world, const std::vector<NodeId>& victims, ClocksInPause clocks,
-                        ResumeOrder resume_order) {
+                        ResumeOrder resume_order, Duration stagger, const std::string& name) {
   std::vector<std::uint32_t> incarnations;
   for (const NodeId victim : victims) {
     incarnations.push_back(world.kernel().machine(victim).incarnation);
@@ -20,6 +23,9 @@ ActiveFault pause_nodes(World& world, const std::vector<NodeId>& victims, Clocks
     for (std::size_t i = 0; i < victims.size(); ++i) {
       // If the node has restarted since, any current pause belongs to another fault.
       if (world.kernel().machine(victims[i]).incarnation != incarnations[i]) continue;
+      Node& node = world.node(victims[i]);
+      if (stagger != Duration::zero() && world.is_paused(node.id()))
+        node.transport().stagger(stagger, name + '/' + node.name());
       world.resume(victims[i], resume_order);
     }
   }};
@@ -35,17 +41,21 @@ FaultPointer draw_pause(FaultDraw& draw) {
   if (!clocks_run) return pause_fault(*target, ClocksInPause::freeze);
   const std::size_t order =
       draw.uses_triggers() ? draw.choose_index("wakes", resume_order_names()) : 0;
-  return pause_fault(*target, ClocksInPause::run, static_cast<ResumeOrder>(order));
+  Duration stagger{};
+  if (draw.specified("stagger")) stagger = draw.duration("stagger", {}, kDrawnStaggerMax);
+  return pause_fault(*target, ClocksInPause::run, static_cast<ResumeOrder>(order), stagger);
 }
 
 }  // namespace
 
-FaultPointer pause_fault(Target target, ClocksInPause clocks, ResumeOrder resume_order) {
+FaultPointer pause_fault(Target target, ClocksInPause clocks, ResumeOrder resume_order,
+                         Duration stagger) {
   FaultFields fields = {{"pause", target_text(target)},
                         {"clocks", clocks == ClocksInPause::run ? "run" : "freeze"}};
   if (resume_order != ResumeOrder::in_order) {
     fields.push_back({"wakes", resume_order_names()[static_cast<std::size_t>(resume_order)]});
   }
+  if (stagger != Duration::zero()) fields.push_back({"stagger", duration_text(stagger)});
   const auto prepare = [=](const FaultContext& context, const std::string& name) -> PreparedFault {
     std::vector<NodeId> victims = context.resolve(target, name);
     if (victims.empty()) return {"pause " + target_phrase(target) + ": no matching node"};
@@ -57,8 +67,10 @@ FaultPointer pause_fault(Target target, ClocksInPause clocks, ResumeOrder resume
     if (clocks == ClocksInPause::freeze) text += ", clocks stopped";
     if (resume_order == ResumeOrder::timers_first) text += ", then timers first";
     if (resume_order == ResumeOrder::messages_first) text += ", then messages first";
+    if (stagger != Duration::zero())
+      text += ", connections up to " + duration_text(stagger) + " later";
     return {text, {victims, {}}, [=](World& world) {
-              return pause_nodes(world, victims, clocks, resume_order);
+              return pause_nodes(world, victims, clocks, resume_order, stagger, name);
             }};
   };
   return make_fault(fields, prepare);
@@ -75,10 +87,12 @@ FaultSpec pause_spec() {
                    .type = ParameterType::choice,
                    .description = "\"clocks\" of a pause",
                    .choices = {"run", "freeze"}},
-                  {.key = "wakes", .type = ParameterType::choice, .choices = resume_order_names()}},
+                  {.key = "wakes", .type = ParameterType::choice, .choices = resume_order_names()},
+                  {.key = "stagger", .type = ParameterType::duration}},
       .make = [](const FaultArguments& arguments) -> FaultPointer {
         return pause_fault(arguments.value<Target>(), arguments.choice<ClocksInPause>("clocks"),
-                           arguments.choice<ResumeOrder>("wakes"));
+                           arguments.choice<ResumeOrder>("wakes"),
+                           arguments.option<Duration>("stagger").value_or(Duration()));
       },
       .draw = draw_pause,
       .substitute = Substitute::pause,

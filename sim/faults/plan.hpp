@@ -100,6 +100,8 @@ class FaultDriver {
   /// Updates `has_acted` of the faults that are still active or are permanent, such as a bit flip.
   /// Call it at the end of the run. It does not change the trace.
   void update_effects();
+  /// Returns true if some fault has begun and is still to be healed.
+  bool has_active_faults() const { return !active_.empty(); }
   /// Returns the planned faults that have not begun, in plan order.
   std::vector<const PlannedFault*> not_begun() const;
   /// Returns true if the fault was due, but its decision faults/<id>/happens was false.

@@ -13,7 +13,7 @@ std::span<const FaultSpec> fault_table() {
       pause_spec(),     slow_spec(),      loss_spec(),        duplicate_spec(), reorder_spec(),
       clock_spec(),     stall_spec(),     write_error_spec(), bit_flip_spec(),  slow_node_spec(),
       throttle_spec(),  corrupt_spec(),   hold_spec(),        drop_spec(),      kill_spec(),
-      shutdown_spec(),  disk_full_spec(), byzantine_spec(),   slow_work_spec(),
+      shutdown_spec(),  disk_full_spec(), byzantine_spec(),   slow_work_spec(), operate_spec(),
   };
   return table;
 }

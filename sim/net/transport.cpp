@@ -78,10 +78,31 @@ void Transport::send_datagram(std::uint16_t port, SocketAddress to, std::string 
                  std::move(bytes)});
 }
 
+void Transport::stagger(Duration delay_max, const std::string& name) {
+  std::uint64_t count = 0;
+  for (const auto& entry : connections_) {
+    const std::string decision = name + "/connection/" + std::to_string(++count);
+    const Duration delay = kernel_.decisions().duration(
+        Name::parse(decision), Distribution::uniform({}, delay_max), [&] { return decision; });
+    deferred_[entry.first];
+    kernel_.at(kernel_.now() + delay,
+               [this, endpoint = entry.first] { release_deferred(endpoint); });
+  }
+}
+
+// If the node has been paused again, the peer retransmits.
+void Transport::release_deferred(std::uint64_t endpoint) {
+  const auto waiting = deferred_.extract(endpoint);
+  if (!waiting || is_paused()) return;
+  for (const auto& [from, segment] : waiting.mapped()) receive(from, segment);
+}
+
 void Transport::receive(NodeId from, const Segment& segment) {
   const SocketAddress peer{from, segment.source_port, segment.is_loopback};
   if (segment.endpoint == kNoEndpoint) return receive_datagram(peer, segment);
   const std::uint64_t endpoint = segment.endpoint ^ 1;
+  if (const auto waiting = deferred_.find(endpoint); waiting != deferred_.end())
+    return waiting->second.push_back({from, segment});
   if (const auto found = connections_.find(endpoint); found != connections_.end()) {
     return std::shared_ptr(found->second)->receive(segment);  // The copy keeps it alive.
   }
@@ -129,6 +150,7 @@ void Transport::crash() {
     if (const std::shared_ptr<Listener> listener = weak.lock()) listener->reset_pending();
   }
   listeners_.clear();
+  deferred_.clear();
   datagram_ports_.clear();
   const bool is_machine_running = kernel_.machine(node_).refuses_calls;
   for (const auto& [endpoint, connection] : std::map(connections_)) {

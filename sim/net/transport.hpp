@@ -12,6 +12,7 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "sim/net/connection.hpp"
 
@@ -68,6 +69,11 @@ class Transport {
   std::shared_ptr<DatagramPort> bind(std::uint16_t port, Interfaces interfaces);
   void send_datagram(std::uint16_t port, SocketAddress to, std::string bytes);
 
+  /// Defers what arrives on each open connection until the decision `<name>/connection/<k>` has
+  /// passed, which is at most `delay_max`. A machine that wakes up serves its sockets in no
+  /// particular order.
+  void stagger(Duration delay_max, const std::string& name);
+
   // For the World
   void receive(NodeId from, const Segment& segment);
   /// Closes all ports and connections when the node crashes.
@@ -83,13 +89,15 @@ class Transport {
 
  private:
   void receive_datagram(const SocketAddress& from, const Segment& segment);
+  void release_deferred(std::uint64_t endpoint);
   void refuse(NodeId from, const Segment& segment);
 
   Kernel& kernel_;
   NodeId node_;
   std::uint64_t connections_made_ = 0;
   std::uint64_t ports_taken_ = 0;
-  std::map<std::uint64_t, std::shared_ptr<Connection>> connections_;  // By endpoint.
+  std::map<std::uint64_t, std::shared_ptr<Connection>> connections_;           // By endpoint.
+  std::map<std::uint64_t, std::vector<std::pair<NodeId, Segment>>> deferred_;  // Likewise.
   std::multimap<std::uint16_t, std::weak_ptr<Listener>> listeners_;
   std::multimap<std::uint16_t, std::weak_ptr<DatagramPort>> datagram_ports_;
 };

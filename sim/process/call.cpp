@@ -128,6 +128,7 @@ std::vector<sock_filter> seccomp_filter(bool has_image) {
     const bool is_exempt =
         spec->number == SYS_mprotect || (!has_image && needs_simulated_users(spec->number));
     if (spec->handler != nullptr && !is_exempt) continue;
+    if (spec->number == SYS_shmget) continue;  // See System::handle_trap().
     const auto number = static_cast<std::uint32_t>(spec->number);
     filter.insert(filter.end(), {BPF_JUMP(BPF_JMP | BPF_JEQ, number, 0, 1), kAllow});
   }

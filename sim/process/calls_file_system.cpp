@@ -107,6 +107,9 @@ Result stat_file(Call& call, Pointer<struct stat> out, const std::shared_ptr<Fil
   const bool is_of_host = call.system.sandbox().is_host_device(real.st_dev);
   struct stat status = real;
   status.st_dev = call.system.sandbox().device_number(real.st_dev);
+  status.st_nlink = call.system.sandbox().link_count(real);
+  constexpr off_t kEntryBytes = 20;  // What tmpfs counts for kSpareFolder.
+  if (S_ISDIR(real.st_mode) && status.st_nlink != real.st_nlink) status.st_size -= kEntryBytes;
   if (is_of_host && ((file && file->type() != 0) || S_ISSOCK(real.st_mode))) {
     status = {};
     status.st_mode = (file ? file->type() : S_IFIFO) | 0600;

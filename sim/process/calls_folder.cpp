@@ -55,7 +55,8 @@ std::vector<ListedEntry> entries_from(const Descriptor& folder, off_t begin) {
       std::memcpy(&real, at, offsetof(dirent64, d_name));
       const std::string name = at + offsetof(dirent64, d_name);
       const off_t position = position_of(name);
-      if (position >= begin) entries.push_back({position, name, real.d_ino, real.d_type});
+      if (position >= begin && name != kSpareFolder)
+        entries.push_back({position, name, real.d_ino, real.d_type});
     }
   }
   ::lseek(folder.number(), begin, SEEK_SET);

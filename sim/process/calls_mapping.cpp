@@ -34,7 +34,7 @@ std::vector<SharedMapping> shared_mappings(System& system, const Tracee& tracee,
                          system.sandbox().is_from_host(status);
     found.push_back({{is_copy ? system.sandbox().file_id(status) : region.inode,
                       {offset, offset + last - first}},
-                     region.path});
+                     system.sandbox().restored_path({region.device, region.inode}, region.path)});
   }
   return found;
 }

@@ -6,6 +6,7 @@
 
 #include "sim/process/call.hpp"
 #include "sim/process/job_control.hpp"
+#include "sim/process/restored_family.hpp"
 
 namespace ordeal::sim::process {
 namespace {
@@ -117,11 +118,10 @@ Result sys_set_tid_address(Call& call, Pointer<pid_t> id) {
 }
 
 // Returns the stop or continuation of a child that waitid(2) would report, or zeros.
-siginfo_t take_child_change(Call& call, int id_type, pid_t id, int options) {
+siginfo_t take_child_change(Call& call, ChildSelection selection, int options) {
   for (Process& child : call.system.processes()) {
     if (child.parent != call.process.id || !child.unreported_change) continue;
-    if (id_type == P_PID && child.id != id) continue;
-    if (id_type == P_PGID && child.group != (id != 0 ? id : call.process.group)) continue;
+    if (!selection.has(child.id, child.group)) continue;
     const siginfo_t change = *child.unreported_change;
     if ((options & (change.si_code == CLD_STOPPED ? WSTOPPED : WCONTINUED)) == 0) continue;
     if ((options & WNOWAIT) == 0) child.unreported_change.reset();
@@ -146,11 +146,16 @@ Result wait_for_child(Call& call, bool is_nonblocking) {
 
 Result sys_wait4(Call& call, pid_t target, Pointer<int> status, Flags options,
                  Pointer<rusage> usage) {
-  const Result id = call.execute(SYS_wait4, target, status.address(), options | WNOHANG, 0);
-  if (id > 0) usage.put(collect_usage(call, static_cast<pid_t>(id), options));
-  if (id != 0) return id;
   const int id_type = target > 0 ? P_PID : target == -1 ? P_ALL : P_PGID;
-  const siginfo_t change = take_child_change(call, id_type, std::abs(target), options);
+  const ChildSelection selection(call.process, id_type, std::abs(target));
+  const auto restored = take_restored_child(call.process, selection, WEXITED);
+  if (restored) status.put(restored->wait_status);
+  const Result id = restored
+                        ? restored->details.si_pid
+                        : call.execute(SYS_wait4, target, status.address(), options | WNOHANG, 0);
+  if (id > 0) usage.put(collect_usage(call, static_cast<pid_t>(id), options));
+  if (id != 0 && !(id == -ECHILD && has_restored_child(call, selection))) return id;
+  const siginfo_t change = take_child_change(call, selection, options);
   if (change.si_pid == 0) return wait_for_child(call, (options & WNOHANG) != 0);
   constexpr int kContinued = 0xffff;
   status.put(change.si_code == CLD_STOPPED ? W_STOPCODE(change.si_status) : kContinued);
@@ -163,12 +168,15 @@ Result sys_waitid(Call& call, int id_type, pid_t id, Pointer<siginfo_t> out, Fla
   constexpr int kByPidFile = 3;  // P_PIDFD
   const auto file = id_type == kByPidFile ? call.file_as<PidFile>(id, EBADF) : nullptr;
   if (file) std::tie(id_type, id) = std::pair<int, pid_t>(P_PID, file->id);
-  call.tracee.put(kScratchAddress, siginfo_t{});
-  const Result error = call.execute(SYS_waitid, id_type, id, kScratchAddress, options | WNOHANG, 0);
-  if (error != 0) return error;
+  const ChildSelection selection(call.process, id_type, id);
+  const auto restored = take_restored_child(call.process, selection, options);
+  call.tracee.put(kScratchAddress, restored ? restored->details : siginfo_t{});
+  const Result error =
+      restored ? 0 : call.execute(SYS_waitid, id_type, id, kScratchAddress, options | WNOHANG, 0);
+  if (error != 0 && !(error == -ECHILD && has_restored_child(call, selection))) return error;
   auto found = call.tracee.get<siginfo_t>(kScratchAddress);
   usage.put(found.si_pid != 0 ? collect_usage(call, found.si_pid, options) : rusage{});
-  if (found.si_pid == 0) found = take_child_change(call, id_type, id, options);
+  if (found.si_pid == 0) found = take_child_change(call, selection, options);
   out.put(found);
   if (found.si_pid != 0 || (options & WNOHANG) != 0) return 0;
   return file && (file->flags & O_NONBLOCK) != 0 ? -EAGAIN : wait_for_child(call, false);
@@ -197,7 +205,7 @@ Result sys_setrlimit(Call& call, int resource, Pointer<rlimit> limit) {
 
 Result sys_setsid(Call& call) {
   const Result session = call.tracee.execute();
-  if (session > 0) call.process.group = call.process.id;
+  if (session > 0) call.process.session = call.process.group = call.process.id;
   return session;
 }
 

@@ -67,7 +67,15 @@ Result sys_kill(Call& call, pid_t target, int signal) {
                              : process.group == (target == 0 ? call.process.group : -target);
     if (matches) receivers.push_back(&process);
   }
-  return signal_processes(call, receivers, signal);
+  const Result result = signal_processes(call, receivers, signal);
+  if (result != kNative || !call.system.is_restored()) return result;
+  const auto has_zombie = [&](const Process& each) { return each.ended_children.contains(target); };
+  if (std::ranges::any_of(call.system.processes(), has_zombie)) return 0;
+  if (target > 0 && call.tracee.call_number() != SYS_pidfd_send_signal) return kNative;
+  // The kernel's groups and pidfds do not refer to the restored processes.
+  Result error = -ESRCH;
+  for (const Process* receiver : receivers) error = call.execute(SYS_kill, receiver->id, signal);
+  return error;
 }
 
 Result sys_rt_sigqueueinfo(Call& call, pid_t target, int signal, Pointer<siginfo_t> /*details*/) {

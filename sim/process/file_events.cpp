@@ -50,7 +50,8 @@ bool is_move(const FolderEntry& from, const FolderEntry& to) {
 // Reports an event to the folder through which the file was opened, under its present name.
 void publish_to_folder(System& system, const Descriptor& file, std::uint32_t mask) {
   constexpr std::string_view kUnlinked = " (deleted)";
-  std::string path = path_of(file);
+  const struct stat status = status_of(file);
+  std::string path = system.sandbox().restored_path({status.st_dev, status.st_ino}, path_of(file));
   const bool is_unlinked = path.ends_with(kUnlinked);
   if (is_unlinked) path.resize(path.size() - kUnlinked.size());
   const FolderEntry entry = folder_entry_at(system, path);
@@ -68,7 +69,8 @@ FolderEntry folder_entry_at(System& system, const std::string& path) {
   FileRecord* folder = &system.metadata.of(status);
   const std::string name = outside.substr(name_at);
   if (::lstat(outside.c_str(), &status) != 0) return {folder, name};
-  return {folder, name, &system.metadata.of(status), S_ISDIR(status.st_mode), status.st_nlink};
+  return {folder, name, &system.metadata.of(status), S_ISDIR(status.st_mode),
+          system.sandbox().link_count(status)};
 }
 
 FileRecord& changing_record(System& system, const Descriptor& file) {
@@ -108,7 +110,7 @@ void note_file_event(System& system, const Descriptor& file, std::uint32_t event
   const std::uint32_t mask = event | folder_bit(S_ISDIR(status.st_mode));
   publish_to_folder(system, file, mask);
   publish(system, record, {mask});
-  if (event == IN_CLOSE_WRITE && status.st_nlink == 0 && record.writers == 0)
+  if (event == IN_CLOSE_WRITE && system.sandbox().link_count(status) == 0 && record.writers == 0)
     publish(system, record, {IN_DELETE_SELF});
 }
 

@@ -60,6 +60,8 @@ void Host::end_start_up() {
   for (const Process& process : system_->processes()) process.job->command.is_starting = false;
 }
 
+void Host::redraw_pauses() { system_->redraw_pauses(); }
+
 void Host::close_input(JobId job) {
   if (const Process* process = system_->first_process_of(job)) process->job->input.reset();
 }

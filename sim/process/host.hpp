@@ -174,6 +174,8 @@ class Host {
 
   /// See Command::is_starting. Applies to all jobs.
   void end_start_up();
+  /// Draws the frequency and the length of random pauses again, normally from another seed.
+  void redraw_pauses();
   /// Ends the job's standard input after the bytes that have been written.
   void close_input(JobId job);
   /// Returns the number of bytes from write_input() that the job has not read yet.

@@ -43,16 +43,6 @@ off_t end_of_contents(const Descriptor& file, off_t begin) {
   return begin;
 }
 
-// Opens a file even if its mode forbids that.
-Descriptor open_as_owner(const std::string& path, mode_t mode, int flags) {
-  const bool is_restricted = (mode & 0600) != 0600;
-  if (is_restricted) ::chmod(path.c_str(), mode | 0600);
-  Descriptor file(::open(path.c_str(), flags | O_CLOEXEC));
-  if (is_restricted) ::chmod(path.c_str(), mode);
-  checked(file.number(), "open a node's file");
-  return file;
-}
-
 // Repeats the surviving part of a change, whose `bytes` are those that it had written.
 void redo(const Descriptor& file, const Change& change, FileSurvival& survival) {
   const ByteRange range = range_of(change);
@@ -75,6 +65,15 @@ void redo(const Descriptor& file, const Change& change, FileSurvival& survival) 
 }
 
 }  // namespace
+
+Descriptor open_as_owner(const std::string& path, mode_t mode, int flags) {
+  const bool is_restricted = (mode & 0600) != 0600;
+  if (is_restricted) ::chmod(path.c_str(), mode | 0600);
+  Descriptor file(::open(path.c_str(), flags | O_CLOEXEC));
+  if (is_restricted) ::chmod(path.c_str(), mode);
+  checked(file.number(), "open a node's file");
+  return file;
+}
 
 off_t size_of(const Descriptor& file) {
   struct stat status {};
@@ -124,10 +123,18 @@ std::uint64_t Journal::removed_bytes() const {
   for (const auto& [number, weak] : inodes_) {
     const std::shared_ptr<Inode> inode = weak.lock();
     struct stat status {};
-    if (inode && ::fstat(inode->file.number(), &status) == 0 && status.st_nlink == 0)
+    if (inode && ::fstat(inode->file.number(), &status) == 0 && sandbox_.link_count(status) == 0)
       total += unsigned_offset(status.st_blocks) * S_BLKSIZE;
   }
   return total;
+}
+
+std::vector<std::shared_ptr<Journal::Inode>> Journal::open_files() const {
+  std::vector<std::shared_ptr<Inode>> files;
+  for (const auto& [number, weak] : inodes_) {
+    if (std::shared_ptr<Inode> inode = weak.lock()) files.push_back(std::move(inode));
+  }
+  return files;
 }
 
 // Changes

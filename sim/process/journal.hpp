@@ -106,6 +106,10 @@ class Journal {
 
   /// Returns the bytes that files without a name occupy. Most are kept only to undo their removal.
   std::uint64_t removed_bytes() const;
+  /// Returns the files that are open or have unsynced changes. Some may have been removed.
+  std::vector<std::shared_ptr<Inode>> open_files() const;
+  /// Records that the folder `copy` has taken the place of the one with the number `original`.
+  void replace_folder(ino_t original, const struct stat& copy);
   bool has_unsynced_changes();
   /// Returns the number of changes so far.
   std::uint64_t change_count() const { return changes_; }
@@ -151,6 +155,8 @@ class Journal {
   std::deque<FolderChange> folder_changes_;
 };
 
+/// Opens a file even if its `mode` forbids that. Throws std::system_error on failure.
+Descriptor open_as_owner(const std::string& path, mode_t mode, int flags);
 /// Returns the size of an open file in bytes.
 off_t size_of(const Descriptor& file);
 /// Returns up to `length` bytes of an open file, starting at `offset`.

@@ -85,6 +85,15 @@ void Journal::after_close(const std::shared_ptr<Inode>& inode) {
       {.number = ++changes_, .time = node_.kernel().now(), .path = "", .flushed = inode->number});
 }
 
+void Journal::replace_folder(ino_t original, const struct stat& copy) {
+  if (metadata_.has(copy.st_dev, original)) metadata_.replace(original, copy);
+  if (!sandbox_.is_data_device(copy.st_dev)) return;
+  for (FolderChange& change : folder_changes_) {
+    std::ranges::replace(change.folders, original, copy.st_ino);
+    if (change.entry == original) change.entry = copy.st_ino;
+  }
+}
+
 void Journal::commit_folders_in_order(std::uint64_t covered) {
   for (; !folder_changes_.empty() && folder_changes_.front().number <= covered;
        folder_changes_.pop_front()) {

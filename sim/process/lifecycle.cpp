@@ -17,6 +17,7 @@
 #include "sim/process/job_control.hpp"
 #include "sim/process/pipe.hpp"
 #include "sim/process/procfs.hpp"
+#include "sim/process/restored_family.hpp"
 #include "sim/process/special_files.hpp"
 #include "sim/process/system.hpp"
 #include "sim/process/thread_log.hpp"
@@ -147,6 +148,7 @@ Thread& System::adopt(Thread& parent, pid_t id, std::uint64_t flags) {
     process->started = monotonic();
     if (flags & CLONE_VFORK) process->vfork_waiter = parent.id;
     process->code = parent.process.code;
+    process->session = parent.process.session;
     process->credentials = parent.process.credentials;
     process->pread_descriptors = parent.process.pread_descriptors;
   }
@@ -191,6 +193,7 @@ void System::remove_process(Process& process) {
   const int status = Tracee(process.host_id).reap();
   while (!process.files.empty()) process.files.erase(process.files.begin());
   release_vfork_waiter(process);
+  signal_restored_family(*this, process, status);
   if (Process* parent = find_process(process.parent)) notice_signal(*parent);  // SIGCHLD
   wake_robust_futexes();
   for (Thread& thread : threads_) {

@@ -39,6 +39,7 @@ class Metadata {
   /// are the start of the run.
   FileRecord& of(dev_t device, ino_t inode);
   FileRecord& of(const struct stat& real) { return of(real.st_dev, real.st_ino); }
+  bool has(dev_t device, ino_t inode) const { return by_real_id_.contains({device, inode}); }
   /// Returns the record with this FileRecord::number, or null.
   const FileRecord* find(ino_t number) const {
     return number - 1 < records_.size() ? &records_[number - 1] : nullptr;

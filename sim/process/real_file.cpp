@@ -1,5 +1,7 @@
 #include "sim/process/real_file.hpp"
 
+#include <sys/file.h>
+
 #include "sim/process/file_events.hpp"
 #include "sim/process/path_argument.hpp"
 
@@ -17,6 +19,7 @@ RealFile::RealFile(System& system, Descriptor shared) : File(system), shared_(st
 RealFile::~RealFile() {
   if (written_ == nullptr) return;
   --written_->writers;
+  if (system().is_restored()) release_locks(shared_);  // The snapshot keeps the file open.
   note_file_event(system(), shared_, IN_CLOSE_WRITE);
 }
 
@@ -42,6 +45,13 @@ Result RealFile::truncate(off_t new_size) {
 Result RealFile::punch_hole(off_t offset, off_t length) {
   return end_change(
       ::fallocate(shared_.number(), FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, offset, length));
+}
+
+void release_locks(const Descriptor& file) {
+  struct flock whole {};
+  whole.l_type = F_UNLCK;
+  ::fcntl(file.number(), F_OFD_SETLK, &whole);
+  ::flock(file.number(), LOCK_UN);
 }
 
 std::shared_ptr<File> any_file(const Call& call, Fd descriptor) {

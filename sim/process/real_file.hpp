@@ -44,6 +44,9 @@ class RealFile : public File {
   FileRecord* written_ = nullptr;  // Null unless it is a writable regular file of the sandbox.
 };
 
+/// Releases the locks that belong to an open file description; see flock(2) and fcntl(2).
+void release_locks(const Descriptor& file);
+
 /// Returns the file of an open descriptor, which is a new RealFile if only the kernel knows it.
 /// Throws CallError with EBADF if it is not open, or open with O_PATH.
 std::shared_ptr<File> any_file(const Call& call, Fd descriptor);

@@ -5,6 +5,7 @@
 #include <linux/openat2.h>
 #include <linux/seccomp.h>
 #include <sched.h>
+#include <sys/mount.h>
 #include <sys/personality.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
@@ -19,6 +20,7 @@
 #include <filesystem>
 #include <stdexcept>
 
+#include "sim/core/failure.hpp"
 #include "sim/process/program_limits.hpp"
 #include "sim/process/sandbox_root.hpp"
 #include "sim/process/volumes.hpp"
@@ -31,6 +33,7 @@ namespace {
 //   tracer to init: the arguments, then the environment, each string followed by a null byte and
 //                   preceded by 'a' or 'e'
 //   child to tracer: its process id; the tracer replies when it has attached
+//   tracer to init, and back: an InitCall
 constexpr int kControl = 3;
 constexpr std::size_t kRequestBytesMax = 128 * 1024;
 constexpr const char* kRemedy =
@@ -39,6 +42,13 @@ constexpr const char* kRemedy =
     "runners, enable them with `sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0`; in "
     "Docker, add `--security-opt seccomp=unconfined --security-opt apparmor=unconfined "
     "--security-opt systempaths=unconfined`";
+
+struct InitCall {
+  char kind = 'c';
+  long number = 0;  // In the reply, the result.
+  std::int64_t arguments[4] = {};
+  char buffer[128] = {};
+};
 
 // Unlike fork(), runs no handlers of this process's libraries.
 pid_t clone_process(long flags) {
@@ -123,6 +133,33 @@ void reset_process_state() {
   ::_exit(errno);
 }
 
+void answer_call(const std::string& request) {
+  InitCall call;
+  std::memcpy(&call, request.data(), sizeof call);
+  std::ranges::replace(call.arguments, Sandbox::kCallBuffer,
+                       reinterpret_cast<std::int64_t>(call.buffer));
+  const auto [a, b, c, d] = call.arguments;
+  call.number = ::syscall(call.number, a, b, c, d);
+  if (call.number < 0) call.number = -errno;
+  send_message(kControl, {reinterpret_cast<const char*>(&call), sizeof call});
+}
+
+// The sandbox's /proc is read-only, so this makes another one that is mounted nowhere. A failure
+// only prevents snapshots. The kernel allows it only while the host's /proc is visible.
+Descriptor mount_writable_proc() {
+  const Descriptor context(::fsopen("proc", FSOPEN_CLOEXEC));
+  ::fsconfig(context.number(), FSCONFIG_CMD_CREATE, nullptr, nullptr, 0);
+  constexpr unsigned kAttributes = MOUNT_ATTR_NOSUID | MOUNT_ATTR_NODEV | MOUNT_ATTR_NOEXEC;
+  return Descriptor(::fsmount(context.number(), FSMOUNT_CLOEXEC, kAttributes));
+}
+
+void open_settings(Descriptor proc) {
+  for (const auto& [path, number] : {std::pair("sys/kernel/ns_last_pid", Sandbox::kLastIdSetting),
+                                     {"sys/kernel/shm_next_id", Sandbox::kSegmentIdSetting}}) {
+    ::dup3(Descriptor(::openat(proc.number(), path, O_RDWR)).number(), number, O_CLOEXEC);
+  }
+}
+
 // `descriptors` holds the control socket, and then the shared mount of each volume or -1.
 [[noreturn]] void run_init(const SandboxOptions& options, std::vector<int> descriptors, uid_t user,
                            gid_t group) {
@@ -142,12 +179,18 @@ void reset_process_state() {
     checked(::sethostname(options.host_name.data(),
                           std::min<std::size_t>(options.host_name.size(), 64)),
             "set the host name");
+    Descriptor proc = mount_writable_proc();  // Its number is below kControl.
     checked(::dup2(enter_sandbox_root(options, shared_mounts).number(), kDiskDescriptor),
             "keep the disk open");
     ::syscall(SYS_close_range, kDiskDescriptor + 1, ~0U, 0);
+    open_settings(std::move(proc));
     ::signal(SIGCHLD, SIG_IGN);  // The kernel then reaps orphans at a deterministic point.
     send_message(kControl, "+");
     for (std::string request; !(request = receive_message(kControl)).empty();) {
+      if (request.front() == InitCall().kind) {
+        answer_call(request);
+        continue;
+      }
       // The child has the socket to itself until it has executed the program or died.
       const pid_t child = checked(clone_process(CLONE_VFORK), "start a process");
       if (child == 0) execute_request(request, options);
@@ -203,6 +246,7 @@ Sandbox::Sandbox(SandboxOptions options) : boot_folders_(options.boot_folders) {
 Sandbox::~Sandbox() { stop(); }
 
 void Sandbox::stop() {
+  if (::getpid() != owner_) return;
   ::kill(init_, SIGKILL);
   while (::waitpid(init_, nullptr, 0) < 0 && errno == EINTR) continue;
 }
@@ -222,6 +266,32 @@ Sandbox::Launch Sandbox::launch(const std::vector<std::string>& command,
 }
 
 void Sandbox::release() { send_message(control_.number(), "+"); }
+
+std::int64_t Sandbox::call_in_init(long number, std::initializer_list<std::int64_t> arguments,
+                                   std::span<char> buffer) {
+  InitCall call{.number = number};
+  require(arguments.size() <= std::size(call.arguments) && buffer.size() <= sizeof call.buffer,
+          "a call of the first process fits its message");
+  std::ranges::copy(arguments, call.arguments);
+  std::ranges::copy(buffer, call.buffer);
+  send_message(control_.number(), {reinterpret_cast<const char*>(&call), sizeof call});
+  const std::string reply = receive_message(control_.number());
+  if (reply.size() != sizeof call) throw std::runtime_error("the sandbox has ended: " + reply);
+  std::memcpy(&call, reply.data(), sizeof call);
+  std::copy_n(call.buffer, buffer.size(), buffer.data());
+  return call.number;
+}
+
+int Sandbox::setting(int descriptor) {
+  char text[16] = {};
+  call_in_init(SYS_pread64, {descriptor, kCallBuffer, sizeof text - 1, 0}, text);
+  return static_cast<int>(std::strtol(text, nullptr, 10));
+}
+
+bool Sandbox::change_setting(int descriptor, int value) {
+  std::string text = std::to_string(value);
+  return call_in_init(SYS_pwrite64, {descriptor, kCallBuffer, std::ssize(text), 0}, text) > 0;
+}
 
 Descriptor Sandbox::open(const std::string& path, int flags, mode_t mode) const {
   const open_how how{static_cast<std::uint64_t>(flags | O_CLOEXEC), mode, RESOLVE_IN_ROOT};

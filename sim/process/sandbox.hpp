@@ -19,7 +19,9 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "sim/process/descriptor.hpp"
@@ -35,6 +37,13 @@ inline constexpr dev_t kRootDevice = 254 << 8;
 inline constexpr dev_t kDataDevice = kRootDevice + 16;
 inline constexpr dev_t kProcDevice = 1;
 inline constexpr dev_t kSysDevice = 2;
+
+/// A folder at the top of each file system, in which a snapshot keeps a link to each file. Programs
+/// do not see it in listings.
+inline constexpr std::string_view kSpareFolder = ".ordeal-snapshot";
+
+/// The device and inode numbers of a real file.
+using FileId = std::pair<dev_t, ino_t>;
 
 struct SandboxOptions {
   std::string host_name;
@@ -54,6 +63,7 @@ class Sandbox {
   explicit Sandbox(SandboxOptions options);
   Sandbox(const Sandbox&) = delete;
   Sandbox& operator=(const Sandbox&) = delete;
+  /// Ends the sandbox, unless this process is only a fork of the one that created it.
   /// REQUIRES: this process has reaped all programs that it traces in the sandbox.
   ~Sandbox();
 
@@ -68,6 +78,30 @@ class Sandbox {
   Launch launch(const std::vector<std::string>& command,
                 const std::vector<std::string>& environment);
   void release();
+
+  /// Makes the first process, which has all capabilities in the namespaces, execute a system call.
+  /// An argument that equals kCallBuffer points to a copy of `buffer`, which is copied back.
+  /// Returns the result or the negative error number.
+  std::int64_t call_in_init(long number, std::initializer_list<std::int64_t> arguments,
+                            std::span<char> buffer = {});
+  static constexpr std::int64_t kCallBuffer = INT64_MIN;
+  /// The first process's descriptors of kernel.ns_last_pid and kernel.shm_next_id; see sysctl(8).
+  static constexpr int kLastIdSetting = 5, kSegmentIdSetting = 6;
+  /// Returns the value of one of these, or 0 if it cannot be read.
+  int setting(int descriptor);
+  /// Returns false if the kernel does not allow the change.
+  bool change_setting(int descriptor, int value);
+
+  /// The files that have a link in kSpareFolder, and the folders that hold it, with their paths at
+  /// the time of the snapshot.
+  std::map<FileId, std::string> spared_files;
+  /// Returns `path`, which the kernel gives for an open file. If an earlier branch has removed the
+  /// file, the kernel calls it deleted, and this returns the path that it has now.
+  std::string restored_path(FileId file, const std::string& path) const;
+  /// Returns the number of links that programs have made to a file.
+  nlink_t link_count(const struct stat& real) const {
+    return real.st_nlink - spared_files.count({real.st_dev, real.st_ino});
+  }
 
   /// Opens the absolute `path` as the sandbox sees it. Returns none, with errno set, on failure.
   Descriptor open(const std::string& path, int flags, mode_t mode = 0) const;
@@ -123,6 +157,7 @@ class Sandbox {
   void find_devices();
   void stop();
 
+  pid_t owner_ = ::getpid();
   pid_t init_ = -1;
   Descriptor control_;
   Descriptor root_;

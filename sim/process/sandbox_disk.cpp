@@ -29,12 +29,14 @@ struct stat link_status(const std::string& path) {
   return status;
 }
 
+bool is_spare(const fs::path& file) { return file.parent_path().filename() == kSpareFolder; }
+
 // Removes the entries of `folder` that are on `device`, which leaves mounts and their parents.
 void clear_folder(const std::string& folder, dev_t device) {
   std::error_code ignored;
   for (const auto& entry : fs::directory_iterator(folder, ignored)) {
     const struct stat status = link_status(entry.path());
-    if (status.st_dev != device) continue;
+    if (status.st_dev != device || entry.path().filename() == kSpareFolder) continue;
     if (S_ISDIR(status.st_mode)) {
       ::chmod(entry.path().c_str(), status.st_mode | S_IRWXU);
       clear_folder(entry.path(), device);
@@ -88,6 +90,19 @@ void Sandbox::clear_scratch_space() const {
   create_boot_folders(outside_path(""), boot_folders_);
 }
 
+std::string Sandbox::restored_path(FileId file, const std::string& path) const {
+  const auto spared = spared_files.find(file);
+  if (spared == spared_files.end() || !path.ends_with(" (deleted)")) return path;
+  if (link_status(outside_path(spared->second)).st_ino == file.second) return spared->second;
+  std::error_code ignored;
+  for (const auto& entry : fs::recursive_directory_iterator(outside_path(kDataFolder), ignored)) {
+    const struct stat status = link_status(entry.path());
+    if (FileId(status.st_dev, status.st_ino) == file && !is_spare(entry.path()))
+      return entry.path().string().substr(outside_path("").size());
+  }
+  return path;
+}
+
 std::optional<std::string> Sandbox::name_on_disk(const std::string& path) const {
   if (!path.starts_with('/')) return std::nullopt;
   const std::string folder = path.substr(0, path.rfind('/') + 1);
@@ -106,7 +121,7 @@ std::vector<std::string> Sandbox::stored_files() const {
     std::error_code ignored;
     for (const auto& entry : fs::recursive_directory_iterator(part.store, ignored)) {
       const std::string path = part.path + entry.path().string().substr(part.store.size());
-      if (!S_ISREG(link_status(entry.path()).st_mode)) continue;
+      if (is_spare(entry.path()) || !S_ISREG(link_status(entry.path()).st_mode)) continue;
       const struct stat status = link_status(outside_path(path));  // A volume may cover it.
       if (status.st_size != 0 && is_data_device(status.st_dev)) names.insert(*name_on_disk(path));
     }

@@ -183,6 +183,30 @@ void System::wake_robust_futexes() {
   }
 }
 
+// Snapshots
+
+// The kernel resets the setting to -1 when it has used it.
+void System::choose_segment_id() {
+  if (sandbox_.setting(Sandbox::kSegmentIdSetting) < 0)
+    sandbox_.change_setting(Sandbox::kSegmentIdSetting, next_segment_id_++);
+}
+
+void System::begin_branch(int next_segment_id) {
+  is_restored_ = true;
+  next_segment_id_ = next_segment_id;
+  sandbox_.change_setting(Sandbox::kSegmentIdSetting, -1);
+  if (options_.owns_process) TracerThread::trap_own_counter();
+}
+
+void System::forget_processes() {
+  idle_.reset();
+  while (!threads_.empty()) remove_thread(threads_.back());
+  for (Process& process : processes_) {
+    while (!process.files.empty()) process.files.erase(process.files.begin());
+  }
+  processes_.clear();
+}
+
 // Faults
 
 void System::kill_all() {

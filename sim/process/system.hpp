@@ -152,6 +152,13 @@ struct Job {
   bool is_concurrent = false;  ///< It has created a thread or a process.
 };
 
+/// A restored process that has ended, and for which its parent has not waited yet.
+struct EndedChild {
+  pid_t group;
+  int wait_status;
+  siginfo_t details;
+};
+
 struct Process {
   ProcessTimes times() const { return {started, processor_time, children_time}; }
 
@@ -189,6 +196,10 @@ struct Process {
   Duration next_code_search{};  ///< For generated code; see ThreadPauses.
   Duration code_search_interval{};
   Credentials credentials = {};
+  // See restored_family.hpp.
+  bool is_restored = false;
+  pid_t session = 0;  ///< 0 if only the kernel knows it.
+  std::map<pid_t, EndedChild> ended_children = {};
 };
 
 class System final : ExternalFiles {
@@ -269,6 +280,18 @@ class System final : ExternalFiles {
   void notice_signal(Process& process, const Thread* thread = nullptr);
   std::map<pid_t, ProcessTimes> ended_processes;
 
+  // Snapshots
+  /// Prepares a fork of the simulator for running the processes that it is about to restore.
+  void begin_branch(int next_segment_id);
+  /// Gives the next System V segment the id that it would get without a snapshot. The kernel's
+  /// counter has been advanced by other branches.
+  void choose_segment_id();
+  bool is_restored() const { return is_restored_; }
+  /// Removes all processes, which must no longer exist in the kernel.
+  void forget_processes();
+  /// See Host::redraw_pauses().
+  void redraw_pauses() { pauses_.draw_parameters(); }
+
   // Files
   /// Returns `path` as a program that has just started would resolve it.
   std::string absolute_path(const std::string& path) const;
@@ -342,6 +365,8 @@ class System final : ExternalFiles {
   std::set<std::string> unsupported_;
   std::set<Executable> executables_;
   std::uint64_t reported_disk_errors_ = 0;
+  bool is_restored_ = false;
+  int next_segment_id_ = 0;
 };
 
 }  // namespace ordeal::sim::process

@@ -42,8 +42,14 @@ ThreadPauses::ThreadPauses(System& system, const HostOptions& options) : system_
     if (each.node == system.node().name()) listed_.push_back({each});
   }
   std::ranges::stable_sort(listed_, {}, [](const Listed& each) { return each.pause.at; });
-  if (!options.draws_pauses) return;
-  Decisions& decisions = system.node().kernel().decisions();
+  draw_parameters();
+}
+
+void ThreadPauses::draw_parameters() {
+  if (!system_.options().draws_pauses) return;
+  length_max_ = {};
+  Decisions& decisions = system_.node().kernel().decisions();
+  sample_seed_ = decisions.seed();
   constexpr std::uint64_t kOneIn[] = {0, 16, 4, 2};
   constexpr Duration kLengths[] = {1ms, 8ms, 30ms, 60ms};
   const std::uint64_t one_in =
@@ -97,11 +103,11 @@ void ThreadPauses::insert_listed(Thread& thread) {
 // Gives every site of new code a breakpoint. Generated code is searched at growing intervals.
 void ThreadPauses::insert_all(Thread& thread) {
   Process& process = thread.process;
-  const Decisions& decisions = system_.node().kernel().decisions();
   for (ProcessCode::Mapping& mapping : process.code.mappings()) {
     if (std::exchange(mapping.has_pause_sites, true)) continue;
     const auto [begin, end] = mapping.file->code_range();
     const Address first = begin / CodeFile::kChunkBytes, last = end / CodeFile::kChunkBytes;
+    const Decisions decisions(sample_seed_);
     const Name sample = Name("thread_pauses") / mapping.file->name();
     for (Address chunk = first; chunk <= last; ++chunk) {
       if (below(decisions.bits(sample / chunk), last - first + 1) >= kChunksMax) continue;

@@ -25,6 +25,9 @@ class ThreadPauses {
  public:
   ThreadPauses(System& system, const HostOptions& options);
 
+  /// Decides how frequent and how long the random pauses are from now on, and which parts of a
+  /// large file have them.
+  void draw_parameters();
   /// Inserts the breakpoints that are due. Called whenever `thread` is about to run, except after
   /// a stop that has no effect on the run.
   void before_running(Thread& thread);
@@ -68,7 +71,8 @@ class ThreadPauses {
   std::vector<Listed> listed_;  // By time.
   Probability probability_{};   // The chance of a pause at a breakpoint.
   Duration length_max_{};
-  Duration running_since_{};  // On the node's clock, as are all times here.
+  std::uint64_t sample_seed_ = 0;  // Branches that share it need not decode further code.
+  Duration running_since_{};       // On the node's clock, as are all times here.
   std::optional<Countdown> countdown_;
   std::map<std::string, SiteHistory> histories_;  // By the name of the site.
   std::vector<Site> spent_;                       // The sites whose breakpoint has been removed.

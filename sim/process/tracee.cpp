@@ -236,22 +236,27 @@ std::int64_t Tracee::with_call(long number, const std::array<std::uint64_t, 6>& 
   return result;
 }
 
-// The thread repeats the call in the vDSO, because its own `syscall` instruction may have received
-// a breakpoint meanwhile. No signal handler may run before that.
+// The thread makes the call in the vDSO, because its own `syscall` instruction may have received a
+// breakpoint. No signal handler may run before that.
+void Tracee::enter_call(std::uint64_t number) {
+  const SignalSet blocked = blocked_signals();
+  set_blocked_signals(~SignalSet{0});
+  registers_.orig_rax = number;
+  registers_.rip = kSyscallAddress + kSyscallInstructionBytes;
+  restart_call();
+  while (event_of(step()) != PTRACE_EVENT_SECCOMP) continue;
+  set_blocked_signals(blocked);
+  is_at_call_entry_ = true;
+}
+
 void Tracee::keeping_call(const std::function<void()>& action) {
   const bool was_at_entry = is_at_call_entry_;
   action();
   if (is_at_call_entry_ == was_at_entry) return;
   const user_regs_struct at_entry = registers_;
-  const SignalSet blocked = blocked_signals();
-  set_blocked_signals(~SignalSet{0});
-  registers_.rip = kSyscallAddress + kSyscallInstructionBytes;
-  restart_call();
-  while (event_of(step()) != PTRACE_EVENT_SECCOMP) continue;
-  set_blocked_signals(blocked);
+  enter_call(call_number());
   registers_ = at_entry;
   store_registers();
-  is_at_call_entry_ = true;
 }
 
 SignalSet Tracee::blocked_signals() const {
@@ -276,10 +281,11 @@ bool Tracee::has_timer_signal(int timer) const {
   });
 }
 
-std::vector<siginfo_t> Tracee::queued_signals() const {
+std::vector<siginfo_t> Tracee::queued_signals(Queue wanted) const {
   std::vector<siginfo_t> pending;
   siginfo_t queued[16];
   for (const std::uint32_t queue : {0U, unsigned{PTRACE_PEEKSIGINFO_SHARED}}) {
+    if (wanted == (queue == 0 ? Queue::process : Queue::thread)) continue;
     __ptrace_peeksiginfo_args range{0, queue, std::size(queued)};
     for (long count = range.nr; count == range.nr; range.off += std::size(queued)) {
       count = ::ptrace(PTRACE_PEEKSIGINFO, id_, &range, queued);

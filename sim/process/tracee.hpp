@@ -83,6 +83,22 @@ class Tracee {
   /// status. REQUIRES: for the first thread of a process, all other threads are gone.
   int reap() const;
 
+  // Snapshots
+  /// The state of a stopped thread that the kernel keeps and a tracer can set.
+  struct Context {
+    user_regs_struct registers;
+    std::string vector_state;
+    SignalSet blocked_signals;
+  };
+  Context context() const;
+  /// Makes this object stand for the thread `copy`, which gets `context` and this thread's
+  /// breakpoints, and is brought to the same kind of stop.
+  void continue_in(Tracee copy, const Context& context);
+  /// Stops tracing a process with one thread, and leaves it stopped.
+  void park() const;
+  /// Traces a parked process again. Throws TraceeLost or std::system_error if it has died.
+  void unpark();
+
   // Running
   /// Runs the thread until its next stop, first delivering `signal` unless it is 0. The
   /// watchdog interrupts it some milliseconds after it has used `processor_time`.
@@ -119,6 +135,9 @@ class Tracee {
   void set_blocked_signals(SignalSet blocked) const;
   /// Returns the signals that are pending for this thread or its process.
   SignalSet pending_signals() const;
+  /// The queues of pending signals: that of the thread, that of its process, or both.
+  enum class Queue : std::uint8_t { thread, process, both };
+  std::vector<siginfo_t> queued_signals(Queue wanted = Queue::both) const;
   /// Returns true if a pending signal is not blocked.
   bool has_deliverable_signal() const { return (pending_signals() & ~blocked_signals()) != 0; }
   /// Returns true if the signal of a timer from timer_create(2) is pending.
@@ -178,9 +197,9 @@ class Tracee {
 
  private:
   int continue_to_stop(int signal) const;
-  std::vector<siginfo_t> queued_signals() const;
   int wait() const;
   int step() const;
+  void enter_call(std::uint64_t number);
   Stop stop_of(int status);
   std::int64_t run_to_call_exit();
   void load_registers();

@@ -141,6 +141,10 @@ TracerThread::TracerThread() {
   action.sa_handler = on_watchdog_tick;
   action.sa_flags = SA_RESTART | SA_ONSTACK;
   ::sigaction(SIGRTMIN, &action, nullptr);
+  start_watchdog();
+}
+
+void TracerThread::start_watchdog() {
   sigevent event{};
   event.sigev_notify = SIGEV_THREAD_ID;
   event.sigev_signo = SIGRTMIN;

@@ -28,6 +28,8 @@ class TracerThread {
   TracerThread& operator=(const TracerThread&) = delete;
   ~TracerThread();
 
+  /// Starts the timer of the watchdog, which a forked process does not inherit.
+  void start_watchdog();
   /// See HostOptions::spin_limit.
   static void set_spin_limit(Duration limit);
   static Duration spin_limit();

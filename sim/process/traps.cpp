@@ -4,6 +4,7 @@
 #include <sys/syscall.h>
 
 #include "sim/process/program_limits.hpp"
+#include "sim/process/restored_family.hpp"
 #include "sim/process/system.hpp"
 
 namespace ordeal::sim::process {
@@ -89,6 +90,11 @@ System::Trap System::run_to_stop(Thread& thread, Tracee::Stop& stop) {
 System::Trap System::handle_trap(Thread& thread, const Tracee::Stop& stop) {
   if (stop.kind == Tracee::Stop::Kind::interrupt) return Trap::invisible;
   if (stop.kind == Tracee::Stop::Kind::system_call) {
+    if (thread.tracee.call_number() == SYS_shmget) {
+      if (is_restored_) choose_segment_id();
+      return Trap::invisible;
+    }
+    if (is_restored_ && answer_family_query(*this, thread)) return Trap::invisible;
     busy_loops_.on_system_call(thread);
     for (const Site& site : thread.spin_hints) thread.process.code.insert(thread.tracee, site);
     thread.spin_hints.clear();

@@ -288,7 +288,8 @@ TEST_CASE("the fault table finds every kind by its name") {
       shutdown_spec().make(on_n1),
       disk_fault(Target::of_node("n1"), SyncFault{SyncFault::Kind::full, ""}),
       find_fault("byzantine")->make(on_n1),
-      find_fault("slow_work")->make(on_n1)};
+      find_fault("slow_work")->make(on_n1),
+      find_fault("operate")->make(on_n1)};
   REQUIRE(fault_table().size() == faults.size());
   for (std::size_t i = 0; i < faults.size(); ++i) {
     CHECK(fault_table()[i].kind == faults[i]->kind());

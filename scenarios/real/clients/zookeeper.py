@@ -1,4 +1,6 @@
-"""zookeeper.py ADDRESS: a register client for the ZooKeeper server at ADDRESS.
+"""zookeeper.py ADDRESS [state]: a register client for the ZooKeeper server at ADDRESS.
+
+With `state`, the program prints the server's own copy of each register, and ends.
 
 The variable BEFORE_READ selects the request that precedes each read: `write` (the default), which
 needs a quorum and therefore makes the read linearizable, `sync`, or `nothing`.
@@ -8,7 +10,7 @@ import socket
 import struct
 import sys
 
-CREATE, GET_DATA, SET_DATA, SYNC = 1, 4, 5, 9
+CREATE, GET_DATA, SET_DATA, GET_CHILDREN, SYNC = 1, 4, 5, 8, 9
 NO_NODE, BAD_VERSION, NODE_EXISTS = -101, -103, -110
 SESSION_TIMEOUT_MS = 30000
 
@@ -76,6 +78,16 @@ def perform(operation, key, *values):
         return "ok"
     return "fail"
 
+
+if "state" in sys.argv[2:]:
+    stream, before_read = connect(), "nothing"
+    listing, names = call(GET_CHILDREN, "/", 0)[4:], []
+    while listing:
+        end = 4 + int.from_bytes(listing[:4], "big")
+        names, listing = names + [listing[4:end].decode()], listing[end:]
+    for name in sorted(names):
+        print(name, *read("/" + name))
+    sys.exit()
 
 for request in sys.stdin:
     try:

@@ -90,20 +90,52 @@ class Continuer {
     ::setitimer(ITIMER_PROF, &limit, nullptr);
   }
 
-  // Neither a snapshot nor fork() copies traced processes, so each continuation repeats the run up
-  // to its instant.
+  // Without a ProcessSnapshot, each continuation repeats the run up to its instant.
   void replay_each() {
     const auto tries = static_cast<std::size_t>(task_.continuation_options.tries);
     const auto processes = static_cast<std::size_t>(task_.continuation_options.processes);
+    std::unique_ptr<ProcessSnapshot> snapshot;
+    std::optional<sim::Time> tried_at;
     for (auto i = static_cast<std::size_t>(part_); i < task_.outcomes.size(); i += processes) {
       if (task_.outcomes[i] != ContinuationOutcome::untried) continue;
       const sim::Time instant = task_.instants[i / tries];
-      give_time();
-      run_ = std::make_unique<OngoingRun>(task_.scenario, task_.spec, options_);
-      run_->advance_to(instant);
-      try_seed(continuation_seed(instant, i % tries), instant, task_.outcomes[i]);
-      run_.reset();
+      const auto go_on = [&] {
+        try_seed(continuation_seed(instant, i % tries), instant, task_.outcomes[i]);
+      };
+      try {
+        if (std::exchange(tried_at, instant) != instant &&
+            task_.scenario.traits().has_process_snapshots) {
+          snapshot.reset();
+          run_until(instant);
+          snapshot = task_.scenario.backend->take_snapshot(run_->world());
+        }
+        if (snapshot && branch(*snapshot, go_on)) continue;
+      } catch (const std::runtime_error&) {  // The rest of this instant does without.
+      }
+      snapshot.reset();
+      run_until(instant);
+      go_on();
     }
+  }
+
+  void run_until(sim::Time instant) {
+    give_time();
+    run_.reset();
+    run_ = std::make_unique<OngoingRun>(task_.scenario, task_.spec, options_);
+    run_->advance_to(instant);
+  }
+
+  // Returns true if `work` has been done in a branch.
+  bool branch(ProcessSnapshot& snapshot, const std::function<void()>& work) {
+    give_time();
+    snapshot.restore_files();
+    const ProcessEnd end = ForkedTask([&] {
+                             snapshot.restore_processes();
+                             work();
+                             run_.reset();
+                             return 0;
+                           }).wait();
+    return end.signal == 0 && end.exit_code == 0;
   }
 
   void continue_from(sim::Time instant, std::span<ContinuationOutcome> outcomes) {

@@ -10,6 +10,17 @@
 namespace ordeal::tools {
 namespace {
 
+// Passes the events of the run to `on_event`, and repeats the run for that unless it has them.
+void visit_events(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                  const RunResult& result, const OnEvent& on_event, sim::StackPool& stacks) {
+  const bool has_events = validated.scenario.traits().has_slow_runs && !result.trace.events.empty();
+  if (has_events || result.determinism == protocols::Determinism::nondeterministic) {
+    replay_stored_events(result, on_event);
+  } else {
+    retrace(validated, requested, result, on_event, stacks);
+  }
+}
+
 // Adds the backend's account of the failure to the diagnostics of `run`. Returns false if the
 // backend gives none.
 bool add_timeline(const ValidatedScenario& validated, const ExecuteOptions& requested,
@@ -18,7 +29,7 @@ bool add_timeline(const ValidatedScenario& validated, const ExecuteOptions& requ
     const auto add = [&](std::uint64_t, const sim::TraceEvent& event, sim::NodeNames) {
       on_event(event);
     };
-    if (!Watchdog::interrupted()) retrace(validated, requested, run.result, add, stacks);
+    if (!Watchdog::interrupted()) visit_events(validated, requested, run.result, add, stacks);
   };
   auto timeline = validated.scenario.backend->timeline(run.result, replay);
   if (timeline && !timeline->lines.empty()) {
@@ -80,11 +91,7 @@ void find_waits(const ValidatedScenario& validated, const ExecuteOptions& reques
   const auto add = [&](std::uint64_t, const sim::TraceEvent& event, sim::NodeNames) {
     waits.add(event);
   };
-  if (run.result.determinism == protocols::Determinism::nondeterministic) {
-    replay_stored_events(run.result, add);
-  } else {
-    retrace(validated, requested, run.result, add, stacks);
-  }
+  visit_events(validated, requested, run.result, add, stacks);
   protocols::Diagnostic diagnostic = waits.diagnostic();
   if (diagnostic.lines.empty()) return;
   run.result.protocol.diagnostics.push_back(std::move(diagnostic));

@@ -74,7 +74,17 @@ class FailureAnalysis final : public RunAnalysis {
       : validated_(validated), requested_(requested), run_(run), stacks_(stacks) {}
 
   std::uint64_t trace(const OnEvent& on_event) override {
-    traced_ = traced(validated_, requested_, run_.result, stacks_, on_event);
+    // The events of a slow run are kept, which spares explain() further runs.
+    constexpr std::uint64_t kKeptEventsMax = 2'000'000;
+    const bool keeps = validated_.scenario.traits().has_slow_runs &&
+                       run_.result.trace.event_count <= kKeptEventsMax;
+    std::vector<sim::TraceEvent> events;
+    const auto add = [&](std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names) {
+      if (keeps) events.push_back(event);
+      if (on_event) on_event(index, event, names);
+    };
+    traced_ = traced(validated_, requested_, run_.result, stacks_, add);
+    if (keeps) run_.result.trace.events = std::move(events);
     return traced_->digest;
   }
 

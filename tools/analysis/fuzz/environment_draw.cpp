@@ -65,4 +65,11 @@ void draw_environment(const Chooser& choose, const FuzzTemplate& base,
   draw_clocks(choose / "clocks", fuzz.clock_offset_max, scenario);
 }
 
+// A sync that takes longer than a round trip exposes acknowledgments that precede it.
+void draw_server_environment(const Chooser& choose, const FuzzTemplate& base, Scenario& scenario) {
+  if (base.is_fixed("disk.sync")) return;
+  scenario.disk.sync_latency = draw_delay(choose, "disk/sync", scenario.disk.sync_latency,
+                                          4 * scenario.network.latency.middle());
+}
+
 }  // namespace ordeal::tools

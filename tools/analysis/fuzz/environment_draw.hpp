@@ -11,4 +11,8 @@ namespace ordeal::tools {
 void draw_environment(const Chooser& choose, const FuzzTemplate& base,
                       const protocols::FuzzSpec& fuzz, Scenario& scenario);
 
+/// Likewise for a trunk of unmodified servers. The network stays as it is, because the length of
+/// the start-up was measured with it; faults vary it later.
+void draw_server_environment(const Chooser& choose, const FuzzTemplate& base, Scenario& scenario);
+
 }  // namespace ordeal::tools

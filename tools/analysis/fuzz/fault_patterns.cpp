@@ -1,12 +1,12 @@
 #include "tools/analysis/fuzz/fault_patterns.hpp"
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <optional>
 
 #include "sim/faults/kinds.hpp"
 #include "sim/faults/registry.hpp"
+#include "tools/analysis/fuzz/pattern_draw.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -15,104 +15,6 @@ using protocols::FuzzFault;
 using Names = std::vector<std::string>;
 
 constexpr std::size_t kFaultsPerPatternMax = 40;
-// The kinds that affect almost any node that they hit, the surest first.
-constexpr std::array kSureKinds = {"crash", "kill", "isolate", "partition", "pause"};
-
-// Draws the parameters of one fault. Each parameter is either drawn anew or the same throughout
-// the pattern. Unlike a generator, it lets any number of nodes be unavailable.
-class PatternDraw final : public sim::FaultDraw {
- public:
-  PatternDraw(const Chooser& pattern, const Chooser& own, const FaultSpace& space,
-              const FuzzFault& form, sim::Target target)
-      : shared_(pattern / form.name),
-        own_(own),
-        space_(space),
-        form_(form),
-        target_(std::move(target)) {}
-
-  std::size_t choose_index(const std::string& purpose, const Names& choices) override {
-    if (const auto fixed = specified_index(purpose, choices)) return *fixed;
-    return chooser(purpose).index(purpose, choices);
-  }
-  std::optional<std::size_t> specified_index(const std::string& purpose,
-                                             const Names& choices) override {
-    const auto fixed = form_.choices.find(purpose);
-    if (fixed == form_.choices.end()) return std::nullopt;
-    const auto found = std::ranges::find(choices, fixed->second);
-    sim::require(found != choices.end(), "FuzzFault::choices must name choices of the fault kind");
-    return found - choices.begin();
-  }
-  std::size_t index(const std::string& purpose, std::size_t count) override {
-    return chooser(purpose).below(purpose, count);
-  }
-  sim::Duration duration(const std::string& purpose, sim::Duration least,
-                         sim::Duration greatest) override {
-    // The scale is drawn first. Delays near a timeout reach more states than those far beyond it.
-    const Chooser& choose = chooser(purpose);
-    const std::int64_t divisor = choose.number(purpose + "_divisor", {1, 3, 10});
-    return choose.between(purpose, least, least + (greatest - least) / divisor);
-  }
-  const Names& nodes() const override { return space_.nodes; }
-  const Names& message_types() const override { return space_.vocabulary.messages; }
-  bool require_peer() override { return space_.has_untargeted_peer || require_nodes(2); }
-  bool require_nodes(std::size_t count) override {
-    return space_.nodes.size() + (form_.targets_clients ? 1 : 0) >= count;
-  }
-  sim::Target choose_target() override { return target_; }
-  std::optional<sim::Target> take_down_one(sim::Unavailability) override { return target_; }
-  Split disconnect(std::size_t count) override {
-    // Generators cut off only a minority. Halves also test clusters of an even size.
-    if (shared_.chance("halves", 50)) count = std::max(count, space_.nodes.size() / 2);
-    Split sides{{}, space_.nodes};
-    while (sides.chosen.size() < count && !sides.rest.empty()) {
-      const std::string purpose = "side/" + std::to_string(sides.chosen.size() + 1);
-      sides.chosen.push_back(own_.text(purpose, sides.rest));
-      std::erase(sides.rest, sides.chosen.back());
-    }
-    if (!shared_.chance("divides_clients", 50)) return sides;
-    for (const std::string& client : space_.clients) {
-      (own_.chance("side/" + client, 40) ? sides.chosen : sides.rest).push_back(client);
-    }
-    return sides;
-  }
-  bool uses_triggers() const override { return true; }
-  void mark_permanent() override { is_permanent_ = true; }
-  bool is_permanent() const { return is_permanent_; }
-
- private:
-  const Chooser& chooser(const std::string& purpose) const {
-    return shared_.chance("same/" + purpose, 60) ? shared_ : own_;
-  }
-
-  const Chooser shared_;
-  const Chooser& own_;
-  const FaultSpace& space_;
-  const FuzzFault& form_;
-  const sim::Target target_;
-  bool is_permanent_ = false;
-};
-
-// Chooses the kind of event first, so that the few failpoints and roles are not outnumbered by the
-// message types.
-std::optional<sim::Trigger> draw_trigger(const Chooser& choose, const Vocabulary& vocabulary) {
-  using Kind = sim::Trigger::Kind;
-  Names labels;
-  std::vector<std::pair<Kind, const Names*>> events;
-  const auto add = [&](const char* label, Kind kind, const Names& names) {
-    if (names.empty()) return;
-    labels.emplace_back(label);
-    events.emplace_back(kind, &names);
-  };
-  for (int weight = 0; weight < 2; ++weight)
-    add("failpoint", Kind::failpoint, vocabulary.failpoints);
-  add("role", Kind::role, vocabulary.roles);
-  add("sent", Kind::sent, vocabulary.messages);
-  add("delivered", Kind::delivered, vocabulary.messages);
-  if (events.empty()) return std::nullopt;
-  const std::size_t event = choose.index("trigger", labels);
-  return sim::Trigger{events[event].first, choose.text(labels[event], *events[event].second), "",
-                      1};
-}
 
 // The faults of a run so far, and how many of each form it has.
 struct Plan {
@@ -227,7 +129,8 @@ class Pattern {
       const bool is_all = space_.nodes.size() < 5 || own.chance("all", 50);
       return {is_all ? Kind::all : Kind::minority, ""};
     }
-    return sim::Target::of_node((targets_ == "one" ? choose_ : own).text("node", space_.nodes));
+    return sim::Target::of_node(
+        (targets_ == "one" ? choose_ : own).text("node", nodes_for(form, space_)));
   }
 
   // Adds one of the pattern's forms, or all of them at the same time and on the same node.
@@ -248,6 +151,8 @@ class Pattern {
   void add_form(const Chooser& common, const Chooser& own, const FuzzFault& form,
                 sim::PlannedFault planned) {
     if (form.count_max && plan_.counts[&form] >= *form.count_max) return;
+    const auto is_damage = [](const auto& each) { return each.fault->kind() == "bit_flip"; };
+    if (form.choices.contains("file") && std::ranges::any_of(plan_.faults, is_damage)) return;
     sim::Target target = draw_target(common, form);
     if (sim::find_fault(form.kind)->leaves_damage) {
       target = sim::Target::of_node(own.text("damaged", space_.nodes));
@@ -300,20 +205,10 @@ class Pattern {
   bool targets_trigger_node_ = false;
 };
 
-// Returns false if the cluster is too small for `form`, as a single node is for a partition.
-bool fits_cluster(const FuzzFault& form, const FaultSpace& space) {
-  sim::Decisions scratch(0);
-  const Chooser choose(scratch, "trial");
-  PatternDraw draw(choose, choose, space, form, {sim::Target::Kind::any, ""});
-  return sim::find_fault_draw(form.kind)(draw) != nullptr;
-}
-
 }  // namespace
 
 std::vector<sim::PlannedFault> draw_fault_patterns(const Chooser& choose, FaultSpace space) {
-  if (space.nodes.size() < 3) {
-    std::erase_if(space.faults, [&](const FuzzFault* form) { return !fits_cluster(*form, space); });
-  }
+  remove_unfit_faults(space);
   if (space.faults.empty()) return {};
   // Some bugs, such as undetected deadlocks, show only in a run without faults.
   const std::int64_t count =

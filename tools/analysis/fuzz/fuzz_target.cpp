@@ -7,6 +7,7 @@
 #include <set>
 #include <sstream>
 
+#include "sim/faults/operate.hpp"
 #include "tools/analysis/fuzz/fuzz_trial.hpp"
 #include "tools/analysis/fuzz/fuzzer.hpp"
 #include "tools/core/scenario/codes.hpp"
@@ -38,7 +39,7 @@ class FuzzTargetReader {
     ORDEAL_TRY(read_set_options());
     ORDEAL_TRY(find_source());
     Scenario scenario = ORDEAL_TRY(load());
-    ORDEAL_TRY(check_fault_kinds(fault_kinds));
+    ORDEAL_TRY(check_fault_kinds(scenario, fault_kinds));
     const protocols::ProtocolSpec& spec = scenario.backend->spec();
     FuzzTemplate base{std::move(scenario), &spec, {}, fault_kinds};
     if (const auto mismatch = find_mismatch(fuzz_spec_of(base), *base.spec)) {
@@ -48,8 +49,10 @@ class FuzzTargetReader {
     for (const std::string& note : prepare_for_fuzzing(base, stated_keys())) warn(note);
     ORDEAL_TRY(check_workload(base.scenario));
     base.observed = observe_vocabulary(base, flags_.stall_limit(base.scenario));
+    warn_of_power_cuts(base);
     const auto fuzzer = std::make_shared<Fuzzer>(std::move(base), take_fuzz_overrides());
     ORDEAL_TRY(check_flag_effects(*fuzzer));
+    ORDEAL_TRY(check_offers(*fuzzer));
     ValidatedScenario validated{
         argument_, fuzzer->base().scenario, fuzzer->base().spec, {}, fuzzer};
     validated.scenario.hash = fuzzer->hash();
@@ -147,14 +150,19 @@ class FuzzTargetReader {
   }
 
   // Lets the scenario parser decide whether the kinds exist and can act on these nodes.
-  Status check_fault_kinds(const std::vector<std::string>& kinds) {
+  Status check_fault_kinds(const Scenario& scenario, const std::vector<std::string>& kinds) {
     if (kinds.empty()) return {};
     if (std::ranges::any_of(sets_,
                             [](const auto& set) { return set.path.starts_with("faults"); })) {
       return flag_error("CLI007", "--faults and --set faults exclude each other");
     }
+    std::vector<std::string> listed = kinds;
+    if (std::erase(listed, sim::kOperateKind) != 0 &&
+        scenario.backend->declared_names().commands.empty())
+      return flag_error("CLI006", "--faults: `operate` needs servers that declare `commands`");
+    if (listed.empty()) return {};
     std::vector<SetOption> sets = sets_;
-    sets.push_back({"faults", "[{every: 1ms, random: [" + comma_list(kinds) + "]}]"});
+    sets.push_back({"faults", "[{every: 1ms, random: [" + comma_list(listed) + "]}]"});
     const std::string place = "--set faults=" + sets.back().value;
     for (const Diagnostic& found : parse(text_, sets).diagnostics) {
       if (found.severity != Severity::error || found.location.file != place) continue;
@@ -189,6 +197,38 @@ class FuzzTargetReader {
     return flag_error("CLI007", argument_ +
                                     " has only a script, and fuzzing needs a workload. Add "
                                     "`workload.commands`");
+  }
+
+  void warn_of_power_cuts(FuzzTemplate base) {
+    const auto has_crashes = [&] {
+      return std::ranges::count(fuzz_spec_of(base).faults, "crash", &protocols::FuzzFault::kind) !=
+             0;
+    };
+    if (base.is_fixed("faults") || !base.observed.writes_files || !has_crashes()) return;
+    base.observed.writes_files = false;
+    if (has_crashes()) return;
+    warn(
+        "the servers write files but never sync them, so power cuts may lose data; if that is "
+        "intended, write fuzz: {without: [crash, kill]}");
+  }
+
+  // Other keys of the scenario may rule out a size or a workload of its section `fuzz`.
+  Status check_offers(const Fuzzer& fuzzer) {
+    constexpr std::uint64_t kTrunks = 24;
+    const FuzzOptions& offers = fuzzer.base().scenario.fuzz;
+    if (offers.counts.empty() && offers.workloads.empty()) return {};
+    for (std::uint64_t seed = 1; seed < kTrunks * kSeedsPerTrunk; seed += kSeedsPerTrunk) {
+      const std::string text = fuzzer.draw(seed).scenario.resolved;
+      for (const Diagnostic& found :
+           load_scenario_text("-", text, specs_, {}, load_options(env_)).diagnostics) {
+        if (found.severity != Severity::error) continue;
+        return Error{
+            ExitCode::invalid_file,
+            "a size or a workload under `fuzz` does not fit " + argument_ + ": " + found.message,
+            found.code};
+      }
+    }
+    return {};
   }
 
   sim::Overrides take_fuzz_overrides() {

@@ -4,6 +4,7 @@
 #include <functional>
 
 #include "checkers/registry/registry.hpp"
+#include "sim/faults/operate.hpp"
 #include "sim/faults/registry.hpp"
 #include "sim/process/host.hpp"
 #include "tools/core/scenario/parsers.hpp"
@@ -59,11 +60,46 @@ void select_kinds(const Names& kinds, std::vector<FuzzFault>& faults) {
   }
 }
 
+// Adds what a scenario of unmodified servers declares, and pauses after which their connections
+// resume in any order.
+void add_server_forms(const Scenario& scenario, bool selects_kinds,
+                      std::vector<FuzzFault>& faults) {
+  for (FuzzFault form : std::vector(faults)) {
+    if (form.name != "pause") continue;
+    form.name = "staggered_pause";
+    form.choices["stagger"] = "true";
+    faults.push_back(form);
+  }
+  std::erase_if(faults, [](const FuzzFault& form) { return form.kind == sim::kOperateKind; });
+  for (const DeclaredNames::Command& command : scenario.backend->declared_names().commands) {
+    const std::string name = "operate_" + command.name;
+    if (std::ranges::count(faults, name, &FuzzFault::name) == 0)
+      faults.push_back({name, sim::kOperateKind, 8, {{"command", command.name}}});
+  }
+  if (!scenario.fuzz.damage.empty())
+    std::erase_if(faults, [](const FuzzFault& form) { return form.kind == "bit_flip"; });
+  for (std::size_t i = 0; i < scenario.fuzz.damage.size(); ++i) {
+    faults.push_back({"damage" + std::to_string(i + 1),
+                      "bit_flip",
+                      5,
+                      {{"file", scenario.fuzz.damage[i]}},
+                      false,
+                      1});
+    faults.back().nodes_min = 3;
+  }
+  if (selects_kinds) return;
+  std::erase_if(faults,
+                [&](const FuzzFault& form) { return contains(scenario.fuzz.without, form.kind); });
+}
+
 // Programs that were not written for Ordeal are assumed to tolerate an asynchronous network, and
-// to survive a restart only if they sync files or belong to an application.
+// to survive a restart only if they sync files, are servers that write files, or belong to an
+// application.
 void restrict_to_external_programs(const FuzzTemplate& base, FuzzSpec& fuzz) {
-  std::erase_if(fuzz.faults, [](const FuzzFault& form) {
-    return form.targets_clients || form.name == "frozen_pause" || form.name == "lossy_crash";
+  const bool has_snapshots = base.scenario.traits().has_process_snapshots;
+  std::erase_if(fuzz.faults, [&](const FuzzFault& form) {
+    return form.targets_clients || form.name == "frozen_pause" ||
+           (form.name == "lossy_crash" && !has_snapshots);
   });
   if (!base.fault_kinds.empty()) return;
   Names kinds = kinds_named_in(base.scenario);
@@ -71,7 +107,7 @@ void restrict_to_external_programs(const FuzzTemplate& base, FuzzSpec& fuzz) {
                              "slow", "loss", "reorder"});
   if (contains(base.observed.failpoints, std::string(sim::process::kBeforeSync.text))) {
     kinds.insert(kinds.end(), {"crash", "kill", "stall"});
-  } else if (base.scenario.traits().is_application) {
+  } else if (base.scenario.traits().is_application || base.observed.writes_files) {
     kinds.insert(kinds.end(), {"crash", "kill"});
   }
   select_kinds(kinds, fuzz.faults);
@@ -88,6 +124,13 @@ FuzzSpec derived_spec(const FuzzTemplate& base) {
   fuzz.latency_max = 4 * scenario.network.latency.middle();
   if (scenario.traits().runs_processes) {
     restrict_to_external_programs(base, fuzz);
+    if (!base.fault_kinds.empty()) select_kinds(base.fault_kinds, fuzz.faults);
+    if (scenario.traits().pauses_threads)
+      add_server_forms(scenario, !base.fault_kinds.empty(), fuzz.faults);
+    if (!scenario.fuzz.workloads.empty()) fuzz.workloads = {{scenario.workload.kind, ""}};
+    for (const auto& [kind, checker] : scenario.fuzz.workloads) {
+      if (kind != scenario.workload.kind) fuzz.workloads.push_back({kind, checker});
+    }
     return fuzz;
   }
   for (const protocols::SettingSpec& setting : base.spec->settings) {
@@ -239,13 +282,15 @@ Names prepare_for_fuzzing(FuzzTemplate& base, const StatedKeys& stated) {
   const bool sets_parameter = std::ranges::any_of(stated.set_paths, [](const std::string& path) {
     return path.starts_with("workload.") && path != "workload.rate";
   });
-  if (stated.is_file || keeps_checks || sets_parameter) base.fixed.emplace_back("workload.kind");
+  const bool offers_workloads = !scenario.fuzz.workloads.empty() && !base.is_fixed("check");
+  if (((stated.is_file || keeps_checks) && !offers_workloads) || sets_parameter)
+    base.fixed.emplace_back("workload.kind");
   const bool has_clients = scenario.clients.count > 0;
   if (has_clients && !base.is_fixed("check") && !has_check<ProgressCheck>(scenario) &&
       !(base.is_fixed("time.recover") && scenario.recovery_time == sim::Duration::zero())) {
     scenario.checks.emplace_back("progress", ProgressCheck{});
   }
-  if (keeps_checks) {
+  if (keeps_checks || offers_workloads) {
     if (has_clients && !has_check<HistoryCheck>(scenario) &&
         !find_workload(scenario.workload.kind)->checkers.empty()) {
       warnings.emplace_back("the scenario's `check` has no checker, so fuzzing checks no history");

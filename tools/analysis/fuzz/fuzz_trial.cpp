@@ -15,14 +15,20 @@ namespace {
 
 constexpr std::uint64_t kTrialRuns = 16;  // enough to turn on every optional feature
 
+// The simulated time of the record is that of the start-up.
 RunRecord trial_run(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                     std::uint64_t seed) {
   std::set<std::string, std::less<>> types;
   RunOptions options;
   options.seed = seed;
   options.part = RunPart::trace;
+  sim::World* running = nullptr;
+  bool writes_files = false;
   options.on_world = [&](sim::World* world) {
-    if (world == nullptr) return;
+    for (std::uint32_t id = 0; world == nullptr && id < scenario.nodes.size(); ++id)
+      writes_files |=
+          scenario.traits().pauses_threads && running->node({id}).disk().has_unsynced_changes();
+    if ((running = world) == nullptr) return;
     world->network().watch_messages(
         [&](sim::MessagePhase, std::string_view type, sim::NodeId, sim::NodeId) {
           if (!types.contains(type)) types.emplace(type);
@@ -32,6 +38,8 @@ RunRecord trial_run(const Scenario& scenario, const protocols::ProtocolSpec& spe
   RunRecord record;
   record.seed = seed;
   record.verdict = result.failure ? RunVerdict::broken : RunVerdict::pass;
+  record.simulated_ns = result.branch_time.count();
+  if (writes_files) record.coverage["disk"]["unsynced"] = true;
   // The components may differ from run to run, and an unqualified name matches all of them.
   const auto plain = [&](const std::string& name) {
     return spec.vocabulary.components ? std::string(sim::unqualified(name)) : name;
@@ -75,6 +83,7 @@ Vocabulary observe_vocabulary(FuzzTemplate base, int stall_seconds) {
   const Fuzzer fuzzer(base);
   RunRecord total;
   int broken = 0;
+  sim::Duration start_up_time{};
   SweepOptions trial;
   trial.last = is_external ? 1 : kTrialRuns;
   trial.stall_seconds = stall_seconds;
@@ -86,6 +95,7 @@ Vocabulary observe_vocabulary(FuzzTemplate base, int stall_seconds) {
   };
   trial.take = [&](const RunRecord& record) {
     add_coverage(record, total);
+    start_up_time = sim::Duration(record.simulated_ns);
     broken += record.verdict == RunVerdict::broken;
     return broken < 2;  // Each stall costs seconds, and the sweep will report it anyway.
   };
@@ -97,7 +107,9 @@ Vocabulary observe_vocabulary(FuzzTemplate base, int stall_seconds) {
   failpoints.insert(declared.failpoints.begin(), declared.failpoints.end());
   return {plain_names(total.coverage["messages"]),
           {failpoints.begin(), failpoints.end()},
-          plain_names(total.coverage["roles"])};
+          plain_names(total.coverage["roles"]),
+          start_up_time,
+          total.coverage.contains("disk")};
 }
 
 }  // namespace ordeal::tools

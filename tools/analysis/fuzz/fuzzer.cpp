@@ -3,9 +3,10 @@
 #include <algorithm>
 #include <set>
 
-#include "checkers/registry/registry.hpp"
 #include "sim/faults/fault_text.hpp"
+#include "tools/analysis/fuzz/branch_draw.hpp"
 #include "tools/analysis/fuzz/cluster_draw.hpp"
+#include "tools/analysis/fuzz/drawn_checks.hpp"
 #include "tools/analysis/fuzz/environment_draw.hpp"
 #include "tools/analysis/fuzz/workload_draw.hpp"
 #include "tools/core/scenario/parsers.hpp"
@@ -20,7 +21,6 @@ using protocols::FuzzSpec;
 // A configuration that the protocol rejects is drawn again. After this many attempts, the base
 // scenario's own configuration is used.
 constexpr std::uint64_t kConfigurationAttempts = 100;
-constexpr std::uint64_t kSearchSteps = 300'000;
 
 void add_missing(const std::vector<std::string>& names, std::vector<std::string>& list) {
   for (const std::string& name : names)
@@ -36,7 +36,8 @@ class ScenarioDraw {
         fuzz_(fuzz),
         choose_(decisions, "fuzz"),
         scenario_(base.scenario),
-        is_external_(base.scenario.traits().runs_processes) {}
+        is_external_(base.scenario.traits().runs_processes),
+        has_episodes_(draws_episodes(base)) {}
 
   // Draws the cluster, its settings, the kind of workload and the commands. Returns false if the
   // protocol rejects the combination.
@@ -45,7 +46,7 @@ class ScenarioDraw {
     // Only a protocol without a FuzzSpec needs its scenario to show what else it tolerates.
     keeps_faults_ = base_.is_fixed("faults") ||
                     (has_faults && spec_.fuzz == nullptr && base_.fault_kinds.empty() &&
-                     choose_.chance("keeps_faults", 25));
+                     !has_episodes_ && choose_.chance("keeps_faults", 25));
     draw_size_and_time();
     draw_settings();
     draw_upgrade();
@@ -55,13 +56,15 @@ class ScenarioDraw {
     return are_settings_valid();
   }
 
-  Scenario draw_rest() {
+  // `leave_trunk` is called before the choices that differ among the branches of one trunk.
+  Scenario draw_rest(const std::function<void()>& leave_trunk) {
     draw_clients();
     draw_workload(choose_ / "workload", base_, *workload_, is_mix_valid_, scenario_);
-    draw_environment(choose_, base_, fuzz_, scenario_);
-    draw_faults();
-    limit_searches();
-    add_liveness_check();
+    has_episodes_ ? draw_server_environment(choose_, base_, scenario_)
+                  : draw_environment(choose_, base_, fuzz_, scenario_);
+    draw_faults(leave_trunk);
+    scenario_.fuzz = {};
+    adapt_checks(base_, fuzz_, scenario_);
     remove_unsound_liveness_check(scenario_);
     return std::move(scenario_);
   }
@@ -82,6 +85,7 @@ class ScenarioDraw {
         scenario_.versions.empty() && !scenario_.traits().has_fixed_configuration) {
       draw_nodes(choose_, spec_, fuzz_, scenario_);
     }
+    if (!keeps_references()) draw_group_sizes(choose_ / "count", base_, scenario_);
     if (!base_.is_fixed("time.recover")) {
       scenario_.recovery_time = fuzz_.recovery_time;
       scenario_.recovery_time_max = std::max(scenario_.recovery_time_max, kRecoveryTimeMax);
@@ -169,7 +173,9 @@ class ScenarioDraw {
       scenario_.workload.arrivals = old.arrivals;
       is_mix_valid_ = false;
     }
-    if (base_.is_fixed("check")) return true;
+    const bool is_offered = workload.kind != base_.scenario.workload.kind &&
+                            scenario_.fuzz.workloads.contains(workload.kind);
+    if (base_.is_fixed("check") && !is_offered) return true;
     remove_checkers();
     if (workload.checker.empty()) return true;
     const Check check(workload.checker, HistoryCheck{workload.model}, {scenario_.location.file});
@@ -179,36 +185,6 @@ class ScenarioDraw {
     if (has_winner && !base_.is_fixed("workload.final_reads"))
       scenario_.workload.final_reads = FinalReads::all;
     return true;
-  }
-
-  // A history with many timeouts can take a checker as long as a thousand other runs.
-  void limit_searches() {
-    for (Check& check : scenario_.checks) {
-      auto* options = check.get_if<HistoryCheck>();
-      if (options == nullptr || options->budget != 0 || is_external_) continue;
-      if (reads_option(*checkers::find_checker(check.name), "", "budget"))
-        options->budget = kSearchSteps;
-    }
-  }
-
-  // A command may change the number of nodes that the protocol needs, and a network that the user
-  // has chosen may be too bad for any service.
-  void add_liveness_check() {
-    const std::size_t nodes = main_nodes(scenario_).size();
-    // If the protocol promises no service with these settings, only the user's own check remains.
-    if (spec_.availability.min_healthy_nodes &&
-        spec_.availability.min_healthy_nodes(scenario_.settings, nodes) > nodes) {
-      std::erase_if(scenario_.checks, [](const Check& check) {
-        return check.is<ProgressCheck>() && check.location.file.empty();
-      });
-      return;
-    }
-    const bool has_zones = !scenario_.network.zone_latencies.empty();
-    if (base_.is_fixed("network") || base_.is_fixed("disk") || has_zones) return;
-    if (!fuzz_.served_within || *fuzz_.served_within >= scenario_.run_time) return;
-    if (base_.is_fixed("check") || !scenario_.steps.empty() || scenario_.clients.count == 0) return;
-    scenario_.checks.emplace_back("available",
-                                  AvailabilityCheck{.served_within = fuzz_.served_within});
   }
 
   void remove_checkers() {
@@ -281,7 +257,9 @@ class ScenarioDraw {
     }
     const sim::Duration usual = clients.timeout;
     if (!base_.is_fixed("clients.timeout")) {
-      clients.timeout = choose.duration("timeout", {usual / 5, usual, usual, 2 * usual});
+      clients.timeout = choose.duration(
+          "timeout",
+          {scenario_.traits().starts_slowly ? usual : usual / 5, usual, usual, 2 * usual});
     }
     if (!is_external_ && !base_.is_fixed("clients.retries") && clients.retries) {
       clients.retries = choose.chance("retries", 85);
@@ -316,7 +294,7 @@ class ScenarioDraw {
     return names;
   }
 
-  void draw_faults() {
+  void draw_faults(const std::function<void()>& leave_trunk) {
     if (!keeps_faults_) {
       scenario_.faults.clear();
       scenario_.random_faults.clear();
@@ -344,6 +322,8 @@ class ScenarioDraw {
         space.faults.push_back(&form);
       }
     }
+    space.commands = scenario_.backend->declared_names().commands;
+    if (has_episodes_) return draw_branch(choose_, base_, std::move(space), leave_trunk, scenario_);
     std::ranges::move(draw_fault_patterns(choose_ / "faults", std::move(space)),
                       std::back_inserter(scenario_.faults));
     if (has_drawn_upgrade_ && base_.fault_kinds.empty())
@@ -356,6 +336,7 @@ class ScenarioDraw {
   const Chooser choose_;
   Scenario scenario_;
   const bool is_external_;
+  const bool has_episodes_;
   bool keeps_faults_ = false;  // the base scenario's own
   bool is_mix_valid_ = true;   // false if it may contain unsupported operations
   bool has_drawn_upgrade_ = false;
@@ -382,17 +363,20 @@ Fuzzer::Fuzzer(FuzzTemplate base, sim::Overrides overrides)
 }
 
 FuzzDraw Fuzzer::draw(std::uint64_t seed, bool lists_decisions) const {
+  const std::uint64_t trunk = draws_episodes(base_) ? fuzz_trunk_seed(seed) : seed;
   for (std::uint64_t attempt = 0;; ++attempt) {
-    sim::Decisions decisions(attempt == 0 ? seed : sim::fold(seed, attempt), overrides_);
+    sim::Decisions decisions(attempt == 0 ? trunk : sim::fold(trunk, attempt), overrides_);
     if (lists_decisions) decisions.start_recording();
     ScenarioDraw draw(base_, fuzz_, decisions);
     const bool is_last = attempt == kConfigurationAttempts;
     if (!is_last && !draw.draw_configuration()) continue;
-    FuzzDraw drawn{draw.draw_rest(), {}, decisions.bad(), decisions.unused()};
+    FuzzDraw drawn{
+        draw.draw_rest([&] { decisions.reseed(seed); }), {}, decisions.bad(), decisions.unused()};
     std::set<std::string> listed;  // A pattern repeats the decisions that its faults share.
     for (const sim::DecisionRecord& decision : decisions.records()) {
       if (listed.insert(decision.name).second) drawn.decisions.push_back(decision);
     }
+    if (draws_episodes(base_)) drawn.scenario.branch.from = trunk;
     drawn.scenario.seeds = {seed, seed};
     drawn.scenario.resolved = resolved_text(drawn.scenario);
     drawn.scenario.hash = sim::hash_bytes(drawn.scenario.resolved);

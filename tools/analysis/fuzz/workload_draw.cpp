@@ -11,8 +11,10 @@ namespace {
 void draw_rate(const Chooser& choose, Scenario& scenario) {
   std::int64_t& per_minute = scenario.workload.operations_per_minute;
   if (scenario.traits().runs_processes && per_minute != 0) {
-    per_minute =
-        std::max<std::int64_t>(per_minute * choose.number("pace", {50, 100, 200}) / 100, 1);
+    std::vector<std::int64_t> paces = {50, 100, 200};
+    if (scenario.traits().has_start_up)
+      paces.insert(paces.end(), {100, 400});  // Its runs are short.
+    per_minute = std::max<std::int64_t>(per_minute * choose.number("pace", paces) / 100, 1);
     return;
   }
   // The number of operations, rather than their rate, determines the cost of a run.

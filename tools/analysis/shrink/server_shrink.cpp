@@ -124,7 +124,8 @@ class ServerRunMinimizer {
   }
 
   // Continues with the first candidate that reproduces the violation. Returns false if none does.
-  bool accept(const std::vector<Scenario>& candidates) {
+  bool accept(std::vector<Scenario> candidates) {
+    std::erase_if(candidates, [](const Scenario& each) { return each.branch.at >= each.run_time; });
     auto found = runner_.first(candidates);
     if (!found) return false;
     best_ = std::move(found);
@@ -231,6 +232,7 @@ class ServerRunMinimizer {
     for (const sim::process::ThreadPause& pause : scenario().thread_pauses)
       end = std::max(end, pause.at + pause.length);
     std::vector<Scenario> candidates;
+    end = std::max(end, scenario().branch.at.value_or(end));
     for (const seconds slack : {seconds(1), seconds(5)}) {
       const sim::Duration run_time = std::chrono::ceil<seconds>(end) + slack;
       if (run_time < scenario().run_time) candidates.emplace_back(scenario()).run_time = run_time;

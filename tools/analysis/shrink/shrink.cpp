@@ -219,7 +219,7 @@ std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::Protoco
                                    const RunRecord& failure, const ShrinkOptions& options) {
   const FailureIdentity property = FailureIdentity::of(failure);
   Scenario expecting = run;  // expects only the shrunk violation; the original run may have more
-  sim::Decisions decisions(run.seeds.first, run.overrides, run.randomness);
+  sim::Decisions decisions(trunk_seed(run, run.seeds.first), run.overrides, run.randomness);
   expecting.settings = draw_settings(run, decisions);  // fixed across all seeds tried
   expecting.randomized_settings.clear();
   if (failure.crash) expecting.expect = {};

@@ -42,10 +42,13 @@ std::optional<std::string> placeholder_value(const std::string& placeholder,
   const std::size_t dot = placeholder.find('.');
   if (dot == std::string::npos) return field_of(scope, placeholder);
   const std::string owner = placeholder.substr(0, dot), field = placeholder.substr(dot + 1);
+  if (owner == "settings" && scope.settings != nullptr && scope.settings->contains(field))
+    return scope.settings->at(field);
   std::size_t id = 0;
   for (const NodeGroup& group : groups) {
     std::vector<PlaceholderScope> members;
-    for (const std::string& node : group.nodes) members.push_back({node, id++, members.size() + 1});
+    for (const std::string& node : group.nodes)
+      members.push_back({node, id++, members.size() + 1, scope.settings});
     if (group.name == owner) return group_field(members, field, groups, scope);
     for (const PlaceholderScope& member : members) {
       if (member.name == owner) return field_of(member, field);

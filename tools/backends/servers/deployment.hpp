@@ -57,6 +57,20 @@ struct RecoveryOptions {
   StatedKeySet stated;
 };
 
+/// The options of the comparison of replicas; see replica_check.hpp.
+struct ReplicaOptions {
+  Arguments state;  ///< Prints the state of the replica on the node where it runs.
+  std::optional<sim::Duration> every;              ///< The time between comparisons during the run.
+  sim::Duration within = std::chrono::minutes(1);  ///< The time that replicas get to converge.
+  StatedKeySet stated;
+};
+
+/// An item of `commands`; see operator_commands.hpp.
+struct OperatorCommand {
+  Arguments command;
+  bool restarts = false;  ///< The server is restarted after the command has succeeded.
+};
+
 /// An item of `volumes`.
 struct VolumeSpec {
   bool is_of_host() const { return source.find_first_of("./~") == 0; }
@@ -102,6 +116,8 @@ struct NodeGroup {
   std::string stop_signal = "SIGTERM";
   std::vector<std::string> packages;  ///< The Debian packages that provide the programs.
   std::optional<RecoveryOptions> recovery;
+  std::optional<ReplicaOptions> replicas;
+  ListedMap<OperatorCommand> commands;
   std::string image;  ///< See load_image(). Empty or kHostImage for the host's files.
   std::shared_ptr<const Image> unpacked_image;
   std::string user;
@@ -161,10 +177,12 @@ struct PlaceholderScope {
   std::string name;
   std::size_t id = 0;     ///< Its position among all nodes, from 0.
   std::size_t index = 1;  ///< Its position in its group or among the clients, from 1.
+  const Variables* settings = nullptr;
 };
 
 /// Replaces the placeholders in `text`, for a group `db` with the nodes db1 and db2:
 ///   {name} {address} {index}    of the node in `scope`; for a client, {client} is its index
+///   {settings.NAME}             a setting of the run
 ///   {db2.address}               of a node
 ///   {db.names} {db.addresses}   of all nodes of the group, separated by commas
 ///   {db.name} {db.address}      of the group's node with the same index, wrapping around

@@ -34,6 +34,33 @@ void check_recovery(ParseContext& context, const NodeGroup& group, const Value& 
   }
 }
 
+void check_replicas(ParseContext& context, const Deployment& deployment, const NodeGroup& group,
+                    const Value& value, bool has_branch) {
+  const Scenario& scenario = context.scenario;
+  const Value* every = value.find("every");
+  if (group.nodes.size() == 1) {
+    context.document.error(codes::kNothingToCheck, value.location, "one replica cannot be compared",
+                           "give the group more nodes, or remove \"replicas\"");
+  } else if (every != nullptr && deployment.tests) {
+    context.document.error(codes::kExclusiveKeys, every->location,
+                           "tests cannot be held back for a comparison", "remove \"every\"");
+  } else if (every != nullptr && group.replicas->every >= scenario.run_time && !has_branch) {
+    context.document.warning(
+        codes::kAfterTheEnd, every->location,
+        "the first comparison would begin after time.run, so only the last one remains");
+  }
+  if (std::ranges::any_of(deployment.groups, [](const auto& each) { return !!each.recovery; })) {
+    context.document.error(codes::kExclusiveKeys, value.location,
+                           "\"replicas\" and \"recovery\" exclude each other",
+                           "the recovery check compares the replicas too");
+  } else if (context.scenario.recovery_time == sim::Duration::zero()) {
+    context.document.error(
+        codes::kNothingToCheck, value.location,
+        "the replicas cannot be compared, because time.recover is 0s and faults never heal",
+        "write, for example, time: {recover: 1s}");
+  }
+}
+
 // Returns the driver for all URLs, or null after reporting an error.
 const DriverSpec* common_driver(Document& document, const Arguments& urls, const Value& value) {
   const DriverSpec* driver = find_driver(urls.front());
@@ -53,7 +80,8 @@ void check_driver(ParseContext& context, const Deployment& deployment, const Val
   const Value& connect = *clients.find("connect");
   Arguments urls;
   for (const std::string& url : deployment.client.urls)
-    urls.push_back(expand_placeholders(url, deployment.groups, {"c1"}));
+    urls.push_back(
+        expand_placeholders(url, deployment.groups, {"c1", 0, 1, &context.scenario.settings}));
   const DriverSpec* driver = common_driver(document, urls, connect);
   if (driver == nullptr) return;
   if (const Value* level = clients.find("isolation");
@@ -85,10 +113,13 @@ void check_driver(ParseContext& context, const Deployment& deployment, const Val
 
 void check_deployment(ParseContext& context, const Fields& fields, const Deployment& deployment) {
   for (const NodeGroup& group : deployment.groups) {
-    if (!group.recovery) continue;
+    if (!group.recovery && !group.replicas) continue;
     for (const Value& item : fields.find("nodes")->items) {
-      if (group_name_of(item.find("name")->text) == group_name_of(group.name))
-        check_recovery(context, group, *item.find("recovery"));
+      if (group_name_of(item.find("name")->text) != group_name_of(group.name)) continue;
+      if (group.recovery) check_recovery(context, group, *item.find("recovery"));
+      if (group.replicas)
+        check_replicas(context, deployment, group, *item.find("replicas"),
+                       fields.find("branch") != nullptr);
     }
   }
   if (!deployment.client.urls.empty()) check_driver(context, deployment, *fields.find("clients"));

@@ -25,13 +25,14 @@ std::string expanded_value(const Input& in) {
     }
   }
   try {
-    return expand_placeholders(in.value.text, groups, {"node"});
+    return expand_placeholders(in.value.text, groups,
+                               {"node", 0, 1, &in.context.scenario.settings});
   } catch (const std::invalid_argument& error) {
     const std::string& group = groups.front().name;
     in.error(codes::kBadName, std::string("unknown placeholder ") + error.what(),
-             "there are {name}, {address}, {index}, {" + group + ".addresses}, {" + group +
-                 ".names}, {" + group + ".address}, {" + group + ".each:TEXT} and {" + group +
-                 ".lines:TEXT}; for literal braces, write {" + error.what() + '}');
+             "there are {name}, {address}, {index}, {settings.NAME}, {" + group + ".addresses}, {" +
+                 group + ".names}, {" + group + ".address}, {" + group + ".each:TEXT} and {" +
+                 group + ".lines:TEXT}; for literal braces, write {" + error.what() + '}');
     return "text";
   }
 }
@@ -203,6 +204,41 @@ Codec server_recovery_codec(RecoveryOptions& options) {
   return codec;
 }
 
+KeySet replica_keys(ReplicaOptions& options) {
+  return only_stated(
+      {key("state", command_codec(options.state), "a command that prints one replica's own state")
+           .required("replicas: {state: [PROGRAM, ...]}"),
+       key("every", delay_codec(options.every),
+           "the time between comparisons during the run; default: only at the end"),
+       key("within", delay_codec(options.within), "the time that the replicas get to converge")},
+      options.stated);
+}
+
+Codec replicas_codec(ReplicaOptions& options) {
+  Codec codec = object_codec(options, replica_keys, "\"replicas\"");
+  codec.read = [&options, read = codec.read](const Input& in) {
+    options.stated = stated_keys(in.value);
+    read(in);
+  };
+  return codec;
+}
+
+KeySet operator_command_keys(OperatorCommand& options) {
+  return {key("command", command_codec(options.command), "the program and its arguments")
+              .required("{command: [PROGRAM, ...], restart: true}"),
+          key("restart", as::boolean(options.restarts),
+              "whether the server is restarted after the command has succeeded")};
+}
+
+// A list stands for a map with only `command`.
+Codec operator_command_codec(OperatorCommand& options) {
+  const Codec list = command_codec(options.command);
+  const Codec map = object_codec(options, operator_command_keys, "a command");
+  return as::any_of({list, map})
+      .with([=](const Input& in) { (in.value.is_map() ? map : list).read(in); },
+            [=, &options] { return (options.restarts ? map : list).print(); });
+}
+
 KeySpec variables_key(ListedMap<std::string>& variables) {
   return key("env", listed_codec(variables, template_codec, accept_any_key),
              "the program's environment variables");
@@ -291,6 +327,10 @@ KeySet server_group_keys(NodeGroup& group) {
           "the signal of the fault `shutdown`"),
       key("packages", json_codec(arguments_type(), group.packages, read_templates),
           "the Debian packages that the scenario needs"),
+      key("commands", listed_codec(group.commands, operator_command_codec, check_key_name),
+          "the commands of an operator, by name, for the fault `operate` and for `sim fuzz`"),
+      key("replicas", as::optional(group.replicas, replicas_codec),
+          "checks that all replicas have the same state, at quiet moments and at the end"),
       key("recovery", as::optional(group.recovery, server_recovery_codec),
           "checks that replicas agree and survive a restart")};
   keys.add_all(container_keys(group));

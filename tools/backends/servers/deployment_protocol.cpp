@@ -1,6 +1,7 @@
 #include "tools/backends/servers/deployment_protocol.hpp"
 
 #include <algorithm>
+#include <list>
 
 #include "sim/net/segment.hpp"
 #include "sim/net/transport.hpp"
@@ -8,13 +9,16 @@
 #include "tools/backends/servers/deployment_state.hpp"
 #include "tools/backends/servers/line_client.hpp"
 #include "tools/backends/servers/log_pattern.hpp"
+#include "tools/backends/servers/operator_commands.hpp"
 #include "tools/backends/servers/recovery_check.hpp"
+#include "tools/backends/servers/replica_check.hpp"
 #include "tools/backends/servers/server.hpp"
 #include "tools/backends/servers/start_report.hpp"
 #include "tools/backends/servers/test_runner.hpp"
 #include "tools/backends/supervisor/thread_reports.hpp"
 #include "tools/core/scenario/backends.hpp"
 #include "tools/core/support/numbers.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -50,6 +54,15 @@ class DeploymentProperties final : public PropertyRecorder {
     });
     for (const char* name : recovery_.properties())
       declare(name, protocols::PropertyKind::eventually);
+    for (const NodeGroup& group : state_->deployment().groups) {
+      if (!group.replicas || group.nodes.size() < 2) continue;
+      if (replicas_.empty())
+        declare(kReplicasAgree, protocols::PropertyKind::eventually,
+                protocols::RequiredIn::every_run);
+      replicas_.emplace_back(cluster, group,
+                             std::bind_front(&DeploymentProperties::on_recovery_result, this));
+    }
+    serve_operator_commands(world_, *state_);
     world_.watch<ServerFailed>([this](const ServerFailed& event, sim::Node& node) {
       violated(no_crash_, node.name() + ' ' + event.reason, world_.now(), world_.trace().count());
     });
@@ -61,11 +74,13 @@ class DeploymentProperties final : public PropertyRecorder {
     faults_ = &faults;
     suspend_faults();
     if (tests_) tests_->before_faults(faults);
+    for (ReplicaCheck& check : replicas_) check.before_faults(faults);
   }
 
   void before_healing() override {
     supervised_.before_healing();
     if (tests_) tests_->before_healing();
+    for (ReplicaCheck& check : replicas_) check.before_healing();
   }
 
   // Only the recovery check resumes a replica that it holds back, so recovery does not wait for
@@ -86,8 +101,9 @@ class DeploymentProperties final : public PropertyRecorder {
     if (have_tests_ended_ && !tests_ && !state_->deployment().project.empty())
       state_->recheck_readiness();
     if (have_tests_ended_) step = recovery_.advance();
-    return step != sim::Duration::zero() || !state_->has_started() ? step
-                                                                   : supervised_.extend_run();
+    if (step != sim::Duration::zero() || !state_->has_started()) return step;
+    if (!is_comparing_) step = supervised_.extend_run();
+    return step != sim::Duration::zero() ? step : compare_replicas();
   }
 
   void finish() override {
@@ -108,6 +124,10 @@ class DeploymentProperties final : public PropertyRecorder {
     if (tests_) tests_->add_diagnostics(diagnostics);
     if (state_->first_failure) diagnostics.insert(diagnostics.begin(), *state_->first_failure);
     supervised_.add_diagnostics(diagnostics);
+    if (!state_->settings().empty()) {
+      const auto text = [](const auto& each) { return each.first + ": " + each.second; };
+      diagnostics.push_back({"Settings", {joined(state_->settings(), ", ", text)}});
+    }
     add_thread_pauses(world_, diagnostics);
     state_->launcher().add_executables(world_, diagnostics);
     return diagnostics;
@@ -137,6 +157,19 @@ class DeploymentProperties final : public PropertyRecorder {
   }
 
  private:
+  // A server that has failed or is not ready violates another property.
+  sim::Duration compare_replicas() {
+    if (replicas_.empty()) return {};
+    if (!is_comparing_ && state_->running_commands > 0) return std::chrono::milliseconds(20);
+    const auto unready = supervised_.unready_nodes();
+    is_comparing_ = is_comparing_ || (unready && unready->empty());
+    for (ReplicaCheck& check : replicas_) {
+      const sim::Duration step = is_comparing_ ? check.advance() : sim::Duration();
+      if (step != sim::Duration::zero()) return step;
+    }
+    return {};
+  }
+
   void suspend_faults() {
     if (faults_ != nullptr && faults_stopped_until_ > world_.now())
       faults_->suspend(faults_stopped_until_ - world_.now());
@@ -269,6 +302,7 @@ class DeploymentProperties final : public PropertyRecorder {
                           const std::optional<RecoveryCheck::Violation>& violation) {
     const auto property = static_cast<std::size_t>(
         std::ranges::find(all(), name, &protocols::Property::name) - all().begin());
+    if (!violation && !std::ranges::all_of(replicas_, &ReplicaCheck::has_evidence)) return;
     if (!violation) return held(property);
     violated(property, violation->description, world_.now(), world_.trace().count());
     diagnostics_.push_back(violation->details);
@@ -282,8 +316,10 @@ class DeploymentProperties final : public PropertyRecorder {
   std::vector<protocols::Diagnostic> diagnostics_;
   SupervisionCheck supervised_;
   RecoveryCheck recovery_;
+  std::list<ReplicaCheck> replicas_;
   Assertions assertions_;
   std::optional<TestRunner> tests_;
+  bool is_comparing_ = false;  // The last comparison of replicas has begun.
   bool have_tests_ended_ = false;
   sim::FaultDriver* faults_ = nullptr;
   sim::Time faults_stopped_until_{};
@@ -296,9 +332,8 @@ protocols::ProtocolSpec deployment_protocol() {
   spec.name = kDeployment;
   spec.clients.needs_node_per_client = true;
   spec.about = find_backend(kDeployment)->about;
-  spec.clients.workloads = {"register",    "set",         "counter", "queue",
-                            "log",         "unique-ids",  "lock",    "bank",
-                            "list-append", "rw-register", "commands"};
+  spec.clients.workloads = {"register", "set",  "counter",     "queue",       "log",   "unique-ids",
+                            "lock",     "bank", "list-append", "rw-register", "watch", "commands"};
   spec.clients.accepts_text_values = true;
   spec.vocabulary.messages = sim::segment_type_names();
   spec.vocabulary.failpoints = {std::string(sim::process::kBeforeSync.text),

@@ -63,6 +63,8 @@ std::vector<Arguments> command_lines(const Deployment& deployment) {
     lines.insert(lines.end(),
                  {group.command_line(group.command), group.setup, paths_in(group.environment)});
     if (group.ready) lines.push_back(group.ready->command);
+    if (group.replicas) lines.push_back(group.replicas->state);
+    for (const auto& [name, each] : group.commands) lines.push_back(each.command);
     if (group.recovery) lines.push_back(group.recovery->state);
     for (const auto& [role, probe] : group.roles) lines.push_back(probe.command);
     for (const auto& [name, command] : group.versions) lines.push_back(command);
@@ -115,8 +117,11 @@ std::shared_ptr<DeploymentState> DeploymentState::of(const protocols::Cluster& c
       std::const_pointer_cast<void>(cluster.shared_by_versions.at(sim::kNoNode)));
 }
 
-DeploymentState::DeploymentState(Deployment deployment, const Scenario& scenario)
-    : workload_(scenario.workload.kind),
+DeploymentState::DeploymentState(Deployment deployment, const Scenario& scenario,
+                                 Variables settings)
+    : is_launch_deferred(has_trunk(scenario) && !scenario.branch.at && scenario.clients.count == 0),
+      workload_(scenario.workload.kind),
+      settings_(std::move(settings)),
       deployment_(with_driver_command(with_test_runner(std::move(deployment)), workload_)),
       launcher_(command_lines(deployment_), Launcher::Files::relocated, deployment_.source_root) {
   launcher_.pause_threads(scenario);
@@ -133,7 +138,7 @@ sim::process::Host& DeploymentState::host(sim::Node& node) {
 
 std::string DeploymentState::expand(const sim::Node& node, const std::string& text) const {
   const std::size_t id = node.id().value;
-  PlaceholderScope scope{node.name(), id, id + 1 - deployment_.server_count()};
+  PlaceholderScope scope{node.name(), id, id + 1 - deployment_.server_count(), &settings_};
   if (id < deployment_.server_count()) {
     const std::vector<std::string>& members = deployment_.group_of(id).nodes;
     scope.index =
@@ -203,6 +208,31 @@ std::optional<ExitStatus> DeploymentState::run(sim::Node& node, Command command,
   if (status == nullptr && on_timeout) on_timeout();
   host(node).kill(job);
   return status != nullptr ? std::optional(*status) : std::nullopt;
+}
+
+std::shared_ptr<DeploymentState::Reading> DeploymentState::read_state(sim::Node& node,
+                                                                      const Arguments& arguments,
+                                                                      sim::Duration timeout,
+                                                                      const char* check) {
+  constexpr std::size_t kStateBytesMax = 64 << 20;
+  const auto reading = std::make_shared<Reading>();
+  reading->is_over = !node.world().is_up(node.id());
+  if (reading->is_over) return reading;
+  node.spawn("state command", [=, this, &node, &arguments] {
+    Command reader = command(node, arguments);
+    reader.on_output = [this, &node, reading, to_log = reader.on_output](int stream,
+                                                                         std::string_view bytes) {
+      if (stream != 1) return to_log(stream, bytes);
+      if (reading->text.size() < kStateBytesMax) return void(reading->text += bytes);
+      fail_to_start(node, "the state command printed more than 64 MiB on " + node.name());
+    };
+    reading->status = run(node, std::move(reader), timeout);
+    reading->is_over = true;
+    log(node, "[sim] " + std::string(check) + ": the state command " +
+                  (reading->status ? "ended with " + reading->status->text() : "hangs") +
+                  " after printing " + std::to_string(reading->text.size()) + " bytes");
+  });
+  return reading;
 }
 
 void DeploymentState::fail_to_start(sim::Node& node, const std::string& title,

@@ -49,12 +49,13 @@ class DeploymentState {
   /// Returns the state of the cluster's run. REQUIRES: the backend has prepared `cluster`.
   static std::shared_ptr<DeploymentState> of(const protocols::Cluster& cluster);
   /// Starts no process.
-  DeploymentState(Deployment deployment, const Scenario& scenario);
+  DeploymentState(Deployment deployment, const Scenario& scenario, Variables settings);
 
   /// Has the group of the test runner; see with_test_runner(). For a built-in driver, the client's
   /// command has the first arguments of tools/core/cli/child_modes.hpp, up to ISOLATION.
   const Deployment& deployment() const { return deployment_; }
   const std::string& workload() const { return workload_; }
+  const Variables& settings() const { return settings_; }
   const Launcher& launcher() const { return launcher_; }
   /// See Launcher::host().
   sim::process::Host& host(sim::Node& node);
@@ -75,6 +76,19 @@ class DeploymentState {
   std::optional<sim::process::ExitStatus> run(sim::Node& node, sim::process::Command command,
                                               sim::Duration timeout,
                                               const std::function<void()>& on_timeout = nullptr);
+  /// The output of a command that prints a server's state.
+  struct Reading {
+    bool is_success() const { return status && status->is_success(); }
+    bool has_text() const { return is_success() && text.find_first_not_of(" \t\r\n") != text.npos; }
+
+    std::string text;
+    std::optional<sim::process::ExitStatus> status;  ///< Unset while it runs, or after `timeout`.
+    bool is_over = false;
+  };
+  /// Starts such a command on a new fiber, and then logs its outcome after the name of the `check`.
+  /// The reading never ends if the node crashes. Fails the run if the output exceeds 64 MiB.
+  std::shared_ptr<Reading> read_state(sim::Node& node, const Arguments& arguments,
+                                      sim::Duration timeout, const char* check);
   /// Fails the run because the programs of `node` do not work. Shows the end of its log, followed
   /// by `advice` and by explain_start().
   void fail_to_start(sim::Node& node, const std::string& title,
@@ -111,6 +125,11 @@ class DeploymentState {
   std::optional<sim::Time> tests_began_at;   ///< When the set-up of the tests ended.
   /// The end of the log and the advice for the first ServerFailed event.
   std::optional<protocols::Diagnostic> first_failure;
+  int running_commands = 0;  ///< Of an operator.
+  int comparisons = 0;       ///< Of replicas, in progress. No operation may begin meanwhile.
+  /// Without clients, the start-up ends before the first server's command, which waits for that.
+  bool is_launch_deferred = false;
+  bool is_launch_due = false;
   bool has_client_responded = false;
   bool has_operation_succeeded = false;
   std::string last_error;  ///< Of the last operation that did not succeed.
@@ -126,6 +145,7 @@ class DeploymentState {
 
   bool has_rechecked_ = false;
   std::string workload_;
+  Variables settings_;
   Deployment deployment_;
   Launcher launcher_;
   SharedVolumes shared_volumes_;

@@ -39,7 +39,8 @@ class LineClient final : public protocols::Client {
   }
 
   void await_service() override {
-    while (!state_->is_set_up()) machine_.sleep(std::chrono::milliseconds(10));
+    while (!state_->is_set_up() || state_->comparisons > 0)
+      machine_.sleep(std::chrono::milliseconds(10));
   }
 
   Outcome perform(const protocols::Operation& requested) override {
@@ -54,8 +55,9 @@ class LineClient final : public protocols::Client {
     // A reason after `fail`, such as "connection refused", must not count as service.
     if (outcome.type == protocols::OutcomeType::fail) {
       outcome.is_refusal =
-          outcome.error.empty() &&
-          (outcome.is_refusal || operation.function == protocols::Function::acquire);
+          outcome.value ||
+          (outcome.error.empty() &&
+           (outcome.is_refusal || operation.function == protocols::Function::acquire));
       if (outcome.error.empty()) outcome.error = "refused";
       // A program that fails at once must not get a request every few microseconds.
       if (!outcome.is_refusal) machine_.sleep(std::chrono::milliseconds(1));
@@ -73,7 +75,7 @@ class LineClient final : public protocols::Client {
 
  private:
   Outcome exchange(const protocols::Operation& operation) {
-    await_service();
+    while (!state_->is_set_up()) await_service();
     if (job_ == 0 || status_) launch();
     if (!responses_.empty()) return Outcome::in_doubt("a line without a request: " + responses_[0]);
     checkers::HistoryBuilder history;

@@ -9,7 +9,6 @@ namespace {
 
 constexpr sim::Duration kRecoveryTick = std::chrono::milliseconds(50);
 constexpr sim::Duration kReadingInterval = std::chrono::seconds(1);
-constexpr std::size_t kStateBytesMax = 64 << 20;
 
 std::string wait_text(sim::Duration span) {
   constexpr std::chrono::hours kHour(1);
@@ -91,30 +90,13 @@ sim::Duration RecoveryCheck::begin_polling() {
 sim::Duration RecoveryCheck::read_states() {
   reading_since_ = world_.now();
   for (Group& group : groups_) {
-    for (Replica& replica : group.replicas) read_state(group, replica);
+    for (Replica& replica : group.replicas) {
+      replica.previous = *replica.latest;
+      replica.latest = state_->read_state(*replica.node, group.definition->recovery->state, within_,
+                                          "recovery check");
+    }
   }
   return then(&RecoveryCheck::compare_states, kRecoveryTick);
-}
-
-void RecoveryCheck::read_state(const Group& group, Replica& replica) {
-  replica.previous = *std::exchange(replica.latest, std::make_shared<Reading>());
-  sim::Node& node = *replica.node;
-  replica.latest->is_over = !world_.is_up(node.id());
-  if (replica.latest->is_over) return;
-  node.spawn("state command", [this, &node, &group, reading = replica.latest] {
-    sim::process::Command command = state_->command(node, group.definition->recovery->state);
-    command.on_output = [this, &node, reading, log = command.on_output](int stream,
-                                                                        std::string_view bytes) {
-      if (stream != 1) return log(stream, bytes);
-      if (reading->text.size() < kStateBytesMax) return void(reading->text += bytes);
-      state_->fail_to_start(node, "recovery.state printed more than 64 MiB on " + node.name());
-    };
-    reading->status = state_->run(node, std::move(command), within_);
-    reading->is_over = true;
-    state_->log(node, "[sim] recovery check: the state command " +
-                          (reading->status ? "ended with " + reading->status->text() : "hangs") +
-                          " after printing " + std::to_string(reading->text.size()) + " bytes");
-  });
 }
 
 // One good round is not enough, because a server may still be applying overdue work.
@@ -174,10 +156,7 @@ sim::Duration RecoveryCheck::start_when_down() {
 // Equal outputs prove nothing if they are all empty. Fails the run in that case.
 bool RecoveryCheck::has_state(const Group& group) {
   for (const Replica& replica : group.replicas) {
-    if (replica.latest->is_success() &&
-        replica.latest->text.find_first_not_of(" \t\r\n") != std::string::npos) {
-      return true;
-    }
+    if (replica.latest->has_text()) return true;
   }
   state_->fail_to_start(*group.replicas.front().node,
                         "recovery.state fails or prints nothing on every node of " +

@@ -47,12 +47,7 @@ class RecoveryCheck {
 
  private:
   using Step = sim::Duration (RecoveryCheck::*)();
-  struct Reading {
-    std::string text;
-    std::optional<sim::process::ExitStatus> status;  // Unset while the command runs.
-    bool is_over = false;
-    bool is_success() const { return status && status->is_success(); }
-  };
+  using Reading = DeploymentState::Reading;
   struct Replica {
     sim::Node* node;
     // Shared with the fiber that runs the command.
@@ -74,7 +69,6 @@ class RecoveryCheck {
   sim::Duration compare_states();
   sim::Duration conclude();
   sim::Duration start_when_down();
-  void read_state(const Group& group, Replica& replica);
   bool has_state(const Group& group);
   std::optional<Violation> violation_in(const Group& group) const;
   Violation unreadable(const Replica& replica, const std::string& when) const;

@@ -45,6 +45,8 @@ void Server::start() {
   }
   node_.sleep(node_.draw("start", sim::Distribution::uniform({}, kStartSpread)));
   prepare_disk();
+  state_->is_launch_due = true;
+  while (state_->is_launch_deferred) node_.sleep(milliseconds(1));
   if (group_.runs_once) return run_once();
   const sim::process::JobId job = launch();
   state_->readiness_checks[node_.id()] = [this] {

@@ -1,9 +1,11 @@
 // Implements the backend of scenarios whose `nodes` are groups of unmodified servers.
 
+#include "sim/process/snapshot.hpp"
 #include "tools/backends/servers/deployment_parser.hpp"
 #include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/backends/servers/deployment_state.hpp"
 #include "tools/backends/servers/program_files.hpp"
+#include "tools/backends/servers/server_settings.hpp"
 #include "tools/backends/servers/server_timeline.hpp"
 #include "tools/core/scenario/backends.hpp"
 #include "tools/core/scenario/codes.hpp"
@@ -40,6 +42,16 @@ void reject_timed_checks(ParseContext& context, const Fields& fields) {
                          "measure those in a scenario without `tests`");
 }
 
+class ServerSnapshot final : public ProcessSnapshot {
+ public:
+  explicit ServerSnapshot(sim::World& world) : snapshot_(world) {}
+  void restore_files() override { snapshot_.restore_files(); }
+  void restore_processes() override { snapshot_.restore_processes(); }
+
+ private:
+  sim::process::Snapshot snapshot_;
+};
+
 class ServerBackend final : public NodeBackend {
  public:
   ServerBackend() {
@@ -74,7 +86,12 @@ class ServerBackend final : public NodeBackend {
   }
 
   void read_nodes(ParseContext& context, const Fields& fields) override {
+    if (const Value* settings = fields.find("settings")) read_server_settings(context, *settings);
     if (!read_deployment(context, fields, deployment_)) return;
+    traits_.has_process_snapshots = deployment_.project.empty() &&
+                                    std::ranges::all_of(deployment_.groups, [](const auto& group) {
+                                      return !group.unpacked_image && group.volumes.empty();
+                                    });
     traits_.is_application = !deployment_.project.empty();
     traits_.has_setup_phase = deployment_.tests.has_value();
     traits_.has_untargeted_peer = deployment_.tests && !deployment_.groups.empty();
@@ -92,6 +109,10 @@ class ServerBackend final : public NodeBackend {
   }
 
   void finish_environment(ParseContext& context, const Fields&) override {
+    const auto has_setup = [](const NodeGroup& group) { return !group.setup.empty(); };
+    traits_.has_start_up =
+        traits_.has_process_snapshots &&
+        (context.scenario.clients.count > 0 || std::ranges::any_of(deployment_.groups, has_setup));
     locate_program_files(deployment_,
                          std::filesystem::path(context.document.source().name()).parent_path());
   }
@@ -104,6 +125,8 @@ class ServerBackend final : public NodeBackend {
   // A server's crash must fail the run even if the scenario lists only checkers.
   void finish_checks(ParseContext& context, const Fields& fields) override {
     Scenario& scenario = context.scenario;
+    if (fields.find("settings") != nullptr && context.document.error_count() == 0)
+      reject_unused_settings(context, *fields.find("settings"));
     if (deployment_.tests) reject_timed_checks(context, fields);
     if (has_check<AllPropertiesCheck>(scenario)) return;
     std::erase_if(scenario.checks, [](const Check& check) { return check.is<PropertyCheck>(); });
@@ -111,7 +134,7 @@ class ServerBackend final : public NodeBackend {
   }
 
   std::string nodes_text(const Scenario& scenario) const override {
-    std::string text;
+    std::string text = server_settings_text(scenario);
     if (!deployment_.project.empty()) text += "project: " + yaml_quoted(deployment_.project) + '\n';
     if (!deployment_.source_root.empty())
       text += "source_root: " + yaml_quoted(deployment_.source_root) + '\n';
@@ -135,8 +158,41 @@ class ServerBackend final : public NodeBackend {
   }
 
   void prepare_run(const Scenario& scenario, protocols::Cluster& cluster) const override {
-    cluster.shared_by_versions[sim::kNoNode] =
-        std::make_shared<DeploymentState>(deployment_, scenario);
+    cluster.shared_by_versions[sim::kNoNode] = std::make_shared<DeploymentState>(
+        deployment_, scenario, Variables(cluster.settings.begin(), cluster.settings.end()));
+  }
+
+  bool has_started_up(const protocols::Cluster& cluster) const override {
+    const auto state = DeploymentState::of(cluster);
+    return state->is_launch_deferred ? state->is_launch_due : state->has_started();
+  }
+
+  void end_start_up(const protocols::Cluster& cluster) const override {
+    DeploymentState::of(cluster)->is_launch_deferred = false;
+    for (const sim::NodeId node : cluster.nodes) {
+      if (auto* host = sim::process::Host::of(cluster.world.node(node))) host->redraw_pauses();
+    }
+  }
+
+  std::unique_ptr<ProcessSnapshot> take_snapshot(sim::World& world) const override {
+    return std::make_unique<ServerSnapshot>(world);
+  }
+
+  std::shared_ptr<const NodeBackend> resized(const std::map<std::string, std::size_t>& sizes,
+                                             std::vector<std::string>& nodes) const override {
+    const auto copy = std::make_shared<ServerBackend>(*this);
+    nodes.clear();
+    for (auto* groups : {&copy->deployment_.groups, &copy->deployment_.service_overrides}) {
+      for (NodeGroup& group : *groups) {
+        if (!sizes.contains(group.name)) continue;
+        group.set_size(sizes.at(group.name));
+        group.stated.insert("count");
+        if (group.nodes.size() == 1) group.replicas.reset();
+      }
+    }
+    for (const NodeGroup& group : copy->deployment_.groups)
+      nodes.insert(nodes.end(), group.nodes.begin(), group.nodes.end());
+    return copy;
   }
 
   protocols::Determinism determinism(const Scenario&) const override {
@@ -155,6 +211,8 @@ class ServerBackend final : public NodeBackend {
       for (const auto& role : group.roles) add_new_name(names.roles, role.first);
       for (const auto& failpoint : group.failpoints)
         add_new_name(names.failpoints, failpoint.first);
+      for (const std::string& name : group.commands.order)
+        names.commands.push_back({name, group.nodes});
     }
     if (traits_.is_application) names.failpoints.emplace_back(sim::process::kDiskChange.text);
     return names;

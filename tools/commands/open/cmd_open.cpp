@@ -1,3 +1,5 @@
+#include <filesystem>
+#include <fstream>
 #include <nlohmann/json.hpp>
 
 #include "tools/analysis/failure/html_report.hpp"
@@ -19,6 +21,19 @@ std::string default_report_path(const ReferencedRun& run) {
   return run.scenario.scenario.name + '_' + std::to_string(run.seed) + ".html";
 }
 
+// Returns the report that was saved with a slow run, unless the run has been shrunk since.
+std::optional<std::string> saved_report(const ReferencedRun& run) {
+  namespace fs = std::filesystem;
+  if (!run.stored || !run.scenario.scenario.traits().has_slow_runs) return std::nullopt;
+  const fs::path file = run.stored->folder / kHtmlReportFile;
+  std::error_code ignored;
+  std::ifstream stream(file, std::ios::binary);
+  if (!stream ||
+      fs::last_write_time(counterexample_path(run), ignored) >= fs::last_write_time(file, ignored))
+    return std::nullopt;
+  return std::string(std::istreambuf_iterator<char>(stream), {});
+}
+
 // Opens `file` with `xdg-open` if there is a graphical desktop and stdout is a terminal.
 void show_in_browser(const std::string& file, const Environment& env) {
   const bool has_desktop = env.has("DISPLAY") || env.has("WAYLAND_DISPLAY");
@@ -38,7 +53,8 @@ Result<ExitCode> cmd_open(const Invocation& call) {
   const std::optional<Scenario> shrunk =
       read_counterexample_file(counterexample_path(run), *run.scenario.spec);
   const ReportFormat format = file.ends_with(".svg") ? ReportFormat::svg : ReportFormat::html;
-  const auto diagram = render_run_report(format, run.scenario, run.seed, shrunk, flags.jobs);
+  auto diagram = format == ReportFormat::html ? saved_report(run) : std::nullopt;
+  if (!diagram) diagram = render_run_report(format, run.scenario, run.seed, shrunk, flags.jobs);
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
   if (!diagram) {
     return Error{ExitCode::usage,

@@ -60,6 +60,8 @@ constexpr CodeText kRunAndCommandCodes[] = {
     {"EVD041", "a run did not reach or satisfy an assertion that a sweep requires"},
     {"EVD042", "a test's failure under faults was excused, or the test showed less than it seems"},
     {"EVD043", "an application's set-up record or test templates had no effect"},
+    {"EVD044", "a sweep could not use a snapshot, and repeated the start-up"},
+    {"EVD045", "a run from a snapshot differed from the same run without it"},
     {"EVD050", "the checker tests only necessary conditions, and can miss violations"},
     {"RUN001", "no such run is saved, or its folder cannot be read"},
     {"RUN002", "the run does not fail, so there is nothing to keep or shrink"},

@@ -240,8 +240,11 @@ std::string SweepSummary::headline(const Style& style, std::int64_t wall_ns) con
   const bool good = failed() + skipped() == 0 && !lacks_evidence();
   const Tint tint = good ? Tint::good : failed() != 0 ? Tint::bad : Tint::doubt;
   const std::string sign = good ? style.tick() : failed() != 0 ? style.cross() : "?";
+  const bool has_gaps =
+      scenario_.traits().has_process_snapshots && is_stopped_ && run_ < seed_count(range());
   std::vector<std::string> facts = {
-      style.painted(tint, sign) + ' ' + scenario_.name + "  " + seeds_text(range()),
+      style.painted(tint, sign) + ' ' + scenario_.name + "  " +
+          (has_gaps ? grouped(run_) + " of the " : "") + seeds_text(range()),
       simulated_text(simulated_ns_) + " simulated in " + wall_text(wall_ns)};
   facts.push_back(rate_text(run_, wall_ns) + " seeds/s");
   if (operations_ != 0) {
@@ -289,7 +292,8 @@ std::string SweepSummary::warnings_summary(const Style& style) const {
   for (const auto& [code, group] : warnings_) {
     const bool is_common = !is_search_ && 2 * group.seeds > run_;
     // Even one such warning casts doubt on a verdict.
-    const bool is_serious = code == kNondeterministicCode || code == "EVD020" || code == "EVD024";
+    const bool is_serious =
+        code == kNondeterministicCode || code == "EVD020" || code == "EVD024" || code == "EVD045";
     if (!is_serious && !is_common) continue;
     if ((code == kNoEffectCode && covers_faults) || code == kUnmetAssertionCode) continue;
     out += hanging(lead("warning") + " in " + counted(group.seeds, "seed") + ", first in " +

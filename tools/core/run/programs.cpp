@@ -6,7 +6,7 @@ namespace ordeal::tools {
 
 sim::WorldOptions world_options(const Scenario& scenario, const RunOptions& options) {
   sim::WorldOptions world;
-  world.seed = options.seed;
+  world.seed = trunk_seed(scenario, options.seed);
   world.overrides = options.overrides;
   world.overrides.insert(scenario.overrides.begin(), scenario.overrides.end());
   world.randomness = scenario.randomness;

@@ -51,6 +51,14 @@ bool relies_on_final_reads(const Check& check) {
   return is_eventual || std::ranges::count(kCheckers, check.name) != 0;
 }
 
+bool ends_with_final_reads(const Scenario& scenario) {
+  const auto measures = [](const Check& check) {
+    return check.is<AvailabilityCheck>() || check.is<CostCheck>() || check.is<CostReport>() ||
+           check.load() != nullptr;
+  };
+  return scenario.traits().has_start_up && std::ranges::none_of(scenario.checks, measures);
+}
+
 bool selects_property(const Check& check, const protocols::Property& property) {
   if (check.is<PropertyCheck>()) return check.name == property.name;
   return check.is<AllPropertiesCheck>() && property.kind != protocols::PropertyKind::sometimes;

@@ -46,6 +46,10 @@ sim::Duration longest_prolongation(const Scenario& scenario);
 /// Returns true if `check` takes the last reads of the history for the final state.
 bool relies_on_final_reads(const Check& check);
 
+/// Returns true if the recovery phase may end as soon as the final reads are complete. That is so
+/// for servers, whose idle time is expensive, unless a check measures over time.
+bool ends_with_final_reads(const Scenario& scenario);
+
 /// Returns true if `check` covers `property`, by its name or as `invariants`.
 bool selects_property(const Check& check, const protocols::Property& property);
 

@@ -6,7 +6,6 @@
 #include <optional>
 #include <utility>
 
-#include "sim/faults/random_plan.hpp"
 #include "sim/world.hpp"
 #include "tools/core/run/check_availability.hpp"
 #include "tools/core/run/check_cost.hpp"
@@ -15,14 +14,15 @@
 #include "tools/core/run/collect_result.hpp"
 #include "tools/core/run/early_end.hpp"
 #include "tools/core/run/event_reader.hpp"
+#include "tools/core/run/fault_schedule.hpp"
 #include "tools/core/run/healthy_nodes.hpp"
 #include "tools/core/run/programs.hpp"
 #include "tools/core/run/script.hpp"
 #include "tools/core/run/storm_detector.hpp"
 #include "tools/core/run/streamed_check.hpp"
+#include "tools/core/run/trunk.hpp"
 #include "tools/core/run/workload.hpp"
 #include "tools/core/scenario/cost.hpp"
-#include "tools/core/scenario/topology.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -62,12 +62,11 @@ class OngoingRun::Run {
     watch_amplification(world_, scenario, message_counts_);
     set_clocks(scenario, world_);
     place_machines(scenario, world_);
-    generators_.emplace(world_.decisions(), scenario.nodes, scenario.random_faults,
-                        scenario.run_time, node_layout(scenario));
-    if (options.list_decisions) plan_ = scenario.faults;
-    faults_ = std::make_unique<sim::FaultDriver>(world_, cluster_.all_nodes(), scenario.faults);
+    faults_.emplace(world_, cluster_.all_nodes(), scenario, options);
+    trunk_.emplace(scenario, options, cluster_, events_, *faults_);
     if (!scenario.steps.empty()) {
-      script_ = std::make_unique<Script>(cluster_, spec, scenario, workload_.get(), *faults_);
+      script_ =
+          std::make_unique<Script>(cluster_, spec, scenario, workload_.get(), faults_->driver());
     }
     if (options.list_decisions) {
       world_.watch<sim::process::ThreadPause>(
@@ -88,28 +87,40 @@ class OngoingRun::Run {
     const bool has_setup = scenario_.traits().has_setup_phase;
     if (has_setup) next_phase_ = Phase{sim::Time{}, &Run::set_up};
     if (!has_setup) arm_faults();
+    trunk_->extend();
     for (const sim::NodeId node : cluster_.all_nodes()) world_.start(node);
     if (workload_) workload_->start();
     if (script_ && !has_setup) script_->start();
   }
 
-  // Advances up to and including `instant`, or to the end of the run if that comes first.
-  void advance_to(sim::Time instant) {
+  // Advances up to and including `instant`. Returns false if the run has ended.
+  bool advance_to(sim::Time instant) {
     while (next_phase_) {
       const auto [at, take] = *next_phase_;
       const bool continues =
-          pass_checkpoints(std::min(at, instant)) && events_.run_until(std::min(at, instant));
-      if (continues && instant < at) return;
+          pass_checkpoints(std::min(at, instant)) && trunk_->run_until(std::min(at, instant));
+      if (continues && instant < at) return true;
       next_phase_ = continues ? (this->*take)() : std::nullopt;
     }
+    return false;
+  }
+
+  bool advance_to_branch_point() {
+    return trunk_->advance_to_branch_point(
+        [this](sim::Time instant) { return advance_to(instant); });
+  }
+
+  bool branch() {
+    if (healing_time() <= world_.now() || !faults_->replan(world_.now(), checkpoint_)) return false;
+    next_phase_ = Phase{std::max(prefix_phase().at, world_.now()), &Run::end_prefix};
+    return true;
   }
 
   void change_seed(std::uint64_t seed) {
-    if (checkpoint_ == sim::kEndOfTime) return world_.decisions().reseed(seed);
-    faults_->cancel_drawn();
-    generators_->forget_after(world_.now() - setup_time_);
+    trunk_->leave();
     world_.decisions().reseed(seed);
-    draw_faults();
+    if (checkpoint_ != sim::kEndOfTime)
+      faults_->redraw(world_.now() - setup_time_, checkpoint_ - setup_time_);
   }
 
   RunResult result() {
@@ -121,13 +132,12 @@ class OngoingRun::Run {
     result.trace.event_count = world_.trace().count();
     result.simulated = world_.now().time_since_epoch();
     result.setup_time = setup_time_;
+    result.branch_time = trunk_->length();
     result.ended_by = ended_by_;
     if (workload_) add_workload(result);
     if (script_) result.clients.operations_as_scripted = script_->stated_count();
-    faults_->update_effects();
-    result.faults = faults_->records();
-    result.fault_effects =
-        fault_effects(scenario_, *faults_, generators_->skipped(), world_.now() - setup_time_);
+    result.fault_effects = faults_->effects(world_.now() - setup_time_);
+    result.faults = faults_->driver().records();
     result.cluster.roles = std::move(roles_);
     result.cluster.failpoints.insert(world_.failpoints().begin(), world_.failpoints().end());
     result.cluster.role_number = role_number_;
@@ -140,7 +150,7 @@ class OngoingRun::Run {
     warn_of_unhandled(world_, result);
     warn_of_damage(world_, result);
     result.choices.decisions = world_.decisions().records();
-    result.choices.plan = std::move(plan_);
+    result.choices.plan = faults_->take_plan();
     result.choices.thread_pauses = std::move(thread_pauses_);
     result.choices.unused_overrides = world_.decisions().unused();
     result.choices.bad_overrides = world_.decisions().bad();
@@ -203,10 +213,11 @@ class OngoingRun::Run {
     return Phase{healing_time(), &Run::end_faults};
   }
   NextPhase end_faults() {
+    trunk_->leave();
     if (script_) script_->finish();
     if (properties_ && !world_.failure()) properties_->before_healing();
     if (world_.failure() || scenario_.recovery_time == sim::Duration::zero()) return std::nullopt;
-    heal_all_faults(world_, *faults_, cluster_.all_nodes());
+    heal_all_faults(world_, faults_->driver(), cluster_.all_nodes());
     is_healed_ = true;
     return end_workload();
   }
@@ -229,7 +240,16 @@ class OngoingRun::Run {
     if (properties_) properties_->before_final_reads();
     if (workload_) workload_->start_final_reads();
     const sim::Duration second_half = scenario_.recovery_time - scenario_.recovery_time / 2;
-    return Phase{world_.now() + second_half, &Run::end_recovery};
+    recovery_end_ = world_.now() + second_half;
+    return await_final_reads();
+  }
+  NextPhase await_final_reads() {
+    const RecoveryService now = service();
+    if (!ends_with_final_reads(scenario_)) return Phase{recovery_end_, &Run::end_recovery};
+    if (world_.now() == recovery_end_ || (now.has_final_reads && now.final_readers == 0))
+      return end_recovery();
+    return Phase{std::min(recovery_end_, world_.now() + std::chrono::milliseconds(100)),
+                 &Run::await_final_reads};
   }
   NextPhase end_recovery() {
     const auto later = recovery_step(longest_recovery(scenario_));
@@ -263,14 +283,15 @@ class OngoingRun::Run {
   // times do not depend on how the caller advances the run. Returns false if the run has ended.
   bool pass_checkpoints(sim::Time end) {
     while (checkpoint_ <= end && checkpoint_ < healing_time()) {
-      if (!events_.run_until(checkpoint_)) return false;
+      if (!trunk_->run_until(checkpoint_)) return false;
       const std::optional<Violation> violation = final_violation();
       if (violation && violation->at + kGracePeriod <= checkpoint_) {
         ended_by_ = violation->check;
         return false;
       }
       checkpoint_ = (violation ? violation->at : checkpoint_) + kGracePeriod;
-      draw_faults();
+      faults_->draw(world_.now() - setup_time_, checkpoint_ - setup_time_);
+      faults_->release(trunk_->next_test());
       limit_history();
     }
     return true;
@@ -298,26 +319,8 @@ class OngoingRun::Run {
 
   void arm_faults() {
     checkpoint_ = world_.now() + kGracePeriod;
-    faults_->arm();
-    draw_faults();
-    if (scenario_.each_fault) {
-      add_to_plan(scenario_.random_faults.size() + 1,
-                  sim::combination(*scenario_.each_fault, options_.seed));
-    }
-    if (properties_) properties_->before_faults(*faults_);
-  }
-
-  void draw_faults() {
-    std::size_t source = 0;
-    for (std::vector<sim::PlannedFault>& faults :
-         generators_->draw(world_.now() - setup_time_, checkpoint_ - setup_time_)) {
-      add_to_plan(++source, std::move(faults));
-    }
-  }
-
-  void add_to_plan(std::size_t source, std::vector<sim::PlannedFault> faults) {
-    if (options_.list_decisions) plan_.insert(plan_.end(), faults.begin(), faults.end());
-    faults_->add(source, std::move(faults));
+    faults_->arm(checkpoint_ - setup_time_);
+    if (properties_) properties_->before_faults(faults_->driver());
   }
 
   const Scenario& scenario_;
@@ -333,11 +336,10 @@ class OngoingRun::Run {
   std::unique_ptr<protocols::Properties> properties_;
   std::unique_ptr<WorkloadDriver> workload_;
   std::unique_ptr<StreamedCheck> streamed_;
-  std::unique_ptr<sim::FaultDriver> faults_;
+  std::optional<FaultSchedule> faults_;
   std::unique_ptr<Script> script_;
-  std::vector<sim::PlannedFault> plan_;
   std::vector<sim::process::ThreadPause> thread_pauses_;
-  std::optional<sim::FaultGenerators> generators_;
+  std::optional<Trunk> trunk_;
   sim::Duration setup_time_{};
   sim::Time checkpoint_ = sim::kEndOfTime;  // the next one, once the fault phase has begun
   std::string ended_by_;
@@ -347,6 +349,7 @@ class OngoingRun::Run {
   NextPhase next_phase_ = prefix_phase();
   bool is_healed_ = false;
   sim::Time workload_end_{};
+  sim::Time recovery_end_{};                  // unless it ends early or is prolonged
   std::optional<bool> had_time_to_converge_;  // set by check_final_state()
 };
 
@@ -368,6 +371,8 @@ bool OngoingRun::was_any_abandoned() { return has_abandoned_run; }
 
 void OngoingRun::advance_to(sim::Time instant) { run_->advance_to(instant); }
 
+bool OngoingRun::advance_to_branch_point() { return run_->advance_to_branch_point(); }
+bool OngoingRun::branch() { return run_->branch(); }
 void OngoingRun::change_seed(std::uint64_t seed) { run_->change_seed(seed); }
 
 bool OngoingRun::is_violated(std::string_view property) const {
@@ -375,9 +380,7 @@ bool OngoingRun::is_violated(std::string_view property) const {
 }
 
 sim::World& OngoingRun::world() { return run_->world(); }
-
 WorkloadDriver& OngoingRun::workload() { return run_->workload(); }
-
 void OngoingRun::end_recovery() { run_->skip_to_end(); }
 
 RunResult OngoingRun::finish() {

@@ -208,7 +208,8 @@ struct RunResult {
   std::vector<protocols::Warning> warnings;
   protocols::Determinism determinism = protocols::Determinism::full;
   sim::Duration simulated{};
-  sim::Duration setup_time{};  ///< see BackendTraits::has_setup_phase
+  sim::Duration setup_time{};   ///< see BackendTraits::has_setup_phase
+  sim::Duration branch_time{};  ///< see BranchOptions; zero without a trunk
   /// The check whose violation ended the run early (see early_end.hpp), or empty if none did.
   std::string ended_by;
 
@@ -248,6 +249,15 @@ class OngoingRun {
 
   /// Processes all events up to and including `instant`, or until the run ends.
   void advance_to(sim::Time instant);
+  /// Processes the events up to the branch point; see BranchOptions. Returns false if the run has
+  /// none, or ends before it.
+  bool advance_to_branch_point();
+  /// Makes this the run for the present seed of the options, and for the present faults and times
+  /// of the scenario. Returns false if that run differs before the branch point, and this one is
+  /// then useless.
+  /// REQUIRES: advance_to_branch_point() has just returned true. The scenario had no random faults,
+  /// and its listed faults up to now have stayed the same.
+  bool branch();
   /// Derives all later decisions from `seed`: delays, event order, client requests, and random
   /// faults that have not begun yet. Values fixed by the scenario or an override are unchanged.
   void change_seed(std::uint64_t seed);

@@ -9,9 +9,6 @@
 namespace ordeal::tools {
 namespace {
 
-// A shorter run would gain too little from ending early to pay for checking its history twice.
-constexpr sim::Duration kLongRun = std::chrono::minutes(2);
-
 bool is_register_function(protocols::Function function) {
   using enum protocols::Function;
   return function == read || function == write || function == cas || function == remove;

@@ -14,6 +14,9 @@
 
 namespace ordeal::tools {
 
+/// A shorter run would gain too little from ending early to pay for checking its history twice.
+inline constexpr sim::Duration kLongRun = std::chrono::minutes(2);
+
 class StreamedCheck {
  public:
   /// Starts the scenario's `linearizable` check on the operations that `history` records from now

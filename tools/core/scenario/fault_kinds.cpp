@@ -174,6 +174,18 @@ Codec argument_codec(Codec type, Argument& argument,
   });
 }
 
+std::optional<std::string> read_command_name(ParseContext& context, const Value& value) {
+  const auto name = read_text(context.document, value, "a command");
+  const Strings known = spec_names(context.backend->declared_names().commands);
+  if (!name || context.spec == nullptr || contains(known, *name)) return name;
+  report_unknown(context.document, codes::kNoSuchCommand, value.location, "there is no command",
+                 *name, known,
+                 known.empty() ? "a group of unmodified servers declares it: commands: {" + *name +
+                                     ": [PROGRAM, ...]}; for a protocol, use the step `operator`"
+                               : "commands: " + comma_list(known));
+  return std::nullopt;
+}
+
 Codec parameter_codec(const sim::FaultParameter& parameter, Argument& argument) {
   using enum sim::ParameterType;
   switch (parameter.type) {
@@ -195,6 +207,10 @@ Codec parameter_codec(const sim::FaultParameter& parameter, Argument& argument) 
       return as::name(argument);
     case version:
       return as::reference(argument, read_version_name);
+    case command:
+      return as::reference(argument, read_command_name);
+    case duration:
+      return as::duration(argument, sim::Duration(1));
     case message_type:
       return as::reference(argument, read_message_type);
     case position:
@@ -222,6 +238,9 @@ void validate_argument(const Input& in, sim::ParameterType type, const FaultDraf
   if (delay != nullptr && delay->low + delay->high <= sim::Duration::zero()) {
     in.error(codes::kNoChange, "a delay of 0s has no effect",
              "give a longer one, such as 1ms..5ms, or remove the fault");
+  } else if (type == sim::ParameterType::duration && !in.context.backend->traits().pauses_threads) {
+    in.document.warning(codes::kUnmetPrerequisite, in.value.location,
+                        in.subject + " affects only TCP connections, which few protocols have");
   } else if (type == sim::ParameterType::version && target != nullptr &&
              contains(in.context.client_names(), target->name)) {
     in.error(codes::kNoSuchVersion, "clients have no versions");

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/faults/fault_text.hpp"
+#include "sim/faults/operate.hpp"
 #include "sim/faults/registry.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
@@ -191,7 +192,11 @@ void read_random(ParseContext& context, const Value& item, std::size_t position)
   const Strings kinds = std::exchange(random.kinds, {});
   for (std::size_t i = 0; i < kinds.size(); ++i) {
     const YamlLocation* location = given.is_list() ? &given.items[i].location : nullptr;
-    if (accept_fault_kind(context, kinds[i], random.among, location))
+    if (kinds[i] == sim::kOperateKind) {
+      context.document.error(codes::kMissingKey, location != nullptr ? *location : given.location,
+                             "`operate` needs a command, so it cannot be listed here",
+                             "repeat it instead: {every: 2s..5s, operate: any, command: NAME}");
+    } else if (accept_fault_kind(context, kinds[i], random.among, location))
       random.kinds.push_back(kinds[i]);
   }
   add_generator(context, *item.find("every"), std::move(random));

@@ -35,7 +35,7 @@ using BinaryHashes = std::map<std::string, std::string>;
 /// How a run is taken back to an earlier instant, to continue from there with other seeds.
 enum class Rewinding : std::uint8_t {
   snapshot,  ///< By restoring the memory of this process.
-  replay,    ///< By running again from the start, so each continuation costs a whole run.
+  replay,    ///< By a ProcessSnapshot if possible, and otherwise by running again from the start.
   none,
 };
 
@@ -59,6 +59,8 @@ struct BackendTraits {
   /// The programs declare properties as they run, so the loader cannot validate their names.
   bool has_dynamic_properties = false;
   Rewinding rewinding = Rewinding::snapshot;
+  bool has_process_snapshots = false;  ///< See NodeBackend::take_snapshot() and BranchOptions.
+  bool has_start_up = false;           ///< Runs begin with work that several seeds can share.
   /// The watchdog waits at least this long for the next trace event, so that a backend's own
   /// watchdog can report a stall first.
   int stall_seconds_min = 0;
@@ -87,6 +89,21 @@ struct BackendTraits {
 struct DeclaredNames {
   std::vector<std::string> roles;
   std::vector<std::string> failpoints;
+  /// For the fault `operate`.
+  struct Command {
+    std::string name;
+    std::vector<std::string> nodes;
+  };
+  std::vector<Command> commands;
+};
+
+/// The processes and the files of a run at one instant; see sim::process::Snapshot, whose contract
+/// applies.
+class ProcessSnapshot {
+ public:
+  virtual ~ProcessSnapshot() = default;
+  virtual void restore_files() = 0;
+  virtual void restore_processes() = 0;
 };
 
 /// Repeats a run, and passes each of its trace events to the callback.
@@ -150,6 +167,19 @@ class NodeBackend {
   /// Passes the configuration to the callbacks of spec(), in Cluster::shared_by_versions. Called
   /// before any of them sees `cluster`. Starts nothing.
   virtual void prepare_run(const Scenario&, protocols::Cluster& /*cluster*/) const {}
+  /// Returns true once the start-up is over. REQUIRES: BackendTraits::has_start_up.
+  virtual bool has_started_up(const protocols::Cluster&) const { return true; }
+  /// Called after that, once the seed has changed, unless the scenario states a branch point.
+  virtual void end_start_up(const protocols::Cluster&) const {}
+  /// Throws std::runtime_error, with the reason, if the present state cannot be saved.
+  /// REQUIRES: BackendTraits::has_process_snapshots.
+  virtual std::unique_ptr<ProcessSnapshot> take_snapshot(sim::World&) const { return nullptr; }
+  /// Returns a copy whose groups have these sizes, by name, and sets `nodes` to all of its nodes.
+  /// REQUIRES: the backend has accepted them as FuzzOptions::counts.
+  virtual std::shared_ptr<const NodeBackend> resized(const std::map<std::string, std::size_t>&,
+                                                     std::vector<std::string>& /*nodes*/) const {
+    return nullptr;
+  }
   /// Returns what is known before a run: `full`, `same_machine` or `unchecked`.
   /// REQUIRES: not called from a fiber.
   virtual protocols::Determinism determinism(const Scenario&) const {

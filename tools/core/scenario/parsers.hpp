@@ -41,6 +41,10 @@ struct ParseContext {
 /// Returns the top-level keys. The backend parses and prints the nodes.
 KeySet scenario_keys(Scenario& scenario);
 
+// search_sections.cpp
+Codec branch_codec(BranchOptions& branch);
+Codec fuzz_codec(FuzzOptions& fuzz);
+
 // distribution_value.cpp
 /// The values of the keys of a distribution.
 struct DistributionDraft {

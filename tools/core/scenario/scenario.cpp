@@ -56,6 +56,15 @@ std::string changed_binaries_text(const BinaryHashes& recorded, const Scenario& 
   return text;
 }
 
+bool has_trunk(const Scenario& scenario) {
+  return scenario.branch.is_enabled && (scenario.branch.at || scenario.traits().has_start_up);
+}
+
+std::uint64_t trunk_seed(const Scenario& scenario, std::uint64_t seed) {
+  if (!has_trunk(scenario)) return seed;
+  return scenario.branch.from.value_or(seed == 0 ? 0 : seed - (seed - 1) % kSeedsPerTrunk);
+}
+
 sim::Duration longest_recovery(const Scenario& scenario) {
   if (scenario.recovery_time == sim::Duration::zero()) return {};
   return std::max(scenario.recovery_time, scenario.recovery_time_max);

@@ -105,6 +105,26 @@ struct Placement {
   std::string rack;
 };
 
+/// The number of consecutive seeds, from 1 on, that branch off the same run by default.
+inline constexpr std::uint64_t kSeedsPerTrunk = 32;
+
+/// The section `branch`. Up to its branch point, a run of unmodified servers takes the decisions of
+/// another seed, the trunk, so that several runs can start from one snapshot. Random faults are
+/// drawn from the run's own seed throughout. See docs/design/snapshots.md.
+struct BranchOptions {
+  bool is_enabled = true;
+  std::optional<std::uint64_t> from;  ///< The trunk's seed; see trunk_seed().
+  std::optional<sim::Duration> at;    ///< The branch point; default: the end of the start-up.
+};
+
+/// The section `fuzz`: what `sim fuzz` may draw for unmodified servers, beyond the scenario itself.
+struct FuzzOptions {
+  std::map<std::string, std::string> workloads;            ///< The checker of each further kind.
+  std::map<std::string, std::vector<std::size_t>> counts;  ///< The sizes of groups, by name.
+  std::vector<std::string> damage;   ///< Patterns of the files in which a bit may flip.
+  std::vector<std::string> without;  ///< Kinds of fault that the servers need not tolerate.
+};
+
 /// The default bound on the recovery phase.
 inline constexpr sim::Duration kRecoveryTimeMax = std::chrono::seconds(60);
 
@@ -151,6 +171,8 @@ struct Scenario {
   Expectation expect;
   std::optional<RegressionGuard> guards;  ///< set for regressions
   SeedRange seeds;
+  BranchOptions branch;
+  FuzzOptions fuzz;
   sim::Randomness randomness = sim::Randomness::drawn;
   sim::Overrides overrides;
   sim::Limits limits;
@@ -183,6 +205,12 @@ void configure_cluster(const Scenario& scenario, protocols::Cluster& cluster);
 
 /// Returns the longest that the recovery phase may last, apart from Properties::extend_run().
 sim::Duration longest_recovery(const Scenario& scenario);
+
+/// Returns true if runs of the scenario branch off a trunk.
+bool has_trunk(const Scenario& scenario);
+
+/// Returns the seed with which the run of `seed` begins. Without a trunk, that is `seed`.
+std::uint64_t trunk_seed(const Scenario& scenario, std::uint64_t seed);
 
 /// Returns true if the seed decides where the threads of the nodes are paused.
 bool draws_thread_pauses(const Scenario& scenario);

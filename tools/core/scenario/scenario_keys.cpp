@@ -104,6 +104,10 @@ KeySet section_keys(Scenario& scenario) {
           key("guards", as::optional(scenario.guards, guards_codec),
               "for a regression: the failure that it guards against"),
           key("seeds", seeds_codec(scenario.seeds), "the seeds to run: a range, or N for 1..N"),
+          key("branch", branch_codec(scenario.branch),
+              "for unmodified servers: the run that this one repeats up to a point, or none"),
+          key("fuzz", fuzz_codec(scenario.fuzz),
+              "for unmodified servers: what `sim fuzz` may draw besides faults and settings"),
           key("randomness", as::enumerator(scenario.randomness, {"seeded", "none"}),
               "with none, every decision that is not overridden takes its default value")
               .printed_if(scenario.randomness == sim::Randomness::none),
@@ -131,6 +135,9 @@ KeySet scenario_keys(Scenario& scenario) {
   keys.add(key("source_root", Form::text,
                "without `project`: the folder that is visible whole, and read-only, to the "
                "programs that it holds; default: the scenario's"));
+  keys.add(key("settings", as::dictionary(as::any_of({Form::scalar, as::list(Form::scalar)})),
+               "for unmodified servers: the values of placeholders {settings.NAME}; each trunk "
+               "draws from a list or a range"));
   keys.add(key("compose", Form::text, "a compose file, whose services become node groups"));
   keys.add(key("tests", Codec(Form::section).named("tests"), "an application's own tests"));
   keys.add_all(section_keys(scenario));

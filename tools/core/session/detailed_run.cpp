@@ -152,9 +152,12 @@ void DetailedRun::rerun(bool keeps_events) {
   }
   const bool is_slow_failure =
       validated_.scenario.traits().has_slow_runs && record().verdict != RunVerdict::pass;
+  const auto repeat = [&] {
+    return is_slow_failure && !keeps_events ? analysis().trace(nullptr) : trace_again(keeps_events);
+  };
   const bool is_same = passed() && !is_slow_failure
                            ? is_repeatable(validated_, requested_, run_.result, stacks_)
-                           : trace_again(keeps_events) == run_.result.trace.digest;
+                           : repeat() == run_.result.trace.digest;
   if (is_same || Watchdog::interrupted()) return;
   mark_nondeterministic(validated_, requested_, run_, stacks_);
   if (keeps_events) run_.record.digest = run_.result.trace.digest = trace_again(true);

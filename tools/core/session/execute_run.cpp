@@ -91,24 +91,40 @@ std::optional<std::string> first_divergence(const ValidatedScenario& validated,
   return found.value_or("One run has more events than the other.");
 }
 
-}  // namespace
-
-FinishedRun execute_run(const ValidatedScenario& validated, const ExecuteOptions& requested,
-                        sim::StackPool& stacks, const OnEvent& on_event) {
-  const auto begin = std::chrono::steady_clock::now();
-  FinishedRun run;
-  RunOptions options = options_of(requested, stacks);
-  options.on_event = on_event;
-  // Untraced programs may behave differently on a rerun, so retain their events.
-  options.keep_events =
-      options.keep_events || validated.scenario.determinism() == protocols::Determinism::unchecked;
-  run.result = run_guarded(validated.scenario, *validated.spec, options, requested.is_reported);
+FinishedRun finished(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                     RunResult result, std::chrono::steady_clock::time_point begin) {
   const auto wall = std::chrono::steady_clock::now() - begin;
+  FinishedRun run{std::move(result), {}};
   if (validated.fuzzer) describe_draw(validated, requested.decisions, run.result);
   run.record = record_of(validated.scenario, run.result);
   run.record.metrics = load_metrics(validated.scenario, run.result);
   run.record.wall_ns = std::chrono::duration_cast<std::chrono::nanoseconds>(wall).count();
   return run;
+}
+
+}  // namespace
+
+FinishedRun execute_run(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                        sim::StackPool& stacks, const OnEvent& on_event) {
+  const auto begin = std::chrono::steady_clock::now();
+  RunOptions options = options_of(requested, stacks);
+  options.on_event = on_event;
+  // Untraced programs may behave differently on a rerun, so retain their events.
+  options.keep_events =
+      options.keep_events || validated.scenario.determinism() == protocols::Determinism::unchecked;
+  return finished(validated, requested,
+                  run_guarded(validated.scenario, *validated.spec, options, requested.is_reported),
+                  begin);
+}
+
+std::optional<RunRecord> execute_branch(
+    const ValidatedScenario& validated, const ExecuteOptions& requested, sim::StackPool& stacks,
+    BranchRunner& branches, const std::function<RunRecord(const FinishedRun&)>& summarize) {
+  const auto begin = std::chrono::steady_clock::now();
+  return branches.run(validated.scenario, *validated.spec, options_of(requested, stacks),
+                      [&](RunResult& result) {
+                        return summarize(finished(validated, requested, std::move(result), begin));
+                      });
 }
 
 std::uint64_t retrace(const ValidatedScenario& validated, const ExecuteOptions& requested,

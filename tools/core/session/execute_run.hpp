@@ -12,6 +12,7 @@
 #include "tools/core/run/run_metrics.hpp"
 #include "tools/core/run/run_record.hpp"
 #include "tools/core/session/validated_scenario.hpp"
+#include "tools/core/sweep/branch_runner.hpp"
 
 namespace ordeal::tools {
 
@@ -41,6 +42,12 @@ struct ExecuteOptions {
 /// event to `on_event`, if set.
 FinishedRun execute_run(const ValidatedScenario& validated, const ExecuteOptions& requested,
                         sim::StackPool& stacks, const OnEvent& on_event = nullptr);
+
+/// Like execute_run(), but starts from a snapshot, and returns only the result of `summarize`.
+/// Returns nothing if that is not possible.
+std::optional<RunRecord> execute_branch(
+    const ValidatedScenario& validated, const ExecuteOptions& requested, sim::StackPool& stacks,
+    BranchRunner& branches, const std::function<RunRecord(const FinishedRun&)>& summarize);
 
 /// Repeats the run that produced `result` for its trace only, without computing a verdict, and
 /// returns the digest. Passes each event to `on_event` and the world to `on_world`, if they are

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <chrono>
 #include <map>
+#include <set>
 
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/report/run_report.hpp"
@@ -19,6 +20,10 @@ namespace {
 constexpr std::uint64_t kKeptOfAKind = 3;  // runs saved per kind of failure
 // One seed in this many is run twice, which costs 3% of the time.
 constexpr std::uint64_t kDeterminismSampleEvery = 32;
+// Likewise with snapshots, where a repetition costs as much as several runs.
+constexpr std::uint64_t kBranchSampleEvery = 128;
+constexpr const char* kNoSnapshotCode = "EVD044";
+constexpr const char* kInexactSnapshotCode = "EVD045";
 
 // The state of a sweep over one scenario's seeds.
 class SweepRunner {
@@ -57,6 +62,7 @@ class SweepRunner {
     many.first = seeds_.range.first;
     many.last = seeds_.range.last;
     many.stride = seeds_.stride;
+    if (uses_snapshots()) many.group_size = kSeedsPerTrunk;
     many.processes = session_.flags().jobs;
     many.until = seeds_.until;
     many.stall_seconds = session_.flags().stall_limit(validated_.scenario);
@@ -99,20 +105,63 @@ class SweepRunner {
     return *drawn_;
   }
 
+  // Saving a run takes all of its events.
+  bool uses_snapshots() const {
+    const Scenario& scenario = validated_.scenario;
+    return scenario.traits().has_process_snapshots && scenario.branch.is_enabled &&
+           (validated_.fuzzer || has_trunk(scenario)) && session_.flags().keep != Keep::all;
+  }
+
+  // A branch that fails or is sampled is repeated without the snapshot, and that run counts.
   RunRecord run(std::uint64_t seed) {
     const ValidatedScenario& own = scenario_of(seed);
+    // Only a later branch can show that an earlier one has left traces.
+    const std::uint64_t offset = uses_snapshots() && !session_.flags().shard
+                                     ? std::min<std::uint64_t>(seed_count(seeds_.range) - 1, 3)
+                                     : 0;
+    const std::uint64_t period = uses_snapshots() ? kBranchSampleEvery : kDeterminismSampleEvery;
+    const bool is_sampled = seed == seeds_.range.first + offset || sim::fold(0, seed) % period == 0;
+    std::optional<RunRecord> branch;
+    if (uses_snapshots()) {
+      branch = execute_branch(
+          own, {seed, session_.flags().overrides}, stacks_, branches_,
+          [&](const FinishedRun& run) { return summary_of(own, run.result, run.record); });
+      if (branch && !is_sampled && !needs_confirmation(own.scenario, *branch)) return *branch;
+    }
     DetailedRun run(session_, own, seed, false, stacks_);
-    const bool is_first = seed == seeds_.range.first;
-    if (is_first || sim::fold(0, seed) % kDeterminismSampleEvery == 0) run.sample_determinism();
+    const bool is_confirmed = branch && branch->digest == run.record().digest;
+    if (is_sampled && !is_confirmed) run.sample_determinism();
     if (session_.flags().keep == Keep::all && !Watchdog::interrupted()) {
       run.examine({!run.passed(), true});
       run.print_outcome(false);
-    } else {
+    } else if (!is_confirmed) {
       run.confirm_failure();
     }
-    RunRecord record = run.record();
-    if (own.fuzzer)
-      merge_coverage(reached_in(*own.fuzzer, own.scenario, run.result()), record.coverage);
+    RunRecord record = summary_of(own, run.result(), run.record());
+    if (branch && !is_confirmed && branch->verdict != RunVerdict::broken) {
+      branches_.disable();
+      record.warnings.push_back({kInexactSnapshotCode,
+                                 "a run from a snapshot differed from the same run without it, so "
+                                 "later runs use none; earlier ones may not replay exactly"});
+    } else if (!branch && !branches_.obstacle().empty()) {
+      record.warnings.push_back(
+          {kNoSnapshotCode, "the start-up was repeated, because no snapshot could be used: " +
+                                branches_.obstacle()});
+    }
+    return record;
+  }
+
+  // A cause in the trunk or in its configuration makes most of its branches fail in the same way.
+  // Those that are reported are repeated for the report.
+  bool needs_confirmation(const Scenario& scenario, const RunRecord& branch) {
+    return branch.verdict == RunVerdict::broken ||
+           (branch.verdict == RunVerdict::violation &&
+            confirmed_.emplace(trunk_seed(scenario, branch.seed), branch.failure_name).second);
+  }
+
+  RunRecord summary_of(const ValidatedScenario& own, const RunResult& result,
+                       RunRecord record) const {
+    if (own.fuzzer) merge_coverage(reached_in(*own.fuzzer, own.scenario, result), record.coverage);
     if (own.draws_faults()) record.fault_effects.clear();  // They cannot be summed over seeds.
     if ((session_.is_human() || session_.flags().shard) && record.verdict == RunVerdict::pass &&
         record.expected) {
@@ -316,6 +365,8 @@ class SweepRunner {
   std::uint64_t covered_ = 0;    // `each_fault` combinations that occurred
   std::uint64_t unchecked_ = 0;  // runs of untraced programs that were not repeated
   sim::StackPool stacks_;
+  BranchRunner branches_;  // This and the next are used only in workers.
+  std::set<std::pair<std::uint64_t, std::string>> confirmed_;  // Trunks and their failures.
   SweepSummary summary_;
   Progress progress_;
   std::vector<std::string> unused_;              // overrides that no run has used so far

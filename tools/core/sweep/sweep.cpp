@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <system_error>
 #include <thread>
 #include <vector>
@@ -44,6 +45,7 @@ class WorkerPool {
     const std::uint64_t most = std::min(seed_count({0, last_index_}), workers_max());
     workers_.resize(
         std::clamp<std::uint64_t>(static_cast<std::uint64_t>(seeds.processes), 1, most));
+    claims_.resize(workers_.size());
     for (Worker& worker : workers_) start_worker(worker, false);
   }
   WorkerPool(const WorkerPool&) = delete;
@@ -64,6 +66,12 @@ class WorkerPool {
   }
 
  private:
+  // The indices of the seeds that are reserved for a worker.
+  struct Claim {
+    std::uint64_t next = 0;
+    std::uint64_t end = 0;
+  };
+
   std::uint64_t seed_at(std::uint64_t index) const { return seeds_.first + index * seeds_.stride; }
 
   void start_worker(Worker& worker, bool probes_first) {
@@ -74,13 +82,29 @@ class WorkerPool {
     worker.start(seeds_, foreign, probes_first);
   }
 
-  // Returns the next seed that must be run, if it may be started now.
-  std::optional<std::uint64_t> next_seed() {
-    const bool is_late = seeds_.until && Clock::now() >= *seeds_.until;
-    if (is_late && given_ != 0) all_given_ = true;
-    while (!all_given_ && given_ - taken_ < kSeedsAhead) {
+  // Reserves the next seeds, up to the end of their group or to a worker's share of all seeds.
+  void extend(Claim& claim) {
+    const std::uint64_t share = last_index_ / workers_.size() + 1;
+    const auto group_of = [this](std::uint64_t index) {
+      return (seed_at(index) - 1) / seeds_.group_size;
+    };
+    claim = {given_, given_};
+    do {
       all_given_ = given_ == last_index_;
-      const std::uint64_t seed = seed_at(given_++);
+      claim.end = ++given_;
+    } while (!all_given_ && given_ - claim.next < share &&
+             group_of(given_) == group_of(claim.next));
+  }
+
+  // Returns the worker's next seed that must be run, if it may be started now.
+  std::optional<std::uint64_t> next_seed(Claim& claim) {
+    if (seeds_.until && Clock::now() >= *seeds_.until && given_ != 0) {
+      all_given_ = true;
+      while (claim.next != claim.end) skipped_.insert(claim.next++);
+    }
+    while (claim.next != claim.end || (!all_given_ && given_ - taken_ < kSeedsAhead)) {
+      if (claim.next == claim.end) extend(claim);
+      const std::uint64_t seed = seed_at(claim.next++);
       std::optional<RunRecord> record = seeds_.known ? seeds_.known(seed) : std::nullopt;
       if (!record) return seed;
       keep(*std::move(record));
@@ -103,9 +127,9 @@ class WorkerPool {
   void assign_seeds() {
     const auto queued = static_cast<std::size_t>(2 + 3 * batch_size());
     for (std::size_t round = 0; round < queued; ++round) {
-      for (Worker& worker : workers_) {
-        if (worker.pending().size() > round) continue;
-        if (const auto seed = next_seed()) worker.assign(*seed);
+      for (std::size_t i = 0; i < workers_.size(); ++i) {
+        if (workers_[i].pending().size() > round) continue;
+        if (const auto seed = next_seed(claims_[i])) workers_[i].assign(*seed);
       }
     }
   }
@@ -156,18 +180,22 @@ class WorkerPool {
   }
 
   bool deliver_records() {
-    while (auto next = early_.extract(seed_at(taken_))) {
+    while (true) {
+      while (skipped_.erase(taken_) != 0) ++taken_;
+      auto next = early_.extract(seed_at(taken_));
+      if (!next) return true;
       const auto death = deaths_.extract(next.key());
       if (death && seeds_.repeated) seeds_.repeated(next.mapped(), death.mapped());
       if (!seeds_.take(next.mapped())) return false;
       ++taken_;
     }
-    return true;
   }
 
   const SweepOptions& seeds_;
   const std::uint64_t last_index_;
   std::vector<Worker> workers_;
+  std::vector<Claim> claims_;
+  std::set<std::uint64_t> skipped_;              // indices that were reserved at the deadline
   std::map<std::uint64_t, WorkerDeath> deaths_;  // by seed, for the seeds that are being repeated
   std::map<std::uint64_t, RunRecord> early_;
   std::uint64_t given_ = 0;  // This and the next two are numbers of seeds.

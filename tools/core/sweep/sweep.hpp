@@ -24,7 +24,10 @@ struct SweepOptions {
   std::uint64_t first = 1;
   std::uint64_t last = 1;    ///< inclusive; at least `first`
   std::uint64_t stride = 1;  ///< the distance between consecutive seeds
-  int processes = 1;         ///< number of worker processes to fork
+  /// Where that keeps no worker idle, the seeds 1 to `group_size` go to one worker, and so on. A
+  /// deadline may then leave gaps between the seeds that have run.
+  std::uint64_t group_size = 1;
+  int processes = 1;  ///< number of worker processes to fork
   /// After this deadline no seed is started, except the first. Seeds in progress are finished.
   std::optional<std::chrono::steady_clock::time_point> until = {};
   std::optional<int> stall_seconds = {};  ///< for the workers' Watchdog; default: this process's

@@ -4,6 +4,7 @@
 #include <charconv>
 #include <optional>
 #include <span>
+#include <sstream>
 #include <vector>
 
 #include "tools/core/workload/commands.hpp"
@@ -117,10 +118,42 @@ bool take_id(std::string_view text, Outcome& outcome) {
   return !is_nil_token(text) && text.find_first_of(kBetween) == std::string_view::npos;
 }
 
+bool is_of_watch_workload(const protocols::Operation& operation) {
+  return operation.function == protocols::Function::other && !is_user_command(operation) &&
+         (operation.name == "put" || operation.name == "del" || operation.name == "watch");
+}
+
+// Parses events [REVISION KEY VALUE] and progress notifications [REVISION].
+bool take_events(std::string_view text, Outcome& outcome) {
+  protocols::Value::List events;
+  for (std::size_t begin = 0; (begin = text.find_first_not_of(kBetween)) != text.npos;) {
+    const std::size_t end = text.find(']');
+    if (text[begin] != '[' || end == text.npos) return false;
+    std::vector<std::string> words;
+    std::istringstream fields{std::string(text.substr(begin + 1, end - begin - 1))};
+    for (std::string word; fields >> word;) words.push_back(word);
+    text.remove_prefix(end + 1);
+    if (words.empty()) continue;
+    const auto numbers = parse_reported(words[0] + ' ' + words.back());
+    if (!numbers || numbers->size() != 2 || numbers->front().values.size() != 1) return false;
+    protocols::Value::List event = {numbers->front().values[0]};
+    if (words.size() == 3) {
+      const std::vector<std::int64_t>& value = numbers->back().values;
+      event.insert(event.end(), {words[1], value.empty() ? protocols::Value() : value[0]});
+    }
+    if (event.size() != words.size()) return false;
+    events.emplace_back(std::move(event));
+  }
+  outcome.result = std::move(events);
+  return true;
+}
+
 // Parses the text after `ok`. Returns false if it is not a result of the operation.
 bool take_result(const protocols::Operation& operation, checkers::Function function,
                  std::string_view text, Outcome& outcome) {
   const bool is_bare = text.find_first_not_of(kBetween) == std::string_view::npos;
+  if (is_of_watch_workload(operation) && operation.name == "watch")
+    return take_events(text, outcome);
   if (!sees_something(function) || is_bank_transfer(operation) || is_user_command(operation))
     return true;
   if (is_bare && (function == checkers::Function::acquire ||
@@ -174,6 +207,10 @@ std::string line_token(const protocols::Value& value) {
 std::string request_line(checkers::HistoryBuilder& history, const checkers::Invocation& invocation,
                          const protocols::Operation& operation) {
   if (is_user_command(operation)) return operation.key;
+  if (is_of_watch_workload(operation)) {
+    return operation.name + ' ' + operation.key +
+           (operation.name == "del" ? "" : ' ' + std::to_string(operation.value));
+  }
   const checkers::ValuePool& values = history.values();
   std::string line(history.function_name(invocation.function));
   const std::string arguments = own_arguments(operation, invocation.function);
@@ -211,6 +248,11 @@ Outcome parse_response(const protocols::Operation& operation, checkers::Function
     outcome.type = protocols::OutcomeType::fail;
     outcome.is_refusal = function == checkers::Function::cas || is_bank_transfer(operation);
     outcome.error = rest.substr(std::min(rest.find_first_not_of(kBetween), rest.size()));
+    constexpr std::string_view kCompacted = "compacted ";
+    if (is_of_watch_workload(operation) && outcome.error.starts_with(kCompacted)) {
+      const auto oldest = parse_reported(std::string_view(outcome.error).substr(kCompacted.size()));
+      outcome.is_refusal = oldest && take_reported(operation, *oldest, outcome);
+    }
     return outcome;
   }
   if (word == "ok" && has_text_values && operation.function == protocols::Function::read) {

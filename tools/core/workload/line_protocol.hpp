@@ -15,6 +15,11 @@
 //   generate id      ok 17          a number, or any other single token
 //   transfer a b 5   ok             or `fail` if account a has less than 5
 //   read a b c       ok 95 105 100  the balances of these accounts
+//   put x 17         ok 5           of the `watch` workload: the revision of the change
+//   del x            ok 6           or `ok 0` if the key was absent
+//   watch x 5        ok [5 x 17] [6 x nil] [8]   the events from revision 5 on, with the key `all`
+//                                   for every key; [8] reports progress; `fail compacted 7` gives
+//                                   the oldest revision that is left
 //   ANY COMMAND      ok ANY TEXT    in the `commands` workload
 //
 // In a scenario with text values, a register's value is one token as from line_token(), such as

@@ -1,0 +1,12 @@
+#pragma once
+// Runs the `commands` of node groups when the fault `operate` asks for them.
+
+#include "tools/backends/servers/deployment_state.hpp"
+
+namespace ordeal::tools {
+
+/// Installs the watcher that starts the commands. Each runs on its node beside the server, for at
+/// most a minute, and may fail. `state` must outlive the run.
+void serve_operator_commands(sim::World& world, DeploymentState& state);
+
+}  // namespace ordeal::tools
