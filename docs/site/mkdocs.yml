@@ -36,6 +36,7 @@ nav:
       - how_to/results_from_real_systems.md
       - how_to/search_strategies.md
       - how_to/fuzzing.md
+      - how_to/bugs_found.md
       - how_to/web_interface.md
       - how_to/gray_failures.md
       - how_to/open_loop_load.md
@@ -101,6 +102,7 @@ nav:
       - design/composition.md
       - design/backends.md
       - design/unmodified_programs.md
+      - design/snapshots.md
       - design/applications.md
       - design/thread_pauses.md
       - design/durability.md
