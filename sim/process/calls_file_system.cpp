@@ -108,7 +108,7 @@ Result stat_file(Call& call, Pointer<struct stat> out, const std::shared_ptr<Fil
   struct stat status = real;
   status.st_dev = call.system.sandbox().device_number(real.st_dev);
   status.st_nlink = call.system.sandbox().link_count(real);
-  constexpr off_t kEntryBytes = 20;  // What tmpfs counts for kSpareFolder.
+  constexpr off_t kEntryBytes = 20;  // The size of kSpareFolder's directory entry in tmpfs.
   if (S_ISDIR(real.st_mode) && status.st_nlink != real.st_nlink) status.st_size -= kEntryBytes;
   if (is_of_host && ((file && file->type() != 0) || S_ISSOCK(real.st_mode))) {
     status = {};

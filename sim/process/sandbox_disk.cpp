@@ -23,12 +23,6 @@ constexpr dev_t kSharedVolumeDevice = 8;
 // An overlay marks the files of its lower layer in the bits of the inode number above these.
 constexpr int kHostInodeBits = 56;
 
-struct stat link_status(const std::string& path) {
-  struct stat status {};
-  ::lstat(path.c_str(), &status);
-  return status;
-}
-
 bool is_spare(const fs::path& file) { return file.parent_path().filename() == kSpareFolder; }
 
 // Removes the entries of `folder` that are on `device`, which leaves mounts and their parents.
@@ -46,6 +40,12 @@ void clear_folder(const std::string& folder, dev_t device) {
 }
 
 }  // namespace
+
+struct stat link_status(const std::string& path) {
+  struct stat status {};
+  ::lstat(path.c_str(), &status);
+  return status;
+}
 
 void Sandbox::find_devices() {
   const std::string disk =

@@ -22,6 +22,9 @@ void create_boot_folders(const std::string& root, const std::set<std::string>& f
 /// REQUIRES: the caller is the first process of new user, mount and PID namespaces.
 Descriptor enter_sandbox_root(const SandboxOptions& options, const std::vector<int>& shared_mounts);
 
+/// Returns the result of lstat(2), or zeros on failure.
+struct stat link_status(const std::string& path);
+
 /// Creates or replaces a file, creating its folder first. Throws std::system_error on failure.
 void write_host_file(const std::string& path, const std::string& contents);
 

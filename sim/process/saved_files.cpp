@@ -16,17 +16,11 @@ namespace fs = std::filesystem;
 
 constexpr std::uint64_t kSnapshotBytesMax = std::uint64_t{1} << 30;
 
-struct stat status_at(const std::string& path) {
-  struct stat status {};
-  ::lstat(path.c_str(), &status);
-  return status;
-}
-
 // Returns the entries of a folder that are on `device`, which leaves out mount points.
 std::map<std::string, struct stat> own_entries(const std::string& folder, dev_t device) {
   std::map<std::string, struct stat> entries;
   for (const auto& entry : fs::directory_iterator(folder)) {
-    const struct stat status = status_at(entry.path());
+    const struct stat status = link_status(entry.path());
     if (status.st_dev == device && entry.path().filename() != kSpareFolder)
       entries[entry.path()] = status;
   }
@@ -48,7 +42,7 @@ SavedFiles::SavedFiles(System& system) : system_(system) {
   tops.insert(tops.end(), std::begin(kScratchMounts), std::end(kScratchMounts));
   for (const std::string& top : tops) {
     const std::string root = sandbox.outside_path(top);
-    const struct stat status = status_at(root);
+    const struct stat status = link_status(root);
     if (!S_ISDIR(status.st_mode) || sandbox.is_host_device(status.st_dev)) continue;
     const std::string spares = root + '/' + std::string(kSpareFolder);
     checked(::mkdir(spares.c_str(), 0700), "create a folder for a snapshot");
@@ -112,7 +106,7 @@ const Descriptor& SavedFiles::add_description(Descriptor description) {
   return descriptions_.back().descriptor;
 }
 
-// Only a RealFile can tell when the last descriptor of a branch has been closed.
+// Locks are released by ~RealFile(), which does not track read-only descriptors.
 void SavedFiles::add_lock(const Descriptor& description, short type, const struct flock* range) {
   refuse_snapshot_if((::fcntl(description.number(), F_GETFL) & O_ACCMODE) == O_RDONLY,
                      "a program has locked a file that it opened only for reading");
@@ -141,7 +135,7 @@ void SavedFiles::restore() {
 }
 
 void SavedFiles::remove_new_entries(const std::string& folder, dev_t device) const {
-  if ((status_at(folder).st_mode & S_IRWXU) != S_IRWXU) ::chmod(folder.c_str(), S_IRWXU);
+  if ((link_status(folder).st_mode & S_IRWXU) != S_IRWXU) ::chmod(folder.c_str(), S_IRWXU);
   for (const auto& [path, status] : own_entries(folder, device)) {
     if (S_ISDIR(status.st_mode)) remove_new_entries(path, device);
     const auto saved = entries_.find(path);
@@ -150,7 +144,7 @@ void SavedFiles::remove_new_entries(const std::string& folder, dev_t device) con
 }
 
 void SavedFiles::restore_entry(const std::string& path, Entry& entry) {
-  const struct stat status = status_at(path);
+  const struct stat status = link_status(path);
   if (!S_ISDIR(entry.mode)) {
     if (status.st_mode == 0) checked(::link(entry.spare.c_str(), path.c_str()), "restore a file");
     return;
@@ -158,7 +152,7 @@ void SavedFiles::restore_entry(const std::string& path, Entry& entry) {
   if (status.st_mode == 0) {
     refuse_snapshot_if(pinned_.contains(entry.id), "a branch has removed an open folder");
     checked(::mkdir(path.c_str(), S_IRWXU), "restore a folder");
-    const struct stat copy = status_at(path);
+    const struct stat copy = link_status(path);
     system_.journal().replace_folder(std::exchange(entry.id.second, copy.st_ino), copy);
   }
   if (status.st_mode != entry.mode) ::chmod(path.c_str(), entry.mode);

@@ -58,7 +58,7 @@ class SavedProcess {
   std::vector<siginfo_t> signals_;
   std::vector<RecordLock> locks_;
   std::vector<UncopiedRegion> uncopied_;
-  std::vector<MemoryRegion> segments_;  // Of System V.
+  std::vector<MemoryRegion> segments_;  // System V shared memory segments.
   std::map<Address, std::string> shared_memory_;
 };
 

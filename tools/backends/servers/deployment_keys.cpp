@@ -195,13 +195,18 @@ KeySet server_recovery_keys(RecoveryOptions& options) {
       options.stated);
 }
 
-Codec server_recovery_codec(RecoveryOptions& options) {
-  Codec codec = object_codec(options, server_recovery_keys, "\"recovery\"");
-  codec.read = [&options, read = codec.read](const Input& in) {
-    options.stated = stated_keys(in.value);
+// Makes `codec` store the keys of the map that it reads in `stated`.
+Codec recording_keys(Codec codec, StatedKeySet& stated) {
+  codec.read = [&stated, read = codec.read](const Input& in) {
+    stated = stated_keys(in.value);
     read(in);
   };
   return codec;
+}
+
+Codec server_recovery_codec(RecoveryOptions& options) {
+  return recording_keys(object_codec(options, server_recovery_keys, "\"recovery\""),
+                        options.stated);
 }
 
 KeySet replica_keys(ReplicaOptions& options) {
@@ -215,12 +220,7 @@ KeySet replica_keys(ReplicaOptions& options) {
 }
 
 Codec replicas_codec(ReplicaOptions& options) {
-  Codec codec = object_codec(options, replica_keys, "\"replicas\"");
-  codec.read = [&options, read = codec.read](const Input& in) {
-    options.stated = stated_keys(in.value);
-    read(in);
-  };
-  return codec;
+  return recording_keys(object_codec(options, replica_keys, "\"replicas\""), options.stated);
 }
 
 KeySet operator_command_keys(OperatorCommand& options) {

@@ -1,5 +1,4 @@
 #include <filesystem>
-#include <fstream>
 #include <nlohmann/json.hpp>
 
 #include "tools/analysis/failure/html_report.hpp"
@@ -27,11 +26,10 @@ std::optional<std::string> saved_report(const ReferencedRun& run) {
   if (!run.stored || !run.scenario.scenario.traits().has_slow_runs) return std::nullopt;
   const fs::path file = run.stored->folder / kHtmlReportFile;
   std::error_code ignored;
-  std::ifstream stream(file, std::ios::binary);
-  if (!stream ||
-      fs::last_write_time(counterexample_path(run), ignored) >= fs::last_write_time(file, ignored))
+  if (fs::last_write_time(counterexample_path(run), ignored) >= fs::last_write_time(file, ignored))
     return std::nullopt;
-  return std::string(std::istreambuf_iterator<char>(stream), {});
+  std::string report = read_file_or_empty(file);
+  return report.empty() ? std::nullopt : std::optional(std::move(report));
 }
 
 // Opens `file` with `xdg-open` if there is a graphical desktop and stdout is a terminal.

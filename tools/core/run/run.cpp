@@ -244,8 +244,8 @@ class OngoingRun::Run {
     return await_final_reads();
   }
   NextPhase await_final_reads() {
-    const RecoveryService now = service();
     if (!ends_with_final_reads(scenario_)) return Phase{recovery_end_, &Run::end_recovery};
+    const RecoveryService now = service();
     if (world_.now() == recovery_end_ || (now.has_final_reads && now.final_readers == 0))
       return end_recovery();
     return Phase{std::min(recovery_end_, world_.now() + std::chrono::milliseconds(100)),
