@@ -87,12 +87,12 @@ std::shared_ptr<CodeFile> CodeFile::open(const std::string& path, bool is_stable
     ::elf_end(elf);
     return nullptr;
   }
-  const auto opened = std::make_shared<CodeFile>(name, elf);
+  const auto opened = std::make_shared<CodeFile>(name, elf, is_stable);
   return is_stable ? stable_files[identity] = opened : opened;
 }
 
-CodeFile::CodeFile(std::string name, Elf* elf)
-    : name_(std::move(name)), elf_(elf), frames_(::dwarf_getcfi_elf(elf)) {
+CodeFile::CodeFile(std::string name, Elf* elf, bool is_stable)
+    : name_(std::move(name)), is_stable_(is_stable), elf_(elf), frames_(::dwarf_getcfi_elf(elf)) {
   std::size_t size = 0;
   const char* bytes = ::elf_rawfile(elf, &size);
   contents_ = {bytes, size};
@@ -248,6 +248,27 @@ const std::vector<Instruction>& CodeFile::synchronizing_instructions(Address chu
   const Address begin = std::max(chunk * kChunkBytes, code_range().first);
   if (is_new) entry->second = search(begin, (chunk + 1) * kChunkBytes, false);
   return entry->second;
+}
+
+// Source: Linux Standard Base Core Specification 5.0, section 10.6.2. All linkers use this
+// encoding.
+std::vector<Address> CodeFile::function_entries() {
+  constexpr std::string_view kTableEncoding = "\x01\x1b\x03\x3b";
+  std::set<Address> entries;
+  for (const GoFunction& function : go_functions_) entries.insert(function.begin);
+  for (const Section& section : sections_) {
+    if (section.name != ".eh_frame_hdr" || !section.bytes.starts_with(kTableEncoding)) continue;
+    const auto words = entries_of<std::int32_t>(section.bytes);
+    for (std::size_t i = 3; i < words.size(); i += 2)
+      entries.insert(section.header.sh_addr + static_cast<Address>(words[i]));
+  }
+  if (!lock_functions_) find_lock_functions();
+  std::erase_if(entries, [this](Address entry) {
+    const std::optional<Instruction> first = decode(code_from(entry), entry, *lock_functions_);
+    return !first || first->kind != Instruction::Kind::other ||
+           (first->bytes & 0xff) == kBreakpoint;
+  });
+  return {entries.begin(), entries.end()};
 }
 
 const Instruction* CodeFile::instruction_at(Address address) {

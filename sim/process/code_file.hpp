@@ -30,13 +30,14 @@ class CodeFile {
   /// which means that it is never changed in place, is analyzed once for all runs of this thread.
   static std::shared_ptr<CodeFile> open(const std::string& path, bool is_stable);
   /// Takes ownership of `elf`.
-  CodeFile(std::string name, Elf* elf);
+  CodeFile(std::string name, Elf* elf, bool is_stable);
   CodeFile(const CodeFile&) = delete;
   CodeFile& operator=(const CodeFile&) = delete;
   ~CodeFile();
 
   /// Returns the name of the file, without its folder.
   const std::string& name() const { return name_; }
+  bool is_stable() const { return is_stable_; }
   /// Returns the address of the first byte of code, and the address after the last.
   std::pair<Address, Address> code_range() const;
   /// Returns the code from `address` to the end of its segment.
@@ -48,9 +49,12 @@ class CodeFile {
   const std::vector<Instruction>& emulated_instructions();
   /// Returns the instructions for which is_synchronizing() holds, in the chunk with this number.
   const std::vector<Instruction>& synchronizing_instructions(Address chunk);
+  /// Returns the first address of each function, in ascending order. Leaves out the functions that
+  /// begin with an instruction which may have a breakpoint for another purpose.
+  std::vector<Address> function_entries();
   /// Returns the instruction that begins at `address`, or null if none is known to.
   const Instruction* instruction_at(Address address);
-  /// Returns the instruction at `address` if one of the three functions above has returned it.
+  /// Returns the instruction at `address` if one of the functions above has returned it.
   const Instruction* known_instruction_at(Address address) const;
   /// Returns a known instruction of which `code` may be a copy: it has the same four bytes before
   /// the instruction, and then the same instruction apart from its first byte. Null if there is
@@ -73,6 +77,7 @@ class CodeFile {
   std::vector<Instruction> search(Address begin, Address end, bool wants_emulated);
 
   std::string name_;
+  bool is_stable_;
   Elf* elf_;
   Dwarf_CFI* frames_;
   std::string_view contents_;

@@ -13,6 +13,7 @@
 namespace ordeal::sim::process {
 
 inline constexpr std::size_t kInstructionBytesMax = 15;
+inline constexpr std::uint8_t kBreakpoint = 0xcc;  ///< `int3`
 
 struct Instruction {
   enum class Kind : std::uint8_t {

@@ -14,6 +14,7 @@
 #include <tuple>
 
 #include "sim/process/call.hpp"
+#include "sim/process/function_coverage.hpp"
 #include "sim/process/job_control.hpp"
 #include "sim/process/pipe.hpp"
 #include "sim/process/procfs.hpp"
@@ -125,6 +126,7 @@ void System::prepare_program(Thread& thread) {
   process.code = {};
   process.alone_since = monotonic();
   add_code(thread, 0, ~Address{0});
+  insert_coverage_breakpoints(thread);
   for (SignalAction& action : process.actions) action = {action.handler == 1 ? Address{1} : 0};
   process.timers.erase(process.timers.lower_bound(0), process.timers.end());
   process.async_contexts.clear();

@@ -15,7 +15,6 @@
 namespace ordeal::sim::process {
 namespace {
 
-constexpr std::uint8_t kBreakpoint = 0xcc;  // int3
 constexpr std::uint8_t kLockPrefix = 0xf0;
 constexpr std::string_view kGeneratedCode = "generated";
 

@@ -42,6 +42,8 @@ class ProcessCode {
   /// emulated instructions.
   void update(const Tracee& tracee, const Sandbox& sandbox, Address begin, Address end);
   std::vector<Mapping>& mappings() { return mappings_; }
+  /// Returns the mapping of a file that contains `address`, or null.
+  const Mapping* mapping_at(Address address) const;
 
   /// Inserts a breakpoint. Returns false if the process does not have that instruction.
   bool insert(const Tracee& tracee, const Site& site) const;
@@ -68,7 +70,6 @@ class ProcessCode {
   std::vector<Frame> stack_of(Tracee& thread) const;
 
  private:
-  const Mapping* mapping_at(Address address) const;
   bool set_first_byte(const Tracee& tracee, const Site& site, std::uint8_t byte) const;
 
   std::vector<Mapping> mappings_;

@@ -3,6 +3,7 @@
 
 #include <sys/syscall.h>
 
+#include "sim/process/function_coverage.hpp"
 #include "sim/process/program_limits.hpp"
 #include "sim/process/restored_family.hpp"
 #include "sim/process/system.hpp"
@@ -113,13 +114,16 @@ System::Trap System::handle_trap(Thread& thread, const Tracee::Stop& stop) {
 System::Trap System::handle_breakpoint(Thread& thread) {
   user_regs_struct& registers = thread.tracee.registers();
   ProcessCode& code = thread.process.code;
-  const std::optional<Site> site = code.breakpoint_at(thread.tracee, registers.rip - 1);
-  if (!site && !code.remove_copy(thread.tracee, registers.rip - 1)) {
+  const bool is_for_coverage = handle_coverage_breakpoint(*this, thread);
+  const std::optional<Site> site =
+      is_for_coverage ? std::nullopt : code.breakpoint_at(thread.tracee, registers.rip - 1);
+  if (!site && !is_for_coverage && !code.remove_copy(thread.tracee, registers.rip - 1)) {
     thread.tracee.store_registers();
     return Trap::none;
   }
   --registers.rip;
   if (!site) {
+    if (thread.tracee.has_hardware_breakpoint(registers.rip)) registers.eflags |= kResumeFlag;
     undo_forced_trap(thread);
     return Trap::invisible;
   }

@@ -1,10 +1,10 @@
 #!/usr/bin/python3
-"""known_bugs.py [OPTION...] [BUG...]: measures the processor time that `sim fuzz` needs to find published bugs in real releases.
+"""known_bugs.py [OPTION...] [RELEASE...]: measures the processor time that `sim fuzz` needs to find published bugs in real releases.
 
-For each bug, it installs the affected release, and fuzzes the one bundled scenario of that server without any further option.
-With --controls, it does the same with the release that has the fix, where nothing should be found. The fuzzer knows nothing
-about the bugs: this script only recognizes their symptoms in its output. The time is the task clock of all processes, from the
-start of `sim` to the first run with that symptom. Other violations are listed too.
+It installs each release, and fuzzes the one bundled scenario of that server without any further option. The fuzzer knows nothing
+about the bugs: this script only recognizes their symptoms in its output. A search ends when it has found all of the release's
+bugs, or at the time limit. Releases without a bug are controls, or the newest that can be installed. Times are the task clock of
+all processes since the start of `sim`. Other violations are listed too.
 
 Releases come from Debian and conda-forge, and are kept in ~/.cache/ordeal/releases. Requires apt, micromamba and perf.
 """
@@ -13,37 +13,43 @@ import collections
 import json
 import os
 import pathlib
+import shutil
 import signal
 import subprocess
 import tempfile
 
 SCENARIOS = pathlib.Path(__file__).resolve().parents[2] / 'scenarios' / 'real'
-RELEASES = pathlib.Path(os.environ.get('XDG_CACHE_HOME', pathlib.Path.home() / '.cache')) / 'ordeal' / 'releases'
-
-# `source` is a suite of Debian, or conda-forge.
-Release = collections.namedtuple('Release', 'package version source')
-ETCD_3_4_16 = Release('etcd', '3.4.16', 'conda-forge')
-ETCD_3_4_23 = Release('etcd-server', '3.4.23', 'bookworm')
-ETCD_3_5_16 = Release('etcd-server', '3.5.16', 'trixie')
-ETCD_3_5_30 = Release('etcd-server', '3.5.30', 'sid')
-NATS_2_9_10 = Release('nats-server', '2.9.10', 'bookworm')
-NATS_2_10_27 = Release('nats-server', '2.10.27', 'trixie')
-NATS_2_15_1 = Release('nats-server', '2.15.1', 'sid')
-POSTGRES_12_3 = Release('postgresql', '12.3', 'conda-forge')
-POSTGRES_13_2 = Release('postgresql', '13.2', 'conda-forge')
+CACHE = pathlib.Path(os.environ.get('XDG_CACHE_HOME', pathlib.Path.home() / '.cache')) / 'ordeal' / 'releases'
 
 # A run has the symptom if it violates one of `checks`, with all of `needs` and none of `without`. Those are kinds of fault,
 # or settings.
-Bug = collections.namedtuple('Bug', 'scenario affected fixed checks needs without', defaults=((), ()))
+Symptom = collections.namedtuple('Symptom', 'checks needs without', defaults=((), ()))
+STALE = ('linearizable', 'strict-serializable')
 BUGS = {
-    'etcd-14370': Bug('etcd', ETCD_3_4_16, ETCD_3_4_23, ('linearizable', 'strict-serializable', 'WCH005', 'WCH007'), ('crash',)),
-    'etcd-18089': Bug('etcd', ETCD_3_4_23, ETCD_3_5_30, ('WCH001',), ('operate',), ('watch: progress',)),
-    'etcd-15220': Bug('etcd', ETCD_3_4_23, ETCD_3_5_30, ('WCH003',), ('watch: progress',)),
-    'etcd-20418': Bug('etcd', ETCD_3_5_16, ETCD_3_5_30, ('linearizable',), ('pause',)),
-    'nats-deposed-leader': Bug('nats', NATS_2_9_10, NATS_2_10_27, ('replicas-agree', 'set'), (), ('crash', 'bit_flip')),
-    'nats-7549': Bug('nats', NATS_2_15_1, None, ('set',), ('bit_flip',)),
-    'postgres-g2-item': Bug('postgres', POSTGRES_12_3, POSTGRES_13_2, ('strict-serializable',)),
+    'etcd 14370': Symptom(STALE + ('WCH005', 'WCH007'), ('crash',), ('pause',)),
+    'etcd 15220': Symptom(('WCH003',), ('watch: progress',)),
+    'etcd 18089': Symptom(('WCH001',), ('operate',), ('watch: progress',)),
+    'etcd 19179': Symptom(('WCH001',), ('operate',), ('watch: progress',)),
+    'etcd 20418': Symptom(STALE, ('pause',)),
+    'NATS deposed leader': Symptom(('replicas-agree', 'set'), (), ('crash', 'bit_flip')),
+    'NATS 7549': Symptom(('replicas-agree', 'set'), ('bit_flip',)),
+    'PostgreSQL G2-item': Symptom(('strict-serializable',)),
 }
+
+# `source` is a suite of Debian, or conda-forge.
+Release = collections.namedtuple('Release', 'scenario package version source bugs', defaults=((),))
+RELEASES = {f'{each.scenario}-{each.version}': each for each in (
+    Release('etcd', 'etcd', '3.4.16', 'conda-forge', ('etcd 14370',)),
+    Release('etcd', 'etcd-server', '3.4.23', 'bookworm', ('etcd 15220', 'etcd 18089')),
+    Release('etcd', 'etcd-server', '3.5.16', 'trixie', ('etcd 19179', 'etcd 20418')),
+    Release('etcd', 'etcd-server', '3.5.30', 'sid'),
+    Release('nats', 'nats-server', '2.9.10', 'bookworm', ('NATS deposed leader',)),
+    Release('nats', 'nats-server', '2.10.27', 'trixie'),
+    Release('nats', 'nats-server', '2.15.1', 'sid', ('NATS 7549',)),
+    Release('postgres', 'postgresql', '12.3', 'conda-forge', ('PostgreSQL G2-item',)),
+    Release('postgres', 'postgresql', '13.2', 'conda-forge'),
+    Release('postgres', 'postgresql', '18.6', 'conda-forge'),
+)}
 
 
 def unpack_debian_package(release, folder):
@@ -65,9 +71,9 @@ def unpack_debian_package(release, folder):
 
 def install(release):
     """Returns the folders with the programs of the release."""
-    folder = RELEASES / f'{release.package}-{release.version}'
+    folder = CACHE / f'{release.package}-{release.version}'
     if not (folder / 'installed').exists():
-        RELEASES.mkdir(parents=True, exist_ok=True)
+        CACHE.mkdir(parents=True, exist_ok=True)
         if release.source == 'conda-forge':
             subprocess.run(['micromamba', 'create', '-qy', '-p', folder, '-c', 'conda-forge',
                             f'{release.package}={release.version}'], check=True, stdout=subprocess.DEVNULL)
@@ -81,56 +87,65 @@ def violations_in(run):
     return {name for check in run['checks'] if check['verdict'] == 'violation' for name in (check['name'], check.get('code'))}
 
 
-def has_symptom(bug, run):
+def has_symptom(run, symptom):
     kinds = {fault['kind'] for fault in run['faults']}
     kinds.update(*(each['lines'][0].split(', ') for each in run.get('diagnostics', []) if each['title'] == 'Settings'))
-    return violations_in(run) & set(bug.checks) and kinds >= set(bug.needs) and not kinds & set(bug.without)
+    return violations_in(run) & set(symptom.checks) and kinds >= set(symptom.needs) and not kinds & set(symptom.without)
 
 
-def fuzz(bug, release, options):
-    """Returns a line about one search, which ends at the first run with the bug's symptom."""
+def task_clock(path):
+    """Returns the sum of the intervals that perf has written so far, in seconds."""
+    rows = (line.split(',') for line in path.read_text().splitlines() if 'task-clock' in line)
+    return sum(float(row[1]) for row in rows if row[1][0].isdigit()) / 1000
+
+
+def fuzz(name, options):
+    """Searches one release, and prints the results."""
+    release = RELEASES[name]
     environment = {**os.environ, 'PATH': ':'.join(install(release) + [os.environ['PATH']])}
-    verdicts, others, found = collections.Counter(), collections.defaultdict(list), None
+    verdicts, others, missing, is_over = collections.Counter(), collections.defaultdict(list), list(release.bugs), False
     with tempfile.TemporaryDirectory() as work:
+        clock = pathlib.Path(work, 'clock')
         search = subprocess.Popen(
-            ['perf', 'stat', '-x,', '-e', 'task-clock', '-o', 'clock', 'sim', 'fuzz', SCENARIOS / f'{bug.scenario}.yaml',
-             '--seeds', f'{options.first_seed}..{options.first_seed + 10**6}', '--for', f'{options.seconds}s', '--jobs', '1',
-             '--keep', 'none', '--format', 'jsonl', '--progress', 'none'],
+            ['perf', 'stat', '-x,', '-I', '500', '-e', 'task-clock', '-o', clock, 'sim', 'fuzz',
+             SCENARIOS / f'{release.scenario}.yaml', '--seeds', f'{options.first_seed}..{options.first_seed + 10**6}',
+             '--jobs', '1', '--keep', 'none', '--format', 'jsonl', '--progress', 'none'],
             cwd=work, env=environment, stdout=subprocess.PIPE, text=True, start_new_session=True)
         for line in search.stdout:
-            run = json.loads(line)
-            if found is not None:
+            if is_over:
                 continue
+            run, seconds = json.loads(line), task_clock(clock)
             verdicts[run['verdict']] += 1
-            if has_symptom(bug, run):
-                found = run['seed']
+            matches = [bug for bug in release.bugs if has_symptom(run, BUGS[bug])]
+            for bug in sorted(set(matches) & set(missing)):
+                missing.remove(bug)
+                print(f'{name}: found {bug} at seed {run["seed"]} after {seconds:.0f} s', flush=True)
+            if not matches and run['verdict'] != 'pass':
+                others[f'{run["verdict"]}, {run.get("title", "")[:70]}'].append(run['seed'])
+            is_over = seconds >= options.seconds or (release.bugs and not missing)
+            if is_over:
                 os.killpg(search.pid, signal.SIGINT)
-            elif run['verdict'] in ('violation', 'broken'):
-                others[run.get('title', '')[:60]].append(run['seed'])
         search.wait()
-        if not verdicts:
-            raise SystemExit(f'sim fuzz ran no seed of {bug.scenario}.yaml')
-        seconds = float(pathlib.Path(work, 'clock').read_text().strip().splitlines()[-1].split(',')[0]) / 1000
-    outcome = 'not found' if found is None else f'found at seed {found}'
-    return (f'{release.package} {release.version}: {outcome} after {seconds:.0f} s and {sum(verdicts.values())} runs '
-            f'({verdicts["inconclusive"]} inconclusive)' +
-            ''.join(f'\n    also {title}: seeds {seeds[:5]}' for title, seeds in others.items()))
+    if not is_over:
+        raise SystemExit(f'{name}: sim fuzz has ended early')
+    print(f'{name}: {sum(verdicts.values())} runs in {seconds:.0f} s, {verdicts["inconclusive"]} inconclusive',
+          *(f'not found: {bug}' for bug in missing),
+          *(f'{len(seeds)} times {title}: seeds {seeds[:8]}' for title, seeds in others.items()), sep='\n    ', flush=True)
 
 
 def main():
     parser = argparse.ArgumentParser(usage=__doc__)
-    parser.add_argument('bugs', nargs='*', metavar='BUG', help=', '.join(BUGS))
-    parser.add_argument('--seconds', type=int, default=600, help='the limit of each search')
+    parser.add_argument('releases', nargs='*', metavar='RELEASE', help=', '.join(RELEASES))
+    parser.add_argument('--seconds', type=int, default=600, help='the processor time of each search')
     parser.add_argument('--first-seed', type=int, default=1)
-    parser.add_argument('--controls', action='store_true', help='fuzz the fixed releases instead')
-    parser.add_argument('--install', action='store_true', help='only install the releases')
+    parser.add_argument('--install', action='store_true', help='only install the releases, and print their folders')
     options = parser.parse_args()
-    if unknown := set(options.bugs) - set(BUGS):
-        parser.error(f'unknown bugs {sorted(unknown)}; there are {", ".join(BUGS)}')
-    for name in options.bugs or BUGS:
-        release = BUGS[name].fixed if options.controls else BUGS[name].affected
-        if release:
-            print(f'{name:20}', ':'.join(install(release)) if options.install else fuzz(BUGS[name], release, options), flush=True)
+    if unknown := set(options.releases) - set(RELEASES):
+        parser.error(f'unknown releases {sorted(unknown)}; there are {", ".join(RELEASES)}')
+    if absent := [program for program in ('sim', 'perf', 'micromamba', 'apt-get') if not shutil.which(program)]:
+        parser.error(f'not in PATH: {", ".join(absent)}')
+    for name in options.releases or RELEASES:
+        print(name, ':'.join(install(RELEASES[name]))) if options.install else fuzz(name, options)
 
 
 if __name__ == '__main__':

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/faults/kinds.hpp"
+
 namespace ordeal::tools {
 namespace {
 
@@ -16,6 +18,20 @@ sim::Duration reaction_time(const Scenario& scenario) {
     longest = std::max(longest, fault.lasts.value_or(longest));
   const sim::Duration unit = longest != sim::Duration::zero() ? longest : scenario.run_time / 5;
   return std::max<sim::Duration>(std::min(unit, scenario.run_time), milliseconds(50));
+}
+
+// On a slow network, a fault meets more requests in flight, at no cost. The network becomes slow
+// only after the start-up, whose length was measured without the delay.
+void draw_slow_network(const Chooser& choose, const FaultSpace& space, sim::Time begin,
+                       Scenario& scenario) {
+  const sim::Duration delay = std::min(space.time_scale, space.client_timeout) / 50;
+  if (std::ranges::count(space.faults, "slow", &protocols::FuzzFault::kind) == 0 ||
+      delay < 2 * scenario.network.latency.middle() || !choose.chance("slow_network", 35))
+    return;
+  sim::PlannedFault& slow = scenario.faults.emplace_back();
+  slow.id = "t0";
+  slow.at = std::chrono::ceil<milliseconds>(begin);
+  slow.fault = sim::slow_fault(sim::Distribution::uniform(delay / 4, delay), sim::Links::all());
 }
 
 }  // namespace
@@ -52,9 +68,11 @@ void draw_group_sizes(const Chooser& choose, const FuzzTemplate& base, Scenario&
 void draw_branch(const Chooser& choose, const FuzzTemplate& base, FaultSpace space,
                  const std::function<void()>& leave_trunk, Scenario& scenario) {
   const sim::Duration unit = space.time_scale = reaction_time(base.scenario);
+  space.client_timeout = scenario.clients.timeout;
   const Chooser trunk = choose / "trunk";
-  sim::Time point{base.observed.start_up_time * 3 / 2 +
-                  trunk.between("warm_up", unit / 2, 2 * unit)};
+  sim::Time point{base.observed.start_up_time * 3 / 2};
+  draw_slow_network(trunk, space, point, scenario);
+  point += trunk.between("warm_up", unit / 2, 2 * unit);
   const std::int64_t episodes = trunk.number("episodes", {0, 0, 1, 2});
   for (std::int64_t k = 1; k <= episodes; ++k) {
     const Episode episode =

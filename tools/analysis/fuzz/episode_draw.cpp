@@ -110,9 +110,14 @@ class EpisodeDraw {
   }
 
   // A node that restarts before its peers notice has forgotten what they still rely on. Other
-  // faults matter mostly if they outlast a timeout.
+  // faults matter mostly if they outlast a timeout. After a client's timeout, new requests reach a
+  // node that has missed what happened meanwhile.
   sim::Duration draw_length(const Chooser& own, const FuzzFault& form) const {
     const bool stops = form.kind == "crash" || form.kind == "kill";
+    if (!stops && own.chance("outlasts_clients", form.kind == "pause" ? 50 : 5)) {
+      const sim::Duration least = std::max(space_.client_timeout, space_.time_scale);
+      return own.between("lasts", least, least * 5 / 4);
+    }
     const sim::Duration longest =
         space_.time_scale /
         own.number("length_divisor", stops ? std::vector<std::int64_t>{1, 4, 50, 50}

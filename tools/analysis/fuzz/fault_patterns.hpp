@@ -35,6 +35,7 @@ struct FaultSpace {
   std::vector<sim::Target> domains = {};  ///< The zones and racks of the nodes.
   bool has_untargeted_peer = false;       ///< See sim::RandomFaults.
   std::vector<DeclaredNames::Command> commands = {};
+  sim::Duration client_timeout{};
 };
 
 /// Returns explicit faults that all begin, or begin to wait for their trigger, before

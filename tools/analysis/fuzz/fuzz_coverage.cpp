@@ -6,6 +6,7 @@
 #include "sim/faults/fault_text.hpp"
 #include "sim/faults/registry.hpp"
 #include "tools/analysis/fuzz/fuzzer.hpp"
+#include "tools/core/run/program_coverage.hpp"
 #include "tools/core/scenario/fields.hpp"
 #include "tools/core/session/fuzzing.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -44,6 +45,23 @@ protocols::Diagnostic drawn_configuration(const Scenario& scenario,
   }
   if (!changed.empty()) drawn.lines.push_back("settings " + comma_list(changed));
   return drawn;
+}
+
+// If the last discovery is recent, a longer search is likely to reach more.
+std::string program_coverage_text(const Coverage& coverage, std::uint64_t last_discovery) {
+  std::vector<std::string> counts;
+  if (const auto functions = coverage.find(kFunctionsCategory); functions != coverage.end()) {
+    std::map<std::string, std::uint64_t> programs;
+    for (const auto& [name, is_reached] : functions->second)
+      ++programs[name.substr(0, name.find(' '))];
+    for (const auto& [program, count] : programs)
+      counts.push_back(counted(count, "function") + " of " + program);
+  }
+  if (const auto patterns = coverage.find(kLogPatternsCategory); patterns != coverage.end())
+    counts.push_back(counted(patterns->second.size(), "log pattern"));
+  if (counts.empty()) return {};
+  return hanging("  reached ",
+                 enumerated(counts) + "; the last new one in run " + grouped(last_discovery));
 }
 
 }  // namespace
@@ -102,6 +120,7 @@ Coverage reached_in(const Fuzzer& fuzzer, const Scenario& scenario, const RunRes
   for (const auto& [name, values] : fuzzer.varied_settings()) {
     coverage[kSettingsCategory][name + '=' + scenario.settings.at(name)] = true;
   }
+  if (scenario.traits().runs_processes) add_log_patterns(scenario, result, coverage);
   for (const sim::FaultRecord& fault : result.faults) {
     if (fault.has_acted) coverage[kFaultsCategory][fault.kind] = true;
   }
@@ -112,7 +131,8 @@ Coverage reached_in(const Fuzzer& fuzzer, const Scenario& scenario, const RunRes
   return coverage;
 }
 
-std::string coverage_text(const Fuzzer& fuzzer, const Coverage& coverage) {
+std::string coverage_text(const Fuzzer& fuzzer, const Coverage& coverage,
+                          std::uint64_t last_discovery) {
   std::vector<std::string> counts;
   std::string gaps;
   for (const auto& [category, noun, gap] :
@@ -145,7 +165,8 @@ std::string coverage_text(const Fuzzer& fuzzer, const Coverage& coverage) {
                     "no crashes were drawn, because the programs sync no files; name `crash` "
                     "in the scenario or in --faults to add them");
   }
-  return (counts.empty() ? "" : hanging("  covered ", comma_list(counts))) + gaps;
+  return (counts.empty() ? "" : hanging("  covered ", comma_list(counts))) +
+         program_coverage_text(coverage, last_discovery) + gaps;
 }
 
 }  // namespace ordeal::tools

@@ -48,6 +48,19 @@ void draw_mix(const Chooser& choose, const FuzzTemplate& base,
   std::ranges::max_element(mix, {}, [](const auto& entry) { return entry.second; })->second += left;
 }
 
+// A search of real servers affords few configurations, so it spends them on transactions that can
+// form cycles: over several keys, which are often still absent.
+std::vector<std::int64_t> values_to_draw(const Scenario& scenario, const std::string& name,
+                                         std::int64_t value) {
+  if (scenario.traits().has_start_up && scenario.workload.numbers.contains("parts_max")) {
+    if (name == "keys") return {value, value, 2, 2 * value};
+    if (name == "parts_max") return {value, value, value, 2 * value};
+    return {value, value / 10, 1};
+  }
+  if (name == "keys") return {value, 1, 1, 1, 2, 2, 20};
+  return {value, value, value / 10, value / 2, 2 * value};
+}
+
 }  // namespace
 
 void draw_workload(const Chooser& choose, const FuzzTemplate& base,
@@ -66,9 +79,7 @@ void draw_workload(const Chooser& choose, const FuzzTemplate& base,
     }
     // A program that is tested with one key may ignore the key.
     if (base.is_fixed("workload." + name) || (value == 1 && base.spec->fuzz == nullptr)) continue;
-    const std::vector<std::int64_t> usual = {value, value, value / 10, value / 2, 2 * value};
-    const std::vector<std::int64_t> keys = {value, 1, 1, 1, 2, 2, 20};
-    value = std::clamp(choose.number(name, name == "keys" ? keys : usual), parameter.least,
+    value = std::clamp(choose.number(name, values_to_draw(scenario, name, value)), parameter.least,
                        parameter.greatest);
   }
 }

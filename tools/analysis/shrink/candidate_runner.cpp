@@ -1,8 +1,10 @@
 #include "tools/analysis/shrink/candidate_runner.hpp"
 
+#include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/crash/symbolizer.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/run/crash_codes.hpp"
+#include "tools/core/scenario/print.hpp"
 
 namespace ordeal::tools {
 
@@ -54,7 +56,9 @@ void CandidateRunner::each(std::uint64_t count, const Make& make,
   many.run = [&](std::uint64_t number) {
     const Scenario scenario = make(number);
     RunRecord record;
-    if (cause_.admits(scenario)) record = cause_.run_with_controls(scenario, stacks);
+    if (cause_.admits(scenario))
+      record =
+          is_quick_ ? run_quickly(scenario, stacks) : cause_.run_with_controls(scenario, stacks);
     record.seed = number;
     return record;
   };
@@ -62,14 +66,41 @@ void CandidateRunner::each(std::uint64_t count, const Make& make,
     const bool has_run = record.events != 0 || record.verdict != RunVerdict::pass;
     if (has_run) ++runs_;
     events_ += record.events + (record.code == kStallCode ? kStallEvents : 0);
-    if (cause_.identity().is_reproduced_by(record) && !take({record.seed, record})) return false;
+    const bool reproduces = cause_.identity().is_reproduced_by(record);
+    if (is_quick_ && !reproduces) rejected_.insert(resolved_text(make(record.seed)));
+    if (reproduces && !take({record.seed, record})) return false;
     return events_ < limits_.events_max && events_ < events_max && runs_ < limits_.runs_max;
   };
   many.tick = [this](std::uint64_t) {
     if (on_progress_) on_progress_(runs_, events_);
     return Watchdog::interrupted() == 0;
   };
-  run_sweep(many);
+  // A snapshot outlives this call only in this process, which runs one candidate at a time.
+  if (!is_quick_ || many.probes || !has_trunk(make(0)) || (count > 2 && many.processes > 2)) {
+    branches_.reset();
+    return void(run_sweep(many));
+  }
+  if (!branches_) branches_.emplace();
+  for (std::uint64_t i = 0; i < count && many.tick(i) && many.take(many.run(i));) ++i;
+}
+
+RunRecord CandidateRunner::run_quickly(const Scenario& candidate, sim::StackPool& stacks) {
+  if (rejected_.contains(resolved_text(candidate))) return {};
+  RunOptions options;
+  options.seed = candidate.seeds.first;
+  const auto summarize = [&](const RunResult& result) { return record_of(candidate, result); };
+  if (auto record =
+          branches_ ? branches_->run(candidate, spec(), options, summarize) : std::nullopt)
+    return *std::move(record);
+  options.stacks = &stacks;
+  return summarize(run_guarded(candidate, spec(), options));
+}
+
+void CandidateRunner::set_quick(bool is_quick) {
+  branches_.reset();
+  if (!std::exchange(is_quick_, is_quick) || is_quick) return;
+  events_ = 0;
+  limits_.runs_max += std::min(runs_, UINT64_MAX - limits_.runs_max);
 }
 
 bool CandidateRunner::is_plausible(const Scenario& candidate) {

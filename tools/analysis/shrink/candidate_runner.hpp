@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "tools/analysis/shrink/failure_cause.hpp"
+#include "tools/core/sweep/branch_runner.hpp"
 #include "tools/core/sweep/sweep.hpp"
 
 namespace ordeal::tools {
@@ -59,6 +60,11 @@ class CandidateRunner {
   /// is_over(), so that the last candidate of an unfinished search can be kept.
   bool is_plausible(const Scenario& candidate);
 
+  /// In quick mode, candidates start from snapshots where that pays, none is run twice, and the
+  /// controls of FailureCause are skipped. The caller must confirm its result afterwards. Leaving
+  /// that mode renews the budget.
+  void set_quick(bool is_quick);
+
   const FailureCause& cause() const { return cause_; }
   const protocols::ProtocolSpec& spec() const { return cause_.spec(); }
   /// Returns true if the user interrupted or a budget is exhausted.
@@ -67,12 +73,16 @@ class CandidateRunner {
 
  private:
   SweepOptions sweep_of(std::uint64_t count) const;
+  RunRecord run_quickly(const Scenario& candidate, sim::StackPool& stacks);
 
   const FailureCause& cause_;
-  const Limits limits_;
+  Limits limits_;
   const OnProgress on_progress_;
   std::uint64_t runs_ = 0;
   std::uint64_t events_ = 0;
+  bool is_quick_ = false;
+  std::set<std::string> rejected_;  // The texts of candidates, in quick mode.
+  std::optional<BranchRunner> branches_;
 };
 
 }  // namespace ordeal::tools

@@ -14,6 +14,9 @@
 namespace ordeal::tools {
 namespace {
 
+// More thread pauses than this are still those that were drawn at random.
+constexpr std::size_t kFewPauses = 8;
+
 RunResult listing_run(const Scenario& run, const protocols::ProtocolSpec& spec) {
   RunOptions options;
   options.seed = run.seeds.first;
@@ -60,24 +63,48 @@ std::string with_names_swapped(const std::string& text, const std::string& a,
   return swapped;
 }
 
-// Returns the variations of a scenario with one fault in which two nodes of a group change places.
+// Returns the variations of a scenario in whose faults two nodes of a group change places.
 std::vector<Scenario> with_other_targets(const Scenario& scenario,
                                          const protocols::ProtocolSpec& spec) {
-  const std::string fault = fault_text(scenario.faults.front());
   const std::string text = resolved_text(scenario);
   std::vector<Scenario> variations;
   for (const std::vector<std::string>& nodes : scenario.backend->interchangeable_nodes()) {
     for (auto a = nodes.begin(); a != nodes.end(); ++a) {
       for (auto b = a + 1; b != nodes.end(); ++b) {
-        const std::string swapped = with_names_swapped(fault, *a, *b);
-        if (swapped == fault) continue;
-        const std::optional<Scenario> loaded = reload_scenario_text(
-            std::string(text).replace(text.rfind(fault), fault.size(), swapped), spec);
+        std::string swapped = text;
+        for (const sim::PlannedFault& planned : scenario.faults) {
+          const std::string fault = fault_text(planned);
+          if (const std::size_t at = swapped.rfind(fault); at != std::string::npos)
+            swapped.replace(at, fault.size(), with_names_swapped(fault, *a, *b));
+        }
+        if (swapped == text) continue;
+        const std::optional<Scenario> loaded = reload_scenario_text(swapped, spec);
         if (loaded) variations.emplace_back(scenario).faults = loaded->faults;
       }
     }
   }
   return variations;
+}
+
+// Returns `scenario` with a fault phase that ends `slack` after its last fault, and without the
+// thread pauses after that. Returns nullopt if that phase would not be shorter.
+std::optional<Scenario> ending_after_faults(Scenario scenario, sim::Duration slack) {
+  const sim::Duration none{};
+  sim::Duration end = scenario.branch.at.value_or(none);
+  for (const sim::PlannedFault& fault : scenario.faults) {
+    if (!fault.at || (fault.trigger && !fault.trigger_timeout)) return std::nullopt;
+    end = std::max(end, fault.at->time_since_epoch() + fault.trigger_timeout.value_or(none) +
+                            fault.lasts.value_or(none));
+  }
+  for (const sim::process::ThreadPause& pause : scenario.thread_pauses) {
+    if (scenario.faults.empty() || scenario.thread_pauses.size() <= kFewPauses)
+      end = std::max(end, pause.at + pause.length);
+  }
+  end = std::chrono::ceil<std::chrono::seconds>(end) + slack;
+  if (end >= scenario.run_time || !scenario.steps.empty()) return std::nullopt;
+  scenario.run_time = end;
+  std::erase_if(scenario.thread_pauses, [&](const auto& pause) { return pause.at >= end; });
+  return scenario;
 }
 
 class ServerRunMinimizer {
@@ -87,8 +114,12 @@ class ServerRunMinimizer {
 
   std::optional<ShrinkResult> shrink(const std::vector<Scenario>& starts) {
     if (!accept(starts)) return std::nullopt;
-    remove_all_pauses();
+    remove_last_faults();
     end_after_faults();
+    if (!remove_all_pauses(1)) {
+      remove_items();
+      remove_all_pauses(2);
+    }
     remove_items();
     remove_pauses();
     if (keep_one_fault()) remove_items();
@@ -138,15 +169,32 @@ class ServerRunMinimizer {
     report();
   }
 
-  // Most failures that faults cause need no pause, but may need the timing that the pauses gave.
-  void remove_all_pauses() {
-    if (scenario().thread_pauses.empty()) return;
-    std::vector<Scenario> candidates(scenario().faults.empty() ? 1 : 4, scenario());
-    for (std::uint64_t i = 0; i < candidates.size(); ++i) {
-      candidates[i].thread_pauses.clear();
-      candidates[i].seeds.first = candidates[i].seeds.last += i;
+  // Such a candidate is cheap, and is the same as the original run up to its last fault.
+  void remove_last_faults() {
+    std::vector<Scenario> candidates;
+    for (std::size_t count = 1; count < scenario().faults.size(); count += (count + 1) / 2) {
+      Scenario shorter = scenario();
+      shorter.faults.resize(count);
+      if (auto ended = ending_after_faults(std::move(shorter), std::chrono::seconds(1)))
+        candidates.push_back(*std::move(ended));
     }
     accept(candidates);
+  }
+
+  // Most failures that faults cause need no pause. The pauses may only have decided which node
+  // leads, or have shifted the timing, so other nodes and `seed_count` seeds are tried.
+  bool remove_all_pauses(std::uint64_t seed_count) {
+    if (scenario().thread_pauses.empty()) return true;
+    std::vector<Scenario> candidates;
+    for (std::uint64_t i = 0; i < (scenario().faults.empty() ? 1 : seed_count); ++i) {
+      Scenario plain = scenario();
+      plain.thread_pauses.clear();
+      plain.seeds.first = plain.seeds.last += i;
+      candidates.push_back(plain);
+      std::ranges::move(with_other_targets(plain, runner_.spec()), std::back_inserter(candidates));
+    }
+    candidates.resize(std::min(candidates.size(), kServerShrinkRunsMax / 8));
+    return accept(candidates);
   }
 
   // A pause may be needed only to shift the timing, so that another one overlaps an operation. That
@@ -222,20 +270,10 @@ class ServerRunMinimizer {
 
   // Ends the fault phase soon after the last fault, which also makes later candidates cheaper.
   bool end_after_faults() {
-    using std::chrono::seconds;
-    if (!scenario().steps.empty()) return false;
-    sim::Duration end{};
-    for (const sim::PlannedFault& fault : scenario().faults) {
-      if (fault.trigger) return false;
-      end = std::max(end, fault.at->time_since_epoch() + fault.lasts.value_or(sim::Duration{}));
-    }
-    for (const sim::process::ThreadPause& pause : scenario().thread_pauses)
-      end = std::max(end, pause.at + pause.length);
     std::vector<Scenario> candidates;
-    end = std::max(end, scenario().branch.at.value_or(end));
-    for (const seconds slack : {seconds(1), seconds(5)}) {
-      const sim::Duration run_time = std::chrono::ceil<seconds>(end) + slack;
-      if (run_time < scenario().run_time) candidates.emplace_back(scenario()).run_time = run_time;
+    for (const int slack : {1, 5}) {
+      if (auto ended = ending_after_faults(scenario(), std::chrono::seconds(slack)))
+        candidates.push_back(*std::move(ended));
     }
     return accept(candidates);
   }
@@ -308,11 +346,16 @@ class ServerRunMinimizer {
 
 std::optional<ShrinkResult> shrink_server_run(CandidateRunner& runner, const Scenario& run,
                                               const ShrinkOptions& options) {
-  ServerRunMinimizer minimizer(runner, options);
-  if (options.known) {
-    if (auto result = minimizer.shrink({*options.known})) return result;
-  }
-  return minimizer.shrink({with_explicit_faults(run, runner.spec())});
+  const auto search = [&] {
+    ServerRunMinimizer minimizer(runner, options);
+    auto result = options.known ? minimizer.shrink({*options.known}) : std::nullopt;
+    return result ? result : minimizer.shrink({with_explicit_faults(run, runner.spec())});
+  };
+  runner.set_quick(true);
+  const std::optional<ShrinkResult> quick = search();
+  runner.set_quick(false);
+  if (Watchdog::interrupted() != 0 || (quick && runner.first({quick->scenario}))) return quick;
+  return Watchdog::interrupted() != 0 ? quick : search();
 }
 
 std::optional<ShrinkResult> shrink_under_load(CandidateRunner& runner, const Scenario& run,

@@ -32,6 +32,8 @@ Coverage reachable_by(const Fuzzer& fuzzer);
 Coverage reached_in(const Fuzzer& fuzzer, const Scenario& scenario, const RunResult& result);
 
 /// Returns the lines of the summary about `coverage`, and about what `fuzzer` never varies.
-std::string coverage_text(const Fuzzer& fuzzer, const Coverage& coverage);
+/// `last_discovery` is the number of the last run that reached a new function or log pattern.
+std::string coverage_text(const Fuzzer& fuzzer, const Coverage& coverage,
+                          std::uint64_t last_discovery);
 
 }  // namespace ordeal::tools

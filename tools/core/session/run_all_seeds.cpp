@@ -5,6 +5,7 @@
 
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/report/run_report.hpp"
+#include "tools/core/run/program_coverage.hpp"
 #include "tools/core/scenario/fields.hpp"
 #include "tools/core/session/crash_handler.hpp"
 #include "tools/core/session/detailed_run.hpp"
@@ -34,6 +35,7 @@ class SweepRunner {
         seeds_(seeds),
         origin_(session.origin_of(validated.scenario)),
         stacks_(validated.scenario.stack_size),
+        branches_(validated.fuzzer != nullptr),
         summary_(validated.scenario, seeds.range.first, seeds.range.last),
         progress_(session.env(), session.flags().progress, session.style().color,
                   validated.scenario.name, summary_.planned(), seeds.until) {
@@ -138,6 +140,8 @@ class SweepRunner {
       run.confirm_failure();
     }
     RunRecord record = summary_of(own, run.result(), run.record());
+    if (branch && branch->coverage.contains(kFunctionsCategory))
+      record.coverage[kFunctionsCategory] = branch->coverage.at(kFunctionsCategory);
     if (branch && !is_confirmed && branch->verdict != RunVerdict::broken) {
       branches_.disable();
       record.warnings.push_back({kInexactSnapshotCode,
@@ -207,7 +211,9 @@ class SweepRunner {
     record.code = is_state ? kSurvivingStateCode : kNondeterministicCode;
   }
 
-  bool take(const RunRecord& record) {
+  bool take(RunRecord record) {
+    if (keep_new_program_coverage(summary_.fuzz_coverage(), record.coverage))
+      last_discovery_ = summary_.run() + 1;
     if (!accept_overrides(session_, validated_, record)) {
       refused_ = true;
       return false;
@@ -284,7 +290,7 @@ class SweepRunner {
 
   std::string fuzz_text() const {
     return summary_.confidence_text({}) +
-           coverage_text(*validated_.fuzzer, summary_.fuzz_coverage());
+           coverage_text(*validated_.fuzzer, summary_.fuzz_coverage(), last_discovery_);
   }
 
   // Returns true if every fault of the seed's combination was injected. A fault is not injected if
@@ -362,8 +368,9 @@ class SweepRunner {
   std::optional<ValidatedScenario> drawn_;  // see scenario_of()
   SeedChoice seeds_;
   const RunOrigin origin_;
-  std::uint64_t covered_ = 0;    // `each_fault` combinations that occurred
-  std::uint64_t unchecked_ = 0;  // runs of untraced programs that were not repeated
+  std::uint64_t covered_ = 0;         // `each_fault` combinations that occurred
+  std::uint64_t unchecked_ = 0;       // runs of untraced programs that were not repeated
+  std::uint64_t last_discovery_ = 0;  // the number of the last run with new coverage of a program
   sim::StackPool stacks_;
   BranchRunner branches_;  // This and the next are used only in workers.
   std::set<std::pair<std::uint64_t, std::string>> confirmed_;  // Trunks and their failures.

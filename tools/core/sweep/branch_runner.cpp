@@ -6,7 +6,9 @@
 #include <array>
 #include <stdexcept>
 
+#include "sim/process/function_coverage.hpp"
 #include "tools/core/crash/watchdog.hpp"
+#include "tools/core/run/program_coverage.hpp"
 #include "tools/core/run/record_encoding.hpp"
 #include "tools/core/run/streamed_check.hpp"
 #include "tools/core/scenario/print.hpp"
@@ -57,6 +59,14 @@ std::string read_all(const Descriptor& pipe) {
   return bytes;
 }
 
+// Runs without a snapshot have no coverage, so that they also show whether it has had an effect.
+struct CoverageScope {
+  explicit CoverageScope(bool is_enabled) {
+    sim::process::function_coverage().is_enabled = is_enabled;
+  }
+  ~CoverageScope() { sim::process::function_coverage().is_enabled = false; }
+};
+
 }  // namespace
 
 // A run that is stopped at its branch point. The methods throw std::runtime_error on failure.
@@ -97,6 +107,7 @@ class BranchRunner::SavedTrunk {
     std::optional<RunRecord> record = decode_record(output);
     if (!record) throw std::runtime_error("the process of a branch has died");
     has_served = true;
+    sim::process::function_coverage().reached.clear();  // Those of the trunk.
     return record;
   }
 
@@ -118,7 +129,10 @@ class BranchRunner::SavedTrunk {
     RunResult result = run_->finish();
     Watchdog::watch(nullptr);
     run_.reset();
-    return write_all(pipe, encode_record(summarize(result))) ? 0 : kFailed;
+    RunRecord record = summarize(result);
+    for (const std::string& name : sim::process::function_coverage().reached)
+      record.coverage[kFunctionsCategory][name] = true;
+    return write_all(pipe, encode_record(record)) ? 0 : kFailed;
   }
 
   Scenario scenario_;
@@ -128,7 +142,7 @@ class BranchRunner::SavedTrunk {
   bool are_files_restored_ = false;
 };
 
-BranchRunner::BranchRunner() = default;
+BranchRunner::BranchRunner(bool measures_coverage) : measures_coverage_(measures_coverage) {}
 BranchRunner::~BranchRunner() = default;
 
 void BranchRunner::disable() {
@@ -143,6 +157,8 @@ std::optional<RunRecord> BranchRunner::run(const Scenario& scenario,
       scenario.each_fault ||
       !std::ranges::all_of(scenario.faults, [](auto& fault) { return fault.at.has_value(); });
   if (is_disabled_ || !has_trunk(scenario) || has_early_trigger) return std::nullopt;
+  // A listed pause may have its breakpoint at any instruction.
+  const CoverageScope scope(measures_coverage_ && scenario.thread_pauses.empty());
   try {
     Scenario trunk = trunk_of(scenario, options.seed);
     if (std::string text = identity_of(trunk); text != trunk_text_) {

@@ -17,7 +17,9 @@ class BranchRunner {
   /// Called in the fork, with the result of its run.
   using Summarize = std::function<RunRecord(RunResult& result)>;
 
-  BranchRunner();
+  /// If `measures_coverage` is set, each record lists the functions of the servers that no earlier
+  /// one has listed.
+  explicit BranchRunner(bool measures_coverage = false);
   ~BranchRunner();
 
   /// Returns the record of the run, which is the same as without a snapshot unless that is
@@ -34,6 +36,7 @@ class BranchRunner {
   std::unique_ptr<SavedTrunk> trunk_;
   std::string trunk_text_;  // Identifies the last trunk, even if it has no snapshot.
   std::string obstacle_;
+  const bool measures_coverage_;
   bool is_disabled_ = false;
 };
 

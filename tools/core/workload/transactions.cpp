@@ -28,9 +28,14 @@ class Transactions final : public Generator {
         written_(clients, 0) {}
 
   // A client moves to fresh keys based on its own transaction count, so that its operations do not
-  // depend on other clients.
+  // depend on other clients. With short-lived keys, the clients would soon drift apart and never
+  // conflict, so they move together instead.
   Operation next(const RequestContext& context) override {
-    const std::uint64_t first_key = context.issued / transactions_per_key_ * keys_;
+    constexpr std::uint64_t kShortLifeMax = 5;
+    const std::uint64_t shared_count = issued_++ / written_.size();
+    const std::uint64_t count =
+        transactions_per_key_ <= kShortLifeMax ? shared_count : context.issued;
+    const std::uint64_t first_key = count / transactions_per_key_ * keys_;
     keys_used_ = std::max(keys_used_, first_key + keys_);
     Operation transaction{Function::transaction, "", 0, 0};
     const std::uint64_t parts = context.machine.draw_below("parts", parts_max_) + 1;
@@ -75,6 +80,7 @@ class Transactions final : public Generator {
   MicroFunction change_;
   std::vector<std::uint64_t> written_;  // writes so far, by client
   std::uint64_t keys_used_ = 0;
+  std::uint64_t issued_ = 0;  // by all clients
 };
 
 }  // namespace

@@ -34,6 +34,7 @@ function failureItem(failure) {
 
 function coverageLines(coverage) {
   return Object.entries(coverage ?? {}).map(([category, items]) => html("div", {}, soft(`${category}: `),
+    Object.keys(items).length > 100 && Object.values(items).every(Boolean) ? `${Object.keys(items).length} reached` :
     Object.entries(items).map(([name, isReached]) =>
       html("span", { class: isReached ? "tag" : "tag off" }, isReached ? name : `${name} (never)`))));
 }
