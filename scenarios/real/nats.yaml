@@ -1,4 +1,6 @@
 # A JetStream stream with three replicas should keep acknowledged messages, on every replica.
+# In NATS 2.9.10, a deposed leader keeps its uncommitted entries.
+# Known bug: nats-server 2.9.10: replicas-agree, set
 sim: 1
 scenario: nats
 about: >-

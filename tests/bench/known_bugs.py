@@ -104,6 +104,7 @@ def fuzz(name, options):
     release = RELEASES[name]
     environment = {**os.environ, 'PATH': ':'.join(install(release) + [os.environ['PATH']])}
     verdicts, others, missing, is_over = collections.Counter(), collections.defaultdict(list), list(release.bugs), False
+    coverage = collections.Counter()
     with tempfile.TemporaryDirectory() as work:
         clock = pathlib.Path(work, 'clock')
         search = subprocess.Popen(
@@ -116,6 +117,10 @@ def fuzz(name, options):
                 continue
             run, seconds = json.loads(line), task_clock(clock)
             verdicts[run['verdict']] += 1
+            coverage.update({kind: len(run.get('coverage', {}).get(kind, ())) for kind in ('functions', 'log patterns')})
+            for warning in run.get('warnings', []):
+                if warning.startswith(('EVD044', 'EVD045')):
+                    others[warning[:120]].append(run['seed'])
             matches = [bug for bug in release.bugs if has_symptom(run, BUGS[bug])]
             for bug in sorted(set(matches) & set(missing)):
                 missing.remove(bug)
@@ -129,6 +134,7 @@ def fuzz(name, options):
     if not is_over:
         raise SystemExit(f'{name}: sim fuzz has ended early')
     print(f'{name}: {sum(verdicts.values())} runs in {seconds:.0f} s, {verdicts["inconclusive"]} inconclusive',
+          f'reached {coverage["functions"]} functions and {coverage["log patterns"]} log patterns',
           *(f'not found: {bug}' for bug in missing),
           *(f'{len(seeds)} times {title}: seeds {seeds[:8]}' for title, seeds in others.items()), sep='\n    ', flush=True)
 

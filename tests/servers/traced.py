@@ -8,6 +8,9 @@ expected violation may also come from a later seed.
 With a range of SEEDS, runs instead each configuration that must pass on all of them: the scenario, unless
 it expects a violation, and the options after each "# Control:" in its header.
 
+"# Known bug: PACKAGE VERSION: CHECK, ..." in the header names checks that the seeds may violate while
+that release is installed.
+
 "# Model: FILE" in the header names a scenario that runs Ordeal's model of the same system. Apart from
 the nodes and the client program, its text must be the same, and so must its verdict and violation.
 """
@@ -23,16 +26,25 @@ SEEDS_MAX = 10
 OPERATIONS_MIN = 10  # A cluster that serves almost nothing passes every check.
 
 
-def run(scenario, *options):
-    """Returns the JSON records of the runs. Ends the test unless `sim run` succeeds."""
+def run(scenario, *options, tolerated=()):
+    """Returns the JSON records of the runs. Ends the test if one is unexpected, unless that violates a `tolerated` check."""
     command = ["sim", "run", scenario, "--keep", "none", "--jobs", "1", "--stall", "120", *options]
     result = subprocess.run([*command, "--format", "jsonl", "--progress", "none"],
                             stdout=subprocess.PIPE, text=True)
     if NO_TRACING in result.stdout:
         skip(f"{NO_TRACING}; for the reason and the remedy: sim run {scenario}")
-    if result.returncode != 0 or "EVD020" in result.stdout:
+    records = [json.loads(line) for line in result.stdout.splitlines()]
+    is_known = result.returncode == 1 and all(each["expected"] or each.get("violated") in tolerated for each in records)
+    if (result.returncode != 0 and not (tolerated and is_known)) or "EVD020" in result.stdout:
         sys.exit(f"{result.stdout}\nfailed: {shlex.join(command)}")
-    return [json.loads(line) for line in result.stdout.splitlines()]
+    return records
+
+
+def known_violations(text):
+    """Returns the checks that the installed releases are known to violate."""
+    return [check for package, version, checks in re.findall(r"^# Known bug: (\S+) (\S+): (.*)", text, re.MULTILINE)
+            if f"\nVersion: {version}-" in subprocess.getoutput(f"dpkg-query --status {package}")
+            for check in checks.split(", ")]
 
 
 def skip(reason):
@@ -87,7 +99,7 @@ def main(scenario, seeds=None):
         if verdict != "pass" and not controls:
             print("SKIPPED: the scenario expects a violation, and has no control")
         for options in controls + [""] * (verdict == "pass"):
-            run(scenario, *shlex.split(options), "--seeds", seeds)
+            run(scenario, *shlex.split(options), "--seeds", seeds, tolerated=known_violations(text))
         return
     for seed in range(1, SEEDS_MAX + 1):
         first = run_once(scenario, seed, verdict)

@@ -126,11 +126,14 @@ class EpisodeDraw {
   }
 
   // Damage has an effect only when a restart reads it, and a running server might overwrite it.
+  // Most servers read their data only as the leader, so all may restart and elect a new one.
   void add_restart(const Chooser& own, const sim::Target& target, sim::PlannedFault& damage) {
     const bool may_kill = std::ranges::count(space_.faults, "kill", &FuzzFault::kind) != 0;
     const FuzzFault form{"restart",
                          own.text("restart", {"shutdown", may_kill ? "kill" : "shutdown"})};
-    PatternDraw draw(choose_, own, space_, form, target);
+    const bool restarts_all = own.chance("restarts_all", 60);
+    const sim::Target all{sim::Target::Kind::all, ""};
+    PatternDraw draw(choose_, own, space_, form, restarts_all ? all : target);
     sim::PlannedFault restart = damage;
     restart.id += "/restart";
     restart.fault = sim::find_fault_draw(form.kind)(draw);
