@@ -108,8 +108,7 @@ Result stat_file(Call& call, Pointer<struct stat> out, const std::shared_ptr<Fil
   struct stat status = real;
   status.st_dev = call.system.sandbox().device_number(real.st_dev);
   status.st_nlink = call.system.sandbox().link_count(real);
-  constexpr off_t kEntryBytes = 20;  // The size of kSpareFolder's directory entry in tmpfs.
-  if (S_ISDIR(real.st_mode) && status.st_nlink != real.st_nlink) status.st_size -= kEntryBytes;
+  status.st_size = call.system.sandbox().visible_size(real);
   if (is_of_host && ((file && file->type() != 0) || S_ISSOCK(real.st_mode))) {
     status = {};
     status.st_mode = (file ? file->type() : S_IFIFO) | 0600;
@@ -199,7 +198,7 @@ Result sys_statfs(Call& call, Name name, Pointer<struct statfs> out) {
     status.f_bfree = real.f_bfree;
   }
   if (call.system.sandbox().is_data_device(device)) {
-    status.f_bfree += call.system.journal().removed_bytes() / kPageBytes;
+    status.f_bfree = status.f_blocks / 2 - call.system.sandbox().stored_bytes() / kPageBytes;
     if (call.system.node().disk().is_full()) status.f_bfree = 0;
   }
   status.f_bavail = status.f_bfree;

@@ -118,17 +118,6 @@ std::shared_ptr<Journal::Inode> Journal::find(const std::string& outside_path) {
   return inode;
 }
 
-std::uint64_t Journal::removed_bytes() const {
-  std::uint64_t total = 0;
-  for (const auto& [number, weak] : inodes_) {
-    const std::shared_ptr<Inode> inode = weak.lock();
-    struct stat status {};
-    if (inode && ::fstat(inode->file.number(), &status) == 0 && sandbox_.link_count(status) == 0)
-      total += unsigned_offset(status.st_blocks) * S_BLKSIZE;
-  }
-  return total;
-}
-
 std::vector<std::shared_ptr<Journal::Inode>> Journal::open_files() const {
   std::vector<std::shared_ptr<Inode>> files;
   for (const auto& [number, weak] : inodes_) {

@@ -104,8 +104,6 @@ class Journal {
   /// Ends a failed sync by undoing all unsynced changes to its files.
   void roll_back(const Sync& sync);
 
-  /// Returns the bytes that files without a name occupy. Most are kept only to undo their removal.
-  std::uint64_t removed_bytes() const;
   /// Returns the files that are open or have unsynced changes. Some may have been removed.
   std::vector<std::shared_ptr<Inode>> open_files() const;
   /// Records that the folder `copy` has taken the place of the one with the number `original`.

@@ -98,6 +98,12 @@ class Sandbox {
   /// Returns `path`, which the kernel gives for an open file. If an earlier branch has removed the
   /// file, the kernel calls it deleted, and this returns the path that it has now.
   std::string restored_path(FileId file, const std::string& path) const;
+  /// Returns the size of a file, or that of a folder without kSpareFolder.
+  off_t visible_size(const struct stat& real) const {
+    constexpr off_t kEntryBytes = 20;  // The size of a directory entry in tmpfs.
+    return real.st_size -
+           (S_ISDIR(real.st_mode) && link_count(real) != real.st_nlink ? kEntryBytes : 0);
+  }
   /// Returns the number of links that programs have made to a file.
   nlink_t link_count(const struct stat& real) const {
     return real.st_nlink - spared_files.count({real.st_dev, real.st_ino});
@@ -131,6 +137,9 @@ class Sandbox {
   /// Returns the sorted names of the regular files that are not empty, and that are stored on the
   /// disk and not only in a folder of the host.
   std::vector<std::string> stored_files() const;
+  /// Returns the space that the files on the disk occupy. Unlike the kernel's figure, it leaves out
+  /// removed files, which the journal or a snapshot may keep.
+  std::uint64_t stored_bytes() const;
   /// Empties the volumes that have no source and are not shared. Returns false if the disk has
   /// other parts, which keep their files.
   bool clear_volumes() const;

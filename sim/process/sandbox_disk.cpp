@@ -129,6 +129,21 @@ std::vector<std::string> Sandbox::stored_files() const {
   return {names.begin(), names.end()};
 }
 
+std::uint64_t Sandbox::stored_bytes() const {
+  std::set<FileId> seen;
+  std::uint64_t total = 0;
+  for (const DiskPart& part : disk_parts_) {
+    std::error_code ignored;
+    for (const auto& entry : fs::recursive_directory_iterator(
+             part.store, fs::directory_options::skip_permission_denied, ignored)) {
+      const struct stat status = link_status(entry.path());
+      if (!is_spare(entry.path()) && seen.emplace(status.st_dev, status.st_ino).second)
+        total += static_cast<std::uint64_t>(status.st_blocks) * S_BLKSIZE;
+    }
+  }
+  return total;
+}
+
 bool Sandbox::clear_volumes() const {
   for (const DiskPart& part : disk_parts_) {
     if (part.source.empty()) clear_folder(reopening_path(part.mount), part.device);
