@@ -167,6 +167,12 @@ namespace ordeal::checkers {
   CODE(kWatchAppliedTwice, "WCH006", "applied twice", "one change appears at two revisions")       \
   CODE(kWatchRevisionWentBack, "WCH007", "revision went back",                                     \
        "a change got a revision that had been reached before it began")                            \
+  CODE(kLeaseRevived, "LSE001", "revived lease", "a lease was used after it had ended")            \
+  CODE(kLeaseKeySurvived, "LSE002", "surviving key", "a key was read after its lease had ended")   \
+  CODE(kLeaseStaleRenewal, "LSE003", "stale renewal",                                              \
+       "a lease was renewed or reported alive after it had ended")                                 \
+  CODE(kLeaseExpiredEarly, "LSE004", "early expiry",                                               \
+       "a lease ended before its time to live had passed")                                         \
   CODE(kTooLittleEvidence, "EVD001", "too little evidence",                                        \
        "the history says nothing about an operation")
 

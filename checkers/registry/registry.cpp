@@ -162,6 +162,8 @@ constexpr std::array kCheckers = {
                 &fits_kafka, &check_kafka, " fail unseen-messages "},
     CheckerSpec{"watch", "watches deliver every change once, in revision order", &no_models,
                 &fits_watch, &check_watch, " fail "},
+    CheckerSpec{"lease", "leases end for good, with their keys, and not early", &no_models,
+                &fits_lease, &check_lease, " fail "},
     CheckerSpec{"causal-reverse", "writes become visible in real-time order", &no_models,
                 &fits_causal_reverse, &check_causal_reverse},
     CheckerSpec{"sequential-inserts", "a process's rows become visible in insertion order",

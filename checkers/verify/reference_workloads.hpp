@@ -38,10 +38,11 @@ CheckOutcome reference_check_monotonic_ids(const History& history, const Verdict
 CheckOutcome reference_check_replicated_set(const History& history, const VerdictClaim& claim);
 
 /// Reference implementations for the workloads whose witnesses need the rest of the history as
-/// context: Kafka-style logs, watches, sagas, locks and replica convergence. Each returns true if
-/// `members` exhibits a violation, and has its own source file.
+/// context: Kafka-style logs, watches, leases, sagas, locks and replica convergence. Each returns
+/// true if `members` exhibits a violation, and has its own source file.
 bool has_kafka_violation(const History& history, const VerdictClaim& claim, const Members& members);
 bool has_watch_violation(const History& history, const VerdictClaim& claim, const Members& members);
+bool has_lease_violation(const History& history, const VerdictClaim& claim, const Members& members);
 bool has_saga_violation(const History& history, const VerdictClaim& claim, const Members& members);
 bool has_lock_violation(const History& history, const VerdictClaim& claim, const Members& members);
 bool has_diverged(const History& history, const VerdictClaim& claim, const Members& members);

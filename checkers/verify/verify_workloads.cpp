@@ -33,6 +33,7 @@ constexpr ReferenceWorkload kWorkloads[] = {
     {"replicated-set", &reference_check_replicated_set},
     {"kafka", nullptr, &has_kafka_violation},
     {"watch", nullptr, &has_watch_violation},
+    {"lease", nullptr, &has_lease_violation},
     {"saga", nullptr, &has_saga_violation},
     {"mutex", nullptr, &has_lock_violation},
     {"eventual-consistency", nullptr, &has_eventual_consistency_violation},

@@ -161,4 +161,12 @@ bool fits_kafka(const History& history);
 Report check_watch(const History& history, const CheckOptions& options);
 bool fits_watch(const History& history);
 
+/// Checks leases (Gray and Cheriton 1989). The key identifies the lease, which is granted at most
+/// once. `grant` and `renew` return its time to live in milliseconds; `revoke`, `alive`, `attach`
+/// and `lookup` return 1. All but `grant` return 0 if the lease, or the key that `lookup` reads,
+/// does not exist. A lease that has ended must stay so, and may end only by a revocation or after
+/// its time to live. docs/reference/leases.md has the details.
+Report check_lease(const History& history, const CheckOptions& options);
+bool fits_lease(const History& history);
+
 }  // namespace ordeal::checkers

@@ -84,6 +84,7 @@ nav:
       - reference/load.md
       - reference/operations.md
       - reference/watches.md
+      - reference/leases.md
       - reference/service_checkers.md
       - reference/sagas.md
       - reference/services.md

@@ -3,7 +3,8 @@ sim: 1
 scenario: etcd
 about: >-
   Unmodified etcd with short timeouts. Each client reads, writes and swaps keys through one member's
-  HTTP gateway. `sim fuzz` also draws transactions, watches and a single member.
+  HTTP gateway. `sim fuzz` also draws transactions, watches, leases, the replacement of members, and
+  a single member.
 settings:
   snapshot_count: 5..10000
   pre_vote: ["true", "false"]
@@ -25,6 +26,8 @@ nodes:
       ETCD_PRE_VOTE: "{settings.pre_vote}"
       ETCD_SNAPSHOT_COUNT: "{settings.snapshot_count}"
       ETCD_EXPERIMENTAL_SNAPSHOT_CATCHUP_ENTRIES: "{settings.snapshot_count}"
+      # Otherwise no member can be added until all have been connected for five seconds.
+      ETCD_STRICT_RECONFIG_CHECK: "false"
     ready: {log: ready to serve client requests}
     roles:
       leader: {log: "became leader at term ([0-9]+)"}
@@ -33,6 +36,12 @@ nodes:
       compact: [python3, -S, clients/etcd.py, "{address}", compact]
       defragment: [python3, -S, clients/etcd.py, "{address}", defragment]
       move_leader: [python3, -S, clients/etcd.py, "{address}", move-leader]
+      replace:
+        command: [python3, -S, clients/etcd.py, "{address}", remove, "{etcd.addresses}"]
+        rejoin:
+          add: [python3, -S, clients/etcd.py, "{address}", add, "{etcd.addresses}"]
+          env: {ETCD_INITIAL_CLUSTER_STATE: existing}
+          promote: [python3, -S, clients/etcd.py, "{address}", promote, "{etcd.addresses}"]
     replicas: {state: [python3, -S, clients/etcd.py, "{address}", state], every: 5s, within: 30s}
 clients:
   count: 5
@@ -45,7 +54,7 @@ faults:
   - {every: 2s..4s, operate: any, command: compact}
 check: [linearizable]
 fuzz:
-  workloads: {list-append: strict-serializable, watch: watch}
+  workloads: {list-append: strict-serializable, watch: watch, lease: lease}
   count: {etcd: [1, 3, 3, 3]}
 expect: pass
 seeds: 1..10

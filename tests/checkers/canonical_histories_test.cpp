@@ -12,6 +12,7 @@
 #include "tests/checkers/canonical_transactions.hpp"
 #include "tests/checkers/history_text.hpp"
 #include "tests/checkers/interleave.hpp"
+#include "tests/checkers/read_text.hpp"
 #include "tests/checkers/transaction_text.hpp"
 
 namespace ordeal::checkers::testing::canonical_histories_test {
@@ -47,6 +48,12 @@ TEST_CASE("each code of a violation has a canonical history") {
   for (const char* checker : {"semaphore", "rate-limit"}) {
     add_found(checker, "", history_of("1 acquire nil 0 1\n2 acquire nil 2 3\n"), codes);
   }
+  add_found("lease", "",
+            history_read("{:process 0 :time 1 :type :invoke :f :grant :key 1 :value 9}\n"
+                         "{:process 0 :time 2 :type :ok :f :grant :key 1 :value 9}\n"
+                         "{:process 0 :time 3 :type :invoke :f :alive :key 1}\n"
+                         "{:process 0 :time 4 :type :ok :f :alive :key 1 :value 0}\n"),
+            codes);
   add_found("monotonic-ids", "", one_by_one("0 generate 1 nil 2 ok\n0 generate 1 nil 1 ok\n"),
             codes);
   add_found(

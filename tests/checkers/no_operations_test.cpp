@@ -45,6 +45,7 @@ const EvidenceSample kEvidenceSamples[] = {
     {{{"send", "[[:send 1 7]]", "[[:send 1 [0 7]]]"}},
      {{"poll", "[[:poll]]", "[[:poll {1 [[0 7]]}]]"}}},
     {{{"update", "7 :key 5", "1"}}, {{"watch", "1", "[[1 5 7]]"}}},
+    {{{"grant", "9 :key 5", "9"}, {"revoke", "nil :key 5", "1"}}, {{"attach", "nil :key 5", "0"}}},
     {{{"txn", "[[:append 1 7]]", "[[:append 1 7]]"}}, {{"txn", "[[:r 1 nil]]", "[[:r 1 [7]]]"}}},
     {{{"txn", "[[:w 1 7]]", "[[:w 1 7]]"}},
      {{"txn", "[[:r 1 nil] [:r 2 nil]]", "[[:r 1 7] [:r 2 nil]]"},

@@ -37,10 +37,8 @@ Scenario scenario(const std::string& workload, const std::string& more = "") {
   return *loaded.scenario;
 }
 
-// The test store lacks etcd's revisions, Kafka's transactions and a graph of services.
-bool is_served(const WorkloadSpec& entry) {
-  return entry.name != "requests" && entry.name != "watch" && entry.name != "log-transactions";
-}
+// The test store lacks etcd's revisions and leases, Kafka's transactions and a graph of services.
+const std::set<std::string_view> kUnserved = {"requests", "watch", "lease", "log-transactions"};
 
 RunResult run(const Scenario& scenario, std::uint64_t seed = 1) {
   CAPTURE(seed);
@@ -319,7 +317,7 @@ TEST_CASE("adding a client does not change the other clients' requests") {
     if (entry.name == "register" || entry.name == "lock" || entry.name == "recipes") continue;
     if (entry.name == "write-once") continue;  // all clients move to the next key together
     if (entry.name == "commands") continue;    // only for unmodified servers
-    if (!is_served(entry)) continue;
+    if (kUnserved.contains(entry.name)) continue;
     const std::string kind = std::string(entry.name) + ", final_reads: none";
     const RunResult two = run(scenario(kind, "clients: {count: 2}\n"));
     const RunResult three = run(scenario(kind, "clients: {count: 3}\n"));
@@ -352,7 +350,7 @@ TEST_CASE("the checkers that a workload names exist, and find nothing wrong with
   for (const WorkloadSpec& entry : workload_table()) {
     CAPTURE(entry.name);
     if (entry.checkers.empty()) continue;  // the client checks an echo itself
-    if (!is_served(entry)) continue;
+    if (kUnserved.contains(entry.name)) continue;
     for (const std::string_view name : entry.checkers) {
       CAPTURE(name);
       REQUIRE(checkers::find_checker(name) != nullptr);
@@ -381,7 +379,7 @@ std::string lint(const std::string& workload, const std::string& checker) {
 TEST_CASE("checker and workload incompatibilities are known before the run, for every pair") {
   for (const WorkloadSpec& entry : workload_table()) {
     CAPTURE(entry.name);
-    if (entry.checkers.empty() || !is_served(entry)) continue;
+    if (entry.checkers.empty() || kUnserved.contains(entry.name)) continue;
     const std::string workload(entry.name);
     const Scenario plain = scenario(workload);
     const RunResult result = run(plain);

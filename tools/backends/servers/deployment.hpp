@@ -65,10 +65,19 @@ struct ReplicaOptions {
   StatedKeySet stated;
 };
 
+/// The steps by which a removed member returns with an empty disk; see member_replacement.hpp.
+struct RejoinOptions {
+  Arguments add;                       ///< Runs before the server starts.
+  ListedMap<std::string> environment;  ///< Overrides the group's variables from then on.
+  Arguments promote;                   ///< Runs once the server is ready.
+  StatedKeySet stated;
+};
+
 /// An item of `commands`; see operator_commands.hpp.
 struct OperatorCommand {
   Arguments command;
   bool restarts = false;  ///< The server is restarted after the command has succeeded.
+  std::optional<RejoinOptions> rejoin;  ///< Set if the command removes its node from the cluster.
 };
 
 /// An item of `volumes`.

@@ -223,11 +223,32 @@ Codec replicas_codec(ReplicaOptions& options) {
   return recording_keys(object_codec(options, replica_keys, "\"replicas\""), options.stated);
 }
 
+KeySpec variables_key(ListedMap<std::string>& variables) {
+  return key("env", listed_codec(variables, template_codec, accept_any_key),
+             "the program's environment variables");
+}
+
+KeySet rejoin_keys(RejoinOptions& options) {
+  return only_stated({key("add", command_codec(options.add),
+                          "a command that adds the node, before its server starts"),
+                      variables_key(options.environment),
+                      key("promote", command_codec(options.promote),
+                          "a command that runs once the new member is ready")},
+                     options.stated);
+}
+
+Codec rejoin_codec(RejoinOptions& options) {
+  return recording_keys(object_codec(options, rejoin_keys, "\"rejoin\""), options.stated);
+}
+
 KeySet operator_command_keys(OperatorCommand& options) {
   return {key("command", command_codec(options.command), "the program and its arguments")
               .required("{command: [PROGRAM, ...], restart: true}"),
           key("restart", as::boolean(options.restarts),
-              "whether the server is restarted after the command has succeeded")};
+              "whether the server is restarted after the command has succeeded"),
+          key("rejoin", as::optional(options.rejoin, rejoin_codec),
+              "if the command removes its node from the cluster: how the node returns with an "
+              "empty disk")};
 }
 
 // A list stands for a map with only `command`.
@@ -236,12 +257,7 @@ Codec operator_command_codec(OperatorCommand& options) {
   const Codec map = object_codec(options, operator_command_keys, "a command");
   return as::any_of({list, map})
       .with([=](const Input& in) { (in.value.is_map() ? map : list).read(in); },
-            [=, &options] { return (options.restarts ? map : list).print(); });
-}
-
-KeySpec variables_key(ListedMap<std::string>& variables) {
-  return key("env", listed_codec(variables, template_codec, accept_any_key),
-             "the program's environment variables");
+            [=, &options] { return (options.restarts || options.rejoin ? map : list).print(); });
 }
 
 // An empty list replaces the image's entry point by none.

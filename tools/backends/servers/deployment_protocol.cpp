@@ -9,6 +9,7 @@
 #include "tools/backends/servers/deployment_state.hpp"
 #include "tools/backends/servers/line_client.hpp"
 #include "tools/backends/servers/log_pattern.hpp"
+#include "tools/backends/servers/member_replacement.hpp"
 #include "tools/backends/servers/operator_commands.hpp"
 #include "tools/backends/servers/recovery_check.hpp"
 #include "tools/backends/servers/replica_check.hpp"
@@ -100,6 +101,7 @@ class DeploymentProperties final : public PropertyRecorder {
     have_tests_ended_ = step == sim::Duration::zero();
     if (have_tests_ended_ && !tests_ && !state_->deployment().project.empty())
       state_->recheck_readiness();
+    if (have_tests_ended_ && state_->replacement) return await_replacement();
     if (have_tests_ended_) step = recovery_.advance();
     if (step != sim::Duration::zero() || !state_->has_started()) return step;
     if (!is_comparing_) step = supervised_.extend_run();
@@ -157,6 +159,18 @@ class DeploymentProperties final : public PropertyRecorder {
   }
 
  private:
+  // A failed server violates another property, and may be the reason.
+  sim::Duration await_replacement() {
+    if (!replacement_deadline_)
+      replacement_deadline_ = world_.now() + SupervisionCheck::kReadyTimeout;
+    if (!supervised_.unready_nodes()) return {};
+    if (world_.now() < *replacement_deadline_) return std::chrono::milliseconds(20);
+    violated(servers_ready_, pending_replacement_text(world_, *state_), world_.now(),
+             world_.trace().count());
+    state_->explain_start(world_.node(state_->replacement->node), DeploymentState::kStartLogLines);
+    return {};
+  }
+
   // A server that has failed or is not ready violates another property.
   sim::Duration compare_replicas() {
     if (replicas_.empty()) return {};
@@ -321,6 +335,7 @@ class DeploymentProperties final : public PropertyRecorder {
   std::optional<TestRunner> tests_;
   bool is_comparing_ = false;  // The last comparison of replicas has begun.
   bool have_tests_ended_ = false;
+  std::optional<sim::Time> replacement_deadline_;
   sim::FaultDriver* faults_ = nullptr;
   sim::Time faults_stopped_until_{};
 };
@@ -332,8 +347,9 @@ protocols::ProtocolSpec deployment_protocol() {
   spec.name = kDeployment;
   spec.clients.needs_node_per_client = true;
   spec.about = find_backend(kDeployment)->about;
-  spec.clients.workloads = {"register", "set",  "counter",     "queue",       "log",   "unique-ids",
-                            "lock",     "bank", "list-append", "rw-register", "watch", "commands"};
+  spec.clients.workloads = {"register",   "set",   "counter", "queue",       "log",
+                            "unique-ids", "lock",  "bank",    "list-append", "rw-register",
+                            "watch",      "lease", "commands"};
   spec.clients.accepts_text_values = true;
   spec.vocabulary.messages = sim::segment_type_names();
   spec.vocabulary.failpoints = {std::string(sim::process::kBeforeSync.text),

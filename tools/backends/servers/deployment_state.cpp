@@ -64,7 +64,12 @@ std::vector<Arguments> command_lines(const Deployment& deployment) {
                  {group.command_line(group.command), group.setup, paths_in(group.environment)});
     if (group.ready) lines.push_back(group.ready->command);
     if (group.replicas) lines.push_back(group.replicas->state);
-    for (const auto& [name, each] : group.commands) lines.push_back(each.command);
+    for (const auto& [name, each] : group.commands) {
+      lines.push_back(each.command);
+      if (!each.rejoin) continue;
+      lines.insert(lines.end(),
+                   {each.rejoin->add, each.rejoin->promote, paths_in(each.rejoin->environment)});
+    }
     if (group.recovery) lines.push_back(group.recovery->state);
     for (const auto& [role, probe] : group.roles) lines.push_back(probe.command);
     for (const auto& [name, command] : group.versions) lines.push_back(command);
@@ -159,6 +164,9 @@ Command DeploymentState::command(sim::Node& node, const Arguments& arguments,
   for (const std::string& argument : arguments) expanded.push_back(expand(node, argument));
   const NodeGroup* group = id < deployment_.server_count() ? &deployment_.group_of(id) : nullptr;
   Variables variables = group != nullptr ? group->environment : deployment_.client.environment;
+  if (const auto own = rejoin_variables.find(node.id()); own != rejoin_variables.end()) {
+    for (const auto& [name, value] : own->second) variables[name] = value;
+  }
   for (auto& [name, value] : variables) value = expand(node, value);
   for (const auto& [name, value] : sim::process::sdk_environment()) variables[name] = value;
   const bool has_image = group != nullptr && group->unpacked_image;

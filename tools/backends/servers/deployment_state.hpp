@@ -125,8 +125,18 @@ class DeploymentState {
   std::optional<sim::Time> tests_began_at;   ///< When the set-up of the tests ended.
   /// The end of the log and the advice for the first ServerFailed event.
   std::optional<protocols::Diagnostic> first_failure;
-  int running_commands = 0;  ///< Of an operator.
-  int comparisons = 0;       ///< Of replicas, in progress. No operation may begin meanwhile.
+  /// The replacement of a member that is in progress; see member_replacement.hpp.
+  struct Replacement {
+    enum class Stage : std::uint8_t { remove, add, start, promote };
+
+    sim::NodeId node;
+    std::string command;  ///< Its name under `commands`.
+    Stage stage = Stage::remove;
+  };
+  std::optional<Replacement> replacement;
+  std::map<sim::NodeId, Variables> rejoin_variables;  ///< Of the nodes that have been replaced.
+  int running_commands = 0;                           ///< Of an operator.
+  int comparisons = 0;  ///< Of replicas, in progress. No operation may begin meanwhile.
   /// Without clients, the start-up ends before the first server's command, which waits for that.
   bool is_launch_deferred = false;
   bool is_launch_due = false;

@@ -1,6 +1,7 @@
 #include "tools/backends/servers/operator_commands.hpp"
 
 #include "sim/faults/operate.hpp"
+#include "tools/backends/servers/member_replacement.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -20,17 +21,13 @@ class RunningCommand {
 };
 
 void run_operator_command(sim::Node& node, DeploymentState& state, const std::string& name) {
-  const std::string subject = "[sim] the command " + name;
   const Deployment& deployment = state.deployment();
   if (node.id().value >= deployment.server_count()) return;
   const ListedMap<OperatorCommand>& commands = deployment.group_of(node.id().value).commands;
-  if (!commands.contains(name)) return state.log(node, subject + " belongs to another group");
-  state.log(node, subject + " starts");
-  const RunningCommand running(state);
-  const auto status =
-      state.run(node, state.command(node, commands.at(name).command), kCommandTimeout);
-  state.log(node, subject + (status ? " ended with " + status->text() : " hangs, and is killed"));
-  if (!status || !status->is_success()) return;
+  if (!commands.contains(name))
+    return state.log(node, "[sim] the command " + name + " belongs to another group");
+  if (commands.at(name).rejoin) return begin_replacement(node, state, name);
+  if (!run_logged_command(node, state, name, commands.at(name).command, kCommandTimeout)) return;
   node.emit(sim::CommandSucceeded{name});
   if (!commands.at(name).restarts) return;
   sim::World& world = node.world();
@@ -42,6 +39,16 @@ void run_operator_command(sim::Node& node, DeploymentState& state, const std::st
 }
 
 }  // namespace
+
+bool run_logged_command(sim::Node& node, DeploymentState& state, const std::string& name,
+                        const Arguments& arguments, sim::Duration timeout) {
+  const std::string subject = "[sim] the command " + name;
+  state.log(node, subject + " starts");
+  const RunningCommand running(state);
+  const auto status = state.run(node, state.command(node, arguments), timeout);
+  state.log(node, subject + (status ? " ended with " + status->text() : " hangs, and is killed"));
+  return status && status->is_success();
+}
 
 // A watcher must not change the world itself.
 void serve_operator_commands(sim::World& world, DeploymentState& state) {

@@ -9,4 +9,9 @@ namespace ordeal::tools {
 /// most a minute, and may fail. `state` must outlive the run.
 void serve_operator_commands(sim::World& world, DeploymentState& state);
 
+/// Runs `arguments` on `node`, and logs its start and its end under `name`. Returns true if it has
+/// succeeded within `timeout`. REQUIRES: called from a fiber of `node`.
+bool run_logged_command(sim::Node& node, DeploymentState& state, const std::string& name,
+                        const Arguments& arguments, sim::Duration timeout);
+
 }  // namespace ordeal::tools

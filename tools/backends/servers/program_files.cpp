@@ -33,8 +33,13 @@ void visit_command_lines(Deployment& deployment, const CommandLineVisitor& visit
     if (group.ready) visit_line(group.ready->command);
     for (const std::string& role : group.roles.order) visit_line(group.roles.at(role).command);
     for (const std::string& version : group.versions.order) visit_line(group.versions.at(version));
-    for (const std::string& name : group.commands.order)
-      visit_line(group.commands.at(name).command);
+    for (const std::string& name : group.commands.order) {
+      OperatorCommand& each = group.commands.at(name);
+      visit_line(each.command);
+      if (!each.rejoin) continue;
+      visit_line(each.rejoin->add);
+      visit_line(each.rejoin->promote);
+    }
     if (group.replicas) visit_line(group.replicas->state);
     if (group.recovery) visit_line(group.recovery->state);
   }

@@ -48,7 +48,7 @@ void ReplicaCheck::tick() {
 
 bool ReplicaCheck::is_quiet() const {
   return !faults_->has_active_faults() && state_->is_set_up() && state_->comparisons == 0 &&
-         state_->running_commands == 0 &&
+         state_->running_commands == 0 && !state_->replacement &&
          std::ranges::none_of(state_->supervision.nodes, [](const auto& entry) {
            return entry.second.unready_since.has_value();
          });

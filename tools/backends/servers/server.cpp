@@ -2,6 +2,8 @@
 
 #include <charconv>
 
+#include "tools/backends/servers/member_replacement.hpp"
+
 namespace ordeal::tools {
 namespace {
 
@@ -22,12 +24,14 @@ Server::Server(sim::Node& node, std::shared_ptr<DeploymentState> state, const st
       group_(state_->deployment().group_of(node.id().value)),
       arguments_(group_.command_line(group_.versions.contains(version) ? group_.versions.at(version)
                                                                        : group_.command)),
-      supervisor_(node, state_->supervision,
-                  {.start = [this] { await_readiness(launch()); },
-                   .log = [this](const std::string& event) { log(event); },
-                   .on_failure = [this](const ProcessFailure& failure) { on_failure(failure); },
-                   .restart = group_.restart,
-                   .restarts_after_success = group_.restarts_after_success}) {}
+      supervisor_(
+          node, state_->supervision,
+          {.start = [this] { await_readiness(launch()); },
+           .log = [this](const std::string& event) { log(event); },
+           .on_failure = [this](const ProcessFailure& failure) { on_failure(failure); },
+           .restart = group_.restart,
+           .restarts_after_success = group_.restarts_after_success,
+           .is_being_replaced = [this] { return is_between_memberships(node_, *state_); }}) {}
 
 Server::~Server() { state_->readiness_checks.erase(node_.id()); }
 
@@ -45,6 +49,7 @@ void Server::start() {
   }
   node_.sleep(node_.draw("start", sim::Distribution::uniform({}, kStartSpread)));
   prepare_disk();
+  resume_replacement(node_, *state_);
   state_->is_launch_due = true;
   while (state_->is_launch_deferred) node_.sleep(milliseconds(1));
   if (group_.runs_once) return run_once();

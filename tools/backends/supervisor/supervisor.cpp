@@ -99,6 +99,9 @@ void Supervisor::on_main_exit(ExitStatus status) {
     count_exit(status);
     excuse(event + ", which \"restart\" allows" +
            (has_orphans ? "; its other processes were killed" : ""));
+  } else if (options_.is_being_replaced && options_.is_being_replaced() && !status.is_crash()) {
+    excuse(event + " during its replacement");
+    restarts = true;
   } else {
     state_.has_failed = true;
     ProcessFailure failure{event, {}, status};

@@ -7,6 +7,7 @@
 //
 //   | excuse                   | exit code | other signal | SIGABRT           | other crash |
 //   | a shutdown, or `restart` | yes       | yes          | no                | no          |
+//   | a member's replacement   | yes       | yes          | no                | no          |
 //   | a disk error within 5 s  | yes       | no           | if it is expected | no          |
 //
 //   An abort is expected of a child, because that is how PostgreSQL's give up, and with `restart`.
@@ -40,6 +41,8 @@ class Supervisor {
     /// If set, the program may exit by itself, and is started again after this delay.
     std::optional<sim::Duration> restart = {};
     bool restarts_after_success = true;  ///< If false, `restart` does not excuse the exit code 0.
+    /// If set and true, an exit is treated as with `restart`: the node is being replaced.
+    std::function<bool()> is_being_replaced = {};
   };
 
   /// REQUIRES: `supervision` outlives this object, which ends with the node's incarnation.

@@ -19,6 +19,9 @@ using protocols::Operation;
 using protocols::Outcome;
 using protocols::OutcomeType;
 
+// The operations of a round begin within about the time that a replicated write takes.
+constexpr sim::Duration kRoundSpread = std::chrono::milliseconds(5);
+
 void require_recorded(const std::optional<checkers::HistoryProblem>& problem) {
   sim::require(!problem.has_value(), "the workload records a well-formed history");
 }
@@ -195,7 +198,13 @@ void WorkloadDriver::pace(Process& process) {
   const std::int64_t per_minute = scenario_.workload.operations_per_minute;
   if (per_minute == 0) return;
   const auto mean = sim::Duration(std::chrono::minutes(1)) / per_minute;
-  process.machine->sleep(process.machine->draw("pause", sim::Distribution::uniform({}, 2 * mean)));
+  sim::Duration least{}, spread = 2 * mean;
+  if (find_workload(scenario_.workload.kind)->runs_in_rounds) {
+    least = mean - world_.now().time_since_epoch() % mean;
+    spread = std::min<sim::Duration>(mean / 2, kRoundSpread);
+  }
+  process.machine->sleep(least +
+                         process.machine->draw("pause", sim::Distribution::uniform({}, spread)));
 }
 
 Operation WorkloadDriver::next_operation(Process& process) {

@@ -16,8 +16,9 @@ std::vector<WorkloadSpec>& all_workloads() {
                                             unique_ids_workload(),  echo_workload(),
                                             requests_workload(),    lock_workload(),
                                             recipes_workload(),     watch_workload(),
-                                            bank_workload(),        list_append_workload(),
-                                            rw_register_workload(), commands_workload()};
+                                            lease_workload(),       bank_workload(),
+                                            list_append_workload(), rw_register_workload(),
+                                            commands_workload()};
   return specs;
 }
 

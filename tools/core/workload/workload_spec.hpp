@@ -157,6 +157,9 @@ struct WorkloadSpec {
   /// True if the generator follows Workload::values, and can record operations whose values are not
   /// integers, as the default encoding can. Otherwise a scenario that uses them is an error.
   bool accepts_text_values = false;
+  /// True if closed-loop clients begin their operations at nearly the same instants, so that they
+  /// overlap even at a low rate.
+  bool runs_in_rounds = false;
 };
 
 /// A WorkloadSpec::make that passes the workload, the number of clients and `options` to a

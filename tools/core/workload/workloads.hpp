@@ -24,6 +24,7 @@ WorkloadSpec requests_workload();
 WorkloadSpec lock_workload();
 WorkloadSpec recipes_workload();
 WorkloadSpec watch_workload();
+WorkloadSpec lease_workload();
 WorkloadSpec bank_workload();
 WorkloadSpec list_append_workload();
 WorkloadSpec rw_register_workload();
