@@ -161,9 +161,11 @@ std::string coverage_text(const Fuzzer& fuzzer, const Coverage& coverage,
   const auto& faults = fuzzer.fuzz_spec().faults;
   if (is_external && base.fault_kinds.empty() && !base.is_fixed("faults") &&
       std::ranges::count(faults, "crash", &protocols::FuzzFault::kind) == 0) {
-    gaps += hanging("  ",
-                    "no crashes were drawn, because the programs sync no files; name `crash` "
-                    "in the scenario or in --faults to add them");
+    const std::string reason = base.scenario.traits().has_twin
+                                   ? "a twin gets only the faults that are named"
+                                   : "the programs sync no files";
+    gaps += hanging("  ", "no crashes were drawn, because " + reason +
+                              "; name `crash` in the scenario or in --faults to add them");
   }
   return (counts.empty() ? "" : hanging("  covered ", comma_list(counts))) +
          program_coverage_text(coverage, last_discovery) + gaps;

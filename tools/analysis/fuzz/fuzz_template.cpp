@@ -103,6 +103,8 @@ void restrict_to_external_programs(const FuzzTemplate& base, FuzzSpec& fuzz) {
   });
   if (!base.fault_kinds.empty()) return;
   Names kinds = kinds_named_in(base.scenario);
+  // Only the scenario can say which faults leave the responses of a twin unchanged.
+  if (base.scenario.traits().has_twin) return select_kinds(kinds, fuzz.faults);
   kinds.insert(kinds.end(), {"partition", "isolate", "one_way", "ring", "pause", "hold", "drop",
                              "slow", "loss", "reorder"});
   if (contains(base.observed.failpoints, std::string(sim::process::kBeforeSync.text))) {
@@ -285,8 +287,10 @@ Names prepare_for_fuzzing(FuzzTemplate& base, const StatedKeys& stated) {
   const bool offers_workloads = !scenario.fuzz.workloads.empty() && !base.is_fixed("check");
   if (((stated.is_file || keeps_checks) && !offers_workloads) || sets_parameter)
     base.fixed.emplace_back("workload.kind");
+  const bool has_twin = scenario.traits().has_twin;
+  if (has_twin) base.fixed.insert(base.fixed.end(), {"network", "disk", "workload.kind"});
   const bool has_clients = scenario.clients.count > 0;
-  if (has_clients && !base.is_fixed("check") && !has_check<ProgressCheck>(scenario) &&
+  if (has_clients && !has_twin && !base.is_fixed("check") && !has_check<ProgressCheck>(scenario) &&
       !(base.is_fixed("time.recover") && scenario.recovery_time == sim::Duration::zero())) {
     scenario.checks.emplace_back("progress", ProgressCheck{});
   }

@@ -101,6 +101,8 @@ Vocabulary observe_vocabulary(FuzzTemplate base, int stall_seconds) {
   };
   trial.tick = [](std::uint64_t) { return Watchdog::interrupted() == 0; };
   run_sweep(trial);
+  // A triggered fault would interrupt a command, which ends the comparison with a twin.
+  if (base.scenario.traits().has_twin) return {{}, {}, {}, start_up_time};
   std::set<std::string> failpoints(total.failpoints.begin(), total.failpoints.end());
   const DeclaredNames declared = base.scenario.backend->declared_names();
   for (const std::string& role : declared.roles) total.coverage["roles"][role] = true;

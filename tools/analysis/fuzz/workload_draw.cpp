@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "tools/core/scenario/parsers.hpp"
+#include "tools/core/workload/commands.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -24,11 +25,22 @@ void draw_rate(const Chooser& choose, Scenario& scenario) {
   per_minute = std::max<std::int64_t>(rate < 60 ? rate : rate - rate % 60, 1);
 }
 
+// The mix of the `commands` workload holds numbers of copies, not percentages.
+void draw_command_shares(const Chooser& choose, Workload& workload) {
+  std::size_t index = 0;
+  for (const std::string& pattern : user_commands(workload)) {
+    for (auto copies = choose.number(std::to_string(++index), {0, 0, 0, 3}); copies > 0; --copies)
+      add_user_command(workload, pattern);
+  }
+}
+
 void draw_mix(const Chooser& choose, const FuzzTemplate& base,
               const std::vector<std::string>& left_out, bool is_mix_valid, Scenario& scenario) {
   const WorkloadSpec& workload_spec = *find_workload(scenario.workload.kind);
   std::map<std::string, int>& mix = scenario.workload.mix;
   if (is_mix_valid && left_out.empty() && choose.chance("keeps_mix", 25)) return;
+  if (scenario.workload.kind == kCommandsWorkload)
+    return draw_command_shares(choose, scenario.workload);
   // A client may not implement an operation that its scenario leaves out.
   const bool adds_operations = base.spec->fuzz != nullptr && !base.is_fixed("check");
   std::map<std::string, int> weights;

@@ -54,7 +54,7 @@ std::optional<ShrinkResult> shrink_with_progress(
     const RunFlags& flags, Environment& env, const std::function<void(const ShrinkResult&)>& save) {
   const bool counts_runs = run.scenario.scenario.traits().has_slow_runs;
   Progress progress(env, flags.progress, false, "shrinking",
-                    counts_runs ? kServerShrinkRunsMax : kSearchedEventsMax, {});
+                    counts_runs ? slow_runs_max(run.scenario.scenario) : kSearchedEventsMax, {});
   std::string best;
   std::uint64_t runs = 0;
   std::uint64_t spent = 0;

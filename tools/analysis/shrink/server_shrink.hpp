@@ -10,6 +10,11 @@ namespace ordeal::tools {
 /// The number of candidates after which shrink_server_run() gives up.
 inline constexpr std::uint64_t kServerShrinkRunsMax = 80;
 
+/// Returns that budget for `run`. It is larger for a twin run, whose commands are minimized too.
+inline std::uint64_t slow_runs_max(const Scenario& run) {
+  return kServerShrinkRunsMax * (run.traits().has_twin ? 4 : 1);
+}
+
 /// Replaces the random faults and thread pauses of `run` by those that occurred, and removes as
 /// many of them, and steps, as possible. Then shortens the run, removes clients and rounds the
 /// times. Returns nullopt if the violation that `runner` looks for could not be reproduced.

@@ -8,6 +8,7 @@
 #include "tools/analysis/shrink/server_shrink.hpp"
 #include "tools/analysis/shrink/simplify.hpp"
 #include "tools/analysis/shrink/small_cluster_search.hpp"
+#include "tools/analysis/shrink/twin_shrink.hpp"
 #include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/run/programs.hpp"
 #include "tools/core/scenario/load_checks.hpp"
@@ -205,6 +206,7 @@ std::optional<ShrinkResult> shrink_open_loop(CandidateRunner& runner, const Scen
 std::optional<ShrinkResult> shrink_by_kind(CandidateRunner& runner, const Scenario& run,
                                            const ShrinkOptions& options) {
   const FailureCause& cause = runner.cause();
+  if (run.traits().has_twin) return shrink_twin_run(runner, run, options);
   if (run.traits().has_fixed_configuration && !is_load_code(cause.identity().code)) {
     return shrink_server_run(runner, run, options);
   }
@@ -229,7 +231,7 @@ std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::Protoco
     std::erase_if(expecting.checks, [](const Check& check) { return check.load() != nullptr; });
   }
   CandidateRunner::Limits limits = options.limits;
-  if (run.traits().has_slow_runs) limits.runs_max = std::min(limits.runs_max, kServerShrinkRunsMax);
+  if (run.traits().has_slow_runs) limits.runs_max = std::min(limits.runs_max, slow_runs_max(run));
   const FailureCause cause(expecting, spec, failure, options.compares_variant);
   CandidateRunner runner(cause, limits, options.on_progress);
   const auto completed = [&](ShrinkResult result) {

@@ -12,6 +12,7 @@
 #include "tools/backends/drivers/redis_operation.hpp"
 #include "tools/backends/drivers/store_address.hpp"
 #include "tools/core/support/log.hpp"
+#include "tools/core/workload/commands.hpp"
 #include "tools/core/workload/line_protocol.hpp"
 
 namespace ordeal::tools {
@@ -100,7 +101,9 @@ class RedisDriver final : public Driver {
 
   static Outcome outcome_of(const Operation& operation, const RedisReply& reply) {
     if (!reply.is_error()) return redis_outcome(operation, reply);
-    return did_nothing(reply) ? Outcome::failed(reply.text) : Outcome::in_doubt(reply.text);
+    // No checker reads the outcome of a user's command, and a twin run needs a definite one.
+    return did_nothing(reply) || is_user_command(operation) ? Outcome::failed(reply.text)
+                                                            : Outcome::in_doubt(reply.text);
   }
 
   // Returns the home address, or the next one that is reachable and suitable.

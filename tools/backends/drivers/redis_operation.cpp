@@ -17,6 +17,15 @@ using protocols::Operation;
 using protocols::Outcome;
 using Command = RedisConnection::Command;
 
+protocols::Value reply_value(const RedisReply& reply) {
+  if (reply.kind == RedisReply::Kind::nothing) return {};
+  if (reply.kind == RedisReply::Kind::number) return reply.number;
+  if (reply.kind != RedisReply::Kind::list) return reply.text;
+  protocols::Value::List elements;
+  for (const RedisReply& element : reply.elements) elements.push_back(reply_value(element));
+  return elements;
+}
+
 std::vector<std::int64_t> numbers_of(const RedisReply& reply) {
   std::vector<std::int64_t> numbers;
   const auto add = [&](const std::string& text) {
@@ -131,7 +140,7 @@ RedisRequest redis_request(const Operation& operation, const std::string& worklo
 
 Outcome redis_outcome(const Operation& operation, const RedisReply& reply) {
   Outcome outcome = Outcome::ok();
-  if (is_user_command(operation)) return outcome;
+  if (is_user_command(operation)) return Outcome::ok_with(reply_value(reply));
   if (operation.function == Function::read) {
     if (reply.kind == RedisReply::Kind::text) {
       outcome = Outcome::ok_with(protocols::Value::parse(reply.text).value_or(reply.text));

@@ -129,7 +129,8 @@ Outcome SqlOperation::run(const Operation& operation, const std::string& id) {
       return poll(operation);
     case Function::other:  // a user's command
       query(operation.key);
-      return Outcome::ok();
+      return Outcome::ok_with(
+          protocols::Value::List(last_result_.values.begin(), last_result_.values.end()));
     default:
       return run_parts(operation);
   }

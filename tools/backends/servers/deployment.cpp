@@ -125,6 +125,18 @@ Deployment with_test_runner(Deployment deployment) {
   return deployment;
 }
 
+ClientProgram twin_program(const Deployment& deployment) {
+  ClientProgram program = deployment.twin->client;
+  const ClientProgram& original = deployment.client;
+  if (program.command.empty() && program.urls.empty()) {
+    program.command = original.command;
+    program.urls = original.urls;
+  }
+  if (!program.stated.contains("isolation")) program.isolation = original.isolation;
+  program.environment.insert(original.environment.begin(), original.environment.end());
+  return program;
+}
+
 const NodeGroup& Deployment::group_of(std::size_t node) const {
   auto group = groups.begin();
   for (; node >= group->nodes.size(); ++group) node -= group->nodes.size();

@@ -160,6 +160,15 @@ struct ClientProgram {
   StatedKeySet stated;
 };
 
+/// The key `clients.twin`; see twin_check.hpp.
+struct TwinOptions {
+  Arguments groups;      ///< The node groups of the twin. The others are the original.
+  ClientProgram client;  ///< The keys that differ from the original's; see twin_program().
+  /// Regular expressions for parts of responses, by a regular expression for their commands.
+  ListedMap<std::string> masks;
+  sim::Duration tick = std::chrono::milliseconds(1);  ///< Commands are sent at multiples of this.
+};
+
 struct Deployment {
   /// Returns the group of a node, by its position among all nodes.
   const NodeGroup& group_of(std::size_t node) const;
@@ -167,6 +176,7 @@ struct Deployment {
 
   std::vector<NodeGroup> groups;
   ClientProgram client;
+  std::optional<TwinOptions> twin;
   std::optional<TestPlan> tests;
   /// Folders of the host, of which at most one is set. Like all paths of the host in a deployment,
   /// they are absolute or relative to the working directory.
@@ -180,6 +190,10 @@ struct Deployment {
 
 /// Returns `deployment` with a last group for the node kTestRunner, if it has tests.
 Deployment with_test_runner(Deployment deployment);
+
+/// Returns the client program of the twin, with the original's values for the keys that it omits.
+/// REQUIRES: `deployment` has a twin.
+ClientProgram twin_program(const Deployment& deployment);
 
 /// The node for which placeholders are expanded.
 struct PlaceholderScope {

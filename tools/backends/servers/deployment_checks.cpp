@@ -8,6 +8,7 @@
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/text_values.hpp"
 #include "tools/core/scenario/values.hpp"
+#include "tools/core/support/text.hpp"
 #include "tools/core/workload/commands.hpp"
 
 namespace ordeal::tools {
@@ -75,11 +76,12 @@ const DriverSpec* common_driver(Document& document, const Arguments& urls, const
   return nullptr;
 }
 
-void check_driver(ParseContext& context, const Deployment& deployment, const Value& clients) {
+void check_driver(ParseContext& context, const Deployment& deployment, const ClientProgram& program,
+                  const Value& clients) {
   Document& document = context.document;
   const Value& connect = *clients.find("connect");
   Arguments urls;
-  for (const std::string& url : deployment.client.urls)
+  for (const std::string& url : program.urls)
     urls.push_back(
         expand_placeholders(url, deployment.groups, {"c1", 0, 1, &context.scenario.settings}));
   const DriverSpec* driver = common_driver(document, urls, connect);
@@ -109,7 +111,76 @@ void check_driver(ParseContext& context, const Deployment& deployment, const Val
                      comma_list(kinds));
 }
 
+void check_twin_groups(ParseContext& context, const Deployment& deployment, const Value& nodes) {
+  const Strings groups = spec_names(deployment.groups);
+  const Arguments& own = deployment.twin->groups;
+  for (const std::string& name : own) {
+    if (contains(groups, name)) continue;
+    context.document.error(
+        codes::kNoSuchNode, nodes.location,
+        "the twin's \"nodes\" must name groups, and there is none called " + name,
+        "the groups are: " + comma_list(groups));
+  }
+  if (std::ranges::all_of(groups, [&](const std::string& name) { return contains(own, name); })) {
+    context.document.error(
+        codes::kNothingToCheck, nodes.location,
+        "all groups belong to the twin, so there is no original to compare it with",
+        "add a second group under `nodes`");
+  }
+}
+
+void check_twin_program(Document& document, const Deployment& deployment, const Value& twin) {
+  const ClientProgram &original = deployment.client, program = twin_program(deployment);
+  if (!program.command.empty() && (twin.find("connect") || twin.find("isolation"))) {
+    document.error(codes::kExclusiveKeys, twin.location,
+                   "\"command\" excludes \"connect\" and \"isolation\"",
+                   "give the twin either a client program or a built-in driver");
+  } else if (program.command == original.command && program.urls == original.urls &&
+             program.environment == original.environment) {
+    document.error(
+        codes::kNothingToCheck, twin.location,
+        "the twin has the same client as the original, so both would use the same server",
+        "give it a \"command\", \"connect\" or \"env\" that names its own nodes");
+  }
+}
+
+// Makes a delay constant, unless the scenario states it.
+void fix_delay(Document& document, const Value& twin, const Value* section, const char* key,
+               sim::Distribution& delay) {
+  const Value* stated = section != nullptr ? section->find(key) : nullptr;
+  if (stated == nullptr) {
+    delay = sim::Distribution::constant(delay.middle());
+  } else if (delay.kind != sim::Distribution::Kind::constant && twin.find("tick") == nullptr) {
+    document.warning(
+        codes::kUnmetPrerequisite, stated->location,
+        "with a random delay, the twin and the original see a command at different times",
+        "if responses depend on time, write one duration, or set clients.twin.tick");
+  }
+}
+
 }  // namespace
+
+void prepare_twin_run(ParseContext& context, const Fields& fields, const Deployment& deployment) {
+  Document& document = context.document;
+  Scenario& scenario = context.scenario;
+  const Value &clients = *fields.find("clients"), &twin = *clients.find("twin");
+  if (scenario.clients.count != 1) {
+    return void(
+        document.error(codes::kOutOfBounds, clients.keys_among({"count", "per_node"})[0]->location,
+                       "a twin run has exactly one client, so that both systems see the same order",
+                       "write count: 1"));
+  }
+  if (deployment.tests || scenario.workload.arrivals) {
+    document.error(codes::kExclusiveKeys, twin.location,
+                   "a twin run cannot have `tests` or `arrivals`",
+                   "only the client's commands, one at a time, may change the two systems");
+  }
+  check_twin_groups(context, deployment, *twin.find("nodes"));
+  check_twin_program(document, deployment, twin);
+  fix_delay(document, twin, fields.find("network"), "latency", scenario.network.latency);
+  fix_delay(document, twin, fields.find("disk"), "sync", scenario.disk.sync_latency);
+  if (fields.find("thread_pauses") == nullptr) scenario.has_random_thread_pauses = false;
+}
 
 void check_deployment(ParseContext& context, const Fields& fields, const Deployment& deployment) {
   for (const NodeGroup& group : deployment.groups) {
@@ -122,7 +193,17 @@ void check_deployment(ParseContext& context, const Fields& fields, const Deploym
                        fields.find("branch") != nullptr);
     }
   }
-  if (!deployment.client.urls.empty()) check_driver(context, deployment, *fields.find("clients"));
+  const Value* clients = fields.find("clients");
+  if (!deployment.client.urls.empty())
+    check_driver(context, deployment, deployment.client, *clients);
+  if (deployment.twin && !deployment.twin->client.urls.empty())
+    check_driver(context, deployment, deployment.twin->client, *clients->find("twin"));
+  if (deployment.twin && context.scenario.workload.kind != kCommandsWorkload) {
+    context.document.error(
+        codes::kUnsupportedOperation, fields.location_of("workload"),
+        "a twin run needs the workload `commands`",
+        "write workload: {kind: commands, commands: [\"SET k{key} {value}\", \"GET k{key}\"]}");
+  }
   const Workload& workload = context.scenario.workload;
   if (workload.kind == kCommandsWorkload && !workload.is_script_only() &&
       user_commands(workload).empty()) {

@@ -285,6 +285,23 @@ Codec group_size_codec(NodeGroup& group) {
   });
 }
 
+void check_pattern_key(const Input& in) { read_log_pattern(in); }
+
+KeySet twin_keys(TwinOptions& twin) {
+  KeySet keys = {
+      key("nodes", names_codec(twin.groups), "the node groups of the twin")
+          .required("twin: {nodes: db2, command: [PROGRAM, \"{db2.address}\"]}"),
+      key("mask", listed_codec(twin.masks, pattern_codec, check_pattern_key),
+          "the pattern of the response parts that may differ, for each pattern of commands"),
+      key("tick", delay_codec(twin.tick), "commands are sent only at multiples of this time")};
+  keys.add_all(client_program_keys(twin.client));
+  return only_stated(std::move(keys), twin.client.stated);
+}
+
+Codec twin_codec(TwinOptions& twin) {
+  return recording_keys(object_codec(twin, twin_keys, "\"twin\""), twin.client.stated);
+}
+
 }  // namespace
 
 KeySet only_stated(KeySet keys, const StatedKeySet& stated) {
@@ -367,6 +384,11 @@ KeySet client_program_keys(ClientProgram& client) {
                           "the isolation level of a built-in SQL driver"),
                       variables_key(client.environment)},
                      client.stated);
+}
+
+KeySpec twin_key(std::optional<TwinOptions>& twin) {
+  return key("twin", as::optional(twin, twin_codec),
+             "for servers: a second system that gets the same commands and must respond alike");
 }
 
 }  // namespace ordeal::tools

@@ -17,6 +17,7 @@ Arguments read_templates(const Input& in);
 KeySet server_group_keys(NodeGroup& group);
 /// The keys of `clients` that describe the client program.
 KeySet client_program_keys(ClientProgram& client);
+KeySpec twin_key(std::optional<TwinOptions>& twin);
 
 // application_keys.cpp
 /// Returns `path`, which is relative to the scenario, as a path of a Deployment.
@@ -38,5 +39,9 @@ void read_client_program(ParseContext& context, const Fields& clients, ClientPro
 /// cannot do what the scenario asks. `fields` is the whole scenario. REQUIRES: all sections up to
 /// `steps` have been parsed without errors.
 void check_deployment(ParseContext& context, const Fields& fields, const Deployment& deployment);
+/// Validates `clients.twin`, and sets the defaults under which both systems see each command at the
+/// same instant. `fields` is the whole scenario. REQUIRES: the deployment has a twin, and the
+/// sections up to `workload` have been parsed without errors.
+void prepare_twin_run(ParseContext& context, const Fields& fields, const Deployment& deployment);
 
 }  // namespace ordeal::tools

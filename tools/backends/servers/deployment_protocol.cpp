@@ -16,6 +16,8 @@
 #include "tools/backends/servers/server.hpp"
 #include "tools/backends/servers/start_report.hpp"
 #include "tools/backends/servers/test_runner.hpp"
+#include "tools/backends/servers/twin_check.hpp"
+#include "tools/backends/servers/twin_client.hpp"
 #include "tools/backends/supervisor/thread_reports.hpp"
 #include "tools/core/scenario/backends.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -49,6 +51,7 @@ class DeploymentProperties final : public PropertyRecorder {
         recovery_(cluster, std::bind_front(&DeploymentProperties::on_recovery_result, this)),
         assertions_(*state_, *this) {
     if (state_->deployment().tests) tests_.emplace(world_, *state_, *this);
+    if (state_->deployment().twin) twin_.emplace(world_, *state_, *this);
     world_.watch<sim::process::FaultsStopped>([this](const auto& stop, sim::Node&) {
       faults_stopped_until_ = std::max(faults_stopped_until_, world_.now() + stop.length);
       world_.kernel().at(world_.now(), [this] { suspend_faults(); });
@@ -75,6 +78,7 @@ class DeploymentProperties final : public PropertyRecorder {
     faults_ = &faults;
     suspend_faults();
     if (tests_) tests_->before_faults(faults);
+    if (twin_) twin_->before_faults(faults);
     for (ReplicaCheck& check : replicas_) check.before_faults(faults);
   }
 
@@ -112,6 +116,7 @@ class DeploymentProperties final : public PropertyRecorder {
     if (!check_first_starts()) return;
     check_restarts();
     if (tests_) tests_->finish();
+    if (twin_) twin_->finish();
     if (state_->has_operation_succeeded || world_.find("c1") == nullptr) return;
     if (state_->has_client_responded) return explain_failed_operations();
     std::vector<std::string> lines = state_->log_tail(world_.find("c1")->id());
@@ -124,6 +129,7 @@ class DeploymentProperties final : public PropertyRecorder {
     std::vector<protocols::Diagnostic> diagnostics = diagnostics_;
     std::ranges::move(state_->start_explanation(), std::back_inserter(diagnostics));
     if (tests_) tests_->add_diagnostics(diagnostics);
+    if (twin_) twin_->add_diagnostics(diagnostics);
     if (state_->first_failure) diagnostics.insert(diagnostics.begin(), *state_->first_failure);
     supervised_.add_diagnostics(diagnostics);
     if (!state_->settings().empty()) {
@@ -147,6 +153,7 @@ class DeploymentProperties final : public PropertyRecorder {
     }
     assertions_.add_warnings(warnings);
     if (tests_) tests_->add_warnings(warnings);
+    if (twin_) twin_->add_warnings(warnings);
     warn_of_unused_setup(warnings);
     return warnings;
   }
@@ -333,12 +340,22 @@ class DeploymentProperties final : public PropertyRecorder {
   std::list<ReplicaCheck> replicas_;
   Assertions assertions_;
   std::optional<TestRunner> tests_;
+  std::optional<TwinCheck> twin_;
   bool is_comparing_ = false;  // The last comparison of replicas has begun.
   bool have_tests_ended_ = false;
   std::optional<sim::Time> replacement_deadline_;
   sim::FaultDriver* faults_ = nullptr;
   sim::Time faults_stopped_until_{};
 };
+
+std::unique_ptr<protocols::Client> make_deployment_client(const protocols::Cluster& cluster,
+                                                          sim::Node& machine,
+                                                          protocols::ProcessNumber process,
+                                                          const protocols::ClientOptions& options) {
+  const Deployment& deployment = DeploymentState::of(cluster)->deployment();
+  return deployment.twin ? make_twin_client(cluster, machine, process, options)
+                         : make_line_client(cluster, machine, process, options, deployment.client);
+}
 
 }  // namespace
 
@@ -370,7 +387,7 @@ protocols::ProtocolSpec deployment_protocol() {
     cluster.world.kernel().machine(runner).group = kTestRunner;
     cluster.world.start(runner);
   };
-  spec.client = make_line_client;
+  spec.client = make_deployment_client;
   spec.properties =
       [](const protocols::Cluster& cluster) -> std::unique_ptr<protocols::Properties> {
     return std::make_unique<DeploymentProperties>(cluster);

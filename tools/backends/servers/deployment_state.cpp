@@ -35,10 +35,13 @@ Arguments paths_in(const Variables& variables) {
 }
 
 Deployment with_driver_command(Deployment deployment, const std::string& workload) {
-  ClientProgram& client = deployment.client;
-  if (client.urls.empty()) return deployment;
-  client.command = {std::filesystem::read_symlink("/proc/self/exe"), kDriverFlag, workload,
-                    client.isolation};
+  if (deployment.twin) deployment.twin->client = twin_program(deployment);
+  for (ClientProgram* client :
+       {&deployment.client, deployment.twin ? &deployment.twin->client : nullptr}) {
+    if (client == nullptr || client->urls.empty()) continue;
+    client->command = {std::filesystem::read_symlink("/proc/self/exe"), kDriverFlag, workload,
+                       client->isolation};
+  }
   return deployment;
 }
 
@@ -58,6 +61,8 @@ void keep_paths_in_project(const std::string& project, std::vector<Arguments>& l
 std::vector<Arguments> command_lines(const Deployment& deployment) {
   std::vector<Arguments> lines = {deployment.client.command,
                                   paths_in(deployment.client.environment)};
+  if (const auto& twin = deployment.twin)
+    lines.insert(lines.end(), {twin->client.command, paths_in(twin->client.environment)});
   for (const NodeGroup& group : deployment.groups) {
     if (group.unpacked_image) continue;
     lines.insert(lines.end(),
@@ -90,7 +95,7 @@ std::vector<Arguments> command_lines(const Deployment& deployment) {
   if (build_complete_program == nullptr) return lines;
   if (runs_sim) build_complete_program();
   // The built-in drivers are a module, which the scenario's validation has built.
-  if (!deployment.client.urls.empty())
+  if (!deployment.client.urls.empty() || (deployment.twin && !deployment.twin->client.urls.empty()))
     lines.push_back({sim.parent_path().parent_path() / "modules"});
   return lines;
 }
@@ -130,6 +135,7 @@ DeploymentState::DeploymentState(Deployment deployment, const Scenario& scenario
       deployment_(with_driver_command(with_test_runner(std::move(deployment)), workload_)),
       launcher_(command_lines(deployment_), Launcher::Files::relocated, deployment_.source_root) {
   launcher_.pause_threads(scenario);
+  if (scenario.branch.at) branch_point = sim::Time{*scenario.branch.at};
 }
 
 sim::process::Host& DeploymentState::host(sim::Node& node) {
@@ -158,12 +164,14 @@ void DeploymentState::recheck_readiness() {
 }
 
 Command DeploymentState::command(sim::Node& node, const Arguments& arguments,
-                                 std::function<void(const std::string&)> on_line) {
+                                 std::function<void(const std::string&)> on_line,
+                                 const ClientProgram* program) {
+  if (program == nullptr) program = &deployment_.client;
   const std::size_t id = node.id().value;
   Arguments expanded;
   for (const std::string& argument : arguments) expanded.push_back(expand(node, argument));
   const NodeGroup* group = id < deployment_.server_count() ? &deployment_.group_of(id) : nullptr;
-  Variables variables = group != nullptr ? group->environment : deployment_.client.environment;
+  Variables variables = group != nullptr ? group->environment : program->environment;
   if (const auto own = rejoin_variables.find(node.id()); own != rejoin_variables.end()) {
     for (const auto& [name, value] : own->second) variables[name] = value;
   }

@@ -20,6 +20,8 @@
 
 namespace ordeal::tools {
 
+class TwinCheck;
+
 /// Trace event: a server's process crashed, or exited although no fault explains that.
 struct ServerFailed {
   std::string reason;  ///< E.g. "ended with exit code 1".
@@ -53,6 +55,7 @@ class DeploymentState {
 
   /// Has the group of the test runner; see with_test_runner(). For a built-in driver, the client's
   /// command has the first arguments of tools/core/cli/child_modes.hpp, up to ISOLATION.
+  /// The twin's client is that of twin_program().
   const Deployment& deployment() const { return deployment_; }
   const std::string& workload() const { return workload_; }
   const Variables& settings() const { return settings_; }
@@ -64,8 +67,10 @@ class DeploymentState {
 
   /// Returns the command for `arguments` on `node`, with the variables of its group or of the
   /// clients. Its output goes to the node's log, and then to `on_line` unless that is null.
+  /// On a client's node, `program` selects other variables than those of Deployment::client.
   sim::process::Command command(sim::Node& node, const Arguments& arguments,
-                                std::function<void(const std::string&)> on_line = nullptr);
+                                std::function<void(const std::string&)> on_line = nullptr,
+                                const ClientProgram* program = nullptr);
   /// Starts `command`, under `supervisor` unless that is null. Fails the run if its program cannot
   /// be executed.
   /// REQUIRES: called from a fiber of `node`.
@@ -147,6 +152,8 @@ class DeploymentState {
   /// error.
   std::map<std::string, std::optional<std::string>> command_errors;
   std::uint64_t role_changes = 0;
+  TwinCheck* twin_check = nullptr;        ///< Set before the clients run, if there is a twin.
+  std::optional<sim::Time> branch_point;  ///< If the scenario states one.
 
  private:
   using LineBuffers = std::array<LineBuffer, 2>;  // For standard output and standard error.

@@ -3,6 +3,7 @@
 #include "sim/sync.hpp"
 #include "tools/backends/servers/deployment_state.hpp"
 #include "tools/core/support/exit_code.hpp"
+#include "tools/core/support/text.hpp"
 #include "tools/core/workload/commands.hpp"
 #include "tools/core/workload/line_protocol.hpp"
 #include "tools/core/workload/workload_spec.hpp"
@@ -12,20 +13,31 @@ namespace {
 
 using protocols::Outcome;
 
+// Returns the text after `ok`, or nil. A suffix such as " @db1:6379" is not part of it, but free
+// text may contain " @" too.
+protocols::Value command_result(std::string line, const std::string& served_by) {
+  if (!served_by.empty() && has_only_word_characters(served_by, "-_.:"))
+    line.resize(line.rfind(" @"));
+  const std::size_t begin = line.find_first_not_of(" \t", std::string_view("ok").size());
+  return begin == std::string::npos ? protocols::Value() : line.substr(begin);
+}
+
 class LineClient final : public protocols::Client {
  public:
   LineClient(const protocols::Cluster& cluster, sim::Node& machine,
-             protocols::ProcessNumber process, const protocols::ClientOptions& options)
+             protocols::ProcessNumber process, const protocols::ClientOptions& options,
+             const ClientProgram& program)
       : machine_(machine),
+        program_(program),
         state_(DeploymentState::of(cluster)),
         timeout_(options.timeout),
         has_text_values_(options.has_text_values),
         changed_(machine),
-        arguments_(state_->deployment().client.command) {
+        arguments_(program.command) {
     const std::string& kind = state_->workload();
     workload_ = Workload::with_defaults(kind);
     encoder_ = find_workload(kind)->make(workload_, 1);
-    const Arguments& urls = state_->deployment().client.urls;
+    const Arguments& urls = program.urls;
     if (urls.empty()) return;
     // As in `sim record`, a client moves on to the next URL after an indeterminate operation.
     const std::size_t clients = cluster.world.node_count() - state_->deployment().server_count();
@@ -85,12 +97,14 @@ class LineClient final : public protocols::Client {
     if (!responses_.empty()) {
       state_->has_client_responded = true;
       if (responses_.size() > 1) return Outcome::in_doubt("more than a line: " + responses_[0]);
-      return parse_response(operation, invocation.function, std::exchange(responses_, {}).front(),
-                            has_text_values_);
+      const std::string line = std::exchange(responses_, {}).front();
+      Outcome outcome = parse_response(operation, invocation.function, line, has_text_values_);
+      if (state_->deployment().twin && outcome.type == protocols::OutcomeType::ok)
+        outcome.result = command_result(line, outcome.served_by);
+      return outcome;
     }
     if (!status_) return Outcome::in_doubt("timeout");
-    if (!state_->deployment().client.urls.empty() &&
-        status_->code == static_cast<int>(ExitCode::usage)) {
+    if (!program_.urls.empty() && status_->code == static_cast<int>(ExitCode::usage)) {
       state_->fail_to_start(machine_, "the built-in driver cannot run");
     }
     machine_.sleep(std::chrono::milliseconds(100));  // Starting a program is expensive; back off.
@@ -99,7 +113,7 @@ class LineClient final : public protocols::Client {
 
   void launch() {
     status_.reset();
-    sim::process::Command command = state_->command(machine_, arguments_);
+    sim::process::Command command = state_->command(machine_, arguments_, nullptr, &program_);
     command.has_input = true;
     command.on_output = [this, log = command.on_output, output = LineBuffer()](
                             int stream, std::string_view bytes) mutable {
@@ -116,6 +130,7 @@ class LineClient final : public protocols::Client {
   }
 
   sim::Node& machine_;
+  const ClientProgram& program_;
   std::shared_ptr<DeploymentState> state_;
   sim::Duration timeout_;
   bool has_text_values_;
@@ -134,8 +149,9 @@ class LineClient final : public protocols::Client {
 std::unique_ptr<protocols::Client> make_line_client(const protocols::Cluster& cluster,
                                                     sim::Node& machine,
                                                     protocols::ProcessNumber process,
-                                                    const protocols::ClientOptions& options) {
-  return std::make_unique<LineClient>(cluster, machine, process, options);
+                                                    const protocols::ClientOptions& options,
+                                                    const ClientProgram& program) {
+  return std::make_unique<LineClient>(cluster, machine, process, options, program);
 }
 
 }  // namespace ordeal::tools

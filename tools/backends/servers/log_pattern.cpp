@@ -1,5 +1,6 @@
 #include "tools/backends/servers/log_pattern.hpp"
 
+#include <algorithm>
 #include <stdexcept>
 
 namespace ordeal::tools {
@@ -17,6 +18,19 @@ std::optional<std::string> LogPattern::match(const std::string& line) const {
   if (::regexec(&compiled_, line.c_str(), 2, groups, 0) != 0) return std::nullopt;
   if (groups[1].rm_so < 0) return "";
   return std::string(line.begin() + groups[1].rm_so, line.begin() + groups[1].rm_eo);
+}
+
+std::string LogPattern::replace_all(const std::string& line, const std::string& replacement) const {
+  std::string replaced;
+  std::size_t at = 0;
+  for (regmatch_t found; at < line.size();) {
+    if (::regexec(&compiled_, line.c_str() + at, 1, &found, at > 0 ? REG_NOTBOL : 0) != 0) break;
+    const auto begin = static_cast<std::size_t>(found.rm_so);
+    const auto end = static_cast<std::size_t>(found.rm_eo);
+    replaced += end > begin ? line.substr(at, begin) + replacement : line.substr(at, begin + 1);
+    at += std::max(end, begin + 1);
+  }
+  return replaced + line.substr(std::min(at, line.size()));
 }
 
 }  // namespace ordeal::tools

@@ -20,6 +20,8 @@ class LogPattern {
   /// Returns nothing if no part of `line` matches. Otherwise returns the text of the first
   /// parenthesized group, which is empty if there is none.
   std::optional<std::string> match(const std::string& line) const;
+  /// Returns `line` with `replacement` in place of each match that is not empty.
+  std::string replace_all(const std::string& line, const std::string& replacement) const;
 
  private:
   regex_t compiled_{};

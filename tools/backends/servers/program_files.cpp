@@ -44,6 +44,8 @@ void visit_command_lines(Deployment& deployment, const CommandLineVisitor& visit
     if (group.recovery) visit_line(group.recovery->state);
   }
   visit_in(deployment.client.environment, deployment.client.command);
+  if (deployment.twin)
+    visit_in(twin_program(deployment).environment, deployment.twin->client.command);
 }
 
 // Returns the file that a node executes for `name`, or an empty string if there is none.

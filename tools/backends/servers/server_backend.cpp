@@ -7,6 +7,7 @@
 #include "tools/backends/servers/program_files.hpp"
 #include "tools/backends/servers/server_settings.hpp"
 #include "tools/backends/servers/server_timeline.hpp"
+#include "tools/backends/servers/twin_check.hpp"
 #include "tools/core/scenario/backends.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/print.hpp"
@@ -82,6 +83,7 @@ class ServerBackend final : public NodeBackend {
   KeySet client_keys(Scenario& scenario) override {
     KeySet keys = {client_timeout_key(scenario.clients)};
     keys.add_all(client_program_keys(deployment_.client));
+    keys.add(twin_key(deployment_.twin));
     return keys;
   }
 
@@ -105,10 +107,16 @@ class ServerBackend final : public NodeBackend {
   }
 
   void read_clients(ParseContext& context, const Fields& fields) override {
-    if (context.spec != nullptr) read_client_program(context, fields, deployment_.client);
+    if (context.spec == nullptr) return;
+    traits_.has_twin = fields.find("twin") != nullptr;
+    if (traits_.has_twin && fields.value().keys_among({"count", "per_node"}).empty())
+      context.scenario.clients.count = 1;
+    read_client_program(context, fields, deployment_.client);
   }
 
-  void finish_environment(ParseContext& context, const Fields&) override {
+  void finish_environment(ParseContext& context, const Fields& fields) override {
+    if (deployment_.twin && context.document.error_count() == 0)
+      prepare_twin_run(context, fields, deployment_);
     const auto has_setup = [](const NodeGroup& group) { return !group.setup.empty(); };
     traits_.has_start_up =
         traits_.has_process_snapshots &&
@@ -221,7 +229,9 @@ class ServerBackend final : public NodeBackend {
   std::vector<std::string> idle_nodes() const override {
     std::vector<std::string> nodes;
     for (const NodeGroup& group : deployment_.groups) {
-      if (group.runs_once) nodes.insert(nodes.end(), group.nodes.begin(), group.nodes.end());
+      const bool is_original = deployment_.twin && !contains(deployment_.twin->groups, group.name);
+      if (group.runs_once || is_original)
+        nodes.insert(nodes.end(), group.nodes.begin(), group.nodes.end());
     }
     return nodes.size() < deployment_.server_count() ? nodes : std::vector<std::string>();
   }
@@ -234,7 +244,9 @@ class ServerBackend final : public NodeBackend {
 
   std::optional<protocols::Diagnostic> timeline(const RunResult& result,
                                                 const ReplayEvents& replay) const override {
-    if (result.verdict != RunVerdict::violation) return protocols::Diagnostic{};
+    // The report of a twin run has its own list of the commands and faults.
+    if (result.verdict != RunVerdict::violation || result.leading_check()->name == kTwinsAgree)
+      return protocols::Diagnostic{};
     ServerTimeline events(result, *result.leading_check());
     replay([&](const sim::TraceEvent& event) { events.add(event); });
     return events.diagnostic();

@@ -292,8 +292,8 @@ std::string SweepSummary::warnings_summary(const Style& style) const {
   for (const auto& [code, group] : warnings_) {
     const bool is_common = !is_search_ && 2 * group.seeds > run_;
     // Even one such warning casts doubt on a verdict.
-    const bool is_serious =
-        code == kNondeterministicCode || code == "EVD020" || code == "EVD024" || code == "EVD045";
+    const bool is_serious = code == kNondeterministicCode || code == "EVD020" || code == "EVD024" ||
+                            code == "EVD045" || code == "EVD047";
     if (!is_serious && !is_common) continue;
     if ((code == kNoEffectCode && covers_faults) || code == kUnmetAssertionCode) continue;
     out += hanging(lead("warning") + " in " + counted(group.seeds, "seed") + ", first in " +

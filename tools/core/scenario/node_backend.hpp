@@ -71,6 +71,7 @@ struct BackendTraits {
   bool has_reliable_refusals = false;   ///< A refused cas proves that the key held another value.
   bool has_free_form_commands = false;  ///< Operator commands are known only from the script.
   bool checks_all_properties = false;   ///< A scenario cannot select among the properties.
+  bool has_twin = false;                ///< The client compares two systems; see `clients.twin`.
 
   bool has_transport_events = false;      ///< Most trace events belong to TCP and system calls.
   bool emits_spans = false;               ///< The nodes emit the spans of a distributed trace.
@@ -190,7 +191,8 @@ class NodeBackend {
   /// Returns a name for the system under test, or an empty string to use that of the protocol.
   virtual std::string system_name() const { return ""; }
   virtual DeclaredNames declared_names() const { return {}; }
-  /// Returns the nodes that random faults should spare, because they run nothing for long.
+  /// Returns the nodes that random faults should spare: those that run nothing for long, and the
+  /// original system of a twin run.
   virtual std::vector<std::string> idle_nodes() const { return {}; }
   /// Returns sets of nodes that can take each other's place in a fault, for shrinking a scenario
   /// that has a fixed configuration.

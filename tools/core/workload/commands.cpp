@@ -1,9 +1,11 @@
 #include "tools/core/workload/commands.hpp"
 
+#include <algorithm>
 #include <functional>
 #include <stdexcept>
 
 #include "tools/core/support/parse_integer.hpp"
+#include "tools/core/support/text.hpp"
 #include "tools/core/workload/key_chooser.hpp"
 #include "tools/core/workload/workloads.hpp"
 
@@ -49,6 +51,15 @@ std::string expand_command(const std::string& pattern, const CommandValues& valu
   return line;
 }
 
+std::vector<std::string> numbered_words(std::string line) {
+  std::ranges::replace_if(
+      line, [](char c) { return !is_word_character(c, "_"); }, ' ');
+  std::vector<std::string> words = split_at(line, ' ');
+  std::erase_if(words,
+                [](const auto& word) { return word.find_first_of("0123456789") == word.npos; });
+  return words;
+}
+
 class UserCommands final : public Generator {
  public:
   UserCommands(const Workload& workload, std::size_t clients)
@@ -80,6 +91,11 @@ protocols::Operation user_command(std::string line) {
 
 bool is_user_command(const protocols::Operation& operation) {
   return operation.function == protocols::Function::other && operation.name == "command";
+}
+
+bool mentions_key_of(const std::string& line, const std::string& other) {
+  const std::vector<std::string> keys = numbered_words(other);
+  return !keys.empty() && std::ranges::count(numbered_words(line), keys.front()) != 0;
 }
 
 void add_user_command(Workload& workload, const std::string& pattern) {

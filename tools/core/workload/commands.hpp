@@ -1,6 +1,7 @@
 #pragma once
 // The `commands` workload draws from the user's own list of commands. It has no checker; it creates
-// state for the recovery check. An operation is written as "command HSET h2 f 101".
+// state for the recovery check, or drives a twin run. An operation is written as "command HSET h2 f
+// 101".
 
 #include <string>
 #include <vector>
@@ -14,6 +15,9 @@ inline constexpr const char* kCommandsWorkload = "commands";
 /// Returns the operation that sends `line` to the client as it is. `line` is stored as its key.
 protocols::Operation user_command(std::string line);
 bool is_user_command(const protocols::Operation& operation);
+/// Returns true if `line` contains the key of the command `other`. The key is a guess: the first
+/// run of letters, digits and underscores that has a digit, such as "h2" in "HSET h2 f 101".
+bool mentions_key_of(const std::string& line, const std::string& other);
 
 /// Adds a command to the workload's mix. Adding it again raises its share. It may contain:
 ///   {key}     a number from 1 to `keys`, the same throughout the command

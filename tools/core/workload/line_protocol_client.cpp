@@ -4,6 +4,7 @@
 #include <map>
 #include <sstream>
 
+#include "tools/core/workload/commands.hpp"
 #include "tools/core/workload/line_protocol.hpp"
 
 namespace ordeal::tools {
@@ -74,6 +75,7 @@ std::string result_items(const protocols::Operation& operation, const protocols:
   if (!operation.parts.empty() || !text.empty()) return text;
   if (!outcome.result.is_nil()) return ' ' + line_token(outcome.result);
   if (outcome.value) return ' ' + std::to_string(*outcome.value);
+  if (is_user_command(operation)) return " nil";
   if (operation.function == protocols::Function::read && outcome.values.empty()) return " nil";
   return protocols::function_spec(operation).returns ? bracketed_values(outcome.values) : "";
 }

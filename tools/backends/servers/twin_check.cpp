@@ -1,0 +1,240 @@
+#include "tools/backends/servers/twin_check.hpp"
+
+#include <algorithm>
+
+#include "tools/core/scenario/parsers.hpp"
+#include "tools/core/support/numbers.hpp"
+#include "tools/core/workload/commands.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+using protocols::OutcomeType;
+
+constexpr const char* kWeakComparisonCode = "EVD047";
+constexpr std::array kSystemNames = {"the original", "the twin"};
+constexpr std::size_t kQuotedBytesMax = 72;
+
+// Returns a part of `text` that includes the position `focus`.
+std::string excerpt_around(const std::string& text, std::size_t focus = 0) {
+  const auto character_start = [&](std::size_t at) {
+    while (at > 0 && at < text.size() && (text[at] & 0xc0) == 0x80) --at;
+    return at;
+  };
+  const std::size_t begin =
+      focus < kQuotedBytesMax * 3 / 4 ? 0 : character_start(focus - kQuotedBytesMax / 3);
+  const std::size_t end = character_start(begin + kQuotedBytesMax);
+  return (begin > 0 ? "... " : "") + text.substr(begin, end - begin) +
+         (end < text.size() ? " ..." : "");
+}
+
+std::string timed_line(sim::Time time, const std::string& text) {
+  return instant_text(time) + "  " + text;
+}
+
+}  // namespace
+
+TwinCheck::TwinCheck(sim::World& world, DeploymentState& state, PropertyRecorder& properties)
+    : world_(world),
+      state_(state),
+      properties_(properties),
+      property_(properties.declare(kTwinsAgree, protocols::PropertyKind::always,
+                                   protocols::RequiredIn::every_run)) {
+  state.twin_check = this;
+  world.watch_lifecycle([this](sim::NodeId id) {
+    if (!world_.is_up(id)) down_at_[id] = world_.now();
+  });
+  const auto expanded = [&](const std::string& pattern) {
+    return expand_placeholders(pattern, state.deployment().groups, {"c1", 0, 1, &state.settings()});
+  };
+  const ListedMap<std::string>& masks = state.deployment().twin->masks;
+  for (const std::string& command : masks.order)
+    masks_.emplace_back(expanded(command), expanded(masks.at(command)));
+}
+
+void TwinCheck::before_faults(const sim::FaultDriver& faults) {
+  faults_ = &faults;
+  faults_origin_ = world_.now().time_since_epoch();
+}
+
+bool TwinCheck::is_ready(sim::NodeId server) const {
+  const NodeGroup& group = state_.deployment().group_of(server.value);
+  if (group.runs_once ||
+      (group.recovery && group.recovery->hold_back == world_.node(server).name()))
+    return true;
+  const SupervisedNode& node = state_.supervision.nodes[server];
+  // In the instant in which a node boots, `node` still describes its previous incarnation.
+  if (down_at_.contains(server) && node.last_ready <= down_at_.at(server)) return false;
+  return world_.is_up(server) && !world_.is_paused(server) && !node.unready_since &&
+         !node.restarts_at && !node.is_shutting_down && !node.has_failed;
+}
+
+// The faults of a branch are unknown before the branch point, so that point counts as a fault. A
+// shutdown that began in this instant may not have reached its server yet.
+bool TwinCheck::is_calm_for(sim::Duration span) const {
+  const sim::Time now = world_.now();
+  for (std::uint32_t id = 0; id < state_.deployment().server_count(); ++id) {
+    if (!is_ready({id})) return false;
+  }
+  const auto is_near = [&](sim::Time time) { return now <= time && time <= now + span; };
+  if (state_.running_commands > 0 || (state_.branch_point && is_near(*state_.branch_point)))
+    return false;
+  if (faults_ == nullptr) return true;
+  if (fault_count() > 0 && faults_->records().back().began == now) return false;
+  return std::ranges::none_of(faults_->not_begun(), [&](const sim::PlannedFault* fault) {
+    return !fault->trigger && is_near(*fault->at + faults_origin_);
+  });
+}
+
+std::size_t TwinCheck::fault_count() const {
+  return faults_ != nullptr ? faults_->records().size() : 0;
+}
+
+sim::Time TwinCheck::last_start() const {
+  sim::Time last{};
+  for (const auto& [id, node] : state_.supervision.nodes)
+    last = std::max(last, node.last_ready.value_or(last));
+  return last;
+}
+
+void TwinCheck::begin(const std::string& command) {
+  if (pending_) abandon("was pending when the client's node went down");
+  if (is_comparing()) pending_ = {world_.now(), command};
+}
+
+void TwinCheck::abandon(const std::string& reason) {
+  if (!pending_) return;
+  end_reason_ = "the comparison ended at " + instant_text(pending_->time) + ", after " +
+                counted(successes_, "successful command") + ": `" +
+                excerpt_around(pending_->command) + "` " + reason;
+  pending_.reset();
+}
+
+std::string TwinCheck::masked_response(const protocols::Outcome& outcome) const {
+  if (outcome.type == OutcomeType::fail) return "fail " + outcome.error;
+  const std::string* result = outcome.result.get_if<std::string>();
+  if (result == nullptr) return "ok";
+  std::string text = *result;
+  for (const Mask& mask : masks_) {
+    if (mask.command.match(pending_->command)) text = mask.part.replace_all(text, "*");
+  }
+  return "ok " + text;
+}
+
+void TwinCheck::complete(const OutcomePair& outcomes) {
+  constexpr std::size_t kAgreedMax = 10'000;
+  for (std::size_t side = 0; side < outcomes.size(); ++side) {
+    if (outcomes[side].type != OutcomeType::info) continue;
+    abandon(std::string("has an unknown outcome on ") + kSystemNames[side] + " (" +
+            outcomes[side].error + "), so the two states may differ from then on");
+  }
+  if (!pending_) return;
+  const std::string original = masked_response(outcomes[0]), twin = masked_response(outcomes[1]);
+  const bool have_failed =
+      outcomes[0].type == OutcomeType::fail && outcomes[1].type == OutcomeType::fail;
+  if (!have_failed && original != twin) {
+    const auto at =
+        static_cast<std::size_t>(std::ranges::mismatch(original, twin).in1 - original.begin());
+    std::vector<std::string> lines = preceding_lines();
+    lines.insert(lines.end(), {timed_line(pending_->time, excerpt_around(pending_->command)),
+                               "  original:  " + excerpt_around(original, at),
+                               "  twin:      " + excerpt_around(twin, at)});
+    difference_ = {"The first difference, after the commands and faults that led to it", lines};
+    // The shrinker keeps the words of this text, so it must not quote the command or a response.
+    properties_.violated(property_, "the twin and the original responded differently to a command",
+                         world_.now(), world_.trace().count());
+  } else if (!have_failed) {
+    have_responses_varied_ |= successes_++ > 0 && original != last_success_.response;
+    last_success_ = {pending_->time, "", original};
+  }
+  pending_->response = excerpt_around(original);
+  agreed_.push_back(*std::exchange(pending_, std::nullopt));
+  if (agreed_.size() > kAgreedMax) agreed_.pop_front();
+}
+
+// Lists the last commands, earlier ones with the same key as the pending one, and the last faults.
+std::vector<std::string> TwinCheck::preceding_lines() const {
+  constexpr std::size_t kLatest = 3, kCommandsMax = 12, kFaultsMax = 4;
+  std::vector<std::pair<sim::Time, std::string>> entries;
+  for (auto each = agreed_.rbegin(); each != agreed_.rend() && entries.size() < kCommandsMax;
+       ++each) {
+    if (entries.size() < kLatest || agreed_.size() <= kCommandsMax ||
+        mentions_key_of(each->command, pending_->command))
+      entries.emplace_back(each->time, excerpt_around(each->command) + "  ->  " + each->response);
+  }
+  const std::size_t omitted = agreed_.size() - entries.size();
+  for (std::size_t i = fault_count() - std::min(fault_count(), kFaultsMax); i < fault_count();
+       ++i) {
+    const sim::FaultRecord& fault = faults_->records()[i];
+    if (!fault.affected_any_node) continue;
+    entries.emplace_back(
+        fault.began,
+        "fault: " + fault.text +
+            (fault.ended ? ", " + fault.heal_verb + " at " + instant_text(*fault.ended) : ""));
+  }
+  std::ranges::sort(entries);
+  std::vector<std::string> lines;
+  if (omitted > 0) lines.push_back('(' + counted(omitted, "other command") + " omitted)");
+  for (const auto& [time, text] : entries) lines.push_back(timed_line(time, text));
+  return lines;
+}
+
+std::optional<sim::Time> TwinCheck::first_fault() const {
+  for (std::size_t i = 0; i < fault_count(); ++i) {
+    if (faults_->records()[i].affected_any_node) return faults_->records()[i].began;
+  }
+  return std::nullopt;
+}
+
+std::optional<std::string> TwinCheck::missing_evidence() const {
+  if (successes_ == 0) return "no command succeeded on both the original and the twin";
+  if (first_fault() > last_success_.time) return "no response was compared after the first fault";
+  return std::nullopt;
+}
+
+// Files such as scripts may differ although the commands do not, so this gives only a warning.
+bool TwinCheck::are_systems_alike() const {
+  const Deployment& deployment = state_.deployment();
+  const auto program_of = [](const NodeGroup& group) {
+    return std::tuple(group.command, group.entrypoint, group.setup, group.image, group.nodes.size(),
+                      Variables(group.environment), Variables(group.files));
+  };
+  const auto has_counterpart = [&](const NodeGroup& group) {
+    return std::ranges::any_of(deployment.groups, [&](const NodeGroup& other) {
+      return !contains(deployment.twin->groups, other.name) &&
+             program_of(other) == program_of(group);
+    });
+  };
+  return std::ranges::all_of(deployment.groups, has_counterpart);
+}
+
+void TwinCheck::finish() {
+  if (!difference_ && !missing_evidence()) properties_.held(property_);
+}
+
+void TwinCheck::add_diagnostics(std::vector<protocols::Diagnostic>& diagnostics) const {
+  if (difference_) diagnostics.insert(diagnostics.begin(), *difference_);
+}
+
+void TwinCheck::add_warnings(std::vector<protocols::Warning>& warnings) const {
+  constexpr std::size_t kUniformMin = 10;
+  constexpr sim::Duration kPendingMax = std::chrono::milliseconds(100);
+  if (difference_ || !state_.has_started()) return;
+  const auto warn = [&](const std::string& text) {
+    warnings.push_back({kWeakComparisonCode, text});
+  };
+  if (end_reason_) warn(*end_reason_);
+  if (pending_ && world_.now() - pending_->time > kPendingMax) {
+    warn('`' + excerpt_around(pending_->command) + "` was sent at " + instant_text(pending_->time) +
+         ", and one system had not served it when the run ended; raise time.recover");
+  }
+  if (const auto missing = missing_evidence()) return warn(*missing);
+  if (successes_ >= kUniformMin && !have_responses_varied_) {
+    warn("every compared response was `" + excerpt_around(last_success_.response) +
+         "`; add commands that read, print their results after `ok`, and mask less");
+  }
+  if (!first_fault() && are_systems_alike())
+    warn("the twin runs the same servers as the original, and no fault occurred");
+}
+
+}  // namespace ordeal::tools

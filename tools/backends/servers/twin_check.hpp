@@ -1,0 +1,97 @@
+#pragma once
+// Checks that two systems give the same responses to the same commands, which is differential
+// testing (W. McKeeman, "Differential Testing for Software", 1998). One of them, the twin, is
+// restarted, or is another version or backend. twin_client.hpp sends the commands.
+//
+// The comparison is valid only while both systems have executed the same commands. It therefore
+// ends for good at the first command whose outcome is unknown on either side.
+
+#include <array>
+#include <deque>
+#include <list>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "protocols/api/operation.hpp"
+#include "sim/faults/plan.hpp"
+#include "tools/backends/servers/deployment_state.hpp"
+#include "tools/backends/servers/log_pattern.hpp"
+#include "tools/backends/servers/property_recorder.hpp"
+
+namespace ordeal::tools {
+
+inline constexpr const char* kTwinsAgree = "twins-agree";
+
+/// The outcomes of one command on the original system and on the twin.
+using OutcomePair = std::array<protocols::Outcome, 2>;
+
+class TwinCheck {
+ public:
+  /// Declares the property kTwinsAgree, and sets DeploymentState::twin_check.
+  /// REQUIRES: the deployment has a twin. The arguments outlive this object.
+  TwinCheck(sim::World& world, DeploymentState& state, PropertyRecorder& properties);
+  TwinCheck(const TwinCheck&) = delete;
+  TwinCheck& operator=(const TwinCheck&) = delete;
+
+  /// `faults` must outlive the run.
+  void before_faults(const sim::FaultDriver& faults);
+  /// Returns true if all servers are ready, and no fault is scheduled to begin within `span`.
+  bool is_calm_for(sim::Duration span) const;
+  bool is_fault_active() const { return faults_ != nullptr && faults_->has_active_faults(); }
+  /// Returns the number of faults so far.
+  std::size_t fault_count() const;
+  /// Returns the time at which a server last became ready.
+  sim::Time last_start() const;
+
+  /// Returns false after a difference or an unknown outcome.
+  bool is_comparing() const { return !end_reason_ && !difference_; }
+  /// Records that `command` is being sent to both systems.
+  void begin(const std::string& command);
+  /// Compares the outcomes of that command. Two failures are equal, even with different reasons.
+  void complete(const OutcomePair& outcomes);
+  /// Ends the comparison at that command. `reason` follows it in the warning.
+  void abandon(const std::string& reason);
+
+  /// Records that the property held, unless the run has compared too little to show that.
+  void finish();
+  void add_diagnostics(std::vector<protocols::Diagnostic>& diagnostics) const;
+  void add_warnings(std::vector<protocols::Warning>& warnings) const;
+
+ private:
+  struct Exchange {
+    sim::Time time;
+    std::string command;
+    std::string response = {};
+  };
+  struct Mask {
+    Mask(const std::string& commands, const std::string& parts) : command(commands), part(parts) {}
+    LogPattern command, part;
+  };
+
+  bool is_ready(sim::NodeId server) const;
+  std::string masked_response(const protocols::Outcome& outcome) const;
+  std::vector<std::string> preceding_lines() const;
+  std::optional<sim::Time> first_fault() const;
+  std::optional<std::string> missing_evidence() const;
+  bool are_systems_alike() const;
+
+  sim::World& world_;
+  DeploymentState& state_;
+  PropertyRecorder& properties_;
+  const std::size_t property_;
+  std::list<Mask> masks_;
+  const sim::FaultDriver* faults_ = nullptr;
+  sim::Duration faults_origin_{};
+  std::map<sim::NodeId, sim::Time> down_at_;  // When each node last went down.
+  std::optional<Exchange> pending_;
+  std::deque<Exchange> agreed_;  // The latest commands with equal outcomes.
+  std::size_t successes_ = 0;    // The number of commands that succeeded on both systems.
+  Exchange last_success_{};
+  bool have_responses_varied_ = false;
+  std::optional<std::string> end_reason_;
+  std::optional<protocols::Diagnostic> difference_;
+};
+
+}  // namespace ordeal::tools
