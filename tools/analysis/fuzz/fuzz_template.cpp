@@ -127,7 +127,7 @@ FuzzSpec derived_spec(const FuzzTemplate& base) {
   if (scenario.traits().runs_processes) {
     restrict_to_external_programs(base, fuzz);
     if (!base.fault_kinds.empty()) select_kinds(base.fault_kinds, fuzz.faults);
-    if (scenario.traits().pauses_threads)
+    if (scenario.traits().is_traced)
       add_server_forms(scenario, !base.fault_kinds.empty(), fuzz.faults);
     if (!scenario.fuzz.workloads.empty()) fuzz.workloads = {{scenario.workload.kind, ""}};
     for (const auto& [kind, checker] : scenario.fuzz.workloads) {

@@ -27,7 +27,7 @@ RunRecord trial_run(const Scenario& scenario, const protocols::ProtocolSpec& spe
   options.on_world = [&](sim::World* world) {
     for (std::uint32_t id = 0; world == nullptr && id < scenario.nodes.size(); ++id)
       writes_files |=
-          scenario.traits().pauses_threads && running->node({id}).disk().has_unsynced_changes();
+          scenario.traits().is_traced && running->node({id}).disk().has_unsynced_changes();
     if ((running = world) == nullptr) return;
     world->network().watch_messages(
         [&](sim::MessagePhase, std::string_view type, sim::NodeId, sim::NodeId) {

@@ -62,7 +62,7 @@ class ServerBackend final : public NodeBackend {
                .has_slow_runs = true,
                .starts_slowly = true,
                .has_fixed_configuration = true,
-               .pauses_threads = true,
+               .is_traced = true,
                .has_dynamic_properties = true,
                .rewinding = Rewinding::replay,
                .stall_seconds_min = 100,  // The tracer's watchdog names the thread.

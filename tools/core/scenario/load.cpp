@@ -43,7 +43,7 @@ void read_nodes(ParseContext& context, const Fields& fields) {
     context.backend = make_service_graph_backend(context.spec);
   }
   context.scenario.backend = context.backend;
-  if (fields.find("settings") == nullptr || context.backend->traits().pauses_threads) return;
+  if (fields.find("settings") == nullptr || context.backend->traits().is_traced) return;
   context.document.error(codes::kUnknownKey, fields.location_of("settings"),
                          "a top-level \"settings\" applies only to unmodified servers",
                          "the settings of a protocol belong under \"nodes\"");

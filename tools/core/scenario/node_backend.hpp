@@ -49,7 +49,8 @@ struct BackendTraits {
   /// The nodes' own configuration names their peers and sets their timeouts. Variations of a
   /// scenario must therefore keep its nodes, its clients and the durations of its faults.
   bool has_fixed_configuration = false;
-  bool pauses_threads = false;  ///< The section `thread_pauses` applies.
+  /// The nodes are unmodified programs under the tracer, with threads, files and TCP connections.
+  bool is_traced = false;
   /// The nodes are the services of a project, which need no quorum and restart after any fault.
   bool is_application = false;
   /// A set-up of unknown length precedes the fault phase. The times of faults and `time.run` count

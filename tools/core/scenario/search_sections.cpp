@@ -151,7 +151,7 @@ Codec fuzz_codec(FuzzOptions& fuzz) {
   Codec codec = as::map(fuzz, fuzz_keys);
   codec.read = [&fuzz, read = codec.read](const Input& in) {
     if (in.context.spec == nullptr) return;
-    if (!in.context.scenario.traits().pauses_threads) {
+    if (!in.context.scenario.traits().is_traced) {
       return in.error(codes::kUnmetPrerequisite, "\"fuzz\" applies only to unmodified servers",
                       "a protocol declares the same in its FuzzSpec");
     }
