@@ -3,10 +3,10 @@ sim: 1
 scenario: etcd
 about: >-
   Unmodified etcd with short timeouts. Each client reads, writes and swaps keys through one member's
-  HTTP gateway. `sim fuzz` also draws transactions, watches, leases, the replacement of members, and
-  a single member.
+  HTTP gateway. `sim fuzz` also draws transactions, watches, leases, new members and a single one.
 settings:
   snapshot_count: 5..10000
+  election_ms: ["250", "250", "600"]  # Below and above the fixed timeouts of etcd.
   pre_vote: ["true", "false"]
   watch: [events, events, progress]
 nodes:
@@ -22,7 +22,7 @@ nodes:
       ETCD_INITIAL_ADVERTISE_PEER_URLS: "http://{address}:2380"
       ETCD_INITIAL_CLUSTER: "{etcd.each:{name}=http://{address}:2380}"
       ETCD_HEARTBEAT_INTERVAL: "50"
-      ETCD_ELECTION_TIMEOUT: "250"
+      ETCD_ELECTION_TIMEOUT: "{settings.election_ms}"
       ETCD_PRE_VOTE: "{settings.pre_vote}"
       ETCD_SNAPSHOT_COUNT: "{settings.snapshot_count}"
       ETCD_EXPERIMENTAL_SNAPSHOT_CATCHUP_ENTRIES: "{settings.snapshot_count}"

@@ -12,9 +12,10 @@
 namespace ordeal::sim::process {
 namespace {
 
-// The prefixes of their names. The code of an interpreter says little about the program's state.
-constexpr std::string_view kInterpreters[] = {"bash", "beam", "bun",  "busybox", "dash",   "deno",
-                                              "java", "node", "perl", "php",     "python", "ruby"};
+// Their names, without a version. The code of an interpreter says little about the program's state.
+constexpr std::string_view kInterpreters[] = {"bash", "beam",   "bun",  "busybox", "dash",
+                                              "deno", "java",   "node", "nodejs",  "perl",
+                                              "php",  "python", "ruby"};
 
 struct MeasuredProgram {
   std::vector<Address> entries;  // Ascending.
@@ -41,9 +42,9 @@ const MeasuredProgram& measure(const std::shared_ptr<CodeFile>& file) {
 
 // A program on a node's own disk is analyzed anew for each start, so nothing would accumulate.
 bool is_measured(const CodeFile& file) {
-  const auto is_prefix = [&](std::string_view name) { return file.name().starts_with(name); };
+  const std::string stem = file.name().substr(0, file.name().find_first_of(".0123456789"));
   return file.is_stable() && file.name().find(".so") == std::string::npos &&
-         std::ranges::none_of(kInterpreters, is_prefix);
+         std::ranges::count(kInterpreters, stem) == 0;
 }
 
 // Rewrites the code in large pieces, because a call of ptrace for each function would take longer

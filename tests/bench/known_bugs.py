@@ -49,6 +49,7 @@ RELEASES = {f'{each.scenario}-{each.version}': each for each in (
     Release('postgres', 'postgresql', '12.3', 'conda-forge', ('PostgreSQL G2-item',)),
     Release('postgres', 'postgresql', '13.2', 'conda-forge'),
     Release('postgres', 'postgresql', '18.6', 'conda-forge'),
+    Release('zookeeper', 'libzookeeper-java', '3.9.6', 'sid'),
 )}
 
 
@@ -103,6 +104,8 @@ def fuzz(name, options):
     """Searches one release, and prints the results."""
     release = RELEASES[name]
     environment = {**os.environ, 'PATH': ':'.join(install(release) + [os.environ['PATH']])}
+    jars = ':'.join(map(str, sorted(CACHE.glob(f'{release.package}-{release.version}/usr/share/java/zookeeper*[0-9].jar'), reverse=True)))
+    class_path = ['--set', f'nodes.1.env.CLASSPATH=/usr/share/java/slf4j-simple.jar:{jars}'] if jars else []
     verdicts, others, missing, is_over = collections.Counter(), collections.defaultdict(list), list(release.bugs), False
     coverage = collections.Counter()
     with tempfile.TemporaryDirectory() as work:
@@ -110,7 +113,7 @@ def fuzz(name, options):
         search = subprocess.Popen(
             ['perf', 'stat', '-x,', '-I', '500', '-e', 'task-clock', '-o', clock, 'sim', 'fuzz',
              SCENARIOS / f'{release.scenario}.yaml', '--seeds', f'{options.first_seed}..{options.first_seed + 10**6}',
-             '--jobs', '1', '--keep', 'none', '--format', 'jsonl', '--progress', 'none'],
+             '--jobs', '1', '--keep', 'none', '--format', 'jsonl', '--progress', 'none', *class_path],
             cwd=work, env=environment, stdout=subprocess.PIPE, text=True, start_new_session=True)
         for line in search.stdout:
             if is_over:

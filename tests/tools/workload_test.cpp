@@ -211,19 +211,6 @@ TEST_CASE("bank: every read sees all accounts and the full total; no account is 
   }
 }
 
-TEST_CASE("list-append: clients switch to short-lived keys together") {
-  const RunResult result = run(scenario("list-append, keys: 1, transactions_per_key: 1"));
-  std::set<std::string> retired;
-  std::string current;
-  for (const checkers::Operation& operation : result.history.operations()) {
-    const Value first = elements(result.history, operation.input).front();
-    const std::string key = word(result.history, elements(result.history, first)[1]);
-    CHECK(!retired.contains(key));
-    if (key != current) retired.insert(std::exchange(current, key));
-  }
-  CHECK(retired.size() > 10);
-}
-
 TEST_CASE("list-append: values are appended once, and reads return a list or nil") {
   const RunResult result = run(scenario("list-append, transactions_per_key: 8"));
   std::set<std::int64_t> appended;

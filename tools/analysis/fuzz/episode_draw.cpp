@@ -47,10 +47,14 @@ class EpisodeDraw {
   sim::Target draw_target(const Chooser& own, const FuzzFault& form, bool has_trigger) const {
     using Kind = sim::Target::Kind;
     const Names nodes = nodes_for(form, space_);
+    // Damage happens while its node is down, and has no role.
+    if (sim::find_fault(form.kind)->leaves_damage)
+      return sim::Target::of_node(own.text("node", nodes));
     if (has_trigger && own.chance("targets_trigger_node", 75)) return {Kind::trigger_node, ""};
     const std::string target = own.text("targets", {"role", "role", "role", "node", "node", "all"});
     const bool stops = form.kind == "crash" || form.kind == "kill";
-    if (target == "all" && stops && space_.nodes.size() > 1) return {Kind::all, ""};
+    if (target == "all" && stops && space_.nodes.size() > 1 && space_.may_target_all)
+      return {Kind::all, ""};
     Names roles = space_.vocabulary.roles;
     if (target != "role" || roles.empty() || form.count_max)
       return sim::Target::of_node(own.text("node", nodes));
@@ -131,7 +135,7 @@ class EpisodeDraw {
     const bool may_kill = std::ranges::count(space_.faults, "kill", &FuzzFault::kind) != 0;
     const FuzzFault form{"restart",
                          own.text("restart", {"shutdown", may_kill ? "kill" : "shutdown"})};
-    const bool restarts_all = own.chance("restarts_all", 60);
+    const bool restarts_all = space_.may_target_all && own.chance("restarts_all", 60);
     const sim::Target all{sim::Target::Kind::all, ""};
     PatternDraw draw(choose_, own, space_, form, restarts_all ? all : target);
     sim::PlannedFault restart = damage;

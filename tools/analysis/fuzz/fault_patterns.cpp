@@ -125,7 +125,8 @@ class Pattern {
     if (!space_.domains.empty() && !form.count_max && choose_.chance("targets_domains", 50)) {
       return space_.domains[own.below("domain", space_.domains.size())];
     }
-    if (targets_ == "several" && !form.count_max && own.chance("several", 50)) {
+    if (targets_ == "several" && !form.count_max && space_.may_target_all &&
+        own.chance("several", 50)) {
       const bool is_all = space_.nodes.size() < 5 || own.chance("all", 50);
       return {is_all ? Kind::all : Kind::minority, ""};
     }

@@ -36,6 +36,7 @@ struct FaultSpace {
   bool has_untargeted_peer = false;       ///< See sim::RandomFaults.
   std::vector<DeclaredNames::Command> commands = {};
   sim::Duration client_timeout{};
+  bool may_target_all = true;  ///< False if faults must spare the nodes that are not in `nodes`.
 };
 
 /// Returns explicit faults that all begin, or begin to wait for their trigger, before

@@ -312,7 +312,8 @@ class ScenarioDraw {
         scenario_.run_time,
         base_.is_fixed("time.run") ? std::min(scenario_.run_time, fuzz_.run_time) : fuzz_.run_time,
         scenario_.traits().starts_slowly};
-    space.domains = domain_targets(scenario_);
+    space.may_target_all = !scenario_.traits().has_twin;
+    if (space.may_target_all) space.domains = domain_targets(scenario_);
     space.has_untargeted_peer = scenario_.traits().has_untargeted_peer;
     for (const std::string& idle : scenario_.backend->idle_nodes()) std::erase(space.nodes, idle);
     for (const protocols::FuzzFault& form : fuzz_.faults) {

@@ -1,6 +1,5 @@
 #include "tools/analysis/shrink/candidate_runner.hpp"
 
-#include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/crash/symbolizer.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/run/crash_codes.hpp"
@@ -51,23 +50,22 @@ void CandidateRunner::each(std::uint64_t count, const Make& make,
                            const std::function<bool(const Failure&)>& take,
                            std::uint64_t events_max) {
   if (count == 0 || is_over() || events_ >= events_max) return;
-  sim::StackPool stacks(make(0).stack_size);
+  const Scenario sample = make(0);
+  sim::StackPool stacks(sample.stack_size);
   SweepOptions many = sweep_of(count);
   many.run = [&](std::uint64_t number) {
-    const Scenario scenario = make(number);
-    RunRecord record;
-    if (cause_.admits(scenario))
-      record =
-          is_quick_ ? run_quickly(scenario, stacks) : cause_.run_with_controls(scenario, stacks);
+    RunRecord record = run(make(number), stacks);
     record.seed = number;
     return record;
   };
   many.take = [&](const RunRecord& record) {
+    const bool reproduces = cause_.identity().is_reproduced_by(record);
+    if (!reproduces && sample.traits().has_slow_runs &&
+        !rejected_.insert(resolved_text(make(record.seed))).second)
+      return true;
     const bool has_run = record.events != 0 || record.verdict != RunVerdict::pass;
     if (has_run) ++runs_;
     events_ += record.events + (record.code == kStallCode ? kStallEvents : 0);
-    const bool reproduces = cause_.identity().is_reproduced_by(record);
-    if (is_quick_ && !reproduces) rejected_.insert(resolved_text(make(record.seed)));
     if (reproduces && !take({record.seed, record})) return false;
     return events_ < limits_.events_max && events_ < events_max && runs_ < limits_.runs_max;
   };
@@ -75,32 +73,31 @@ void CandidateRunner::each(std::uint64_t count, const Make& make,
     if (on_progress_) on_progress_(runs_, events_);
     return Watchdog::interrupted() == 0;
   };
-  // A snapshot outlives this call only in this process, which runs one candidate at a time.
-  if (!is_quick_ || many.probes || !has_trunk(make(0)) || (count > 2 && many.processes > 2)) {
+  // Steps and listed pauses belong to the trunk, so candidates that remove them share none.
+  if (!has_trunk(sample) || !sample.steps.empty() || !sample.thread_pauses.empty() || many.probes ||
+      (count > 2 && many.processes > 2)) {
     branches_.reset();
     return void(run_sweep(many));
   }
   if (!branches_) branches_.emplace();
-  for (std::uint64_t i = 0; i < count && many.tick(i) && many.take(many.run(i));) ++i;
+  for (std::uint64_t i = 0; i < count; ++i) {
+    const RunRecord record = many.run(i);
+    if (!many.tick(i) || !many.take(record)) return;
+  }
 }
 
-RunRecord CandidateRunner::run_quickly(const Scenario& candidate, sim::StackPool& stacks) {
-  if (rejected_.contains(resolved_text(candidate))) return {};
+// A snapshot can only reject a candidate. One that fails is run again from its start.
+RunRecord CandidateRunner::run(const Scenario& candidate, sim::StackPool& stacks) {
+  if (!cause_.admits(candidate) ||
+      (!rejected_.empty() && rejected_.contains(resolved_text(candidate))))
+    return {};
   RunOptions options;
   options.seed = candidate.seeds.first;
   const auto summarize = [&](const RunResult& result) { return record_of(candidate, result); };
-  if (auto record =
-          branches_ ? branches_->run(candidate, spec(), options, summarize) : std::nullopt)
-    return *std::move(record);
-  options.stacks = &stacks;
-  return summarize(run_guarded(candidate, spec(), options));
-}
-
-void CandidateRunner::set_quick(bool is_quick) {
-  branches_.reset();
-  if (!std::exchange(is_quick_, is_quick) || is_quick) return;
-  events_ = 0;
-  limits_.runs_max += std::min(runs_, UINT64_MAX - limits_.runs_max);
+  const std::optional<RunRecord> branch =
+      branches_ ? branches_->run(candidate, spec(), options, summarize) : std::nullopt;
+  if (branch && !cause_.identity().is_reproduced_by(*branch)) return *branch;
+  return cause_.run_with_controls(candidate, stacks);
 }
 
 bool CandidateRunner::is_plausible(const Scenario& candidate) {

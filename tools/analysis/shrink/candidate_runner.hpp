@@ -1,7 +1,8 @@
 #pragma once
 // Runs candidate scenarios once each to test whether they reproduce a given violation. Candidates
 // run in worker processes, so a crash loses only that candidate. The result depends only on the
-// scenarios, not on which worker finishes first.
+// scenarios, not on which worker finishes first. The exception are small batches of unmodified
+// servers: those run in this process, where a snapshot can serve the next batch too.
 
 #include <cstdint>
 #include <functional>
@@ -41,7 +42,7 @@ class CandidateRunner {
     std::uint64_t number = 0;
     RunRecord record;  ///< see FailureCause::run_with_controls()
   };
-  /// Receives the runs and events so far, at least ten times per second while candidates run.
+  /// Receives the runs and events so far, ten times per second or after each candidate.
   using OnProgress = std::function<void(std::uint64_t runs, std::uint64_t events)>;
 
   /// `cause` must outlive this object.
@@ -60,11 +61,6 @@ class CandidateRunner {
   /// is_over(), so that the last candidate of an unfinished search can be kept.
   bool is_plausible(const Scenario& candidate);
 
-  /// In quick mode, candidates start from snapshots where that pays, none is run twice, and the
-  /// controls of FailureCause are skipped. The caller must confirm its result afterwards. Leaving
-  /// that mode renews the budget.
-  void set_quick(bool is_quick);
-
   const FailureCause& cause() const { return cause_; }
   const protocols::ProtocolSpec& spec() const { return cause_.spec(); }
   /// Returns true if the user interrupted or a budget is exhausted.
@@ -73,15 +69,14 @@ class CandidateRunner {
 
  private:
   SweepOptions sweep_of(std::uint64_t count) const;
-  RunRecord run_quickly(const Scenario& candidate, sim::StackPool& stacks);
+  RunRecord run(const Scenario& candidate, sim::StackPool& stacks);
 
   const FailureCause& cause_;
-  Limits limits_;
+  const Limits limits_;
   const OnProgress on_progress_;
   std::uint64_t runs_ = 0;
   std::uint64_t events_ = 0;
-  bool is_quick_ = false;
-  std::set<std::string> rejected_;  // The texts of candidates, in quick mode.
+  std::set<std::string> rejected_;  // The texts of candidates, if runs are slow.
   std::optional<BranchRunner> branches_;
 };
 

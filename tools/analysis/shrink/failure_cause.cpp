@@ -101,7 +101,9 @@ FailureCause::FailureCause(Scenario run, const protocols::ProtocolSpec& spec,
     return record_of(scenario, run_first_seed(scenario, spec_, stacks));
   };
   classify(run_first_seed(original_, spec_, stacks));
-  if (kind_ == Kind::liveness && identity_.code != kLivenessCode) {
+  // The properties of unmodified servers have deadlines of their own, for which a run waits.
+  const bool has_own_deadline = original_.traits().is_traced && identity_.code == kPropertyCode;
+  if (kind_ == Kind::liveness && identity_.code != kLivenessCode && !has_own_deadline) {
     persists_with_more_time_ = identity_.is_reproduced_by(control(with_more_time(original_)));
     if (!persists_with_more_time_) {
       kind_ = Kind::limit;

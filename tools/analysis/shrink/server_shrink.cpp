@@ -346,16 +346,11 @@ class ServerRunMinimizer {
 
 std::optional<ShrinkResult> shrink_server_run(CandidateRunner& runner, const Scenario& run,
                                               const ShrinkOptions& options) {
-  const auto search = [&] {
-    ServerRunMinimizer minimizer(runner, options);
-    auto result = options.known ? minimizer.shrink({*options.known}) : std::nullopt;
-    return result ? result : minimizer.shrink({with_explicit_faults(run, runner.spec())});
-  };
-  runner.set_quick(true);
-  const std::optional<ShrinkResult> quick = search();
-  runner.set_quick(false);
-  if (Watchdog::interrupted() != 0 || (quick && runner.first({quick->scenario}))) return quick;
-  return Watchdog::interrupted() != 0 ? quick : search();
+  ServerRunMinimizer minimizer(runner, options);
+  if (options.known) {
+    if (auto result = minimizer.shrink({*options.known})) return result;
+  }
+  return minimizer.shrink({with_explicit_faults(run, runner.spec())});
 }
 
 std::optional<ShrinkResult> shrink_under_load(CandidateRunner& runner, const Scenario& run,

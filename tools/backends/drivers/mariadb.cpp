@@ -49,6 +49,10 @@ bool is_sql_refusal(unsigned error) {
                                  ER_OPTION_PREVENTS_STATEMENT,
                                  ER_CANT_EXECUTE_IN_READ_ONLY_TRANSACTION,
                                  ER_DUP_ENTRY,
+                                 ER_BAD_NULL_ERROR,
+                                 ER_NO_REFERENCED_ROW_2,
+                                 ER_ROW_IS_REFERENCED_2,
+                                 ER_TABLE_EXISTS_ERROR,
                                  ER_PARSE_ERROR,
                                  ER_NO_SUCH_TABLE,
                                  ER_NO_DB_ERROR};

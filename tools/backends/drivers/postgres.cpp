@@ -52,7 +52,8 @@ std::string first_line(const char* text) { return {text, std::strcspn(text, "\n"
 // errors, such as a shutdown or an internal error, can occur after it took effect.
 bool is_refusal(std::string_view state) {
   constexpr std::string_view kCompletionUnknown = "40003";
-  for (const std::string_view known : {"0A", "22", "23", "25", "28", "40", "42", "55"}) {
+  for (const std::string_view known :
+       {"0A", "21", "22", "23", "25", "28", "40", "42", "55", "P0"}) {
     if (state.starts_with(known)) return state != kCompletionUnknown;
   }
   return false;

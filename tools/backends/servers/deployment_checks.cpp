@@ -136,7 +136,7 @@ void check_twin_program(Document& document, const Deployment& deployment, const 
                    "\"command\" excludes \"connect\" and \"isolation\"",
                    "give the twin either a client program or a built-in driver");
   } else if (program.command == original.command && program.urls == original.urls &&
-             program.environment == original.environment) {
+             (program.environment == original.environment || !program.urls.empty())) {
     document.error(
         codes::kNothingToCheck, twin.location,
         "the twin has the same client as the original, so both would use the same server",

@@ -255,9 +255,15 @@ KeySet operator_command_keys(OperatorCommand& options) {
 Codec operator_command_codec(OperatorCommand& options) {
   const Codec list = command_codec(options.command);
   const Codec map = object_codec(options, operator_command_keys, "a command");
-  return as::any_of({list, map})
-      .with([=](const Input& in) { (in.value.is_map() ? map : list).read(in); },
-            [=, &options] { return (options.restarts || options.rejoin ? map : list).print(); });
+  const auto read = [=, &options](const Input& in) {
+    (in.value.is_map() ? map : list).read(in);
+    if (options.restarts && options.rejoin)
+      in.error(codes::kExclusiveKeys, "\"rejoin\" excludes \"restart\"",
+               "a node that rejoins restarts anyway");
+  };
+  return as::any_of({list, map}).with(read, [=, &options] {
+    return (options.restarts || options.rejoin ? map : list).print();
+  });
 }
 
 // An empty list replaces the image's entry point by none.

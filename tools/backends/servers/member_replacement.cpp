@@ -43,8 +43,9 @@ void remove_and_wipe(sim::Node& node, DeploymentState& state) {
   sim::World& world = node.world();
   const std::uint32_t incarnation = world.kernel().machine(node.id()).incarnation;
   world.kernel().at(world.now(), [&world, &state, &node, incarnation] {
-    // After a crash at this instant, the next incarnation repeats the removal.
-    if (!world.is_up(node.id()) || world.kernel().machine(node.id()).incarnation != incarnation)
+    // After a crash at this instant, or a shutdown, the next incarnation repeats the removal.
+    if (!world.is_up(node.id()) || state.supervision.nodes.at(node.id()).is_shutting_down ||
+        world.kernel().machine(node.id()).incarnation != incarnation)
       return;
     state.log(node, "[sim] the node has been removed, and restarts with an empty disk");
     state.replacement->stage = Stage::add;

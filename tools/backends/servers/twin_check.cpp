@@ -77,7 +77,8 @@ bool TwinCheck::is_calm_for(sim::Duration span) const {
     if (!is_ready({id})) return false;
   }
   const auto is_near = [&](sim::Time time) { return now <= time && time <= now + span; };
-  if (state_.running_commands > 0 || (state_.branch_point && is_near(*state_.branch_point)))
+  if (state_.running_commands > 0 || state_.replacement ||
+      (state_.branch_point && is_near(*state_.branch_point)))
     return false;
   if (faults_ == nullptr) return true;
   if (fault_count() > 0 && faults_->records().back().began == now) return false;
@@ -146,6 +147,8 @@ void TwinCheck::complete(const OutcomePair& outcomes) {
   } else if (!have_failed) {
     have_responses_varied_ |= successes_++ > 0 && original != last_success_.response;
     last_success_ = {pending_->time, "", original};
+    skipped_faults_ =
+        std::max(skipped_faults_, fault_count() - std::exchange(faults_at_success_, fault_count()));
   }
   pending_->response = excerpt_around(original);
   agreed_.push_back(*std::exchange(pending_, std::nullopt));
@@ -192,6 +195,10 @@ std::optional<std::string> TwinCheck::missing_evidence() const {
   return std::nullopt;
 }
 
+bool TwinCheck::is_command_overdue() const {
+  return pending_ && world_.now() - pending_->time > std::chrono::milliseconds(100);
+}
+
 // Files such as scripts may differ although the commands do not, so this gives only a warning.
 bool TwinCheck::are_systems_alike() const {
   const Deployment& deployment = state_.deployment();
@@ -209,7 +216,7 @@ bool TwinCheck::are_systems_alike() const {
 }
 
 void TwinCheck::finish() {
-  if (!difference_ && !missing_evidence()) properties_.held(property_);
+  if (is_comparing() && !is_command_overdue() && !missing_evidence()) properties_.held(property_);
 }
 
 void TwinCheck::add_diagnostics(std::vector<protocols::Diagnostic>& diagnostics) const {
@@ -218,13 +225,13 @@ void TwinCheck::add_diagnostics(std::vector<protocols::Diagnostic>& diagnostics)
 
 void TwinCheck::add_warnings(std::vector<protocols::Warning>& warnings) const {
   constexpr std::size_t kUniformMin = 10;
-  constexpr sim::Duration kPendingMax = std::chrono::milliseconds(100);
+  constexpr std::size_t kSkippedFaultsMin = 8;
   if (difference_ || !state_.has_started()) return;
   const auto warn = [&](const std::string& text) {
     warnings.push_back({kWeakComparisonCode, text});
   };
   if (end_reason_) warn(*end_reason_);
-  if (pending_ && world_.now() - pending_->time > kPendingMax) {
+  if (is_command_overdue()) {
     warn('`' + excerpt_around(pending_->command) + "` was sent at " + instant_text(pending_->time) +
          ", and one system had not served it when the run ended; raise time.recover");
   }
@@ -232,6 +239,10 @@ void TwinCheck::add_warnings(std::vector<protocols::Warning>& warnings) const {
   if (successes_ >= kUniformMin && !have_responses_varied_) {
     warn("every compared response was `" + excerpt_around(last_success_.response) +
          "`; add commands that read, print their results after `ok`, and mask less");
+  }
+  if (skipped_faults_ >= kSkippedFaultsMin && 2 * skipped_faults_ > fault_count()) {
+    warn("no command was sent between " + counted(skipped_faults_, "fault") +
+         "; leave more than twice the duration of the slowest command between faults");
   }
   if (!first_fault() && are_systems_alike())
     warn("the twin runs the same servers as the original, and no fault occurred");

@@ -54,7 +54,7 @@ class TwinCheck {
   /// Ends the comparison at that command. `reason` follows it in the warning.
   void abandon(const std::string& reason);
 
-  /// Records that the property held, unless the run has compared too little to show that.
+  /// Records that the property held, unless the comparison has ended early or compared too little.
   void finish();
   void add_diagnostics(std::vector<protocols::Diagnostic>& diagnostics) const;
   void add_warnings(std::vector<protocols::Warning>& warnings) const;
@@ -75,6 +75,7 @@ class TwinCheck {
   std::vector<std::string> preceding_lines() const;
   std::optional<sim::Time> first_fault() const;
   std::optional<std::string> missing_evidence() const;
+  bool is_command_overdue() const;
   bool are_systems_alike() const;
 
   sim::World& world_;
@@ -89,6 +90,8 @@ class TwinCheck {
   std::deque<Exchange> agreed_;  // The latest commands with equal outcomes.
   std::size_t successes_ = 0;    // The number of commands that succeeded on both systems.
   Exchange last_success_{};
+  std::size_t faults_at_success_ = 0;  // fault_count() at that time.
+  std::size_t skipped_faults_ = 0;     // The most faults between two successes.
   bool have_responses_varied_ = false;
   std::optional<std::string> end_reason_;
   std::optional<protocols::Diagnostic> difference_;

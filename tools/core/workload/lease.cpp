@@ -107,8 +107,13 @@ class Leases final : public Generator {
 
   void watch_clocks(sim::World& world) const {
     has_clock_fault_ = std::make_shared<bool>(false);
-    for (std::uint32_t id = 0; id < world.node_count(); ++id)
-      *has_clock_fault_ |= world.node(sim::NodeId{id}).clock().drift_ppm() != 0;
+    for (std::uint32_t id = 0; id < world.node_count(); ++id) {
+      const sim::Clock clock =
+          world.node(sim::NodeId{id}).clock();  // A copy, whose reads do not count.
+      *has_clock_fault_ |=
+          clock.drift_ppm() != 0 ||
+          clock.wall() != sim::WallTime{sim::Clock::kWallStart + world.now().time_since_epoch()};
+    }
     world.watch_clocks([flag = has_clock_fault_](const sim::Node&) { *flag = true; });
   }
 
