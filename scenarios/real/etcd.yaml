@@ -45,7 +45,7 @@ nodes:
     replicas: {state: [python3, -S, clients/etcd.py, "{address}", state], every: 5s, within: 30s}
 clients:
   count: 5
-  timeout: 1s
+  env: {MEMBERS: "{etcd.addresses}"}
   command: [python3, -S, clients/etcd.py, "{etcd.address}", "{settings.watch}"]
 workload: {kind: register, rate: 10/s}
 time: {run: 10s, recover: 1s}

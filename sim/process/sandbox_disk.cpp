@@ -26,16 +26,21 @@ constexpr int kHostInodeBits = 56;
 bool is_spare(const fs::path& file) { return file.parent_path().filename() == kSpareFolder; }
 
 // Removes the entries of `folder` that are on `device`, which leaves mounts and their parents.
-void clear_folder(const std::string& folder, dev_t device) {
+void clear_folder(const Sandbox& sandbox, const std::string& folder, dev_t device) {
   std::error_code ignored;
   for (const auto& entry : fs::directory_iterator(folder, ignored)) {
     const struct stat status = link_status(entry.path());
     if (status.st_dev != device || entry.path().filename() == kSpareFolder) continue;
     if (S_ISDIR(status.st_mode)) {
       ::chmod(entry.path().c_str(), status.st_mode | S_IRWXU);
-      clear_folder(entry.path(), device);
+      clear_folder(sandbox, entry.path(), device);
     }
-    fs::remove(entry.path(), ignored);
+    const auto spare = sandbox.spared_folders.find({device, status.st_ino});
+    if (spare != sandbox.spared_folders.end() && fs::is_empty(entry.path(), ignored)) {
+      fs::rename(entry.path(), spare->second, ignored);
+    } else {
+      fs::remove(entry.path(), ignored);
+    }
   }
 }
 
@@ -82,7 +87,8 @@ void Sandbox::clear_scratch_space() const {
   const auto clear = [this](const char* folder) {
     const struct stat status = link_status(outside_path(folder));
     const bool is_volume = std::ranges::count(files_.volumes, folder, &Volume::path) != 0;
-    if (S_ISDIR(status.st_mode) && !is_volume) clear_folder(outside_path(folder), status.st_dev);
+    if (S_ISDIR(status.st_mode) && !is_volume)
+      clear_folder(*this, outside_path(folder), status.st_dev);
   };
   clear("/dev/shm");
   if (has_image()) return;
@@ -146,7 +152,7 @@ std::uint64_t Sandbox::stored_bytes() const {
 
 bool Sandbox::clear_volumes() const {
   for (const DiskPart& part : disk_parts_) {
-    if (part.source.empty()) clear_folder(reopening_path(part.mount), part.device);
+    if (part.source.empty()) clear_folder(*this, reopening_path(part.mount), part.device);
   }
   return std::ranges::all_of(disk_parts_, &std::string::empty, &DiskPart::source);
 }

@@ -95,6 +95,14 @@ void SavedFiles::count_bytes(std::uint64_t size) {
                      "a node has more than 1 GiB of files and shared memory");
 }
 
+void SavedFiles::pin_folder(const struct stat& real) {
+  for (const auto& [root, device] : roots_) {
+    if (device != real.st_dev) continue;
+    system_.sandbox().spared_folders[{device, real.st_ino}] =
+        root + '/' + std::string(kSpareFolder) + '/' + std::to_string(real.st_ino);
+  }
+}
+
 const Descriptor& SavedFiles::add_description(Descriptor description) {
   const struct stat status = status_of(description);
   if (S_ISDIR(status.st_mode)) pin_folder(status);
@@ -149,8 +157,11 @@ void SavedFiles::restore_entry(const std::string& path, Entry& entry) {
     if (status.st_mode == 0) checked(::link(entry.spare.c_str(), path.c_str()), "restore a file");
     return;
   }
-  if (status.st_mode == 0) {
-    refuse_snapshot_if(pinned_.contains(entry.id), "a branch has removed an open folder");
+  const std::map<FileId, std::string>& pinned = system_.sandbox().spared_folders;
+  if (status.st_mode == 0 && pinned.contains(entry.id)) {
+    refuse_snapshot_if(::rename(pinned.at(entry.id).c_str(), path.c_str()) != 0,
+                       "a branch has removed an open folder");
+  } else if (status.st_mode == 0) {
     checked(::mkdir(path.c_str(), S_IRWXU), "restore a folder");
     const struct stat copy = link_status(path);
     system_.journal().replace_folder(std::exchange(entry.id.second, copy.st_ino), copy);

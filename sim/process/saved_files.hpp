@@ -23,8 +23,8 @@ class SavedFiles {
   /// Saves the position and the flags of an open file description, and its file if that has no
   /// name. Returns the stored descriptor.
   const Descriptor& add_description(Descriptor description);
-  /// Notes that a process refers to a folder. restore() fails if a branch has removed it.
-  void pin_folder(const struct stat& real) { pinned_.insert({real.st_dev, real.st_ino}); }
+  /// Notes that a process refers to a folder. restore() fails if a program has removed it.
+  void pin_folder(const struct stat& real);
   /// Adds a lock of `description`, which is a result of add_description(). Without a `range`, it is
   /// one of flock(2).
   void add_lock(const Descriptor& description, short type, const struct flock* range);
@@ -76,7 +76,6 @@ class SavedFiles {
   std::map<FileId, File> files_;
   std::list<Description> descriptions_;
   std::vector<Lock> locks_;
-  std::set<FileId> pinned_;
   std::set<std::tuple<FileId, std::uint64_t, std::uint64_t>> claimed_;  // With offset and size.
   std::uint64_t size_bytes_ = 0;
 };

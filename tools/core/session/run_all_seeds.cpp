@@ -64,6 +64,7 @@ class SweepRunner {
     many.first = seeds_.range.first;
     many.last = seeds_.range.last;
     many.stride = seeds_.stride;
+    many.block_size = seeds_.block_size;
     if (uses_snapshots()) many.group_size = kSeedsPerTrunk;
     many.processes = session_.flags().jobs;
     many.until = seeds_.until;

@@ -26,7 +26,11 @@ std::optional<SeedChoice> RunFlags::shard_seeds(const Scenario& scenario) const 
   if (replays(scenario) || all.first == all.last) return std::nullopt;
   if (time) {
     if (shard->number > seed_count(all)) return std::nullopt;
-    return SeedChoice{{all.first + shard->number - 1, all.last}, "--shard", {}, shard->count};
+    // The seeds of a trunk stay together, so that they share its snapshot.
+    const bool has_blocks = has_trunk(scenario) && seed_count(all) / kSeedsPerTrunk >= shard->count;
+    const std::uint64_t block = has_blocks ? kSeedsPerTrunk : 1;
+    return SeedChoice{
+        {all.first + (shard->number - 1) * block, all.last}, "--shard", {}, shard->count, block};
   }
   const auto begin_of = [&](std::uint64_t part) {
     const sim::uint128 count = sim::uint128{all.last - all.first} + 1;

@@ -24,7 +24,8 @@ struct SeedChoice {
   std::string source;  ///< e.g. "--seed", "SIM_SEEDS", "the scenario", "default"
   /// The deadline from `--for`. No seed is started after it.
   std::optional<std::chrono::steady_clock::time_point> until = {};
-  std::uint64_t stride = 1;  ///< The distance between consecutive seeds.
+  std::uint64_t stride = 1;      ///< See SweepOptions.
+  std::uint64_t block_size = 1;  ///< Likewise.
 };
 
 /// Selects one of `count` equal parts of a scenario's seeds. `number` starts at 1.

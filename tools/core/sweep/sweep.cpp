@@ -37,11 +37,17 @@ std::uint64_t workers_max() {
   return (limit.rlim_cur - kReserved) / kDescriptorsPerWorker;
 }
 
+// Returns the number of seeds to run, minus one.
+std::uint64_t last_index_of(const SweepOptions& seeds) {
+  const std::uint64_t span = seeds.last - seeds.first, period = seeds.stride * seeds.block_size;
+  return span / period * seeds.block_size + std::min(span % period, seeds.block_size - 1);
+}
+
 // The worker pool. Assigns seeds to workers and buffers the records that arrive out of order.
 class WorkerPool {
  public:
   explicit WorkerPool(const SweepOptions& seeds)
-      : seeds_(seeds), last_index_((seeds.last - seeds.first) / seeds.stride) {
+      : seeds_(seeds), last_index_(last_index_of(seeds)) {
     const std::uint64_t most = std::min(seed_count({0, last_index_}), workers_max());
     workers_.resize(
         std::clamp<std::uint64_t>(static_cast<std::uint64_t>(seeds.processes), 1, most));
@@ -72,7 +78,10 @@ class WorkerPool {
     std::uint64_t end = 0;
   };
 
-  std::uint64_t seed_at(std::uint64_t index) const { return seeds_.first + index * seeds_.stride; }
+  std::uint64_t seed_at(std::uint64_t index) const {
+    const std::uint64_t offset = index % seeds_.block_size;
+    return seeds_.first + (index - offset) * seeds_.stride + offset;
+  }
 
   void start_worker(Worker& worker, bool probes_first) {
     std::vector<int> foreign;

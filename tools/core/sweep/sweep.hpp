@@ -22,8 +22,10 @@ struct WorkerDeath {
 /// The seed range and callbacks of a sweep.
 struct SweepOptions {
   std::uint64_t first = 1;
-  std::uint64_t last = 1;    ///< inclusive; at least `first`
-  std::uint64_t stride = 1;  ///< the distance between consecutive seeds
+  std::uint64_t last = 1;  ///< inclusive; at least `first`
+  /// The seeds from `first` on form blocks of `block_size`, of which one in `stride` is run.
+  std::uint64_t stride = 1;
+  std::uint64_t block_size = 1;
   /// Where that keeps no worker idle, the seeds 1 to `group_size` go to one worker, and so on. A
   /// deadline may then leave gaps between the seeds that have run.
   std::uint64_t group_size = 1;
