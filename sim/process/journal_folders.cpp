@@ -128,8 +128,7 @@ void Journal::undo(const FolderChange& change) const {
   const std::string& path = entry.path();
   if (path.empty()) return;
   if (change.renamed_from.empty()) {
-    std::error_code ignored;
-    std::filesystem::remove_all(path, ignored);
+    sandbox_.remove_tree(path);
   } else {
     const unsigned flags = change.is_exchange ? RENAME_EXCHANGE : 0;
     const WritableEntry source(sandbox_, change.renamed_from);

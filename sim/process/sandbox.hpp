@@ -95,9 +95,11 @@ class Sandbox {
   /// The files that have a link in kSpareFolder, and the folders that hold it, with their paths at
   /// the time of the snapshot.
   std::map<FileId, std::string> spared_files;
-  /// The folders to which a saved process refers, each with a path in kSpareFolder. A wipe moves
-  /// them there, because a removed folder cannot be restored.
+  /// The folders to which a saved process refers, each with a path in kSpareFolder. remove_tree()
+  /// moves them there, because a removed folder cannot be restored.
   std::map<FileId, std::string> spared_folders;
+  /// Removes the file or folder at the outside `path`, except for mounts and their parents.
+  void remove_tree(const std::string& path) const;
   /// Returns `path`, which the kernel gives for an open file. If an earlier branch has removed the
   /// file, the kernel calls it deleted, and this returns the path that it has now.
   std::string restored_path(FileId file, const std::string& path) const;

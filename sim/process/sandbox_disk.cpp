@@ -29,18 +29,8 @@ bool is_spare(const fs::path& file) { return file.parent_path().filename() == kS
 void clear_folder(const Sandbox& sandbox, const std::string& folder, dev_t device) {
   std::error_code ignored;
   for (const auto& entry : fs::directory_iterator(folder, ignored)) {
-    const struct stat status = link_status(entry.path());
-    if (status.st_dev != device || entry.path().filename() == kSpareFolder) continue;
-    if (S_ISDIR(status.st_mode)) {
-      ::chmod(entry.path().c_str(), status.st_mode | S_IRWXU);
-      clear_folder(sandbox, entry.path(), device);
-    }
-    const auto spare = sandbox.spared_folders.find({device, status.st_ino});
-    if (spare != sandbox.spared_folders.end() && fs::is_empty(entry.path(), ignored)) {
-      fs::rename(entry.path(), spare->second, ignored);
-    } else {
-      fs::remove(entry.path(), ignored);
-    }
+    if (link_status(entry.path()).st_dev == device && entry.path().filename() != kSpareFolder)
+      sandbox.remove_tree(entry.path());
   }
 }
 
@@ -50,6 +40,21 @@ struct stat link_status(const std::string& path) {
   struct stat status {};
   ::lstat(path.c_str(), &status);
   return status;
+}
+
+void Sandbox::remove_tree(const std::string& path) const {
+  const struct stat status = link_status(path);
+  if (S_ISDIR(status.st_mode)) {
+    ::chmod(path.c_str(), status.st_mode | S_IRWXU);
+    clear_folder(*this, path, status.st_dev);
+  }
+  std::error_code ignored;
+  const auto spare = spared_folders.find({status.st_dev, status.st_ino});
+  if (spare != spared_folders.end() && fs::is_empty(path, ignored)) {
+    fs::rename(path, spare->second, ignored);
+  } else {
+    fs::remove(path, ignored);
+  }
 }
 
 void Sandbox::find_devices() {

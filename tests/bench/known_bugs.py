@@ -30,6 +30,7 @@ BUGS = {
     'etcd 15220': Symptom(('WCH003',), ('watch: progress',)),
     'etcd 18089': Symptom(('WCH001',), ('operate',), ('watch: progress',)),
     'etcd 19179': Symptom(('WCH001',), ('operate',), ('watch: progress',)),
+    'etcd 20221': Symptom(('WCH002',), (), ('watch: progress',)),
     'etcd 20418': Symptom(STALE, ('pause',)),
     'NATS deposed leader': Symptom(('replicas-agree', 'set'), (), ('crash', 'bit_flip')),
     'NATS 7549': Symptom(('replicas-agree', 'set'), ('bit_flip',)),
@@ -41,7 +42,7 @@ Release = collections.namedtuple('Release', 'scenario package version source bug
 RELEASES = {f'{each.scenario}-{each.version}': each for each in (
     Release('etcd', 'etcd', '3.4.16', 'conda-forge', ('etcd 14370',)),
     Release('etcd', 'etcd-server', '3.4.23', 'bookworm', ('etcd 15220', 'etcd 18089')),
-    Release('etcd', 'etcd-server', '3.5.16', 'trixie', ('etcd 19179', 'etcd 20418')),
+    Release('etcd', 'etcd-server', '3.5.16', 'trixie', ('etcd 19179', 'etcd 20221', 'etcd 20418')),
     Release('etcd', 'etcd-server', '3.5.30', 'sid'),
     Release('nats', 'nats-server', '2.9.10', 'bookworm', ('NATS deposed leader',)),
     Release('nats', 'nats-server', '2.10.27', 'trixie'),
