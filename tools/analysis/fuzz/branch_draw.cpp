@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/faults/kinds.hpp"
+#include "sim/faults/operate.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -34,6 +35,25 @@ void draw_slow_network(const Chooser& choose, const FaultSpace& space, sim::Time
   slow.id = "t0";
   slow.at = std::chrono::ceil<milliseconds>(begin);
   slow.fault = sim::slow_fault(sim::Distribution::uniform(delay / 4, delay), sim::Links::all());
+}
+
+// A command that the scenario repeats, such as a compaction, is routine. Its effect depends on the
+// state that it meets, so it runs often, and overlaps the faults.
+void draw_maintenance(const Chooser& choose, const Scenario& base, sim::Duration unit,
+                      Scenario& scenario) {
+  std::size_t count = 0;
+  for (const sim::RandomFaults& generator : base.random_faults) {
+    if (!generator.repeated || generator.repeated->kind() != sim::kOperateKind) continue;
+    for (sim::Duration at = *scenario.branch.at;;) {
+      const std::string id = std::to_string(++count);
+      at += choose.between(id, unit / 10, unit / 2);
+      if (at >= scenario.run_time) break;
+      sim::PlannedFault& command = scenario.faults.emplace_back();
+      command.id = "m/" + id;
+      command.at = sim::Time{at};
+      command.fault = generator.repeated;
+    }
+  }
 }
 
 }  // namespace
@@ -86,12 +106,18 @@ void draw_branch(const Chooser& choose, const FuzzTemplate& base, FaultSpace spa
   scenario.branch.at = point.time_since_epoch();
   if (!base.is_fixed("time.recover"))
     scenario.recovery_time = std::max<sim::Duration>(unit / 20, milliseconds(20));
+  const bool has_maintenance =
+      std::ranges::count(space.faults, sim::kOperateKind, &protocols::FuzzFault::kind) != 0 &&
+      trunk.chance("maintenance", 40);
   leave_trunk();
   const Episode episode = draw_episode(choose / "faults", "f1", space, point, scenario.faults);
   scenario.faults.insert(scenario.faults.end(), episode.faults.begin(), episode.faults.end());
   const sim::Duration tail =
       scenario.traits().has_twin ? unit : unit / choose.number("tail_divisor", {1, 4, 4, 10});
   scenario.run_time = std::chrono::ceil<milliseconds>(episode.end + tail).time_since_epoch();
+  if (!has_maintenance) return;
+  draw_maintenance(choose / "maintenance", base.scenario, unit, scenario);
+  std::ranges::stable_sort(scenario.faults, {}, &sim::PlannedFault::at);
 }
 
 }  // namespace ordeal::tools

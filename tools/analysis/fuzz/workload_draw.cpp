@@ -50,8 +50,9 @@ void draw_mix(const Chooser& choose, const FuzzTemplate& base,
     if (contains(base.spec->clients.unsupported_functions, name)) continue;
     if (adds_operations ? contains(left_out, name) : mix[name] == 0) continue;
     // The first two are the essential operations, such as read and write.
-    const auto weight = weights.size() < 2 ? choose.number(name, {1, 2, 2, 5, 12})
-                                           : choose.number(name, {0, 0, 1, 2});
+    const auto weight = weights.size() < 2               ? choose.number(name, {1, 2, 2, 5, 12})
+                        : scenario.traits().has_start_up ? choose.number(name, {0, 1, 2, 5})
+                                                         : choose.number(name, {0, 0, 1, 2});
     total += weights[name] = static_cast<int>(weight);
   }
   if (weights.empty()) return;
