@@ -4,6 +4,7 @@
 
 #include "sim/core/qualified_name.hpp"
 #include "sim/faults/fault_text.hpp"
+#include "sim/faults/operate.hpp"
 #include "sim/faults/registry.hpp"
 #include "tools/analysis/fuzz/fuzzer.hpp"
 #include "tools/core/run/program_coverage.hpp"
@@ -17,6 +18,7 @@
 namespace ordeal::tools {
 namespace {
 
+constexpr const char* kCommandsCategory = "commands";
 constexpr const char* kFailpointsCategory = "failpoints";
 constexpr const char* kFaultsCategory = "faults";
 constexpr const char* kPropertiesCategory = "properties";
@@ -123,6 +125,11 @@ Coverage reached_in(const Fuzzer& fuzzer, const Scenario& scenario, const RunRes
   if (scenario.traits().runs_processes) add_log_patterns(scenario, result, coverage);
   for (const sim::FaultRecord& fault : result.faults) {
     if (fault.has_acted) coverage[kFaultsCategory][fault.kind] = true;
+    const auto planned = std::ranges::find(scenario.faults, fault.id, &sim::PlannedFault::id);
+    if (fault.kind != sim::kOperateKind || planned == scenario.faults.end()) continue;
+    for (const auto& [key, value] : planned->fault->fields()) {
+      if (key == "command") coverage[kCommandsCategory][value] |= fault.has_acted;
+    }
   }
   for (const protocols::Property& property : result.protocol.properties) {
     if (property.kind != protocols::PropertyKind::sometimes) continue;
@@ -139,6 +146,7 @@ std::string coverage_text(const Fuzzer& fuzzer, const Coverage& coverage,
        {std::tuple(kFailpointsCategory, "failpoint", "failpoints never reached"),
         {kPropertiesCategory, "`sometimes` condition", "`sometimes` properties never true"},
         {kSettingsCategory, "setting value", "settings never used"},
+        {kCommandsCategory, "command", "commands that never succeeded"},
         {kFaultsCategory, "fault kind", "faults that never took effect"}}) {
     const auto items = coverage.find(category);
     if (items == coverage.end()) continue;

@@ -86,7 +86,8 @@ void CandidateRunner::each(std::uint64_t count, const Make& make,
   }
 }
 
-// A snapshot can only reject a candidate. One that fails is run again from its start.
+// A snapshot can only reject a candidate. One that fails is run again from its start, and so is the
+// first, which tests the snapshot.
 RunRecord CandidateRunner::run(const Scenario& candidate, sim::StackPool& stacks) {
   if (!cause_.admits(candidate) ||
       (!rejected_.empty() && rejected_.contains(resolved_text(candidate))))
@@ -96,8 +97,12 @@ RunRecord CandidateRunner::run(const Scenario& candidate, sim::StackPool& stacks
   const auto summarize = [&](const RunResult& result) { return record_of(candidate, result); };
   const std::optional<RunRecord> branch =
       branches_ ? branches_->run(candidate, spec(), options, summarize) : std::nullopt;
-  if (branch && !cause_.identity().is_reproduced_by(*branch)) return *branch;
-  return cause_.run_with_controls(candidate, stacks);
+  if (branch && runs_ > 0 && branch->verdict != RunVerdict::broken &&
+      !cause_.identity().is_reproduced_by(*branch))
+    return *branch;
+  RunRecord record = cause_.run_with_controls(candidate, stacks);
+  if (branch && branch->digest != record.digest) branches_->disable();
+  return record;
 }
 
 bool CandidateRunner::is_plausible(const Scenario& candidate) {

@@ -178,7 +178,11 @@ void prepare_twin_run(ParseContext& context, const Fields& fields, const Deploym
   check_twin_groups(context, deployment, *twin.find("nodes"));
   check_twin_program(document, deployment, twin);
   fix_delay(document, twin, fields.find("network"), "latency", scenario.network.latency);
-  fix_delay(document, twin, fields.find("disk"), "sync", scenario.disk.sync_latency);
+  // A server that waits for its disk would see the next command later than its counterpart.
+  const Value* disk = fields.find("disk");
+  if (disk == nullptr || disk->find("sync") == nullptr)
+    scenario.disk.sync_latency = sim::Distribution::constant(std::chrono::microseconds(10));
+  fix_delay(document, twin, disk, "sync", scenario.disk.sync_latency);
   if (fields.find("thread_pauses") == nullptr) scenario.has_random_thread_pauses = false;
 }
 

@@ -151,6 +151,14 @@ class DeploymentProperties final : public PropertyRecorder {
     for (const auto& [name, error] : state_->command_errors) {
       if (error) warnings.push_back({"EVD027", "no " + name + " command succeeded: " + *error});
     }
+    const auto has_wrong_clock = [this](sim::NodeId id) {
+      return sim::Clock(world_.node(id).clock()).wall() !=
+             sim::WallTime{sim::Clock::kWallStart + world_.now().time_since_epoch()};
+    };
+    if (state_->workload() == "lease" && std::ranges::any_of(servers_, has_wrong_clock)) {
+      warnings.push_back(
+          {"EVD048", "early expiry (LSE004) was not checked after the first clock fault"});
+    }
     assertions_.add_warnings(warnings);
     if (tests_) tests_->add_warnings(warnings);
     if (twin_) twin_->add_warnings(warnings);

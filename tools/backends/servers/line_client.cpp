@@ -2,6 +2,7 @@
 
 #include "sim/sync.hpp"
 #include "tools/backends/servers/deployment_state.hpp"
+#include "tools/core/scenario/parsers.hpp"
 #include "tools/core/support/exit_code.hpp"
 #include "tools/core/support/text.hpp"
 #include "tools/core/workload/commands.hpp"
@@ -15,8 +16,14 @@ using protocols::Outcome;
 
 // Returns the text after `ok`, or nil. A suffix such as " @db1:6379" is not part of it, but free
 // text may contain " @" too.
-protocols::Value command_result(std::string line, const std::string& served_by) {
-  if (!served_by.empty() && has_only_word_characters(served_by, "-_.:"))
+protocols::Value command_result(std::string line, const std::string& served_by,
+                                const Deployment& deployment) {
+  const auto is_named = [&](const NodeGroup& group) {
+    const std::string host = served_by.substr(0, served_by.find(':'));
+    return host == group.name || contains(group.nodes, host) || contains(group.aliases, host);
+  };
+  if (has_only_word_characters(served_by, "-_.:") &&
+      (std::ranges::count(served_by, '.') == 3 || std::ranges::any_of(deployment.groups, is_named)))
     line.resize(line.rfind(" @"));
   const std::size_t begin = line.find_first_not_of(" \t", std::string_view("ok").size());
   return begin == std::string::npos ? protocols::Value() : line.substr(begin);
@@ -100,7 +107,7 @@ class LineClient final : public protocols::Client {
       const std::string line = std::exchange(responses_, {}).front();
       Outcome outcome = parse_response(operation, invocation.function, line, has_text_values_);
       if (state_->deployment().twin && outcome.type == protocols::OutcomeType::ok)
-        outcome.result = command_result(line, outcome.served_by);
+        outcome.result = command_result(line, outcome.served_by, state_->deployment());
       return outcome;
     }
     if (!status_) return Outcome::in_doubt("timeout");

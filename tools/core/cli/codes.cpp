@@ -63,6 +63,7 @@ constexpr CodeText kRunAndCommandCodes[] = {
     {"EVD044", "a sweep could not use a snapshot, and repeated the start-up"},
     {"EVD045", "a run from a snapshot differed from the same run without it"},
     {"EVD047", "a twin run ended its comparison early, or compared too little"},
+    {"EVD048", "a clock fault turned off the check that leases last for their TTL"},
     {"EVD050", "the checker tests only necessary conditions, and can miss violations"},
     {"RUN001", "no such run is saved, or its folder cannot be read"},
     {"RUN002", "the run does not fail, so there is nothing to keep or shrink"},

@@ -79,9 +79,17 @@ std::string RunSession::overrides_text() const {
   return text;
 }
 
-std::vector<std::uint64_t> RunSession::timed_results(const Scenario& scenario) const {
+// The seeds of the day are not those of any shard with `--seeds`, so its results count too.
+std::vector<std::uint64_t> RunSession::timed_results(const Scenario& scenario) {
   if (flags_.seeds) return {};
-  return shard_results_.timed_seeds(origin_of(scenario));
+  std::vector<std::uint64_t> seeds = shard_results_.seeds(origin_of(scenario), true);
+  if (!seeds.empty() || !flags_.time ||
+      flags_.seeds_for(scenario).range.first != flags_.daily_seeds.first)
+    return seeds;
+  seeds = shard_results_.seeds(origin_of(scenario), false);
+  if (!seeds.empty() && seeds.back() - seeds.front() >= seeds.size())
+    warn("--results lacks some seeds of " + scenario.name + "; repeat --seeds to run those");
+  return seeds;
 }
 
 RunOrigin RunSession::origin_of(const Scenario& scenario) const {

@@ -65,7 +65,7 @@ class RunSession {
   ShardResults& shard_results() { return shard_results_; }
   /// Returns the seeds of `scenario` that shards have run with `--for`, in ascending order. Empty
   /// if this command specifies the seeds itself.
-  std::vector<std::uint64_t> timed_results(const Scenario& scenario) const;
+  std::vector<std::uint64_t> timed_results(const Scenario& scenario);
   /// Returns the scenario hash, overrides and sim version that identify this session's runs of
   /// `scenario`.
   RunOrigin origin_of(const Scenario& scenario) const;

@@ -6,6 +6,7 @@
 #include <stdexcept>
 
 #include "sim/trace/trace.hpp"
+#include "tools/core/run/program_coverage.hpp"
 #include "tools/core/support/numbers.hpp"
 
 namespace ordeal::tools {
@@ -86,7 +87,10 @@ void ShardWriter::add(const RunOrigin& origin, const RunRecord& record, bool nee
   const bool fits = !block_.empty() && block_.size() < kBlockRunsMax && origin == origin_ &&
                     record.determinism == block_.front().determinism;
   if (!is_plain) return write(origin, to_json(record));
-  if (!fits) flush();
+  // The first run of a block gets all of its coverage.
+  if (!fits || record.coverage.contains(kFunctionsCategory) ||
+      record.coverage.contains(kLogPatternsCategory))
+    flush();
   origin_ = origin;
   block_.push_back(record);
 }
@@ -142,11 +146,11 @@ void ShardResults::add_line(const Json& json, Line line) {
   lines_.push_back(line);
 }
 
-std::vector<std::uint64_t> ShardResults::timed_seeds(const RunOrigin& origin) const {
+std::vector<std::uint64_t> ShardResults::seeds(const RunOrigin& origin, bool only_timed) const {
   std::vector<std::uint64_t> seeds;
   if (!has(origin)) return seeds;
   for (const auto& [seed, line] : runs_.at(origin)) {
-    if (lines_[line].is_timed) seeds.push_back(seed);
+    if (lines_[line].is_timed || !only_timed) seeds.push_back(seed);
   }
   return seeds;
 }

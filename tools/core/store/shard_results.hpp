@@ -61,8 +61,8 @@ class ShardResults {
 
   /// Returns true if any indexed run has this origin.
   bool has(const RunOrigin& origin) const { return runs_.contains(origin); }
-  /// Returns the seeds that were run with `--for`, in ascending order.
-  std::vector<std::uint64_t> timed_seeds(const RunOrigin& origin) const;
+  /// Returns the seeds in ascending order: all, or only those that were run with `--for`.
+  std::vector<std::uint64_t> seeds(const RunOrigin& origin, bool only_timed) const;
   /// Returns the record of that run. The first run of a block has the sums of the whole block, so
   /// returns nullopt if the block extends beyond `sweep`, or if the run is not indexed. Throws
   /// std::runtime_error if its file has changed since it was indexed.
