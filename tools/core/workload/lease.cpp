@@ -65,7 +65,7 @@ class Leases final : public Generator {
     return reads;
   }
 
-  // No time to live holds if a server's clock may be fast, which -1 tells the checker.
+  // After a clock fault, an absent lease is recorded as -1, so that the checker skips its TTL.
   checkers::Value output(checkers::HistoryBuilder& history, const protocols::Operation& operation,
                          const protocols::Outcome& outcome) const override {
     const checkers::Value result = recorded_output(history, operation, outcome);
