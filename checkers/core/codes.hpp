@@ -173,6 +173,7 @@ namespace ordeal::checkers {
        "a lease was renewed or reported alive after it had ended")                                 \
   CODE(kLeaseExpiredEarly, "LSE004", "early expiry",                                               \
        "a lease ended before its time to live had passed")                                         \
+  CODE(kLeasePhantom, "LSE005", "phantom", "a lease or its key was found that nothing created")    \
   CODE(kTooLittleEvidence, "EVD001", "too little evidence",                                        \
        "the history says nothing about an operation")
 

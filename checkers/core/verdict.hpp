@@ -121,8 +121,8 @@ struct Report {
   /// is invalid. `culprit` is the member to highlight as impossible.
   std::vector<OperationId> witness;
   std::optional<OperationId> culprit;
-  /// True if removing any one member, other than the writer of an observed value, makes the witness
-  /// valid. False if the budget ran out while shrinking.
+  /// True if removing any one member, other than the writer of an observed value or a likely cause,
+  /// makes the witness valid. False if the budget ran out while shrinking.
   bool witness_is_minimal = false;
   std::vector<std::string> reasons;  ///< the explanation, one sentence each; numbered when shown
   /// The operations called T1, T2, ... in the reasons, and the edges of a cycle. Each edge starts

@@ -7,7 +7,7 @@ namespace ordeal::checkers {
 namespace {
 
 // Checks one lease by comparing all pairs of its operations. Only members have results, but any
-// operation of the history may excuse an early end.
+// operation of the history may excuse an early end, or create the lease or its key.
 class ReferenceLease {
  public:
   ReferenceLease(const History& history, const VerdictClaim& claim)
@@ -16,7 +16,13 @@ class ReferenceLease {
   void add(const Operation& operation, bool is_member) {
     if (is(operation, "revoke") && may_have_happened(operation, claim_))
       first_excuse_ = std::min(first_excuse_, operation.invoke_event);
-    if (!operation.is_ok() || !operation.output.is_integer()) return;
+    const bool has_result = operation.is_ok() && operation.output.is_integer();
+    if (is(operation, "grant") && may_have_happened(operation, claim_))
+      first_grant_ = std::min(first_grant_, operation.invoke_event);
+    if (is(operation, "attach") && may_have_happened(operation, claim_) &&
+        (!has_result || operation.output.as_integer() > 0))
+      first_attach_ = std::min(first_attach_, operation.invoke_event);
+    if (!has_result) return;
     if (operation.output.as_integer() < 0)
       first_excuse_ = std::min(first_excuse_, operation.complete_event);
     if (!is_member) return;
@@ -29,7 +35,12 @@ class ReferenceLease {
                return precedes(*end, *other) || is_too_early(*end, *other);
              });
     };
-    return std::ranges::any_of(present_, is_contradicted) ||
+    const auto is_phantom = [&](const Operation* each) {
+      return each->complete_event < first_grant_ ||
+             (is(*each, "lookup") && each->complete_event < first_attach_);
+    };
+    return std::ranges::any_of(present_, is_phantom) ||
+           std::ranges::any_of(present_, is_contradicted) ||
            std::ranges::any_of(absent_, is_contradicted);
   }
 
@@ -60,6 +71,7 @@ class ReferenceLease {
   const History& history_;
   const VerdictClaim& claim_;
   EventNumber first_excuse_ = kNever;  // a revocation begins, or a clock fault is reported
+  EventNumber first_grant_ = kNever, first_attach_ = kNever;
   std::vector<const Operation*> present_, absent_;
 };
 

@@ -116,10 +116,37 @@ class BankCheck : WorkloadCheck {
                  ", which is neither in the first read that adds up nor in any transfer.");
     }
     if (!read.total || *read.total == total_) return;
-    found(kBankWrongTotal, options_.total ? Ids{id} : beside_right_read(id),
-          {opening(id) + " is wrong. Its balances add up to " + decimal_text(*read.total) + '.',
-           "All accounts together hold " + decimal_text(total_) +
-               (options_.total ? "." : " according to most reads, such as the other one here.")});
+    found(kBankWrongTotal, [&] { return wrong_total(read); });
+  }
+
+  Occurrence wrong_total(const Read& read) const {
+    const OperationId id = read.id;
+    Occurrence shown{
+        kBankWrongTotal,
+        options_.total ? Ids{id} : beside_right_read(id),
+        {opening(id) + " is wrong. Its balances add up to " + decimal_text(*read.total) + '.',
+         "All accounts together hold " + decimal_text(total_) +
+             (options_.total ? "." : " according to most reads, such as the other one here.")}};
+    std::optional<OperationId> good;
+    for (const OperationId each : right_reads_) {
+      if (operation(each).complete_event < operation(id).invoke_event) good = each;
+    }
+    if (good) shown.operations = {id, *good};
+    add_races(shown, good, [&](const Operation& first, const Operation& second) {
+      const bool is_first_read = first.function == Function::read;
+      if (!is_first_read && second.function != Function::read) return share_account(first, second);
+      return first.function != second.function &&
+             (is_first_read ? &first : &second) == &operation(id);
+    });
+    return shown;
+  }
+
+  bool share_account(const Operation& transfer, const Operation& other) const {
+    const auto accounts = [this](const Operation& each) {
+      return items(each.input).first(std::min<std::size_t>(items(each.input).size(), 2));
+    };
+    return std::ranges::find_first_of(accounts(transfer), accounts(other)) !=
+           accounts(transfer).end();
   }
 
   void report(std::string_view code, Ids shown, const std::string& why) {

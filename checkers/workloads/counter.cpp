@@ -96,6 +96,7 @@ class CounterCheck : WorkloadCheck {
   bool may_miss_adds(OperationId id) const { return !is_final_.empty() && !is_final_[id]; }
 
   void follow(const Ids& ids) {
+    last_exact_read_.reset();
     Sums certain;   // adds that have completed
     Sums possible;  // adds that have begun and may have taken effect
     each_event(ids, [&](OperationId id, bool begins) {
@@ -130,6 +131,8 @@ class CounterCheck : WorkloadCheck {
       report(*number < bounds.lower ? kCounterTooLow : kCounterTooHigh);
     } else if (!is_final_.empty() && is_final_[id] && !is_sum_of_adds(id, *number)) {
       report(kCounterNoSum);
+    } else if (bounds.lower == bounds.upper) {
+      last_exact_read_ = id;
     }
   }
 
@@ -203,11 +206,16 @@ class CounterCheck : WorkloadCheck {
                          std::to_string(begun) + " more may have taken effect before it ended.",
                      is_no_sum ? "No choice of these makes " + decimal_text(seen) + '.'
                                : "So it had to return " + possible + '.'};
+    if (!too_low) return shown;
+    add_races(shown, last_exact_read_, [&](const Operation& first, const Operation& second) {
+      return Counter::delta_of(first) > 0 && Counter::delta_of(second) > 0;
+    });
     return shown;
   }
 
-  std::vector<Sums> certain_at_;  // by operation: the certain sums at its invocation
-  std::vector<bool> is_final_;    // by operation; empty if no read may miss an add
+  std::optional<OperationId> last_exact_read_;  // of this key; only one result was possible
+  std::vector<Sums> certain_at_;                // by operation: the certain sums at its invocation
+  std::vector<bool> is_final_;                  // by operation; empty if no read may miss an add
   bool has_final_result_ = false;
 };
 

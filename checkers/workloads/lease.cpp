@@ -33,7 +33,8 @@ class LeaseCheck : WorkloadCheck {
                        &is_lease_operation,
                        "a lease has a key, and grant, renew, alive, revoke, attach and lookup, "
                        "which return integers",
-                       {kLeaseRevived, kLeaseKeySurvived, kLeaseStaleRenewal, kLeaseExpiredEarly},
+                       {kLeaseRevived, kLeaseKeySurvived, kLeaseStaleRenewal, kLeaseExpiredEarly,
+                        kLeasePhantom},
                        "a lease must not be used after its end"}) {}
 
   Report run() {
@@ -64,6 +65,7 @@ class LeaseCheck : WorkloadCheck {
                     " may have been granted twice: give each grant a key of its own");
     }
     for (const OperationId id : ids) uses_ += saw_alive(id) && call(id) != LeaseCall::grant;
+    check_creation(ids);
     const std::optional<End> end = first_end(ids);
     if (!end) return;
     for (const OperationId id : ids) {
@@ -73,6 +75,25 @@ class LeaseCheck : WorkloadCheck {
       if (saw_alive(id)) report_use_after(*end, id);
     }
     check_expiry(ids, *end);
+  }
+
+  // A lease needs a grant, and a key needs an attach that was not refused.
+  void check_creation(const Ids& ids) {
+    bool may_be_granted = false, may_be_attached = false;
+    each_event(ids, [&](OperationId id, bool begins) {
+      if (begins && may_have_happened(operation(id))) {
+        may_be_granted |= call(id) == LeaseCall::grant;
+        may_be_attached |= call(id) == LeaseCall::attach && (!has_result(id) || saw_alive(id));
+      }
+      if (begins || !saw_alive(id)) return;
+      if (!may_be_granted) {
+        found(kLeasePhantom, {id},
+              {text(id) + " found the lease.", "No grant that may have succeeded had begun."});
+      } else if (call(id) == LeaseCall::lookup && !may_be_attached) {
+        found(kLeasePhantom, {id},
+              {text(id) + " found the key.", "No attach that may have succeeded had begun."});
+      }
+    });
   }
 
   // An operation that shows that the lease has ended.
@@ -114,12 +135,14 @@ class LeaseCheck : WorkloadCheck {
     const bool is_lookup = call(id) == LeaseCall::lookup;
     // These have a code of their own, because many servers answer them without a quorum.
     const bool is_keep_alive = call(id) == LeaseCall::renew || call(id) == LeaseCall::alive;
+    const bool may_have_lost_key = !is_lookup && call(end.id) == LeaseCall::lookup;
     found(is_lookup       ? kLeaseKeySurvived
           : is_keep_alive ? kLeaseStaleRenewal
                           : kLeaseRevived,
           {id, end.id, end.existed},
           {end_text(end),
-           text(id) + " began after that, and found the " + (is_lookup ? "key." : "lease alive.")});
+           text(id) + " began after that, and found the " + (is_lookup ? "key." : "lease alive.") +
+               (may_have_lost_key ? " Either the lease came back, or its key was lost." : "")});
   }
 
   // The server starts its timer after the request began, and the lease ended before `end` returned.

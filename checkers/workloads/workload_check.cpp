@@ -158,4 +158,39 @@ std::string WorkloadCheck::process_label(OperationId id) const {
   return "operation " + std::to_string(id) + " by " + history_.process_text(operation(id).process);
 }
 
+// An operation with an unknown outcome would overlap all later ones, so it is left out.
+void WorkloadCheck::add_races(
+    Occurrence& shown, std::optional<OperationId> good,
+    const std::function<bool(const Operation&, const Operation&)>& conflict) const {
+  constexpr std::size_t kCandidatesMax = 1000, kPairsMax = 2;
+  const Operation& wrong = operation(shown.operations.front());
+  Ids candidates;  // The latest first.
+  for (auto id = static_cast<OperationId>(history_.operations().size());
+       id-- > 0 && candidates.size() < kCandidatesMax;) {
+    const Operation& each = operation(id);
+    if (each.is_ok() && each.key == wrong.key && each.invoke_event < wrong.complete_event &&
+        (!good || each.complete_event > operation(*good).invoke_event))
+      candidates.push_back(id);
+  }
+  std::vector<std::pair<OperationId, OperationId>> pairs;
+  for (auto later = candidates.begin(); later != candidates.end(); ++later) {
+    for (auto earlier = later + 1; earlier != candidates.end(); ++earlier) {
+      if (operation(*later).invoke_event < operation(*earlier).complete_event &&
+          conflict(operation(*earlier), operation(*later)))
+        pairs.emplace_back(*earlier, *later);
+    }
+  }
+  if (pairs.empty()) return;
+  Sentence hint("A likely cause: ");
+  if (good) hint = hint + "after " + text(*good) + ", which was right, ";
+  for (std::size_t i = std::min(pairs.size(), kPairsMax); i-- > 0;) {
+    const auto [earlier, later] = pairs[i];
+    shown.operations.insert(shown.operations.end(), {earlier, later});
+    hint = hint + text(earlier) + " overlapped " + text(later) + (i > 0 ? ", and " : "");
+  }
+  const std::size_t others = pairs.size() - std::min(pairs.size(), kPairsMax);
+  shown.reasons.push_back(
+      hint + (others == 0 ? "." : ". So did " + count_text(others, "earlier pair") + '.'));
+}
+
 }  // namespace ordeal::checkers

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -104,6 +105,12 @@ class WorkloadCheck {
   /// REQUIRES: `code` is in `WorkloadRules::codes`.
   void found(std::string_view code, const std::function<Occurrence()>& describe);
   void found(std::string_view code, Ids operations, std::vector<Sentence> reasons);
+
+  /// Adds likely causes of the wrong read `shown.operations.front()` to the witness and the
+  /// reasons: the last two pairs of overlapping operations that `conflict`, since the `good` read
+  /// or else since the start.
+  void add_races(Occurrence& shown, std::optional<OperationId> good,
+                 const std::function<bool(const Operation&, const Operation&)>& conflict) const;
 
   /// Adds a warning (EVD050) to a valid report: the checker tests only necessary conditions of its
   /// model. `missed_violation` describes a violation that it misses.

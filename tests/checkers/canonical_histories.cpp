@@ -105,8 +105,10 @@ const Canonical kWorkloads[] = {
     {"watch", "", "WCH006", "0 update 1 7 nil info\n1 watch 1 2 [[2_1_7]_[3_1_7]] ok\n"},
     {"watch", "", "WCH007", "0 update 1 7 3 ok\n1 watch 1 3 [[3_1_7]] ok\n0 update 2 8 2 ok\n"},
     {"lease", "", "LSE001", "0 grant 1 9 9 ok\n0 revoke 1 nil 1 ok\n1 attach 1 nil 1 ok\n"},
-    {"lease", "", "LSE002", "0 grant 1 9 9 ok\n0 revoke 1 nil 1 ok\n1 lookup 1 nil 1 ok\n"},
+    {"lease", "", "LSE002",
+     "0 grant 1 9 9 ok\n0 attach 1 nil 1 ok\n0 revoke 1 nil 1 ok\n1 lookup 1 nil 1 ok\n"},
     {"lease", "", "LSE003", "0 grant 1 9 9 ok\n0 revoke 1 nil 1 ok\n1 renew 1 nil 9 ok\n"},
+    {"lease", "", "LSE005", "0 attach 1 nil 0 ok\n0 grant 1 9 9 ok\n1 lookup 1 nil 1 ok\n"},
     {"long-fork", "", "FRK001",
      "0 txn nil [[:w_1_1]] [[:w_1_1]] ok\n1 txn nil [[:w_2_1]] [[:w_2_1]] ok\n"
      "2 txn nil [[:r_1_nil]_[:r_2_nil]] [[:r_1_1]_[:r_2_nil]] ok\n"

@@ -107,6 +107,16 @@ TEST_CASE("lease: the time to live runs from the start of a request to the end o
   CHECK(after_attach({renewal, {"lookup", -1, 1400, 1499}, kLastLookup}) == "valid");
 }
 
+TEST_CASE("lease: a refused request creates nothing") {
+  const LeaseStep grant = {"grant", 1000, 20, 30}, lookup = {"lookup", 1, 40, 50};
+  CHECK(lease_result({{"attach", 0, 0, 10}, grant, lookup}) == "LSE005");
+  CHECK(lease_result({grant, lookup, {"attach", 1, 51, 60}}) == "LSE005");
+  CHECK(lease_result({{"grant", 0, 0, 10, Completion::fail}, {"renew", 9, 20, 30}}) == "LSE005");
+  CHECK(lease_result(
+            {{"attach", 0, 0, 10, Completion::info}, grant, lookup, kRevocation, kLastLookup}) ==
+        "valid");
+}
+
 TEST_CASE("lease: a history needs a lease that was used, and a request after an end") {
   CHECK(after_attach({{"renew", 1000, 50, 60}}) == "unknown");
   CHECK(after_attach({kRevocation}) == "unknown");
@@ -135,8 +145,8 @@ TEST_CASE("lease: the checker agrees with the reference implementation") {
     }
     results.insert(lease_result(steps));
   }
-  CHECK(results ==
-        std::set<std::string>{"LSE001", "LSE002", "LSE003", "LSE004", "unknown", "valid"});
+  CHECK(results == std::set<std::string>{"LSE001", "LSE002", "LSE003", "LSE004", "LSE005",
+                                         "unknown", "valid"});
 }
 
 }  // namespace ordeal::checkers::testing::lease_test
