@@ -79,14 +79,35 @@ void Transport::send_datagram(std::uint16_t port, SocketAddress to, std::string 
 }
 
 void Transport::stagger(Duration delay_max, const std::string& name) {
-  std::uint64_t count = 0;
+  constexpr std::uint64_t kFirstSegmentsMax = 5;
+  // Delivers the backlog up to its `count`-th segment with data, and keeps any rest deferred.
+  const auto release_first = [this](std::uint64_t endpoint, std::uint64_t count) {
+    auto backlog = deferred_.extract(endpoint);
+    if (!backlog) return;
+    auto& segments = backlog.mapped();
+    auto next = segments.begin();
+    for (; next != segments.end() && count > 0 && !is_paused(); ++next) {
+      count -= next->second.bytes.empty() ? 0 : 1;
+      receive(next->first, next->second);
+    }
+    segments.erase(segments.begin(), next);
+    if (!segments.empty()) deferred_.insert(std::move(backlog));
+  };
+  std::uint64_t number = 0;
   for (const auto& entry : connections_) {
-    const std::string decision = name + "/connection/" + std::to_string(++count);
-    const Duration delay = kernel_.decisions().duration(
+    const std::uint64_t endpoint = entry.first;
+    const std::string decision = name + "/connection/" + std::to_string(++number);
+    const std::string split = decision + "/first_segments";
+    Duration delay = kernel_.decisions().duration(
         Name::parse(decision), Distribution::uniform({}, delay_max), [&] { return decision; });
-    deferred_[entry.first];
-    kernel_.at(kernel_.now() + delay,
-               [this, endpoint = entry.first] { release_deferred(endpoint); });
+    const std::uint64_t count =
+        kernel_.decisions().index(Name::parse(split), kFirstSegmentsMax + 1, [&] { return split; });
+    deferred_[endpoint];
+    if (count != 0) {
+      kernel_.at(kernel_.now() + std::exchange(delay, delay_max),
+                 [=] { release_first(endpoint, count); });
+    }
+    kernel_.at(kernel_.now() + delay, [this, endpoint] { release_deferred(endpoint); });
   }
 }
 

@@ -71,7 +71,8 @@ class Transport {
 
   /// Defers what arrives on each open connection until the decision `<name>/connection/<k>` has
   /// passed, which is at most `delay_max`. A machine that wakes up serves its sockets in no
-  /// particular order.
+  /// particular order. If `.../first_segments` is not 0, only that many segments are delivered
+  /// then, and the rest after `delay_max`, so that the backlogs of connections interleave.
   void stagger(Duration delay_max, const std::string& name);
 
   // For the World

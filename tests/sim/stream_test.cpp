@@ -4,6 +4,8 @@
 
 #include <doctest/doctest.h>
 
+#include <set>
+
 #include "tests/sim/small_world.hpp"
 
 namespace ordeal::sim::tests {
@@ -247,6 +249,28 @@ TEST_CASE("a stream survives a pause of its peer") {
     CHECK(stream.read(9, 1s) == "ping");
     CHECK(echoes(stream));
   });
+}
+
+TEST_CASE("after a staggered pause, a backlog arrives whole or in two parts") {
+  std::set<std::string> first_parts;
+  for (std::uint64_t seed = 1; seed <= 40; ++seed) {
+    WorldOptions options = constant_latency(1ms);
+    options.seed = seed;
+    StreamPair pair(options);
+    pair.serve_echo();
+    pair.run([&](Stream& stream) {
+      REQUIRE(echoes(stream));
+      pair.world.pause(pair.server.id());
+      for (const char* letter : {"a", "b", "c"}) stream.write(letter, 1s);
+      pair.client.sleep(10ms);
+      pair.server.transport().stagger(100ms, "pause");
+      pair.world.resume(pair.server.id());
+      const std::string first = stream.read(9, 1s).value_or("");
+      first_parts.insert(first);
+      CHECK(first + stream.read(9, 1s).value_or("") == "abc");
+    });
+  }
+  CHECK(first_parts == std::set<std::string>{"a", "ab", "abc"});
 }
 
 }  // namespace
