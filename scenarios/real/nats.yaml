@@ -16,6 +16,7 @@ nodes:
         server_name: {name}
         host: {address}
         http_port: 8222
+        accounts { $SYS { users: [{user: admin, password: admin}] } }
         jetstream {
           store_dir: store
           sync_interval: always
@@ -31,6 +32,12 @@ nodes:
       leader: {log: JetStream cluster new stream leader}
     commands:
       step_down: [python3, -S, clients/nats.py, "{address}", step-down]
+      meta_step_down: [python3, -S, clients/nats.py, "{address}", meta-step-down]
+      replace:
+        command: [python3, -S, clients/nats.py, "{address}", remove, "{nats.addresses}"]
+        rejoin:
+          add: [python3, -S, clients/nats.py, "{address}", rename]
+          promote: [python3, -S, clients/nats.py, "{address}", await-replica]
     replicas: {state: [python3, -S, clients/nats.py, "{address}", state]}
   - name: admin
     after: nats

@@ -40,19 +40,19 @@ nodes:
       path.sh: |
         initdb=$(command -v initdb || ls -v /usr/lib/postgresql/*/bin/initdb | tail -n 1)
         PATH=$(dirname "$(realpath "$initdb")"):$PATH
-    setup:
-      - sh
-      - -c
-      - >-
-        . ./path.sh; pg_basebackup --host pg --username postgres
-        --pgdata db --write-recovery-conf --checkpoint fast --no-sync
+      setup.sh: |
+        . ./path.sh
+        # Without keepalives, a standby waits for hours if the primary loses power as it connects.
+        pg_basebackup --dbname 'host=pg user=postgres keepalives_idle=2 keepalives_interval=1' \
+          --pgdata db --write-recovery-conf --checkpoint fast --no-sync
+    setup: [sh, -e, setup.sh]
     command: [sh, -c, ". ./path.sh; exec postgres -D db"]
     stop_signal: SIGINT
     ready: {log: started streaming WAL}
     roles: {standby: {log: entering standby mode}}
 clients: {count: 6, timeout: 1s, command: [python3, -S, clients/postgres.py, "{pg.address}"]}
-workload: {kind: list-append, rate: 20/s}
-time: {run: 8s, recover: 1s}
+workload: {kind: list-append, rate: 80/s}
+time: {run: 6s, recover: 1s}
 faults:
   - {first: 3s, every: 1s..3s, random: [partition, pause, crash, kill], for: 200ms..1s}
 check: [strict-serializable, invariants]

@@ -32,9 +32,10 @@ BUGS = {
     'etcd 19179': Symptom(('WCH001',), ('operate',), ('watch: progress',)),
     'etcd 20221': Symptom(('WCH002',), (), ('watch: progress',)),
     'etcd 20418': Symptom(STALE, ('pause',)),
-    'NATS deposed leader': Symptom(('replicas-agree', 'set'), (), ('crash', 'bit_flip')),
-    'NATS 7549': Symptom(('replicas-agree', 'set'), ('bit_flip',)),
+    'NATS deposed leader': Symptom(('replicas-agree', 'SET001'), (), ('crash', 'bit_flip')),
+    'NATS 7549': Symptom(('replicas-agree', 'SET001'), ('bit_flip',)),
     'PostgreSQL G2-item': Symptom(('strict-serializable',)),
+    'ZooKeeper 4352': Symptom(('linearizable', 'replicas-agree'), ('operate',)),
 }
 
 # `source` is a suite of Debian, or conda-forge.
@@ -50,6 +51,7 @@ RELEASES = {f'{each.scenario}-{each.version}': each for each in (
     Release('postgres', 'postgresql', '12.3', 'conda-forge', ('PostgreSQL G2-item',)),
     Release('postgres', 'postgresql', '13.2', 'conda-forge'),
     Release('postgres', 'postgresql', '18.6', 'conda-forge'),
+    Release('zookeeper', 'libzookeeper-java', '3.8.0', 'bookworm', ('ZooKeeper 4352',)),
     Release('zookeeper', 'libzookeeper-java', '3.9.6', 'sid'),
 )}
 
@@ -104,7 +106,7 @@ def task_clock(path):
 def fuzz(name, options):
     """Searches one release, and prints the results."""
     release = RELEASES[name]
-    environment = {**os.environ, 'PATH': ':'.join(install(release) + [os.environ['PATH']])}
+    path = ':'.join(install(release) + [os.environ['PATH']])  # perf would add a folder, and thereby change the runs.
     jars = ':'.join(map(str, sorted(CACHE.glob(f'{release.package}-{release.version}/usr/share/java/zookeeper*[0-9].jar'), reverse=True)))
     class_path = ['--set', f'nodes.1.env.CLASSPATH=/usr/share/java/slf4j-simple.jar:{jars}'] if jars else []
     verdicts, others, missing, is_over = collections.Counter(), collections.defaultdict(list), list(release.bugs), False
@@ -112,10 +114,10 @@ def fuzz(name, options):
     with tempfile.TemporaryDirectory() as work:
         clock = pathlib.Path(work, 'clock')
         search = subprocess.Popen(
-            ['perf', 'stat', '-x,', '-I', '500', '-e', 'task-clock', '-o', clock, 'sim', 'fuzz',
+            ['perf', 'stat', '-x,', '-I', '500', '-e', 'task-clock', '-o', clock, 'env', f'PATH={path}', 'sim', 'fuzz',
              SCENARIOS / f'{release.scenario}.yaml', '--seeds', f'{options.first_seed}..{options.first_seed + 10**6}',
              '--jobs', '1', '--keep', 'none', '--format', 'jsonl', '--progress', 'none', *class_path],
-            cwd=work, env=environment, stdout=subprocess.PIPE, text=True, start_new_session=True)
+            cwd=work, stdout=subprocess.PIPE, text=True, start_new_session=True)
         for line in search.stdout:
             if is_over:
                 continue
@@ -128,10 +130,10 @@ def fuzz(name, options):
             matches = [bug for bug in release.bugs if has_symptom(run, BUGS[bug])]
             for bug in sorted(set(matches) & set(missing)):
                 missing.remove(bug)
-                print(f'{name}: found {bug} at seed {run["seed"]} after {seconds:.0f} s', flush=True)
+                print(f'{name}: found {bug} at seed {run["seed"]} after {seconds:.0f} s: {run["title"]}', flush=True)
             if not matches and run['verdict'] != 'pass':
                 others[f'{run["verdict"]}, {run.get("title", "")[:70]}'].append(run['seed'])
-            is_over = seconds >= options.seconds or (release.bugs and not missing)
+            is_over = seconds >= options.seconds or (release.bugs and not missing and not options.keep_going)
             if is_over:
                 os.killpg(search.pid, signal.SIGINT)
         search.wait()
@@ -148,6 +150,7 @@ def main():
     parser.add_argument('releases', nargs='*', metavar='RELEASE', help=', '.join(RELEASES))
     parser.add_argument('--seconds', type=int, default=600, help='the processor time of each search')
     parser.add_argument('--first-seed', type=int, default=1)
+    parser.add_argument('--keep-going', action='store_true', help='search until the time limit even if all bugs are found')
     parser.add_argument('--install', action='store_true', help='only install the releases, and print their folders')
     options = parser.parse_args()
     if unknown := set(options.releases) - set(RELEASES):

@@ -1,6 +1,10 @@
-"""zookeeper.py ADDRESS [state]: a register client for the ZooKeeper server at ADDRESS.
+"""zookeeper.py ADDRESS [state | COMMAND ADDRESSES]: a register client for the ZooKeeper server at ADDRESS.
 
 With `state`, the program prints the server's own copy of each register, and ends.
+
+The COMMANDs replace the server by dynamic reconfiguration: `remove` removes it from the ensemble,
+`add` adds it as an observer, and `promote` makes it a participant. They may be repeated. ADDRESSES
+are those of all servers, in the order of their ids.
 
 The variable BEFORE_READ selects the request that precedes each read: `write` (the default), which
 needs a quorum and therefore makes the read linearizable, `sync`, or `nothing`.
@@ -10,9 +14,11 @@ import socket
 import struct
 import sys
 
-CREATE, GET_DATA, SET_DATA, GET_CHILDREN, SYNC = 1, 4, 5, 8, 9
+CREATE, GET_DATA, SET_DATA, GET_CHILDREN, SYNC, RECONFIG = 1, 4, 5, 8, 9, 16
 NO_NODE, BAD_VERSION, NODE_EXISTS = -101, -103, -110
 SESSION_TIMEOUT_MS = 30000
+NULL = -1  # The length of a null string.
+ROLE_AFTER = {"remove": None, "add": "observer", "promote": "participant"}
 
 address, before_read = sys.argv[1], os.environ.get("BEFORE_READ", "write")
 stream = None
@@ -32,8 +38,8 @@ def exchange(link, packet):
     return link.read(int.from_bytes(size, "big"))
 
 
-def connect():
-    link = socket.create_connection((address, 2181)).makefile("rwb")
+def connect(server=address, timeout=None):
+    link = socket.create_connection((server, 2181), timeout).makefile("rwb")
     exchange(link, struct.pack(">iqiqi16x", 0, 0, SESSION_TIMEOUT_MS, 0, 16))
     return link
 
@@ -78,6 +84,25 @@ def perform(operation, key, *values):
         return "ok"
     return "fail"
 
+
+def reconfigure(role, addresses):
+    """Gives the server `role`, or removes it if that is None. The request goes to another server."""
+    global stream
+    others = [each for each in addresses if each != address]
+    stream = connect(others[os.urandom(1)[0] % len(others)], timeout=1)
+    server_id = str(addresses.index(address) + 1)
+    configuration = dict(line.split("=") for line in read("/zookeeper/config")[0].split())
+    entry = configuration.get("server." + server_id)
+    if (entry and entry.partition(";")[0].split(":")[3]) == role:
+        return
+    joining, leaving = (f"server.{server_id}={address}:2888:3888:{role};2181", NULL) if role else (NULL, server_id)
+    # The version makes the server reject a delayed request from an earlier attempt.
+    version = struct.unpack(">ii", int(configuration["version"], 16).to_bytes(8, "big"))
+    call(RECONFIG, joining, leaving, NULL, *version)
+
+
+if sys.argv[2:] and sys.argv[2] in ROLE_AFTER:
+    sys.exit(reconfigure(ROLE_AFTER[sys.argv[2]], sys.argv[3].split(",")))
 
 if "state" in sys.argv[2:]:
     stream, before_read = connect(), "nothing"
