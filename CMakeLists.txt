@@ -160,6 +160,8 @@ ordeal_command(open NEEDS commands/reference analysis/failure)
 ordeal_command(record NEEDS commands/check backends/record)
 ordeal_command(replay NEEDS commands/reference analysis/shrink)
 ordeal_command(schema ENTRY tools::scenario_keys_markdown/0)
+ordeal_command(shell NEEDS commands/reference sim/process
+  ENTRY tools::debug_traced_programs/2 tools::export_core/1 tools::export_files/1)
 ordeal_command(teach NEEDS commands/learn)  # It starts `sim learn` for each submission.
 ordeal_command(trace NEEDS commands/reference analysis/export)
 ordeal_command(ui NEEDS analysis/campaign analysis/failure)

@@ -37,6 +37,7 @@ nav:
       - how_to/search_strategies.md
       - how_to/fuzzing.md
       - how_to/bugs_found.md
+      - how_to/debug_a_failure.md
       - how_to/web_interface.md
       - how_to/gray_failures.md
       - how_to/open_loop_load.md

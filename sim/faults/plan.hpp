@@ -80,6 +80,11 @@ class FaultDriver {
   /// Heals all active faults now and prevents any more from starting. Used for the recovery phase
   /// of a run.
   void end_all();
+  /// Keeps the active faults for ever, and prevents any more from starting.
+  void freeze() {
+    stopped_ = true;
+    due_.clear();
+  }
   /// Heals all active faults now, and skips those that are due within `span`.
   void suspend(Duration span);
   /// Injects an unplanned fault now, ignoring its start time and trigger. Set `mid_event` if a node

@@ -132,6 +132,8 @@ const std::set<Executable>& Host::executables() const { return system_->executab
 
 PauseSummary Host::pauses() const { return system_->pauses().summary(); }
 
+std::optional<CrashedThread> Host::take_crash() { return std::exchange(system_->last_crash, {}); }
+
 std::vector<std::string> Host::busy_loops() const { return system_->busy_loops().descriptions(); }
 
 std::string address_text(NodeId node) { return IpAddress::of(node, true).text(); }

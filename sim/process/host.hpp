@@ -15,6 +15,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -135,6 +136,12 @@ struct Frame {
   std::string line;      ///< E.g. "server.c:12". Empty without debugging information.
 };
 
+/// The thread at which a process crashed.
+struct CrashedThread {
+  std::string thread;        ///< Its id and its name, e.g. "5 (worker)".
+  std::vector<Frame> stack;  ///< The innermost frames.
+};
+
 /// The thread pauses of a host so far.
 struct PauseSummary {
   std::uint64_t count = 0;
@@ -208,6 +215,8 @@ class Host {
   /// Returns the files that programs and their descendants have executed, in any incarnation.
   const std::set<Executable>& executables() const;
   PauseSummary pauses() const;
+  /// Returns and forgets the last crash of a program with Command::is_pausable, if there was one.
+  std::optional<CrashedThread> take_crash();
   /// Describes each thread that is spinning now, and each loop that has been slowed down.
   std::vector<std::string> busy_loops() const;
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sim/core/failure.hpp"
+#include "sim/process/sandbox_root.hpp"
 
 namespace ordeal::sim::process {
 namespace {
@@ -43,25 +44,31 @@ off_t end_of_contents(const Descriptor& file, off_t begin) {
   return begin;
 }
 
-// Repeats the surviving part of a change, whose `bytes` are those that it had written.
-void redo(const Descriptor& file, const Change& change, FileSurvival& survival) {
+// Repeats the surviving part of a change, whose `bytes` are those that it had written. Returns the
+// other parts. For a truncation that is lost, that is one empty range.
+std::vector<ByteRange> redo(const Descriptor& file, const Change& change, FileSurvival& survival) {
   const ByteRange range = range_of(change);
   const std::uint64_t old_size = unsigned_offset(change.old_size);
   if (is_truncation(change)) {
     const bool is_synced = change.kind == Change::Kind::synced_truncation;
-    if (survival.keeps_truncation(change.number, range.begin, old_size, is_synced))
-      set_size(file, change.offset);
-  } else if (change.kind == Change::Kind::synced_range) {
+    if (!survival.keeps_truncation(change.number, range.begin, old_size, is_synced)) return {range};
+    set_size(file, change.offset);
+    return {};
+  }
+  if (change.kind == Change::Kind::synced_range) {
     survival.note_synced(range, old_size);
     write_range(file, change.offset, change.bytes);
-  } else {
-    const std::string_view bytes = change.bytes;  // Shorter than the range if the write failed.
-    for (const ByteRange part :
-         survival.kept_parts(change.number, {range.begin, range.begin + bytes.size()}, old_size)) {
-      write_range(file, static_cast<off_t>(part.begin),
-                  bytes.substr(part.begin - range.begin, part.end - part.begin));
-    }
+    return {};
   }
+  const std::string_view bytes = change.bytes;  // Shorter than the range if the write failed.
+  std::vector<ByteRange> lost = {{range.begin, range.begin + bytes.size()}};
+  for (const ByteRange part : survival.kept_parts(change.number, lost.front(), old_size)) {
+    write_range(file, static_cast<off_t>(part.begin),
+                bytes.substr(part.begin - range.begin, part.end - part.begin));
+    lost.push_back({part.end, std::exchange(lost.back().end, part.begin)});
+  }
+  std::erase_if(lost, [](ByteRange part) { return part.begin == part.end; });
+  return lost;
 }
 
 }  // namespace
@@ -322,7 +329,7 @@ void Journal::roll_back(const Sync& sync) {
 }
 
 // Undoes all changes, which yields the bytes that each had written, and then redoes the kept ones.
-void Journal::resolve(Inode& inode, UnsyncedWrites rule) {
+Journal::FileLoss Journal::resolve(Inode& inode, UnsyncedWrites rule) {
   const Descriptor file = inode.open_for_writing();
   for (auto next = inode.changes.rbegin(); next != inode.changes.rend(); ++next) {
     Change& change = *next;
@@ -331,19 +338,38 @@ void Journal::resolve(Inode& inode, UnsyncedWrites rule) {
     write_range(file, change.offset, std::exchange(change.bytes, std::move(written)));
   }
   FileSurvival survival(node_.disk(), rule);
-  for (const Change& change : inode.changes) redo(file, change, survival);
+  FileLoss loss;
+  for (const Change& change : inode.changes) {
+    for (const ByteRange part : redo(file, change, survival)) {
+      loss.first_change = std::min(loss.first_change, change.time);
+      is_truncation(change) ? void(loss.truncation = change.offset) : loss.writes.push_back(part);
+    }
+  }
   inode.changes.clear();
+  return loss;
 }
 
 void Journal::power_cut(UnsyncedWrites rule) {
+  const bool is_wipe = rule == UnsyncedWrites::wipe;
+  if (is_wipe) rule = UnsyncedWrites::lose;
   review_mappings({});
   next_write_back_ = {};
   write_back_old_changes();
   while (!folder_changes_.empty() && node_.disk().keeps(folder_changes_.front().number, rule)) {
     commit_folders_in_order(folder_changes_.front().number);
   }
-  for (const auto& [number, inode] : dirty_) resolve(*inode, rule);
-  for (; !folder_changes_.empty(); folder_changes_.pop_back()) undo(folder_changes_.back());
+  std::map<ino_t, FileLoss> losses;
+  for (const auto& [number, inode] : dirty_) losses[number] = resolve(*inode, rule);
+  std::erase_if(losses, [](const auto& entry) { return entry.second.first_change == kEndOfTime; });
+  for (auto next = folder_changes_.rbegin(); next != folder_changes_.rend(); ++next) {
+    undo(*next);
+    // A file that had been removed may have come back as a copy.
+    if (const auto loss = losses.find(next->before.number);
+        loss != losses.end() && !next->is_exchange)
+      losses.emplace(sandbox_.file_id(link_status(sandbox_.outside_path(next->path))),
+                     loss->second);
+  }
+  if (!is_wipe) emit_losses(losses, folder_changes_);
   dirty_.clear();
   folder_changes_.clear();
   rolled_back_.clear();

@@ -111,7 +111,8 @@ class Journal {
   bool has_unsynced_changes();
   /// Returns the number of changes so far.
   std::uint64_t change_count() const { return changes_; }
-  /// Applies a power cut. REQUIRES: no program is running, and `rule` is not `wipe`.
+  /// Applies a power cut, and emits UnsyncedLoss events. For `wipe`, it undoes all unsynced changes
+  /// without events, and the caller empties the disk. REQUIRES: no program is running.
   void power_cut(UnsyncedWrites rule);
 
  private:
@@ -126,6 +127,12 @@ class Journal {
     ino_t flushed = 0;                // A file whose earlier changes become durable with this one.
     bool is_exchange = false;
   };
+  // The changes to one file that a power cut has undone.
+  struct FileLoss {
+    Time first_change = kEndOfTime;
+    std::vector<ByteRange> writes = {};
+    std::optional<off_t> truncation = {};
+  };
   using Kind = Inode::Change::Kind;
 
   bool is_ext4() const { return node_.disk().semantics() == DiskSemantics::ext4; }
@@ -137,7 +144,9 @@ class Journal {
   void commit_folders_in_order(std::uint64_t covered);
   void commit_one_folder(ino_t folder, std::uint64_t covered);
   void write_back_old_changes();
-  void resolve(Inode& inode, UnsyncedWrites rule);
+  FileLoss resolve(Inode& inode, UnsyncedWrites rule);
+  void emit_losses(const std::map<ino_t, FileLoss>& files,
+                   const std::deque<FolderChange>& folders) const;
   void undo(const FolderChange& change) const;
   void restore(const Entry& entry, const std::string& outside_path) const;
 

@@ -66,8 +66,8 @@ class ProcessCode {
   std::string function_at(Address address) const;
   /// Returns e.g. "in main (server+0x1a2b)", or "at server+0x1a2b" without a symbol.
   std::string location_text(Address address) const;
-  /// Returns the innermost frames of a thread, up to the first of generated code.
-  std::vector<Frame> stack_of(Tracee& thread) const;
+  /// Returns the innermost `count` frames of a thread, up to the first of generated code.
+  std::vector<Frame> stack_of(Tracee& thread, std::size_t count = 6) const;
 
  private:
   bool set_first_byte(const Tracee& tracee, const Site& site, std::uint8_t byte) const;

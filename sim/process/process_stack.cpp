@@ -11,7 +11,7 @@
 namespace ordeal::sim::process {
 namespace {
 
-constexpr std::size_t kStackFramesMax = 6;
+constexpr std::size_t kStackFramesMax = 64;
 
 // dwfl_standard_find_debuginfo() would also ask servers on the network.
 constexpr Dwfl_Callbacks kFileCallbacks = {nullptr, ::dwfl_build_id_find_debuginfo, nullptr,
@@ -86,12 +86,12 @@ std::vector<std::pair<Address, std::string>> unwind(
 }  // namespace
 
 // libdw needs a larger stack than a fiber has.
-std::vector<Frame> ProcessCode::stack_of(Tracee& thread) const {
+std::vector<Frame> ProcessCode::stack_of(Tracee& thread, std::size_t count) const {
   const auto work = [&] { return unwind(thread, mappings_); };
   std::vector<Frame> frames;
   auto unwound = std::async(std::launch::async, work);  // tidy-ok: nothing else runs meanwhile
   for (const auto& [address, line] : unwound.get()) {
-    if (mapping_at(address) == nullptr) break;
+    if (mapping_at(address) == nullptr || frames.size() == count) break;
     frames.push_back({function_at(address), name_of(address), line});
   }
   return frames;

@@ -16,6 +16,7 @@
 #include <linux/filter.h>
 #include <sys/stat.h>
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -139,8 +140,11 @@ class Sandbox {
   std::optional<std::string> name_on_disk(const std::string& path) const;
   /// Returns the outside_path() of a result of name_on_disk().
   std::string path_on_disk(const std::string& name) const;
-  /// Returns the sorted names of the regular files that are not empty, and that are stored on the
-  /// disk and not only in a folder of the host.
+  /// Calls `visit` for each file and folder that is stored on the disk, and not only in a folder of
+  /// the host. The order is unspecified, except that a folder precedes its entries.
+  void visit_stored(
+      const std::function<void(const std::string& path, const struct stat& real)>& visit) const;
+  /// Returns the sorted names of those that are regular files and not empty.
   std::vector<std::string> stored_files() const;
   /// Returns the space that the files on the disk occupy. Unlike the kernel's figure, it leaves out
   /// removed files, which the journal or a snapshot may keep.

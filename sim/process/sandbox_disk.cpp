@@ -126,17 +126,25 @@ std::string Sandbox::path_on_disk(const std::string& name) const {
   return outside_path(fs::path(kDataFolder) / name);
 }
 
-std::vector<std::string> Sandbox::stored_files() const {
-  std::set<std::string> names;
+void Sandbox::visit_stored(
+    const std::function<void(const std::string& path, const struct stat& real)>& visit) const {
   for (const DiskPart& part : disk_parts_) {
     std::error_code ignored;
-    for (const auto& entry : fs::recursive_directory_iterator(part.store, ignored)) {
+    for (const auto& entry : fs::recursive_directory_iterator(
+             part.store, fs::directory_options::skip_permission_denied, ignored)) {
+      if (is_spare(entry.path()) || entry.path().filename() == kSpareFolder) continue;
       const std::string path = part.path + entry.path().string().substr(part.store.size());
-      if (is_spare(entry.path()) || !S_ISREG(link_status(entry.path()).st_mode)) continue;
       const struct stat status = link_status(outside_path(path));  // A volume may cover it.
-      if (status.st_size != 0 && is_data_device(status.st_dev)) names.insert(*name_on_disk(path));
+      if (status.st_mode != 0 && is_data_device(status.st_dev)) visit(path, status);
     }
   }
+}
+
+std::vector<std::string> Sandbox::stored_files() const {
+  std::set<std::string> names;
+  visit_stored([&](const std::string& path, const struct stat& real) {
+    if (S_ISREG(real.st_mode) && real.st_size != 0) names.insert(*name_on_disk(path));
+  });
   return {names.begin(), names.end()};
 }
 

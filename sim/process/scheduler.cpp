@@ -7,6 +7,7 @@
 #include <csignal>
 
 #include "sim/process/call.hpp"
+#include "sim/process/inspection.hpp"
 #include "sim/process/job_control.hpp"
 #include "sim/process/nested_calls.hpp"
 #include "sim/process/system.hpp"
@@ -187,6 +188,7 @@ bool System::handle_stop(Thread& thread, Tracee::Stop stop) {
   using enum Tracee::Stop::Kind;
   if (stop.kind == system_call) return thread.is_in_call = true;
   if (stop.kind == exit) {
+    on_process_end(*this, thread, 0);
     remove_process(thread.process);
     return false;
   }
@@ -198,8 +200,10 @@ bool System::handle_stop(Thread& thread, Tracee::Stop stop) {
   }
   if (Tracee& tracee = thread.tracee; stop.signal == SIGCHLD)
     tracee.set_signal_details(corrected_signal(thread.process, tracee.signal_details()));
-  if (action.handler > kIgnoreSignal && (action.flags & SA_RESETHAND)) action = {};
   thread.signal_to_deliver = stop.signal;
+  if (action.handler == 0 && ExitStatus{0, stop.signal}.is_crash())
+    on_process_end(*this, thread, stop.signal);
+  if (action.handler > kIgnoreSignal && (action.flags & SA_RESETHAND)) action = {};
   return true;
 }
 

@@ -222,7 +222,7 @@ void System::crash(UnsyncedWrites rule) {
   kill_all();
   journal_.review_mappings({});
   if (!node_.disk().is_power_cut(rule)) return;
-  journal_.power_cut(rule == UnsyncedWrites::wipe ? UnsyncedWrites::lose : rule);
+  journal_.power_cut(rule);
   if (rule == UnsyncedWrites::wipe && !sandbox_.clear_volumes())
     report_unsupported("wiping an image or the project (only the other volumes were emptied)");
   sandbox_.clear_scratch_space();

@@ -200,6 +200,7 @@ struct Process {
   bool is_restored = false;
   pid_t session = 0;  ///< 0 if only the kernel knows it.
   std::map<pid_t, EndedChild> ended_children = {};
+  bool is_ending = false;  ///< See on_process_end().
 };
 
 class System final : ExternalFiles {
@@ -279,6 +280,7 @@ class System final : ExternalFiles {
   /// Records that a signal has been sent to the process, or only to `thread` unless that is null.
   void notice_signal(Process& process, const Thread* thread = nullptr);
   std::map<pid_t, ProcessTimes> ended_processes;
+  std::optional<CrashedThread> last_crash;  ///< See Host::take_crash().
 
   // Snapshots
   /// Prepares a fork of the simulator for running the processes that it is about to restore.

@@ -130,6 +130,8 @@ class Tracee {
 
   // Registers and signals
   user_regs_struct& registers() { return registers_; }
+  /// Needed only at a stop of the kind `exit`; registers() is current at all others.
+  void load_registers();
   void store_registers() const;
   SignalSet blocked_signals() const;
   void set_blocked_signals(SignalSet blocked) const;
@@ -202,7 +204,6 @@ class Tracee {
   void enter_call(std::uint64_t number);
   Stop stop_of(int status);
   std::int64_t run_to_call_exit();
-  void load_registers();
 
   pid_t id_;
   user_regs_struct registers_{};  // As of the last stop, unaffected by execute().

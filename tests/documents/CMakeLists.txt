@@ -14,7 +14,7 @@ foreach(document IN LISTS documents)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${document})
   file(STRINGS ${PROJECT_SOURCE_DIR}/${document} commands REGEX "^[$] " LIMIT_COUNT 1)
   file(STRINGS ${PROJECT_SOURCE_DIR}/${document} library REGEX "^[$] .*cmake -B" LIMIT_COUNT 1)
-  if(document STREQUAL docs/how_to/test_your_own_server.md)  # needs Redis
+  if(document MATCHES "^docs/how_to/(test_your_own_server|debug_a_failure).md$")  # need Redis and NATS
     ordeal_optional_test(servers ${document} document ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
   elseif(document MATCHES "^(docs/how_to/test_your_application|tests/tools/applications/images).md$")
     ordeal_optional_test(servers ${document} document ${PROJECT_SOURCE_DIR}/tests/applications/with_images

@@ -46,7 +46,7 @@ TEST_CASE("every command with a result has --json, and every parallel search has
     if (!has(cli::flag::kJson)) without_json += std::string(command->name) + ' ';
     if (has(cli::flag::kJobs)) with_jobs += std::string(command->name) + ' ';
   }
-  CHECK(without_json == "export ui serve init new schema completion ");
+  CHECK(without_json == "shell export ui serve init new schema completion ");
   CHECK(with_jobs == "run fuzz maelstrom shrink explain open compare check teach ");
 }
 
@@ -185,8 +185,9 @@ TEST_CASE("the declared names of formats are those of the readers and writers") 
   };
   CHECK(directory.sim({"--complete", "check", "--input-format", ""}).out ==
         lines_of_names(ordeal::checkers::history_formats()));
-  CHECK(directory.sim({"--complete", "export", "--format", ""}).out ==
-        lines_of_names(cli::export_formats()));
+  std::vector<cli::ExportFormat> exports = {{"core", nullptr}, {"files", nullptr}};  // Of one node.
+  exports.insert(exports.end(), cli::export_formats().begin(), cli::export_formats().end());
+  CHECK(directory.sim({"--complete", "export", "--format", ""}).out == lines_of_names(exports));
 }
 
 TEST_CASE("completion offers the workloads of sim maelstrom") {

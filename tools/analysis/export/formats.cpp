@@ -11,6 +11,7 @@ constexpr std::array kFormats = {
     ExportFormat{"otlp-json", &write_otlp, true},
     ExportFormat{"jepsen-edn", &write_jepsen, true},
     ExportFormat{"porcupine-json", &write_porcupine, true},
+    ExportFormat{"pcapng", &write_pcapng, false, true},
 };
 
 }  // namespace

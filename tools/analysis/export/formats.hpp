@@ -28,6 +28,7 @@ struct ExportFormat {
   std::string_view name;
   void (*write)(const ExportedRun& run, std::ostream& output);
   bool needs_clients = false;  ///< Covers only client operations, so the run must have some.
+  bool is_capture = false;     ///< Covers only packets, so the run must have some. It is binary.
 };
 
 /// Returns all supported formats.
@@ -39,5 +40,9 @@ void write_shiviz(const ExportedRun& run, std::ostream& output);
 void write_otlp(const ExportedRun& run, std::ostream& output);
 void write_jepsen(const ExportedRun& run, std::ostream& output);
 void write_porcupine(const ExportedRun& run, std::ostream& output);
+void write_pcapng(const ExportedRun& run, std::ostream& output);
+
+/// Returns true if the event carries a TCP segment or a UDP datagram.
+bool is_packet(const sim::TraceEvent& event);
 
 }  // namespace ordeal::tools

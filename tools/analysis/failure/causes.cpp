@@ -32,10 +32,15 @@ bool add_timeline(const ValidatedScenario& validated, const ExecuteOptions& requ
     if (!Watchdog::interrupted()) visit_events(validated, requested, run.result, add, stacks);
   };
   auto timeline = validated.scenario.backend->timeline(run.result, replay);
-  if (timeline && !timeline->lines.empty()) {
+  if (timeline && !timeline->empty()) {
     std::vector<protocols::Diagnostic>& all = run.result.protocol.diagnostics;
-    const bool has_output = !all.empty() && all.front().title.starts_with(kOutputTitlePrefix);
-    all.insert(all.begin() + has_output, *timeline);
+    const auto shows_cause = [](const protocols::Diagnostic& each) {
+      return std::ranges::any_of(
+          std::array{kOutputTitlePrefix, kStackTitlePrefix, kStatesTitlePrefix},
+          [&](const char* prefix) { return each.title.starts_with(prefix); });
+    };
+    all.insert(std::stable_partition(all.begin(), all.end(), shows_cause), timeline->begin(),
+               timeline->end());
     run.record.diagnostics = run.result.protocol.diagnostics;
   }
   return timeline.has_value();

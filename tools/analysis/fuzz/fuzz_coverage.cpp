@@ -125,8 +125,9 @@ Coverage reached_in(const Fuzzer& fuzzer, const Scenario& scenario, const RunRes
   if (scenario.traits().runs_processes) add_log_patterns(scenario, result, coverage);
   for (const sim::FaultRecord& fault : result.faults) {
     if (fault.has_acted) coverage[kFaultsCategory][fault.kind] = true;
+    if (fault.kind != sim::kOperateKind) continue;
     const auto planned = std::ranges::find(scenario.faults, fault.id, &sim::PlannedFault::id);
-    if (fault.kind != sim::kOperateKind || planned == scenario.faults.end()) continue;
+    if (planned == scenario.faults.end()) continue;
     for (const auto& [key, value] : planned->fault->fields()) {
       if (key == "command") coverage[kCommandsCategory][value] |= fault.has_acted;
     }

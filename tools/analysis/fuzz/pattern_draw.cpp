@@ -29,8 +29,7 @@ std::optional<sim::Trigger> draw_trigger(const Chooser& choose, const Vocabulary
 }
 
 void remove_unfit_faults(FaultSpace& space) {
-  if (!space.may_target_all)
-    std::erase_if(space.faults, [&](const auto* form) { return nodes_for(*form, space).empty(); });
+  std::erase_if(space.faults, [&](const auto* form) { return nodes_for(*form, space).empty(); });
   if (space.nodes.size() >= 3) return;
   std::erase_if(space.faults, [&](const protocols::FuzzFault* form) {
     sim::Decisions scratch(0);
@@ -48,9 +47,8 @@ Names nodes_for(const protocols::FuzzFault& form, const FaultSpace& space) {
     if (each.name == command->second)
       nodes.insert(nodes.end(), each.nodes.begin(), each.nodes.end());
   }
-  if (!space.may_target_all)
-    std::erase_if(nodes,
-                  [&](const auto& node) { return std::ranges::count(space.nodes, node) == 0; });
+  std::erase_if(nodes,
+                [&](const auto& node) { return std::ranges::count(space.nodes, node) == 0; });
   return nodes;
 }
 

@@ -200,15 +200,21 @@ class CandidateSearch : FailedRunEvents {
   // Adds the changes of leadership, and records each node's last role.
   void add_roles() {
     const std::string leading = leading_kind();
-    std::map<std::string, ByComponent> held;   // By node.
-    std::map<std::string, std::size_t> later;  // The number of later changes, by component.
+    std::map<std::string, ByComponent> held;          // By node.
+    std::map<std::string, std::size_t> later;         // The number of later changes, by component.
+    std::map<std::string, std::uint64_t> started_at;  // A role ends with its incarnation.
+    for (std::size_t i = 0; i <= end_; ++i) {
+      if (event(i).kind == Event::start)
+        started_at[result_.node_names[event(i).node.value]] = events_[i].index;
+    }
     const auto& roles = result_.cluster.roles;
     for (auto change = roles.rbegin(); change != roles.rend(); ++change) {
       const auto position = run_.space_time.position_of(change->event);
       if (change->time > end_time_) continue;
       const std::string component = component_of_role(change->role);
       const std::string role = role_text(*change, result_.cluster.role_number);
-      held[change->node].try_emplace(component, role);
+      if (change->event >= started_at[change->node])
+        held[change->node].try_emplace(component, role);
       if (kind_of(*change) != leading || !position) continue;
       const bool is_initial = change->time < begin_;
       const std::size_t rank =

@@ -81,8 +81,8 @@ void CandidateRunner::each(std::uint64_t count, const Make& make,
   }
   if (!branches_) branches_.emplace();
   for (std::uint64_t i = 0; i < count; ++i) {
-    const RunRecord record = many.run(i);
-    if (!many.tick(i) || !many.take(record)) return;
+    RunRecord record = many.run(i);
+    if (!many.tick(i) || !many.take(std::move(record))) return;
   }
 }
 

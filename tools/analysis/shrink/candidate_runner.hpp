@@ -4,6 +4,7 @@
 // scenarios, not on which worker finishes first. The exception are small batches of unmodified
 // servers: those run in this process, where a snapshot can serve the next batch too.
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -65,6 +66,11 @@ class CandidateRunner {
   const protocols::ProtocolSpec& spec() const { return cause_.spec(); }
   /// Returns true if the user interrupted or a budget is exhausted.
   bool is_over() const;
+  /// Replaces the rest of the budget of candidates, and lowers the rest of that of events.
+  void limit_rest(std::uint64_t runs, std::uint64_t events) {
+    limits_.runs_max = runs_ + runs;
+    limits_.events_max = std::min(limits_.events_max, events_ + events);
+  }
   std::uint64_t runs() const { return runs_; }
 
  private:
@@ -72,7 +78,7 @@ class CandidateRunner {
   RunRecord run(const Scenario& candidate, sim::StackPool& stacks);
 
   const FailureCause& cause_;
-  const Limits limits_;
+  Limits limits_;
   const OnProgress on_progress_;
   std::uint64_t runs_ = 0;
   std::uint64_t events_ = 0;

@@ -4,6 +4,7 @@
 
 #include "sim/process/host.hpp"
 #include "tools/analysis/shrink/explicit_run.hpp"
+#include "tools/analysis/shrink/operation_scripts.hpp"
 #include "tools/analysis/shrink/rounding.hpp"
 #include "tools/analysis/shrink/run_minimizer.hpp"
 #include "tools/core/crash/guarded_run.hpp"
@@ -16,6 +17,7 @@ namespace {
 
 // More thread pauses than this are still those that were drawn at random.
 constexpr std::size_t kFewPauses = 8;
+constexpr std::size_t kStepsMax = 40;
 
 RunResult listing_run(const Scenario& run, const protocols::ProtocolSpec& spec) {
   RunOptions options;
@@ -86,8 +88,8 @@ std::vector<Scenario> with_other_targets(const Scenario& scenario,
   return variations;
 }
 
-// Returns `scenario` with a fault phase that ends `slack` after its last fault, and without the
-// thread pauses after that. Returns nullopt if that phase would not be shorter.
+// Returns `scenario` with a fault phase that ends `slack` after its last fault or step, and without
+// the thread pauses after that. Returns nullopt if that phase would not be shorter.
 std::optional<Scenario> ending_after_faults(Scenario scenario, sim::Duration slack) {
   const sim::Duration none{};
   sim::Duration end = scenario.branch.at.value_or(none);
@@ -100,8 +102,12 @@ std::optional<Scenario> ending_after_faults(Scenario scenario, sim::Duration sla
     if (scenario.faults.empty() || scenario.thread_pauses.size() <= kFewPauses)
       end = std::max(end, pause.at + pause.length);
   }
+  for (const Step& step : scenario.steps) {
+    if (!step.at || step.kind != StepKind::begin) return std::nullopt;
+    end = std::max(end, step.at->time_since_epoch());
+  }
   end = std::chrono::ceil<std::chrono::seconds>(end) + slack;
-  if (end >= scenario.run_time || !scenario.steps.empty()) return std::nullopt;
+  if (end >= scenario.run_time) return std::nullopt;
   scenario.run_time = end;
   std::erase_if(scenario.thread_pauses, [&](const auto& pause) { return pause.at >= end; });
   return scenario;
@@ -132,6 +138,7 @@ class ServerRunMinimizer {
     zero_inputs();
     best_->has_zeroed_inputs = scenario().overrides.size() > overrides;
     best_->is_minimal = !runner_.is_over();
+    remove_operations();
     describe_pauses();
     return best_;
   }
@@ -166,6 +173,29 @@ class ServerRunMinimizer {
 
   void remove_items() {
     RunMinimizer(runner_, *best_).remove_unnecessary_items();
+    report();
+  }
+
+  // A script changes the timing, so it comes late. The budget of events lasts for about 20 s.
+  void remove_operations() {
+    constexpr std::uint64_t kRunsMax = 240, kOperationEventsMax = 1'500'000;
+    if (!scenario().steps.empty() || best_->record.operations == 0 ||
+        scenario().workload.arrivals || scenario().traits().has_setup_phase ||
+        best_->has_zeroed_inputs)
+      return;
+    runner_.limit_rest(kRunsMax, kOperationEventsMax);
+    if (runner_.is_over()) return;
+    std::vector<Scenario> scripts = operation_scripts(scenario(), runner_.spec());
+    std::erase_if(scripts, [this](const Scenario& each) { return !is_loadable(each); });
+    const ShrinkResult unscripted = *best_;
+    if (!accept(scripts)) return;
+    remove_items();
+    remove_pauses();
+    end_after_faults();
+    remove_clients();
+    best_->is_minimal = !runner_.is_over();
+    // A long script is harder to read than the workload.
+    if (scenario().steps.size() > kStepsMax) best_ = unscripted;
     report();
   }
 
@@ -308,10 +338,12 @@ class ServerRunMinimizer {
 
   // The loader rejects the candidate if a fault or a step names another client.
   bool remove_clients() {
-    if (scenario().clients.count < 2) return false;
-    Scenario single = scenario();
-    single.clients.count = 1;
-    return is_loadable(single) && accept({single});
+    Scenario fewer = scenario();
+    for (fewer.clients.count = 1; fewer.clients.count < scenario().clients.count;
+         ++fewer.clients.count) {
+      if (is_loadable(fewer)) return accept({fewer});
+    }
+    return false;
   }
 
   // Rounds the start and the duration of a fault together, because each attempt costs a run.
@@ -350,7 +382,10 @@ std::optional<ShrinkResult> shrink_server_run(CandidateRunner& runner, const Sce
   if (options.known) {
     if (auto result = minimizer.shrink({*options.known})) return result;
   }
-  return minimizer.shrink({with_explicit_faults(run, runner.spec())});
+  std::vector<Scenario> starts;
+  if (run.traits().has_twin) starts = operation_scripts(run, runner.spec());
+  starts.push_back(with_explicit_faults(run, runner.spec()));
+  return minimizer.shrink(starts);
 }
 
 std::optional<ShrinkResult> shrink_under_load(CandidateRunner& runner, const Scenario& run,

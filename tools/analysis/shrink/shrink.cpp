@@ -8,7 +8,6 @@
 #include "tools/analysis/shrink/server_shrink.hpp"
 #include "tools/analysis/shrink/simplify.hpp"
 #include "tools/analysis/shrink/small_cluster_search.hpp"
-#include "tools/analysis/shrink/twin_shrink.hpp"
 #include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/run/programs.hpp"
 #include "tools/core/scenario/load_checks.hpp"
@@ -206,7 +205,6 @@ std::optional<ShrinkResult> shrink_open_loop(CandidateRunner& runner, const Scen
 std::optional<ShrinkResult> shrink_by_kind(CandidateRunner& runner, const Scenario& run,
                                            const ShrinkOptions& options) {
   const FailureCause& cause = runner.cause();
-  if (run.traits().has_twin) return shrink_twin_run(runner, run, options);
   if (run.traits().has_fixed_configuration && !is_load_code(cause.identity().code)) {
     return shrink_server_run(runner, run, options);
   }

@@ -144,12 +144,12 @@ void check_twin_program(Document& document, const Deployment& deployment, const 
   }
 }
 
-// Makes a delay constant, unless the scenario states it.
+// Sets a delay to the constant `usual`, unless the scenario states it.
 void fix_delay(Document& document, const Value& twin, const Value* section, const char* key,
-               sim::Distribution& delay) {
+               sim::Duration usual, sim::Distribution& delay) {
   const Value* stated = section != nullptr ? section->find(key) : nullptr;
   if (stated == nullptr) {
-    delay = sim::Distribution::constant(delay.middle());
+    delay = sim::Distribution::constant(usual);
   } else if (delay.kind != sim::Distribution::Kind::constant && twin.find("tick") == nullptr) {
     document.warning(
         codes::kUnmetPrerequisite, stated->location,
@@ -177,12 +177,11 @@ void prepare_twin_run(ParseContext& context, const Fields& fields, const Deploym
   }
   check_twin_groups(context, deployment, *twin.find("nodes"));
   check_twin_program(document, deployment, twin);
-  fix_delay(document, twin, fields.find("network"), "latency", scenario.network.latency);
+  fix_delay(document, twin, fields.find("network"), "latency", scenario.network.latency.middle(),
+            scenario.network.latency);
   // A server that waits for its disk would see the next command later than its counterpart.
-  const Value* disk = fields.find("disk");
-  if (disk == nullptr || disk->find("sync") == nullptr)
-    scenario.disk.sync_latency = sim::Distribution::constant(std::chrono::microseconds(10));
-  fix_delay(document, twin, disk, "sync", scenario.disk.sync_latency);
+  fix_delay(document, twin, fields.find("disk"), "sync", std::chrono::microseconds(10),
+            scenario.disk.sync_latency);
   if (fields.find("thread_pauses") == nullptr) scenario.has_random_thread_pauses = false;
 }
 
@@ -198,6 +197,14 @@ void check_deployment(ParseContext& context, const Fields& fields, const Deploym
     }
   }
   const Value* clients = fields.find("clients");
+  if (deployment.twin && context.scenario.steps.empty() &&
+      deployment.twin->tick >= context.scenario.run_time) {
+    if (const Value* tick = clients->find("twin")->find("tick")) {
+      context.document.error(codes::kOutOfBounds, tick->location,
+                             "the run ends before the first tick, so no command would be sent",
+                             "shorten the tick, or lengthen time.run");
+    }
+  }
   if (!deployment.client.urls.empty())
     check_driver(context, deployment, deployment.client, *clients);
   if (deployment.twin && !deployment.twin->client.urls.empty())

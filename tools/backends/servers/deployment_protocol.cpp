@@ -130,7 +130,8 @@ class DeploymentProperties final : public PropertyRecorder {
     std::ranges::move(state_->start_explanation(), std::back_inserter(diagnostics));
     if (tests_) tests_->add_diagnostics(diagnostics);
     if (twin_) twin_->add_diagnostics(diagnostics);
-    if (state_->first_failure) diagnostics.insert(diagnostics.begin(), *state_->first_failure);
+    diagnostics.insert(diagnostics.begin(), state_->first_failure.begin(),
+                       state_->first_failure.end());
     supervised_.add_diagnostics(diagnostics);
     if (!state_->settings().empty()) {
       const auto text = [](const auto& each) { return each.first + ": " + each.second; };
@@ -150,14 +151,6 @@ class DeploymentProperties final : public PropertyRecorder {
     std::ranges::move(supervised_.warnings(), std::back_inserter(warnings));
     for (const auto& [name, error] : state_->command_errors) {
       if (error) warnings.push_back({"EVD027", "no " + name + " command succeeded: " + *error});
-    }
-    const auto has_wrong_clock = [this](sim::NodeId id) {
-      return sim::Clock(world_.node(id).clock()).wall() !=
-             sim::WallTime{sim::Clock::kWallStart + world_.now().time_since_epoch()};
-    };
-    if (state_->workload() == "lease" && std::ranges::any_of(servers_, has_wrong_clock)) {
-      warnings.push_back(
-          {"EVD048", "early expiry (LSE004) was not checked after the first clock fault"});
     }
     assertions_.add_warnings(warnings);
     if (tests_) tests_->add_warnings(warnings);

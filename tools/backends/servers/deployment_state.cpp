@@ -39,8 +39,7 @@ Deployment with_driver_command(Deployment deployment, const std::string& workloa
   for (ClientProgram* client :
        {&deployment.client, deployment.twin ? &deployment.twin->client : nullptr}) {
     if (client == nullptr || client->urls.empty()) continue;
-    client->command = {std::filesystem::read_symlink("/proc/self/exe"), kDriverFlag, workload,
-                       client->isolation};
+    client->command = {own_program(), kDriverFlag, workload, client->isolation};
   }
   return deployment;
 }

@@ -128,8 +128,8 @@ class DeploymentState {
   std::function<void(sim::Node&, const std::string& process, const std::string& record)> on_record;
   std::optional<sim::Time> setup_record_at;  ///< When the first set-up record arrived.
   std::optional<sim::Time> tests_began_at;   ///< When the set-up of the tests ended.
-  /// The end of the log and the advice for the first ServerFailed event.
-  std::optional<protocols::Diagnostic> first_failure;
+  /// The stack of a crash, the end of the log and the advice for the first ServerFailed event.
+  std::vector<protocols::Diagnostic> first_failure;
   /// The replacement of a member that is in progress; see member_replacement.hpp.
   struct Replacement {
     enum class Stage : std::uint8_t { remove, add, start, promote };

@@ -110,7 +110,7 @@ std::optional<RecoveryCheck::Violation> ReplicaCheck::violation() const {
     }
     if (readings[i]->text == readings.front()->text) continue;
     return {{first + " and " + name + " have different states" + when,
-             {"The states of " + first + " (-) and " + name + " (+)",
+             {kStatesTitlePrefix + first + " (-) and " + name + " (+)",
               state_difference(readings.front()->text, readings[i]->text)}}};
   }
   return std::nullopt;

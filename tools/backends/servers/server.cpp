@@ -3,6 +3,7 @@
 #include <charconv>
 
 #include "tools/backends/servers/member_replacement.hpp"
+#include "tools/backends/supervisor/thread_reports.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -159,10 +160,13 @@ void Server::on_failure(ProcessFailure failure) {
         "If it is a job, such as a migration, give it `once: true` under `nodes`.");
   state_->log_unfinished_lines(node_);
   log(failure.description);
+  std::optional<protocols::Diagnostic> stack = take_crash_stack(node_);
+  if (failure.main_status && failure.main_status->is_success()) stack.reset();
   const bool is_first_start = node_.kernel().machine(node_.id()).incarnation == 1 &&
                               !state_->supervision.has_been_ready(node_.id());
   if (is_first_start && failure.main_status) {
     std::vector<std::string> advice = failure.advice;
+    if (stack) state_->first_failure.push_back(*stack);
     if (failure.main_status->is_crash() && state_->host(node_).pauses().count > 0) {
       advice.emplace_back(
           "Its threads were paused. If it starts with --set thread_pauses=none, it has a race.");
@@ -170,14 +174,15 @@ void Server::on_failure(ProcessFailure failure) {
     return state_->fail_to_start(
         node_, node_.name() + ' ' + failure.description + " before it was ready", advice);
   }
-  if (!state_->first_failure) {
+  if (state_->first_failure.empty()) {
     const bool is_starting = state_->supervision.nodes.at(node_.id()).unready_since.has_value();
     if (is_starting) state_->explain_start(node_, 0);
     std::vector<std::string> lines =
         state_->log_tail(node_.id(), is_starting ? DeploymentState::kStartLogLines
                                                  : DeploymentState::kUsualLogLines);
     lines.insert(lines.end(), failure.advice.begin(), failure.advice.end());
-    state_->first_failure = {kLogTitlePrefix + node_.name() + " before that", lines};
+    if (stack) state_->first_failure.push_back(*stack);
+    state_->first_failure.push_back({kLogTitlePrefix + node_.name() + " before that", lines});
   }
   node_.emit(ServerFailed{failure.description});
 }

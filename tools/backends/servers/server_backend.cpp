@@ -170,6 +170,13 @@ class ServerBackend final : public NodeBackend {
         deployment_, scenario, Variables(cluster.settings.begin(), cluster.settings.end()));
   }
 
+  void prepare_command(const protocols::Cluster& cluster, sim::Node& node,
+                       sim::process::Command& command) const override {
+    const auto state = DeploymentState::of(cluster);
+    state->host(node);
+    command = state->command(node, command.arguments);
+  }
+
   bool has_started_up(const protocols::Cluster& cluster) const override {
     const auto state = DeploymentState::of(cluster);
     return state->is_launch_deferred ? state->is_launch_due : state->has_started();
@@ -242,14 +249,14 @@ class ServerBackend final : public NodeBackend {
     return sets;
   }
 
-  std::optional<protocols::Diagnostic> timeline(const RunResult& result,
-                                                const ReplayEvents& replay) const override {
+  std::optional<std::vector<protocols::Diagnostic>> timeline(
+      const RunResult& result, const ReplayEvents& replay) const override {
     // The report of a twin run has its own list of the commands and faults.
     if (result.verdict != RunVerdict::violation || result.leading_check()->name == kTwinsAgree)
-      return protocols::Diagnostic{};
+      return std::vector<protocols::Diagnostic>();
     ServerTimeline events(result, *result.leading_check());
     replay([&](const sim::TraceEvent& event) { events.add(event); });
-    return events.diagnostic();
+    return events.diagnostics();
   }
 
  private:

@@ -1,6 +1,7 @@
 #include "tools/backends/servers/server_timeline.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 #include "sim/net/segment.hpp"
@@ -12,13 +13,15 @@ namespace ordeal::tools {
 namespace {
 
 constexpr const char* kFault = "fault";  // In place of a node's name.
+constexpr const char* kStateCommandSuccess = "the state command ended with exit code 0 ";
 constexpr std::size_t kEntriesMax = 32;
-constexpr std::size_t kLinesPerEntryMax = kTimelineLinesMax / kEntriesMax;
+constexpr sim::Duration kMergedSpanMax = std::chrono::seconds(1);
+constexpr std::size_t kLinesPerEntryMax = (kTimelineLinesMax - 1) / kEntriesMax;
 
 }  // namespace
 
 ServerTimeline::ServerTimeline(const RunResult& result, const CheckResult& check)
-    : result_(result) {
+    : result_(result), violated_at_(window_of(result, check).end) {
   const Window window = window_of(result, check);
   const auto cause = distant_cause_time(result, check);
   window_ = {window.begin - std::chrono::seconds(1),
@@ -34,6 +37,13 @@ ServerTimeline::ServerTimeline(const RunResult& result, const CheckResult& check
 }
 
 void ServerTimeline::add(const sim::TraceEvent& event) {
+  using sim::process::UnsyncedLoss;
+  if (event.time <= violated_at_ && event.payload && event.payload.holds<UnsyncedLoss>()) {
+    const auto& loss = event.payload.get<UnsyncedLoss>();
+    losses_.push_back(instant_text(event.time) + "  " + result_.node_names[event.node.value] +
+                      " lost " + loss.change + ", from " + instant_text(sim::Time{loss.made_at}) +
+                      "; no sync of " + loss.needs_sync_of + " had completed");
+  }
   if (event.time < window_.begin || event.time > window_.end) return;
   if (event.kind == sim::EventKind::fault) return add_entry(event, event.label);
   if (!event.payload) return;
@@ -41,6 +51,7 @@ void ServerTimeline::add(const sim::TraceEvent& event) {
     const std::string& line = event.payload.get<Log>().line;
     // The output of a test has a section of its own.
     if (result_.node_names[event.node.value] == kTestRunner && !line.starts_with("[sim]")) return;
+    if (line.starts_with("[sim]") && line.find(kStateCommandSuccess) != std::string::npos) return;
     return add_entry(event, line);
   }
   if (event.payload.holds<sim::Segment>() && event.node != event.peer) add_segment(event);
@@ -59,11 +70,14 @@ void ServerTimeline::add_segment(const sim::TraceEvent& event) {
   }
   const std::uint16_t port =
       segment.kind == syn ? segment.port : std::min(segment.port, segment.source_port);
-  add_entry(event, from + std::string(event.payload.type().name) + ", port " +
-                       std::to_string(port) + (is_lost ? ", lost" : ""));
+  add_entry(event,
+            from + std::string(event.payload.type().name) + ", port " + std::to_string(port) +
+                (is_lost ? ", lost" : ""),
+            false, true);
 }
 
-void ServerTimeline::add_entry(const sim::TraceEvent& event, std::string text, bool is_data) {
+void ServerTimeline::add_entry(const sim::TraceEvent& event, std::string text, bool is_data,
+                               bool is_handshake) {
   constexpr std::ptrdiff_t kDataMax = 4;
   const std::size_t columns = is_data ? 68 : 160;
   if (text.size() > columns) {
@@ -72,15 +86,17 @@ void ServerTimeline::add_entry(const sim::TraceEvent& event, std::string text, b
     text.replace(end, std::string::npos, " ...");
   }
   Entry entry{event.time, event.node == sim::kNoNode ? "" : result_.node_names[event.node.value],
-              std::move(text), is_data};
+              std::move(text), is_data, is_handshake};
   const bool is_fault = event.kind == sim::EventKind::fault;
   if (is_fault) entry.node = kFault;
-  // A line that recurs after a fault is news, as when a server starts again.
-  for (std::size_t age = 1; age <= std::min(entries_.size(), kEntriesMax); ++age) {
-    Entry& other = entries_[entries_.size() - age];
-    if (is_data || is_fault || other.node == kFault) break;
-    if (other.node == entry.node && other.text == entry.text) return void(++other.count);
-  }
+  // Only the node's previous entry is merged, so that the order of its entries stays true. A line
+  // that recurs after a fault is news, as when a server starts again.
+  const auto previous = std::ranges::find_if(entries_.rbegin(), entries_.rend(), [&](auto& each) {
+    return each.node == entry.node || each.node == kFault;
+  });
+  if (!is_data && !is_fault && previous != entries_.rend() && previous->node == entry.node &&
+      previous->text == entry.text && entry.time - previous->time < kMergedSpanMax)
+    return void(++previous->count);
   if (is_data && data_count_++ >= kDataMax) {
     auto oldest = entries_.end();
     for (std::ptrdiff_t seen = 0; seen < kDataMax;) seen += (--oldest)->is_data;
@@ -89,19 +105,35 @@ void ServerTimeline::add_entry(const sim::TraceEvent& event, std::string text, b
   entries_.push_back(std::move(entry));
 }
 
-protocols::Diagnostic ServerTimeline::diagnostic() const {
+std::vector<protocols::Diagnostic> ServerTimeline::diagnostics() const {
+  constexpr std::ptrdiff_t kLossesMax = 8;
+  const auto shown = losses_.end() - std::min(std::ssize(losses_), kLossesMax);
+  std::vector<std::string> losses(shown, losses_.end());
+  if (shown != losses_.begin())
+    losses.push_back('(' + counted(losses_.size() - losses.size(), "earlier change") +
+                     " omitted; see `sim trace`)");
+  std::vector<protocols::Diagnostic> sections = {{"Unsynced changes that power cuts undid", losses},
+                                                 {"Logs and connections", lines()}};
+  std::erase_if(sections, [](const protocols::Diagnostic& each) { return each.lines.empty(); });
+  return sections;
+}
+
+std::vector<std::string> ServerTimeline::lines() const {
   constexpr std::size_t kFirst = kEntriesMax / 2 - 1;
   constexpr std::size_t kColumns = 96;
-  const std::size_t omitted = entries_.size() > kEntriesMax ? entries_.size() - kEntriesMax + 1 : 0;
+  std::vector<Entry> entries = entries_;
+  if (entries.size() > kEntriesMax) std::erase_if(entries, std::mem_fn(&Entry::is_handshake));
+  const bool has_handshakes = entries.size() == entries_.size();
+  const std::size_t omitted = entries.size() > kEntriesMax ? entries.size() - kEntriesMax + 1 : 0;
   std::size_t width = 0;
-  for (const Entry& entry : entries_) width = std::max(width, entry.node.size());
+  for (const Entry& entry : entries) width = std::max(width, entry.node.size());
   std::vector<std::string> lines;
-  for (std::size_t i = 0; i < entries_.size(); ++i) {
+  for (std::size_t i = 0; i < entries.size(); ++i) {
     if (i == kFirst && omitted != 0) {
       lines.push_back("... " + counted(omitted, "line") + " omitted");
       i += omitted;
     }
-    const Entry& entry = entries_[i];
+    const Entry& entry = entries[i];
     std::string lead = instant_text(entry.time) + "  " + padded(entry.node, width) + "  ";
     const std::string count = entry.count == 1 ? "" : " (" + counted(entry.count, "time") + ')';
     std::vector<std::string> parts =
@@ -112,7 +144,10 @@ protocols::Diagnostic ServerTimeline::diagnostic() const {
       lead.assign(lead.size(), ' ');
     }
   }
-  return {"Logs and connections", lines};
+  if (!has_handshakes)
+    lines.push_back('(' + counted(entries_.size() - entries.size(), "line") +
+                    " about connections omitted)");
+  return lines;
 }
 
 }  // namespace ordeal::tools

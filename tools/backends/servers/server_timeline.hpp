@@ -9,7 +9,7 @@
 namespace ordeal::tools {
 
 /// The number of lines that a ServerTimeline returns at most.
-inline constexpr std::size_t kTimelineLinesMax = 96;
+inline constexpr std::size_t kTimelineLinesMax = 97;
 
 /// Collects the events from the last fault before a violation's window to the end of that window,
 /// or to shortly after its distant_cause_time().
@@ -20,9 +20,11 @@ class ServerTimeline {
 
   /// Processes the next trace event.
   void add(const sim::TraceEvent& event);
-  /// Returns the timeline. A repeated line appears once, with a count. Of the data segments, only
-  /// the last few appear. If there are too many lines, those in the middle are omitted.
-  protocols::Diagnostic diagnostic() const;
+  /// Returns the last unsynced changes that power cuts undid before the violation, and the
+  /// timeline, unless they are empty. A repeated line appears once, with a count. Of the data
+  /// segments, only the last few appear. If there are too many lines, the opening and closing of
+  /// connections is omitted first, and then the middle.
+  std::vector<protocols::Diagnostic> diagnostics() const;
 
  private:
   struct Entry {
@@ -30,14 +32,19 @@ class ServerTimeline {
     std::string node;
     std::string text;
     bool is_data = false;
+    bool is_handshake = false;
     std::uint64_t count = 1;
   };
 
+  std::vector<std::string> lines() const;
   void add_segment(const sim::TraceEvent& event);
-  void add_entry(const sim::TraceEvent& event, std::string text, bool is_data = false);
+  void add_entry(const sim::TraceEvent& event, std::string text, bool is_data = false,
+                 bool is_handshake = false);
 
   const RunResult& result_;
   Window window_;
+  sim::Time violated_at_;
+  std::vector<std::string> losses_;
   std::vector<Entry> entries_;
   std::ptrdiff_t data_count_ = 0;
 };

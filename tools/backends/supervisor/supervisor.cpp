@@ -46,6 +46,7 @@ sim::process::JobId Supervisor::launch(sim::process::Host& host, sim::process::C
   command.on_child_crash = [this](ExitStatus status) { on_child_crash(status); };
   command.on_disk_error = [this] { on_disk_error(); };
   host_ = &host;
+  host.take_crash();  // An earlier crash must not explain this program's failure.
   launched_at_ = node_.kernel().now();
   has_had_disk_error_ = false;
   if (!state_.unready_since) state_.unready_since = launched_at_;
@@ -136,6 +137,7 @@ bool Supervisor::is_excused_by_disk(ExitStatus status, bool may_abort) const {
 }
 
 void Supervisor::excuse(const std::string& event) {
+  host_->take_crash();
   supervision_.excused_exits.push_back(instant_text(node_.kernel().now()) + "  " + node_.name() +
                                        ' ' + event);
   options_.log(event);

@@ -1,6 +1,7 @@
 #include "tools/backends/supervisor/thread_reports.hpp"
 
 #include "sim/process/host.hpp"
+#include "tools/core/run/program_events.hpp"
 #include "tools/core/support/numbers.hpp"
 
 namespace ordeal::tools {
@@ -9,12 +10,7 @@ namespace {
 using sim::process::Host;
 using sim::process::PauseSummary;
 
-void add_pause_lines(const sim::process::ThreadPause& pause,
-                     const std::vector<sim::process::Frame>& stack,
-                     std::vector<std::string>& lines) {
-  lines.push_back(instant_text(sim::Time{} + pause.at) + "  " + pause.node + ": thread " +
-                  pause.thread + " was paused for " + sim::duration_text(pause.length));
-  if (stack.empty()) lines.push_back("  in generated code, at " + pause.site);
+void add_frames(const std::vector<sim::process::Frame>& stack, std::vector<std::string>& lines) {
   for (const sim::process::Frame& frame : stack) {
     const std::string& location = frame.line.empty() ? frame.site : frame.line;
     lines.push_back((&frame == &stack.front() ? "  in " : "  called from ") +
@@ -22,7 +18,26 @@ void add_pause_lines(const sim::process::ThreadPause& pause,
   }
 }
 
+void add_pause_lines(const sim::process::ThreadPause& pause,
+                     const std::vector<sim::process::Frame>& stack,
+                     std::vector<std::string>& lines) {
+  lines.push_back(instant_text(sim::Time{} + pause.at) + "  " + pause.node + ": thread " +
+                  pause.thread + " was paused for " + sim::duration_text(pause.length));
+  if (stack.empty()) lines.push_back("  in generated code, at " + pause.site);
+  add_frames(stack, lines);
+}
+
 }  // namespace
+
+std::optional<protocols::Diagnostic> take_crash_stack(sim::Node& node) {
+  const std::optional<sim::process::CrashedThread> crash = Host::of(node)->take_crash();
+  if (!crash || crash->stack.empty()) return std::nullopt;
+  protocols::Diagnostic stack{
+      kStackTitlePrefix + ("thread " + crash->thread) + " of " + node.name() + " at its crash", {}};
+  add_frames(crash->stack, stack.lines);
+  for (std::string& line : stack.lines) line.erase(0, 2);
+  return stack;
+}
 
 void add_thread_pauses(sim::World& world, std::vector<protocols::Diagnostic>& diagnostics) {
   std::vector<std::string> lines;

@@ -13,6 +13,7 @@
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/session/run_session.hpp"
 #include "tools/core/support/atomic_file.hpp"
+#include "tools/core/support/modules.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/shell_quote.hpp"
 
@@ -85,9 +86,8 @@ std::optional<RunRecord> run_cluster_seed(const ValidatedScenario& validated,
   const protocols::ProtocolSpec& spec = *validated.spec;
   ClusterRunOptions options{
       seed,
-      call.has(flag::kServer)
-          ? call.values(flag::kServer)
-          : Args{std::filesystem::read_symlink("/proc/self/exe"), kServerFlag, spec.name},
+      call.has(flag::kServer) ? call.values(flag::kServer)
+                              : Args{own_program(), kServerFlag, spec.name},
       make_cluster_folder(runs_folder(call.value(flag::kRunsDir), env) + "/cluster", scenario),
       flags.start_timeout, &env.err};
   ClusterRun run = run_cluster(scenario, spec, options);

@@ -10,38 +10,66 @@
 namespace ordeal::tools {
 namespace {
 
-Args names_of_formats() {
+using Flags = std::vector<const Flag*>;
+
+// A format for the state of one node at one time.
+struct StateFormat {
+  std::string_view name;
+  Result<ExitCode> (*write)(const Invocation& call);
+  bool has_process;
+};
+constexpr StateFormat kStateFormats[] = {{"files", &export_files, false},
+                                         {"core", &export_core, true}};
+
+// Returns the only name of a format that starts with the `--format` argument.
+Result<std::string> format_name(const std::optional<std::string>& start) {
   Args names;
   for (const ExportFormat& format : export_formats()) names.emplace_back(format.name);
-  return names;
+  for (const StateFormat& format : kStateFormats) names.emplace_back(format.name);
+  if (!start)
+    return usage_error("CLI008", "--format is missing: the formats are " + comma_list(names));
+  Args found = names;
+  std::erase_if(found, [&](const std::string& name) { return !name.starts_with(*start); });
+  if (found.size() != 1) ORDEAL_TRY(check_choice("--format", *start, names));
+  return found.front();
 }
 
-// Returns the only format whose name starts with the `--format` argument.
-Result<const ExportFormat*> find_format(const std::optional<std::string>& name) {
-  if (!name) {
-    return usage_error("CLI008",
-                       "--format is missing: the formats are " + comma_list(names_of_formats()));
-  }
-  std::vector<const ExportFormat*> found;
-  for (const ExportFormat& format : export_formats()) {
-    if (format.name.starts_with(*name)) found.push_back(&format);
-  }
-  if (found.size() != 1) ORDEAL_TRY(check_choice("--format", *name, names_of_formats()));
-  return found.front();
+Status check_flags(const Invocation& call, const std::string& format, bool needs_output,
+                   const Flags& unused) {
+  if (needs_output && !call.has(flag::kOutput))
+    return usage_error("CLI008", "--format " + format + " needs --output");
+  const auto given =
+      std::ranges::find_if(unused, [&](const Flag* each) { return call.has(*each); });
+  if (given == unused.end()) return {};
+  return usage_error("CLI007",
+                     "--format " + format + " has no use for " + std::string((*given)->name));
 }
 
 }  // namespace
 
 Result<ExitCode> cmd_export(const Invocation& call) {
   Environment& env = call.env;
-  const ExportFormat* format = ORDEAL_TRY(find_format(call.value(flag::kFormat)));
+  const std::string name = ORDEAL_TRY(format_name(call.value(flag::kFormat)));
+  for (const StateFormat& state : kStateFormats) {
+    if (state.name != name) continue;
+    ORDEAL_TRY(check_flags(call, name, true, state.has_process ? Flags{} : Flags{&flag::kProcess}));
+    return state.write(call);
+  }
+  const auto format = std::ranges::find(export_formats(), name, &ExportFormat::name);
+  ORDEAL_TRY(
+      check_flags(call, name, format->is_capture, {&flag::kAt, &flag::kNode, &flag::kProcess}));
   const WatchedRun run = ORDEAL_TRY(read_reference(call));
   const ValidatedScenario& validated = run.scenario;
   sim::StackPool stacks(validated.scenario.stack_size);
   const ExecuteOptions requested{run.seed, {}, false, false};
   // A run whose events are observed keeps its history, however long it is.
-  const RunResult result = execute_run(validated, requested, stacks, [](auto&&...) {}).result;
+  bool has_packets = false;
+  const auto observe = [&](auto, const auto& event, auto) { has_packets |= is_packet(event); };
+  const RunResult result = execute_run(validated, requested, stacks, observe).result;
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
+  if (format->is_capture && !has_packets)
+    return usage_error("CLI006",
+                       "--format " + name + " exports TCP and UDP, and this run uses neither");
   if (format->needs_clients && result.history.operations().empty()) {
     return usage_error("CLI006", "--format " + std::string(format->name) +
                                      " exports client operations, and this run has none");
@@ -57,7 +85,7 @@ Result<ExitCode> cmd_export(const Invocation& call) {
   };
   const auto write_escaped = [&](std::ostream& file) {
     EscapingStream out(file);  // as on stdout
-    return write(out);
+    return write(format->is_capture ? file : out);
   };
   const auto file = call.value(flag::kOutput);
   ORDEAL_TRY(file ? write_file_atomically(*file, write_escaped) : write(env.out));

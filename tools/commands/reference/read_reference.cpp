@@ -1,5 +1,7 @@
 #include "tools/commands/reference/read_reference.hpp"
 
+#include <cerrno>
+#include <cstring>
 #include <filesystem>
 
 namespace ordeal::tools {
@@ -20,6 +22,11 @@ Result<WatchedRun> read_reference(const Invocation& call) {
                    shown + sim_command("check ") + run.stored->history_file().string() +
                    " checks it again",
                "RUN004"};
+}
+
+Error missing_debugger_error() {
+  return {ExitCode::not_found, std::string("cannot start gdb: ") + std::strerror(errno) +
+                                   "; install it with `apt-get install gdb`"};
 }
 
 }  // namespace ordeal::tools

@@ -20,4 +20,7 @@ struct WatchedRun : ReferencedRun {
 /// nondeterministic run is rejected, because it cannot be repeated.
 Result<WatchedRun> read_reference(const Invocation& call);
 
+/// Returns the error for a failure to start gdb, whose reason is in errno.
+Error missing_debugger_error();
+
 }  // namespace ordeal::tools

@@ -1,5 +1,3 @@
-#include <cerrno>
-#include <cstring>
 #include <fstream>
 #include <functional>
 #include <nlohmann/json.hpp>
@@ -9,6 +7,7 @@
 #include "tools/commands/reference/read_reference.hpp"
 #include "tools/commands/replay/debugger.hpp"
 #include "tools/core/cli/commands.hpp"
+#include "tools/core/cli/run_flags.hpp"
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/session/execute_run.hpp"
 #include "tools/core/session/referenced_run.hpp"
@@ -146,30 +145,36 @@ Result<ExitCode> debug(WatchedRun& run, const Invocation& call) {
   }
   if (call.has(flag::kJson))
     return Error{ExitCode::usage, "--gdb and --json exclude each other", "CLI007"};
-  if (validated.scenario.traits().runs_processes) {
-    return Error{ExitCode::usage,
-                 "--gdb debugs code in this process, but these nodes are external programs",
-                 "CLI007"};
-  }
+  if (validated.scenario.traits().runs_processes) return debug_traced_programs(call, run);
+  if (call.has(flag::kNode) || call.has(flag::kProcess))
+    return usage_error("CLI007",
+                       "--node and --process select a program, but these nodes are C++ code");
+  sim::Time at{};
+  ORDEAL_TRY(read_instant(call, flag::kAt, at));
   sim::StackPool stacks(validated.scenario.stack_size);
   const RunResult result = execute_run(validated, {run.seed, {}, false, false}, stacks).result;
-  if (!has_failed(result)) {
+  if (!has_failed(result) && !call.has(flag::kAt)) {
     return Error{ExitCode::usage,
-                 call.positionals[0] + " does not fail: there is no event to stop at", "RUN002"};
+                 call.positionals[0] +
+                     " does not fail: there is no event to stop at, unless --at gives a time",
+                 "RUN002"};
   }
-  const std::uint64_t slice = failing_slice(validated, result);
+  const std::uint64_t slice =
+      call.has(flag::kAt) ? slice_at(validated, result, at) : failing_slice(validated, result);
   run.watchdog.reset();
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
   Args arguments = call.arguments;
   arguments.insert(arguments.begin(), "replay");
   exec_debugger(arguments, slice);
-  return Error{ExitCode::not_found, std::string("cannot start gdb: ") + std::strerror(errno) +
-                                        "; install it with `apt-get install gdb`"};
+  return missing_debugger_error();
 }
 
 }  // namespace
 
 Result<ExitCode> cmd_replay(const Invocation& call) {
+  if (!call.has(flag::kGdb) &&
+      (call.has(flag::kAt) || call.has(flag::kNode) || call.has(flag::kProcess)))
+    return usage_error("CLI007", "--at, --node and --process need --gdb");
   WatchedRun run = ORDEAL_TRY(read_reference(call));
   if (call.has(flag::kGdb)) return debug(run, call);
   const Comparison comparison =

@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "tools/core/report/violation_context.hpp"
+#include "tools/core/support/modules.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -35,6 +36,12 @@ std::uint64_t failing_slice(const ValidatedScenario& validated, const RunResult&
   const sim::Time time = check != nullptr ? window_of(result, *check).end : sim::kEndOfTime;
   const bool is_property = check != nullptr && check->property;
   const std::uint64_t event = is_property ? check->property->first_violation_event : UINT64_MAX;
+  return slice_at(validated, result, time, event);
+}
+
+std::uint64_t slice_at(const ValidatedScenario& validated, const RunResult& result, sim::Time time,
+                       std::uint64_t event) {
+  const std::uint64_t crash_slice = result.failure ? result.failure->crash_slice : 0;
   std::uint64_t last = 1;
   run_by_slices(validated, result.seed,
                 [&](const sim::Kernel& kernel, const sim::Fiber*, std::uint64_t slice) {
@@ -48,10 +55,7 @@ std::uint64_t failing_slice(const ValidatedScenario& validated, const RunResult&
 
 void exec_debugger(const std::vector<std::string>& arguments, std::uint64_t slice) {
   ::setenv(kBreakSliceVariable, std::to_string(slice).c_str(), 1);
-  std::error_code ignored;
-  std::vector<std::string> command = {
-      "gdb", "-quiet", "-ex",
-      "run", "--args", std::filesystem::read_symlink("/proc/self/exe", ignored)};
+  std::vector<std::string> command = {"gdb", "-quiet", "-ex", "run", "--args", own_program()};
   command.insert(command.end(), arguments.begin(), arguments.end());
   std::vector<char*> argv;
   for (std::string& argument : command) argv.push_back(argument.data());

@@ -19,6 +19,10 @@ inline constexpr const char* kBreakSliceVariable = "SIM_BREAK_SLICE";
 /// REQUIRES: `result` is a failed run of `validated`.
 std::uint64_t failing_slice(const ValidatedScenario& validated, const RunResult& result);
 
+/// Returns the last slice that begins by `time`, before the trace event `event` and before a crash.
+std::uint64_t slice_at(const ValidatedScenario& validated, const RunResult& result, sim::Time time,
+                       std::uint64_t event = UINT64_MAX);
+
 /// Replaces this process by gdb, which starts this program with `arguments` and stops it before
 /// `slice`. Returns only if gdb cannot be started, with errno set.
 void exec_debugger(const std::vector<std::string>& arguments, std::uint64_t slice);

@@ -10,6 +10,7 @@
 #include "tools/core/cli/run_flags.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/json.hpp"
+#include "tools/core/support/modules.hpp"
 #include "tools/core/support/shell_quote.hpp"
 #include "tools/core/support/text.hpp"
 #include "tools/course/learn/class_report.hpp"
@@ -123,7 +124,7 @@ class Staff {
   Result<ExitCode> grade(const Exercise& exercise, const std::vector<fs::path>& folders,
                          const fs::path& place, int jobs) {
     std::string command = "timeout --kill-after=5 1800 prlimit --as=8589934592 " +
-                          shell_quote(fs::read_symlink("/proc/self/exe").string()) + " learn " +
+                          shell_quote(own_program().string()) + " learn " +
                           std::to_string(exercise.number()) + " --grade gradescope ";
     if (salt_) command += "--salt " + shell_quote(fs::absolute(*salt_).string()) + ' ';
     FolderDraft draft(place);

@@ -64,17 +64,6 @@ Status read_kinds(const Invocation& call, TraceViewOptions& requested) {
   return {};
 }
 
-Status read_instant(const Invocation& call, const Flag& flag, sim::Time& time) {
-  const auto text = call.value(flag);
-  sim::Duration since{};
-  if (text && !sim::parse_duration(*text, since)) {
-    return bad_value(flag.name, "a time with its unit, as in " + std::string(flag.name) + " 13.98s",
-                     *text);
-  }
-  if (text) time = sim::Time{} + since;
-  return {};
-}
-
 Status read_event_numbers(const Invocation& call, TraceViewOptions& requested) {
   const auto wrong = [&](const Flag& flag, const std::string& example) {
     return bad_value(flag.name, "event numbers, as in " + std::string(flag.name) + ' ' + example,

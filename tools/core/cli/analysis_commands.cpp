@@ -6,15 +6,18 @@ namespace ordeal::tools {
 namespace {
 
 constexpr Positionals kOneRun{"REF", 1, 1, "@last <scenarios> <files>"};
+constexpr FlagUse kMoment(flag::kAt, "the simulated time; default: just before the failure");
+constexpr FlagUse kMomentNode(flag::kNode, "the node; needed if there are several servers");
 
 constexpr CommandExample kReplayExamples[] = {
     {"replay quiet_cluster@1", "the saved run of that scenario and seed"},
     {"replay @last", "the most recent run"},
     {"replay runs/quiet_cluster/1", "a run's folder"},
     {"replay FILE@17", "a scenario file that has no saved run: runs it twice"},
-    {"replay @last --gdb", "in the debugger, stopped at the failing event"}};
-constexpr FlagUse kReplayFlags[] = {flag::kJson, flag::kGdb, flag::kNoExec, flag::kRunsDir,
-                                    flag::kColor};
+    {"replay @last --gdb", "in the debugger, stopped at the failing event"},
+    {"replay @last --gdb --at 3.2s --node db1", "the threads of a server at that time"}};
+constexpr FlagUse kReplayFlags[] = {flag::kJson,    flag::kGdb,    kMoment,        kMomentNode,
+                                    flag::kProcess, flag::kNoExec, flag::kRunsDir, flag::kColor};
 constexpr Subcommand kReplayCommand{
     .name = "replay",
     .run = &cmd_replay,
@@ -24,6 +27,24 @@ constexpr Subcommand kReplayCommand{
     .positionals = kOneRun,
     .examples = kReplayExamples,
     .flags = kReplayFlags};
+
+constexpr CommandExample kShellExamples[] = {
+    {"shell @last --node db1", "a shell just before the failure"},
+    {"shell @last --at 3.2s --node db1 -- ls -l", "one command at that time"}};
+constexpr FlagUse kShellFlags[] = {kMoment, kMomentNode, flag::kNoExec, flag::kRunsDir,
+                                   flag::kColor};
+constexpr Subcommand kShellCommand{
+    .name = "shell",
+    .run = &cmd_shell,
+    .summary = "run commands on a node of unmodified servers, at any moment of a run",
+    .about =
+        "repeats a run up to a moment, and runs a shell or COMMAND on a node. The clients and the "
+        "faults stand still, and all changes are discarded. Exits with 1 if the command fails.",
+    .usage = "REF [flags] [-- COMMAND...]",
+    .positionals = kOneRun,
+    .examples = kShellExamples,
+    .flags = kShellFlags,
+    .takes_program = true};
 
 constexpr CommandExample kShrinkExamples[] = {
     {"shrink @last", "the most recent run, into its folder"},
@@ -153,22 +174,31 @@ constexpr Subcommand kCompareCommand{
 
 constexpr CommandExample kExportExamples[] = {
     {"export @last --format perfetto --output run.json", "for ui.perfetto.dev"},
-    {"export FILE@17 --format jepsen-edn", "a scenario and a seed, to stdout"}};
+    {"export FILE@17 --format jepsen-edn", "a scenario and a seed, to stdout"},
+    {"export @last --format pcapng --output run.pcapng", "for Wireshark"},
+    {"export @last --format files --node db1 --output db1", "a disk before the failure"}};
 constexpr FlagUse kExportFlags[] = {
     FlagUse(flag::kFormat,
             "perfetto: all events on a timeline, for ui.perfetto.dev and chrome://tracing; shiviz: "
             "an event log with vector clocks, for ShiViz; otlp-json: one trace per client "
             "operation and line, for Jaeger and the OpenTelemetry Collector; jepsen-edn: the "
             "history, with faults, for Jepsen and Elle; porcupine-json: the history, with faults, "
-            "as JSON for Porcupine's Operation and Annotation types")
-        .suggesting("perfetto shiviz otlp-json jepsen-edn porcupine-json")
+            "as JSON for Porcupine's Operation and Annotation types; pcapng: all packets, for "
+            "Wireshark; files: a folder with the disk of a node at one time; core: a core file of "
+            "a traced program at one time")
+        .suggesting("perfetto shiviz otlp-json jepsen-edn porcupine-json pcapng files core")
         .formerly("--to"),
-    FlagUse(flag::kOutput, "output file; default: stdout"), flag::kNoExec, flag::kRunsDir,
+    FlagUse(flag::kOutput, "output file; default: stdout"),
+    kMoment,
+    kMomentNode,
+    flag::kProcess,
+    flag::kNoExec,
+    flag::kRunsDir,
     flag::kColor};
 constexpr Subcommand kExportCommand{
     .name = "export",
     .run = &cmd_export,
-    .summary = "export a run for Perfetto, ShiViz, Jaeger or Jepsen",
+    .summary = "export a run for Wireshark, Perfetto or Jepsen, or the files of a node",
     .about = "writes a run in the format of another tool.",
     .usage = "REF --format FORMAT [flags]",
     .positionals = kOneRun,
@@ -214,9 +244,9 @@ constexpr Subcommand kUiCommand{
 }  // namespace
 
 CommandGroup analysis_commands() {
-  static constexpr Subcommand kAll[] = {kReplayCommand, kShrinkCommand, kExplainCommand,
-                                        kOpenCommand,   kTraceCommand,  kCompareCommand,
-                                        kExportCommand, kKeepCommand,   kUiCommand};
+  static constexpr Subcommand kAll[] = {
+      kReplayCommand, kShrinkCommand,  kExplainCommand, kOpenCommand, kTraceCommand,
+      kShellCommand,  kCompareCommand, kExportCommand,  kKeepCommand, kUiCommand};
   return {"Examine a run", kAll};
 }
 

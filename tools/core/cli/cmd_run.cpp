@@ -151,7 +151,7 @@ Result<ExitCode> run_scenarios(const Invocation& call, const RunFlags& flags,
     SeedChoice seeds = flags.seeds_for(validated.scenario);
     seeds.until = shares.next(validated);
     const bool is_one =
-        seeds.range.first == seeds.range.last && session.timed_results(validated.scenario).empty();
+        seeds.range.first == seeds.range.last && session.merged_seeds(validated.scenario).empty();
     if (session.is_interrupted()) {
       const bool is_search = validated.scenario.expect.violation && !is_one;
       session.skip(validated, is_search || flags.time ? 1 : seed_count(seeds.range));

@@ -47,10 +47,18 @@ Result<ExitCode> cmd_replay(const Invocation& call);
 Result<ExitCode> cmd_run(const Invocation& call);
 Result<ExitCode> cmd_schema(const Invocation& call);
 Result<ExitCode> cmd_serve(const Invocation& call);
+Result<ExitCode> cmd_shell(const Invocation& call);
 Result<ExitCode> cmd_shrink(const Invocation& call);
 Result<ExitCode> cmd_teach(const Invocation& call);
 Result<ExitCode> cmd_trace(const Invocation& call);
 Result<ExitCode> cmd_ui(const Invocation& call);
+
+// The parts of `sim replay` and `sim export` that need the tracer; see tools/commands/shell.
+struct WatchedRun;
+Result<ExitCode> debug_traced_programs(const Invocation& call, WatchedRun& run);
+/// REQUIRES: for these two, `call` has --output.
+Result<ExitCode> export_core(const Invocation& call);
+Result<ExitCode> export_files(const Invocation& call);
 
 /// Prints the topics of `sim list` that the core does not have: lattice, formats and runs.
 /// REQUIRES: list_topic() has validated the positionals.

@@ -83,7 +83,7 @@ inline constexpr Flag kVary{
     "run each value with --seeds (default: 10); print means and 95% confidence intervals"};
 
 // Events of a run
-inline constexpr Flag kGdb{"--gdb", "", "run under gdb and stop just before the event that fails"};
+inline constexpr Flag kGdb{"--gdb", "", "open gdb just before the failure"};
 inline constexpr Flag kCausal{"--causal", "", "show each event's Lamport time and vector clock"};
 inline constexpr Flag kOnly{
     .name = "--only",
@@ -91,6 +91,7 @@ inline constexpr Flag kOnly{
     .about = "only events of these kinds: send,deliver,emit,...; clocks count only these",
     .is_repeatable = true};
 inline constexpr Flag kNode{"--node", "NAME", "the node to run"};
+inline constexpr Flag kProcess{"--process", "ID", "a process of the node; default: its server"};
 inline constexpr Flag kAt{"--at", "TIME", "an instant, counted from the start of the run"};
 inline constexpr Flag kSince{"--since", "TIME", "only events from this time on"};
 inline constexpr Flag kUntil{"--until", "TIME", "only events up to this time"};

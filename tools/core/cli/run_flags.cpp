@@ -199,4 +199,15 @@ std::optional<std::uint64_t> parse_count(const std::string& text) {
   return number * unit;
 }
 
+Status read_instant(const Invocation& call, const Flag& flag, sim::Time& time) {
+  const auto text = call.value(flag);
+  sim::Duration since{};
+  if (text && !sim::parse_duration(*text, since)) {
+    return bad_value(flag.name, "a time with its unit, as in " + std::string(flag.name) + " 13.98s",
+                     *text);
+  }
+  if (text) time = sim::Time{} + since;
+  return {};
+}
+
 }  // namespace ordeal::tools

@@ -40,4 +40,7 @@ SeedRange seeds_of_day(std::chrono::system_clock::time_point now);
 /// malformed or overflows.
 std::optional<std::uint64_t> parse_count(const std::string& text);
 
+/// Sets `time` to the value of `flag`, such as "13.98s", if that is given.
+Status read_instant(const Invocation& call, const Flag& flag, sim::Time& time);
+
 }  // namespace ordeal::tools

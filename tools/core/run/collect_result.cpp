@@ -11,6 +11,7 @@ void collect_workload(WorkloadDriver& workload, RunResult& result) {
   result.choices.requests = workload.requests();
   result.clients.request_log = workload.take_request_log();
   result.history = workload.take_history();
+  result.warnings = workload.warnings();
 }
 
 void collect_properties(protocols::Properties& properties, bool had_time_to_converge,
@@ -20,7 +21,7 @@ void collect_properties(protocols::Properties& properties, bool had_time_to_conv
   result.protocol.diagnostics = properties.diagnostics();
   result.determinism = properties.determinism();
   result.protocol.logs = properties.logs();
-  result.warnings = properties.warnings();
+  std::ranges::move(properties.warnings(), std::back_inserter(result.warnings));
 }
 
 void warn_of_unhandled(const sim::World& world, RunResult& result) {

@@ -23,8 +23,8 @@ bool is_constant_word(std::string_view word) {
           std::ranges::all_of(word.substr(1), is_lower_case));
 }
 
-}  // namespace
-
+// Returns the first words of a log line without those that vary, such as times, numbers, addresses
+// and generated names. The result is empty for a line of the simulator.
 std::string log_pattern_of(std::string_view line) {
   std::string pattern;
   if (line.find("[sim] ") != std::string_view::npos) return pattern;
@@ -37,6 +37,8 @@ std::string log_pattern_of(std::string_view line) {
   }
   return pattern;
 }
+
+}  // namespace
 
 void add_log_patterns(const Scenario& scenario, const RunResult& result, Coverage& coverage) {
   for (const protocols::NodeLog& log : result.protocol.logs) {

@@ -2,9 +2,6 @@
 // The coverage of unmodified servers: the functions that ran, and the patterns of their log lines.
 // See docs/design/snapshots.md.
 
-#include <string>
-#include <string_view>
-
 #include "tools/core/run/run_record.hpp"
 
 namespace ordeal::tools {
@@ -12,10 +9,6 @@ namespace ordeal::tools {
 /// Categories of Coverage. The items of the first are those of sim::process::FunctionCoverage.
 inline constexpr const char* kFunctionsCategory = "functions";
 inline constexpr const char* kLogPatternsCategory = "log patterns";
-
-/// Returns the first words of a log line without those that vary, such as times, numbers, addresses
-/// and generated names. The result is empty for a line of the simulator.
-std::string log_pattern_of(std::string_view line);
 
 /// Adds the patterns of the servers' logs to `coverage`.
 void add_log_patterns(const Scenario& scenario, const RunResult& result, Coverage& coverage);

@@ -25,6 +25,9 @@ inline constexpr const char* kUnhandledMessagesTitle = "Unhandled messages";
 inline constexpr const char* kLogTitlePrefix = "The log of ";
 /// Likewise for the output of a test.
 inline constexpr const char* kOutputTitlePrefix = "The output of ";
+/// Begin the titles of the difference between two replicas, and of the stack at a crash.
+inline constexpr const char* kStatesTitlePrefix = "The states of ";
+inline constexpr const char* kStackTitlePrefix = "The stack of ";
 /// The title of the diagnostic whose lines name log files. The report gives their paths in the
 /// run's folder, and omits the diagnostic if the run is not saved.
 inline constexpr const char* kLogFilesTitle = "Complete logs";

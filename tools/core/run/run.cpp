@@ -181,6 +181,14 @@ class OngoingRun::Run {
            });
   }
 
+  void freeze() {
+    faults_->driver().freeze();
+    if (script_) script_->stop();
+    if (workload_) workload_->stop_new_operations();
+  }
+
+  const protocols::Cluster& cluster() const { return cluster_; }
+  const std::vector<sim::FaultRecord>& faults() { return faults_->driver().records(); }
   sim::World& world() { return world_; }
   WorkloadDriver& workload() { return *workload_; }
   void skip_to_end() { next_phase_ = Phase{world_.now(), &Run::extend}; }
@@ -380,6 +388,9 @@ bool OngoingRun::is_violated(std::string_view property) const {
 }
 
 sim::World& OngoingRun::world() { return run_->world(); }
+const protocols::Cluster& OngoingRun::cluster() const { return run_->cluster(); }
+const std::vector<sim::FaultRecord>& OngoingRun::faults() const { return run_->faults(); }
+void OngoingRun::freeze() { run_->freeze(); }
 WorkloadDriver& OngoingRun::workload() { return run_->workload(); }
 void OngoingRun::end_recovery() { run_->skip_to_end(); }
 

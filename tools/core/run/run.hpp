@@ -264,6 +264,12 @@ class OngoingRun {
   /// Returns true if the named `always` property has been violated. Such a violation is permanent.
   bool is_violated(std::string_view property) const;
   sim::World& world();
+  const protocols::Cluster& cluster() const;
+  /// Returns the faults that have begun.
+  const std::vector<sim::FaultRecord>& faults() const;
+  /// Stops the clients and the script, and keeps the faults as they are. The caller may then
+  /// advance world() for any time, but must not advance or finish this run.
+  void freeze();
   /// REQUIRES: the protocol has clients.
   WorkloadDriver& workload();
   /// Ends a run without RunOptions::has_timed_phases, after the updates of the check `progress`.
@@ -277,6 +283,9 @@ class OngoingRun {
   const RunOptions& options_;
   std::unique_ptr<Run> run_;
 };
+
+/// The number of busy loops for which run_scenario() repeats a run.
+inline constexpr std::size_t kBusyLoopsMax = 8;
 
 /// Runs `scenario` to the end and returns the result. If a thread of a traced program does not
 /// leave a busy loop, the run is repeated so that time passes in that loop. `options.on_event` sees

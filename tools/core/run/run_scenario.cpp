@@ -11,12 +11,11 @@ using sim::process::BusyLoopFound;
 // the events after those that it has seen.
 RunResult run_scenario(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                        const RunOptions& options) {
-  constexpr int kBusyLoopsMax = 8;
   if (!scenario.traits().runs_processes) return OngoingRun(scenario, spec, options).finish();
   RunOptions attempt = options;
   sim::Overrides added;
   std::uint64_t shown = 0;
-  for (int loops = 0;; ++loops) {
+  for (std::size_t loops = 0;; ++loops) {
     const bool is_last = loops == kBusyLoopsMax;
     bool is_abandoned = false;
     if (options.on_event) {

@@ -36,6 +36,8 @@ class Script {
   /// Called when the fault phase ends. Marks the run as broken if a step is incomplete, unless the
   /// scenario is a regression.
   void finish();
+  /// Skips the remaining steps.
+  void stop() { next_ = scenario_.steps.size(); }
 
   /// Returns true if all steps are complete.
   bool is_done() const { return current_step() == nullptr; }

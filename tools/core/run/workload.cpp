@@ -58,6 +58,7 @@ WorkloadDriver::WorkloadDriver(const protocols::Cluster& cluster,
     concurrency_ = concurrency_of(scenario);
     processes_per_client_ = (concurrency_ + client_count() - 1) / client_count();
   }
+  runs_in_rounds_ = workload_spec->runs_in_rounds;
   generator_ = workload_spec->make(scenario.workload, client_count() * processes_per_client_);
   // Intern custom function names in the order of the mix, so that their ids do not depend on the
   // seed.
@@ -199,7 +200,7 @@ void WorkloadDriver::pace(Process& process) {
   if (per_minute == 0) return;
   const auto mean = sim::Duration(std::chrono::minutes(1)) / per_minute;
   sim::Duration least{}, spread = 2 * mean;
-  if (find_workload(scenario_.workload.kind)->runs_in_rounds) {
+  if (runs_in_rounds_) {
     least = mean - world_.now().time_since_epoch() % mean;
     spread = std::min<sim::Duration>(mean / 2, kRoundSpread);
   }

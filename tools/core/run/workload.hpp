@@ -97,6 +97,7 @@ class WorkloadDriver {
 
   std::uint64_t operation_count() const { return operations_; }
   std::uint64_t ok_count() const { return operations_ok_; }
+  std::vector<protocols::Warning> warnings() const { return generator_->warnings(); }
   /// Returns true if any client issued a request, including the setup operation.
   bool has_requests() const { return operations_ > 0 || setup_attempts_ > 0; }
   /// Returns the waiting intervals of all operations, including pending ones. Waits during which
@@ -185,6 +186,7 @@ class WorkloadDriver {
   checkers::HistoryBuilder history_;
   const bool has_text_values_;
   const bool is_logging_requests_;
+  bool runs_in_rounds_ = false;
   std::deque<Process> processes_;  // begins with the first process of each client node
   std::vector<Pool> pools_;
   std::uint64_t operations_ = 0;

@@ -19,6 +19,10 @@ namespace ordeal::sim {
 enum class Facility : std::uint8_t;
 }
 
+namespace ordeal::sim::process {
+struct Command;
+}
+
 namespace ordeal::tools {
 
 class Fields;
@@ -173,6 +177,10 @@ class NodeBackend {
   virtual bool has_started_up(const protocols::Cluster&) const { return true; }
   /// Called after that, once the seed has changed, unless the scenario states a branch point.
   virtual void end_start_up(const protocols::Cluster&) const {}
+  /// Gives `command`, which has its arguments, the environment and the user of the node's own
+  /// programs, and creates the node's host. For `sim shell`.
+  virtual void prepare_command(const protocols::Cluster&, sim::Node&,
+                               sim::process::Command&) const {}
   /// Throws std::runtime_error, with the reason, if the present state cannot be saved.
   /// REQUIRES: BackendTraits::has_process_snapshots.
   virtual std::unique_ptr<ProcessSnapshot> take_snapshot(sim::World&) const { return nullptr; }
@@ -198,10 +206,10 @@ class NodeBackend {
   /// Returns sets of nodes that can take each other's place in a fault, for shrinking a scenario
   /// that has a fixed configuration.
   virtual std::vector<std::vector<std::string>> interchangeable_nodes() const { return {}; }
-  /// Returns an account of a failed run, which may have no lines. Returns nullopt if the chain of
-  /// events that caused the failure should be shown instead.
-  virtual std::optional<protocols::Diagnostic> timeline(const RunResult&,
-                                                        const ReplayEvents&) const {
+  /// Returns the sections of an account of a failed run, possibly none. Returns nullopt if the
+  /// chain of events that caused the failure should be shown instead.
+  virtual std::optional<std::vector<protocols::Diagnostic>> timeline(const RunResult&,
+                                                                     const ReplayEvents&) const {
     return std::nullopt;
   }
 

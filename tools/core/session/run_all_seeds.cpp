@@ -50,7 +50,7 @@ class SweepRunner {
   void go() {
     crash_context() = {&session_, &validated_, &summary_};
     sweep_ = sweep_options();
-    const std::vector<std::uint64_t> merged = session_.timed_results(validated_.scenario);
+    const std::vector<std::uint64_t> merged = session_.merged_seeds(validated_.scenario);
     const SweepEnd end = merged.empty() ? run_sweep(sweep_) : merge(merged);
     if (end == SweepEnd::interrupted) session_.interrupt(Watchdog::interrupted());
     progress_.finish();
@@ -84,8 +84,8 @@ class SweepRunner {
       return record_of_crash(validated_.scenario, seed, "the process that ran it",
                              "the process that ran it " + message);
     };
-    many.take = [this](const RunRecord& record) {
-      return needs_verification(record) ? take(verified(record)) : take(record);
+    many.take = [this](RunRecord&& record) {
+      return take(needs_verification(record) ? verified(record) : std::move(record));
     };
     many.tick = [this](std::uint64_t finished) { return tick(finished); };
     return many;

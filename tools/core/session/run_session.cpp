@@ -80,7 +80,7 @@ std::string RunSession::overrides_text() const {
 }
 
 // The seeds of the day are not those of any shard with `--seeds`, so its results count too.
-std::vector<std::uint64_t> RunSession::timed_results(const Scenario& scenario) {
+std::vector<std::uint64_t> RunSession::merged_seeds(const Scenario& scenario) {
   if (flags_.seeds) return {};
   std::vector<std::uint64_t> seeds = shard_results_.seeds(origin_of(scenario), true);
   if (!seeds.empty() || !flags_.time ||

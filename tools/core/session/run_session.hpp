@@ -63,9 +63,9 @@ class RunSession {
 
   // Results from other machines
   ShardResults& shard_results() { return shard_results_; }
-  /// Returns the seeds of `scenario` that shards have run with `--for`, in ascending order. Empty
-  /// if this command specifies the seeds itself.
-  std::vector<std::uint64_t> timed_results(const Scenario& scenario);
+  /// Returns the seeds of `scenario` whose results from shards this command merges instead of
+  /// running anything, in ascending order. Empty if the command specifies the seeds itself.
+  std::vector<std::uint64_t> merged_seeds(const Scenario& scenario);
   /// Returns the scenario hash, overrides and sim version that identify this session's runs of
   /// `scenario`.
   RunOrigin origin_of(const Scenario& scenario) const;

@@ -4,6 +4,7 @@
 
 #include <filesystem>
 #include <string>
+#include <string_view>
 #include <utility>
 
 namespace ordeal::tools {
@@ -28,14 +29,22 @@ class ModuleNotice {
   static inline std::string text_;
 };
 
+/// Returns the path of this program. If a build has replaced the file, it names the new one.
+inline std::filesystem::path own_program() {
+  constexpr std::string_view kDeleted = " (deleted)";
+  std::error_code ignored;
+  std::string path = std::filesystem::read_symlink("/proc/self/exe", ignored);
+  if (path.ends_with(kDeleted)) path.resize(path.size() - kDeleted.size());
+  return path;
+}
+
 /// Builds the program `sim`, which contains every module. Null unless this program loads modules.
 inline void (*build_complete_program)() = nullptr;
 
 /// Returns the path of a program that has every command and protocol, for a child process that
 /// cannot build modules. Call build_complete_program, if it is set, before running it.
 inline std::filesystem::path complete_program() {
-  std::filesystem::path own = std::filesystem::read_symlink("/proc/self/exe");
-  return build_complete_program != nullptr ? own.replace_filename("sim") : own;
+  return build_complete_program != nullptr ? own_program().replace_filename("sim") : own_program();
 }
 
 }  // namespace ordeal::tools

@@ -195,7 +195,7 @@ class WorkerPool {
       if (!next) return true;
       const auto death = deaths_.extract(next.key());
       if (death && seeds_.repeated) seeds_.repeated(next.mapped(), death.mapped());
-      if (!seeds_.take(next.mapped())) return false;
+      if (!seeds_.take(std::move(next.mapped()))) return false;
       ++taken_;
     }
   }

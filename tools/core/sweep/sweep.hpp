@@ -44,7 +44,7 @@ struct SweepOptions {
   /// Returns the record for a seed that killed its worker despite a probe. `message` is the cause.
   std::function<RunRecord(std::uint64_t seed, const std::string& message)> died;
   /// Receives the records in seed order. Returns false to stop the sweep.
-  std::function<bool(const RunRecord& record)> take;
+  std::function<bool(RunRecord&& record)> take;
   /// Called at least ten times per second with the number of finished seeds. Returns false to stop
   /// because the user interrupted.
   std::function<bool(std::uint64_t finished)> tick;

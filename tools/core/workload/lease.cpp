@@ -73,6 +73,11 @@ class Leases final : public Generator {
     return is_excused ? checkers::Value::integer(-1) : result;
   }
 
+  std::vector<protocols::Warning> warnings() const override {
+    if (!has_clock_fault_ || !*has_clock_fault_) return {};
+    return {{"EVD048", "early expiry (LSE004) was not checked after the first clock fault"}};
+  }
+
  private:
   // The clients keep using a lease until this many responses have shown that it has ended.
   static constexpr int kEndsSeenMax = 3;

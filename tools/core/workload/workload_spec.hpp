@@ -15,6 +15,7 @@
 
 #include "checkers/history/history.hpp"
 #include "protocols/api/operation.hpp"
+#include "protocols/api/property.hpp"
 #include "sim/node.hpp"
 #include "tools/core/workload/arrivals.hpp"
 
@@ -123,6 +124,8 @@ class Generator {
                                  const protocols::Outcome& outcome) const;
   /// Formats the operation for the trace, e.g. "write x = 1203".
   virtual std::string text(const protocols::Operation& operation) const;
+  /// Returns a warning for each guarantee that the history so far cannot test. The default is none.
+  virtual std::vector<protocols::Warning> warnings() const { return {}; }
 };
 
 /// Describes an integer parameter of a workload: its default (`default_value`) and its range.

@@ -1,0 +1,58 @@
+#pragma once
+// Lets a command look into the processes and the disk of a node while the simulation stands still.
+// Nothing here affects the run.
+
+#include <sys/types.h>
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "sim/process/host.hpp"
+
+namespace ordeal::sim::process {
+
+struct ListedProcess {
+  pid_t id;             ///< Inside the sandbox, as is `thread`.
+  pid_t thread;         ///< The thread that a debugger shows first.
+  std::string program;  ///< The path of its executable in the sandbox.
+  bool is_under_test;   ///< See Command::is_pausable. False for helpers, such as probes.
+  bool has_children;
+};
+
+/// Returns the processes of the host, oldest first.
+std::vector<ListedProcess> list_processes(Host& host);
+
+/// A process that is about to end, because it exits or because `signal` makes it crash.
+struct ProcessEnd {
+  Node& node;
+  ListedProcess process;
+  int signal;  ///< 0 for an exit.
+};
+
+/// Returns the observer of such ends, which is empty at first. Like call_log(), it belongs to this
+/// process and not to a scenario. It may call write_core_file().
+std::function<void(const ProcessEnd&)>& process_end_observer();
+
+/// Returns true if a thread of the job is blocked on the job's standard input.
+bool awaits_input(Host& host, JobId job);
+
+/// Returns a folder that shows this machine the node's whole file system, while the host exists.
+std::string root_folder(Host& host);
+
+/// Copies the node's disk into the existing `folder`, as programs see it, with unsynced changes.
+/// If all files are in /data, `folder` stands for that, and otherwise for the root. Unchanged files
+/// of an image or a project are left out. Throws std::system_error on failure.
+void copy_disk(Host& host, const std::string& folder);
+
+/// Writes the memory and the registers of `process` as an ELF core file; see core(5). The file is
+/// sparse, and leaves out code that is mapped from files. Throws std::system_error on failure.
+void write_core_file(Host& host, const ListedProcess& process, const std::string& path);
+
+// For the System
+
+struct Thread;
+/// Called before `thread` ends its process, with the signal that makes it crash, or else 0.
+void on_process_end(System& system, Thread& thread, int signal);
+
+}  // namespace ordeal::sim::process

@@ -1,0 +1,51 @@
+#include "tools/analysis/shrink/operation_scripts.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "tools/analysis/shrink/explicit_run.hpp"
+#include "tools/core/crash/guarded_run.hpp"
+#include "tools/core/report/violation_context.hpp"
+#include "tools/core/workload/commands.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+Scenario with_only_culprits(Scenario script, const RunResult& result, const CheckResult& check) {
+  std::set<sim::Time> witness;
+  if (check.report) {
+    for (const checkers::OperationId id : check.report->witness)
+      witness.emplace(sim::Duration(result.history.operation(id).invoked_ns));
+  }
+  const Step last = script.steps.back();
+  std::erase_if(script.steps, [&](const Step& step) {
+    if (!witness.empty()) return !witness.contains(*step.at);
+    return step.at != last.at && !mentions_key_of(step.operation.key, last.operation.key);
+  });
+  return script;
+}
+
+}  // namespace
+
+std::vector<Scenario> operation_scripts(const Scenario& run, const protocols::ProtocolSpec& spec) {
+  RunOptions options;
+  options.list_decisions = true;
+  options.seed = run.seeds.first;
+  const RunResult result = run_guarded(run, spec, options);
+  const Scenario whole =
+      with_operations_as_steps(with_effective_faults(run, result), result, Recovery::unchanged);
+  const CheckResult* check = result.leading_check();
+  if (!run.steps.empty() || check == nullptr) return {whole};
+  const sim::Time end = window_of(result, *check).end;
+  Scenario prefix = whole;
+  std::erase_if(prefix.steps, [&](const Step& step) { return step.at >= end; });
+  std::erase_if(prefix.faults, [&](const sim::PlannedFault& fault) { return fault.at > end; });
+  if (prefix.steps.empty()) return {whole};
+  const sim::Duration needed =
+      std::max(end.time_since_epoch(), run.branch.at.value_or(sim::Duration()));
+  prefix.run_time = std::min<sim::Duration>(
+      whole.run_time, std::chrono::floor<std::chrono::seconds>(needed) + std::chrono::seconds(1));
+  return {with_only_culprits(prefix, result, *check), prefix, whole};
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,47 @@
+#pragma once
+// Repeats a run up to one moment and keeps it there, for `sim shell`, `sim replay --gdb` and the
+// exports of a node's state.
+
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "tools/commands/reference/read_reference.hpp"
+#include "tools/core/run/run.hpp"
+
+namespace ordeal::tools {
+
+/// Returns the last instant before the failure of a run, or its end if it has not failed.
+sim::Time instant_before_failure(const RunResult& result);
+
+class StoppedRun {
+ public:
+  /// Runs `run`, which must outlive the result, up to `instant`. The default is the time of `--at`,
+  /// or else instant_before_failure(). Fails if the run ends earlier or is interrupted. Warns if
+  /// the run is not the saved one.
+  static Result<std::unique_ptr<StoppedRun>> create(const WatchedRun& run, const Invocation& call,
+                                                    std::optional<sim::Time> instant = {});
+  StoppedRun(const StoppedRun&) = delete;
+  StoppedRun& operator=(const StoppedRun&) = delete;
+  ~StoppedRun() { Watchdog::watch(nullptr); }
+
+  OngoingRun& run() { return *run_; }
+  sim::World& world() { return run_->world(); }
+  /// Returns the node that `--node` names, or without that flag the only server.
+  Result<sim::Node*> selected_node(const Invocation& call);
+
+ private:
+  explicit StoppedRun(const ValidatedScenario& validated)
+      : validated_(validated), stacks_(validated.scenario.stack_size) {}
+  void advance_to(sim::Time instant, const WatchedRun& run, Environment& env);
+
+  const ValidatedScenario& validated_;
+  sim::StackPool stacks_;
+  RunOptions options_;
+  std::optional<OngoingRun> run_;
+};
+
+/// Returns an error unless the nodes of `run` are traced programs. `subject` names the command.
+Status require_traced_programs(const WatchedRun& run, const std::string& subject);
+
+}  // namespace ordeal::tools
