@@ -207,9 +207,15 @@ class CounterCheck : WorkloadCheck {
                      is_no_sum ? "No choice of these makes " + decimal_text(seen) + '.'
                                : "So it had to return " + possible + '.'};
     if (!too_low) return shown;
-    add_races(shown, last_exact_read_, [&](const Operation& first, const Operation& second) {
-      return Counter::delta_of(first) > 0 && Counter::delta_of(second) > 0;
-    });
+    const auto is_earlier = [&](const Operation& each) {
+      return each.complete_event < operation.invoke_event;
+    };
+    const bool is_good = last_exact_read_ && is_earlier(history_.operation(*last_exact_read_));
+    add_races(shown, is_good ? last_exact_read_ : std::nullopt,
+              [&](const Operation& first, const Operation& second) {
+                return is_earlier(first) && is_earlier(second) && Counter::delta_of(first) > 0 &&
+                       Counter::delta_of(second) > 0;
+              });
     return shown;
   }
 

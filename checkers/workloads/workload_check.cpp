@@ -163,6 +163,7 @@ void WorkloadCheck::add_races(
     Occurrence& shown, std::optional<OperationId> good,
     const std::function<bool(const Operation&, const Operation&)>& conflict) const {
   constexpr std::size_t kCandidatesMax = 1000, kPairsMax = 2;
+  if (!history_.has_real_time()) return;
   const Operation& wrong = operation(shown.operations.front());
   Ids candidates;  // The latest first.
   for (auto id = static_cast<OperationId>(history_.operations().size());
@@ -182,7 +183,8 @@ void WorkloadCheck::add_races(
   }
   if (pairs.empty()) return;
   Sentence hint("A likely cause: ");
-  if (good) hint = hint + "after " + text(*good) + ", which was right, ";
+  if (good && std::ranges::count(shown.operations, *good) != 0)
+    hint = hint + "after " + text(*good) + ", which was right, ";
   for (std::size_t i = std::min(pairs.size(), kPairsMax); i-- > 0;) {
     const auto [earlier, later] = pairs[i];
     shown.operations.insert(shown.operations.end(), {earlier, later});

@@ -71,6 +71,15 @@ std::vector<ByteRange> redo(const Descriptor& file, const Change& change, FileSu
   return lost;
 }
 
+void remove_range(ByteRange removed, std::vector<std::pair<ByteRange, Time>>& writes) {
+  for (const auto& [range, time] : std::exchange(writes, {})) {
+    if (range.begin < removed.begin)
+      writes.push_back({{range.begin, std::min(range.end, removed.begin)}, time});
+    if (range.end > removed.end)
+      writes.push_back({{std::max(range.begin, removed.end), range.end}, time});
+  }
+}
+
 }  // namespace
 
 Descriptor open_as_owner(const std::string& path, mode_t mode, int flags) {
@@ -339,11 +348,21 @@ Journal::FileLoss Journal::resolve(Inode& inode, UnsyncedWrites rule) {
   }
   FileSurvival survival(node_.disk(), rule);
   FileLoss loss;
+  std::vector<std::pair<ByteRange, Time>> lost;
   for (const Change& change : inode.changes) {
+    if (change.kind == Kind::synced_range) remove_range(range_of(change), lost);
     for (const ByteRange part : redo(file, change, survival)) {
+      if (!is_truncation(change)) {
+        lost.emplace_back(part, change.time);
+        continue;
+      }
+      loss.truncation = change.offset;
       loss.first_change = std::min(loss.first_change, change.time);
-      is_truncation(change) ? void(loss.truncation = change.offset) : loss.writes.push_back(part);
     }
+  }
+  for (const auto& [part, time] : lost) {
+    loss.writes.push_back(part);
+    loss.first_change = std::min(loss.first_change, time);
   }
   inode.changes.clear();
   return loss;

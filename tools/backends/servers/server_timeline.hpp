@@ -21,9 +21,9 @@ class ServerTimeline {
   /// Processes the next trace event.
   void add(const sim::TraceEvent& event);
   /// Returns the last unsynced changes that power cuts undid before the violation, and the
-  /// timeline, unless they are empty. A repeated line appears once, with a count. Of the data
-  /// segments, only the last few appear. If there are too many lines, the opening and closing of
-  /// connections is omitted first, and then the middle.
+  /// timeline, unless they are empty. A node's repetitions of a line within a second appear once,
+  /// with a count. Of the data segments, only the last few appear. If there are too many lines, the
+  /// opening and closing of connections is omitted first, and then the middle.
   std::vector<protocols::Diagnostic> diagnostics() const;
 
  private:
