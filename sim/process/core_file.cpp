@@ -11,25 +11,20 @@
 #include <fstream>
 #include <iterator>
 
+#include "sim/process/call.hpp"
 #include "sim/process/inspection.hpp"
 #include "sim/process/system.hpp"
 
 namespace ordeal::sim::process {
 namespace {
 
-constexpr std::uint64_t kCorePage = 4096;
 // Larger regions are reservations, such as the shadow memory of a sanitizer.
 constexpr std::uint64_t kCoreRegionMax = std::uint64_t{64} << 30;
-
-template <class T>
-std::string raw_bytes(const T& value) {
-  return {reinterpret_cast<const char*>(&value), sizeof value};
-}
 
 std::string core_note(Elf64_Word type, std::string contents) {
   const Elf64_Nhdr header{sizeof "CORE", static_cast<Elf64_Word>(contents.size()), type};
   contents.resize((contents.size() + 3) / 4 * 4);
-  return raw_bytes(header) + std::string("CORE\0\0\0\0", 8) + contents;
+  return bytes_of(header) + std::string("CORE\0\0\0\0", 8) + contents;
 }
 
 // The other threads of a process that exits are already dying, and have no vector state.
@@ -41,7 +36,7 @@ std::string thread_notes(Thread& thread) {
   std::memcpy(status.pr_reg, &thread.tracee.registers(), sizeof status.pr_reg);
   std::string vectors = thread.tracee.vector_state();
   vectors.resize(sizeof(elf_fpregset_t));  // The area of `xsave` begins with that of `fxsave`.
-  return core_note(NT_PRSTATUS, raw_bytes(status)) + core_note(NT_FPREGSET, vectors);
+  return core_note(NT_PRSTATUS, bytes_of(status)) + core_note(NT_FPREGSET, vectors);
 }
 
 std::string proc_file(const Tracee& tracee, const char* name) {
@@ -61,13 +56,13 @@ std::string process_notes(const Thread& thread, const std::vector<MemoryRegion>&
   std::uint64_t count = 0;
   for (const MemoryRegion& region : regions) {
     if (!region.path.starts_with('/') || region.access.ends_with('s')) continue;
-    ranges += raw_bytes(std::array{region.begin, region.end, region.offset / kCorePage});
+    ranges += bytes_of(std::array{region.begin, region.end, region.offset / kPageBytes});
     paths += region.path + '\0';
     ++count;
   }
-  return core_note(NT_PRPSINFO, raw_bytes(summary)) +
+  return core_note(NT_PRPSINFO, bytes_of(summary)) +
          core_note(NT_AUXV, proc_file(thread.tracee, "auxv")) +
-         core_note(NT_FILE, raw_bytes(std::array{count, kCorePage}) + ranges + paths);
+         core_note(NT_FILE, bytes_of(std::array{count, kPageBytes}) + ranges + paths);
 }
 
 // A debugger reads code from its file, where it also lacks the tracer's breakpoints.
@@ -76,7 +71,7 @@ Elf64_Phdr segment_of(const MemoryRegion& region, std::uint64_t offset) {
   const bool is_code = region.access == "r-xp" && region.inode != 0;
   const Elf64_Word flags =
       PF_R | (region.access[1] == 'w' ? PF_W : 0U) | (region.access[2] == 'x' ? PF_X : 0U);
-  return {PT_LOAD, flags, offset, region.begin, 0, is_code ? 0 : size, size, kCorePage};
+  return {PT_LOAD, flags, offset, region.begin, 0, is_code ? 0 : size, size, kPageBytes};
 }
 
 void write_at(const Descriptor& core, std::uint64_t offset, std::string_view bytes) {
@@ -92,21 +87,21 @@ void write_segment(const Descriptor& core, const Tracee& tracee, const MemoryReg
                    const Elf64_Phdr& segment) {
   constexpr std::uint64_t kPresentOrSwapped = std::uint64_t{3} << 62;
   const Descriptor page_map(::open(tracee.proc_path("pagemap").c_str(), O_RDONLY | O_CLOEXEC));
-  std::vector<std::uint64_t> pages(segment.p_filesz / kCorePage, kPresentOrSwapped);
+  std::vector<std::uint64_t> pages(segment.p_filesz / kPageBytes, kPresentOrSwapped);
   if (region.inode == 0 && region.path != "[vdso]") {
     std::ignore = ::pread(page_map.number(), pages.data(), 8 * pages.size(),
-                          static_cast<off_t>(region.begin / kCorePage * 8));
+                          static_cast<off_t>(region.begin / kPageBytes * 8));
   }
-  std::string page(kCorePage, '\0');
+  std::string page(kPageBytes, '\0');
   for (std::uint64_t i = 0; i < pages.size(); ++i) {
     if ((pages[i] & kPresentOrSwapped) == 0) continue;
     try {
-      tracee.read(region.begin + i * kCorePage, page.data(), page.size());
+      tracee.read(region.begin + i * kPageBytes, page.data(), page.size());
     } catch (const BadAddress&) {
       return;  // The mapping extends beyond its file.
     }
     if (page.find_first_not_of('\0') != std::string::npos)
-      write_at(core, segment.p_offset + i * kCorePage, page);
+      write_at(core, segment.p_offset + i * kPageBytes, page);
   }
 }
 
@@ -141,13 +136,13 @@ void write_core_file(Host& host, const ListedProcess& process, const std::string
   const Descriptor core(::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
   checked(core.number(), "create the core file");
   const std::uint64_t notes_at = sizeof(Elf64_Ehdr) + (regions.size() + 1) * sizeof(Elf64_Phdr);
-  std::string headers = raw_bytes(core_header(regions.size() + 1)) +
-                        raw_bytes(Elf64_Phdr{PT_NOTE, 0, notes_at, 0, 0, notes.size(), 0, 4});
-  std::uint64_t end = (notes_at + notes.size()) / kCorePage * kCorePage + kCorePage;
+  std::string headers = bytes_of(core_header(regions.size() + 1)) +
+                        bytes_of(Elf64_Phdr{PT_NOTE, 0, notes_at, 0, 0, notes.size(), 0, 4});
+  std::uint64_t end = (notes_at + notes.size()) / kPageBytes * kPageBytes + kPageBytes;
   for (const MemoryRegion& region : regions) {
     const Elf64_Phdr segment = segment_of(region, end);
     write_segment(core, first.tracee, region, segment);
-    headers += raw_bytes(segment);
+    headers += bytes_of(segment);
     end += segment.p_filesz;
   }
   write_at(core, 0, headers + notes);

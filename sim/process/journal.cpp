@@ -388,7 +388,7 @@ void Journal::power_cut(UnsyncedWrites rule) {
       losses.emplace(sandbox_.file_id(link_status(sandbox_.outside_path(next->path))),
                      loss->second);
   }
-  if (!is_wipe) emit_losses(losses, folder_changes_);
+  if (!is_wipe) emit_losses(losses);
   dirty_.clear();
   folder_changes_.clear();
   rolled_back_.clear();

@@ -145,8 +145,7 @@ class Journal {
   void commit_one_folder(ino_t folder, std::uint64_t covered);
   void write_back_old_changes();
   FileLoss resolve(Inode& inode, UnsyncedWrites rule);
-  void emit_losses(const std::map<ino_t, FileLoss>& files,
-                   const std::deque<FolderChange>& folders) const;
+  void emit_losses(const std::map<ino_t, FileLoss>& files) const;
   void undo(const FolderChange& change) const;
   void restore(const Entry& entry, const std::string& outside_path) const;
 

@@ -40,8 +40,7 @@ std::string without_data_folder(const std::string& path) {
 }  // namespace
 
 // Files have the names that they have after the power cut. One that has none is left out.
-void Journal::emit_losses(const std::map<ino_t, FileLoss>& files,
-                          const std::deque<FolderChange>& folders) const {
+void Journal::emit_losses(const std::map<ino_t, FileLoss>& files) const {
   std::map<std::string, const FileLoss*> named;
   if (!files.empty()) {
     sandbox_.visit_stored([&](const std::string& path, const struct stat& real) {
@@ -57,7 +56,7 @@ void Journal::emit_losses(const std::map<ino_t, FileLoss>& files,
     }
     node_.emit(UnsyncedLoss{change + " of " + name, loss->first_change.time_since_epoch(), name});
   }
-  for (const FolderChange& change : folders) {
+  for (const FolderChange& change : folder_changes_) {
     if (change.path.empty()) continue;
     const std::string name = without_data_folder(change.path);
     const std::string text =

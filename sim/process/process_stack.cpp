@@ -11,8 +11,6 @@
 namespace ordeal::sim::process {
 namespace {
 
-constexpr std::size_t kStackFramesMax = 64;
-
 // dwfl_standard_find_debuginfo() would also ask servers on the network.
 constexpr Dwfl_Callbacks kFileCallbacks = {nullptr, ::dwfl_build_id_find_debuginfo, nullptr,
                                            nullptr};
@@ -43,14 +41,19 @@ constexpr Dwfl_Thread_Callbacks kThreadCallbacks = {
     .detach = nullptr,
     .thread_detach = nullptr};
 
-// Appends an address within the frame's current instruction to the vector at `addresses`.
+struct FrameAddresses {
+  std::size_t count_max;
+  std::vector<Address> found = {};
+};
+
+// Appends an address within the frame's current instruction to the FrameAddresses at `addresses`.
 int add_frame(Dwfl_Frame* frame, void* addresses) {
-  auto& found = *static_cast<std::vector<Address>*>(addresses);
+  auto& [count_max, found] = *static_cast<FrameAddresses*>(addresses);
   Dwarf_Addr address = 0;
   bool is_current = false;
   if (!::dwfl_frame_pc(frame, &address, &is_current)) return DWARF_CB_ABORT;
   found.push_back(is_current ? address : address - 1);
-  return found.size() < kStackFramesMax ? DWARF_CB_OK : DWARF_CB_ABORT;
+  return found.size() < count_max ? DWARF_CB_OK : DWARF_CB_ABORT;
 }
 
 // Returns e.g. "server.c:12", or an empty string without debugging information.
@@ -65,20 +68,20 @@ std::string source_line(Dwfl* session, Address address) {
   return (slash != nullptr ? slash + 1 : path) + (':' + std::to_string(number));
 }
 
-// Returns the address and the source line of each frame.
+// Returns the address and the source line of the innermost `count` frames.
 std::vector<std::pair<Address, std::string>> unwind(
-    Tracee& thread, const std::vector<ProcessCode::Mapping>& mappings) {
+    Tracee& thread, const std::vector<ProcessCode::Mapping>& mappings, std::size_t count) {
   const std::unique_ptr<Dwfl, void (*)(Dwfl*)> session(::dwfl_begin(&kFileCallbacks), ::dwfl_end);
   for (const ProcessCode::Mapping& each : mappings) {
     ::dwfl_report_elf(session.get(), each.file->name().c_str(), each.path.c_str(), -1, each.bias,
                       true);
   }
   ::dwfl_report_end(session.get(), nullptr, nullptr);
-  std::vector<Address> addresses;
+  FrameAddresses addresses{count};
   if (::dwfl_attach_state(session.get(), nullptr, thread.id(), &kThreadCallbacks, &thread))
     ::dwfl_getthread_frames(session.get(), thread.id(), add_frame, &addresses);
   std::vector<std::pair<Address, std::string>> frames;
-  for (const Address address : addresses)
+  for (const Address address : addresses.found)
     frames.emplace_back(address, source_line(session.get(), address));
   return frames;
 }
@@ -87,11 +90,11 @@ std::vector<std::pair<Address, std::string>> unwind(
 
 // libdw needs a larger stack than a fiber has.
 std::vector<Frame> ProcessCode::stack_of(Tracee& thread, std::size_t count) const {
-  const auto work = [&] { return unwind(thread, mappings_); };
+  const auto work = [&] { return unwind(thread, mappings_, count); };
   std::vector<Frame> frames;
   auto unwound = std::async(std::launch::async, work);  // tidy-ok: nothing else runs meanwhile
   for (const auto& [address, line] : unwound.get()) {
-    if (mapping_at(address) == nullptr || frames.size() == count) break;
+    if (mapping_at(address) == nullptr) break;
     frames.push_back({function_at(address), name_of(address), line});
   }
   return frames;

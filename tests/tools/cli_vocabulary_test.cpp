@@ -185,7 +185,8 @@ TEST_CASE("the declared names of formats are those of the readers and writers") 
   };
   CHECK(directory.sim({"--complete", "check", "--input-format", ""}).out ==
         lines_of_names(ordeal::checkers::history_formats()));
-  std::vector<cli::ExportFormat> exports = {{"core", nullptr}, {"files", nullptr}};  // Of one node.
+  // The formats that export a node's state are not in export_formats().
+  std::vector<cli::ExportFormat> exports = {{"core", nullptr}, {"files", nullptr}};
   exports.insert(exports.end(), cli::export_formats().begin(), cli::export_formats().end());
   CHECK(directory.sim({"--complete", "export", "--format", ""}).out == lines_of_names(exports));
 }

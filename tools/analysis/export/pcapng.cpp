@@ -115,9 +115,9 @@ class PacketEncoder {
   }
 
  private:
-  // Returns the number of a connection's first byte. Wireshark tells connections on the same ports
-  // apart by it.
-  static std::uint64_t first_number(std::uint64_t endpoint) { return sim::mix(endpoint); }
+  // Returns the initial sequence number plus one. It differs between connections, so that Wireshark
+  // detects the reuse of a port.
+  static std::uint64_t first_sequence(std::uint64_t endpoint) { return sim::mix(endpoint); }
 
   // Returns the fields after the ports, for the part of the segment from `offset` on.
   std::string tcp_header(const Segment& segment, std::uint64_t offset) {
@@ -139,8 +139,8 @@ class PacketEncoder {
                                 (segment.bytes.empty() ? 0 : kPush);
     const std::uint64_t window =
         (segment.window_end - segment.acknowledged) >> (opens ? 0 : kWindowScale);
-    return big_endian(first_number(segment.endpoint) + sequence - (opens ? 1 : 0), 4) +
-           big_endian(kind == syn ? 0 : first_number(segment.endpoint ^ 1) + segment.acknowledged,
+    return big_endian(first_sequence(segment.endpoint) + sequence - (opens ? 1 : 0), 4) +
+           big_endian(kind == syn ? 0 : first_sequence(segment.endpoint ^ 1) + segment.acknowledged,
                       4) +
            big_endian((opens ? 0x7000 : 0x5000) | flags, 2) +
            big_endian(std::min<std::uint64_t>(window, UINT16_MAX), 2) + big_endian(0, 4) +

@@ -21,8 +21,9 @@ constexpr std::size_t kLinesPerEntryMax = (kTimelineLinesMax - 1) / kEntriesMax;
 }  // namespace
 
 ServerTimeline::ServerTimeline(const RunResult& result, const CheckResult& check)
-    : result_(result), violated_at_(window_of(result, check).end) {
+    : result_(result) {
   const Window window = window_of(result, check);
+  violated_at_ = window.end;
   const auto cause = distant_cause_time(result, check);
   window_ = {window.begin - std::chrono::seconds(1),
              cause ? *cause + std::chrono::milliseconds(100) : window.end};

@@ -62,9 +62,9 @@ Result<ExitCode> cmd_export(const Invocation& call) {
   const ValidatedScenario& validated = run.scenario;
   sim::StackPool stacks(validated.scenario.stack_size);
   const ExecuteOptions requested{run.seed, {}, false, false};
-  // A run whose events are observed keeps its history, however long it is.
   bool has_packets = false;
   const auto observe = [&](auto, const auto& event, auto) { has_packets |= is_packet(event); };
+  // A run whose events are observed keeps its history, however long it is.
   const RunResult result = execute_run(validated, requested, stacks, observe).result;
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
   if (format->is_capture && !has_packets)

@@ -2,7 +2,6 @@
 // state of one node.
 
 #include <csignal>
-#include <cstring>
 #include <filesystem>
 
 #include "sim/process/inspection.hpp"
