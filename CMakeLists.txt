@@ -122,7 +122,7 @@ ordeal_module(tools/course/checks NEEDS backends/maelstrom ENTRY tools::find_pro
 # Analysis
 ordeal_module(tools/analysis/shrink ENTRY tools::replay_regression/2)
 ordeal_module(tools/analysis/explain)
-ordeal_module(tools/analysis/export)
+ordeal_module(tools/analysis/export ENTRY tools::dissect_packets/1)
 ordeal_module(tools/analysis/service_spans NEEDS patterns/services ENTRY tools::write_service_spans/2)
 ordeal_module(tools/analysis/campaign)
 ordeal_module(tools/analysis/html NEEDS analysis/shrink)

@@ -247,8 +247,8 @@ TEST_CASE("a restarted client continues as a new process") {
   for (const checkers::Operation& operation : result.history.operations()) {
     CHECK(operation.invoked_ns >= 3'000'000'000);  // no other client opens the accounts
     const std::string process = result.history.process_text(operation.process);
-    if (process == "c1" || process == "c3") CHECK(operation.invoked_ns < 5'000'000'000);
-    if (process == "c5") ++late;
+    if (process == "c1" || process == "c1'") CHECK(operation.invoked_ns < 5'000'000'000);
+    if (process == "c1''") ++late;
   }
   CHECK(late > 20);
 }

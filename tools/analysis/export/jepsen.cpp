@@ -13,6 +13,7 @@
 #include "checkers/text/event_order.hpp"
 #include "checkers/text/json_text.hpp"
 #include "tools/analysis/export/formats.hpp"
+#include "tools/core/run/operation_cells.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -68,7 +69,7 @@ void add_transaction(std::string& out, const ValuePool& pool, Value parts) {
 class JepsenHistory {
  public:
   JepsenHistory(const ExportedRun& run, std::ostream& output)
-      : history_(run.result.history), output_(output) {
+      : history_(run.result.history), clients_(run.scenario.clients.count), output_(output) {
     for (const sim::FaultRecord& fault : run.result.faults) {
       if (!fault.affected_any_node) continue;
       acts_.push_back({fault.began.time_since_epoch().count(), "start", fault.text});
@@ -117,9 +118,21 @@ class JepsenHistory {
     }
   }
 
+  // Jepsen numbers the successor of a process by adding the number of clients.
+  std::int64_t process_number(const Operation& operation) {
+    const Value name = history_.process_value(operation.process);
+    if (name.is_integer()) return name.as_integer();
+    const auto [number, is_new] = numbers_.try_emplace(operation.process);
+    if (is_new) {
+      const std::int64_t client = std::stoll(client_of(history_, operation).substr(1));
+      number->second = client + ++successors_[client] * clients_;
+    }
+    return number->second;
+  }
+
   void write_event(const Operation& operation, bool is_completion, std::int64_t time_ns) {
     const ValuePool& pool = history_.values();
-    begin(time_ns, history_.value_text(history_.process_value(operation.process)),
+    begin(time_ns, std::to_string(process_number(operation)),
           is_completion ? checkers::completion_name(operation.completion) : "invoke",
           history_.function_name(operation.function));
     const Value key = history_.key_value(operation.key);
@@ -154,6 +167,9 @@ class JepsenHistory {
   }
 
   const History& history_;
+  const std::int64_t clients_;
+  std::map<checkers::ProcessId, std::int64_t> numbers_;
+  std::map<std::int64_t, std::int64_t> successors_;  // Their count, by client.
   std::ostream& output_;
   std::vector<Act> acts_;
   std::size_t next_act_ = 0;

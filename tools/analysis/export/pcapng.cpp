@@ -74,6 +74,15 @@ std::string capture_header(const std::vector<std::string>& nodes) {
          capture_block(kNames, names + block_option(0));
 }
 
+std::string packet_block(sim::Time time, const std::string& bytes, const std::string& options) {
+  constexpr std::uint32_t kPacket = 6;
+  const auto time_ns = static_cast<std::uint64_t>(time.time_since_epoch().count());
+  const std::string length = little_endian(bytes.size(), 4);
+  return capture_block(kPacket, little_endian(0, 4) + little_endian(time_ns >> 32, 4) +
+                                    little_endian(time_ns, 4) + length + length +
+                                    word_aligned(bytes) + options);
+}
+
 // RFC 1071.
 std::string internet_checksum(const std::string& bytes) {
   std::uint64_t sum = 0;
@@ -179,7 +188,6 @@ bool is_packet(const sim::TraceEvent& event) {
 }
 
 void write_pcapng(const ExportedRun& run, std::ostream& output) {
-  constexpr std::uint32_t kPacket = 6;
   constexpr int kComment = 1;
   output << capture_header(run.result.node_names);
   PacketEncoder encoder;
@@ -188,14 +196,23 @@ void write_pcapng(const ExportedRun& run, std::ostream& output) {
     for (const std::string& fault : packet.faults) comments += block_option(kComment, fault);
     if (!packet.fate.empty()) comments += block_option(kComment, packet.fate);
     if (!comments.empty()) comments += block_option(0);
-    const auto time_ns = static_cast<std::uint64_t>(packet.sent.time.time_since_epoch().count());
-    for (const std::string& bytes : encoder.packets(packet.sent)) {
-      const std::string length = little_endian(bytes.size(), 4);
-      output << capture_block(kPacket, little_endian(0, 4) + little_endian(time_ns >> 32, 4) +
-                                           little_endian(time_ns, 4) + length + length +
-                                           word_aligned(bytes) + comments);
+    for (const std::string& bytes : encoder.packets(packet.sent))
+      output << packet_block(packet.sent.time, bytes, comments);
+  }
+}
+
+std::vector<std::size_t> write_packets(const std::vector<sim::TraceEvent>& sent,
+                                       std::ostream& output) {
+  output << capture_header({});
+  PacketEncoder encoder;
+  std::vector<std::size_t> frames;
+  for (std::size_t i = 0; i < sent.size(); ++i) {
+    for (const std::string& bytes : encoder.packets(sent[i])) {
+      output << packet_block(sent[i].time, bytes, "");
+      frames.push_back(i);
     }
   }
+  return frames;
 }
 
 }  // namespace ordeal::tools

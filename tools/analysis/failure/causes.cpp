@@ -35,9 +35,7 @@ bool add_timeline(const ValidatedScenario& validated, const ExecuteOptions& requ
   if (timeline && !timeline->empty()) {
     std::vector<protocols::Diagnostic>& all = run.result.protocol.diagnostics;
     const auto shows_cause = [](const protocols::Diagnostic& each) {
-      return std::ranges::any_of(
-          std::array{kOutputTitlePrefix, kStackTitlePrefix, kStatesTitlePrefix},
-          [&](const char* prefix) { return each.title.starts_with(prefix); });
+      return is_failure_title(each.title);
     };
     all.insert(std::stable_partition(all.begin(), all.end(), shows_cause), timeline->begin(),
                timeline->end());

@@ -3,6 +3,7 @@
 #include "tools/analysis/failure/html_report.hpp"
 
 #include "tools/analysis/failure/causes.hpp"
+#include "tools/analysis/html/load_explanation.hpp"
 #include "tools/analysis/html/run_report_html.hpp"
 #include "tools/analysis/shrink/counterexample_file.hpp"
 #include "tools/analysis/shrink/counterexample_text.hpp"
@@ -50,7 +51,8 @@ void record_node_states(const protocols::ProtocolSpec& spec, sim::World& world,
 TracedRun traced(const ValidatedScenario& validated, const ExecuteOptions& requested,
                  const RunResult& result, sim::StackPool& stacks,
                  const OnEvent& on_event = nullptr) {
-  TracedRun run{SpaceTime(focus_point(result), validated.scenario.traits().has_transport_events),
+  TracedRun run{SpaceTime(focus_point(validated.scenario, result),
+                          validated.scenario.traits().has_transport_events),
                 EventCounts(bucket_width_of(validated.scenario))};
   const auto add = [&](std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names) {
     run.space_time.add(index, event);
@@ -146,6 +148,7 @@ class FailureAnalysis final : public RunAnalysis {
   Text render(Text (*write)(const RunHtmlInput&), const std::string& again,
               const std::string& text) {
     if (!traced_) traced_ = traced(validated_, requested_, run_.result, stacks_);
+    traced_->space_time.decode_packets();
     RunHtmlInput input{validated_.scenario,
                        *validated_.spec,
                        run_.result,
@@ -155,13 +158,16 @@ class FailureAnalysis final : public RunAnalysis {
                        text,
                        counterexample_ ? &*counterexample_ : nullptr,
                        traced_->counts};
-    if (!counterexample_ || Watchdog::interrupted()) return write(input);
+    const bool opens_on_charts = violated_load_check(run_.result) != nullptr;
+    if (!counterexample_ || opens_on_charts || Watchdog::interrupted()) return write(input);
     const ValidatedScenario small{validated_.file, counterexample_->scenario, validated_.spec};
     const ExecuteOptions options{small.scenario.seeds.first, {}};
-    const FinishedRun run = execute_run(small, options, stacks_);
+    FinishedRun run = execute_run(small, options, stacks_);
     if (run.record.code != counterexample_->record.code || Watchdog::interrupted())
       return write(input);
-    const TracedRun events = traced(small, options, run.result, stacks_);
+    TracedRun events = traced(small, options, run.result, stacks_);
+    events.space_time.decode_packets();
+    find_waits(small, options, run, stacks_);
     const FailedRun minimal{small.scenario, run.result, run.record, events.space_time};
     if (is_explainable(minimal)) input.minimal_run = &minimal;
     return write(input);
@@ -185,6 +191,7 @@ std::optional<std::string> render_run_report(ReportFormat format,
   const ExecuteOptions requested{seed, {}, false, false, true};
   FinishedRun run = execute_run(validated, requested, stacks);
   find_causes(validated, requested, run, stacks);
+  find_waits(validated, requested, run, stacks);
   classify_histories(validated, run);
   FailureAnalysis analysis(validated, requested, run, stacks);
   analysis.find_need(shrunk, processes);

@@ -85,7 +85,16 @@ std::string chart_markup(const Chart& chart) {
              '>' + escaped(tick.text) + "</text>";
   }
   const std::string edge = std::to_string(kChartEdge);
-  return "<div class=\"chart\"><svg class=\"scale\" aria-hidden=\"true\">" + scale +
+  std::string badges;
+  std::int64_t free_from = 0;  // Marks that would overlap are moved to the right.
+  for (const Tick& mark : chart.marks) {
+    const std::int64_t at = std::max(mark.at, free_from);
+    free_from = at + kChartEdge / 32;
+    badges += "<circle cy=\"9\" r=\"9\"" + attribute("cx", share(at)) + "/><text y=\"13\"" +
+              attribute("x", share(at)) + '>' + escaped(mark.text) + "</text>";
+  }
+  if (!badges.empty()) badges = "<svg class=\"times marks\">" + badges + "</svg>";
+  return "<div class=\"chart\">" + badges + "<svg class=\"scale\" aria-hidden=\"true\">" + scale +
          "</svg><svg preserveAspectRatio=\"none\" role=\"img\"" +
          attribute("viewBox", "0 0 " + edge + ' ' + edge) + attribute("aria-label", chart.title) +
          '>' + path_markup("fault", chart.faults) + path_markup("lines", lines) + marks +

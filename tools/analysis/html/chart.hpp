@@ -35,7 +35,8 @@ struct Chart {
   std::vector<Tick> times;
   std::vector<Tick> scale;
   std::vector<Series> series;
-  std::string faults;  ///< SVG path of the fault intervals, shaded in the background.
+  std::string faults;            ///< SVG path of the fault intervals, shaded in the background.
+  std::vector<Tick> marks = {};  ///< Labels above the plot, in order of time.
 };
 
 /// Returns the SVG path data of a rectangle.

@@ -84,9 +84,12 @@ std::vector<LatencySample> latency_samples(const ChartedRun& run) {
 
 class Charts {
  public:
-  explicit Charts(const std::vector<ChartedRun>& runs) : runs_(runs) {
+  explicit Charts(const std::vector<ChartedRun>& runs, const std::vector<sim::Time>& marks = {})
+      : runs_(runs) {
     constexpr std::int64_t kTimesMax = 6;
     for (const ChartedRun& run : runs) end_ = std::max(end_, run.result.simulated.count());
+    for (const sim::Time time : marks)
+      marks_.push_back({x_of(time.time_since_epoch().count()), std::to_string(marks_.size() + 1)});
     const std::int64_t step = round_number((end_ + kTimesMax - 1) / kTimesMax);
     for (std::int64_t at = 0; at <= end_; at += step) {
       times_.push_back({x_of(at), sim::duration_text(sim::Duration(at))});
@@ -95,7 +98,7 @@ class Charts {
 
   std::string latencies() const;
   std::string operations() const;
-  std::string load() const;
+  std::string load(const LoadCheck& selection) const;
   std::string messages() const;
   std::string roles() const;
 
@@ -113,7 +116,7 @@ class Charts {
 
   const std::vector<ChartedRun>& runs_;
   std::int64_t end_ = 1;
-  std::vector<Tick> times_;
+  std::vector<Tick> times_, marks_;
 };
 
 // Returns the SVG path of the fault intervals. A minimum width keeps instantaneous faults visible.
@@ -142,7 +145,7 @@ std::string Charts::figure(const std::string& title, const std::vector<Tick>& sc
     const std::string& name = runs_[i].name;
     if (!name.empty()) out += "<p class=\"side\">" + escaped(name) + "</p>\n";
     out += chart_markup({name.empty() ? title : title + ", " + name, times_, scale, of_runs[i],
-                         faults_of(runs_[i])});
+                         faults_of(runs_[i]), marks_});
   }
   return out;
 }
@@ -238,17 +241,20 @@ std::string Charts::operations() const {
 }
 
 // Stacks the requests by their fate, so that the top is the offered load.
-std::string Charts::load() const {
-  const sim::Duration deadline = goodput_deadline(runs_.front().scenario);
+std::string Charts::load(const LoadCheck& selection) const {
+  const sim::Duration deadline =
+      selection.deadline.value_or(goodput_deadline(runs_.front().scenario));
   const auto count = [&](const ChartedRun& run, Layers& layers) {
-    for (const LoggedRequest& request : run.result.clients.request_log.requests) {
+    for (const LoggedRequest& request :
+         run.result.clients.request_log.select(selection.function, selection.accepts_degraded)) {
       const RequestFate fate = fate_of(request, deadline);
       ByPart& counts = layers[fate == RequestFate::good ? 0 : fate == RequestFate::late ? 1 : 2];
       count_at(run, request.arrived.time_since_epoch(), counts);
     }
   };
   return rates(
-      "Offered load and goodput per second, by time of arrival",
+      "Offered load and goodput" + (selection.function.empty() ? "" : " of " + selection.function) +
+          " per second, by time of arrival",
       {"goodput: served within " + sim::duration_text(deadline), "served later", "not served"},
       count);
 }
@@ -314,12 +320,21 @@ std::string table_of(const std::vector<ChartedRun>& runs) {
 
 }  // namespace
 
+std::string load_failure_charts(const ChartedRun& run, const Check& check,
+                                const LoadCheck& selection, const std::vector<sim::Time>& marks) {
+  const std::vector<ChartedRun> runs = {run};
+  const Charts charts(runs, marks);
+  if (check.is<LatencyCheck>()) return charts.latencies() + charts.load(selection);
+  if (check.is<AmplificationCheck>()) return charts.messages() + charts.load(selection);
+  return charts.load(selection) + charts.latencies();
+}
+
 std::string charts_section(const std::vector<ChartedRun>& runs) {
   const Charts charts(runs);
   const auto any = [&](auto has) { return std::ranges::any_of(runs, has); };
   std::string out = "<section><h2>Metrics</h2>\n";
   if (std::ranges::all_of(runs, [](const auto& run) { return measures_load(run.scenario); })) {
-    out += charts.load();
+    out += charts.load({});
   }
   if (any([](const auto& run) { return !run.result.history.operations().empty(); })) {
     out += charts.latencies() + charts.operations();

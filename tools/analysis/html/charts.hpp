@@ -26,4 +26,9 @@ struct ChartedRun {
 /// REQUIRES: `runs` is not empty.
 std::string charts_section(const std::vector<ChartedRun>& runs);
 
+/// Returns the HTML of the chart for the violated load `check`, and of a second one for context.
+/// Goodput is that of `selection`, whose deadline must be set. The times in `marks` are numbered.
+std::string load_failure_charts(const ChartedRun& run, const Check& check,
+                                const LoadCheck& selection, const std::vector<sim::Time>& marks);
+
 }  // namespace ordeal::tools

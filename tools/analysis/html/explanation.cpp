@@ -5,13 +5,13 @@
 #include <tuple>
 
 #include "tools/analysis/html/explanation_candidates.hpp"
+#include "tools/core/run/program_events.hpp"
 
 namespace ordeal::tools {
 namespace {
 
 constexpr std::size_t kSequenceRowsMax = 22;  // These fit below the heading in 800 pixels.
 constexpr std::size_t kSequenceLanesMax = 9;
-constexpr std::size_t kRowRankMax = 13;
 constexpr std::size_t kSnapshotLinesMax = 12;
 
 // Returns the most important rows that fit. The two rows of an interval have the same rank and are
@@ -30,6 +30,7 @@ std::vector<RowCandidate> rows_that_fit(std::vector<RowCandidate> all,
     needed.erase(sim::kNoNode);
     const bool fits =
         kept.size() + next - first <= kSequenceRowsMax && needed.size() <= kSequenceLanesMax;
+    if (all[first].needs_lane && needed != lanes) continue;
     if (!fits || all[first].rank > kRowRankMax) continue;
     lanes = std::move(needed);
     for (std::size_t i = first; i < next; ++i) kept.push_back(std::move(all[i]));
@@ -73,6 +74,27 @@ void set_lanes(const std::set<sim::NodeId>& lanes, const std::vector<std::string
   for (const sim::NodeId lane : out.lanes) out.lane_names.push_back(names[lane.value]);
 }
 
+// A witness speaks for itself, and the protocol's diagnostics describe the end of the run, so they
+// are shown only for a lack of progress.
+std::vector<protocols::Diagnostic> failure_diagnostics(const FailedRun& run) {
+  const RunResult& result = run.result;
+  if (result.has_crashed() && !result.failure->stack.empty())
+    return {{"Stack", result.failure->stack}};
+  const CheckResult* check = result.leading_check();
+  if (check == nullptr || check->report) return {};
+  const bool is_liveness =
+      check->outage ||
+      (check->property && check->property->kind == protocols::PropertyKind::eventually);
+  std::vector<protocols::Diagnostic> shown = result.protocol.diagnostics;
+  std::erase_if(shown, [&](const protocols::Diagnostic& each) {
+    if (is_failure_title(each.title) || each.title.starts_with(kLogTitlePrefix)) return false;
+    return !is_liveness || run.scenario.traits().has_transport_events;
+  });
+  std::ranges::stable_partition(shown, is_failure_title, &protocols::Diagnostic::title);
+  shown.resize(std::min<std::size_t>(shown.size(), 2));
+  return shown;
+}
+
 }  // namespace
 
 Explanation last_messages(const SpaceTime& space_time, const std::vector<std::string>& names,
@@ -110,6 +132,8 @@ Explanation explanation_of(const FailedRun& run) {
 
   Explanation out;
   out.title = run.record.title;
+  out.diagnostics = failure_diagnostics(run);
+  out.lacks_tshark = run.space_time.packets().lacks_tshark();
   out.cycle = std::move(candidates.cycle);
   out.messages_omitted = candidates.messages;
   for (RowCandidate& each : rows) {

@@ -13,6 +13,9 @@
 
 namespace ordeal::tools {
 
+/// The number of operations that are shown beside those of the witness.
+inline constexpr std::size_t kOtherOperationsMax = 5;
+
 /// A failed run and its events. The referenced objects are borrowed.
 struct FailedRun {
   const Scenario& scenario;
@@ -35,6 +38,7 @@ struct SequenceRow {
   std::size_t interval = 0;
   std::vector<sim::NodeId> interval_lanes = {};  ///< The client or victims; only in the first row.
   std::size_t step = 0;                          ///< 1-based number of its step, or 0.
+  std::string tooltip = {};                      ///< The label before it was abbreviated, or empty.
 };
 
 /// The role and the most recently changed state of a node at the time of the failure.
@@ -57,6 +61,9 @@ struct Explanation {
   std::vector<std::string> steps;       ///< At most six sentences, in the order of their rows.
   std::vector<NodeSnapshot> snapshots;
   std::vector<CycleMember> cycle;  ///< Empty unless the failure is a dependency cycle.
+  /// The stack, output, differing states or waits that show the failure.
+  std::vector<protocols::Diagnostic> diagnostics;
+  bool lacks_tshark = false;  ///< See PacketLabels.
   std::size_t messages_omitted = 0;
 };
 

@@ -6,9 +6,13 @@
 #include <string>
 #include <vector>
 
+#include "tools/analysis/html/event_labels.hpp"
 #include "tools/analysis/html/explanation.hpp"
 
 namespace ordeal::tools {
+
+/// A row of a higher rank is never shown.
+inline constexpr std::size_t kRowRankMax = 13;
 
 /// A row that the diagram may show.
 struct RowCandidate {
@@ -16,6 +20,7 @@ struct RowCandidate {
   std::size_t position = 0;   ///< Index into `SpaceTime::events()`; orders rows of equal time.
   std::size_t rank = 0;       ///< Lower ranks are more important.
   std::string sentence = {};  ///< The text if the row becomes a step; empty if it cannot.
+  bool needs_lane = false;    ///< It is shown only if a more important row is on its lane.
 };
 
 struct RowCandidates {
@@ -25,6 +30,28 @@ struct RowCandidates {
   std::vector<CycleMember> cycle;
   std::size_t messages = 0;  ///< Number of messages delivered or lost up to the failure.
 };
+
+/// The ranks of arrivals and emitted events.
+struct EventRanks {
+  /// Ranks the event at `position`, unless it has a better rank.
+  void add(std::size_t position, std::size_t rank) {
+    if (rank > kRowRankMax) return;
+    std::size_t& known = by_position.try_emplace(position, rank).first->second;
+    known = std::min(known, rank);
+  }
+  std::map<std::size_t, std::size_t> by_position;
+};
+
+/// The part of a run that concerns its failure.
+struct EventScope {
+  EventLabels labels;
+  sim::Time begin;               ///< The time of the first cause.
+  sim::Time witness_begin = {};  ///< The first invocation of the witness; zero without one.
+};
+
+/// Ranks lost and late messages, the values of the witness, rare events and log lines.
+/// REQUIRES: `is_explainable(run)`.
+EventRanks notable_events(const FailedRun& run, const EventScope& scope);
 
 /// Returns the candidates, in no particular order.
 /// REQUIRES: `is_explainable(run)`.

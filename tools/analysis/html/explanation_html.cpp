@@ -1,8 +1,11 @@
 #include "tools/analysis/html/explanation_html.hpp"
 
+#include "tools/analysis/html/html_page.hpp"
 #include "tools/analysis/html/sequence_diagram.hpp"
+#include "tools/core/run/program_events.hpp"
 #include "tools/core/support/markup.hpp"
 #include "tools/core/support/numbers.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -77,14 +80,37 @@ std::string save_diagram_link(const Explanation& explanation, const std::string&
 
 }  // namespace
 
+std::string diagnostic_html(const protocols::Diagnostic& diagnostic) {
+  constexpr std::ptrdiff_t kLinesMax = 14;
+  // A stack or a table is read from its start, and a program's output from its end.
+  const bool is_output = diagnostic.title.starts_with(kOutputTitlePrefix) ||
+                         diagnostic.title.starts_with(kLogTitlePrefix) ||
+                         diagnostic.title == kTwinDifferenceTitle;
+  std::vector<std::string> lines = diagnostic.lines;
+  for (std::string& line : lines) {
+    for (const char* rule : {"====", "____"}) {
+      for (std::size_t at = 0; (at = line.find(rule, at)) != std::string::npos;) line.erase(at, 1);
+    }
+  }
+  if (std::ssize(lines) > kLinesMax + 1) {
+    const auto gap = is_output ? lines.erase(lines.begin(), lines.end() - kLinesMax)
+                               : lines.erase(lines.begin() + kLinesMax, lines.end());
+    lines.insert(gap, '(' + counted(diagnostic.lines.size() - lines.size(), "line") + " omitted)");
+  }
+  return text_element("h2", "", diagnostic.title) +
+         text_element("pre", "",
+                      joined(lines, "\n", [](const auto& line) { return shortened(line, 240); }));
+}
+
 std::string explanation_html(const Explanation& explanation, const std::string& file) {
   const std::size_t omitted = explanation.messages_omitted;
   return "<div id=\"explanation\">\n<figure>" + sequence_diagram(explanation, 720, "wide") +
          sequence_diagram(explanation, 368, "narrow") +
          "<figcaption>Time runs downward, not to scale." +
-         (omitted == 0 ? "" : " Not drawn: " + counted(omitted, "other message") + '.') + ' ' +
+         (omitted == 0 ? "" : " Not drawn: " + counted(omitted, "other message") + '.') +
+         (explanation.lacks_tshark ? " Decoding packets needs a working tshark. " : " ") +
          save_diagram_link(explanation, file) + "</figcaption></figure>\n<aside>" +
-         steps_html(explanation) +
+         steps_html(explanation) + joined(explanation.diagnostics, "", diagnostic_html) +
          (explanation.cycle.empty() ? snapshots_html(explanation) : cycle_html(explanation)) +
          "</aside></div>\n";
 }

@@ -11,4 +11,7 @@ namespace ordeal::tools {
 /// A link below the diagram contains it as an SVG file, and saves it under the name `file`.
 std::string explanation_html(const Explanation& explanation, const std::string& file);
 
+/// Returns the HTML of a diagnostic. A long one is cut to 14 lines.
+std::string diagnostic_html(const protocols::Diagnostic& diagnostic);
+
 }  // namespace ordeal::tools

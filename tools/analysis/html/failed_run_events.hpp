@@ -19,6 +19,9 @@ class FailedRunEvents {
   using Kind = SequenceRow::Kind;
   using Event = sim::EventKind;
 
+  // The best rank of each class of rows. Ranks grow with the distance from the failure.
+  static constexpr std::size_t kCulprit = 1, kCause = 2, kContext = 4, kMessage = 6, kDetail = 9;
+
   // REQUIRES: `is_explainable(run)`, and `run` outlives this object.
   explicit FailedRunEvents(const FailedRun& run)
       : run_(run), result_(run.result), events_(run.space_time.events()) {
@@ -31,12 +34,7 @@ class FailedRunEvents {
   const sim::TraceEvent& event(std::size_t position) const { return events_[position].event; }
   const std::string& name(sim::NodeId node) const { return result_.node_names[node.value]; }
   bool is_client(sim::NodeId node) const { return node.value >= run_.scenario.nodes.size(); }
-  std::string text(const sim::TraceEvent& of) const {
-    if (!of.payload) return of.label;
-    if (of.payload.holds<StateReport>()) return of.payload.get<StateReport>().changes;
-    if (of.payload.holds<Log>()) return "log: " + of.payload.get<Log>().line;
-    return of.payload.text({&result_.node_names});
-  }
+  bool has_witness() const { return report_ != nullptr && !report_->witness.empty(); }
   static sim::Time instant(std::int64_t ns) { return sim::Time(sim::Duration(ns)); }
   static std::string seconds(sim::Time time) { return sim::seconds_text(time.time_since_epoch()); }
   // Returns the distance of item `i` from the nearer end of a list.
@@ -62,12 +60,19 @@ class FailedRunEvents {
     return (end.kind == Event::deliver || end.kind == Event::drop) && end.node != end.peer &&
            end.peer != sim::kNoNode && end.node != sim::kNoNode;
   }
+  // Returns true for a packet that opens or closes a connection, or has only the header of a
+  // message.
+  bool is_overhead(std::size_t position) const {
+    const sim::Segment* segment = segment_of(event(position));
+    if (segment == nullptr || segment->kind == sim::SegmentKind::reset) return false;
+    return segment->bytes.empty() || run_.space_time.packets().is_continued(*segment);
+  }
 
   // The explanation ends at the focus point, or when the last operation of the witness returns.
   void find_end() {
-    const FocusPoint focus = focus_point(result_);
+    const FocusPoint focus = focus_point(run_.scenario, result_);
     end_time_ = focus.time;
-    if (report_ != nullptr && !report_->witness.empty()) {
+    if (has_witness()) {
       end_time_ = {};
       for (const checkers::OperationId id : report_->witness) {
         const checkers::Operation& operation = result_.history.operation(id);
@@ -103,7 +108,7 @@ class FailedRunEvents {
     for (std::optional next = position; next && chain.size() < kChainMax; next = cause_of(*next)) {
       if (event(*next).time < since) break;
       if (event(*next).kind == Event::timer && !follows_timeouts && delay_of(*next) > slow_) break;
-      if (is_message(*next)) chain.push_back(*next);
+      if (is_message(*next) && !is_overhead(*next)) chain.push_back(*next);
     }
     return chain;
   }

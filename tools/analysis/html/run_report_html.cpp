@@ -7,11 +7,14 @@
 #include "tools/analysis/html/explanation_html.hpp"
 #include "tools/analysis/html/history_report.hpp"
 #include "tools/analysis/html/html_page.hpp"
+#include "tools/analysis/html/load_explanation.hpp"
 #include "tools/analysis/html/sequence_diagram.hpp"
 #include "tools/analysis/html/space_time_text.hpp"
 #include "tools/analysis/html/violation_summary.hpp"
 #include "tools/analysis/shrink/counterexample_text.hpp"
+#include "tools/core/report/headline.hpp"
 #include "tools/core/report/violation_context.hpp"
+#include "tools/core/run/operation_cells.hpp"
 #include "tools/core/support/markup.hpp"
 #include "tools/core/support/numbers.hpp"
 
@@ -75,7 +78,9 @@ FailedRun explained_run(const RunHtmlInput& run) {
 std::string explanation_section(const RunHtmlInput& run) {
   const FailedRun explained = explained_run(run);
   const Explanation explanation = explanation_of(explained);
-  std::string out = text_element("p", "lead", explanation.title);
+  constexpr std::size_t kHeadlineColumns = 105;  // The last step has the whole title.
+  std::string out =
+      text_element("p", "lead", headline_of(explanation.title, kHeadlineColumns).text);
   if (explanation.cycle.empty())
     out += text_element("p", "brief", violation_summary(explained.record));
   out += "<div class=\"actions\">";
@@ -83,8 +88,10 @@ std::string explanation_section(const RunHtmlInput& run) {
     out += "<span>" + counterexample_heading(*run.counterexample) + "</span> ";
   }
   out += "<a href=\"#original\">" + std::string(run.minimal_run ? "Original" : "Complete") +
-         " run (" + counted(run.space_time.all(), "event") + ")</a> <code class=\"command\">" +
-         escaped(run.replay) + "</code></div>\n";
+         " run (" + counted(run.space_time.all(), "event") + ")</a> " +
+         text_element("code", "command", run.replay) + "</div>\n";
+  if (violated_load_check(run.result) != nullptr)
+    return out + load_explanation_html({"", run.scenario, run.result, run.counts}, run.record);
   return out + explanation_html(explanation, run.scenario.name + ".svg");
 }
 
@@ -134,10 +141,13 @@ std::string operations_of(const RunHtmlInput& run) {
 
 }  // namespace
 
-FocusPoint focus_point(const RunResult& result) {
+FocusPoint focus_point(const Scenario& scenario, const RunResult& result) {
   const CheckResult* check = result.leading_check();
   if (result.failure) return {result.failure->time, result.failure->event};
   if (check == nullptr || check->verdict != RunVerdict::violation) return {};
+  if (violated_load_check(result) != nullptr) {
+    if (const auto time = degradation_time(scenario, result)) return {*time};
+  }
   if (result.determinism == protocols::Determinism::same_machine) {
     if (const auto time = distant_cause_time(result, *check)) return {*time};
   }
@@ -145,8 +155,7 @@ FocusPoint focus_point(const RunResult& result) {
   if (check->property) focus.event = check->property->first_violation_event;
   if (check->report && check->report->culprit) {
     const checkers::Operation& culprit = result.history.operation(*check->report->culprit);
-    const auto lane =
-        std::ranges::find(result.node_names, result.history.process_text(culprit.process));
+    const auto lane = std::ranges::find(result.node_names, client_of(result.history, culprit));
     if (lane != result.node_names.end()) {
       focus.node.value = static_cast<std::uint32_t>(lane - result.node_names.begin());
     }

@@ -30,7 +30,7 @@ struct RunHtmlInput {
   const FailedRun* minimal_run = nullptr;
 };
 
-/// Returns the HTML page. Identical runs produce identical bytes.
+/// Returns the HTML page. Identical runs produce identical bytes, given the same tshark.
 std::string run_report_html(const RunHtmlInput& run);
 
 /// Returns the page's first diagram as an SVG file, or nullopt if the run has no failure to
@@ -38,7 +38,7 @@ std::string run_report_html(const RunHtmlInput& run);
 std::optional<std::string> run_report_svg(const RunHtmlInput& run);
 
 /// Returns the focus point of the diagram: the instant at which the violation was complete or the
-/// run broke. For any other run, returns the start of the run.
-FocusPoint focus_point(const RunResult& result);
+/// run broke, or at which service degraded. For any other run, returns the start of the run.
+FocusPoint focus_point(const Scenario& scenario, const RunResult& result);
 
 }  // namespace ordeal::tools

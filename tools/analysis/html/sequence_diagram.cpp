@@ -80,8 +80,7 @@ class SequenceDrawing {
   void draw(SvgCanvas& canvas) const {
     for (std::size_t i = 0; i < explanation_.lanes.size(); ++i) {
       const int x = x_of(explanation_.lanes[i]);
-      canvas.text("name", x, 18,
-                  shortened(explanation_.lane_names[i], SvgCanvas::columns_in(lane_width())));
+      canvas.text("name", x, 18, lane_label(explanation_.lane_names[i]));
       canvas.path("lifeline", x, kTop - 2, 'V' + std::to_string(middles_.back()));
     }
     for (std::size_t i = 0; i < explanation_.rows.size(); ++i) draw_interval(canvas, i);
@@ -95,6 +94,13 @@ class SequenceDrawing {
   int span() const { return width_ - left_ - kMargin; }
   int lane_width() const {
     return span() / std::max(1, static_cast<int>(explanation_.lanes.size()));
+  }
+  // A long name keeps its number, which distinguishes it from the others of its group.
+  std::string lane_label(const std::string& name) const {
+    const std::size_t columns = SvgCanvas::columns_in(lane_width() - 4);
+    const std::size_t stem = name.find_last_not_of("0123456789") + 1, digits = name.size() - stem;
+    if (digits >= columns) return shortened(name, columns);
+    return shortened(name.substr(0, stem), columns - digits) + name.substr(stem);
   }
   // Returns 0 if the node has no lane.
   int x_of(sim::NodeId node) const {
@@ -125,14 +131,16 @@ class SequenceDrawing {
 
   void add_row(const SequenceRow& row) {
     const bool is_arrow = row.to != sim::kNoNode, is_banner = row.from == sim::kNoNode;
-    const auto lines = SvgCanvas::lines_in(row.label, span() - 12, is_banner ? 3 : 1);
+    const auto lines = SvgCanvas::lines_in(row.label, span() - 12, is_banner ? 2 : 1);
     const int height = is_banner ? SvgCanvas::kLineHeight * static_cast<int>(lines.size()) + 8
                                  : (is_arrow ? 25 : 21);
     const int middle = bottom_ + (is_arrow ? 19 : is_banner ? 12 : 10);
     const std::string id = row.step == 0 ? "" : name_ + '-' + std::to_string(row.step);
     const std::string time = sim::seconds_text(row.time.time_since_epoch());
     rows_.raw("<g" + attribute("class", css_of(row)) + (id.empty() ? "" : attribute("id", id)) +
-              "><title>" + escaped(time + ": " + shortened(row.label, 200)) + "</title>");
+              "><title>" +
+              escaped(time + ": " + shortened(row.tooltip.empty() ? row.label : row.tooltip, 400)) +
+              "</title>");
     if (row.step != 0) {
       rows_.box("target", 1, bottom_, width_ - 2, height);
       rows_.badge(13, bottom_ + std::min(height / 2, 12), row.step);
@@ -158,12 +166,7 @@ class SequenceDrawing {
     const bool is_arrow = row.to != sim::kNoNode;
     const int from = x_of(row.from), to = is_arrow ? x_of(row.to) : from;
     const int center = (from + to) / 2;
-    // A label that is much wider than its arrow would seem to belong to other lanes.
-    const int label_width = row.kind == Kind::operation ? span()
-                            : is_arrow                  ? std::max(std::abs(to - from), 330)
-                                                        : 520;
-    const std::string label =
-        shortened(row.label, SvgCanvas::columns_in(std::min(label_width, span()) - 10));
+    const std::string label = shortened(row.label, SvgCanvas::columns_in(span() - 10));
     const int width = SvgCanvas::width_of(label) + 8;
     const int x = std::max(left_, std::min(center - width / 2, left_ + span() - width));
     rows_.box("label", x, bottom_ + 2, width, is_arrow ? 14 : 17);

@@ -10,7 +10,7 @@
 #include "sim/net/segment.hpp"
 #include "tools/core/run/operation_cells.hpp"
 #include "tools/core/run/run_record.hpp"
-#include "tools/core/support/parse_integer.hpp"
+#include "tools/core/support/markup.hpp"
 #include "tools/core/support/printable.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -29,8 +29,7 @@ bool is_drawn(sim::EventKind kind) {
 }
 
 bool is_bare_ack(const sim::TraceEvent& event) {
-  return event.payload && event.payload.holds<sim::Segment>() &&
-         event.payload.get<sim::Segment>().kind == sim::SegmentKind::ack;
+  return segment_of(event) != nullptr && segment_of(event)->kind == sim::SegmentKind::ack;
 }
 
 bool is_node(const Scenario& scenario, const std::string& name) {
@@ -60,8 +59,11 @@ sim::Duration usual_latency(const sim::Distribution& latency) {
 // Builds the event table in columnar form. Repeated strings are stored once.
 class Columns {
  public:
-  Columns(const RunResult& result, std::int64_t from)
-      : names_{&result.node_names}, role_number_(result.cluster.role_number), last_(from) {}
+  Columns(const RunResult& result, const PacketLabels& packets, std::int64_t from)
+      : packets_(packets),
+        names_{&result.node_names},
+        role_number_(result.cluster.role_number),
+        last_(from) {}
 
   void add(std::uint64_t index, const sim::TraceEvent& event, std::size_t cause, bool is_damaged) {
     number_.push_back(index - last_index_);
@@ -108,9 +110,20 @@ class Columns {
     const bool is_known = event.kind == sim::EventKind::deliver && event.cause != 0 && !is_damaged;
     std::string text = event.label;
     if (!event.payload || is_known) return text;
-    return text + (text.empty() ? "" : " ") + event.payload.text(names_);
+    return text + (text.empty() ? "" : " ") + payload_text(event);
   }
 
+  // The protocol of a decoded packet takes the place of its message type.
+  std::string payload_text(const sim::TraceEvent& event) const {
+    constexpr std::size_t kSummaryColumns = 200;
+    const sim::Segment* segment = segment_of(event);
+    const PacketLabel label = segment != nullptr ? packets_.of(*segment) : PacketLabel{};
+    if (label.protocol.empty()) return event.payload.text(names_);
+    return label.protocol + '{' + std::to_string(segment->source_port) + '>' +
+           std::to_string(segment->port) + ": " + shortened(label.summary, kSummaryColumns) + '}';
+  }
+
+  const PacketLabels& packets_;
   const sim::NodeNames names_;
   const std::string& role_number_;
   std::int64_t last_;
@@ -139,12 +152,9 @@ Json operations_of(const Scenario& scenario, const RunResult& result, std::int64
     const bool is_open = (operation.is_info() && !kills_clients) || operation.is_pending();
     if (operation.invoked_ns > to || (!is_open && operation.completed_ns < from)) continue;
     const OperationCells cells = operation_cells(Style{}, result.history, operation);
-    std::string machine = cells[0];
-    if (std::uint64_t process = 0; kills_clients && parse_unsigned(machine.substr(1), process)) {
-      const auto clients = static_cast<std::uint64_t>(scenario.clients.count);
-      machine = 'c' + std::to_string((process - 1) % clients + 1);
-    }
-    const auto lane = std::ranges::find(result.node_names, machine);
+    // The operations of other processes would overlap that of the first.
+    const auto lane = std::ranges::find(
+        result.node_names, kills_clients ? client_of(result.history, operation) : cells[0]);
     if (lane == result.node_names.end()) continue;
     const std::string request = is_transaction(operation)
                                     ? micro_operations_text(Style{}, result.history, operation)
@@ -210,6 +220,7 @@ void SpaceTime::add(std::uint64_t index, const sim::TraceEvent& event) {
   all_ = is_sparse_ ? all_ + 1 : index;
   is_over_ = event.time > focus_.time;
   if (is_full()) return;
+  if (is_sparse_) packets_.add(event);
   events_.emplace_back(Kept{index, event}).event.cause = cause;
   if (!is_over_ && events_.size() > kKeptBeforeMax) drop_oldest();
 }
@@ -323,7 +334,7 @@ std::string SpaceTime::data(const Scenario& scenario, const protocols::ProtocolS
                             const RunResult& result) const {
   const sim::Time end = events_.empty() ? sim::Time{} : events_.back().event.time;
   const std::int64_t from = all_ == kept() ? 0 : nanoseconds(events_.front().event.time);
-  Columns columns(result, from);
+  Columns columns(result, packets_, from);
   // For each kept event, its 1-based row in the output or, if it is not drawn, the row of its
   // nearest drawn cause.
   std::vector<std::size_t> shown(events_.size());
@@ -346,6 +357,7 @@ std::string SpaceTime::data(const Scenario& scenario, const protocols::ProtocolS
   for (const sim::ZoneLatency& pair : scenario.network.zone_latencies) {
     usual = std::max(usual, usual_latency(pair.latency));
   }
+  out["handshakes"] = is_sparse_ ? Json::array({"Syn", "SynAck", "Fin"}) : Json::array();
   out["usual"] = usual.count();
   out["roles"] = spec.vocabulary.roles.value_or(std::vector<std::string>());
   out["lanes"] = Json::array();

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "protocols/api/protocol_spec.hpp"
+#include "tools/analysis/html/packet_labels.hpp"
 #include "tools/core/run/node_states.hpp"
 #include "tools/core/run/run.hpp"
 
@@ -48,6 +49,9 @@ class SpaceTime {
   void add_clock(sim::Time now, const sim::Node& node);
   /// Records that the event `index` belongs to the cut named `cut`. See `protocols::CutCallback`.
   void add_cut(std::uint64_t index, const std::string& cut, const std::string& cut_label);
+  /// Labels the packets, after the last event has been added.
+  void decode_packets() { packets_.decode(); }
+  const PacketLabels& packets() const { return packets_; }
   /// A message shown in the static diagram.
   struct Arrow {
     sim::Time ended;
@@ -115,6 +119,7 @@ class SpaceTime {
   // cause.
   std::vector<std::uint64_t> stand_ins_ = {0};
   std::deque<Kept> events_;
+  PacketLabels packets_;
   std::uint64_t all_ = 0;
   bool is_over_ = false;        // The focus point has passed.
   std::vector<Before> before_;  // Indexed by node.

@@ -6,6 +6,7 @@
 
 #include "tools/backends/record/anomaly_counts.hpp"
 #include "tools/backends/record/recording_quality.hpp"
+#include "tools/core/run/operation_cells.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/style.hpp"
 
@@ -76,8 +77,8 @@ std::vector<std::string> lost_writes_by_timeout(const History& history, std::siz
   for (std::size_t client_timeout = 0; client_timeout < timeout_count; ++client_timeout) {
     const auto count = [&](const std::vector<OperationId>& ids) {
       return static_cast<std::uint64_t>(std::ranges::count_if(ids, [&](OperationId id) {
-        const checkers::Value process = history.process_value(history.operation(id).process);
-        const auto client = static_cast<std::size_t>(process.as_integer() - 1) % clients;
+        const auto client =
+            (std::stoul(client_of(history, history.operation(id)).substr(1)) - 1) % clients;
         return client % timeout_count == client_timeout;
       }));
     };

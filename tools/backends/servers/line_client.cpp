@@ -1,5 +1,6 @@
 #include "tools/backends/servers/line_client.hpp"
 
+#include "sim/process/ip_address.hpp"
 #include "sim/sync.hpp"
 #include "tools/backends/servers/deployment_state.hpp"
 #include "tools/core/scenario/parsers.hpp"
@@ -13,6 +14,16 @@ namespace ordeal::tools {
 namespace {
 
 using protocols::Outcome;
+
+// Returns "db1:6379" for "10.0.0.1:6379", and any text that is no address of a node unchanged.
+std::string with_node_name(std::string server, sim::World& world) {
+  const std::string host = server.substr(0, server.find(':'));
+  for (std::uint32_t id = 0; id < world.node_count() && !host.empty(); ++id) {
+    if (sim::process::IpAddress::v4(sim::process::ip_address_of({id})).text() == host)
+      return server.replace(0, host.size(), world.node({id}).name());
+  }
+  return server;
+}
 
 // Returns the text after `ok`, or nil. A suffix such as " @db1:6379" is not part of it, but free
 // text may contain " @" too.
@@ -108,6 +119,7 @@ class LineClient final : public protocols::Client {
       Outcome outcome = parse_response(operation, invocation.function, line, has_text_values_);
       if (state_->deployment().twin && outcome.type == protocols::OutcomeType::ok)
         outcome.result = command_result(line, outcome.served_by, state_->deployment());
+      outcome.served_by = with_node_name(outcome.served_by, machine_.world());
       return outcome;
     }
     if (!status_) return Outcome::in_doubt("timeout");

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "tools/core/run/program_events.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/workload/commands.hpp"
@@ -140,7 +141,7 @@ void TwinCheck::complete(const OutcomePair& outcomes) {
     lines.insert(lines.end(), {timed_line(pending_->time, excerpt_around(pending_->command)),
                                "  original:  " + excerpt_around(original, at),
                                "  twin:      " + excerpt_around(twin, at)});
-    difference_ = {"The first difference, after the commands and faults that led to it", lines};
+    difference_ = {kTwinDifferenceTitle, lines};
     // The shrinker keeps the words of this text, so it must not quote the command or a response.
     properties_.violated(property_, "the twin and the original responded differently to a command",
                          world_.now(), world_.trace().count());

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "tools/core/report/exhaustion_text.hpp"
+#include "tools/core/report/headline.hpp"
 #include "tools/core/report/lattice_text.hpp"
 #include "tools/core/report/violation_context.hpp"
 #include "tools/core/report/witness_table.hpp"
@@ -69,9 +70,14 @@ std::string place_line(const Scenario& scenario, const CheckResult& check) {
              : line + "\n      " + asked + '\n';
 }
 
-std::string error_line(const Style& style, const std::string& code, const std::string& title) {
+// Returns the headline, then `location`, and then the rest of a long title.
+std::string error_line(const Style& style, const std::string& code, const std::string& title,
+                       const std::string& location = "") {
   const std::string lead = "error[" + code + "]:";
-  return hanging(style.painted(Tint::bad, lead) + ' ', title);
+  const auto [headline, rest] =
+      headline_of(title, std::max(terminal().columns, 2 * lead.size()) - lead.size() - 1);
+  return hanging(style.painted(Tint::bad, lead) + ' ', headline) + location +
+         (rest.empty() ? "" : '\n' + hanging("  ", rest));
 }
 
 // Returns the checks that held, such as "linearizable ✓ 3 keys   election-safety ✓", and a line
@@ -130,8 +136,8 @@ std::string property_text(const RunReportInput& input, const protocols::Property
 
 std::string violation_text(const RunReportInput& input) {
   const CheckResult& check = *input.result.leading_check();
-  std::string out = '\n' + error_line(input.style, check.code, check.title);
-  out += place_line(input.scenario, check);
+  std::string out =
+      '\n' + error_line(input.style, check.code, check.title, place_line(input.scenario, check));
   if (check.report) out += part(witness_text(input.style, input.result.history, *check.report));
   if (check.property) out += part(property_text(input, *check.property));
   const Window window = window_of(input.result, check);

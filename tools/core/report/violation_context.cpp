@@ -29,12 +29,6 @@ std::string heal_verb_of(const std::string& kind) {
              : std::string(fault_spec->heal_verb);
 }
 
-std::string fault_description(const sim::FaultRecord& fault) {
-  const std::string text = in_milliseconds(fault.text);
-  if (!fault.ended) return text;
-  return text + ", " + heal_verb_of(fault.kind) + ' ' + instant_text(*fault.ended);
-}
-
 std::string fault_line(const Style& style, const sim::FaultRecord& fault,
                        const FaultAttribution* attribution) {
   constexpr std::size_t kNeedColumns = 12;
@@ -129,6 +123,12 @@ std::string in_milliseconds(std::string text) {
     if (digits > kDigits) text.replace(unit -= kDigits, kDigits + 1, "m");
   }
   return text;
+}
+
+std::string fault_description(const sim::FaultRecord& fault) {
+  const std::string text = in_milliseconds(fault.text);
+  if (!fault.ended) return text;
+  return text + ", " + heal_verb_of(fault.kind) + ' ' + instant_text(*fault.ended);
 }
 
 std::size_t attributed_faults_max(const Scenario& scenario) {

@@ -66,4 +66,7 @@ std::string protocol_diagnostics_text(const std::vector<protocols::Diagnostic>& 
 /// by its causes. Returns an empty string if `TraceResult::causes` is empty.
 std::string causes_text(const RunResult& result);
 
+/// Returns a description such as "crash n1, restarted 2.000 s".
+std::string fault_description(const sim::FaultRecord& fault);
+
 }  // namespace ordeal::tools

@@ -32,7 +32,7 @@ protocols::Diagnostic load_timeline(const Scenario& scenario, const LoadCheck& c
   const sim::Duration deadline = check.deadline.value_or(goodput_deadline(scenario));
   const sim::Duration length = load_row_length(scenario.run_time);
   protocols::Diagnostic table{
-      "Requests by time of arrival (# served within " + sim::duration_text(deadline) + ", . not)",
+      kLoadTitlePrefix + (" (# served within " + sim::duration_text(deadline)) + ", . not)",
       {"    from  offered/s  goodput/s   share  p99 latency"}};
   std::vector<std::pair<std::int64_t, std::int64_t>> rates;  // offered and good
   for (sim::Duration from{}; from < scenario.run_time; from += length) {

@@ -12,6 +12,9 @@ namespace ordeal::tools {
 /// table of offered load and goodput over time to the diagnostics.
 void explain_load(const Scenario& scenario, RunResult& result);
 
+/// Begins the title of that table.
+inline constexpr const char* kLoadTitlePrefix = "Requests by time of arrival";
+
 /// Returns the latency up to which a response counts as goodput in metrics and charts: that of the
 /// first check which states one, or else the clients' timeout.
 sim::Duration goodput_deadline(const Scenario& scenario);

@@ -26,6 +26,11 @@ OperationCells operation_headings() {
   return {"client", "invoked", "returned", "operation", "result", "served by"};
 }
 
+std::string client_of(const checkers::History& history, const checkers::Operation& operation) {
+  const std::string process = history.process_text(operation.process);
+  return process.substr(0, process.find('\''));
+}
+
 bool is_transaction(const checkers::Operation& operation) {
   return operation.function == checkers::Function::txn;
 }

@@ -28,4 +28,8 @@ bool is_transaction(const checkers::Operation& operation);
 std::string micro_operations_text(const Style& style, const checkers::History& history,
                                   const checkers::Operation& operation);
 
+/// Returns the name of the client node that ran `operation`. The processes of the client c2 are
+/// named c2, c2', c2'' and so on; see checkers::extra_process_name().
+std::string client_of(const checkers::History& history, const checkers::Operation& operation);
+
 }  // namespace ordeal::tools

@@ -28,6 +28,14 @@ inline constexpr const char* kOutputTitlePrefix = "The output of ";
 /// Begin the titles of the difference between two replicas, and of the stack at a crash.
 inline constexpr const char* kStatesTitlePrefix = "The states of ";
 inline constexpr const char* kStackTitlePrefix = "The stack of ";
+/// The title of the difference between a twin and the original.
+inline constexpr const char* kTwinDifferenceTitle =
+    "The first difference, after the commands and faults that led to it";
+/// Returns true if the diagnostic with this title shows the failure itself, and so comes first.
+inline bool is_failure_title(const std::string& title) {
+  return title.starts_with(kOutputTitlePrefix) || title.starts_with(kStackTitlePrefix) ||
+         title.starts_with(kStatesTitlePrefix) || title == kTwinDifferenceTitle;
+}
 /// The title of the diagnostic whose lines name log files. The report gives their paths in the
 /// run's folder, and omits the diagnostic if the run is not saved.
 inline constexpr const char* kLogFilesTitle = "Complete logs";

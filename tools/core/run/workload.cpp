@@ -285,7 +285,7 @@ void WorkloadDriver::record_invocation(Process& process, const Operation& operat
   process.machine->emit(Invoked{process.number, generator_->text(operation)});
   checkers::Invocation invocation = generator_->invocation(history_, operation);
   invocation.time_ns = world_.now().time_since_epoch().count();
-  invocation.process = checkers::Value::integer(process.number);
+  invocation.process = process.name;
   invocation.is_final = process.is_at_final_reads && flags_final_reads(scenario_);
   require_recorded(history_.invoke(invocation));
   if (!is_logging_requests_) return;
@@ -305,7 +305,7 @@ void WorkloadDriver::record_completion(Process& process, const Operation& operat
   process.machine->emit(Completed{process.number, outcome_text(outcome)});
   checkers::CompletionEvent conclusion;
   conclusion.time_ns = world_.now().time_since_epoch().count();
-  conclusion.process = checkers::Value::integer(process.number);
+  conclusion.process = process.name;
   conclusion.completion = recorded_completion(outcome.type);
   conclusion.output = generator_->output(history_, operation, outcome);
   conclusion.error = recorded_error(scenario_, operation, outcome);
@@ -322,8 +322,11 @@ void WorkloadDriver::record_completion(Process& process, const Operation& operat
 // Replaces the process with a new one that has a new session, as Jepsen's worker threads do. An
 // indeterminate operation of the old process may still be executing.
 void WorkloadDriver::renew(Process& process) {
-  process.number = pools_[process.home].sessions++ * std::ssize(pools_) +
-                   static_cast<std::int64_t>(process.home) + 1;
+  const std::int64_t session = pools_[process.home].sessions++;
+  process.number = session * std::ssize(pools_) + static_cast<std::int64_t>(process.home) + 1;
+  process.name = session == 0 ? checkers::Value::integer(process.number)
+                              : history_.values().string(checkers::extra_process_name(
+                                    process.machine->name(), static_cast<std::uint64_t>(session)));
   generator_->on_new_process(process.index);
   process.has_seen_setup = false;
   const auto on_blocked = [this, &process] {

@@ -118,6 +118,7 @@ class WorkloadDriver {
     std::size_t index = 0;    // in `processes_`
     std::size_t home = 0;     // the index of its client node
     std::int64_t number = 0;  // Jepsen process id; replaced after an `info` operation
+    checkers::Value name;     // in the history; see client_of()
     std::uint64_t request_count = 0;
     sim::Duration timeout{};  // of its next session
     bool busy = false;

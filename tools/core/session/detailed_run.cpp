@@ -13,6 +13,7 @@
 #include "tools/core/support/modules.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/result.hpp"
+#include "tools/core/support/shell_quote.hpp"
 #include "tools/core/support/suggest.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -233,7 +234,8 @@ std::vector<NextCommand> DetailedRun::next_commands() const {
                                        again};
   if (!counterexample_.empty()) {
     commands.push_back(
-        {"smaller", sim_command("run ") + (folder_->path() / kCounterexampleFile).string()});
+        {"smaller",
+         sim_command("run ") + shell_quote((folder_->path() / kCounterexampleFile).string())});
   }
   if (validated_.fuzzer && is_shrinkable(record())) {
     commands.insert(commands.end(), {on_run("shrink", "shrink"), on_run("keep", "keep")});

@@ -21,6 +21,14 @@ bool is_run(const fs::path& folder) {
   return fs::is_regular_file(folder / "run.json", ignored);
 }
 
+// Follows the link to the latest run, so that a printed path stays valid after the next run.
+fs::path permanent_path(const fs::path& folder) {
+  const fs::path link = folder.has_filename() ? folder : folder.parent_path();
+  std::error_code error;
+  const fs::path target = fs::read_symlink(link, error);
+  return error ? folder : link.parent_path() / target;
+}
+
 std::vector<std::string> names_in(const fs::path& folder) {
   std::vector<std::string> names;
   std::error_code ignored;
@@ -98,10 +106,10 @@ Result<RunReference> find_reference(const std::string& text, const fs::path& run
   if (text.empty())
     return no_run("the name of a run is empty; a run is named SCENARIO@SEED, or @last");
   if (text == "@last") {
-    if (is_run(runs / kLatestLink)) return RunReference{runs / kLatestLink, "", {}};
+    if (is_run(runs / kLatestLink)) return RunReference{permanent_path(runs / kLatestLink), "", {}};
     return no_run("no run is kept in " + runs.string() + " yet");
   }
-  if (is_run(text)) return RunReference{text, "", {}};
+  if (is_run(text)) return RunReference{permanent_path(text), "", {}};
   if (!find_scenario(text, shared).empty()) return RunReference{{}, text, {}};
   const std::size_t at = text.rfind('@');
   if (at == std::string::npos) return no_run(no_reference(text, runs));

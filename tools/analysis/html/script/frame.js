@@ -12,11 +12,13 @@ const matches = (i) => query !== "" &&
 
 const types = new Map();
 messages.forEach((one) => {
-  if (!types.has(one.type)) types.set(one.type, { isHidden: false, count: 0 });
+  if (!types.has(one.type)) types.set(one.type, { isHidden: run.handshakes.includes(one.type), count: 0 });
   one.typeEntry = types.get(one.type);
   ++one.typeEntry.count;
 });
-const isHidden = (one) => one.typeEntry.isHidden || isInHiddenLane(one.send) || lanes[run.peer[one.send]].isHidden;
+// A handshake is drawn only if it is lost, or on request.
+const isHidden = (one) => (one.typeEntry.isHidden && !(one.isLost && run.handshakes.includes(one.type))) ||
+  isInHiddenLane(one.send) || lanes[run.peer[one.send]].isHidden;
 
 let frame = 0;
 function draw() {

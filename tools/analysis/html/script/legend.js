@@ -7,6 +7,7 @@ function typeButton(type) {
   const button = document.createElement("button");
   button.textContent = type + " " + shown.count;
   button.title = "hide or show " + type;
+  button.classList.toggle("off", shown.isHidden);
   button.addEventListener("click", () => {
     shown.isHidden = !shown.isHidden;
     button.classList.toggle("off", shown.isHidden);
