@@ -4,26 +4,28 @@
 
 namespace ordeal::sim {
 
-std::uint64_t FileSurvival::block_size() const {
-  return rule_ == UnsyncedWrites::tear ? Disk::kSector : kCachePage;
+std::uint64_t FileSurvival::block_size() const { return tears() ? Disk::kSector : kCachePage; }
+
+bool FileSurvival::keeps(std::uint64_t number, std::optional<std::uint64_t> sector) const {
+  if (selection_) return selection_(number, sector);
+  return sector ? disk_.keeps_sector(number, *sector) : disk_.keeps(number, rule_);
 }
 
 // On ext4, the page cache merges writes, so a block that has lost one write has also lost all later
 // ones. With `data=ordered`, the size on the disk never covers appended data that is not there.
 std::vector<ByteRange> FileSurvival::kept_parts(std::uint64_t number, ByteRange written,
                                                 std::uint64_t old_size) {
-  const bool tears = rule_ == UnsyncedWrites::tear;
   const bool is_ext4 = disk_.semantics() == DiskSemantics::ext4;
   const std::uint64_t block = block_size();
   const auto stale = stale_blocks_.lower_bound(written.begin / block);
-  const bool is_kept = !tears && (stale == stale_blocks_.end() || *stale * block >= written.end) &&
-                       disk_.keeps(number, rule_);
+  const bool is_kept =
+      !tears() && (stale == stale_blocks_.end() || *stale * block >= written.end) && keeps(number);
   if (is_kept && written.end <= size_limit_) return {written};
   std::vector<ByteRange> parts;
   for (std::uint64_t at = written.begin, sector = 0; at < written.end; ++sector) {
     const std::uint64_t next = std::min(written.end, (at / block + 1) * block);
     const bool survives = at < size_limit_ && !stale_blocks_.contains(at / block) &&
-                          (tears ? disk_.keeps_sector(number, sector) : is_kept);
+                          (tears() ? keeps(number, sector) : is_kept);
     if (survives) {
       parts.push_back({at, std::min(next, size_limit_)});
     } else if (is_ext4) {
@@ -38,7 +40,7 @@ std::vector<ByteRange> FileSurvival::kept_parts(std::uint64_t number, ByteRange 
 // On ext4, truncations are journaled in order, and later writes beyond the cut go to new blocks.
 bool FileSurvival::keeps_truncation(std::uint64_t number, std::uint64_t size,
                                     std::uint64_t old_size, bool is_synced) {
-  if (is_synced || (!has_lost_truncation_ && disk_.keeps(number, rule_))) {
+  if (is_synced || (!has_lost_truncation_ && keeps(number))) {
     size_limit_ = UINT64_MAX;
     refresh({size, UINT64_MAX});
     return true;

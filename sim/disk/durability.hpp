@@ -3,6 +3,8 @@
 // programs share: how long changes stay unsynced, and which changes to a file survive a power cut.
 
 #include <cstdint>
+#include <functional>
+#include <optional>
 #include <set>
 #include <vector>
 
@@ -28,8 +30,15 @@ struct ByteRange {
 /// the program saw before it.
 class FileSurvival {
  public:
-  FileSurvival(Disk& disk, UnsyncedWrites rule) : disk_(disk), rule_(rule) {}
+  /// Replaces the disk's decisions; see keeps().
+  using Selection = std::function<bool(std::uint64_t number, std::optional<std::uint64_t> sector)>;
 
+  FileSurvival(Disk& disk, UnsyncedWrites rule, Selection selection = {})
+      : disk_(disk), rule_(rule), selection_(std::move(selection)) {}
+
+  bool tears() const { return rule_ == UnsyncedWrites::tear; }
+  /// Returns true if a change, or one sector of it, survives unless an earlier loss prevents that.
+  bool keeps(std::uint64_t number, std::optional<std::uint64_t> sector = {}) const;
   /// Returns the parts of a write that survive, in ascending order.
   std::vector<ByteRange> kept_parts(std::uint64_t number, ByteRange written,
                                     std::uint64_t old_size);
@@ -45,6 +54,7 @@ class FileSurvival {
 
   Disk& disk_;
   UnsyncedWrites rule_;
+  Selection selection_;
   // These change only with ext4 semantics.
   std::set<std::uint64_t> stale_blocks_;   // The blocks that have lost a write.
   std::uint64_t size_limit_ = UINT64_MAX;  // No write survives at or after this offset.

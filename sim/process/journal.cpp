@@ -71,13 +71,29 @@ std::vector<ByteRange> redo(const Descriptor& file, const Change& change, FileSu
   return lost;
 }
 
-void remove_range(ByteRange removed, std::vector<std::pair<ByteRange, Time>>& writes) {
-  for (const auto& [range, time] : std::exchange(writes, {})) {
+void remove_range(ByteRange removed, std::vector<std::pair<ByteRange, const Change*>>& lost) {
+  for (const auto& [range, change] : std::exchange(lost, {})) {
+    if (is_truncation(*change)) {
+      lost.emplace_back(range, change);
+      continue;
+    }
     if (range.begin < removed.begin)
-      writes.push_back({{range.begin, std::min(range.end, removed.begin)}, time});
+      lost.push_back({{range.begin, std::min(range.end, removed.begin)}, change});
     if (range.end > removed.end)
-      writes.push_back({{std::max(range.begin, removed.end), range.end}, time});
+      lost.push_back({{std::max(range.begin, removed.end), range.end}, change});
   }
+}
+
+LostChange lost_part(const Change& change, ByteRange part, std::uint64_t age, bool is_torn) {
+  LostChange loss{.kind = is_truncation(change) ? ChangeKind::truncation : ChangeKind::write,
+                  .age = age,
+                  .made_at = change.time.time_since_epoch(),
+                  .begin = part.begin,
+                  .end = part.end};
+  if (!is_torn || is_truncation(change)) return loss;
+  loss.first_sector = part.begin / Disk::kSector - range_of(change).begin / Disk::kSector;
+  loss.sectors = (part.end - 1) / Disk::kSector - part.begin / Disk::kSector + 1;
+  return loss;
 }
 
 }  // namespace
@@ -329,7 +345,7 @@ void Journal::roll_back(const Sync& sync) {
     if (!entry) continue;
     Inode& inode = *entry.mapped();
     const off_t size = size_of(inode.file);
-    resolve(inode, UnsyncedWrites::lose);
+    resolve(inode, {node_.disk(), UnsyncedWrites::lose});
     rolled_back_[inode.number] = ++changes_;
     if (!inode.copy) continue;
     if (size > size_of(inode.file)) set_size(inode.open_for_writing(), size);
@@ -338,7 +354,7 @@ void Journal::roll_back(const Sync& sync) {
 }
 
 // Undoes all changes, which yields the bytes that each had written, and then redoes the kept ones.
-Journal::FileLoss Journal::resolve(Inode& inode, UnsyncedWrites rule) {
+std::vector<LostChange> Journal::resolve(Inode& inode, FileSurvival survival) {
   const Descriptor file = inode.open_for_writing();
   for (auto next = inode.changes.rbegin(); next != inode.changes.rend(); ++next) {
     Change& change = *next;
@@ -346,52 +362,16 @@ Journal::FileLoss Journal::resolve(Inode& inode, UnsyncedWrites rule) {
     set_size(file, change.old_size);
     write_range(file, change.offset, std::exchange(change.bytes, std::move(written)));
   }
-  FileSurvival survival(node_.disk(), rule);
-  FileLoss loss;
-  std::vector<std::pair<ByteRange, Time>> lost;
+  std::vector<std::pair<ByteRange, const Change*>> lost;
   for (const Change& change : inode.changes) {
     if (change.kind == Kind::synced_range) remove_range(range_of(change), lost);
-    for (const ByteRange part : redo(file, change, survival)) {
-      if (!is_truncation(change)) {
-        lost.emplace_back(part, change.time);
-        continue;
-      }
-      loss.truncation = change.offset;
-      loss.first_change = std::min(loss.first_change, change.time);
-    }
+    for (const ByteRange part : redo(file, change, survival)) lost.emplace_back(part, &change);
   }
-  for (const auto& [part, time] : lost) {
-    loss.writes.push_back(part);
-    loss.first_change = std::min(loss.first_change, time);
-  }
+  std::vector<LostChange> losses;
+  for (const auto& [part, change] : lost)
+    losses.push_back(lost_part(*change, part, changes_ - change->number, survival.tears()));
   inode.changes.clear();
-  return loss;
-}
-
-void Journal::power_cut(UnsyncedWrites rule) {
-  const bool is_wipe = rule == UnsyncedWrites::wipe;
-  if (is_wipe) rule = UnsyncedWrites::lose;
-  review_mappings({});
-  next_write_back_ = {};
-  write_back_old_changes();
-  while (!folder_changes_.empty() && node_.disk().keeps(folder_changes_.front().number, rule)) {
-    commit_folders_in_order(folder_changes_.front().number);
-  }
-  std::map<ino_t, FileLoss> losses;
-  for (const auto& [number, inode] : dirty_) losses[number] = resolve(*inode, rule);
-  std::erase_if(losses, [](const auto& entry) { return entry.second.first_change == kEndOfTime; });
-  for (auto next = folder_changes_.rbegin(); next != folder_changes_.rend(); ++next) {
-    undo(*next);
-    // A file that had been removed may have come back as a copy.
-    if (const auto loss = losses.find(next->before.number);
-        loss != losses.end() && !next->is_exchange)
-      losses.emplace(sandbox_.file_id(link_status(sandbox_.outside_path(next->path))),
-                     loss->second);
-  }
-  if (!is_wipe) emit_losses(losses);
-  dirty_.clear();
-  folder_changes_.clear();
-  rolled_back_.clear();
+  return losses;
 }
 
 }  // namespace ordeal::sim::process

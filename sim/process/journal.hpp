@@ -17,6 +17,7 @@
 
 #include "sim/disk/durability.hpp"
 #include "sim/node.hpp"
+#include "sim/process/lost_change.hpp"
 #include "sim/process/mapped_copy.hpp"
 #include "sim/process/metadata.hpp"
 #include "sim/process/sandbox.hpp"
@@ -111,7 +112,7 @@ class Journal {
   bool has_unsynced_changes();
   /// Returns the number of changes so far.
   std::uint64_t change_count() const { return changes_; }
-  /// Applies a power cut, and emits UnsyncedLoss events. For `wipe`, it undoes all unsynced changes
+  /// Applies a power cut, and emits LostChange events. For `wipe`, it undoes all unsynced changes
   /// without events, and the caller empties the disk. REQUIRES: no program is running.
   void power_cut(UnsyncedWrites rule);
 
@@ -127,12 +128,6 @@ class Journal {
     ino_t flushed = 0;                // A file whose earlier changes become durable with this one.
     bool is_exchange = false;
   };
-  // The changes to one file that a power cut has undone.
-  struct FileLoss {
-    Time first_change = kEndOfTime;
-    std::vector<ByteRange> writes = {};
-    std::optional<off_t> truncation = {};
-  };
   using Kind = Inode::Change::Kind;
 
   bool is_ext4() const { return node_.disk().semantics() == DiskSemantics::ext4; }
@@ -144,8 +139,8 @@ class Journal {
   void commit_folders_in_order(std::uint64_t covered);
   void commit_one_folder(ino_t folder, std::uint64_t covered);
   void write_back_old_changes();
-  FileLoss resolve(Inode& inode, UnsyncedWrites rule);
-  void emit_losses(const std::map<ino_t, FileLoss>& files) const;
+  std::vector<LostChange> resolve(Inode& inode, FileSurvival survival);
+  void emit_losses(const std::map<ino_t, std::vector<LostChange>>& files) const;
   void undo(const FolderChange& change) const;
   void restore(const Entry& entry, const std::string& outside_path) const;
 
@@ -153,6 +148,7 @@ class Journal {
   const Sandbox& sandbox_;
   Metadata& metadata_;
   std::uint64_t changes_ = 0;
+  std::uint64_t power_cuts_ = 0;
   Time next_write_back_{};
   std::map<ino_t, std::weak_ptr<Inode>> inodes_;
   std::map<ino_t, std::shared_ptr<Inode>> dirty_;

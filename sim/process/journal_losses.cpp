@@ -1,71 +1,76 @@
-// Implements the part of the Journal that describes what a power cut has undone.
+// Implements the part of the Journal that applies a power cut and reports its losses.
 
 #include <algorithm>
 
 #include "sim/process/journal.hpp"
-#include "sim/process/thread_events.hpp"
 #include "sim/world.hpp"
 
 namespace ordeal::sim::process {
 namespace {
 
-// Returns e.g. "bytes 0 to 511 and 1024 to 1030". REQUIRES: `ranges` is not empty.
-std::string byte_ranges_text(std::vector<ByteRange> ranges) {
-  constexpr std::size_t kRangesMax = 3;
-  std::ranges::sort(ranges, {}, &ByteRange::begin);
-  std::vector<ByteRange> merged = {ranges.front()};
-  for (const ByteRange range : ranges) {
-    if (range.begin > merged.back().end) merged.push_back(range);
-    merged.back().end = std::max(merged.back().end, range.end);
-  }
-  const auto text = [](std::uint64_t begin, std::uint64_t end) {
-    return std::to_string(begin) + " to " + std::to_string(end - 1);
-  };
-  if (merged.size() > kRangesMax) {
-    return std::to_string(merged.size()) + " ranges within bytes " +
-           text(merged.front().begin, merged.back().end);
-  }
-  std::string all;
-  for (const ByteRange range : merged)
-    all += (all.empty() ? "bytes " : " and ") + text(range.begin, range.end);
-  return all;
-}
-
-// Unlike Sandbox::name_on_disk(), this does not need the folder to exist.
-std::string without_data_folder(const std::string& path) {
-  const std::string prefix = std::string(kDataFolder) + '/';
-  return path.starts_with(prefix) ? path.substr(prefix.size()) : path;
+bool overridden_or(bool otherwise, Node& node, const std::string& decision) {
+  Decisions& decisions = node.kernel().decisions();
+  if (!decisions.has_overrides()) return otherwise;
+  return decisions.chance(Name::parse(decision),
+                          Probability::per_million(otherwise ? 1'000'000 : 0),
+                          [&] { return decision; });
 }
 
 }  // namespace
 
-// Files have the names that they have after the power cut. One that has none is left out.
-void Journal::emit_losses(const std::map<ino_t, FileLoss>& files) const {
-  std::map<std::string, const FileLoss*> named;
+void Journal::power_cut(UnsyncedWrites rule) {
+  ++power_cuts_;
+  const bool is_wipe = rule == UnsyncedWrites::wipe;
+  if (is_wipe) rule = UnsyncedWrites::lose;
+  FileSurvival::Selection selection;
+  if (!is_wipe && overridden_or(false, node_, kKeepUnsyncedDecision)) {
+    selection = [this](std::uint64_t number, std::optional<std::uint64_t> sector) {
+      return overridden_or(true, node_,
+                           kept_decision(node_.name(), power_cuts_, changes_ - number, sector));
+    };
+  }
+  const FileSurvival survival(node_.disk(), rule, selection);
+  review_mappings({});
+  next_write_back_ = {};
+  write_back_old_changes();
+  while (!folder_changes_.empty() && survival.keeps(folder_changes_.front().number))
+    commit_folders_in_order(folder_changes_.front().number);
+  std::map<ino_t, std::vector<LostChange>> files;
+  for (const auto& [number, inode] : dirty_) files[number] = resolve(*inode, survival);
+  if (!is_wipe) emit_losses(files);
+  for (auto next = folder_changes_.rbegin(); next != folder_changes_.rend(); ++next) undo(*next);
+  dirty_.clear();
+  folder_changes_.clear();
+  rolled_back_.clear();
+}
+
+// A file has the last name that the program gave it. One whose removal is durable is left out.
+void Journal::emit_losses(const std::map<ino_t, std::vector<LostChange>>& files) const {
+  std::map<ino_t, std::string> paths;
   if (!files.empty()) {
     sandbox_.visit_stored([&](const std::string& path, const struct stat& real) {
-      const auto found = files.find(sandbox_.file_id(real));
-      if (found != files.end()) named[without_data_folder(path)] = &found->second;
+      std::string& known = paths[sandbox_.file_id(real)];
+      known = std::max(known, path);  // The order of hard links depends on the machine.
     });
   }
-  for (const auto& [name, loss] : named) {
-    std::string change = loss->writes.empty() ? "" : byte_ranges_text(loss->writes);
-    if (loss->truncation) {
-      change += (change.empty() ? "the new size " : " and the new size ") +
-                std::to_string(*loss->truncation);
-    }
-    node_.emit(UnsyncedLoss{change + " of " + name, loss->first_change.time_since_epoch(), name});
-  }
+  std::vector<LostChange> losses;
   for (const FolderChange& change : folder_changes_) {
-    if (change.path.empty()) continue;
-    const std::string name = without_data_folder(change.path);
-    const std::string text =
-        !change.renamed_from.empty()
-            ? "the rename of " + without_data_folder(change.renamed_from) + " to " + name
-            : (change.entry != 0 ? "the creation of " : "the removal of ") + name;
-    const std::string folder =
-        change.path.substr(0, std::max<std::size_t>(change.path.rfind('/'), 1));
-    node_.emit(UnsyncedLoss{text, change.time.time_since_epoch(), "the folder " + folder});
+    paths.emplace(change.before.number, change.path);
+    const ChangeKind kind = change.path.empty()            ? ChangeKind::flush
+                            : !change.renamed_from.empty() ? ChangeKind::rename
+                            : change.entry != 0            ? ChangeKind::creation
+                                                           : ChangeKind::removal;
+    losses.push_back({kind, changes_ - change.number, change.time.time_since_epoch(), change.path,
+                      change.renamed_from});
+  }
+  for (const auto& [number, changes] : files) {
+    if (!paths.contains(number)) continue;
+    for (const LostChange& change : changes) losses.emplace_back(change).path = paths[number];
+  }
+  std::ranges::stable_sort(losses, std::greater(), &LostChange::age);
+  for (LostChange& loss : losses) {
+    loss.cut = power_cuts_;
+    node_.emit(loss);
   }
 }
 

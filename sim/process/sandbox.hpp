@@ -33,6 +33,12 @@ namespace ordeal::sim::process {
 /// The user id and group id of programs. It is not 0, because many servers refuse to run as root.
 inline constexpr uid_t kSandboxUser = 65534;
 inline constexpr const char* kDataFolder = "/data";
+/// Returns the name by which reports and faults refer to the file with this absolute path.
+inline std::string without_data_folder(const std::string& path) {
+  const std::string prefix = std::string(kDataFolder) + '/';
+  return path.starts_with(prefix) ? path.substr(prefix.size()) : path;
+}
+
 /// The device numbers that programs see. The disks are /dev/vda and /dev/vdb, with the major 254.
 inline constexpr dev_t kRootDevice = 254 << 8;
 inline constexpr dev_t kDataDevice = kRootDevice + 16;

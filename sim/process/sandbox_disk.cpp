@@ -118,8 +118,7 @@ std::optional<std::string> Sandbox::name_on_disk(const std::string& path) const 
   if (!path.starts_with('/')) return std::nullopt;
   const std::string folder = path.substr(0, path.rfind('/') + 1);
   if (!is_data_device(link_status(outside_path(folder)).st_dev)) return std::nullopt;
-  const std::string prefix = std::string(kDataFolder) + '/';
-  return path.starts_with(prefix) ? path.substr(prefix.size()) : path;
+  return without_data_folder(path);
 }
 
 std::string Sandbox::path_on_disk(const std::string& name) const {
@@ -151,15 +150,10 @@ std::vector<std::string> Sandbox::stored_files() const {
 std::uint64_t Sandbox::stored_bytes() const {
   std::set<FileId> seen;
   std::uint64_t total = 0;
-  for (const DiskPart& part : disk_parts_) {
-    std::error_code ignored;
-    for (const auto& entry : fs::recursive_directory_iterator(
-             part.store, fs::directory_options::skip_permission_denied, ignored)) {
-      const struct stat status = link_status(entry.path());
-      if (!is_spare(entry.path()) && seen.emplace(status.st_dev, status.st_ino).second)
-        total += static_cast<std::uint64_t>(status.st_blocks) * S_BLKSIZE;
-    }
-  }
+  visit_stored([&](const std::string&, const struct stat& real) {
+    if (seen.emplace(real.st_dev, real.st_ino).second)
+      total += static_cast<std::uint64_t>(real.st_blocks) * S_BLKSIZE;
+  });
   return total;
 }
 

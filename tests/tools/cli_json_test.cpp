@@ -29,7 +29,7 @@ TEST_CASE("the commands that examine a failure print JSON") {
   CHECK(directory.has(shrunk["file"]));
   CHECK(shrunk["run"]["verdict"] == "violation");
   const auto explained = json_output(directory, "explain @last", "sim-explain");
-  CHECK(explained["counterexample"]["file"] == shrunk["file"]);
+  CHECK(explained["run"]["verdict"] == "violation");
   CHECK(explained["causes"].is_array());
   CHECK(directory.has(json_output(directory, "open @last -j 1", "sim-open")["file"]));
   CHECK(json_output(directory, "keep @last", "sim-keep")["already_kept"] == false);

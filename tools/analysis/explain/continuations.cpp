@@ -22,6 +22,7 @@
 #include "sim/core/stack_pool.hpp"
 #include "tools/analysis/explain/memory_snapshot.hpp"
 #include "tools/core/crash/sanitizer_hooks.hpp"
+#include "tools/core/crash/watchdog.hpp"
 #include "tools/core/support/forked_task.hpp"
 
 namespace ordeal::tools {
@@ -216,6 +217,14 @@ bool work_together(const Task& task) {
   }
   if (processes.empty()) {
     throw std::system_error(errno, std::generic_category(), "a process that continues a run");
+  }
+  for (ForkedTask& process : processes) {
+    while (!process.poll() && Watchdog::interrupted() == 0) ::usleep(2'000);
+  }
+  if (Watchdog::interrupted() != 0) {
+    processes.clear();
+    std::ranges::replace(task.outcomes, ContinuationOutcome::running, ContinuationOutcome::untried);
+    return false;
   }
   bool goes_on = true;
   for (ForkedTask& process : processes) goes_on = end_of(std::move(process)) == 0 && goes_on;

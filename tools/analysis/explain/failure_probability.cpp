@@ -95,18 +95,25 @@ bool is_significantly_lower(const FailureRate& a, const FailureRate& b) {
 std::optional<FailureProbability> find_failure_probability(
     const Scenario& scenario, const protocols::ProtocolSpec& spec, const RunOptions& options,
     const Expectation& property, sim::Time violated_at,
-    const ContinuationOptions& continuation_options) {
+    const ContinuationOptions& continuation_options,
+    const std::function<void(const FailureRate&)>& on_sample) {
   const Resolution resolution = resolution_of(scenario, violated_at);
   std::vector<FailureRate> samples;
   std::vector<sim::Time> instants = {sim::Time{}};
   part(sim::Time{}, violated_at, resolution.first_parts, instants);
   instants.push_back(violated_at);
   while (!instants.empty()) {
-    for (const FailureRate& sample :
-         measure_failure_rates(scenario, spec, options, property, instants, continuation_options)) {
+    // Instants share work only if the run can continue after a snapshot.
+    const auto end =
+        scenario.traits().rewinding == Rewinding::replay ? instants.begin() + 1 : instants.end();
+    for (const FailureRate& sample : measure_failure_rates(
+             scenario, spec, options, property, {instants.begin(), end}, continuation_options)) {
       if (sample.continued < continuation_options.tries) return std::nullopt;
       samples.push_back(sample);
+      if (on_sample) on_sample(sample);
     }
+    instants.erase(instants.begin(), end);
+    if (!instants.empty()) continue;
     std::ranges::sort(samples, {}, &FailureRate::from);
     if (!fails_always(samples.back())) return std::nullopt;
     instants = instants_between(samples, resolution);

@@ -35,9 +35,11 @@ struct FailureProbability {
 /// `property`. Samples are evenly spaced at first, then refined around the key points down to one
 /// millisecond, or a sixteenth of the time for unmodified servers. The rate need not be monotonic.
 /// Returns nullopt if some continuation from `violated_at` passes or the search was cut short.
+/// Even then, `on_sample` has received each complete sample, as soon as it was known.
 std::optional<FailureProbability> find_failure_probability(
     const Scenario& scenario, const protocols::ProtocolSpec& spec, const RunOptions& options,
     const Expectation& property, sim::Time violated_at,
-    const ContinuationOptions& continuation_options);
+    const ContinuationOptions& continuation_options,
+    const std::function<void(const FailureRate&)>& on_sample = {});
 
 }  // namespace ordeal::tools

@@ -71,9 +71,17 @@ std::string between(const RunResult& result, sim::Time begin, sim::Time end) {
 
 }  // namespace
 
+std::string failure_rates_text(const Style& style, const std::vector<FailureRate>& samples,
+                               std::uint64_t seed) {
+  std::string out = hanging("  ", "Failure rate and its 95% confidence interval when seed " +
+                                      std::to_string(seed) + " is resumed with " +
+                                      std::to_string(samples.front().continued) + " new seeds:");
+  for (const FailureRate& sample : samples) out += bar_line(style, sample);
+  return out;
+}
+
 std::string failure_probability_text(const Style& style, const FailureProbability& probability,
                                      const RunResult& result) {
-  const std::string run = "seed " + std::to_string(result.seed);
   const std::string tries = std::to_string(probability.uncertain.continued);
   const FailureRate& before = probability.uncertain;
   const FailureRate& after = probability.inevitable;
@@ -88,9 +96,7 @@ std::string failure_probability_text(const Style& style, const FailureProbabilit
                 ? ""
                 : "  Look for the cause in the scenario rather than in the timing.\n");
   }
-  std::string out = hanging("  ", "Failure rate and its 95% confidence interval when " + run +
-                                      " is resumed with " + tries + " new seeds:");
-  for (const FailureRate& sample : displayed_samples(probability)) out += bar_line(style, sample);
+  const std::string out = failure_rates_text(style, displayed_samples(probability), result.seed);
   if (!is_significantly_lower(before, after)) {
     return out +
            hanging("  ", "These samples do not show that the failure rate rose at any point.");

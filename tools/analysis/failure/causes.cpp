@@ -21,6 +21,19 @@ void visit_events(const ValidatedScenario& validated, const ExecuteOptions& requ
   }
 }
 
+// Inserts diagnostics after those that show the failure itself.
+void add_sections(const std::vector<protocols::Diagnostic>& sections, FinishedRun& run) {
+  std::vector<protocols::Diagnostic>& all = run.result.protocol.diagnostics;
+  const auto shows_cause = [](const protocols::Diagnostic& each) {
+    return std::ranges::any_of(
+        std::array{kOutputTitlePrefix, kStackTitlePrefix, kStatesTitlePrefix},
+        [&](const char* prefix) { return each.title.starts_with(prefix); });
+  };
+  all.insert(std::stable_partition(all.begin(), all.end(), shows_cause), sections.begin(),
+             sections.end());
+  run.record.diagnostics = all;
+}
+
 // Adds the backend's account of the failure to the diagnostics of `run`. Returns false if the
 // backend gives none.
 bool add_timeline(const ValidatedScenario& validated, const ExecuteOptions& requested,
@@ -32,17 +45,7 @@ bool add_timeline(const ValidatedScenario& validated, const ExecuteOptions& requ
     if (!Watchdog::interrupted()) visit_events(validated, requested, run.result, add, stacks);
   };
   auto timeline = validated.scenario.backend->timeline(run.result, replay);
-  if (timeline && !timeline->empty()) {
-    std::vector<protocols::Diagnostic>& all = run.result.protocol.diagnostics;
-    const auto shows_cause = [](const protocols::Diagnostic& each) {
-      return std::ranges::any_of(
-          std::array{kOutputTitlePrefix, kStackTitlePrefix, kStatesTitlePrefix},
-          [&](const char* prefix) { return each.title.starts_with(prefix); });
-    };
-    all.insert(std::stable_partition(all.begin(), all.end(), shows_cause), timeline->begin(),
-               timeline->end());
-    run.record.diagnostics = run.result.protocol.diagnostics;
-  }
+  if (timeline && !timeline->empty()) add_sections(*timeline, run);
   return timeline.has_value();
 }
 
@@ -74,6 +77,31 @@ void find_causes(const ValidatedScenario& validated, const ExecuteOptions& reque
       wanted = causes.back().cause;
     }
   }
+}
+
+DiskLosses find_disk_losses(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                            FinishedRun& run, sim::StackPool& stacks) {
+  DiskLosses losses;
+  if (!validated.scenario.traits().is_traced || run.result.verdict != RunVerdict::violation ||
+      run.result.faults.empty() || Watchdog::interrupted())
+    return losses;
+  visit_events(validated, requested, run.result, std::bind_front(&DiskLosses::add, &losses),
+               stacks);
+  losses.end_at_violation(run.result);
+  if (losses.total != 0) add_sections({losses_diagnostic(losses)}, run);
+  return losses;
+}
+
+void reduce_reported_losses(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                            FinishedRun& run, std::uint64_t runs_max, DiskLosses& losses) {
+  if (losses.total == 0) return;
+  RunOptions options;
+  options.seed = requested.seed;
+  options.overrides = requested.overrides;
+  reduce_disk_losses(validated.scenario, *validated.spec, options, run.record, runs_max, losses);
+  const protocols::Diagnostic section = losses_diagnostic(losses);
+  for (auto* all : {&run.result.protocol.diagnostics, &run.record.diagnostics})
+    std::ranges::replace(*all, section.title, section, &protocols::Diagnostic::title);
 }
 
 void find_waits(const ValidatedScenario& validated, const ExecuteOptions& requested,

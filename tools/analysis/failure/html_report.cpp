@@ -91,6 +91,15 @@ class FailureAnalysis final : public RunAnalysis {
   void explain() override {
     find_causes(validated_, requested_, run_, stacks_);
     find_waits(validated_, requested_, run_, stacks_);
+    find_losses();
+  }
+
+  void find_losses() { losses_ = find_disk_losses(validated_, requested_, run_, stacks_); }
+
+  void reduce_losses() override {
+    constexpr std::uint64_t kEventsMax = 200'000;  // about 3 s
+    const auto runs = std::clamp<std::uint64_t>(kEventsMax / (run_.record.events + 1), 4, 16);
+    reduce_reported_losses(validated_, requested_, run_, runs, losses_);
   }
 
   std::string shrink(RunFolder* folder, int processes) override {
@@ -155,14 +164,17 @@ class FailureAnalysis final : public RunAnalysis {
                        text,
                        counterexample_ ? &*counterexample_ : nullptr,
                        traced_->counts};
+    input.losses = &losses_;
     if (!counterexample_ || Watchdog::interrupted()) return write(input);
     const ValidatedScenario small{validated_.file, counterexample_->scenario, validated_.spec};
     const ExecuteOptions options{small.scenario.seeds.first, {}};
-    const FinishedRun run = execute_run(small, options, stacks_);
+    FinishedRun run = execute_run(small, options, stacks_);
     if (run.record.code != counterexample_->record.code || Watchdog::interrupted())
       return write(input);
     const TracedRun events = traced(small, options, run.result, stacks_);
-    const FailedRun minimal{small.scenario, run.result, run.record, events.space_time};
+    DiskLosses losses = find_disk_losses(small, options, run, stacks_);
+    reduce_reported_losses(small, options, run, kLossRunsMax, losses);
+    const FailedRun minimal{small.scenario, run.result, run.record, events.space_time, &losses};
     if (is_explainable(minimal)) input.minimal_run = &minimal;
     return write(input);
   }
@@ -174,6 +186,7 @@ class FailureAnalysis final : public RunAnalysis {
   sim::StackPool& stacks_;
   std::optional<ShrinkResult> counterexample_;
   std::optional<TracedRun> traced_;
+  DiskLosses losses_;
 };
 
 }  // namespace
@@ -182,11 +195,14 @@ std::optional<std::string> render_run_report(ReportFormat format,
                                              const ValidatedScenario& validated, std::uint64_t seed,
                                              const std::optional<Scenario>& shrunk, int processes) {
   sim::StackPool stacks(validated.scenario.stack_size);
-  const ExecuteOptions requested{seed, {}, false, false, true};
+  const ExecuteOptions requested{
+      seed, {}, keeps_events_for_report(validated.scenario), false, true};
   FinishedRun run = execute_run(validated, requested, stacks);
   find_causes(validated, requested, run, stacks);
   classify_histories(validated, run);
   FailureAnalysis analysis(validated, requested, run, stacks);
+  analysis.find_losses();
+  analysis.reduce_losses();
   analysis.find_need(shrunk, processes);
   if (format == ReportFormat::svg) return analysis.render(&run_report_svg, "", "");
   const Style plain{.color = false, .unicode = true};

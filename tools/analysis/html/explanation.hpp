@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "tools/analysis/html/space_time.hpp"
+#include "tools/analysis/shrink/disk_losses.hpp"
 #include "tools/core/run/run_record.hpp"
 
 namespace ordeal::tools {
@@ -19,6 +20,7 @@ struct FailedRun {
   const RunResult& result;
   const RunRecord& record;
   const SpaceTime& space_time;
+  const DiskLosses* losses = nullptr;
 };
 
 /// One row of a sequence diagram.

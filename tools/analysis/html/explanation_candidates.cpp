@@ -27,6 +27,7 @@ class CandidateSearch : FailedRunEvents {
     out_.rows = clock_and_command_rows(run_, kCause);
     if (!out_.rows.empty()) begin_ = std::min(begin_, out_.rows.back().row.time);
     add_faults();
+    std::ranges::move(disk_loss_rows(run_, kCause), std::back_inserter(out_.rows));
     add_operations();
     add_roles();
     add_failure();
@@ -358,6 +359,7 @@ class CandidateSearch : FailedRunEvents {
                            kMessage + 2 * i});
     }
     log.clear();
+    if (run_.losses != nullptr && run_.losses->total != 0) emitted.erase("LostChange");
     for (const auto& [type, positions] : emitted) {
       for (const std::size_t i : positions) {
         const bool is_trigger = has_trigger_ && i == end_;

@@ -34,4 +34,8 @@ RowCandidates row_candidates(const FailedRun& run);
 /// with ranks from `rank` on. REQUIRES: `is_explainable(run)`.
 std::vector<RowCandidate> clock_and_command_rows(const FailedRun& run, std::size_t rank);
 
+/// Returns the rows for the last changes that power cuts undid, except those that are known not to
+/// matter. REQUIRES: `is_explainable(run)`.
+std::vector<RowCandidate> disk_loss_rows(const FailedRun& run, std::size_t rank);
+
 }  // namespace ordeal::tools

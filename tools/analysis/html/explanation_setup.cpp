@@ -1,4 +1,4 @@
-// Finds the causes that are part of the scenario but are not faults: wrong clocks and commands.
+// Finds the causes that are neither faults nor messages: wrong clocks, commands and lost writes.
 
 #include <cstdlib>
 #include <map>
@@ -72,6 +72,25 @@ std::vector<RowCandidate> clock_and_command_rows(const FailedRun& run, std::size
   std::vector<RowCandidate> rows;
   search.add_clocks(rows);
   search.add_commands(rows);
+  return rows;
+}
+
+std::vector<RowCandidate> disk_loss_rows(const FailedRun& run, std::size_t rank) {
+  if (run.losses == nullptr) return {};
+  const bool is_needed = run.losses->is_minimal;
+  const std::vector<LossSummary> all = loss_summaries(*run.losses);
+  const std::size_t shown = std::min<std::size_t>(all.size(), is_needed ? 3 : 1);
+  std::vector<RowCandidate> rows;
+  for (const auto& [first, loss, missing_sync] : std::span(all).last(shown)) {
+    const bool has_more = rows.empty() && shown < all.size();
+    const std::string label =
+        loss + (has_more ? " (and " + counted(all.size() - shown, "earlier change") + ')' : "");
+    rows.push_back({{.kind = SequenceRow::Kind::fault, .time = first.cut_at, .label = label},
+                    run.space_time.position_of(first.event).value_or(0),
+                    rank,
+                    label + ": " + missing_sync +
+                        (is_needed ? ". The failure needs this loss." : ". This may not matter.")});
+  }
   return rows;
 }
 

@@ -67,7 +67,7 @@ constexpr std::string_view kSpaceTime = R"html(<div class="live">
 
 FailedRun explained_run(const RunHtmlInput& run) {
   if (run.minimal_run != nullptr) return *run.minimal_run;
-  return {run.scenario, run.result, run.record, run.space_time};
+  return {run.scenario, run.result, run.record, run.space_time, run.losses};
 }
 
 // Returns the first screen of a failed run. All of it describes `explained_run(run)`, except for

@@ -28,6 +28,7 @@ struct RunHtmlInput {
   const EventCounts& counts;           ///< Event counts of the run.
   /// The run of `counterexample`. If null, the page explains the original run.
   const FailedRun* minimal_run = nullptr;
+  const DiskLosses* losses = nullptr;  ///< Those of the original run, if known.
 };
 
 /// Returns the HTML page. Identical runs produce identical bytes.

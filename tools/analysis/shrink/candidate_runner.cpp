@@ -11,6 +11,28 @@ bool CandidateRunner::is_over() const {
   return events_ >= limits_.events_max || runs_ >= limits_.runs_max || Watchdog::interrupted() != 0;
 }
 
+void CandidateRunner::begin_stage(std::uint64_t end_percent, std::uint64_t runs,
+                                  std::uint64_t events) {
+  stage_ = {runs_, events_, percent(), end_percent};
+  limits_.runs_max = runs_ + runs;
+  limits_.events_max =
+      events_ + std::min(events, total_events_max_ - std::min(events_, total_events_max_));
+}
+
+void CandidateRunner::count_run() {
+  ++runs_;
+  if (on_progress_) on_progress_(runs_, percent());
+}
+
+std::uint64_t CandidateRunner::percent() const {
+  const std::uint64_t width = stage_.end_percent - stage_.percent;
+  const auto used = [&](std::uint64_t begin, std::uint64_t now, std::uint64_t end) {
+    return now >= end ? width : width * (now - begin) / (end - begin);
+  };
+  return stage_.percent + std::max(used(stage_.runs, runs_, limits_.runs_max),
+                                   used(stage_.events, events_, limits_.events_max));
+}
+
 std::optional<CandidateRunner::Failure> CandidateRunner::first(std::uint64_t count,
                                                                const Make& make) {
   std::optional<Failure> found;
@@ -70,7 +92,7 @@ void CandidateRunner::each(std::uint64_t count, const Make& make,
     return events_ < limits_.events_max && events_ < events_max && runs_ < limits_.runs_max;
   };
   many.tick = [this](std::uint64_t) {
-    if (on_progress_) on_progress_(runs_, events_);
+    if (on_progress_) on_progress_(runs_, percent());
     return Watchdog::interrupted() == 0;
   };
   // Steps and listed pauses belong to the trunk, so candidates that remove them share none.

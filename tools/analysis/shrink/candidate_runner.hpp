@@ -10,6 +10,7 @@
 #include <optional>
 #include <vector>
 
+#include "tools/analysis/shrink/disk_losses.hpp"
 #include "tools/analysis/shrink/failure_cause.hpp"
 #include "tools/core/sweep/branch_runner.hpp"
 #include "tools/core/sweep/sweep.hpp"
@@ -27,6 +28,7 @@ struct ShrinkResult {
   std::vector<std::string> pause_report = {};  ///< the threads that are paused, with their stacks
   /// True if overrides set random inputs to 0. They simplify the run, and are not required.
   bool has_zeroed_inputs = false;
+  DiskLosses losses = {};
 };
 
 /// Tests candidates against one violation, within a budget shared by all calls.
@@ -43,8 +45,9 @@ class CandidateRunner {
     std::uint64_t number = 0;
     RunRecord record;  ///< see FailureCause::run_with_controls()
   };
-  /// Receives the runs and events so far, ten times per second or after each candidate.
-  using OnProgress = std::function<void(std::uint64_t runs, std::uint64_t events)>;
+  /// Receives the runs so far and the used part of the budget, ten times per second or after each
+  /// candidate.
+  using OnProgress = std::function<void(std::uint64_t runs, std::uint64_t percent)>;
 
   /// `cause` must outlive this object.
   CandidateRunner(const FailureCause& cause, Limits limits, OnProgress on_progress = {})
@@ -66,19 +69,29 @@ class CandidateRunner {
   const protocols::ProtocolSpec& spec() const { return cause_.spec(); }
   /// Returns true if the user interrupted or a budget is exhausted.
   bool is_over() const;
-  /// Replaces the rest of the budget of candidates, and lowers the rest of that of events.
-  void limit_rest(std::uint64_t runs, std::uint64_t events) {
-    limits_.runs_max = runs_ + runs;
-    limits_.events_max = std::min(limits_.events_max, events_ + events);
-  }
+  /// Begins a stage of the search with a new budget, within the total budget of events. Its
+  /// progress goes from the present value to `end_percent`.
+  void begin_stage(std::uint64_t end_percent, std::uint64_t runs,
+                   std::uint64_t events = UINT64_MAX);
+  /// Counts a run that the caller has performed.
+  void count_run();
+  std::uint64_t runs_left() const { return limits_.runs_max - std::min(runs_, limits_.runs_max); }
   std::uint64_t runs() const { return runs_; }
 
  private:
+  struct Stage {
+    std::uint64_t runs = 0, events = 0, percent = 0;  // At its start.
+    std::uint64_t end_percent = 100;
+  };
+
+  std::uint64_t percent() const;
   SweepOptions sweep_of(std::uint64_t count) const;
   RunRecord run(const Scenario& candidate, sim::StackPool& stacks);
 
   const FailureCause& cause_;
   Limits limits_;
+  const std::uint64_t total_events_max_ = limits_.events_max;
+  Stage stage_;
   const OnProgress on_progress_;
   std::uint64_t runs_ = 0;
   std::uint64_t events_ = 0;

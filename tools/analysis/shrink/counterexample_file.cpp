@@ -6,7 +6,6 @@
 
 #include "tools/analysis/shrink/counterexample_text.hpp"
 #include "tools/analysis/shrink/run_minimizer.hpp"
-#include "tools/analysis/shrink/server_shrink.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/run/check_cost.hpp"
 #include "tools/core/run/crash_codes.hpp"
@@ -52,17 +51,15 @@ Result<RunRecord> failure_of(const ReferencedRun& run, const std::string& refere
 std::optional<ShrinkResult> shrink_with_progress(
     const ReferencedRun& run, const RunRecord& failure, std::optional<Scenario> known,
     const RunFlags& flags, Environment& env, const std::function<void(const ShrinkResult&)>& save) {
-  const bool counts_runs = run.scenario.scenario.traits().has_slow_runs;
-  Progress progress(env, flags.progress, false, "shrinking",
-                    counts_runs ? slow_runs_max(run.scenario.scenario) : kSearchedEventsMax, {});
+  Progress progress(env, flags.progress, false, "shrinking", 100, {});
   std::string best;
   std::uint64_t runs = 0;
   std::uint64_t spent = 0;
   ShrinkOptions options{{flags.jobs, kSearchedEventsMax}, std::move(known), {}};
   options.starts_with_original = true;
-  options.on_progress = [&](std::uint64_t runs_now, std::uint64_t events) {
+  options.on_progress = [&](std::uint64_t runs_now, std::uint64_t percent) {
     runs = runs_now;
-    spent = counts_runs ? runs : events;
+    spent = percent;
     progress.update_search(runs, spent, best);
   };
   options.on_smaller = [&](const ShrinkResult& smaller) {

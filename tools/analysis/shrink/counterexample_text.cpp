@@ -1,9 +1,11 @@
 #include "tools/analysis/shrink/counterexample_text.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <utility>
 #include <vector>
 
+#include "tools/core/report/violation_context.hpp"
 #include "tools/core/scenario/load_checks.hpp"
 #include "tools/core/scenario/print.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -43,6 +45,21 @@ std::string pause_report_text(const ShrinkResult& result) {
   return out;
 }
 
+std::string losses_text(const ShrinkResult& result) {
+  if (result.losses.total == 0) return "";
+  return '\n' + protocol_diagnostics_text({losses_diagnostic(result.losses)}, SIZE_MAX);
+}
+
+std::string override_text(const std::string& name, const std::string& value) {
+  if (!name.ends_with("/kept") || name.find("/disk/") != name.find('/'))
+    return name + " = " + value;
+  const std::filesystem::path path = name;
+  const std::vector<std::string> parts(path.begin(), path.end());  // NODE/disk/N[/sector/N]/kept
+  return "the power cut of " + parts[0] + (value == "true" ? " keeps " : " loses ") +
+         (parts.size() > 5 ? "sector " + parts[4] + " of " : "") + "change " + parts[2] +
+         " to its disk, which was not synced";
+}
+
 std::string elements_text(const Scenario& counterexample) {
   std::vector<std::pair<sim::Time, std::string>> lines;
   sim::Time last{};
@@ -60,7 +77,7 @@ std::string elements_text(const Scenario& counterexample) {
   std::string out;
   for (const auto& [time, line] : lines) out += hanging("      ", line);
   for (const auto& [name, value] : counterexample.overrides) {
-    out += hanging("      ", name + " = " + value);
+    out += hanging("      ", override_text(name, value));
   }
   if (const auto& arrivals = counterexample.workload.arrivals) {
     for (const Arrivals::Burst& burst : arrivals->bursts) {
@@ -93,7 +110,7 @@ std::string counterexample_text(const ShrinkResult& counterexample) {
   return hanging("  ", counterexample_heading(counterexample) + "; " +
                            necessity_text(counterexample) + ":") +
          elements_text(counterexample.scenario) + remainder_text(counterexample) +
-         pause_report_text(counterexample);
+         pause_report_text(counterexample) + losses_text(counterexample);
 }
 
 std::string counterexample_heading(const ShrinkResult& counterexample) {

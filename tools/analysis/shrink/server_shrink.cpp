@@ -18,6 +18,8 @@ namespace {
 // More thread pauses than this are still those that were drawn at random.
 constexpr std::size_t kFewPauses = 8;
 constexpr std::size_t kStepsMax = 40;
+// The progress at which the budgets for faults and for operations are used up.
+constexpr std::uint64_t kFaultsEndPercent = 40, kOperationsEndPercent = 90;
 
 RunResult listing_run(const Scenario& run, const protocols::ProtocolSpec& spec) {
   RunOptions options;
@@ -139,7 +141,7 @@ class ServerRunMinimizer {
     best_->has_zeroed_inputs = scenario().overrides.size() > overrides;
     best_->is_minimal = !runner_.is_over();
     remove_operations();
-    describe_pauses();
+    describe_pauses_and_losses();
     return best_;
   }
 
@@ -183,7 +185,7 @@ class ServerRunMinimizer {
         scenario().workload.arrivals || scenario().traits().has_setup_phase ||
         best_->has_zeroed_inputs)
       return;
-    runner_.limit_rest(kRunsMax, kOperationEventsMax);
+    runner_.begin_stage(kOperationsEndPercent, kRunsMax, kOperationEventsMax);
     if (runner_.is_over()) return;
     std::vector<Scenario> scripts = operation_scripts(scenario(), runner_.spec());
     std::erase_if(scripts, [this](const Scenario& each) { return !is_loadable(each); });
@@ -273,9 +275,21 @@ class ServerRunMinimizer {
     }
   }
 
-  void describe_pauses() {
-    if (scenario().thread_pauses.empty() || Watchdog::interrupted() != 0) return;
-    const RunResult result = listing_run(scenario(), runner_.spec());
+  void describe_pauses_and_losses() {
+    if ((scenario().thread_pauses.empty() && best_->record.faults.empty()) ||
+        Watchdog::interrupted() != 0)
+      return;
+    RunOptions options;
+    options.seed = scenario().seeds.first;
+    RunOptions observed = options;
+    observed.list_decisions = true;
+    DiskLosses& losses = best_->losses;
+    observed.on_event = std::bind_front(&DiskLosses::add, &losses);
+    const RunResult result = run_guarded(scenario(), runner_.spec(), observed);
+    losses.end_at_violation(result);
+    runner_.begin_stage(100, kLossRunsMax);
+    reduce_disk_losses(scenario(), runner_.spec(), options, best_->record, kLossRunsMax, losses,
+                       [this] { runner_.count_run(); });
     for (const protocols::Diagnostic& each : result.protocol.diagnostics) {
       if (each.title == sim::process::kThreadPausesTitle) best_->pause_report = each.lines;
     }
@@ -378,6 +392,7 @@ class ServerRunMinimizer {
 
 std::optional<ShrinkResult> shrink_server_run(CandidateRunner& runner, const Scenario& run,
                                               const ShrinkOptions& options) {
+  runner.begin_stage(kFaultsEndPercent, runner.runs_left());
   ServerRunMinimizer minimizer(runner, options);
   if (options.known) {
     if (auto result = minimizer.shrink({*options.known})) return result;

@@ -23,7 +23,6 @@ constexpr std::size_t kLinesPerEntryMax = (kTimelineLinesMax - 1) / kEntriesMax;
 ServerTimeline::ServerTimeline(const RunResult& result, const CheckResult& check)
     : result_(result) {
   const Window window = window_of(result, check);
-  violated_at_ = window.end;
   const auto cause = distant_cause_time(result, check);
   window_ = {window.begin - std::chrono::seconds(1),
              cause ? *cause + std::chrono::milliseconds(100) : window.end};
@@ -38,13 +37,6 @@ ServerTimeline::ServerTimeline(const RunResult& result, const CheckResult& check
 }
 
 void ServerTimeline::add(const sim::TraceEvent& event) {
-  using sim::process::UnsyncedLoss;
-  if (event.time <= violated_at_ && event.payload && event.payload.holds<UnsyncedLoss>()) {
-    const auto& loss = event.payload.get<UnsyncedLoss>();
-    losses_.push_back(instant_text(event.time) + "  " + result_.node_names[event.node.value] +
-                      " lost " + loss.change + ", from " + instant_text(sim::Time{loss.made_at}) +
-                      "; no sync of " + loss.needs_sync_of + " had completed");
-  }
   if (event.time < window_.begin || event.time > window_.end) return;
   if (event.kind == sim::EventKind::fault) return add_entry(event, event.label);
   if (!event.payload) return;
@@ -107,16 +99,8 @@ void ServerTimeline::add_entry(const sim::TraceEvent& event, std::string text, b
 }
 
 std::vector<protocols::Diagnostic> ServerTimeline::diagnostics() const {
-  constexpr std::ptrdiff_t kLossesMax = 8;
-  const auto shown = losses_.end() - std::min(std::ssize(losses_), kLossesMax);
-  std::vector<std::string> losses(shown, losses_.end());
-  if (shown != losses_.begin())
-    losses.push_back('(' + counted(losses_.size() - losses.size(), "earlier change") +
-                     " omitted; see `sim trace`)");
-  std::vector<protocols::Diagnostic> sections = {{"Unsynced changes that power cuts undid", losses},
-                                                 {"Logs and connections", lines()}};
-  std::erase_if(sections, [](const protocols::Diagnostic& each) { return each.lines.empty(); });
-  return sections;
+  if (entries_.empty()) return {};
+  return {{"Logs and connections", lines()}};
 }
 
 std::vector<std::string> ServerTimeline::lines() const {

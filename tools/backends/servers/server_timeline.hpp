@@ -20,10 +20,9 @@ class ServerTimeline {
 
   /// Processes the next trace event.
   void add(const sim::TraceEvent& event);
-  /// Returns the last unsynced changes that power cuts undid before the violation, and the
-  /// timeline, unless they are empty. A node's repetitions of a line within a second appear once,
-  /// with a count. Of the data segments, only the last few appear. If there are too many lines, the
-  /// opening and closing of connections is omitted first, and then the middle.
+  /// Returns the timeline, unless it is empty. A node's repetitions of a line within a second
+  /// appear once, with a count. Of the data segments, only the last few appear. If there are too
+  /// many lines, the opening and closing of connections is omitted first, and then the middle.
   std::vector<protocols::Diagnostic> diagnostics() const;
 
  private:
@@ -43,8 +42,6 @@ class ServerTimeline {
 
   const RunResult& result_;
   Window window_;
-  sim::Time violated_at_;
-  std::vector<std::string> losses_;
   std::vector<Entry> entries_;
   std::ptrdiff_t data_count_ = 0;
 };

@@ -1,10 +1,12 @@
+// Implements `sim explain`. Every part of its output is about the one run that the user names.
+
 #include <algorithm>
+#include <csignal>
+#include <ctime>
 #include <nlohmann/json.hpp>
 
 #include "tools/analysis/explain/failure_probability_text.hpp"
 #include "tools/analysis/failure/causes.hpp"
-#include "tools/analysis/shrink/counterexample_file.hpp"
-#include "tools/analysis/shrink/counterexample_text.hpp"
 #include "tools/commands/reference/read_reference.hpp"
 #include "tools/commands/shrink/counterexample_json.hpp"
 #include "tools/core/cli/commands.hpp"
@@ -12,8 +14,12 @@
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/report/violation_context.hpp"
 #include "tools/core/run/crash_codes.hpp"
-#include "tools/core/scenario/load.hpp"
+#include "tools/core/run/program_events.hpp"
 #include "tools/core/scenario/load_checks.hpp"
+#include "tools/core/session/progress.hpp"
+#include "tools/core/session/run_analysis.hpp"
+#include "tools/core/support/numbers.hpp"
+#include "tools/core/support/shell_quote.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -34,71 +40,32 @@ Expectation violation_of(const RunResult& result) {
   return {.violation = true, .violation_name = check.property ? check.name : check.code};
 }
 
-// The original run, and the rate at which it fails when it is resumed with new seeds.
-struct ResumedRun {
-  RunResult result;
-  FailureProbability probability;
+// Interrupts this process after a wall-clock time, unless that is zero.
+class TimeLimit {
+ public:
+  explicit TimeLimit(sim::Duration time) : is_set_(time != sim::Duration{}) {
+    sigevent event{};
+    event.sigev_notify = SIGEV_SIGNAL;
+    event.sigev_signo = SIGTERM;
+    if (::timer_create(CLOCK_MONOTONIC, &event, &timer_) != 0)
+      throw std::system_error(errno, std::generic_category(), "a timer");
+    const itimerspec limit{{}, {time.count() / std::nano::den, time.count() % std::nano::den}};
+    ::timer_settime(timer_, 0, &limit, nullptr);
+  }
+  TimeLimit(const TimeLimit&) = delete;
+  TimeLimit& operator=(const TimeLimit&) = delete;
+  ~TimeLimit() { ::timer_delete(timer_); }
+
+  bool has_expired() const {
+    itimerspec left{};
+    ::timer_gettime(timer_, &left);
+    return is_set_ && left.it_value.tv_sec == 0 && left.it_value.tv_nsec == 0;
+  }
+
+ private:
+  const bool is_set_;
+  timer_t timer_{};
 };
-
-// Finds when the failure became likely, or returns nullopt. Uses the original run, because the
-// counterexample may have no randomness left to vary.
-std::optional<ResumedRun> resume(const ReferencedRun& referenced, int jobs) {
-  const ValidatedScenario& validated = referenced.scenario;
-  const Rewinding rewinding = validated.scenario.traits().rewinding;
-  if (rewinding == Rewinding::none) return {};
-  sim::StackPool stacks(validated.scenario.stack_size);
-  RunResult result = execute_run(validated, {referenced.seed, {}, false, false}, stacks).result;
-  if (result.failure && crash_code(*result.failure) == kStallCode) return {};  // too slow
-  // A figure of the whole run has no single instant of failure, and runs under load are expensive.
-  if (!result.has_crashed() && is_load_code(result.leading_check()->code)) return {};
-  RunOptions options;
-  options.seed = referenced.seed;
-  const std::uint64_t tries =
-      kContinuedEvents / std::max<std::uint64_t>(result.trace.event_count, 1);
-  ContinuationOptions continuations{static_cast<int>(std::clamp<std::uint64_t>(tries, 20, 100)),
-                                    jobs, 10};
-  if (result.has_crashed()) continuations.tries = 20;  // Each needs its own process.
-  // Each costs a whole run. With fewer than six, no two confidence intervals could be disjoint.
-  if (rewinding == Rewinding::replay) continuations = {10, jobs, 300};
-  // A continuation gets as much time as the run had. Given a day, all of them would fail.
-  Scenario scenario = validated.scenario;
-  if (!result.ended_by.empty()) scenario.run_time = result.simulated - result.setup_time;
-  const auto bound = find_failure_probability(
-      scenario, *validated.spec, options, violation_of(result), broken_at(result), continuations);
-  if (!bound) return {};
-  return ResumedRun{std::move(result), *bound};
-}
-
-// The run of the counterexample, with its causes, and the resumed original run.
-struct FailureExplanation {
-  ValidatedScenario validated;
-  FinishedRun run;
-  std::optional<ResumedRun> resumed;
-};
-
-FailureExplanation explain_failure(const CounterexampleFile& found, const ReferencedRun& referenced,
-                                   int jobs) {
-  const protocols::ProtocolSpec& spec = *referenced.scenario.spec;
-  const std::optional<Scenario> loaded = reload_scenario(found.file, spec);
-  sim::require(loaded.has_value(), "a scenario that sim writes can be read");
-  const ValidatedScenario validated{found.file, *loaded, &spec};
-  sim::StackPool stacks(validated.scenario.stack_size);
-  const ExecuteOptions requested{validated.scenario.seeds.first, {}, false, false, true};
-  FinishedRun run = execute_run(validated, requested, stacks);
-  find_causes(validated, requested, run, stacks);
-  return {validated, std::move(run), resume(referenced, jobs)};
-}
-
-// `explanation` is unset after an interrupt.
-std::string explain_text(const Style& style, const CounterexampleFile& found,
-                         const std::optional<FailureExplanation>& explanation) {
-  std::string text = counterexample_text(found.counterexample);
-  if (!explanation) return text + "interrupted; saved as " + found.file + '\n';
-  const auto& [validated, run, resumed] = *explanation;
-  if (resumed)
-    text += '\n' + failure_probability_text(style, resumed->probability, resumed->result);
-  return run_report({style, validated.scenario, run.result, run.record, {}, {}, text});
-}
 
 Json failure_rate_json(const FailureRate& rate) {
   const RateInterval interval = confidence_interval(rate);
@@ -110,24 +77,116 @@ Json failure_rate_json(const FailureRate& rate) {
           {"high_percent", interval.high_percent}};
 }
 
-Json explain_json(const CounterexampleFile& found,
-                  const std::optional<FailureExplanation>& explanation) {
-  Json json = {{"counterexample", counterexample_json(found)}};
-  if (!explanation) return json;
-  const RunResult& result = explanation->run.result;
-  json["counterexample"]["run"] = to_json(explanation->run.record);
-  json["causes"] = Json::array();
-  for (const sim::TraceEvent& event : result.trace.causes) {
-    json["causes"].push_back({{"time_ns", event.time.time_since_epoch().count()},
-                              {"event", sim::Trace::text(event, {&result.node_names})}});
+// Analyzes a failed run in two stages. After an interrupt, each keeps its results so far.
+class Explainer {
+ public:
+  explicit Explainer(const ReferencedRun& referenced)
+      : validated_(referenced.scenario),
+        scenario_(validated_.scenario),
+        stacks_(scenario_.stack_size),
+        requested_{referenced.seed, {}, keeps_events_for_report(scenario_), false, true},
+        run_(execute_run(validated_, requested_, stacks_)) {
+    options_.seed = requested_.seed;
+    options_.overrides = requested_.overrides = run_.result.choices.added_overrides;
   }
-  if (!explanation->resumed) return json;
-  const FailureProbability& probability = explanation->resumed->probability;
-  for (const FailureRate& rate : probability.samples)
-    json["failure_rates"].push_back(failure_rate_json(rate));
-  json["uncertain"] = failure_rate_json(probability.uncertain);
-  json["inevitable"] = failure_rate_json(probability.inevitable);
-  return json;
+
+  const RunRecord& record() const { return run_.record; }
+
+  // Finds the events, faults and lost writes that led to the failure, and returns the report.
+  std::string find_conditions(const Style& style) {
+    find_causes(validated_, requested_, run_, stacks_);
+    find_waits(validated_, requested_, run_, stacks_);
+    losses_ = find_disk_losses(validated_, requested_, run_, stacks_);
+    run_.result.trace.events = {};
+    std::vector<FaultAttribution> needed;
+    if (run_.result.faults.size() <= attributed_faults_max(scenario_) && !Watchdog::interrupted())
+      needed = blame_faults(scenario_, *validated_.spec, run_.result, options_);
+    if (Watchdog::interrupted()) needed.clear();
+    for (std::size_t i = 0; i < needed.size(); ++i) run_.record.faults[i].needed = needed[i].needed;
+    reduce_reported_losses(validated_, requested_, run_, kLossRunsMax, losses_);
+    std::erase_if(run_.result.protocol.diagnostics,
+                  [](const auto& each) { return each.title == kLogFilesTitle; });
+    return run_report({style, scenario_, run_.result, run_.record, needed, {}, ""});
+  }
+
+  // Finds when the failure became likely, and returns that section.
+  std::string find_rates(const Style& style, int jobs,
+                         const std::function<void(const FailureRate&)>& on_sample) {
+    if (Watchdog::interrupted()) return "";
+    if (const char* obstacle = obstacle_to_resuming())
+      return hanging("  ", std::string("The run is not resumed with other seeds: ") + obstacle);
+    const RunResult& result = run_.result;
+    // A continuation gets as much time as the run had. Given a day, all of them would fail.
+    Scenario scenario = scenario_;
+    if (!result.ended_by.empty()) scenario.run_time = result.simulated - result.setup_time;
+    probability_ = find_failure_probability(
+        scenario, *validated_.spec, options_, violation_of(result), broken_at(result),
+        continuation_options(jobs),
+        [&](const FailureRate& sample) { on_sample(samples_.emplace_back(sample)); });
+    std::ranges::sort(samples_, {}, &FailureRate::from);
+    if (probability_) return failure_probability_text(style, *probability_, result);
+    const std::string chart =
+        samples_.empty() ? "" : failure_rates_text(style, samples_, result.seed);
+    if (Watchdog::interrupted()) return chart;
+    const bool has_last = !samples_.empty() && samples_.back().from == broken_at(result);
+    return chart + (has_last && samples_.back().failed < samples_.back().continued
+                        ? "  Even from the last point, some continuations do not fail.\n"
+                        : "  The samples are incomplete: a continuation did not finish.\n");
+  }
+
+  Json json() const {
+    Json out = {{"run", to_json(run_.record)},
+                {"interrupted", Watchdog::interrupted() != 0},
+                {"causes", Json::array()}};
+    for (const sim::TraceEvent& event : run_.result.trace.causes) {
+      out["causes"].push_back({{"time_ns", event.time.time_since_epoch().count()},
+                               {"event", sim::Trace::text(event, {&run_.result.node_names})}});
+    }
+    if (losses_.total != 0) out["disk_losses"] = losses_json(losses_);
+    for (const FailureRate& rate : samples_)
+      out["failure_rates"].push_back(failure_rate_json(rate));
+    if (!probability_) return out;
+    out["uncertain"] = failure_rate_json(probability_->uncertain);
+    out["inevitable"] = failure_rate_json(probability_->inevitable);
+    return out;
+  }
+
+ private:
+  const char* obstacle_to_resuming() const {
+    if (scenario_.traits().rewinding == Rewinding::none) return "these nodes cannot be rewound.";
+    if (run_.result.failure && crash_code(*run_.result.failure) == kStallCode)
+      return "each stall takes seconds.";
+    return is_load_code(record().code) ? "a load check has no single instant of failure." : nullptr;
+  }
+
+  ContinuationOptions continuation_options(int jobs) const {
+    // Each costs a whole run. With fewer than six, no two confidence intervals could be disjoint.
+    if (scenario_.traits().rewinding == Rewinding::replay) return {10, jobs, 300};
+    if (run_.result.has_crashed()) return {20, jobs, 10};  // Each needs its own process.
+    const std::uint64_t tries = kContinuedEvents / std::max<std::uint64_t>(record().events, 1);
+    return {static_cast<int>(std::clamp<std::uint64_t>(tries, 20, 100)), jobs, 10};
+  }
+
+  const ValidatedScenario& validated_;
+  const Scenario& scenario_;
+  sim::StackPool stacks_;
+  ExecuteOptions requested_;
+  RunOptions options_;
+  FinishedRun run_;
+  DiskLosses losses_;
+  std::vector<FailureRate> samples_;
+  std::optional<FailureProbability> probability_;
+};
+
+void print_sample(const FailureRate& sample, ProgressMode mode, bool is_slow, Environment& env) {
+  if (mode == ProgressMode::json) {
+    Json line = {{"event", "progress"}};
+    line.update(failure_rate_json(sample));
+    env.err << compact_json(line) << std::endl;
+  } else if (mode != ProgressMode::none && is_slow) {
+    env.err << "resumed at " << instant_text(sample.from) << ": " << sample.failed << " of "
+            << sample.continued << " seeds fail" << std::endl;
+  }
 }
 
 }  // namespace
@@ -135,18 +194,36 @@ Json explain_json(const CounterexampleFile& found,
 Result<ExitCode> cmd_explain(const Invocation& call) {
   RunFlags flags;
   ORDEAL_TRY(read_search_flags(call, flags));
+  ORDEAL_TRY(read_time_limit(call, flags));
   const WatchedRun run = ORDEAL_TRY(read_reference(call));
-  const CounterexampleFile found =
-      ORDEAL_TRY(shrink_to_file(run, call.positionals[0], "", flags, call.env));
-  std::optional<FailureExplanation> explanation;
-  if (!Watchdog::interrupted()) explanation.emplace(explain_failure(found, run, flags.jobs));
-  const int signal = Watchdog::interrupted();
-  if (signal != 0) explanation.reset();
+  const std::string& reference = call.positionals[0];
+  const TimeLimit limit(flags.time.value_or(sim::Duration{}));
+  const auto exit_code = [&] {
+    const int signal = Watchdog::interrupted();
+    return signal != 0 && limit.has_expired() ? ExitCode::inconclusive : interrupted_by(signal);
+  };
+  Explainer explainer(run);
+  if (Watchdog::interrupted()) return Error{exit_code(), "stopped before the run had ended"};
+  if (!is_shrinkable(explainer.record())) {
+    return Error{ExitCode::usage,
+                 reference + " ends in " + run_verdict_text(explainer.record().verdict) +
+                     ": there is no violation or crash to explain",
+                 "RUN002"};
+  }
   const Style style = call.out_style();
-  call.env.out << (call.has(flag::kJson)
-                       ? json_document("sim-explain", explain_json(found, explanation))
-                       : for_terminal(style, explain_text(style, found, explanation)));
-  return interrupted_by(signal);
+  const auto print = [&](const std::string& text) {
+    if (!call.has(flag::kJson)) call.env.out << for_terminal(style, text) << std::flush;
+  };
+  print(explainer.find_conditions(style) + '\n');
+  print(explainer.find_rates(style, flags.jobs, [&](const FailureRate& sample) {
+    print_sample(sample, flags.progress, run.scenario.scenario.traits().has_slow_runs, call.env);
+  }));
+  if (Watchdog::interrupted())
+    print(std::string(limit.has_expired() ? "  The time is up" : "  Interrupted") +
+          ": these results are partial.\n");
+  print('\n' + command_lines("  smaller  ", sim_command("shrink " + shell_quote(reference))));
+  if (call.has(flag::kJson)) call.env.out << json_document("sim-explain", explainer.json());
+  return exit_code();
 }
 
 }  // namespace ordeal::tools

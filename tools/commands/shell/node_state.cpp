@@ -194,7 +194,17 @@ Result<ExitCode> export_files(const Invocation& call) {
 Result<ExitCode> export_core(const Invocation& call) {
   const WatchedRun run = ORDEAL_TRY(read_reference(call));
   ORDEAL_TRY(require_traced_programs(run, "--format core"));
-  describe(ORDEAL_TRY(dump_process(run, call, *call.value(flag::kOutput))), call.env);
+  const std::string output = *call.value(flag::kOutput);
+  std::error_code error;
+  const fs::path file = fs::weakly_canonical(fs::absolute(output), error);
+  if (error || (fs::exists(file, error) && !fs::is_regular_file(file, error)))
+    return bad_value(flag::kOutput.name, "a regular file", output);
+  FolderDraft draft(file);  // A core file is sparse, so it cannot be written through a stream.
+  ORDEAL_TRY(draft.status());
+  const Dump dump = ORDEAL_TRY(dump_process(run, call, draft.file("core")));
+  fs::rename(draft.file("core"), file, error);
+  if (error) return Error{ExitCode::output_lost, "cannot write " + output + ": " + error.message()};
+  describe(dump, call.env);
   return ExitCode::ok;
 }
 

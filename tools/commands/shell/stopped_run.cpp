@@ -51,28 +51,22 @@ Result<std::unique_ptr<StoppedRun>> StoppedRun::create(const WatchedRun& run,
   return stopped;
 }
 
-// As in run_scenario(), the run begins again if the tracer finds a busy loop.
 void StoppedRun::advance_to(sim::Time instant, const WatchedRun& run, Environment& env) {
   const Scenario& scenario = validated_.scenario;
   options_.seed = run.seed;
   options_.stacks = &stacks_;
   options_.part = RunPart::trace;
-  std::optional<EventDifference> difference;
-  for (std::size_t loops = 0; loops == options_.overrides.size() && loops <= kBusyLoopsMax;
-       ++loops) {
-    std::ifstream saved(run.stored ? run.stored->events_file().string() : "", std::ios::binary);
-    std::optional<EventsComparison> comparison;
-    if (saved)
-      options_.on_event = std::bind_front(&EventsComparison::add, &comparison.emplace(saved));
-    run_.emplace(scenario, *validated_.spec, options_);
-    world().watch<sim::process::BusyLoopFound>(
-        [this](const auto& loop, sim::Node&) { options_.overrides[loop.decision] = loop.value; });
-    Watchdog::watch(&world(), scenario.traits().stall_seconds_min);
-    run_->advance_to(instant);
+  std::ifstream saved(run.stored ? run.stored->events_file().string() : "", std::ios::binary);
+  std::optional<EventsComparison> comparison;
+  if (saved)
+    options_.on_event = std::bind_front(&EventsComparison::add, &comparison.emplace(saved));
+  run_.emplace(scenario, *validated_.spec, options_, [&](OngoingRun& attempt) {
+    Watchdog::watch(&attempt.world(), scenario.traits().stall_seconds_min);
+    attempt.advance_to(instant);
     Watchdog::watch(nullptr);
-    if (comparison) difference = comparison->finish();
-    options_.on_event = [](auto&&...) {};
-  }
+  });
+  options_.on_event = [](auto&&...) {};
+  const auto difference = comparison ? comparison->finish() : std::nullopt;
   const std::string changed =
       run.stored ? changed_binaries_text(run.stored->binaries, scenario) : "";
   if (!changed.empty())

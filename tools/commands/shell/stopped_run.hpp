@@ -7,7 +7,7 @@
 #include <string>
 
 #include "tools/commands/reference/read_reference.hpp"
-#include "tools/core/run/run.hpp"
+#include "tools/core/run/retried_run.hpp"
 
 namespace ordeal::tools {
 
@@ -25,8 +25,8 @@ class StoppedRun {
   StoppedRun& operator=(const StoppedRun&) = delete;
   ~StoppedRun() { Watchdog::watch(nullptr); }
 
-  OngoingRun& run() { return *run_; }
-  sim::World& world() { return run_->world(); }
+  OngoingRun& run() { return run_->run(); }
+  sim::World& world() { return run().world(); }
   /// Returns the node that `--node` names, or without that flag the only server.
   Result<sim::Node*> selected_node(const Invocation& call);
 
@@ -38,7 +38,7 @@ class StoppedRun {
   const ValidatedScenario& validated_;
   sim::StackPool stacks_;
   RunOptions options_;
-  std::optional<OngoingRun> run_;
+  std::optional<RetriedRun> run_;
 };
 
 /// Returns an error unless the nodes of `run` are traced programs. `subject` names the command.

@@ -23,7 +23,23 @@ Json counterexample_json(const CounterexampleFile& found) {
                                      {"site", pause.site}});
   }
   if (!result.pause_report.empty()) json["thread_pause_report"] = result.pause_report;
+  if (result.losses.total != 0) json["disk_losses"] = losses_json(result.losses);
   return json;
+}
+
+Json losses_json(const DiskLosses& losses) {
+  Json changes = Json::array();
+  for (const auto& [node, cut_at, event, change] : losses.listed) {
+    changes.push_back({{"node", node},
+                       {"cut_ns", cut_at.time_since_epoch().count()},
+                       {"made_ns", change.made_at.count()},
+                       {"kind", boost::describe::enum_to_string(change.kind, "")},
+                       {"path", change.path},
+                       {"renamed_from", change.renamed_from},
+                       {"begin", change.begin},
+                       {"end", change.end}});
+  }
+  return {{"total", losses.total}, {"minimal", losses.is_minimal}, {"changes", changes}};
 }
 
 }  // namespace ordeal::tools

@@ -1,5 +1,5 @@
 #pragma once
-// Describes a counterexample for the `--json` of `sim shrink` and `sim explain`.
+// Describes counterexamples and lost writes for the `--json` of `sim shrink` and `sim explain`.
 
 #include "tools/analysis/shrink/counterexample_file.hpp"
 #include "tools/core/support/json.hpp"
@@ -10,5 +10,7 @@ namespace ordeal::tools {
 /// were tried, its "nodes", its "faults" and "steps" in the syntax of scenarios, its "overrides",
 /// and the record of its "run".
 Json counterexample_json(const CounterexampleFile& found);
+
+Json losses_json(const DiskLosses& losses);
 
 }  // namespace ordeal::tools

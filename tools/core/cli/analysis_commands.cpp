@@ -71,15 +71,21 @@ constexpr Subcommand kShrinkCommand{
 
 constexpr CommandExample kExplainExamples[] = {{"explain @last", "the most recent run"},
                                                {"explain FILE@17", "a scenario and a seed"}};
-constexpr FlagUse kExplainFlags[] = {flag::kJson,   flag::kJobs,    flag::kProgress,
-                                     flag::kNoExec, flag::kRunsDir, flag::kColor};
+constexpr FlagUse kExplainFlags[] = {
+    FlagUse(flag::kFor, "stop after this wall-clock time, such as 2m; default: no limit"),
+    flag::kJson,
+    flag::kJobs,
+    flag::kProgress,
+    flag::kNoExec,
+    flag::kRunsDir,
+    flag::kColor};
 constexpr Subcommand kExplainCommand{
     .name = "explain",
     .run = &cmd_explain,
     .summary = "explain why a run fails and when the failure became likely",
     .about =
         "explains why a run fails: the conditions it needs, their consequences, and when the "
-        "failure became likely.",
+        "failure became likely. Ctrl-C prints the results so far.",
     .usage = "REF [flags]",
     .positionals = kOneRun,
     .examples = kExplainExamples,

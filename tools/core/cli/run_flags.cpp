@@ -8,20 +8,12 @@ namespace ordeal::tools {
 namespace {
 
 Status read_time(const Invocation& call, RunFlags& flags) {
-  const auto text = call.value(flag::kFor);
-  if (!text) return {};
+  if (!call.has(flag::kFor)) return {};
   if (call.has(flag::kSeed)) {
     return usage_error("CLI007",
                        "--seed and --for exclude each other: use --seeds A..B to begin at A");
   }
-  sim::Duration time{};
-  const bool is_read = sim::parse_duration(*text, time) || sim::parse_duration(*text + 's', time);
-  if (!is_read || time <= sim::Duration{}) {
-    return bad_value("--for", "a duration such as 2m", *text);
-  }
-  // Much more would overflow when it is added to the clock.
-  if (time > std::chrono::years(100)) return bad_value("--for", "at most 100 years", *text);
-  flags.time = time;
+  ORDEAL_TRY(read_time_limit(call, flags));
   flags.daily_seeds = seeds_of_day(std::chrono::system_clock::now());
   return {};
 }
@@ -131,6 +123,20 @@ Keep read_keep(const Invocation& call) {
   constexpr Keep kMeanings[] = {Keep::fail, Keep::all, Keep::none};
   const auto choice = call.choice(flag::kKeep);
   return choice ? kMeanings[*choice] : Keep::automatic;
+}
+
+Status read_time_limit(const Invocation& call, RunFlags& flags) {
+  const auto text = call.value(flag::kFor);
+  if (!text) return {};
+  sim::Duration time{};
+  const bool is_read = sim::parse_duration(*text, time) || sim::parse_duration(*text + 's', time);
+  if (!is_read || time <= sim::Duration{}) {
+    return bad_value("--for", "a duration such as 2m", *text);
+  }
+  // Much more would overflow when it is added to the clock.
+  if (time > std::chrono::years(100)) return bad_value("--for", "at most 100 years", *text);
+  flags.time = time;
+  return {};
 }
 
 Status read_search_flags(const Invocation& call, RunFlags& flags) {

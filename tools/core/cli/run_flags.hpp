@@ -20,6 +20,8 @@ namespace ordeal::tools {
 Status read_run_flags(const Invocation& call, RunFlags& flags);
 /// Reads --jobs, --progress, --runs-dir and --color.
 Status read_search_flags(const Invocation& call, RunFlags& flags);
+/// Reads --for.
+Status read_time_limit(const Invocation& call, RunFlags& flags);
 /// Reads --jobs.
 Status read_jobs(const Invocation& call, RunFlags& flags);
 /// Reads --seeds, or else `seed`, which is the value of --seed if the command has that flag.

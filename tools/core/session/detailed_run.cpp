@@ -95,12 +95,19 @@ void write_folder(RunSession& session, RunFolder& folder, const ValidatedScenari
 
 DetailedRun::DetailedRun(RunSession& session, const ValidatedScenario& validated,
                          std::uint64_t seed, bool lists_decisions, sim::StackPool& stacks)
+    : DetailedRun(
+          session, validated,
+          execute_run(validated, {seed, session.flags().overrides, false, lists_decisions, true},
+                      stacks),
+          stacks) {}
+
+DetailedRun::DetailedRun(RunSession& session, const ValidatedScenario& validated, FinishedRun run,
+                         sim::StackPool& stacks)
     : session_(session),
       validated_(validated),
       stacks_(stacks),
-      requested_{seed, session.flags().overrides, false, lists_decisions, true},
-      run_(execute_run(validated, requested_, stacks)) {
-  requested_.decisions = false;
+      requested_{run.result.seed, session.flags().overrides, false, false, true},
+      run_(std::move(run)) {
   for (const auto& [name, value] : run_.result.choices.added_overrides)
     requested_.overrides[name] = value;
 }
@@ -197,6 +204,15 @@ void DetailedRun::examine(ExamineOptions examine_options) {
   locate_log_files(folder_ ? &*folder_ : nullptr, run_.result.protocol.diagnostics);
 }
 
+void DetailedRun::save_report() {
+  analysis().explain();
+  classify_histories(validated_, run_);
+  folder_.emplace(session_.flags().runs_dir, validated_.scenario, requested_.seed,
+                  requested_.overrides);
+  locate_log_files(&*folder_, run_.result.protocol.diagnostics);
+  print_outcome(false);
+}
+
 std::vector<FaultAttribution> DetailedRun::attributions() {
   const RunResult& result = run_.result;
   const bool has_time = !session_.is_interrupted() && !Watchdog::interrupted();
@@ -271,6 +287,8 @@ void DetailedRun::print_outcome(bool is_shown) {
   const bool is_routine = record().expected && session_.is_suite();
   if (is_shown && session_.is_human() && !session_.flags().quiet && !is_routine)
     find_counterexample();
+  if (is_shown && analysis_ && !is_routine && !session_.is_interrupted())
+    analysis_->reduce_losses();
   const std::vector<FaultAttribution> needed =
       is_shown && counterexample_.empty() ? attributions() : std::vector<FaultAttribution>();
   for (std::size_t i = 0; i < needed.size(); ++i) run_.record.faults[i].needed = needed[i].needed;

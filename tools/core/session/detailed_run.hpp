@@ -20,6 +20,9 @@ class DetailedRun {
   /// Executes the run. `session`, `validated` and `stacks` must outlive this object.
   DetailedRun(RunSession& session, const ValidatedScenario& validated, std::uint64_t seed,
               bool lists_decisions, sim::StackPool& stacks);
+  /// Takes over a run that was executed with the session's overrides.
+  DetailedRun(RunSession& session, const ValidatedScenario& validated, FinishedRun run,
+              sim::StackPool& stacks);
 
   const RunResult& result() const { return run_.result; }
   const RunRecord& record() const { return run_.record; }
@@ -48,6 +51,9 @@ class DetailedRun {
   /// report of a violation includes a minimal counterexample or, failing that, says which faults
   /// were necessary. The latter takes one extra run per fault and is also stored in the record.
   void print_outcome(bool is_shown);
+  /// Saves a failure with its logs and text report, in place of examine() and print_outcome().
+  /// Needs no further run if the events were kept.
+  void save_report();
 
  private:
   bool is_nondeterministic() const {

@@ -18,7 +18,7 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr std::uint64_t kKeptOfAKind = 3;  // runs saved per kind of failure
+constexpr std::uint64_t kKeptOfAKind = 3;  // runs saved per kind, unless saves_in_workers()
 // One seed in this many is run twice, which costs 3% of the time.
 constexpr std::uint64_t kDeterminismSampleEvery = 32;
 // Likewise with snapshots, where a repetition costs as much as several runs.
@@ -115,6 +115,18 @@ class SweepRunner {
            (validated_.fuzzer || has_trunk(scenario)) && session_.flags().keep != Keep::all;
   }
 
+  // Runs of servers are few and expensive, so each failure is saved by the process that ran it.
+  bool saves_in_workers() const {
+    const RunFlags& flags = session_.flags();
+    return validated_.scenario.traits().has_slow_runs && flags.results.empty() &&
+           (flags.keep == Keep::automatic || flags.keep == Keep::fail);
+  }
+
+  bool is_failure(const RunRecord& record) const {
+    return !record.expected && !summary_.sets_aside(record) &&
+           (record.died || !summary_.is_search());
+  }
+
   // A branch that fails or is sampled is repeated without the snapshot, and that run counts.
   RunRecord run(std::uint64_t seed) {
     const ValidatedScenario& own = scenario_of(seed);
@@ -124,14 +136,27 @@ class SweepRunner {
                                      : 0;
     const std::uint64_t period = uses_snapshots() ? kBranchSampleEvery : kDeterminismSampleEvery;
     const bool is_sampled = seed == seeds_.range.first + offset || sim::fold(0, seed) % period == 0;
+    const ExecuteOptions requested{seed, session_.flags().overrides,
+                                   saves_in_workers() && keeps_events_for_report(own.scenario),
+                                   false, true};
+    const auto must_save = [&](const RunRecord& record) {
+      return saves_in_workers() && is_failure(record);
+    };
+    const auto is_final = [&](const RunRecord& record) {
+      return !is_sampled && !needs_confirmation(own.scenario, record) &&
+             (requested.events || !must_save(record));
+    };
     std::optional<RunRecord> branch;
     if (uses_snapshots()) {
-      branch = execute_branch(
-          own, {seed, session_.flags().overrides}, stacks_, branches_,
-          [&](const FinishedRun& run) { return summary_of(own, run.result, run.record); });
-      if (branch && !is_sampled && !needs_confirmation(own.scenario, *branch)) return *branch;
+      // The callback runs in the process of the branch, and so leaves `confirmed_` unchanged.
+      branch = execute_branch(own, requested, stacks_, branches_, [&](const FinishedRun& run) {
+        if (must_save(run.record) && is_final(run.record))
+          DetailedRun(session_, own, run, stacks_).save_report();
+        return summary_of(own, run.result, run.record);
+      });
+      if (branch && is_final(*branch)) return *branch;
     }
-    DetailedRun run(session_, own, seed, false, stacks_);
+    DetailedRun run(session_, own, execute_run(own, requested, stacks_), stacks_);
     const bool is_confirmed = branch && branch->digest == run.record().digest;
     if (is_sampled && !is_confirmed) run.sample_determinism();
     if (session_.flags().keep == Keep::all && !Watchdog::interrupted()) {
@@ -141,6 +166,7 @@ class SweepRunner {
       run.confirm_failure();
     }
     RunRecord record = summary_of(own, run.result(), run.record());
+    if (must_save(record)) run.save_report();
     if (branch && branch->coverage.contains(kFunctionsCategory))
       record.coverage[kFunctionsCategory] = branch->coverage.at(kFunctionsCategory);
     if (branch && !is_confirmed && branch->verdict != RunVerdict::broken) {
@@ -179,11 +205,11 @@ class SweepRunner {
   // Returns true for a failure that will be reported, and that ran after others in its process. A
   // crash has been repeated in a new process already.
   bool needs_verification(const RunRecord& record) const {
-    const bool is_failure = record.verdict > RunVerdict::inconclusive && !record.died &&
+    const bool has_failed = record.verdict > RunVerdict::inconclusive && !record.died &&
                             record.code != kNondeterministicCode &&
                             record.determinism == protocols::Determinism::full;
     const bool was_repeated = record.crash && record.crash->ends_process;
-    return is_failure && !was_repeated && record.seed != seeds_.range.first &&
+    return has_failed && !was_repeated && record.seed != seeds_.range.first &&
            summary_.seeds_like(record) < kKeptOfAKind;
   }
 
@@ -231,11 +257,14 @@ class SweepRunner {
              std::find(record.unused_overrides.begin(), record.unused_overrides.end(), name) ==
                  record.unused_overrides.end();
     });
-    const bool is_failure =
-        !record.expected && !summary_.sets_aside(record) && (record.died || !summary_.is_search());
     const bool goes_on =
         !summary_.is_settled() && summary_.failed() < session_.flags().failures_max;
-    if (!is_failure || of_its_kind > kKeptOfAKind) return goes_on;
+    if (!is_failure(record)) return goes_on;
+    if (saves_in_workers() && !record.died) {
+      if (of_its_kind == 1) failures_.emplace(record.seed, record);  // It also gets a diagram.
+      return goes_on;
+    }
+    if (of_its_kind > kKeptOfAKind && !saves_in_workers()) return goes_on;
     failures_.emplace(record.seed, record);
     // Save the record now in case this process is killed. The remaining files are written with the
     // summary.
@@ -356,6 +385,7 @@ class SweepRunner {
       DetailedRun run(session_, own, seed, false, stacks_);
       if (Watchdog::interrupted()) return;
       run.examine({true, saves});
+      if (Watchdog::interrupted() && saves_in_workers()) return;  // The saved report is complete.
       if (record == nullptr || !run.passed()) {
         run.print_outcome(is_shown);
       } else if (is_shown) {  // The code is nondeterministic.

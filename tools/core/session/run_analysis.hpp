@@ -6,6 +6,7 @@
 #include <memory>
 #include <string>
 
+#include "tools/core/run/streamed_check.hpp"
 #include "tools/core/session/execute_run.hpp"
 #include "tools/core/store/run_folder.hpp"
 
@@ -20,6 +21,8 @@ class RunAnalysis {
   virtual std::uint64_t trace(const OnEvent& on_event) = 0;
   /// Adds the events and the waits that led to a failure to the run's result and record.
   virtual void explain() = 0;
+  /// Reduces the losses at power cuts that explain() has listed, within a small budget.
+  virtual void reduce_losses() = 0;
   /// Shrinks a failure within a small budget, and saves the result in `folder`, which may be null.
   /// Returns a description of the counterexample, or an empty string if none was found.
   virtual std::string shrink(RunFolder* folder, int processes) = 0;
@@ -27,6 +30,11 @@ class RunAnalysis {
   /// REQUIRES: trace() has been called.
   virtual std::string html_report(const std::string& again, const std::string& report_text) = 0;
 };
+
+/// Returns true if a run should keep its events, because repeating it for a report costs more.
+inline bool keeps_events_for_report(const Scenario& scenario) {
+  return scenario.traits().has_slow_runs && scenario.run_time <= kLongRun;
+}
 
 /// Returns the analysis of `run`. All arguments must outlive it.
 std::unique_ptr<RunAnalysis> analyze_run(const ValidatedScenario& validated,
