@@ -30,6 +30,7 @@ class CandidateSearch : FailedRunEvents {
     out_.rows = clock_and_command_rows(run_, kCause);
     if (!out_.rows.empty()) scope_.begin = std::min(scope_.begin, out_.rows.back().row.time);
     add_faults();
+    std::ranges::move(disk_loss_rows(run_, kCause), std::back_inserter(out_.rows));
     add_operations();
     add_roles();
     add_failure();

@@ -112,8 +112,9 @@ class EventSearch : FailedRunEvents {
       const sim::TraceEvent& each = event(i);
       if (each.kind != Event::emit || is_client(each.node) || emits<Log>(i)) continue;
       if (has_trigger_ && i == end_) ranks_.add(i, kContext + 1);
-      // A reported state already has a row of its own.
-      if (each.time < scope_.begin || emits<StateReport>(i)) continue;
+      // Reported states and lost changes have rows of their own.
+      if (each.time < scope_.begin || emits<StateReport>(i) || emits<sim::process::LostChange>(i))
+        continue;
       if (emits<sim::process::ThreadPause>(i) && is_during_witness(each.time))
         ranks_.add(i, kMessage + 2 * pauses++);
       emitted[{type_of(i), sim::kNoNode}].push_back(i);
