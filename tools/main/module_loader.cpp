@@ -22,6 +22,7 @@
 #include <tuple>
 #include <utility>
 
+#include "tools/analysis/html/packet_labels.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/support/exit_code.hpp"
 #include "tools/core/support/modules.hpp"

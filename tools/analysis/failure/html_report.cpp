@@ -180,7 +180,8 @@ class FailureAnalysis final : public RunAnalysis {
     find_waits(small, options, run, stacks_);
     DiskLosses losses = find_disk_losses(small, options, run, stacks_);
     reduce_reported_losses(small, options, run, kLossRunsMax, losses);
-    const FailedRun minimal{small.scenario, run.result, run.record, events.space_time, &losses};
+    const FailedRun minimal{small.scenario,    run.result, run.record,
+                            events.space_time, &losses,    true};
     if (is_explainable(minimal)) input.minimal_run = &minimal;
     return write(input);
   }

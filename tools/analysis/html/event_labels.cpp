@@ -168,12 +168,15 @@ std::string EventLabels::of(const sim::TraceEvent& event, std::size_t columns) c
     if (mentions(field.value, witness_values_)) return 9;
     const bool is_deep = std::ranges::count(field.path, ':') > 4;  // Its path would fill the label.
     // A small number is in the title or the witness by chance.
-    const bool is_named = mentions(field.path, title_words_) ||
-                          (!is_digits(field.value) && (mentions(field.value, title_words_) ||
+    const std::vector<std::string> names = words_in(field.path);
+    const std::string name = names.empty() ? "" : names.back();
+    const bool is_number = is_digits(field.value);
+    const bool is_named =
+        title_words_.contains(name) || (!is_number && (mentions(field.value, title_words_) ||
                                                        mentions(field.value, witness_words_)));
-    return (constant_fields(event).contains(field.path) ? 0 : 2) +
-           (kEmpty.contains(field.value) ? 0 : 2) + (is_named ? 2 : 0) +
-           (field.path.ends_with("value:") ? 2 : 0) - (is_deep ? 4 : 0);
+    const int merits = !constant_fields(event).contains(field.path) +
+                       !kEmpty.contains(field.value) + is_named + (name == "value");
+    return 2 * merits - (is_deep ? 4 : 0) - (is_number && field.value.size() > 9 ? 1 : 0);
   };
   const std::string label = abbreviated(text, columns, importance);
   const std::string value = witness_value_in(event);

@@ -136,12 +136,14 @@ Explanation explanation_of(const FailedRun& run) {
   out.lacks_tshark = run.space_time.packets().lacks_tshark();
   out.cycle = std::move(candidates.cycle);
   out.messages_omitted = candidates.messages;
+  out.faults_omitted = candidates.faults;
   for (RowCandidate& each : rows) {
     if (!each.sentence.empty()) {
       out.steps.push_back(std::move(each.sentence));
       each.row.step = out.steps.size();
     }
     if (each.row.to != sim::kNoNode && out.messages_omitted > 0) --out.messages_omitted;
+    out.faults_omitted -= each.row.kind == SequenceRow::Kind::fault && each.row.interval != 0;
     out.rows.push_back(std::move(each.row));
   }
   set_lanes(lanes, run.result.node_names, run.scenario.nodes.size(), out);

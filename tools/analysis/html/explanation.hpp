@@ -24,6 +24,7 @@ struct FailedRun {
   const RunRecord& record;
   const SpaceTime& space_time;
   const DiskLosses* losses = nullptr;
+  bool is_shrunk = false;
 };
 
 /// One row of a sequence diagram.
@@ -66,7 +67,7 @@ struct Explanation {
   /// The stack, output, differing states or waits that show the failure.
   std::vector<protocols::Diagnostic> diagnostics;
   bool lacks_tshark = false;  ///< See PacketLabels.
-  std::size_t messages_omitted = 0;
+  std::size_t messages_omitted = 0, faults_omitted = 0;
 };
 
 /// Returns true if the run ended in a violation or a crash, and its events were recorded.

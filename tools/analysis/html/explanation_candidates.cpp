@@ -21,6 +21,9 @@ class CandidateSearch : FailedRunEvents {
       : FailedRunEvents(run), scope_{{run, report_}, end_time_} {
     if (report_ != nullptr) references_ = find_references({result_.history, *report_});
     out_.messages = messages_;
+    if (has_witness())
+      scope_.witness_begin =
+          instant(result_.history.operation(std::ranges::min(report_->witness)).invoked_ns);
     for (std::uint32_t id = 0; id < result_.node_names.size(); ++id) {
       if (scope_.labels.is_in_title(name({id}))) involved_.insert({id});
     }
@@ -61,6 +64,9 @@ class CandidateSearch : FailedRunEvents {
     const auto position = [&](std::uint64_t index, sim::Time time) {
       return run_.space_time.position_of(index).value_or(last_until(time));
     };
+    out_.faults = faults.size();
+    std::map<std::string, std::size_t> later;  // The number of later faults, by kind.
+    for (const sim::FaultRecord* fault : faults) ++later[fault->kind];
     for (std::size_t i = 0; i < faults.size(); ++i) {
       const sim::FaultRecord& fault = *faults[i];
       const auto index = static_cast<std::size_t>(faults[i] - result_.faults.data());
@@ -82,7 +88,7 @@ class CandidateSearch : FailedRunEvents {
                                (has_ended ? ", " + verb + " at " + seconds(*fault.ended) : "") +
                                '.'});
       if (is_spare) out_.rows.back().sentence.clear();
-      if (!is_spare) scope_.begin = std::min(scope_.begin, fault.began);
+      if (rank < kDetail) scope_.begin = std::min(scope_.begin, fault.began);
       if (!has_ended) continue;
       out_.rows.push_back({{.kind = Kind::heal,
                             .time = *fault.ended,
@@ -97,9 +103,6 @@ class CandidateSearch : FailedRunEvents {
   void add_operations() {
     std::vector<checkers::OperationId> witness, others;
     if (report_ != nullptr) witness = report_->witness;
-    if (has_witness())
-      scope_.witness_begin =
-          instant(result_.history.operation(std::ranges::min(witness)).invoked_ns);
     for (std::size_t i = 0; i < witness.size(); ++i) {
       const bool is_named = references_.names.contains(witness[i]);
       const std::size_t rank = is_named ? kCause : kCause + from_ends(i, witness.size()) / 2 * 3;
@@ -166,6 +169,8 @@ class CandidateSearch : FailedRunEvents {
     RowCandidate reply{
         {Kind::operation, ended, client}, last.value_or(last_until(ended)), rank, sentence};
     reply.row.label = title.empty() ? shortened(summary, 28) + result : title + outcome;
+    if (began == ended)
+      std::swap(reply.position, out_.rows.back().position);  // See client_event().
     reply.row.interval = call.row.interval;
     reply.row.is_culprit = rank == kCulprit;
     if (last) {
@@ -377,10 +382,14 @@ class CandidateSearch : FailedRunEvents {
       for (RowCandidate& each : state_changes_of({id})) changes.push_back(std::move(each));
     }
     std::ranges::stable_sort(changes, {}, &RowCandidate::position);
+    // States that have not converged by the end of the run diverged long before.
+    const bool is_final_check = !has_trigger_ && !has_witness();
     std::set<sim::NodeId> changed_later;
     for (std::size_t i = changes.size(); i-- > 0;) {
       RowCandidate& change = changes[i];
-      change.rank = kMessage + std::min(2 * i, changes.size() - 1 - i);
+      change.rank = kMessage + (is_final_check ? i : std::min(2 * i, changes.size() - 1 - i));
+      if (display_width(change.row.label) > 24)
+        change.row.label.insert(0, name(change.row.from) + ": ");
       if (changed_later.insert(change.row.from).second &&
           scope_.labels.is_in_title(name(change.row.from)))
         change.rank = kMessage;

@@ -29,6 +29,7 @@ struct RowCandidates {
       snapshots;  ///< Lines are ordered by last change, newest first.
   std::vector<CycleMember> cycle;
   std::size_t messages = 0;  ///< Number of messages delivered or lost up to the failure.
+  std::size_t faults = 0;    ///< Number of faults up to the failure.
 };
 
 /// The ranks of arrivals and emitted events.

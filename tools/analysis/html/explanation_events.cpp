@@ -91,15 +91,15 @@ class EventSearch : FailedRunEvents {
 
   // Follows each value of the witness to the servers that it reached, or failed to reach.
   void rank_witness_values() {
-    std::set<std::tuple<std::string, sim::NodeId, Event>> seen;
+    std::set<std::tuple<std::string, sim::NodeId, sim::NodeId, Event>> seen;
     std::map<std::string, std::size_t> counts;
     for (std::size_t i = last_until(scope_.witness_begin); i <= end_; ++i) {
       const sim::TraceEvent& each = event(i);
       if ((!is_message(i) && each.kind != Event::emit) || is_client(each.node) || is_overhead(i))
         continue;
       const std::string value = scope_.labels.witness_value_in(each);
-      if (!value.empty() && seen.emplace(value, each.node, each.kind).second)
-        ranks_.add(i, each.kind == Event::drop ? kContext : kContext + 1 + counts[value]++ / 2);
+      if (!value.empty() && seen.emplace(value, each.peer, each.node, each.kind).second)
+        ranks_.add(i, each.kind == Event::drop ? kContext : kContext + 1 + counts[value]++ / 3);
     }
   }
 
@@ -115,7 +115,9 @@ class EventSearch : FailedRunEvents {
       // Reported states and lost changes have rows of their own.
       if (each.time < scope_.begin || emits<StateReport>(i) || emits<sim::process::LostChange>(i))
         continue;
-      if (emits<sim::process::ThreadPause>(i) && is_during_witness(each.time))
+      if (emits<sim::process::ThreadPause>(i) &&
+          (is_during_witness(each.time) ||
+           each.time + each.payload.get<sim::process::ThreadPause>().length + slow_ >= end_time_))
         ranks_.add(i, kMessage + 2 * pauses++);
       emitted[{type_of(i), sim::kNoNode}].push_back(i);
       if (scope_.labels.is_in_title(name(each.node)) && !emits<sim::process::ThreadPause>(i))
@@ -123,6 +125,7 @@ class EventSearch : FailedRunEvents {
     }
     std::set<std::size_t, std::greater<>> named;
     for (const auto& [key, positions] : emitted) {
+      if (key.second != sim::kNoNode && !has_trigger_) ranks_.add(positions.front(), kDetail - 1);
       if (positions.size() > kRareMax) continue;
       if (key.second != sim::kNoNode) named.insert(positions.back());
       for (const std::size_t i : positions) ranks_.add(i, kDetail + 2 * positions.size());

@@ -88,7 +88,7 @@ std::string diagnostic_html(const protocols::Diagnostic& diagnostic) {
                          diagnostic.title == kTwinDifferenceTitle;
   std::vector<std::string> lines = diagnostic.lines;
   for (std::string& line : lines) {
-    for (const char* rule : {"====", "____"}) {
+    for (const char* rule : {"====", "____", "----"}) {
       for (std::size_t at = 0; (at = line.find(rule, at)) != std::string::npos;) line.erase(at, 1);
     }
   }
@@ -103,11 +103,15 @@ std::string diagnostic_html(const protocols::Diagnostic& diagnostic) {
 }
 
 std::string explanation_html(const Explanation& explanation, const std::string& file) {
-  const std::size_t omitted = explanation.messages_omitted;
+  std::vector<std::string> omitted;
+  if (explanation.messages_omitted != 0)
+    omitted.push_back(counted(explanation.messages_omitted, "other message"));
+  if (explanation.faults_omitted != 0)
+    omitted.push_back(counted(explanation.faults_omitted, "fault"));
   return "<div id=\"explanation\">\n<figure>" + sequence_diagram(explanation, 720, "wide") +
          sequence_diagram(explanation, 368, "narrow") +
          "<figcaption>Time runs downward, not to scale." +
-         (omitted == 0 ? "" : " Not drawn: " + counted(omitted, "other message") + '.') +
+         (omitted.empty() ? "" : " Not drawn: " + joined(omitted, " and ") + '.') +
          (explanation.lacks_tshark ? " Decoding packets needs a working tshark. " : " ") +
          save_diagram_link(explanation, file) + "</figcaption></figure>\n<aside>" +
          steps_html(explanation) + joined(explanation.diagnostics, "", diagnostic_html) +

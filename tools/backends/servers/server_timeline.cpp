@@ -56,7 +56,7 @@ void ServerTimeline::add_segment(const sim::TraceEvent& event) {
   const sim::Segment& segment = event.payload.get<sim::Segment>();
   const bool is_lost = event.kind == sim::EventKind::drop;
   if (event.kind != sim::EventKind::deliver && !(is_lost && segment.kind == syn)) return;
-  if (segment.kind == ack || segment.kind == syn_ack || (segment.kind == syn && !is_lost)) return;
+  if (segment.bytes.empty() && segment.kind != reset && !is_lost) return;
   const std::string from = "<- " + result_.node_names[event.peer.value] + ' ';
   if (segment.kind == bytes || segment.kind == datagram) {
     return add_entry(event, from + event.payload.text({&result_.node_names}), true);

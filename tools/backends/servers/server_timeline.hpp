@@ -22,7 +22,7 @@ class ServerTimeline {
   void add(const sim::TraceEvent& event);
   /// Returns the timeline, unless it is empty. A node's repetitions of a line within a second
   /// appear once, with a count. Of the data segments, only the last few appear. If there are too
-  /// many lines, the opening and closing of connections is omitted first, and then the middle.
+  /// many lines, lost SYNs and resets are omitted first, and then the middle.
   std::vector<protocols::Diagnostic> diagnostics() const;
 
  private:
