@@ -17,7 +17,8 @@ import tempfile
 def task_clock_ms(folder, arguments):
     keyboard, terminal = pty.openpty()
     os.write(keyboard, b'exit\n')
-    subprocess.run(['perf', 'stat', '-x,', '-e', 'task-clock', '-o', 'clock', 'sim', *arguments], cwd=folder, stdin=terminal,
+    sim = ['env', 'PATH=' + os.environ['PATH'], 'sim']  # perf extends PATH, which is an input of a run
+    subprocess.run(['perf', 'stat', '-x,', '-e', 'task-clock', '-o', 'clock', *sim, *arguments], cwd=folder, stdin=terminal,
                    capture_output=True, check=True)
     os.close(keyboard)
     os.close(terminal)

@@ -92,6 +92,11 @@ DiskLosses find_disk_losses(const ValidatedScenario& validated, const ExecuteOpt
   return losses;
 }
 
+std::uint64_t report_loss_runs(const RunRecord& record) {
+  constexpr std::uint64_t kEventsMax = 100'000;  // about 10 s
+  return std::clamp<std::uint64_t>(kEventsMax / (record.events + 1), 3, 16);
+}
+
 void reduce_reported_losses(const ValidatedScenario& validated, const ExecuteOptions& requested,
                             FinishedRun& run, std::uint64_t runs_max, DiskLosses& losses) {
   if (losses.total == 0) return;

@@ -17,6 +17,9 @@ void find_causes(const ValidatedScenario& validated, const ExecuteOptions& reque
 DiskLosses find_disk_losses(const ValidatedScenario& validated, const ExecuteOptions& requested,
                             FinishedRun& run, sim::StackPool& stacks);
 
+/// Returns the number of runs that a report may spend on reduce_reported_losses().
+std::uint64_t report_loss_runs(const RunRecord& record);
+
 /// Reduces the result of find_disk_losses() with at most `runs_max` runs, and updates that list.
 void reduce_reported_losses(const ValidatedScenario& validated, const ExecuteOptions& requested,
                             FinishedRun& run, std::uint64_t runs_max, DiskLosses& losses);

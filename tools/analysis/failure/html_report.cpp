@@ -97,9 +97,7 @@ class FailureAnalysis final : public RunAnalysis {
   void find_losses() { losses_ = find_disk_losses(validated_, requested_, run_, stacks_); }
 
   void reduce_losses() override {
-    constexpr std::uint64_t kEventsMax = 200'000;  // about 3 s
-    const auto runs = std::clamp<std::uint64_t>(kEventsMax / (run_.record.events + 1), 4, 16);
-    reduce_reported_losses(validated_, requested_, run_, runs, losses_);
+    reduce_reported_losses(validated_, requested_, run_, report_loss_runs(run_.record), losses_);
   }
 
   std::string shrink(RunFolder* folder, int processes) override {
@@ -173,7 +171,7 @@ class FailureAnalysis final : public RunAnalysis {
       return write(input);
     const TracedRun events = traced(small, options, run.result, stacks_);
     DiskLosses losses = find_disk_losses(small, options, run, stacks_);
-    reduce_reported_losses(small, options, run, kLossRunsMax, losses);
+    reduce_reported_losses(small, options, run, 4 * report_loss_runs(run.record), losses);
     const FailedRun minimal{small.scenario, run.result, run.record, events.space_time, &losses};
     if (is_explainable(minimal)) input.minimal_run = &minimal;
     return write(input);

@@ -103,7 +103,7 @@ class Explainer {
       needed = blame_faults(scenario_, *validated_.spec, run_.result, options_);
     if (Watchdog::interrupted()) needed.clear();
     for (std::size_t i = 0; i < needed.size(); ++i) run_.record.faults[i].needed = needed[i].needed;
-    reduce_reported_losses(validated_, requested_, run_, kLossRunsMax, losses_);
+    reduce_reported_losses(validated_, requested_, run_, report_loss_runs(record()), losses_);
     std::erase_if(run_.result.protocol.diagnostics,
                   [](const auto& each) { return each.title == kLogFilesTitle; });
     return run_report({style, scenario_, run_.result, run_.record, needed, {}, ""});
@@ -204,6 +204,9 @@ Result<ExitCode> cmd_explain(const Invocation& call) {
   };
   Explainer explainer(run);
   if (Watchdog::interrupted()) return Error{exit_code(), "stopped before the run had ended"};
+  if (run.stored && run.stored->digest != explainer.record().digest)
+    call.env.err << list_item_line("warning: ",
+                                   "this run differs from the saved one; see `sim replay`");
   if (!is_shrinkable(explainer.record())) {
     return Error{ExitCode::usage,
                  reference + " ends in " + run_verdict_text(explainer.record().verdict) +
