@@ -40,14 +40,6 @@ struct BusyLoopFound {
 };
 BOOST_DESCRIBE_STRUCT(BusyLoopFound, (), (decision, value))
 
-/// Trace event: a power cut has undone unsynced changes to one file, or one change to a folder.
-struct UnsyncedLoss {
-  std::string change;         ///< E.g. "bytes 0 to 2 of state.json" or "the rename of a to b".
-  Duration made_at{};         ///< The simulated time of the first of these changes.
-  std::string needs_sync_of;  ///< The file or folder whose sync would have kept them.
-};
-BOOST_DESCRIBE_STRUCT(UnsyncedLoss, (), (change, made_at, needs_sync_of))
-
 /// Trace event: a program has asked that all faults be healed, and that none begin for `length`.
 struct FaultsStopped {
   Duration length{};
