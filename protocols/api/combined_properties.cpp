@@ -25,8 +25,9 @@ void merge_property(Property& total, const Property& property, const std::string
 
 }  // namespace
 
-void CombinedProperties::add(std::unique_ptr<Properties> properties, std::string instance) {
-  parts_.push_back({std::move(properties), std::move(instance)});
+void CombinedProperties::add(std::unique_ptr<Properties> properties, const std::string& instance,
+                             const std::string& group) {
+  parts_.push_back({std::move(properties), instance, group.empty() ? instance : group});
 }
 
 void CombinedProperties::check_liveness() {

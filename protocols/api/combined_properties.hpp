@@ -14,8 +14,17 @@ namespace ordeal::protocols {
 /// names the instance: "shard2: n1 and n3 both lead term 4".
 class CombinedProperties final : public Properties {
  public:
-  /// Adds `properties`. `instance` names them in violations, unless it is empty.
-  void add(std::unique_ptr<Properties> properties, std::string instance = {});
+  struct Part {
+    std::unique_ptr<Properties> properties;
+    std::string instance;
+    std::string group;
+  };
+
+  /// Adds `properties`. `instance` names them in violations, unless it is empty. The playground
+  /// lists them under `group`, which defaults to `instance`.
+  void add(std::unique_ptr<Properties> properties, const std::string& instance = {},
+           const std::string& group = {});
+  const std::vector<Part>& parts() const { return parts_; }
 
   void check_liveness() override;
   std::vector<std::string> unsatisfied_liveness() override;
@@ -30,10 +39,6 @@ class CombinedProperties final : public Properties {
   const std::vector<Property>& all() const override;
 
  private:
-  struct Part {
-    std::unique_ptr<Properties> properties;
-    std::string instance;
-  };
   std::vector<Part> parts_;
   mutable std::vector<Property> merged_;
 };

@@ -3,6 +3,8 @@
 namespace ordeal::protocols::flink {
 
 Outcome JobClient::perform(const Operation& operation) {
+  if (!operation.through.empty())
+    return Outcome::failed("the partition determines the broker, not `through`");
   return operation.function == Function::add ? produce(operation.key, operation.value)
                                              : consume(operation.key);
 }

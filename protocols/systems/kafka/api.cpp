@@ -124,9 +124,9 @@ std::shared_ptr<const sim::ProgramFactory> server_program(const Options& options
 }
 
 void add_properties(CombinedProperties& properties, sim::World& world, const Options& options) {
-  properties.add(std::make_unique<KafkaProperties>(world, options));
+  properties.add(std::make_unique<KafkaProperties>(world, options), "", "kafka");
   if (options.has_transactions)
-    properties.add(std::make_unique<TransactionProperties>(world, options));
+    properties.add(std::make_unique<TransactionProperties>(world, options), "", "kafka");
   options.controllers.add_properties(properties, world);
 }
 
