@@ -166,8 +166,8 @@ ordeal_command(teach NEEDS commands/learn)  # It starts `sim learn` for each sub
 ordeal_command(trace NEEDS commands/reference analysis/export)
 ordeal_command(ui NEEDS analysis/campaign analysis/failure)
 ordeal_embed(tools/commands/ui/assets.hpp.in ui_style=assets/ui.css ui_page=assets/index.html
-  ui_script=assets/common.js,assets/campaign.js,assets/recording.js,assets/stage.js,assets/panels.js
-  ui_script=assets/playground.js,assets/start.js)
+  ui_script=assets/common.js,assets/campaign.js,assets/recording.js,assets/layout.js,assets/stage.js
+  ui_script=assets/panels.js,assets/playground.js,assets/start.js)
 # Boost.Asio is slow to compile, and its headers are needed in only one file.
 set_source_files_properties(tools/commands/ui/http_server.cpp PROPERTIES
   COMPILE_OPTIONS -O0 SKIP_PRECOMPILE_HEADERS ON)

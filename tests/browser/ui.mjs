@@ -95,6 +95,49 @@ async function injectFaults(page) {
   assert.ok(parseFloat(await text("#clock")) < before + 0.1);
 }
 
+async function arrangeGroups(page) {
+  const { choose, click, press } = controls(page);
+  for (const protocol of ["hbase", "kubernetes", "spanner", "flink"]) {
+    await choose("[name=protocol]", protocol);
+    for (const width of [400, 1280]) {
+      await page.setViewportSize({ width, height: 860 });
+      await press("+1 s");
+      const [stage, ...boxes] = await page.$$eval("#stage, .machine rect", (all) => all.map((each) => each.getBoundingClientRect().toJSON()));
+      for (const a of boxes) {
+        assert.ok(stage.left <= a.left && a.right <= stage.right && a.bottom <= stage.bottom, `${protocol} fits ${width} px`);
+        assert.ok(!boxes.some((b) => a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom),
+          `the nodes of ${protocol} are apart at ${width} px`);
+      }
+    }
+  }
+  assert.deepEqual(await page.locator("#checks summary b").allTextContents(), ["ha", "kafka", "kraft"]);
+  await click("#node-n1 rect");
+  await page.dispatchEvent("#link-n1-broker1", "pointerdown");
+  await press("Cut");
+  assert.equal(await page.locator(".link.cut").count(), 1);
+  await screenshots(page, "groups");
+}
+
+async function loseUpdateInRealProgram(page) {
+  const { text, click, press } = controls(page);
+  await press("+1 s");
+  for (const [client, operation] of [["c1", "[add a1 -1, add a2 1]"], ["c2", "[add a1 -2, add a3 2]"]]) {
+    await click(`#node-${client}`);
+    await press(operation);
+  }
+  assert.equal(await page.locator("#through").count(), 0);
+  assert.doesNotMatch(await text("#logs"), /moved/);
+  await press("+1 s");
+  assert.match(await text("#logs"), /app moved 2 from a1/);
+  await press("[read a1, read a2, read a3]");
+  await press("+100 ms");
+  assert.match(await text("#verdict"), /^bank is violated/);
+  await screenshots(page, "program");
+  await click("#node-app");
+  await press("Kill");
+  assert.equal(await text("#node-app .caption"), "down");
+}
+
 async function browseCampaign(page) {
   await page.click("nav a[href='#campaign']");
   const failure = page.locator("#failures .item", { hasText: "vote_without_log_check" });
@@ -105,21 +148,26 @@ async function browseCampaign(page) {
   await report.waitForSelector("#space-time[data-ready=yes]");
 }
 
-sim("run", "scenarios/raft/vote_without_log_check.yaml", "--set", "expect=pass", "--seeds", "3");
-const server = spawn("sim", ["ui"], { env, stdio: ["ignore", "pipe", "ignore"] });
-const browser = await chromium.launch({ executablePath: process.env.CHROMIUM });
-try {
-  const url = String((await once(server.stdout, "data"))[0]).trim();
-  const page = await browser.newPage();
-  page.setDefaultTimeout(180000);
-  const problems = [];
-  page.on("console", (message) => message.type() === "error" && problems.push(message.text()));
-  page.on("pageerror", (error) => problems.push(error.message));
-  page.on("request", (request) => request.url().startsWith(url) || problems.push(`requests ${request.url()}`));
-  await page.goto(url);
-  for (const test of [driveToStaleRead, injectFaults, browseCampaign]) await test(page);
-  assert.deepEqual(problems, []);
-} finally {
-  await browser.close();
-  server.kill();
+async function withServer(args, tests) {
+  const server = spawn("sim", ["ui", ...args], { env, stdio: ["ignore", "pipe", "ignore"] });
+  const browser = await chromium.launch({ executablePath: process.env.CHROMIUM });
+  try {
+    const url = String((await once(server.stdout, "data"))[0]).trim();
+    const page = await browser.newPage();
+    page.setDefaultTimeout(180000);
+    const problems = [];
+    page.on("console", (message) => message.type() === "error" && problems.push(message.text()));
+    page.on("pageerror", (error) => problems.push(error.message));
+    page.on("request", (request) => request.url().startsWith(url) || problems.push(`requests ${request.url()}`));
+    await page.goto(url);
+    for (const test of tests) await test(page);
+    assert.deepEqual(problems, []);
+  } finally {
+    await browser.close();
+    server.kill();
+  }
 }
+
+sim("run", "scenarios/raft/vote_without_log_check.yaml", "--set", "expect=pass", "--seeds", "3");
+await withServer([], [driveToStaleRead, injectFaults, arrangeGroups, browseCampaign]);
+await withServer(["tests/tools/ui/fixtures/bank.yaml"], [loseUpdateInRealProgram]);

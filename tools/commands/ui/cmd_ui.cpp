@@ -16,8 +16,8 @@ Result<ExitCode> cmd_ui(const Invocation& call) {
   }
   const ValidatedScenarios base =
       ORDEAL_TRY(read_scenarios(call.positionals, {}, specs, env, "auto", "nothing is served"));
-  const WebApp app(runs_folder(call.value(flag::kRunsDir), env), specs, load_options(env),
-                   base.empty() ? std::nullopt : std::optional(base.front()));
+  WebApp app(runs_folder(call.value(flag::kRunsDir), env), specs, load_options(env),
+             base.empty() ? std::nullopt : std::optional(base.front()));
   const auto announce = [&](std::uint16_t chosen) {
     const std::string url = "http://127.0.0.1:" + std::to_string(chosen) + '/' + app.token() + '/';
     env.out << url << '\n' << std::flush;

@@ -1,147 +1,137 @@
 #include "tools/commands/ui/frame_recorder.hpp"
 
-#include <deque>
-#include <map>
 #include <nlohmann/json.hpp>
-#include <tuple>
 
 #include "sim/core/qualified_name.hpp"
-#include "tools/core/run/run.hpp"
+#include "sim/net/segment.hpp"
+#include "tools/core/run/program_events.hpp"
 #include "tools/core/run/workload.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-constexpr std::size_t kEarlierItemsMax = 40;  // events and operations from before the stretch
+constexpr std::size_t kEarlierItemsMax = 40;      // events and operations from before the stretch
+constexpr std::size_t kEarlierLogLinesMax = 200;  // for each node
+constexpr std::uint64_t kEventsPerTrim = 256;
 // A message that was sent longer ago and has not arrived, e.g. at a paused node, is not drawn.
 constexpr sim::Duration kFlightMax = std::chrono::seconds(5);
 
-std::int64_t frame_time(sim::Time time) {
-  return std::chrono::ceil<std::chrono::microseconds>(time.time_since_epoch()).count();
+// A reset is kept, because it explains a failed request.
+bool is_tcp_bookkeeping(const sim::Payload& message) {
+  if (!message.holds<sim::Segment>()) return false;
+  using enum sim::SegmentKind;
+  const sim::SegmentKind kind = message.get<sim::Segment>().kind;
+  return kind == syn || kind == syn_ack || kind == ack || kind == fin;
 }
 
-class FrameRecorder {
- public:
-  FrameRecorder(const protocols::ProtocolSpec& spec, sim::Time begin)
-      : spec_(spec), begin_(begin) {}
+}  // namespace
 
-  void observe(sim::World& world) {
-    if (spec_.diagrams.watch_states) {
-      spec_.diagrams.watch_states(world, [this, &world](const sim::Node& node, auto rows) {
-        change(world.now(), node.id(), "rows:" + node.component_name(), std::move(rows));
+void FrameRecorder::observe(sim::World& world) {
+  if (spec_.diagrams.watch_states) {
+    spec_.diagrams.watch_states(world, [this, &world](const sim::Node& node, auto rows) {
+      change(world.now(), node.id(), "rows:" + node.component_name(), std::move(rows));
+    });
+  }
+  // A program's state() is sampled whenever its node may have run.
+  world.kernel().observe_slices(
+      [this, &world, changed_at = sim::Time{}](const sim::Fiber*) mutable {
+        if (world.now() >= begin_) sample_states(world, changed_at);
+        changed_at = world.now();
+        return true;
       });
-    }
-    // A program's state() is sampled whenever its node may have run.
-    world.kernel().observe_slices(
-        [this, &world, changed_at = sim::Time{}](const sim::Fiber*) mutable {
-          if (world.now() >= begin_) sample_states(world, changed_at);
-          changed_at = world.now();
-          return true;
-        });
-  }
+}
 
-  void sample_states(sim::World& world, sim::Time at) {
-    for (std::uint32_t id = 0; id < world.node_count(); ++id) {
-      std::string text = world.node({id}).state_text(world.kernel().names());
-      if (std::exchange(states_[{id}], text) != text) change(at, {id}, "state", text);
-    }
+void FrameRecorder::sample_states(sim::World& world, sim::Time at) {
+  for (std::uint32_t id = 0; id < world.node_count(); ++id) {
+    std::string text = world.node({id}).state_text(world.kernel().names());
+    if (std::exchange(states_[{id}], text) != text) change(at, {id}, "state", text);
   }
+}
 
-  void add(std::uint64_t index, const sim::TraceEvent& event) {
-    using enum sim::EventKind;
-    if (event.kind == send) return add_message(index, event);
-    if (event.kind == deliver || event.kind == drop) return end_message(event);
-    if (event.kind == start || event.kind == resume) change(event.time, event.node, "status", "up");
-    if (event.kind == pause) change(event.time, event.node, "status", "paused");
-    if (event.kind == crash) change(event.time, event.node, "status", "down");
-    if (event.kind == role) add_role(event);
-    if (event.kind == emit && event.payload.holds<Invoked>()) return add_operation(event);
-    if (event.kind == emit && event.payload.holds<Completed>()) return end_operation(event);
-    if (event.kind != role && event.kind != emit && event.kind != fault) return;
+void FrameRecorder::add(std::uint64_t index, const sim::TraceEvent& event) {
+  using enum sim::EventKind;
+  if (index % kEventsPerTrim == 0) trim_lists();
+  if (event.kind == send) return add_message(index, event);
+  if (event.kind == deliver || event.kind == drop) return end_message(event);
+  if (event.kind == start || event.kind == resume) change(event.time, event.node, "status", "up");
+  if (event.kind == pause) change(event.time, event.node, "status", "paused");
+  if (event.kind == crash) change(event.time, event.node, "status", "down");
+  if (event.kind == role) add_role(event);
+  if (event.kind == emit && event.payload.holds<Invoked>()) return operations_.push_back({event});
+  if (event.kind == emit && event.payload.holds<Completed>()) return end_operation(event);
+  if (event.kind == emit && event.payload.holds<Log>()) return logs_[event.node].push_back(event);
+  if (event.kind == emit && event.payload.holds<sim::process::ThreadPause>()) return;  // too many
+  if (event.kind == role || event.kind == emit || event.kind == fault || event.kind == failure)
     events_.push_back(event);
-    if (event.time <= begin_ && events_.size() > kEarlierItemsMax) events_.pop_front();
-  }
+}
 
-  Json to_json(const std::vector<std::string>& node_names) const;
+void FrameRecorder::forget_before(sim::Time time) {
+  begin_ = std::max(begin_, time);
+  for (Change& old : std::exchange(changes_, {}))
+    change(old.at, old.node, old.key, std::move(old.value));
+  std::erase_if(messages_, [this](const auto& entry) { return is_over(entry.second); });
+  trim_lists();
+}
 
- private:
-  using ChangedValue = std::variant<std::string, std::vector<protocols::StateRow>>;
-  struct Change {
-    sim::Time at;
-    sim::NodeId node;
-    std::string key;
-    ChangedValue value;
+void FrameRecorder::trim_lists() {
+  const auto trim = [this](auto& items, std::size_t kept, auto event_of) {
+    while (items.size() > kept && std::invoke(event_of, items[kept]).time <= begin_)
+      items.pop_front();
   };
-  struct Message {
-    sim::TraceEvent sent;
-    std::uint64_t number = 0;  // among those of its link and type
-    std::optional<sim::Time> ended = {};
-    std::string fate = {};
-  };
-  struct ClientOperation {
-    sim::TraceEvent invoked;
-    std::optional<sim::TraceEvent> completed = {};
-  };
+  trim(events_, kEarlierItemsMax, std::identity());
+  trim(operations_, kEarlierItemsMax, &ClientOperation::invoked);
+  for (auto& [node, lines] : logs_) trim(lines, kEarlierLogLinesMax, std::identity());
+}
 
-  void change(sim::Time at, sim::NodeId node, const std::string& key, ChangedValue value) {
-    if (at >= begin_) return changes_.push_back({at, node, key, std::move(value)});
-    initial_[{node, key}] = {at, node, key, std::move(value)};
-  }
+void FrameRecorder::change(sim::Time at, sim::NodeId node, const std::string& key,
+                           ChangedValue value) {
+  if (at >= begin_) return changes_.push_back({at, node, key, std::move(value)});
+  initial_[{node, key}] = {at, node, key, std::move(value)};
+}
 
-  void add_role(const sim::TraceEvent& event) {
-    std::string text(sim::unqualified(event.label));
-    const std::string component =
-        event.label.substr(0, std::max(event.label.size() - text.size(), 1UL) - 1);
-    if (!spec_.vocabulary.role_number.empty()) text += ' ' + std::to_string(event.detail);
-    change(event.time, event.node, "role:" + component, text);
-  }
+void FrameRecorder::add_role(const sim::TraceEvent& event) {
+  std::string text(sim::unqualified(event.label));
+  const std::string component =
+      event.label.substr(0, std::max(event.label.size() - text.size(), 1UL) - 1);
+  if (!spec_.vocabulary.role_number.empty()) text += ' ' + std::to_string(event.detail);
+  change(event.time, event.node, "role:" + component, text);
+}
 
-  void add_message(std::uint64_t index, const sim::TraceEvent& event) {
-    const std::uint64_t number = ++sent_[{event.node, event.peer, event.payload.type().name_hash}];
-    if (event.time + kFlightMax >= begin_) messages_.emplace(index, Message{event, number});
-  }
+void FrameRecorder::add_message(std::uint64_t index, const sim::TraceEvent& event) {
+  if (is_tcp_bookkeeping(event.payload)) return;
+  const std::uint64_t number = ++sent_[{event.node, event.peer, event.payload.type().name_hash}];
+  if (event.time + kFlightMax >= begin_) messages_.emplace(index, Message{event, number});
+}
 
-  void end_message(const sim::TraceEvent& event) {
-    const auto message = messages_.find(event.cause);
-    if (message == messages_.end() || message->second.ended) return;
-    message->second.ended = event.time;
-    message->second.fate = event.kind == sim::EventKind::drop ? event.label : "delivered";
-    // A drop is shown for a while, because one at the sender takes no time.
-    const sim::Duration shown =
-        std::chrono::milliseconds(event.kind == sim::EventKind::drop ? 20 : 0);
-    if (event.time + shown < begin_) messages_.erase(message);
-  }
+void FrameRecorder::end_message(const sim::TraceEvent& event) {
+  const auto message = messages_.find(event.cause);
+  if (message == messages_.end() || message->second.ended) return;
+  message->second.ended = event.time;
+  message->second.fate = event.kind == sim::EventKind::drop ? event.label : "delivered";
+  if (is_over(message->second)) messages_.erase(message);
+}
 
-  void add_operation(const sim::TraceEvent& event) {
-    operations_.push_back({event});
-    if (event.time <= begin_ && operations_.size() > kEarlierItemsMax) operations_.pop_front();
-  }
+bool FrameRecorder::is_over(const Message& message) const {
+  // A drop is shown for a while, because one at the sender takes no time.
+  const std::chrono::milliseconds shown(message.fate == "delivered" ? 0 : 20);
+  return message.sent.time + kFlightMax < begin_ ||
+         (message.ended && *message.ended + shown < begin_);
+}
 
-  void end_operation(const sim::TraceEvent& event) {
-    const auto latest = std::find_if(operations_.rbegin(), operations_.rend(),
-                                     [&](const ClientOperation& operation) {
-                                       return operation.invoked.payload.get<Invoked>().process ==
-                                              event.payload.get<Completed>().process;
-                                     });
-    if (latest != operations_.rend()) latest->completed = event;
-  }
+void FrameRecorder::end_operation(const sim::TraceEvent& event) {
+  const auto latest =
+      std::find_if(operations_.rbegin(), operations_.rend(), [&](const ClientOperation& operation) {
+        return operation.invoked.payload.get<Invoked>().process ==
+               event.payload.get<Completed>().process;
+      });
+  if (latest != operations_.rend()) latest->completed = event;
+}
 
-  static Json change_json(const Change& change, sim::NodeNames names);
-  static Json message_json(const Message& message, sim::NodeNames names);
-  static Json operation_json(const ClientOperation& operation, sim::NodeNames names);
+std::int64_t FrameRecorder::frame_time(sim::Time time) const {
+  return std::chrono::ceil<std::chrono::microseconds>(time - origin_).count();
+}
 
-  const protocols::ProtocolSpec& spec_;
-  const sim::Time begin_;
-  std::map<std::pair<sim::NodeId, std::string>, Change> initial_;
-  std::vector<Change> changes_;
-  std::map<sim::NodeId, std::string> states_;
-  std::map<std::tuple<sim::NodeId, sim::NodeId, std::uint64_t>, std::uint64_t> sent_;
-  std::map<std::uint64_t, Message> messages_;  // by the index of the send
-  std::deque<sim::TraceEvent> events_;
-  std::deque<ClientOperation> operations_;
-};
-
-Json FrameRecorder::change_json(const Change& change, sim::NodeNames names) {
+Json FrameRecorder::change_json(const Change& change, sim::NodeNames names) const {
   Json value = Json::array();
   if (const auto* text = std::get_if<std::string>(&change.value)) {
     value = *text;
@@ -155,7 +145,7 @@ Json FrameRecorder::change_json(const Change& change, sim::NodeNames names) {
           {"value", value}};
 }
 
-Json FrameRecorder::message_json(const Message& message, sim::NodeNames names) {
+Json FrameRecorder::message_json(const Message& message, sim::NodeNames names) const {
   const std::string from = names.of(message.sent.node);
   const std::string to = names.of(message.sent.peer);
   const std::string type(message.sent.payload.type().name);
@@ -170,7 +160,7 @@ Json FrameRecorder::message_json(const Message& message, sim::NodeNames names) {
       {"fate", message.fate}};
 }
 
-Json FrameRecorder::operation_json(const ClientOperation& operation, sim::NodeNames names) {
+Json FrameRecorder::operation_json(const ClientOperation& operation, sim::NodeNames names) const {
   const auto& completed = operation.completed;
   return {{"client", names.of(operation.invoked.node)},
           {"operation", operation.invoked.payload.get<Invoked>().operation},
@@ -179,8 +169,7 @@ Json FrameRecorder::operation_json(const ClientOperation& operation, sim::NodeNa
           {"ending", completed ? completed->payload.get<Completed>().ending : ""}};
 }
 
-Json FrameRecorder::to_json(const std::vector<std::string>& node_names) const {
-  const sim::NodeNames names{&node_names};
+Json FrameRecorder::to_json(sim::NodeNames names) const {
   Json changes = Json::array();
   Json messages = Json::array();
   Json events = Json::array();
@@ -197,36 +186,18 @@ Json FrameRecorder::to_json(const std::vector<std::string>& node_names) const {
                       {"text", event.payload ? event.payload.text(names)
                                              : (is_role ? "becomes " : "") + event.label}});
   }
-  return {
-      {"changes", changes}, {"messages", messages}, {"events", events}, {"operations", operations}};
-}
-
-}  // namespace
-
-Json record_frame(const Scenario& scenario, const protocols::ProtocolSpec& spec, sim::Time begin) {
-  FrameRecorder recorder(spec, begin);
-  sim::World* observed = nullptr;
-  RunOptions options;
-  options.seed = scenario.seeds.first;
-  options.part = RunPart::trace;
-  options.on_event = [&](std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames) {
-    recorder.add(index, event);
-  };
-  options.on_world = [&](sim::World* world) {
-    world != nullptr ? recorder.observe(*world)
-                     : recorder.sample_states(*observed, observed->now());
-    observed = world;
-  };
-  const RunResult result = run_scenario(scenario, spec, options);
-  Json frame = recorder.to_json(result.node_names);
-  for (const std::string& name : result.node_names) {
-    const bool is_server = std::ranges::count(scenario.nodes, name) != 0;
-    const bool is_client =
-        !is_server && name.size() > 1 && name[0] == 'c' && name[1] >= '1' && name[1] <= '9';
-    if (is_server || is_client)
-      frame["nodes"].push_back({{"name", name}, {"is_client", is_client}});
+  Json logs = Json::array();
+  for (const auto& [node, lines] : logs_) {
+    for (const sim::TraceEvent& line : lines)
+      logs.push_back({{"at", frame_time(line.time)},
+                      {"node", names.of(node)},
+                      {"text", line.payload.get<Log>().line}});
   }
-  return frame;
+  return {{"changes", std::move(changes)},
+          {"messages", std::move(messages)},
+          {"events", std::move(events)},
+          {"logs", std::move(logs)},
+          {"operations", std::move(operations)}};
 }
 
 }  // namespace ordeal::tools

@@ -3,20 +3,25 @@
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 
-#include "tools/commands/ui/frame_recorder.hpp"
+#include "tools/commands/ui/live_run.hpp"
 #include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/scenario/load.hpp"
+#include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/print.hpp"
 #include "tools/core/support/atomic_file.hpp"
+#include "tools/core/workload/commands.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-// Returns the option that ends the fault phase just after `field`, a time in the request.
-SetOption ending_at(const Json& request, const char* field) {
-  return {"time.run",
-          std::to_string(std::max(request.at(field).get<std::int64_t>() + 1, std::int64_t{1000})) +
-              "us"};
+// Returns the time in the request's `field`.
+std::chrono::microseconds requested_time(const Json& request, const char* field) {
+  return std::chrono::microseconds(request.at(field).get<std::int64_t>());
+}
+
+// The clients of unmodified servers and of services choose their servers themselves.
+bool can_choose_server(const Scenario& scenario) {
+  return !scenario.traits().is_traced && scenario.workload.kind != kRequestWorkload;
 }
 
 // Returns the first usual cluster size that the protocol accepts.
@@ -27,37 +32,34 @@ std::size_t default_node_count(const protocols::ProtocolSpec& spec) {
   return 3;
 }
 
-// Returns the checks that can be decided while the run continues: the checkers, then the
-// properties.
-Json checks_so_far(const RunResult& result) {
-  Json checks = Json::array();
-  for (const CheckResult& check : result.checks) {
-    if (!check.check.is<HistoryCheck>()) continue;
-    const bool is_violated = check.verdict == RunVerdict::violation;
-    checks.push_back(
-        {{"name", check.name}, {"kind", "history"}, {"violation", is_violated ? check.title : ""}});
-  }
-  for (const protocols::Property& property : result.protocol.properties) {
-    if (property.kind == protocols::PropertyKind::eventually) continue;
-    checks.push_back(
-        {{"name", property.name},
-         {"kind", property.kind == protocols::PropertyKind::always ? "always" : "sometimes"},
-         {"checks", property.checks},
-         {"violation", property.is_violated() ? property.first_violation : ""}});
-  }
-  return checks;
-}
-
 // Returns one operation of each kind that the workload has and the protocol supports, in script
 // syntax. "$" stands for a new value.
-Json example_operations(const ValidatedScenario& validated) {
-  const WorkloadSpec& workload = *find_workload(validated.scenario.workload.kind);
+Json example_operations(const LiveRun& run) {
+  const Scenario& scenario = run.scenario();
+  const WorkloadSpec& workload = *find_workload(scenario.workload.kind);
   Json examples = Json::array();
-  if (validated.scenario.clients.count == 0) return examples;
+  if (scenario.clients.count == 0) return examples;
+  if (scenario.workload.kind == kRequestWorkload) {
+    for (const auto& [name, percent] : scenario.workload.mix) examples.push_back(name + " x");
+    return examples;
+  }
+  // A bank has only the accounts that its setup operation has opened.
+  const auto generator = workload.make(scenario.workload, 1);
+  if (const auto setup = generator->setup_operation(run.setup_attempt());
+      setup && setup->parts.size() > 1) {
+    examples.push_back(script_operation_text(generator->final_reads().at(0)));
+    for (std::size_t i = 1; i < std::min<std::size_t>(setup->parts.size(), 3); ++i)
+      examples.push_back("[add " + setup->parts[0].key + " -$, add " + setup->parts[i].key + " $]");
+    return examples;
+  }
   for (const protocols::FunctionSpec& function : protocols::function_table()) {
     const std::string name(function.name);
     if (std::ranges::count(workload.functions, function.function) == 0 ||
-        std::ranges::count(validated.spec->clients.unsupported_functions, name) != 0)
+        std::ranges::count(scenario.backend->spec().clients.unsupported_functions, name) != 0)
+      continue;
+    // A client program need not implement the optional operation.
+    if (function.function == protocols::Function::remove && scenario.traits().runs_processes &&
+        !(scenario.workload.mix.contains(name) && scenario.workload.percent(name) > 0))
       continue;
     constexpr const char* kArguments[] = {" x", " x = $", " x 1 -> $", " x $"};
     examples.push_back(name + kArguments[static_cast<std::size_t>(function.syntax)]);
@@ -110,6 +112,10 @@ std::string Playground::base_text(const Json& request) const {
     scenario.each_fault.reset();
     scenario.guards.reset();
     scenario.expect = {};
+    if (!request.value("workload", false)) {  // These would be rejected for having no effect.
+      scenario.workload.arrivals.reset();
+      scenario.workload.key_distribution = {};
+    }
     scenario.about.clear();
     return resolved_text(scenario);
   }
@@ -129,6 +135,9 @@ ValidatedScenario Playground::load(const Json& request, const std::vector<SetOpt
   const std::string text = base_text(request);
   if (has_clients(request) && !request.value("workload", false))
     sets.push_back({"workload.operations", "0"});
+  // Steps would turn off a workload that has only defaults.
+  if (has_clients(request) && request.value("workload", false) && !base_)
+    sets.push_back({"workload.operations", "1000000000"});
   for (const char* key : {"faults", "steps", "override"}) {
     if (request.contains(key) && !request[key].empty())
       sets.push_back({key, compact_json(request[key])});
@@ -143,32 +152,51 @@ ValidatedScenario Playground::load(const Json& request, const std::vector<SetOpt
         std::ranges::find(loaded.diagnostics, Severity::error, &Diagnostic::severity);
     throw std::runtime_error(error->message + (error->help.empty() ? "" : "; " + error->help));
   }
+  for (const Step& step : loaded.scenario->steps) {
+    if (!step.operation.through.empty() && !can_choose_server(*loaded.scenario))
+      throw std::runtime_error("these clients choose their servers themselves; remove `through`");
+  }
   const protocols::ProtocolSpec* spec = &loaded.scenario->backend->spec();
   return {file, std::move(*loaded.scenario), spec};
 }
 
-Json Playground::frame(const Json& request) const {
-  // A history checker gives no time for its verdict, so the checks need a run that ends at `now`.
-  const ValidatedScenario past = load(request, {ending_at(request, "now"), {"time.recover", "0s"}});
-  RunOptions options;
-  options.seed = past.scenario.seeds.first;
-  const RunResult result = run_scenario(past.scenario, *past.spec, options);
-  const ValidatedScenario ahead =
-      load(request, {ending_at(request, "until"), {"time.recover", "0s"}});
-  const std::chrono::microseconds begin(
-      request.value("begin", request.at("now").get<std::int64_t>()));
-  Json frame = record_frame(ahead.scenario, *ahead.spec, sim::Time(begin));
-  frame["checks"] = checks_so_far(result);
-  frame["examples"] = example_operations(past);
-  if (result.failure) frame["ended"] = result.failure->message;
-  if (!result.ended_by.empty())
-    frame["ended"] = "The run ended 30 s after " + result.ended_by + " was violated.";
+Json Playground::frame(const Json& request) {
+  const sim::Duration now = requested_time(request, "now");
+  const sim::Duration until = requested_time(request, "until");
+  const sim::Duration begin = request.contains("begin") ? requested_time(request, "begin") : now;
+  Json timeless = request;
+  for (const char* field : {"begin", "now", "until"}) timeless.erase(field);
+  const auto start = [this](Scenario scenario) {
+    run_.reset();  // Its programs must end first.
+    run_ = std::make_shared<LiveRun>(std::move(scenario));
+  };
+  // Starting over must pick up the changes to an external program.
+  if (!run_ || run_request_ != compact_json(timeless) || !run_->remembers(begin) ||
+      now.count() == 0) {
+    start(load(request, {{"time.run", "24h"}}).scenario);
+    run_request_ = compact_json(timeless);
+  }
+  for (std::size_t loops = 0; auto corrected = run_->advance(begin, until); ++loops) {
+    if (loops == kBusyLoopsMax) break;
+    start(std::move(*corrected));
+  }
+  const Scenario& scenario = run_->scenario();
+  const protocols::Determinism determinism = scenario.determinism();
+  Json frame = run_->frame(begin, now);
+  frame["examples"] = example_operations(*run_);
+  frame["features"] = {
+      {"workload", has_clients(request) && !(base_ && base_->scenario.workload.is_script_only())},
+      {"commands", scenario.workload.kind == kCommandsWorkload},
+      {"through", can_choose_server(scenario)},
+      {"traced", determinism == protocols::Determinism::same_machine},
+      {"untraced", determinism == protocols::Determinism::unchecked}};
   return frame;
 }
 
 std::filesystem::path Playground::save(const Json& request,
                                        const std::filesystem::path& folder) const {
-  std::vector<SetOption> sets = {ending_at(request, "now")};
+  const auto end_us = std::max<std::int64_t>(requested_time(request, "now").count() + 1, 1000);
+  std::vector<SetOption> sets = {{"time.run", std::to_string(end_us) + "us"}};
   const ValidatedScenario trial = load(request, sets);
   RunOptions options;
   options.seed = trial.scenario.seeds.first;
@@ -179,8 +207,10 @@ std::filesystem::path Playground::save(const Json& request,
   sets.push_back({"scenario", name});
   const std::filesystem::path file = folder / (name + ".yaml");
   std::filesystem::create_directories(folder);
+  Scenario saved = load(request, sets).scenario;
+  relocate(saved, folder);
   const Status written = write_file_atomically(
-      file, "# Recorded in the playground of `sim ui`.\n" + load(request, sets).scenario.resolved);
+      file, "# Recorded in the playground of `sim ui`.\n" + resolved_text(saved));
   if (!written.ok()) throw std::runtime_error(written.error().message);
   return file;
 }

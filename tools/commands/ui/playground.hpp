@@ -1,8 +1,8 @@
 #pragma once
-// Implements the playground of `sim ui`, in which a user drives a cluster by hand. The server keeps
-// no state. The browser records each action as a fault, step or override of a scenario, and every
-// frame is computed by running that scenario from the start. Rewinding is therefore the same as
-// playing, and the saved scenario is the one that was shown.
+// Implements the playground of `sim ui`, in which a user drives a cluster by hand. The browser
+// records each action as a fault, step or override of a scenario, and every frame shows a run of
+// that scenario, so the saved scenario is the one that was shown. The latest run is continued if
+// possible. A new action or a long rewind repeats it from the start.
 //
 // A request is a JSON object:
 //   protocol, variant, count   the cluster, unless `sim ui` was given a scenario
@@ -12,6 +12,7 @@
 //   begin, until               the stretch that a frame covers; it begins at `now` by default
 
 #include <filesystem>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -20,6 +21,8 @@
 #include "tools/core/support/json.hpp"
 
 namespace ordeal::tools {
+
+class LiveRun;
 
 /// The methods throw std::runtime_error with the diagnostics if a request does not describe a valid
 /// scenario.
@@ -35,7 +38,9 @@ class Playground {
   /// Returns a protocol's description, default size and variants, or nullopt if it is unknown.
   std::optional<Json> describe(const std::string& protocol) const;
   /// Returns the state at `now`, the checks up to then, and everything that happens until `until`.
-  Json frame(const Json& request) const;
+  /// See LiveRun::frame(). Also has "examples" of operations, and "features", which tells the
+  /// controls that apply to these nodes.
+  Json frame(const Json& request);
   /// Writes the scenario to a new file in `folder`, with the `expect` that it meets. Returns its
   /// path.
   std::filesystem::path save(const Json& request, const std::filesystem::path& folder) const;
@@ -47,6 +52,8 @@ class Playground {
 
   protocols::ProtocolCatalog specs_;
   std::optional<ValidatedScenario> base_;
+  std::shared_ptr<LiveRun> run_;
+  std::string run_request_;  // the request of `run_`, without its times
 };
 
 }  // namespace ordeal::tools

@@ -1,13 +1,8 @@
 #include "tools/commands/ui/web_app.hpp"
 
-#include <sys/mman.h>
 #include <sys/random.h>
-#include <unistd.h>
 
 #include <cerrno>
-#include <csignal>
-#include <cstring>
-#include <fstream>
 #include <nlohmann/json.hpp>
 #include <system_error>
 
@@ -17,9 +12,6 @@
 #include "tools/analysis/html/html_page.hpp"
 #include "tools/commands/ui/assets.hpp"
 #include "tools/core/scenario/load.hpp"
-#include "tools/core/support/atomic_file.hpp"
-#include "tools/core/support/descriptor.hpp"
-#include "tools/core/support/forked_task.hpp"
 #include "tools/core/support/parse_integer.hpp"
 #include "tools/core/support/shell_quote.hpp"
 
@@ -34,7 +26,6 @@ constexpr const char* kAppPolicy =
 constexpr const char* kReportPolicy =
     "sandbox allow-scripts; default-src 'none'; script-src 'unsafe-inline'; style-src "
     "'unsafe-inline'; img-src data:";
-constexpr unsigned kChildSecondsMax = 120;
 
 HttpResponse http_error(unsigned status, const std::string& message) {
   return {status, "text/plain; charset=utf-8", message + '\n'};
@@ -61,43 +52,6 @@ bool is_loopback_host(const std::string& host) {
   return name == "127.0.0.1" || name == "localhost";
 }
 
-int run_child(const std::function<std::string()>& work, const std::string& output) {
-  for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, SIG_DFL);
-  ::alarm(kChildSecondsMax);
-  int code = 0;
-  std::string text;
-  try {
-    text = work();
-  } catch (const std::exception& error) {
-    text = error.what();
-    code = 1;
-  }
-  std::ofstream(output, std::ios::binary) << text;
-  return code;
-}
-
-// Returns the result of `work`, which runs in a child process because the code under test may crash
-// or hang. Throws std::runtime_error if it throws or dies.
-std::string in_child_process(const std::function<std::string()>& work) {
-  const Descriptor result(::memfd_create("result", MFD_CLOEXEC));
-  const std::string path = "/proc/self/fd/" + std::to_string(result.number());
-  ForkedTask child = result ? ForkedTask([&] { return run_child(work, path); }) : ForkedTask();
-  if (!child.is_started())
-    throw std::system_error(errno, std::generic_category(), "cannot start a process");
-  const auto [signal, exit_code] = child.wait();
-  if (signal != 0) {
-    throw std::runtime_error(signal == SIGALRM
-                                 ? "the run did not finish within " +
-                                       std::to_string(kChildSecondsMax) + " s"
-                                 : std::string("the run crashed: ") + ::strsignal(signal));
-  }
-  if (exit_code == static_cast<int>(ExitCode::unavailable)) {
-    throw std::runtime_error("a module could not be built; the terminal shows why");
-  }
-  if (exit_code != 0) throw std::runtime_error(read_file_or_empty(path));
-  return read_file_or_empty(path);
-}
-
 }  // namespace
 
 WebApp::WebApp(std::filesystem::path runs, const protocols::ProtocolCatalog& specs,
@@ -106,9 +60,12 @@ WebApp::WebApp(std::filesystem::path runs, const protocols::ProtocolCatalog& spe
       specs_(specs),
       load_options_(load_options),
       playground_(specs, std::move(base)),
+      frames_([playground = playground_](const std::string& request) mutable {
+        return compact_json(playground.frame(Json::parse(request)));
+      }),
       token_(random_token()) {}
 
-HttpResponse WebApp::handle(const HttpRequest& request) const {
+HttpResponse WebApp::handle(const HttpRequest& request) {
   const std::string prefix = '/' + token_ + '/';
   if (!is_loopback_host(request.host))
     return http_error(403, "the Host must be 127.0.0.1 or localhost");
@@ -123,19 +80,17 @@ HttpResponse WebApp::handle(const HttpRequest& request) const {
   }
 }
 
-HttpResponse WebApp::route(const HttpRequest& request, const std::string& path) const {
+HttpResponse WebApp::route(const HttpRequest& request, const std::string& path) {
   const auto json = [](const Json& body) {
     return HttpResponse{200, kJsonType, compact_json(body)};
   };
-  if (request.method == "POST" && path == "frame") {
-    return {200, kJsonType, in_child_process([&] {
-              return compact_json(playground_.frame(Json::parse(request.body)));
-            })};
-  }
+  if (request.method == "POST" && path == "frame")
+    return {200, kJsonType, frames_.call(request.body)};
   if (request.method == "POST" && path == "save") {
-    const std::string file = in_child_process([&] {
-      return playground_.save(Json::parse(request.body), runs_ / "playground+saved").string();
+    RequestProcess saver([this](const std::string& body) {
+      return playground_.save(Json::parse(body), runs_ / "playground+saved").string();
     });
+    const std::string file = saver.call(request.body);
     return json({{"file", file}, {"command", sim_command("run " + shell_quote(file))}});
   }
   if (request.method != "GET") return http_error(404, "there is no such page");
@@ -162,14 +117,14 @@ HttpResponse WebApp::report(const std::string& reference) const {
                         parse_unsigned(reference.substr(slash + 1), seed);
   const auto yaml = is_valid ? read_sweep_scenario(runs_, sweep, seed) : std::nullopt;
   if (!yaml) return http_error(404, "the campaign has no scenario for this run");
-  const std::string html = in_child_process([&] {
-    LoadedScenario loaded = load_scenario_text("scenario.yaml", *yaml, specs_, {}, load_options_);
+  RequestProcess renderer([&](const std::string& text) {
+    LoadedScenario loaded = load_scenario_text("scenario.yaml", text, specs_, {}, load_options_);
     if (!loaded.scenario) throw std::runtime_error(render(loaded.diagnostics.front(), false));
     const protocols::ProtocolSpec* spec = &loaded.scenario->backend->spec();
     return *render_run_report(ReportFormat::html,
                               {"scenario.yaml", std::move(*loaded.scenario), spec}, seed);
   });
-  return {200, kHtmlType, html, kReportPolicy};
+  return {200, kHtmlType, renderer.call(*yaml), kReportPolicy};
 }
 
 }  // namespace ordeal::tools

@@ -10,6 +10,7 @@
 
 #include "tools/commands/ui/http_server.hpp"
 #include "tools/commands/ui/playground.hpp"
+#include "tools/commands/ui/request_process.hpp"
 
 namespace ordeal::tools {
 
@@ -23,16 +24,17 @@ class WebApp {
   const std::string& token() const { return token_; }
   /// Returns status 403 for a wrong token, Host or Origin, 404 for an unknown path, and 400 with a
   /// message for an invalid request or a run that crashed. Scenarios run in a child process.
-  HttpResponse handle(const HttpRequest& request) const;
+  HttpResponse handle(const HttpRequest& request);
 
  private:
-  HttpResponse route(const HttpRequest& request, const std::string& path) const;
+  HttpResponse route(const HttpRequest& request, const std::string& path);
   HttpResponse report(const std::string& reference) const;
 
   std::filesystem::path runs_;
   protocols::ProtocolCatalog specs_;
   LoadOptions load_options_;  // for the campaign's scenarios
   Playground playground_;
+  RequestProcess frames_;
   std::string token_;
 };
 

@@ -1,4 +1,5 @@
 // Draws the playground's panels: the selection with its actions, node state, properties and logs.
+const kLogLinesShown = 200;
 const button = (label, onclick, isEnabled = true) => html("button", { onclick, disabled: !isEnabled }, label);
 const line = (when, what, ...more) =>
   html("div", { class: "line" }, html("span", { class: "when" }, when), html("span", { class: "what" }, what), more);
@@ -11,10 +12,12 @@ function faultButton(label, fault, isEnabled = true) {
 
 function faultButtons(machine) {
   const { name, status } = machine;
+  const { traced, untraced } = player.frame.features;
   return html("div", { class: "bar" }, faultButton("Crash", faults.crash(name), status !== "down"),
+    traced && faultButton("Kill", faults.kill(name), status !== "down"),
     faultButton("Pause", faults.pause(name), status === "up"), faultButton("Isolate", faults.isolate(name)),
-    faultButton("Slow its clock", faults.drift(name)),
-    faultButton("Clock +1 s", faults.jump(name, "1s")), faultButton("Clock -1 s", faults.jump(name, "-1s")));
+    !untraced && [faultButton("Slow its clock", faults.drift(name)),
+      faultButton("Clock +1 s", faults.jump(name, "1s")), faultButton("Clock -1 s", faults.jump(name, "-1s"))]);
 }
 
 // Returns the controls with which `client` issues an operation: one button per kind, and a text field.
@@ -29,9 +32,11 @@ function operationControls(client, isFree) {
       ...(through.value && { through: through.value }) },
   });
   const examples = player.frame.examples.map((example) => example.replaceAll("$", value));
-  const typed = html("input", { placeholder: "or type one", size: 12, disabled: !isFree, "aria-label": "operation",
-    onkeydown: (event) => event.key === "Enter" && issue(typed.value.trim()) });
-  return html("div", { class: "bar" }, through, examples.map((text) => button(text, () => issue(text), isFree)), typed);
+  const [placeholder, prefix] = player.frame.features.commands ? ["type a command", "command "] : ["or type one", ""];
+  const typed = html("input", { placeholder, size: 14, disabled: !isFree, "aria-label": "operation",
+    onkeydown: (event) => event.key === "Enter" && issue(prefix + typed.value.trim()) });
+  return html("div", { class: "bar" }, player.frame.features.through && through,
+    examples.map((text) => button(text, () => issue(text), isFree)), typed);
 }
 
 function machineSelection(machine) {
@@ -39,7 +44,7 @@ function machineSelection(machine) {
     operation.client === machine.name && operation.invoked <= player.now && !(operation.completed !== null && operation.completed <= player.now);
   const isFree = machine.status === "up" && !player.frame.operations.some(isPending);
   const active = recording.actions.map((action) => [action.at <= player.now, recording.isActive(action, player.now)]);
-  update(byId("selection"), [machine.name, machine.status, isFree, active], () => [
+  update(byId("selection"), [machine.name, machine.status, isFree, active, player.frame.examples], () => [
     html("b", {}, machine.name), soft(` is ${machine.is_client && machine.status === "up" && !isFree ? "waiting for a reply" : machine.status}`),
     machine.is_client && operationControls(machine.name, isFree), faultButtons(machine)]);
 }
@@ -82,19 +87,42 @@ function stateLines(machine) {
 function drawChecks({ checks, ended }) {
   const violation = checks.find((check) => check.violation);
   byId("verdict").hidden = !violation && !ended;
-  byId("verdict").textContent = violation ? `${violation.name} is violated: ${violation.violation}` : ended;
-  const tag = ({ name, kind, checks: count, violation: text }) => {
+  byId("verdict").textContent = violation ? `${violation.name} is violated${violation.group && ` in ${violation.group}`}: ${violation.violation}` : ended;
+  const tag = ({ name, kind, is_checked: isChecked, violation: text }) => {
     if (text) return html("span", { class: "tag broken", title: text }, `\u2717 ${name}`);
-    if (count === 0) return html("span", { class: "tag off", title: kind === "sometimes" ? "has not happened" : "not checked yet" }, name);
+    if (!isChecked) return html("span", { class: "tag off", title: kind === "sometimes" ? "has not happened" : "not checked yet" }, name);
     return html("span", { class: "tag", title: kind === "sometimes" ? "has happened" : "holds" }, `\u2713 ${name}`);
   };
-  update(byId("checks"), checks, () => checks.map(tag));
+  // The properties of a group are folded until the user opens them or one is violated.
+  const section = ([group, members]) => {
+    if (!group) return html("div", {}, members.map(tag));
+    const violated = members.filter((check) => check.violation).length;
+    const wasOpen = byId(`checks-${group}`)?.open ?? false;
+    return html("details", { id: `checks-${group}`, open: wasOpen || violated > 0 },
+      html("summary", {}, html("b", {}, group), " ", violated > 0 ? `${violated} violated`
+        : `${members.filter((check) => check.is_checked).length} of ${members.length} checked, none violated`), members.map(tag));
+  };
+  update(byId("checks"), checks, () => [...Map.groupBy(checks, ({ group }) => group)].map(section));
+}
+
+// Shows the log of the selected node if it has one, or else of all nodes.
+function drawLogs({ logs, features }, now) {
+  const panel = byId("logs");
+  const chosen = logs.find(({ node }) => node === player.selection?.node)?.node;
+  panel.parentElement.hidden = !features.traced;
+  update(byId("logs-title"), [chosen], () => (chosen ? [`Log of ${chosen} `, button("All nodes", () => select({}))] : "Logs of all nodes"));
+  const lines = logs.filter(({ at, node }) => at <= now && node === (chosen ?? node)).slice(-kLogLinesShown).reverse();
+  update(panel, lines, () => (lines.length === 0 ? soft("Nothing yet.")
+    : lines.map(({ at, node, text }) => line(seconds(at), [html("b", {}, node), ` ${text}`]))));
 }
 
 function drawPanels(machines) {
   const { frame, now } = player;
   drawSelection(machines);
   drawChecks(frame);
+  drawLogs(frame, now);
+  byId("untraced").hidden = !frame.features.untraced;
+  byId("setup").elements.workload.parentElement.hidden = !frame.features.workload;
   update(byId("states"), [...machines.values()], () => [...machines.values()].map(stateLines));
   const actions = recording.actions.map((action) => [action, action.at > now, recording.isActive(action, now)]);
   update(byId("actions"), actions, () => (actions.length === 0 ? soft("None yet.") : actions.map(([action, isFuture, isActive]) =>
@@ -104,7 +132,7 @@ function drawPanels(machines) {
     [seconds(operation.invoked), `${operation.client}: ${operation.operation}`,
       operation.completed !== null && operation.completed <= now ? operation.ending : "pending"]);
   update(byId("operations"), operations, () => (operations.length === 0 ? soft("None yet.")
-    : operations.map(([when, what, ending]) => line(when, what, html("span", { class: "mono" }, ending)))));
+    : operations.map(([when, what, ending]) => line(when, what, html("span", { class: "mono", title: ending }, ending)))));
   const events = frame.events.filter(({ at }) => at <= now).slice(-10).reverse();
   update(byId("events"), events, () => events.map(({ at, node, text }) => line(seconds(at), `${node} ${text}`)));
 }

@@ -21,7 +21,7 @@ async function seek(now, isFrameValid = true) {
   if (!isFrameValid || !old || now < old.begin || now > old.until || areChecksStale(old, now)) {
     const until = Math.max(now, Math.min(now + kFrameSpan, recording.nextChange(now) - 1));
     const frame = await request("frame", { ...scenarioRequest(now), until });
-    frame.changes.sort((a, b) => a.at - b.at);
+    for (const list of [frame.changes, frame.logs]) list.sort((a, b) => a.at - b.at);
     player.frame = { ...frame, begin: now, until };
   }
   player.now = now;
@@ -86,10 +86,11 @@ function select(selection) {
 }
 
 const eventTimes = (frame) => [...frame.messages.flatMap(({ sent, ended }) => [sent, ended]),
-  ...frame.events.map(({ at }) => at), ...frame.operations.map(({ completed }) => completed)].filter((at) => at !== null);
+  ...[...frame.events, ...frame.logs].map(({ at }) => at), ...frame.operations.map(({ completed }) => completed)].filter((at) => at !== null);
 
 async function stepForward() {
-  const later = (frame) => eventTimes(frame).filter((at) => at > player.now);
+  const later = (frame) => eventTimes(frame).filter((at) => at > player.now && at <= frame.until);
+  if (!player.frame) await seek(player.now);
   if (later(player.frame).length === 0) await seek(Math.max(player.frame.until, player.now + 1), false);
   await seek(Math.min(...later(player.frame), player.frame.until));
 }
@@ -174,5 +175,6 @@ function setUpPlayground(catalog) {
     "skip-short": () => enqueue(() => seek(player.now + 1e5)), "skip-long": () => enqueue(() => seek(player.now + 1e6)) };
   for (const [id, onclick] of Object.entries(clicks)) byId(id).onclick = onclick;
   byId("scrubber").oninput = scrub;
+  window.onresize = draw;
   onChange({ target: protocol });
 }

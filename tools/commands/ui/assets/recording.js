@@ -38,6 +38,7 @@ const recording = {
 // The faults that a click can inject.
 const faults = {
   crash: (node) => ({ text: `crash ${node}`, fault: { crash: node }, endLabel: "Restart" }),
+  kill: (node) => ({ text: `kill ${node}`, fault: { kill: node }, endLabel: "Restart" }),
   pause: (node) => ({ text: `pause ${node}`, fault: { pause: node }, endLabel: "Resume" }),
   isolate: (node) => ({ text: `isolate ${node}`, fault: { isolate: node }, endLabel: "Reconnect" }),
   cut: (a, b) => ({ text: `cut ${a} - ${b}`, fault: { partition: [[a], [b]] }, endLabel: "Heal" }),

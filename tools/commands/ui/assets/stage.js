@@ -18,69 +18,70 @@ function machinesAt(frame, now) {
   return machines;
 }
 
-// Places the servers on an ellipse, and the clients in a column at its left.
-function layOut(nodes) {
-  const servers = nodes.filter((node) => !node.is_client);
-  const clients = nodes.filter((node) => node.is_client);
-  const places = new Map();
-  const angles = servers.map((_, i) => 2 * Math.PI * i / servers.length);
-  const height = Math.max(1, ...angles.map((angle) => 1 - Math.cos(angle)));
-  servers.forEach((node, i) => {
-    places.set(node.name, { x: 330 + 175 * Math.sin(angles[i]), y: 50 + 300 * (1 - Math.cos(angles[i])) / height });
-  });
-  clients.forEach((node, i) => places.set(node.name, { x: 40, y: 400 * (i + 1) / (clients.length + 1) }));
-  return places;
-}
-
 const isLost = (message) => message.fate !== "" && message.fate !== "delivered";
 const lastShown = (message) => (isLost(message) ? message.ended + kDropShown : message.ended ?? Infinity);
 const messagesAt = (frame, now) =>
   frame.messages.filter((message) => message.from !== message.to && message.sent <= now && now < lastShown(message));
 
-function drawLink(a, b, places, now) {
-  const ends = { x1: places.get(a).x, y1: places.get(a).y, x2: places.get(b).x, y2: places.get(b).y };
+// A link between groups is drawn only if it is cut, or if it or one of its nodes is selected.
+function drawLink(a, b, places, now, selection) {
+  const [from, to] = [places.get(a), places.get(b)];
   const isCut = [faults.cut(a, b), faults.isolate(a), faults.isolate(b)].some(({ text }) => recording.active(text, now));
+  const isOnRing = from.ring && from.ring === to.ring;
+  const isSelected = [a, b].includes(selection?.node) || String(selection?.link) === String([a, b]);
+  if (!isOnRing && !isSelected && !isCut) return null;
+  const bend = isOnRing ? 0 : 0.15;  // Straight links to the nodes of one row would coincide.
+  const control = [(from.x + to.x) / 2 + bend * Math.abs(to.y - from.y), (from.y + to.y) / 2 + bend * Math.abs(to.x - from.x)];
+  const d = `M ${from.x} ${from.y} Q ${control} ${to.x} ${to.y}`;
   return svg("g", { class: isCut ? "link cut" : "link", id: `link-${a}-${b}`, onpointerdown: () => select({ link: [a, b] }) },
-    svg("line", ends), svg("line", { ...ends, class: "hit" }));
+    svg("path", { d }), svg("path", { d, class: "hit" }));
 }
 
-function drawMachine(machine, { x, y }, selection) {
+function drawMachine(machine, { x, y, width, isTop }, selection) {
   const led = Object.keys(machine.roles).filter((component) => kLeadingRoles.test(machine.roles[component]));
-  const role = machine.roles[""] ?? (led.length ? `leads ${led.join(", ")}` : "");
+  const role = machine.roles[""] ?? (led.length ? `leads ${led.length > 1 ? counted(led.length, "part") : led[0]}` : "");
   const classes = ["machine", machine.status, led.length ? "leads" : "", selection?.node === machine.name ? "selected" : ""];
-  const width = Math.max(50, 18 + 9 * machine.name.length);
   const choose = () => select({ node: machine.name });
   return svg("g", { class: classes.join(" "), id: `node-${machine.name}`, transform: `translate(${x} ${y})`,
     role: "button", tabindex: 0, onpointerdown: choose, onkeydown: (event) => event.key === "Enter" && choose() },
-    svg("rect", { x: -width / 2, y: -22, width, height: 44, rx: machine.is_client ? 5 : 22 }),
+    svg("rect", { x: -width / 2, y: -kNodeHeight / 2, width, height: kNodeHeight, rx: machine.is_client ? 5 : kNodeHeight / 2 }),
     svg("text", { y: 5 }, machine.name),
-    svg("text", { y: y < 120 && !machine.is_client ? -29 : 38, class: "caption" }, machine.status === "up" ? role : machine.status));
+    svg("text", { y: isTop ? -21 : 29, class: "caption" }, machine.status === "up" ? role : machine.status));
 }
 
-// A message keeps to the right of its link. One that is lost stops halfway.
+// A message keeps to the right of its link, and a line points to its receiver. One that is lost stops halfway.
 function drawMessage(message, places, now, selection, isLabelled) {
   const [from, to] = [places.get(message.from), places.get(message.to)];
   if (!from || !to) return null;
   const flight = Math.max((message.ended ?? message.sent + 5e6) - message.sent, isLost(message) ? kDropShown / 2 : 1);
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   const [dx, dy] = [(to.x - from.x) / length, (to.y - from.y) / length];
-  const distance = 34 + (length - 68) * Math.min((now - message.sent) / flight, 1) * (isLost(message) ? 0.5 : 1);
+  const margin = ({ width }) => 4 + Math.min(width / 2 / Math.abs(dx), kNodeHeight / 2 / Math.abs(dy));
+  const distance = margin(from) + (length - margin(from) - margin(to)) * Math.min((now - message.sent) / flight, 1) * (isLost(message) ? 0.5 : 1);
+  const rest = length - margin(to) - distance;
+  const isBelowNode = (distance < rest ? dy : -dy) > 0;
   const isSelected = selection?.message === message.decision;
   return svg("g", { class: `message ${isLost(message) ? "lost" : ""} ${isSelected ? "selected" : ""}`,
     transform: `translate(${from.x + dx * distance - dy * 8} ${from.y + dy * distance + dx * 8})`,
     onpointerdown: () => select({ message: message.decision }) },
-    svg("title", {}, message.text), svg("circle", { r: 7 }),
-    (isLabelled || isSelected) && svg("text", { y: -11, class: "caption" }, message.type));
+    svg("title", {}, message.text), svg("line", { x2: dx * rest, y2: dy * rest }), svg("circle", { r: 7 }),
+    (isLabelled || isSelected) && svg("text", { y: isBelowNode ? 19 : -11, class: "caption" }, message.type));
 }
 
+const drawGroup = ({ name, x, y, width, height }) => svg("g", { class: "group" },
+  svg("rect", { x, y, width, height, rx: 8 }), svg("text", { x: x + 8, y: y + 16 }, name));
+
 function drawStage(frame, machines, now, selection) {
-  const places = layOut(frame.nodes);
+  const width = Math.max(byId("stage").clientWidth, 320);
+  const { places, boxes, height } = layOut(frame.nodes, width);
+  byId("stage").setAttribute("viewBox", `0 0 ${width} ${height}`);
   const servers = frame.nodes.filter((node) => !node.is_client).map((node) => node.name);
   const messages = messagesAt(frame, now);
   // One message of each type is labelled, and only while there are few types.
   const labelled = new Map(messages.map((message) => [message.type, message]));
   byId("stage").replaceChildren(
-    ...servers.flatMap((a, i) => servers.slice(i + 1).map((b) => drawLink(a, b, places, now))),
+    ...boxes.map(drawGroup),
+    ...servers.flatMap((a, i) => servers.slice(i + 1).map((b) => drawLink(a, b, places, now, selection))).filter(Boolean),
     ...[...machines.values()].map((machine) => drawMachine(machine, places.get(machine.name), selection)),
     ...messages.map((message) => drawMessage(message, places, now, selection,
       labelled.size <= 3 && labelled.get(message.type) === message)).filter(Boolean));

@@ -9,6 +9,7 @@
       byId(link.hash.slice(1)).hidden = link.hash !== page;
     }
     player.isPlaying = false;
+    draw();
     refresh();
   };
   window.onhashchange = showPage;

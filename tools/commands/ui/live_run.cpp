@@ -1,0 +1,164 @@
+#include "tools/commands/ui/live_run.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include "protocols/api/combined_properties.hpp"
+#include "tools/core/run/check_run.hpp"
+#include "tools/core/run/workload.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr sim::Duration kRememberedTime = std::chrono::seconds(1);
+// A property records when it was violated, but not when it was first checked, so that is sampled.
+constexpr sim::Duration kPropertySampleInterval = std::chrono::milliseconds(10);
+
+sim::Time measure_setup_end(Scenario scenario) {
+  if (!scenario.traits().has_setup_phase) return {};
+  scenario.run_time = std::chrono::milliseconds(1);
+  RunOptions options;
+  options.seed = scenario.seeds.first;
+  options.part = RunPart::beginning;
+  return sim::Time(run_scenario(scenario, scenario.backend->spec(), options).setup_time);
+}
+
+std::string end_reason_of(const RunResult& result) {
+  if (result.failure) return result.failure->message;
+  if (result.ended_by.empty()) return "The run has ended.";
+  return "The run ended 30 s after " + result.ended_by + " was violated.";
+}
+
+}  // namespace
+
+LiveRun::LiveRun(Scenario scenario)
+    : scenario_(std::move(scenario)),
+      origin_(measure_setup_end(scenario_)),
+      spec_(scenario_.backend->spec()),
+      recorder_(spec_, origin_) {
+  if (spec_.properties) {
+    spec_.properties = [this](const protocols::Cluster& cluster) {
+      auto properties = scenario_.backend->spec().properties(cluster);
+      if (properties) add_properties(*properties, "");
+      return properties;
+    };
+  }
+  options_.seed = scenario_.seeds.first;
+  options_.part = RunPart::trace;
+  options_.has_timed_phases = false;
+  options_.on_event = [this](std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames) {
+    recorder_.add(index, event);
+  };
+  options_.on_world = [this](sim::World* world) {
+    if (world != nullptr) recorder_.observe(*world);
+  };
+  run_.emplace(scenario_, spec_, options_);
+  run_->world().watch<sim::process::BusyLoopFound>(
+      [this](const auto& loop, sim::Node&) { busy_loops_[loop.decision] = loop.value; });
+  if (!spec_.client) return;
+  run_->world().watch<Invoked>([this](const Invoked&, sim::Node&) { ++unrecorded_operations_; });
+  empty_history_ = run_->workload().history();
+  run_->workload().history().set_listener([this](const checkers::Operation& operation) {
+    history_events_.push_back(operation);
+    if (operation.is_pending()) --unrecorded_operations_;
+  });
+}
+
+void LiveRun::add_properties(const protocols::Properties& properties, const std::string& group) {
+  const auto* combined = dynamic_cast<const protocols::CombinedProperties*>(&properties);
+  if (combined == nullptr) return property_sets_.push_back({&properties, group});
+  for (const auto& part : combined->parts())
+    add_properties(*part.properties, part.group.empty() ? group : part.group);
+}
+
+std::optional<Scenario> LiveRun::advance(sim::Duration begin, sim::Duration until) {
+  sim::World& world = run_->world();
+  recorder_.forget_before(origin_ + begin - begin % kPropertySampleInterval - kRememberedTime);
+  while (!end_reason_ && world.now() <= origin_ + until) {
+    const sim::Time next = std::max(world.now() + kPropertySampleInterval, recorder_.begin());
+    run_->advance_to(next);
+    if (world.failure() || world.now() < next) end_reason_ = end_reason_of(run_->finish());
+    recorder_.sample_states(world, world.now());
+    for (PropertySet& set : property_sets_) {
+      for (const protocols::Property& property : set.properties->all()) {
+        if (property.checks > 0) set.first_checked.try_emplace(property.name, world.now());
+      }
+    }
+  }
+  if (busy_loops_.empty()) return std::nullopt;
+  Scenario next = scenario_;
+  for (const auto& [decision, value] : busy_loops_) next.overrides[decision] = value;
+  return next;
+}
+
+Json LiveRun::frame(sim::Duration begin, sim::Duration now) {
+  sim::World& world = run_->world();
+  FrameRecorder stretch = recorder_;
+  stretch.forget_before(origin_ + begin);
+  Json frame = stretch.to_json(world.kernel().names());
+  for (std::uint32_t id = 0; id < world.node_count(); ++id) {
+    const std::string& name = world.node({id}).name();
+    const std::string& group = world.kernel().machine({id}).group;
+    const bool is_server = id < scenario_.nodes.size() || !group.empty();
+    if (is_server || (name.size() > 1 && name[0] == 'c' && name[1] >= '1' && name[1] <= '9'))
+      frame["nodes"].push_back({{"name", name}, {"group", group}, {"is_client", !is_server}});
+  }
+  frame["checks"] = checks_at(origin_ + now);
+  if (end_reason_ && world.now() <= origin_ + now) frame["ended"] = *end_reason_;
+  return frame;
+}
+
+// A selection from the whole history would be partial, and checkers excuse some anomalies in those.
+checkers::History LiveRun::history_at(sim::Time now) const {
+  checkers::HistoryBuilder builder = empty_history_;
+  builder.reserve(history_events_.size());
+  const checkers::History names = builder.names();
+  for (const checkers::Operation& event : history_events_) {
+    if (std::max(event.invoked_ns, event.completed_ns) > now.time_since_epoch().count()) break;
+    const checkers::Value process = names.process_value(event.process);
+    if (event.is_pending()) {
+      builder.invoke({event.invoked_ns, process, event.function, names.key_value(event.key),
+                      event.input, event.expected});
+    } else {
+      builder.complete({event.completed_ns, process, event.completion, event.output,
+                        names.text(event.error), names.text(event.served_by)});
+    }
+  }
+  return builder.finish();
+}
+
+Json LiveRun::checks_at(sim::Time now) const {
+  Scenario checked = scenario_;
+  std::erase_if(checked.checks, [](const Check& check) { return !check.is<HistoryCheck>(); });
+  RunResult result;
+  result.history = history_at(now);
+  check_run(checked, result);
+  Json checks = Json::array();
+  const auto add = [&](const std::string& name, const std::string& group, const char* kind,
+                       bool is_checked, const std::string& violation) {
+    checks.push_back({{"name", name},
+                      {"group", group},
+                      {"kind", kind},
+                      {"is_checked", is_checked},
+                      {"violation", violation}});
+  };
+  for (const CheckResult& check : result.checks) {
+    if (check.is_about_run) continue;
+    add(check.name, "", "history",
+        check.report && check.report->verdict != checkers::Verdict::unknown,
+        check.verdict == RunVerdict::violation ? check.title : "");
+  }
+  for (const PropertySet& set : property_sets_) {
+    for (const protocols::Property& property : set.properties->all()) {
+      if (property.kind == protocols::PropertyKind::eventually) continue;
+      const auto first = set.first_checked.find(property.name);
+      add(property.name, set.group,
+          property.kind == protocols::PropertyKind::always ? "always" : "sometimes",
+          first != set.first_checked.end() && first->second <= now,
+          property.is_violated() && property.first_violation_at <= now ? property.first_violation
+                                                                       : "");
+    }
+  }
+  return checks;
+}
+
+}  // namespace ordeal::tools
