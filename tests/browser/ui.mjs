@@ -170,4 +170,7 @@ async function withServer(args, tests) {
 
 sim("run", "scenarios/raft/vote_without_log_check.yaml", "--set", "expect=pass", "--seeds", "3");
 await withServer([], [driveToStaleRead, injectFaults, arrangeGroups, browseCampaign]);
-await withServer(["tests/tools/ui/fixtures/bank.yaml"], [loseUpdateInRealProgram]);
+// This comes last, because its "SKIPPED: " would make CTest ignore a later failure.
+const probe = spawnSync("tests/can_trace", { stdio: "inherit" });
+assert.ifError(probe.error);
+if (probe.status === 0) await withServer(["tests/tools/ui/fixtures/bank.yaml"], [loseUpdateInRealProgram]);
