@@ -56,6 +56,7 @@ void FrameRecorder::add(std::uint64_t index, const sim::TraceEvent& event) {
   if (event.kind == start || event.kind == resume) change(event.time, event.node, "status", "up");
   if (event.kind == pause) change(event.time, event.node, "status", "paused");
   if (event.kind == crash) change(event.time, event.node, "status", "down");
+  if (event.kind == crash) abandon_operations(event);
   if (event.kind == role) add_role(event);
   if (event.kind == emit && event.payload.holds<Invoked>()) return operations_.push_back({event});
   if (event.kind == emit && event.payload.holds<Completed>()) return end_operation(event);
@@ -124,7 +125,18 @@ void FrameRecorder::end_operation(const sim::TraceEvent& event) {
         return operation.invoked.payload.get<Invoked>().process ==
                event.payload.get<Completed>().process;
       });
-  if (latest != operations_.rend()) latest->completed = event;
+  if (latest == operations_.rend()) return;
+  latest->completed = event.time;
+  latest->ending = event.payload.get<Completed>().ending;
+}
+
+// A client that crashes emits no completion, but is free again after its restart.
+void FrameRecorder::abandon_operations(const sim::TraceEvent& crash) {
+  for (ClientOperation& operation : operations_) {
+    if (operation.invoked.node != crash.node || operation.completed) continue;
+    operation.completed = crash.time;
+    operation.ending = "info: the client crashed";
+  }
 }
 
 std::int64_t FrameRecorder::frame_time(sim::Time time) const {
@@ -165,8 +177,8 @@ Json FrameRecorder::operation_json(const ClientOperation& operation, sim::NodeNa
   return {{"client", names.of(operation.invoked.node)},
           {"operation", operation.invoked.payload.get<Invoked>().operation},
           {"invoked", frame_time(operation.invoked.time)},
-          {"completed", completed ? Json(frame_time(completed->time)) : Json()},
-          {"ending", completed ? completed->payload.get<Completed>().ending : ""}};
+          {"completed", completed ? Json(frame_time(*completed)) : Json()},
+          {"ending", operation.ending}};
 }
 
 Json FrameRecorder::to_json(sim::NodeNames names) const {

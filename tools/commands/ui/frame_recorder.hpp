@@ -55,7 +55,8 @@ class FrameRecorder {
   };
   struct ClientOperation {
     sim::TraceEvent invoked;
-    std::optional<sim::TraceEvent> completed = {};
+    std::optional<sim::Time> completed = {};
+    std::string ending = {};
   };
 
   void change(sim::Time at, sim::NodeId node, const std::string& key, ChangedValue value);
@@ -63,6 +64,7 @@ class FrameRecorder {
   void add_message(std::uint64_t index, const sim::TraceEvent& event);
   void end_message(const sim::TraceEvent& event);
   void end_operation(const sim::TraceEvent& event);
+  void abandon_operations(const sim::TraceEvent& crash);
   bool is_over(const Message& message) const;
   void trim_lists();
 
