@@ -56,6 +56,7 @@ async function driveToStaleRead(page) {
   await operate("c2", leader, "read x");
   assert.match(await text("#verdict"), /^linearizable is violated/);
   assert.match(await text("#operations"), /c2: read x.*ok -> 1/);
+  assert.ok(await page.isHidden("#server-choice"));
   await screenshots(page, "playground");
 
   await press("Save as a scenario");
@@ -93,6 +94,17 @@ async function injectFaults(page) {
   await press("+100 ms");
   await press("◂ Back");
   assert.ok(parseFloat(await text("#clock")) < before + 0.1);
+}
+
+async function reportIgnoredServer(page) {
+  const { text, choose, click, press } = controls(page);
+  await choose("[name=protocol]", "atomic_commit");
+  await click("#node-c1");
+  await choose("#through", "n3");
+  await click("#through + button");
+  await press("+1 s");
+  assert.match(await text("#server-choice"), /only n3 .* contacted n1/);
+  await screenshots(page, "server_choice");
 }
 
 async function arrangeGroups(page) {
@@ -169,7 +181,7 @@ async function withServer(args, tests) {
 }
 
 sim("run", "scenarios/raft/vote_without_log_check.yaml", "--set", "expect=pass", "--seeds", "3");
-await withServer([], [driveToStaleRead, injectFaults, arrangeGroups, browseCampaign]);
+await withServer([], [driveToStaleRead, injectFaults, reportIgnoredServer, arrangeGroups, browseCampaign]);
 // This comes last, because its "SKIPPED: " would make CTest ignore a later failure.
 const probe = spawnSync("tests/can_trace", { stdio: "inherit" });
 assert.ifError(probe.error);

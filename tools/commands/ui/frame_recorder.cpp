@@ -58,7 +58,7 @@ void FrameRecorder::add(std::uint64_t index, const sim::TraceEvent& event) {
   if (event.kind == crash) change(event.time, event.node, "status", "down");
   if (event.kind == crash) abandon_operations(event);
   if (event.kind == role) add_role(event);
-  if (event.kind == emit && event.payload.holds<Invoked>()) return operations_.push_back({event});
+  if (event.kind == emit && event.payload.holds<Invoked>()) return add_operation(event);
   if (event.kind == emit && event.payload.holds<Completed>()) return end_operation(event);
   if (event.kind == emit && event.payload.holds<Log>()) return logs_[event.node].push_back(event);
   if (event.kind == emit && event.payload.holds<sim::process::ThreadPause>()) return;  // too many
@@ -100,6 +100,7 @@ void FrameRecorder::add_role(const sim::TraceEvent& event) {
 
 void FrameRecorder::add_message(std::uint64_t index, const sim::TraceEvent& event) {
   if (is_tcp_bookkeeping(event.payload)) return;
+  add_contact(event);
   const std::uint64_t number = ++sent_[{event.node, event.peer, event.payload.type().name_hash}];
   if (event.time + kFlightMax >= begin_) messages_.emplace(index, Message{event, number});
 }
@@ -117,6 +118,25 @@ bool FrameRecorder::is_over(const Message& message) const {
   const std::chrono::milliseconds shown(message.fate == "delivered" ? 0 : 20);
   return message.sent.time + kFlightMax < begin_ ||
          (message.ended && *message.ended + shown < begin_);
+}
+
+void FrameRecorder::choose_server(sim::NodeId client, sim::Time at, const std::string& server) {
+  chosen_servers_[{client, at}] = server;
+}
+
+void FrameRecorder::add_operation(const sim::TraceEvent& event) {
+  operations_.push_back({event});
+  const auto chosen = chosen_servers_.find({event.node, event.time});
+  if (chosen != chosen_servers_.end()) operations_.back().through = chosen->second;
+}
+
+void FrameRecorder::add_contact(const sim::TraceEvent& send) {
+  const auto chosen = chosen_servers_.lower_bound({send.node, sim::Time{}});
+  if (chosen == chosen_servers_.end() || chosen->first.first != send.node) return;
+  for (ClientOperation& operation : operations_) {
+    if (operation.invoked.node == send.node && !operation.completed && !operation.through.empty())
+      operation.first_sent.try_emplace(send.peer, send.time);
+  }
 }
 
 void FrameRecorder::end_operation(const sim::TraceEvent& event) {
@@ -174,11 +194,16 @@ Json FrameRecorder::message_json(const Message& message, sim::NodeNames names) c
 
 Json FrameRecorder::operation_json(const ClientOperation& operation, sim::NodeNames names) const {
   const auto& completed = operation.completed;
+  Json contacted = Json::array();
+  for (const auto& [node, at] : operation.first_sent)
+    contacted.push_back({{"at", frame_time(at)}, {"node", names.of(node)}});
   return {{"client", names.of(operation.invoked.node)},
           {"operation", operation.invoked.payload.get<Invoked>().operation},
           {"invoked", frame_time(operation.invoked.time)},
           {"completed", completed ? Json(frame_time(*completed)) : Json()},
-          {"ending", operation.ending}};
+          {"ending", operation.ending},
+          {"through", operation.through},
+          {"contacted", std::move(contacted)}};
 }
 
 Json FrameRecorder::to_json(sim::NodeNames names) const {

@@ -23,6 +23,9 @@ class FrameRecorder {
   void sample_states(sim::World& world, sim::Time at);
   /// Records the next event of the trace.
   void add(std::uint64_t index, const sim::TraceEvent& event);
+  /// Records the `through` of the operation that `client` invokes at `at`. Call it before the
+  /// invocation is added.
+  void choose_server(sim::NodeId client, sim::Time at, const std::string& server);
   /// Returns the beginning of the stretch, which ends with the latest event.
   sim::Time begin() const { return begin_; }
   /// Moves begin() forward to `time`, which may be in the future.
@@ -36,7 +39,8 @@ class FrameRecorder {
   ///   TCP handshakes and acknowledgments. `fate` is "delivered", the reason for a drop, or empty.
   /// - "events": {at, node, text} for faults, roles and emitted events.
   /// - "logs": {at, node, text} for the lines that programs have written, by node.
-  /// - "operations": {client, operation, invoked, completed, ending}.
+  /// - "operations": {client, operation, invoked, completed, ending, through, contacted}. If a
+  ///   server was chosen, `contacted` has {at, node} for the client's first message to each node.
   Json to_json(sim::NodeNames names) const;
 
  private:
@@ -57,12 +61,16 @@ class FrameRecorder {
     sim::TraceEvent invoked;
     std::optional<sim::Time> completed = {};
     std::string ending = {};
+    std::string through = {};
+    std::map<sim::NodeId, sim::Time> first_sent = {};  // by receiver; only with `through`
   };
 
   void change(sim::Time at, sim::NodeId node, const std::string& key, ChangedValue value);
   void add_role(const sim::TraceEvent& event);
   void add_message(std::uint64_t index, const sim::TraceEvent& event);
   void end_message(const sim::TraceEvent& event);
+  void add_operation(const sim::TraceEvent& event);
+  void add_contact(const sim::TraceEvent& send);
   void end_operation(const sim::TraceEvent& event);
   void abandon_operations(const sim::TraceEvent& crash);
   bool is_over(const Message& message) const;
@@ -83,6 +91,7 @@ class FrameRecorder {
   std::map<std::uint64_t, Message> messages_;  // by the index of the send
   std::deque<sim::TraceEvent> events_;
   std::deque<ClientOperation> operations_;
+  std::map<std::pair<sim::NodeId, sim::Time>, std::string> chosen_servers_;
   std::map<sim::NodeId, std::deque<sim::TraceEvent>> logs_;
 };
 

@@ -28,6 +28,25 @@ std::string end_reason_of(const RunResult& result) {
   return "The run ended 30 s after " + result.ended_by + " was violated.";
 }
 
+// Reports the `through` of each operation, which the trace omits.
+class ObservedClient final : public protocols::Client {
+ public:
+  ObservedClient(std::unique_ptr<Client> client, sim::Node& machine, FrameRecorder& recorder)
+      : client_(std::move(client)), machine_(machine), recorder_(recorder) {}
+
+  void await_service() override { client_->await_service(); }
+  protocols::Outcome perform(const protocols::Operation& operation) override {
+    if (!operation.through.empty())
+      recorder_.choose_server(machine_.id(), machine_.world().now(), operation.through);
+    return client_->perform(operation);
+  }
+
+ private:
+  std::unique_ptr<Client> client_;
+  sim::Node& machine_;
+  FrameRecorder& recorder_;
+};
+
 }  // namespace
 
 LiveRun::LiveRun(Scenario scenario)
@@ -40,6 +59,13 @@ LiveRun::LiveRun(Scenario scenario)
       auto properties = scenario_.backend->spec().properties(cluster);
       if (properties) add_properties(*properties, "");
       return properties;
+    };
+  }
+  if (spec_.client) {
+    spec_.client = [this, make = spec_.client](const auto& cluster, sim::Node& machine,
+                                               auto process, const auto& options) {
+      return std::make_unique<ObservedClient>(make(cluster, machine, process, options), machine,
+                                              recorder_);
     };
   }
   options_.seed = scenario_.seeds.first;

@@ -35,7 +35,7 @@ function operationControls(client, isFree) {
   const [placeholder, prefix] = player.frame.features.commands ? ["type a command", "command "] : ["or type one", ""];
   const typed = html("input", { placeholder, size: 14, disabled: !isFree, "aria-label": "operation",
     onkeydown: (event) => event.key === "Enter" && issue(prefix + typed.value.trim()) });
-  return html("div", { class: "bar" }, player.frame.features.through && through,
+  return html("div", { class: "bar" }, player.frame.features.through && servers.length > 1 && through,
     examples.map((text) => button(text, () => issue(text), isFree)), typed);
 }
 
@@ -116,11 +116,26 @@ function drawLogs({ logs, features }, now) {
     : lines.map(({ at, node, text }) => line(seconds(at), [html("b", {}, node), ` ${text}`]))));
 }
 
+// Protocols do not declare whether their clients obey `through`, so this goes by the messages that they send.
+function serverChoiceNotice({ client, operation, through, contacted, completed }, now) {
+  const nodes = contacted.filter(({ at }) => at <= now).map(({ node }) => node);
+  const isUnsent = nodes.length === 0 && completed !== null && completed <= now;
+  if (!isUnsent && nodes.every((node) => node === through)) return "";
+  return `You chose only ${through} for "${operation}", but ${client} contacted ${nodes.join(", ") || "no server"}.`;
+}
+
+function drawServerChoice({ operations }, now) {
+  const latest = operations.findLast(({ through, invoked }) => through && invoked <= now);
+  const textContent = latest ? serverChoiceNotice(latest, now) : "";
+  Object.assign(byId("server-choice"), { textContent, hidden: !textContent });
+}
+
 function drawPanels(machines) {
   const { frame, now } = player;
   drawSelection(machines);
   drawChecks(frame);
   drawLogs(frame, now);
+  drawServerChoice(frame, now);
   byId("untraced").hidden = !frame.features.untraced;
   byId("setup").elements.workload.parentElement.hidden = !frame.features.workload;
   update(byId("states"), [...machines.values()], () => [...machines.values()].map(stateLines));
