@@ -25,6 +25,7 @@ function controls(page) {
   const settled = async () => {
     await page.waitForSelector("#playground[aria-busy=false]");
     assert.equal(await page.textContent("#problem"), "");
+    assert.ok(await page.isHidden("#diverged"), "the past is unchanged");
   };
   return {
     text: (selector) => page.locator(selector).first().textContent(),
@@ -94,6 +95,16 @@ async function injectFaults(page) {
   await press("+100 ms");
   await press("◂ Back");
   assert.ok(parseFloat(await text("#clock")) < before + 0.1);
+}
+
+// Another seed stands in for a program that has changed.
+async function reportChangedPast(page) {
+  const { click, press } = controls(page);
+  await click("#node-n3");
+  await page.route("**/frame", (route) => route.continue({ postData: { ...route.request().postDataJSON(), seed: "2" } }), { times: 1 });
+  await page.getByRole("button", { name: "Crash" }).click();
+  await page.waitForSelector("#diverged");
+  await press("Start over");
 }
 
 async function reportIgnoredServer(page) {
@@ -181,7 +192,7 @@ async function withServer(args, tests) {
 }
 
 sim("run", "scenarios/raft/vote_without_log_check.yaml", "--set", "expect=pass", "--seeds", "3");
-await withServer([], [driveToStaleRead, injectFaults, reportIgnoredServer, arrangeGroups, browseCampaign]);
+await withServer([], [driveToStaleRead, injectFaults, reportChangedPast, reportIgnoredServer, arrangeGroups, browseCampaign]);
 // This comes last, because its "SKIPPED: " would make CTest ignore a later failure.
 const probe = spawnSync("tests/can_trace", { stdio: "inherit" });
 assert.ifError(probe.error);

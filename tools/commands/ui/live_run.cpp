@@ -10,6 +10,7 @@ namespace ordeal::tools {
 namespace {
 
 constexpr sim::Duration kRememberedTime = std::chrono::seconds(1);
+constexpr sim::Duration kDigestInterval = std::chrono::milliseconds(50);
 // A property records when it was violated, but not when it was first checked, so that is sampled.
 constexpr sim::Duration kPropertySampleInterval = std::chrono::milliseconds(10);
 
@@ -73,6 +74,7 @@ LiveRun::LiveRun(Scenario scenario)
   options_.has_timed_phases = false;
   options_.on_event = [this](std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames) {
     recorder_.add(index, event);
+    add_to_digest(event);
   };
   options_.on_world = [this](sim::World* world) {
     if (world != nullptr) recorder_.observe(*world);
@@ -116,7 +118,7 @@ std::optional<Scenario> LiveRun::advance(sim::Duration begin, sim::Duration unti
   return next;
 }
 
-Json LiveRun::frame(sim::Duration begin, sim::Duration now) {
+Json LiveRun::frame(sim::Duration begin, sim::Duration now, sim::Duration until) {
   sim::World& world = run_->world();
   FrameRecorder stretch = recorder_;
   stretch.forget_before(origin_ + begin);
@@ -128,9 +130,30 @@ Json LiveRun::frame(sim::Duration begin, sim::Duration now) {
     if (is_server || (name.size() > 1 && name[0] == 'c' && name[1] >= '1' && name[1] <= '9'))
       frame["nodes"].push_back({{"name", name}, {"group", group}, {"is_client", !is_server}});
   }
+  frame["digests"] = digests(std::max(begin - kRememberedTime, sim::Duration{}), until);
   frame["checks"] = checks_at(origin_ + now);
   if (end_reason_ && world.now() <= origin_ + now) frame["ended"] = *end_reason_;
   return frame;
+}
+
+// The digest of the trace would not do: dropping a message in flight changes it retroactively.
+void LiveRun::add_to_digest(const sim::TraceEvent& event) {
+  if (event.kind != sim::EventKind::send && event.kind != sim::EventKind::emit) return;
+  while (origin_ + (std::ssize(digests_) - 1) * kDigestInterval <= event.time)
+    digests_.push_back(digests_.back());
+  std::uint64_t& digest = digests_.back();
+  digest = sim::fold(digest, static_cast<std::uint64_t>(event.time.time_since_epoch().count()));
+  digest = sim::fold(sim::fold(digest, event.node.value), event.payload.content_hash());
+}
+
+Json LiveRun::digests(sim::Duration begin, sim::Duration until) const {
+  Json list = Json::array();
+  for (auto i = begin / kDigestInterval; i <= until / kDigestInterval; ++i) {
+    const std::size_t index = std::min(static_cast<std::size_t>(i), digests_.size() - 1);
+    list.push_back(
+        {i * kDigestInterval / std::chrono::microseconds(1), sim::digest_text(digests_[index])});
+  }
+  return list;
 }
 
 // A selection from the whole history would be partial, and checkers excuse some anomalies in those.

@@ -25,9 +25,11 @@ class LiveRun {
   /// - "nodes": {name, group, is_client} for each machine.
   /// - "checks": {name, group, kind, is_checked, violation} for the checkers and the properties at
   /// `now`.
+  /// - "digests": [at, digest] at fixed times from a second before `begin`. A digest covers the
+  ///   messages sent and the events emitted before `at`, including log lines.
   /// - "ended": the reason, if the run has ended by `now`.
-  /// REQUIRES: remembers(begin), and the run has been advanced to `now`.
-  Json frame(sim::Duration begin, sim::Duration now);
+  /// REQUIRES: remembers(begin), and the run has been advanced to `until`.
+  Json frame(sim::Duration begin, sim::Duration now, sim::Duration until);
   /// Returns the number of the latest attempt at Generator::setup_operation().
   int setup_attempt() const { return std::max(unrecorded_operations_, 1); }
 
@@ -39,6 +41,8 @@ class LiveRun {
   };
 
   void add_properties(const protocols::Properties& properties, const std::string& group);
+  void add_to_digest(const sim::TraceEvent& event);
+  Json digests(sim::Duration begin, sim::Duration until) const;
   checkers::History history_at(sim::Time now) const;
   Json checks_at(sim::Time now) const;
 
@@ -51,6 +55,7 @@ class LiveRun {
   checkers::HistoryBuilder empty_history_;  // shares its values with the run's history
   std::vector<checkers::Operation> history_events_;
   int unrecorded_operations_ = 0;
+  std::vector<std::uint64_t> digests_ = {0};  // one for each interval, up to the latest event
   sim::Overrides busy_loops_;
   std::optional<std::string> end_reason_;
   std::optional<OngoingRun> run_;

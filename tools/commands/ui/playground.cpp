@@ -182,7 +182,7 @@ Json Playground::frame(const Json& request) {
   }
   const Scenario& scenario = run_->scenario();
   const protocols::Determinism determinism = scenario.determinism();
-  Json frame = run_->frame(begin, now);
+  Json frame = run_->frame(begin, now, until);
   frame["examples"] = example_operations(*run_);
   frame["features"] = {
       {"workload", has_clients(request) && !(base_ && base_->scenario.workload.is_script_only())},

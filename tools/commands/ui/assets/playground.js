@@ -2,6 +2,7 @@
 // the browser plays and steps by itself. All times are integers, in microseconds.
 const kFrameSpan = 400000;
 const player = { now: 0, horizon: 0, frame: null, selection: null, isPlaying: false, queue: Promise.resolve() };
+const knownDigests = new Map();  // by time
 
 function scenarioRequest(now) {
   const { protocol, variant, count, seed, workload } = byId("setup").elements;
@@ -15,6 +16,12 @@ function areChecksStale(frame, now) {
   return frame.operations.some(({ completed }) => isBetween(completed)) || frame.events.some(({ at }) => isBetween(at));
 }
 
+// Shows a notice if the server has repeated the run with a different result.
+function compareDigests({ digests }) {
+  if (digests.some(([at, digest]) => (knownDigests.get(at) ?? digest) !== digest)) byId("diverged").hidden = false;
+  for (const [at, digest] of digests) knownDigests.set(at, digest);
+}
+
 // Shows the instant `now`, fetching a new frame if necessary.
 async function seek(now, isFrameValid = true) {
   const old = player.frame;
@@ -22,6 +29,7 @@ async function seek(now, isFrameValid = true) {
     const until = Math.max(now, Math.min(now + kFrameSpan, recording.nextChange(now) - 1));
     const frame = await request("frame", { ...scenarioRequest(now), until });
     for (const list of [frame.changes, frame.logs]) list.sort((a, b) => a.at - b.at);
+    compareDigests(frame);
     player.frame = { ...frame, begin: now, until };
   }
   player.now = now;
@@ -65,6 +73,7 @@ function record(edit) {
     const before = structuredClone(recording.actions);
     const at = player.now + 1;
     recording.truncate(player.now);
+    for (const time of knownDigests.keys()) if (time > player.now) knownDigests.delete(time);
     edit(at);
     try {
       await seek(at, false);
@@ -119,7 +128,8 @@ function startOver(prepare) {
     await prepare?.();
     recording.actions = [];
     Object.assign(player, { horizon: 0, frame: null, selection: null });
-    byId("saved").hidden = true;
+    knownDigests.clear();
+    byId("saved").hidden = byId("diverged").hidden = true;
     return seek(0, false);
   });
 }
