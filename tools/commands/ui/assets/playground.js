@@ -2,6 +2,7 @@
 // the browser plays and steps by itself. All times are integers, in microseconds.
 const kFrameSpan = 400000;
 const player = { now: 0, horizon: 0, frame: null, selection: null, isPlaying: false, queue: Promise.resolve() };
+const knownDigests = new Map();  // by time
 
 function scenarioRequest(now) {
   const { protocol, variant, count, seed, workload } = byId("setup").elements;
@@ -15,13 +16,20 @@ function areChecksStale(frame, now) {
   return frame.operations.some(({ completed }) => isBetween(completed)) || frame.events.some(({ at }) => isBetween(at));
 }
 
+// Shows a notice if the server has repeated the run with a different result.
+function compareDigests({ digests }) {
+  if (digests.some(([at, digest]) => (knownDigests.get(at) ?? digest) !== digest)) byId("diverged").hidden = false;
+  for (const [at, digest] of digests) knownDigests.set(at, digest);
+}
+
 // Shows the instant `now`, fetching a new frame if necessary.
 async function seek(now, isFrameValid = true) {
   const old = player.frame;
   if (!isFrameValid || !old || now < old.begin || now > old.until || areChecksStale(old, now)) {
     const until = Math.max(now, Math.min(now + kFrameSpan, recording.nextChange(now) - 1));
     const frame = await request("frame", { ...scenarioRequest(now), until });
-    frame.changes.sort((a, b) => a.at - b.at);
+    for (const list of [frame.changes, frame.logs]) list.sort((a, b) => a.at - b.at);
+    compareDigests(frame);
     player.frame = { ...frame, begin: now, until };
   }
   player.now = now;
@@ -65,6 +73,7 @@ function record(edit) {
     const before = structuredClone(recording.actions);
     const at = player.now + 1;
     recording.truncate(player.now);
+    for (const time of knownDigests.keys()) if (time > player.now) knownDigests.delete(time);
     edit(at);
     try {
       await seek(at, false);
@@ -86,10 +95,11 @@ function select(selection) {
 }
 
 const eventTimes = (frame) => [...frame.messages.flatMap(({ sent, ended }) => [sent, ended]),
-  ...frame.events.map(({ at }) => at), ...frame.operations.map(({ completed }) => completed)].filter((at) => at !== null);
+  ...[...frame.events, ...frame.logs].map(({ at }) => at), ...frame.operations.map(({ completed }) => completed)].filter((at) => at !== null);
 
 async function stepForward() {
-  const later = (frame) => eventTimes(frame).filter((at) => at > player.now);
+  const later = (frame) => eventTimes(frame).filter((at) => at > player.now && at <= frame.until);
+  if (!player.frame) await seek(player.now);
   if (later(player.frame).length === 0) await seek(Math.max(player.frame.until, player.now + 1), false);
   await seek(Math.min(...later(player.frame), player.frame.until));
 }
@@ -118,7 +128,8 @@ function startOver(prepare) {
     await prepare?.();
     recording.actions = [];
     Object.assign(player, { horizon: 0, frame: null, selection: null });
-    byId("saved").hidden = true;
+    knownDigests.clear();
+    byId("saved").hidden = byId("diverged").hidden = true;
     return seek(0, false);
   });
 }
@@ -174,5 +185,6 @@ function setUpPlayground(catalog) {
     "skip-short": () => enqueue(() => seek(player.now + 1e5)), "skip-long": () => enqueue(() => seek(player.now + 1e6)) };
   for (const [id, onclick] of Object.entries(clicks)) byId(id).onclick = onclick;
   byId("scrubber").oninput = scrub;
+  window.onresize = draw;
   onChange({ target: protocol });
 }
