@@ -12,13 +12,15 @@ namespace {
 int nonzero_first(const TextField& field) { return field.value != "0"; }
 
 TEST_CASE("an abbreviation omits type names, and then the least important fields") {
-  const std::string text = R"(Put{at: Position{term: 0, index: 7}, ttl: 0, key: "a, }"})";
+  const std::string text = R"(Put{slot: Slot{term: 0, index: 7}, ttl: 0, key: "a, }"})";
   CHECK(abbreviated(text, 80, nonzero_first) == text);
-  CHECK(abbreviated(text, 50, nonzero_first) ==
-        R"(Put{at: {term: 0, index: 7}, ttl: 0, key: "a, }"})");
-  CHECK(abbreviated(text, 40, nonzero_first) == R"(Put{at: {index: 7}, key: "a, }" …})");
-  CHECK(abbreviated("Log{all: [Entry{term: 1}, Entry{term: 0}]}", 26, nonzero_first) ==
-        "Log{all: [{term: 1} …] …}");
+  CHECK(abbreviated(text, 52, nonzero_first) ==
+        R"(Put{slot: {term: 0, index: 7}, ttl: 0, key: "a, }"})");
+  CHECK(abbreviated(text, 40, nonzero_first) == R"(Put{slot: {index: 7}, key: "a, }" …})");
+  CHECK(abbreviated("Log{entries: [Entry{term: 1}, Entry{term: 0}]}", 30, nonzero_first) ==
+        "Log{entries: [{term: 1} …] …}");
+  CHECK(abbreviated("Run{op: Delete{key: x}, ttl: 0}", 28, nonzero_first) ==
+        "Run{op: Delete{key: x} …}");
 }
 
 TEST_CASE("an abbreviation fits, whatever the brackets") {
@@ -37,7 +39,7 @@ TEST_CASE("a headline has two lines, and ends after a clause if it can") {
   CHECK(clause.rest == "four {five: six} seven eight nine");
   const Headline words = headline_of("safe: one two three four five six seven eight nine", 20);
   CHECK(words.text == "safe: one two three four five six ...");
-  CHECK(words.rest == "... seven eight nine");
+  CHECK(words.rest == "safe: one two three four five six seven eight nine");
 }
 
 }  // namespace

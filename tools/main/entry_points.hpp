@@ -10,6 +10,7 @@
 #include "protocols/built_in.hpp"
 #include "sim/log/log.hpp"
 #include "tools/analysis/export/service_spans.hpp"
+#include "tools/analysis/html/packet_labels.hpp"
 #include "tools/backends/drivers/driver.hpp"
 #include "tools/backends/drivers/store_address.hpp"
 #include "tools/backends/maelstrom/program_properties.hpp"

@@ -22,7 +22,6 @@
 #include <tuple>
 #include <utility>
 
-#include "tools/analysis/html/packet_labels.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/support/exit_code.hpp"
 #include "tools/core/support/modules.hpp"

@@ -119,15 +119,14 @@ class JepsenHistory {
   }
 
   // Jepsen numbers the successor of a process by adding the number of clients.
-  std::int64_t process_number(const Operation& operation) {
+  std::int64_t process_number(const Operation& operation) const {
     const Value name = history_.process_value(operation.process);
     if (name.is_integer()) return name.as_integer();
-    const auto [number, is_new] = numbers_.try_emplace(operation.process);
-    if (is_new) {
-      const std::int64_t client = std::stoll(client_of(history_, operation).substr(1));
-      number->second = client + ++successors_[client] * clients_;
-    }
-    return number->second;
+    const std::string client = client_of(history_, operation);
+    const std::string suffix = history_.process_text(operation.process).substr(client.size());
+    const std::int64_t predecessors =
+        suffix.ends_with('\'') ? std::ssize(suffix) : std::stol(suffix.substr(1));
+    return std::stol(client.substr(1)) + predecessors * clients_;
   }
 
   void write_event(const Operation& operation, bool is_completion, std::int64_t time_ns) {
@@ -168,8 +167,6 @@ class JepsenHistory {
 
   const History& history_;
   const std::int64_t clients_;
-  std::map<checkers::ProcessId, std::int64_t> numbers_;
-  std::map<std::int64_t, std::int64_t> successors_;  // Their count, by client.
   std::ostream& output_;
   std::vector<Act> acts_;
   std::size_t next_act_ = 0;

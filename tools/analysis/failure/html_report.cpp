@@ -178,7 +178,8 @@ class FailureAnalysis final : public RunAnalysis {
     find_waits(small, options, run, stacks_);
     DiskLosses losses = find_disk_losses(small, options, run, stacks_);
     reduce_reported_losses(small, options, run, 4 * report_loss_runs(run.record), losses);
-    const FailedRun minimal{small.scenario, run.result, run.record, events.space_time, &losses, true};
+    const FailedRun minimal{small.scenario,    run.result, run.record,
+                            events.space_time, &losses,    true};
     if (is_explainable(minimal)) input.minimal_run = &minimal;
     return write(input);
   }
@@ -199,8 +200,8 @@ std::optional<std::string> render_run_report(ReportFormat format,
                                              const ValidatedScenario& validated, std::uint64_t seed,
                                              const std::optional<Scenario>& shrunk, int processes) {
   sim::StackPool stacks(validated.scenario.stack_size);
-  const ExecuteOptions requested{
-      seed, {}, keeps_events_for_report(validated.scenario), false, true};
+  const ExecuteOptions requested{seed,  {},   false,
+                                 false, true, keeps_events_for_report(validated.scenario)};
   FinishedRun run = execute_run(validated, requested, stacks);
   find_causes(validated, requested, run, stacks);
   find_waits(validated, requested, run, stacks);
@@ -212,7 +213,9 @@ std::optional<std::string> render_run_report(ReportFormat format,
   if (format == ReportFormat::svg) return analysis.render(&run_report_svg, "", "");
   const Style plain{.color = false, .unicode = true};
   return analysis.html_report(
-      sim_command("run " + shell_quote(validated.file) + " --seed " + std::to_string(seed)),
+      validated.file.empty()
+          ? ""
+          : sim_command("run " + shell_quote(validated.file) + " --seed " + std::to_string(seed)),
       run_report({plain, validated.scenario, run.result, run.record, {}, {}, ""}));
 }
 

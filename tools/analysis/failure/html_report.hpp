@@ -16,6 +16,7 @@ enum class ReportFormat : std::uint8_t { html, svg };
 /// `shrunk` is the result of an earlier `sim shrink`, if any. External programs are too slow to be
 /// shrunk here, so without it their report explains the original run. Other failures are shrunk
 /// with `processes` worker processes. There is no SVG diagram without a violation or a crash.
+/// If `validated.file` is empty, the report has no command that repeats the run.
 std::optional<std::string> render_run_report(ReportFormat format,
                                              const ValidatedScenario& validated, std::uint64_t seed,
                                              const std::optional<Scenario>& shrunk = {},

@@ -21,7 +21,8 @@ struct TextPart {
   static std::string plain(std::string_view& text, std::string_view stops) {
     std::size_t end = 0;
     for (bool is_quoted = false; end < text.size(); ++end) {
-      if (text[end] == '"' && (end == 0 || text[end - 1] != '\\')) is_quoted = !is_quoted;
+      if (text[end] == '"') is_quoted = !is_quoted;
+      if (is_quoted && text[end] == '\\' && end + 1 < text.size()) ++end;
       if (is_quoted || stops.find(text[end]) == stops.npos) continue;
       const std::size_t next = text.find_first_of("[]{", end + 1);
       if (text[end] != '[' || next == text.npos || text[next] != ']') break;
@@ -63,11 +64,15 @@ struct TextPart {
     }
   }
 
-  // A struct without fields keeps its name, which is all that it says.
+  // Omits the type name in `ballot: Ballot{...}` or `entries: [Entry{...}]`, where the name of the
+  // field repeats it. Other type names may be all that distinguishes two commands.
   void omit_type_names() {
+    constexpr std::size_t kStem = 4;
     for (TextPart& part : parts) {
-      if (part.brackets == "{}" && !part.parts.front().head.empty())
-        part.head.erase(part.head.find_last_of(": ") + 1);
+      const std::size_t type = part.head.find_last_of(": ") + 1;
+      const std::string& field = brackets == "[]" ? head : part.head;
+      if (part.brackets == "{}" && field.starts_with(lower_case(part.head.substr(type, kStem))))
+        part.head.erase(type);
       part.omit_type_names();
     }
   }

@@ -17,7 +17,7 @@ struct TextField {
 /// Returns the fields in the first kilobyte of `text`. Unbalanced brackets are tolerated.
 std::vector<TextField> text_fields(const std::string& text);
 
-/// Returns `text` in at most `columns` columns. Omits the type names of nested structs, and then
+/// Returns `text` in at most `columns` columns. Omits redundant type names, and then
 /// fields in order of `importance`, the last first among equals. An ellipsis marks the omission.
 std::string abbreviated(const std::string& text, std::size_t columns,
                         const std::function<int(const TextField&)>& importance);

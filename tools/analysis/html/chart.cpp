@@ -85,11 +85,13 @@ std::string chart_markup(const Chart& chart) {
              '>' + escaped(tick.text) + "</text>";
   }
   const std::string edge = std::to_string(kChartEdge);
+  constexpr std::int64_t kMarkWidth = kChartEdge / 25;
   std::string badges;
-  std::int64_t free_from = 0;  // Marks that would overlap are moved to the right.
+  std::int64_t free_from = 0;  // Marks that would overlap are moved aside.
   for (const Tick& mark : chart.marks) {
-    const std::int64_t at = std::max(mark.at, free_from);
-    free_from = at + kChartEdge / 32;
+    const std::int64_t at = std::min(std::max(mark.at, free_from),
+                                     kChartEdge - (&chart.marks.back() - &mark) * kMarkWidth);
+    free_from = at + kMarkWidth;
     badges += "<circle cy=\"9\" r=\"9\"" + attribute("cx", share(at)) + "/><text y=\"13\"" +
               attribute("x", share(at)) + '>' + escaped(mark.text) + "</text>";
   }

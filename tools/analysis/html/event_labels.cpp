@@ -23,21 +23,17 @@ std::vector<std::string> words_in(std::string text) {
 
 bool is_digits(std::string_view text) { return text.find_first_not_of("0123456789") == text.npos; }
 
-// Returns a log line from its message on. The diagram has the time already.
-std::string log_message(const std::string& line) {
+// Returns a log line without a leading timestamp. The diagram has the time already.
+std::string without_timestamp(const std::string& line) {
   constexpr std::size_t kPrefixMax = 32;
-  for (const std::string_view key : {"\"msg\":", "\"message\":", " msg="}) {
-    if (const std::size_t at = line.find(key); at != line.npos) return line.substr(at + key.size());
-  }
-  for (std::size_t i = 2; i < kPrefixMax && i + 6 < line.size(); ++i) {
-    const bool is_time =
-        line[i] == ':' && line[i + 3] == ':' &&
-        is_digits(line.substr(i - 2, 2) + line.substr(i + 1, 2) + line.substr(i + 4, 2));
-    // Of the words that may precede a timestamp, only the names of days and months are in lower
-    // case.
-    const auto is_lower = [](char c) { return c >= 'a' && c <= 'z'; };
-    if (is_time && std::ranges::count_if(line.substr(0, i), is_lower) <= 4)
-      return line.substr(line.find(' ', i) + 1);
+  constexpr std::string_view kMonths = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec";
+  std::size_t end = 0;
+  for (const std::string& word : split_at(line, ' ')) {
+    const bool has_text =
+        std::ranges::count_if(word, is_letter) > 2 && kMonths.find(word) == kMonths.npos;
+    if (has_text || end > kPrefixMax) break;
+    end += word.size() + 1;
+    if (std::ranges::count(word, ':') >= 2 && end < line.size()) return line.substr(end);
   }
   return line;
 }
@@ -103,7 +99,7 @@ void EventLabels::follow_values(const std::string& text, std::size_t length_min)
 std::string EventLabels::full_text(const sim::TraceEvent& event) const {
   if (!event.payload) return event.label;
   if (event.payload.holds<StateReport>()) return event.payload.get<StateReport>().changes;
-  if (event.payload.holds<Log>()) return "log: " + log_message(event.payload.get<Log>().line);
+  if (event.payload.holds<Log>()) return "log: " + without_timestamp(event.payload.get<Log>().line);
   if (event.payload.holds<sim::process::ThreadPause>()) {
     const auto& pause = event.payload.get<sim::process::ThreadPause>();
     return "thread " + pause.thread + " is paused for " + latency_text(pause.length.count()) +
@@ -164,6 +160,7 @@ std::string EventLabels::of(const sim::TraceEvent& event, std::size_t columns) c
     };
     static const std::set<std::string> kEmpty = {"0",     "0s", "nil",  "null",
                                                  "false", "[]", "\"\"", "none"};
+    static const std::set<std::string> kContents = {"value", "msg", "message", "error"};
     if (is_name_of(event.node) || is_name_of(event.peer)) return 0;  // The arrow shows it.
     if (mentions(field.value, witness_values_)) return 9;
     const bool is_deep = std::ranges::count(field.path, ':') > 4;  // Its path would fill the label.
@@ -175,7 +172,7 @@ std::string EventLabels::of(const sim::TraceEvent& event, std::size_t columns) c
         title_words_.contains(name) || (!is_number && (mentions(field.value, title_words_) ||
                                                        mentions(field.value, witness_words_)));
     const int merits = !constant_fields(event).contains(field.path) +
-                       !kEmpty.contains(field.value) + is_named + (name == "value");
+                       !kEmpty.contains(field.value) + is_named + kContents.contains(name);
     return 2 * merits - (is_deep ? 4 : 0) - (is_number && field.value.size() > 9 ? 1 : 0);
   };
   const std::string label = abbreviated(text, columns, importance);

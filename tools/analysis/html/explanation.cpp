@@ -90,7 +90,8 @@ std::vector<protocols::Diagnostic> failure_diagnostics(const FailedRun& run) {
     if (is_failure_title(each.title) || each.title.starts_with(kLogTitlePrefix)) return false;
     return !is_liveness || run.scenario.traits().has_transport_events;
   });
-  std::ranges::stable_partition(shown, is_failure_title, &protocols::Diagnostic::title);
+  std::stable_partition(shown.begin(), shown.end(),
+                        [](const auto& each) { return is_failure_title(each.title); });
   shown.resize(std::min<std::size_t>(shown.size(), 2));
   return shown;
 }

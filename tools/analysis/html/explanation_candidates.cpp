@@ -5,6 +5,7 @@
 #include <set>
 
 #include "tools/analysis/html/failed_run_events.hpp"
+#include "tools/analysis/html/load_explanation.hpp"
 #include "tools/analysis/html/reason_references.hpp"
 #include "tools/analysis/html/selection.hpp"
 #include "tools/core/report/violation_context.hpp"
@@ -25,7 +26,7 @@ class CandidateSearch : FailedRunEvents {
       scope_.witness_begin =
           instant(result_.history.operation(std::ranges::min(report_->witness)).invoked_ns);
     for (std::uint32_t id = 0; id < result_.node_names.size(); ++id) {
-      if (scope_.labels.is_in_title(name({id}))) involved_.insert({id});
+      if (scope_.labels.is_in_title(name({id}))) scope_.involved.insert({id});
     }
   }
 
@@ -35,13 +36,14 @@ class CandidateSearch : FailedRunEvents {
     add_faults();
     std::ranges::move(disk_loss_rows(run_, kCause), std::back_inserter(out_.rows));
     add_operations();
-    add_roles();
     add_failure();
     if (scope_.begin == end_time_) scope_.begin = {};
-    add_state_changes();
+    add_node_rows(run_, scope_, out_, ranks_);
     for (const auto& [position, rank] : notable_events(run_, scope_).by_position)
       ranks_.add(position, rank);
-    for (const auto& [position, rank] : ranks_.by_position) {
+    std::set<std::pair<std::size_t, std::size_t>> by_rank;
+    for (const auto& [position, rank] : ranks_.by_position) by_rank.emplace(rank, position);
+    for (const auto& [rank, position] : by_rank) {
       if (is_retransmission(position) || merged_.contains(position)) continue;
       is_message(position) ? add_message(position, rank) : add_emitted(position, rank);
     }
@@ -50,11 +52,6 @@ class CandidateSearch : FailedRunEvents {
 
  private:
   static constexpr std::size_t kTooltipColumns = 400;
-
-  void rank_chain(const std::vector<std::size_t>& chain, std::size_t rank) {
-    for (std::size_t i = 0; i < chain.size(); ++i)
-      ranks_.add(chain[i], rank + i / 2 + (scope_.labels.is_opaque(event(chain[i])) ? 2 : 0));
-  }
 
   void add_faults() {
     std::vector<const sim::FaultRecord*> faults;
@@ -72,16 +69,21 @@ class CandidateSearch : FailedRunEvents {
       const auto index = static_cast<std::size_t>(faults[i] - result_.faults.data());
       const auto& summary = run_.record.faults[index];
       const bool is_spare = summary.needed == false;
+      // Of faults that may not matter, the last of each kind and those of the witness come first.
+      const bool is_early =
+          fault.ended && *fault.ended > fault.began && *fault.ended < scope_.witness_begin;
+      const std::size_t doubt = --later[fault.kind] + is_early + (is_spare ? 2 : 0);
       const std::size_t rank =
-          summary.needed == true ? kCause
-                                 : (is_spare ? kDetail : kCause) + (faults.size() - 1 - i) / 2 * 2;
+          kCause + (summary.needed == true
+                        ? 0
+                        : (faults.size() - 1 - i) / 2 * 2 + (run_.is_shrunk ? 0 : 4 * doubt));
       const bool has_ended = fault.ended && *fault.ended <= end_time_ && *fault.ended > fault.began;
       const std::string verb = fault.heal_verb.empty() ? "ended" : fault.heal_verb;
       const std::string description =
           in_milliseconds(fault.text) + (is_spare ? " (not needed)" : "");
       SequenceRow row{.kind = Kind::fault, .time = fault.began, .label = description};
       row.interval = ++intervals_;
-      involved_.insert(fault.victims.nodes.begin(), fault.victims.nodes.end());
+      scope_.involved.insert(fault.victims.nodes.begin(), fault.victims.nodes.end());
       if (fault.ended != fault.began) row.interval_lanes = fault.victims.nodes;
       out_.rows.push_back({row, position(fault.began_event, fault.began), rank,
                            "Fault at " + seconds(fault.began) + ": " + description +
@@ -119,7 +121,7 @@ class CandidateSearch : FailedRunEvents {
       if (is_before && std::ranges::find(witness, id) == witness.end()) others.push_back(id);
     }
     // An operation that ends with the failure comes first, however long ago it began.
-    std::ranges::stable_partition(others, [&](checkers::OperationId id) {
+    std::stable_partition(others.begin(), others.end(), [&](checkers::OperationId id) {
       return instant(operations[id].completed_ns) != end_time_;
     });
     if (!witness.empty() && others.size() > kOtherOperationsMax)
@@ -160,7 +162,7 @@ class CandidateSearch : FailedRunEvents {
     call.row.interval = ++intervals_;
     call.row.interval_lanes = {client};
     if (first) merge_request(call);
-    involved_.insert({client, call.row.to});
+    scope_.involved.insert({client, call.row.to});
     if (!has_ended) call.sentence = sentence;
     out_.rows.push_back(call);
     if (!has_ended) return;
@@ -181,7 +183,7 @@ class CandidateSearch : FailedRunEvents {
         reply.row.from = event(direct[0]).peer;
         reply.row.to = client;
         merged_.insert(direct[0]);
-        involved_.insert(reply.row.from);
+        scope_.involved.insert(reply.row.from);
       }
       std::vector<std::size_t> chain = deliveries_before(*last, began, true);
       // The threads of a program share one chain of causes, whichever client they serve.
@@ -189,12 +191,10 @@ class CandidateSearch : FailedRunEvents {
         const sim::NodeId party = std::max(event(i).node, event(i).peer);
         return has_packets() && is_client(party) && party != client;
       });
-      rank_chain(chain, kMessage + rank - kCulprit);
+      ranks_.add_chain(run_, scope_, chain, kMessage + rank - kCulprit);
     }
     out_.rows.push_back(reply);
   }
-
-  bool has_packets() const { return run_.scenario.traits().has_transport_events; }
 
   // Draws an invocation as the arrow of its first request, if that arrived promptly or was lost.
   // The request of a client program is quoted, because it shows how the operation was implemented.
@@ -219,86 +219,6 @@ class CandidateSearch : FailedRunEvents {
     }
   }
 
-  static std::string kind_of(const RoleChange& of) {
-    return of.role.substr(of.role.rfind('.') + 1);
-  }
-  // Returns "leader" if the run has that role, or else the role that is taken least often, apart
-  // from the initial one. In a tie the later role wins.
-  std::string leading_kind() const {
-    std::map<std::string, std::size_t> counts;
-    std::set<std::string> holders;
-    std::vector<std::string> kinds;
-    const auto& roles = result_.cluster.roles;
-    for (const RoleChange& change : roles) {
-      const std::string kind = kind_of(change);
-      // A server has no initial role: it has a role only when its log says so.
-      const bool is_initial =
-          holders.insert(change.holder()).second || kind == kind_of(roles.front());
-      if ((!is_initial || has_packets()) && counts[kind]++ == 0) kinds.insert(kinds.begin(), kind);
-    }
-    if (counts.contains("leader")) return "leader";
-    return kinds.empty() ? "" : std::ranges::min(kinds, {}, [&](auto& k) { return counts[k]; });
-  }
-
-  // Adds the changes of leadership, and records each node's last role.
-  void add_roles() {
-    const std::string leading = leading_kind();
-    std::map<std::string, ByComponent> held;          // By node.
-    std::map<std::string, std::size_t> later;         // The number of later changes, by component.
-    std::map<std::string, std::uint64_t> started_at;  // A role ends with its incarnation.
-    for (std::size_t i = 0; i <= end_; ++i) {
-      if (event(i).kind == Event::start)
-        started_at[result_.node_names[event(i).node.value]] = events_[i].index;
-    }
-    const auto& roles = result_.cluster.roles;
-    for (const RoleChange& change : roles) {
-      if (change.time <= end_time_ && kind_of(change) == leading)
-        ++elections_[component_of_role(change.role)];
-    }
-    for (auto change = roles.rbegin(); change != roles.rend(); ++change) {
-      const auto position = run_.space_time.position_of(change->event);
-      if (change->time > end_time_) continue;
-      const std::string component = component_of_role(change->role);
-      const std::string role = role_text(*change, result_.cluster.role_number);
-      // Without terms, two leaders would look alike.
-      const bool is_superseded =
-          kind_of(*change) == leading && later[component] > 0 && role == change->role;
-      if (change->event >= started_at[change->node])
-        held[change->node].try_emplace(
-            component, role + (is_superseded ? " (as of " + seconds(change->time) + ')' : ""));
-      if (kind_of(*change) != leading) continue;
-      const std::size_t age = later[component]++;
-      if (!position) continue;
-      // The only election of a component is usually part of the start-up.
-      const bool is_routine =
-          elections_[component] == 1 && !scope_.labels.is_in_title(change->node);
-      const bool is_initial = change->time < scope_.begin || is_routine;
-      const std::size_t rank = (is_initial && !component.empty() ? kDetail
-                                : is_routine                     ? kMessage + 1
-                                                                 : kContext - 1) +
-                               age;
-      out_.rows.push_back(
-          {{Kind::role, change->time, event(*position).node, sim::kNoNode, role},
-           *position,
-           rank,
-           is_routine && elections_.size() > 1 ? "" : change->node + " becomes " + role + '.',
-           is_routine});
-      if (!is_initial) rank_chain(deliveries_before(*position, scope_.begin), rank + kContext);
-    }
-    for (std::uint32_t id = 0; id < result_.node_names.size(); ++id) {
-      const std::string& node = result_.node_names[id];
-      out_.snapshots[sim::NodeId{id}] = {node, join_components(held[node], ", "), {}};
-    }
-    std::map<sim::NodeId, Event> status;
-    for (std::size_t i = 0; i <= end_; ++i) {
-      const Event kind = event(i).kind;
-      if (kind == Event::crash || kind == Event::start) status[event(i).node] = kind;
-    }
-    for (const auto& [node, kind] : status) {
-      if (kind == Event::crash) out_.snapshots[node].role = "down";
-    }
-  }
-
   void add_failure() {
     std::string sentence = shortened(run_.record.title, 500);
     for (const Precedence& edge : references_.precedences) {
@@ -316,94 +236,16 @@ class CandidateSearch : FailedRunEvents {
       }
     }
     const std::string label = run_.record.code + ' ' + run_.record.title;
-    out_.rows.push_back({{.kind = Kind::violation, .time = end_time_, .label = label},
+    // A load check covers the whole run, although the diagram ends where service degraded.
+    const sim::Time time =
+        violated_load_check(result_) != nullptr ? sim::Time{result_.simulated} : end_time_;
+    out_.rows.push_back({{.kind = Kind::violation, .time = time, .label = label},
                          events_.size(),
                          0,
                          sentence + (sentence.ends_with('.') ? "" : ".")});
     if (has_trigger_)
-      rank_chain(deliveries_before(end_, {}), has_packets() ? kMessage : kContext + 1);
-  }
-
-  // Returns a row for each change of a node's state since the first cause, and fills its snapshot.
-  std::vector<RowCandidate> state_changes_of(sim::NodeId node) {
-    std::vector<RowCandidate> changes;
-    std::vector<StateLine>& known = out_.snapshots[node].lines;
-    for (const SpaceTime::State& state : run_.space_time.states()[node.value]) {
-      if (state.index > events_[end_].index) break;
-      const std::vector<StateLine>& lines = state.lines;
-      std::erase_if(known, [&](const StateLine& old) {
-        return std::ranges::find(lines, old.name, &StateLine::name) == lines.end();
-      });
-      std::string label;
-      for (const StateLine& line : lines) {
-        const auto old = std::ranges::find(known, line.name, &StateLine::name);
-        const bool is_new = old == known.end();
-        if (!is_new && *old == line) continue;
-        // Cells that only become settled are no news.
-        if (cells_text(line) != (is_new ? "" : cells_text(*old)) && !is_background(node, line)) {
-          label += (label.empty() ? "" : "; ") + line.name + ": " + last_cells(cells_text(line));
-        }
-        if (!is_new) known.erase(old);
-        known.insert(known.begin(), line);
-      }
-      const auto position = run_.space_time.position_of(state.index);
-      if (label.empty() || !position ||
-          event(*position).time < std::max(scope_.begin, scope_.witness_begin))
-        continue;
-      changes.push_back({{Kind::state, event(*position).time, node, sim::kNoNode, label},
-                         *position,
-                         0,
-                         name(node) + " now has " + shortened(label, 100) + '.'});
-    }
-    return changes;
-  }
-  // Returns true for the state of an undisturbed auxiliary service, such as a metadata log.
-  bool is_background(sim::NodeId node, const StateLine& line) const {
-    const auto elections = elections_.find(component_of_role(line.name));
-    return !involved_.contains(node) && elections != elections_.end() &&
-           !elections->first.empty() && elections->second == 1;
-  }
-  static std::string cells_text(const StateLine& line) {
-    return line.settled + (line.settled.empty() || line.unsettled.empty() ? "" : " ") +
-           line.unsettled;
-  }
-  static std::string last_cells(const std::string& cells) {
-    constexpr std::size_t kBytesMax = 44;
-    if (cells.empty()) return "empty";
-    const std::size_t cut =
-        cells.size() <= kBytesMax ? std::string::npos : cells.find(' ', cells.size() - kBytesMax);
-    return cut == std::string::npos ? cells : "\xE2\x80\xA6" + cells.substr(cut);
-  }
-
-  // Adds the first and last state changes, each with the message that caused it.
-  void add_state_changes() {
-    std::vector<RowCandidate> changes;
-    for (std::uint32_t id = 0; id < run_.space_time.states().size(); ++id) {
-      for (RowCandidate& each : state_changes_of({id})) changes.push_back(std::move(each));
-    }
-    std::ranges::stable_sort(changes, {}, &RowCandidate::position);
-    // States that have not converged by the end of the run diverged long before.
-    const bool is_final_check = !has_trigger_ && !has_witness();
-    std::set<sim::NodeId> changed_later;
-    for (std::size_t i = changes.size(); i-- > 0;) {
-      RowCandidate& change = changes[i];
-      change.rank = kMessage + (is_final_check ? i : std::min(2 * i, changes.size() - 1 - i));
-      if (display_width(change.row.label) > 24)
-        change.row.label.insert(0, name(change.row.from) + ": ");
-      if (changed_later.insert(change.row.from).second &&
-          scope_.labels.is_in_title(name(change.row.from)))
-        change.rank = kMessage;
-      if (change.rank > kRowRankMax) continue;
-      const auto chain = deliveries_before(change.position, change.row.time - slow_);
-      if (!chain.empty() && event(chain[0]).node == change.row.from) {
-        const sim::TraceEvent& cause = event(chain[0]);
-        ranks_.add(chain[0], change.rank);
-        change.sentence = "After " +
-                          std::string(cause.payload ? cause.payload.type().name : "a message") +
-                          " from " + name(cause.peer) + ", " + change.sentence;
-      }
-      out_.rows.push_back(change);
-    }
+      ranks_.add_chain(run_, scope_, deliveries_before(end_, {}),
+                       has_packets() ? kMessage : kContext + 1);
   }
 
   // Returns true if an earlier call was given the same TCP data. Two arrows would look like a
@@ -449,10 +291,7 @@ class CandidateSearch : FailedRunEvents {
 
   ReasonReferences references_;
   EventScope scope_;
-  std::map<std::string, std::size_t> elections_;  // Their number, by component.
   std::size_t intervals_ = 0;
-  // The victims of faults, the nodes that the title names, and the parties of shown operations.
-  std::set<sim::NodeId> involved_;
   EventRanks ranks_;
   std::set<std::pair<std::uint64_t, std::uint64_t>> delivered_;  // See is_retransmission().
   std::set<std::size_t> merged_;  // Messages that are drawn as operations.
@@ -460,6 +299,14 @@ class CandidateSearch : FailedRunEvents {
 };
 
 }  // namespace
+
+void EventRanks::add_chain(const FailedRun& run, const EventScope& scope,
+                           const std::vector<std::size_t>& chain, std::size_t rank) {
+  for (std::size_t i = 0; i < chain.size(); ++i) {
+    const bool is_opaque = scope.labels.is_opaque(run.space_time.events()[chain[i]].event);
+    add(chain[i], rank + i / 2 + (is_opaque ? 2 : 0));
+  }
+}
 
 RowCandidates row_candidates(const FailedRun& run) { return CandidateSearch(run).run(); }
 

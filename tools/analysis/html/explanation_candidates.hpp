@@ -3,6 +3,7 @@
 // many as fit on a screen.
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -32,6 +33,15 @@ struct RowCandidates {
   std::size_t faults = 0;    ///< Number of faults up to the failure.
 };
 
+/// The part of a run that concerns its failure.
+struct EventScope {
+  EventLabels labels;
+  sim::Time begin;               ///< The time of the first cause.
+  sim::Time witness_begin = {};  ///< The first invocation of the witness; zero without one.
+  /// The victims of faults, the nodes that the title names, and the parties of shown operations.
+  std::set<sim::NodeId> involved = {};
+};
+
 /// The ranks of arrivals and emitted events.
 struct EventRanks {
   /// Ranks the event at `position`, unless it has a better rank.
@@ -40,15 +50,17 @@ struct EventRanks {
     std::size_t& known = by_position.try_emplace(position, rank).first->second;
     known = std::min(known, rank);
   }
+  /// Ranks a chain of deliveries, latest first, from `rank` on.
+  void add_chain(const FailedRun& run, const EventScope& scope,
+                 const std::vector<std::size_t>& chain, std::size_t rank);
+
   std::map<std::size_t, std::size_t> by_position;
 };
 
-/// The part of a run that concerns its failure.
-struct EventScope {
-  EventLabels labels;
-  sim::Time begin;               ///< The time of the first cause.
-  sim::Time witness_begin = {};  ///< The first invocation of the witness; zero without one.
-};
+/// Adds the changes of leadership and state and the snapshots to `out`, and ranks the messages that
+/// caused the changes. REQUIRES: `is_explainable(run)`.
+void add_node_rows(const FailedRun& run, const EventScope& scope, RowCandidates& out,
+                   EventRanks& ranks);
 
 /// Ranks lost and late messages, the values of the witness, rare events and log lines.
 /// REQUIRES: `is_explainable(run)`.

@@ -58,6 +58,17 @@ std::string snapshots_html(const Explanation& explanation) {
   return out + "<p class=\"scope\">Values in a dashed box can still change.</p>\n";
 }
 
+// Shortens a line, and the horizontal rules with which test runners fill it.
+std::string with_short_rules(const std::string& text) {
+  constexpr std::size_t kRuleMin = 20;
+  std::string line = shortened(text, 240);
+  for (const char stroke : {'=', '_', '-'}) {
+    for (std::size_t at = 0; (at = line.find(std::string(kRuleMin, stroke))) != line.npos;)
+      line.replace(at + 2, line.find_first_not_of(stroke, at) - at - 2, "\xE2\x80\xA6");
+  }
+  return line;
+}
+
 std::string cycle_html(const Explanation& explanation) {
   return "<h2>Dependency cycle</h2>\n" + cycle_diagram(explanation) +
          "<p class=\"scope\">Each transaction must precede the next, which overwrote its write "
@@ -87,19 +98,13 @@ std::string diagnostic_html(const protocols::Diagnostic& diagnostic) {
                          diagnostic.title.starts_with(kLogTitlePrefix) ||
                          diagnostic.title == kTwinDifferenceTitle;
   std::vector<std::string> lines = diagnostic.lines;
-  for (std::string& line : lines) {
-    for (const char* rule : {"====", "____", "----"}) {
-      for (std::size_t at = 0; (at = line.find(rule, at)) != std::string::npos;) line.erase(at, 1);
-    }
-  }
   if (std::ssize(lines) > kLinesMax + 1) {
     const auto gap = is_output ? lines.erase(lines.begin(), lines.end() - kLinesMax)
                                : lines.erase(lines.begin() + kLinesMax, lines.end());
     lines.insert(gap, '(' + counted(diagnostic.lines.size() - lines.size(), "line") + " omitted)");
   }
   return text_element("h2", "", diagnostic.title) +
-         text_element("pre", "",
-                      joined(lines, "\n", [](const auto& line) { return shortened(line, 240); }));
+         text_element("pre", "", joined(lines, "\n", with_short_rules));
 }
 
 std::string explanation_html(const Explanation& explanation, const std::string& file) {

@@ -85,11 +85,12 @@ std::vector<RowCandidate> disk_loss_rows(const FailedRun& run, std::size_t rank)
     const bool has_more = rows.empty() && shown < all.size();
     const std::string label =
         loss + (has_more ? " (and " + counted(all.size() - shown, "earlier change") + ')' : "");
-    rows.push_back({{.kind = SequenceRow::Kind::fault, .time = first.cut_at, .label = label},
-                    run.space_time.position_of(first.event).value_or(0),
-                    rank,
-                    label + ": " + missing_sync +
-                        (is_needed ? ". The failure needs this loss." : ". This may not matter.")});
+    rows.push_back(
+        {{.kind = SequenceRow::Kind::fault, .time = first.cut_at, .label = label},
+         run.space_time.position_of(first.event).value_or(0),
+         rank,
+         label + ": " + missing_sync +
+             (is_needed ? ". This loss leads to the failure." : ". This may not matter.")});
   }
   return rows;
 }

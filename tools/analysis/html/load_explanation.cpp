@@ -85,7 +85,7 @@ std::string load_explanation_html(const ChartedRun& run, const RunRecord& record
                           "Fault at " + instant_text(marks.back()) + ": " +
                               fault_description(run.result.faults[i]) + '.');
   }
-  if (!period.empty()) {
+  if (period.size() > 1 && !check.is<AmplificationCheck>()) {
     const RequestCounts counts = count_requests(period, *selection.deadline);
     steps +=
         text_element("li", "",

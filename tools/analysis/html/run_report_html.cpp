@@ -78,7 +78,7 @@ FailedRun explained_run(const RunHtmlInput& run) {
 std::string explanation_section(const RunHtmlInput& run) {
   const FailedRun explained = explained_run(run);
   const Explanation explanation = explanation_of(explained);
-  constexpr std::size_t kHeadlineColumns = 105;  // The last step has the whole title.
+  constexpr std::size_t kHeadlineColumns = 105;  // The last step has more of the title.
   std::string out =
       text_element("p", "lead", headline_of(explanation.title, kHeadlineColumns).text);
   if (explanation.cycle.empty())

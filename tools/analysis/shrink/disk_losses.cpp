@@ -7,6 +7,7 @@
 #include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/report/violation_context.hpp"
+#include "tools/core/run/program_events.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -126,10 +127,11 @@ void reduce_disk_losses(const Scenario& scenario, const protocols::ProtocolSpec&
     changed.on_event = std::bind_front(&DiskLosses::add, &occurred);
     const RunResult result = run_guarded(scenario, spec, changed);
     if (on_run) on_run();
-    return std::ranges::any_of(result.checks, [&](const CheckResult& check) {
-      return check.verdict == RunVerdict::violation && check.code == failure.code &&
-             check.name == FailureIdentity::of(failure).check;
-    });
+    const RunRecord record = record_of(scenario, result);
+    const FailureIdentity identity = FailureIdentity::of(failure);
+    // The identity has neither the number of the node nor the exit code.
+    return identity.is_reproduced_by(record) &&
+           (identity.check != kNoCrashProperty || record.title == failure.title);
   };
   losses.has_complete_budget = runs_max >= kLossRunsMax;
   losses.is_minimal = LossReducer(losses.listed, runs_max, attempt).reduce();

@@ -68,7 +68,8 @@ std::string reduction_text(const DiskLosses& losses) {
   const bool is_reduced = losses.listed.size() < losses.total;
   const std::string from = "from " + counted(losses.total, "change");
   if (losses.is_minimal)
-    return (is_reduced ? "Reduced " + from + ". " : "") + "The failure needs each loss above.";
+    return (is_reduced ? "Reduced " + from + ". " : "") +
+           "These losses suffice, and no fewer of them do.";
   return (is_reduced ? "Partly reduced " + from : "Not reduced") + ": some may not matter." +
          (losses.has_complete_budget ? "" : " `sim shrink` searches for longer.");
 }

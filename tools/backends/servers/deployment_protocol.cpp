@@ -333,7 +333,7 @@ class DeploymentProperties final : public PropertyRecorder {
   sim::World& world_;
   std::vector<sim::NodeId> servers_;
   std::shared_ptr<DeploymentState> state_;
-  const std::size_t no_crash_ = declare("no-crash", protocols::PropertyKind::always);
+  const std::size_t no_crash_ = declare(kNoCrashProperty, protocols::PropertyKind::always);
   const std::size_t servers_ready_ = declare("servers-ready", protocols::PropertyKind::eventually);
   std::vector<protocols::Diagnostic> diagnostics_;
   SupervisionCheck supervised_;

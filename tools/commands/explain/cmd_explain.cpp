@@ -84,7 +84,7 @@ class Explainer {
       : validated_(referenced.scenario),
         scenario_(validated_.scenario),
         stacks_(scenario_.stack_size),
-        requested_{referenced.seed, {}, keeps_events_for_report(scenario_), false, true},
+        requested_{referenced.seed, {}, false, false, true, keeps_events_for_report(scenario_)},
         run_(execute_run(validated_, requested_, stacks_)) {
     options_.seed = requested_.seed;
     options_.overrides = requested_.overrides = run_.result.choices.added_overrides;
@@ -204,9 +204,7 @@ Result<ExitCode> cmd_explain(const Invocation& call) {
   };
   Explainer explainer(run);
   if (Watchdog::interrupted()) return Error{exit_code(), "stopped before the run had ended"};
-  if (run.stored && run.stored->digest != explainer.record().digest)
-    call.env.err << list_item_line("warning: ",
-                                   "this run differs from the saved one; see `sim replay`");
+  warn_if_digest_differs(run, explainer.record().digest, call.env);
   if (!is_shrinkable(explainer.record())) {
     return Error{ExitCode::usage,
                  reference + " ends in " + run_verdict_text(explainer.record().verdict) +
@@ -224,7 +222,10 @@ Result<ExitCode> cmd_explain(const Invocation& call) {
   if (Watchdog::interrupted())
     print(std::string(limit.has_expired() ? "  The time is up" : "  Interrupted") +
           ": these results are partial.\n");
-  print('\n' + command_lines("  smaller  ", sim_command("shrink " + shell_quote(reference))));
+  print('\n' + command_lines(
+                   "  smaller  ",
+                   sim_command("shrink " +
+                               shell_quote(run.stored ? run.stored->folder.string() : reference))));
   if (call.has(flag::kJson)) call.env.out << json_document("sim-explain", explainer.json());
   return exit_code();
 }

@@ -121,8 +121,7 @@ HttpResponse WebApp::report(const std::string& reference) const {
     LoadedScenario loaded = load_scenario_text("scenario.yaml", text, specs_, {}, load_options_);
     if (!loaded.scenario) throw std::runtime_error(render(loaded.diagnostics.front(), false));
     const protocols::ProtocolSpec* spec = &loaded.scenario->backend->spec();
-    return *render_run_report(ReportFormat::html,
-                              {"scenario.yaml", std::move(*loaded.scenario), spec}, seed);
+    return *render_run_report(ReportFormat::html, {"", std::move(*loaded.scenario), spec}, seed);
   });
   return {200, kHtmlType, renderer.call(*yaml), kReportPolicy};
 }

@@ -22,7 +22,7 @@ Headline headline_of(const std::string& title, std::size_t columns) {
   }
   if (clause_end != 0) return {title.substr(0, clause_end - 1), title.substr(clause_end + 1)};
   if (word_end == 0) return {title, ""};
-  return {title.substr(0, word_end) + " ...", "..." + title.substr(word_end)};
+  return {title.substr(0, word_end) + " ...", title};
 }
 
 }  // namespace ordeal::tools

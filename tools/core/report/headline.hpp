@@ -11,7 +11,8 @@ struct Headline {
 };
 
 /// Returns the start of `title` that fits in two lines of `columns` columns, and the rest. Splits
-/// after a clause if there is one, and otherwise marks both parts with "...".
+/// after a clause if there is one. Otherwise the text ends in "...", and the rest is the whole
+/// title.
 Headline headline_of(const std::string& title, std::size_t columns);
 
 }  // namespace ordeal::tools

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/net/segment.hpp"
 #include "tools/core/run/check_cost.hpp"
 
 namespace ordeal::tools {
@@ -41,8 +42,14 @@ std::size_t EventReader::read_batch() {
     ++seen_;
     count_traffic(event, metered_nodes_, traffic_);
     if (options_.on_event) options_.on_event(seen_, event, {&node_names_});
-    if (options_.keep_events) events_.push_back(std::move(event));
+    if (!options_.keep_events) continue;
+    const bool sends_data =
+        event.kind == sim::EventKind::send && event.payload && event.payload.holds<sim::Segment>();
+    kept_bytes_ +=
+        sizeof(event) + (sends_data ? event.payload.get<sim::Segment>().bytes.size() : 0);
+    events_.push_back(std::move(event));
   }
+  if (kept_bytes_ > options_.kept_bytes_max) events_.clear();
   return batch_.size();
 }
 

@@ -36,6 +36,7 @@ class EventReader {
   sim::Duration batch_span_ = std::chrono::milliseconds(1);
   std::vector<sim::TraceEvent> batch_;
   std::uint64_t seen_ = 0;
+  std::uint64_t kept_bytes_ = 0;
   std::vector<sim::TraceEvent> events_;
 };
 

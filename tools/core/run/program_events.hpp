@@ -18,6 +18,9 @@ struct StateReport {
 };
 BOOST_DESCRIBE_STRUCT(StateReport, (), (changes))
 
+/// The property that no server ends unexpectedly.
+inline constexpr const char* kNoCrashProperty = "no-crash";
+
 /// The title of the diagnostic that lists the messages for which programs had no handler.
 inline constexpr const char* kUnhandledMessagesTitle = "Unhandled messages";
 /// Begins the title of a diagnostic that quotes a node's log. Its lines are wrapped only on a

@@ -74,6 +74,8 @@ struct RunOptions {
   /// A long run discards its history after this many operations, if a streaming check can replace
   /// it (see streamed_check.hpp) and none of the three outputs above is requested.
   std::uint64_t history_max = 250'000;
+  /// If the events of `keep_events` need more memory than about this, none are kept.
+  std::uint64_t kept_bytes_max = UINT64_MAX;
   RunPart part = RunPart::all;
   /// If false, the caller ends the workload and starts the final reads, through
   /// OngoingRun::workload(). For real systems, whose steps take an unknown time.

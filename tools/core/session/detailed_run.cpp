@@ -318,6 +318,17 @@ void DetailedRun::print_outcome(bool is_shown) {
   }
 }
 
+bool is_saved(const RunSession& session, const ValidatedScenario& validated,
+              const RunRecord& record) {
+  const Scenario run =
+      single_run_scenario(validated.scenario, record.seed, session.flags().overrides);
+  const Result<StoredRun> stored = read_run(run_folder(session.flags().runs_dir, run));
+  std::error_code ignored;
+  return stored.ok() && stored->digest == record.digest &&
+         stored->verdict == run_verdict_text(record.verdict) &&
+         std::filesystem::exists(stored->history_file(), ignored);
+}
+
 void save_record(RunSession& session, const ValidatedScenario& validated, const RunRecord& record,
                  const std::string& report_text) {
   if (session.flags().keep == Keep::none) return;

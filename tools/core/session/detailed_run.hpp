@@ -80,6 +80,10 @@ class DetailedRun {
   bool is_traced_ = false;                 // whether analysis_ has the data for the diagram
 };
 
+/// Returns true if this run has been saved with more than its record, and with the same outcome.
+bool is_saved(const RunSession& session, const ValidatedScenario& validated,
+              const RunRecord& record);
+
 /// Saves a run for which only a record is available, either because its process died or because a
 /// sweep in progress defers the other files.
 void save_record(RunSession& session, const ValidatedScenario& validated, const RunRecord& record,

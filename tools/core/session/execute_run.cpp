@@ -22,7 +22,8 @@ RunOptions options_of(const ExecuteOptions& requested, sim::StackPool& stacks) {
   RunOptions options;
   options.seed = requested.seed;
   options.overrides = requested.overrides;
-  options.keep_events = requested.events;
+  options.keep_events = requested.events || requested.caches_events;
+  if (requested.caches_events) options.kept_bytes_max = 32 << 20;
   options.list_decisions = requested.decisions;
   options.stacks = &stacks;
   return options;

@@ -35,7 +35,8 @@ struct ExecuteOptions {
   bool events = false;  ///< retain all trace events, for causal analysis
   /// Whether to list the run's decisions in its result.
   bool decisions = false;
-  bool is_reported = false;  ///< whether a failure will be shown, with a sanitizer's full report
+  bool is_reported = false;    ///< whether a failure will be shown, with a sanitizer's full report
+  bool caches_events = false;  ///< like `events`, unless they need more than 32 MiB
 };
 
 /// Runs the scenario once with `run_guarded()` and measures the wall-clock time. Passes each

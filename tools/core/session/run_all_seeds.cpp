@@ -136,25 +136,24 @@ class SweepRunner {
                                      : 0;
     const std::uint64_t period = uses_snapshots() ? kBranchSampleEvery : kDeterminismSampleEvery;
     const bool is_sampled = seed == seeds_.range.first + offset || sim::fold(0, seed) % period == 0;
-    const ExecuteOptions requested{seed, session_.flags().overrides,
-                                   saves_in_workers() && keeps_events_for_report(own.scenario),
-                                   false, true};
+    ExecuteOptions requested{seed, session_.flags().overrides, false, false, true};
+    requested.caches_events = saves_in_workers() && keeps_events_for_report(own.scenario);
     const auto must_save = [&](const RunRecord& record) {
-      return saves_in_workers() && is_failure(record);
+      return saves_in_workers() && is_failure(record) && !is_saved(session_, own, record);
     };
     const auto is_final = [&](const RunRecord& record) {
-      return !is_sampled && !needs_confirmation(own.scenario, record) &&
-             (requested.events || !must_save(record));
+      return !is_sampled && !needs_confirmation(own.scenario, record);
     };
     std::optional<RunRecord> branch;
     if (uses_snapshots()) {
-      // The callback runs in the process of the branch, and so leaves `confirmed_` unchanged.
       branch = execute_branch(own, requested, stacks_, branches_, [&](const FinishedRun& run) {
-        if (must_save(run.record) && is_final(run.record))
+        if (!run.result.trace.events.empty() && is_final(run.record) && must_save(run.record))
           DetailedRun(session_, own, run, stacks_).save_report();
         return summary_of(own, run.result, run.record);
       });
-      if (branch && is_final(*branch)) return *branch;
+      if (branch && is_final(*branch) && !must_save(*branch)) return *branch;
+      if (branch && branch->verdict == RunVerdict::violation)
+        confirmed_.emplace(trunk_seed(own.scenario, seed), branch->failure_name);
     }
     DetailedRun run(session_, own, execute_run(own, requested, stacks_), stacks_);
     const bool is_confirmed = branch && branch->digest == run.record().digest;
@@ -184,10 +183,10 @@ class SweepRunner {
 
   // A cause in the trunk or in its configuration makes most of its branches fail in the same way.
   // Those that are reported are repeated for the report.
-  bool needs_confirmation(const Scenario& scenario, const RunRecord& branch) {
+  bool needs_confirmation(const Scenario& scenario, const RunRecord& branch) const {
     return branch.verdict == RunVerdict::broken ||
            (branch.verdict == RunVerdict::violation &&
-            confirmed_.emplace(trunk_seed(scenario, branch.seed), branch.failure_name).second);
+            !confirmed_.contains({trunk_seed(scenario, branch.seed), branch.failure_name}));
   }
 
   RunRecord summary_of(const ValidatedScenario& own, const RunResult& result,
