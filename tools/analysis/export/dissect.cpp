@@ -97,6 +97,13 @@ class DissectedPacket {
   PacketLabel label(const std::string& payload) {
     const std::string protocol = text("_ws.col.protocol");
     if (protocol == "TCP" || protocol == "UDP") return {};
+    // The fields have neither the nulls of a reply nor the order of elements of different types.
+    const bool is_array_reply =
+        payload.starts_with('*') && text("_ws.col.info").starts_with("Response");
+    if (protocol == "RESP" && (is_array_reply || payload.find("$-1\r") != std::string::npos))
+      return {protocol, printable(payload)};
+    // Wireshark 4.4 repeats the URI in the response.
+    if (values("http.request.method").empty()) fields_.erase("http_request_uri");
     std::string summary;
     for (const DetailField& field : kDetailFields) {
       if (!values(field.name).empty()) summary += field.lead;

@@ -248,13 +248,12 @@ class CandidateSearch : FailedRunEvents {
                        has_packets() ? kMessage : kContext + 1);
   }
 
-  // Returns true if an earlier call was given the same TCP data. Two arrows would look like a
-  // retry.
+  // Returns true if an earlier call was given the same TCP data with the same fate. Two arrows
+  // would look like a retry.
   bool is_retransmission(std::size_t position) {
     const sim::Segment* segment = segment_of(event(position));
     return segment != nullptr && segment->kind == sim::SegmentKind::bytes &&
-           event(position).kind == Event::deliver &&
-           !delivered_.emplace(segment->endpoint, segment->sequence).second;
+           !drawn_.emplace(segment->endpoint, segment->sequence, event(position).kind).second;
   }
 
   void add_emitted(std::size_t position, std::size_t rank) {
@@ -293,7 +292,7 @@ class CandidateSearch : FailedRunEvents {
   EventScope scope_;
   std::size_t intervals_ = 0;
   EventRanks ranks_;
-  std::set<std::pair<std::uint64_t, std::uint64_t>> delivered_;  // See is_retransmission().
+  std::set<std::tuple<std::uint64_t, std::uint64_t, Event>> drawn_;  // See is_retransmission().
   std::set<std::size_t> merged_;  // Messages that are drawn as operations.
   RowCandidates out_;
 };

@@ -24,6 +24,7 @@ class EventSearch : FailedRunEvents {
     rank_emitted();
     rank_log();
     if (!has_witness()) rank_last_packets();
+    if (run_.is_shrunk) rank_few_messages();
     return std::move(ranks_);
   }
 
@@ -35,6 +36,14 @@ class EventSearch : FailedRunEvents {
   bool emits(std::size_t position) const {
     return event(position).kind == Event::emit && event(position).payload &&
            event(position).payload.holds<T>();
+  }
+
+  // If all messages of a counterexample are drawn, the reader can tell that one was never sent.
+  void rank_few_messages() {
+    constexpr std::size_t kFew = 16;
+    for (std::size_t i = 0; i <= end_ && messages_ <= kFew; ++i) {
+      if (is_message(i) && !is_overhead(i)) ranks_.add(i, kDetail + 1);
+    }
   }
 
   // TCP repairs a random loss.

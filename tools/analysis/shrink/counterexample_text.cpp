@@ -107,10 +107,10 @@ std::string remainder_text(const ShrinkResult& result) {
 }  // namespace
 
 std::string counterexample_text(const ShrinkResult& counterexample) {
-  return hanging("  ", counterexample_heading(counterexample) + "; " +
-                           necessity_text(counterexample) + ":") +
-         elements_text(counterexample.scenario) + remainder_text(counterexample) +
-         pause_report_text(counterexample) + losses_text(counterexample);
+  const std::string parts = elements_text(counterexample.scenario) + remainder_text(counterexample);
+  return hanging("  ", counterexample_heading(counterexample) +
+                           (parts.empty() ? "." : "; " + necessity_text(counterexample) + ':')) +
+         parts + pause_report_text(counterexample) + losses_text(counterexample);
 }
 
 std::string counterexample_heading(const ShrinkResult& counterexample) {

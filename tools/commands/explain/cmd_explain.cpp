@@ -222,10 +222,8 @@ Result<ExitCode> cmd_explain(const Invocation& call) {
   if (Watchdog::interrupted())
     print(std::string(limit.has_expired() ? "  The time is up" : "  Interrupted") +
           ": these results are partial.\n");
-  print('\n' + command_lines(
-                   "  smaller  ",
-                   sim_command("shrink " +
-                               shell_quote(run.stored ? run.stored->folder.string() : reference))));
+  print('\n' + command_lines("  smaller  ",
+                             sim_command("shrink " + shell_quote(run.permanent_name(reference)))));
   if (call.has(flag::kJson)) call.env.out << json_document("sim-explain", explainer.json());
   return exit_code();
 }

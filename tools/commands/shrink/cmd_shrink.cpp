@@ -36,7 +36,8 @@ Result<ExitCode> cmd_shrink(const Invocation& call) {
       ORDEAL_TRY(shrink_to_file(run, reference, file, flags, call.env));
   call.env.out << (call.has(flag::kJson)
                        ? json_document("sim-shrink", counterexample_json(found))
-                       : for_terminal(call.out_style(), text_of(found, reference)));
+                       : for_terminal(call.out_style(),
+                                      text_of(found, run.permanent_name(reference))));
   return interrupted_by(Watchdog::interrupted());
 }
 

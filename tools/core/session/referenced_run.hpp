@@ -19,6 +19,11 @@ struct ReferencedRun {
   /// True if a run with this name and seed is saved but its scenario differs, because the file was
   /// edited since or `--set` changed it.
   bool differs_from_saved = false;
+
+  /// Returns a name for printed commands, which unlike `typed` depends on no later run or flag.
+  std::string permanent_name(const std::string& typed) const {
+    return stored ? stored->folder.string() : typed;
+  }
 };
 
 /// Resolves `text`, which is a name and seed ("raft-partition@17"), a run directory, "@last", or a

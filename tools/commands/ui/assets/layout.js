@@ -33,7 +33,7 @@ function placeInBox(box, i) {
 }
 
 // Returns the boxes, the place of each machine by name, and the height of the stage. Each box goes
-// into the first row that has room for it, and the rows are then stretched to `width`.
+// into the first row that has space for it, and the rows are then stretched to `width`.
 function layOut(nodes, width) {
   const groups = [...Map.groupBy(nodes.filter((node) => !node.is_client), (node) => node.group)];
   const clients = nodes.filter((node) => node.is_client);
