@@ -23,7 +23,7 @@ TEST_CASE("an abbreviation omits type names, and then the least important fields
         "Run{op: Delete{key: x} …}");
 }
 
-TEST_CASE("an abbreviation fits, whatever the brackets") {
+TEST_CASE("an abbreviation fits even with unbalanced brackets") {
   constexpr std::string_view kAlphabet = "{}[]\",: a0\\";
   for (std::uint64_t seed = 0; seed < 2000; ++seed) {
     std::string text;

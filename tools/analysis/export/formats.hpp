@@ -43,11 +43,8 @@ void write_porcupine(const ExportedRun& run, std::ostream& output);
 void write_pcapng(const ExportedRun& run, std::ostream& output);
 
 /// Writes the packets that the events send as pcapng, without names or comments. Returns for each
-/// frame the index of its event. REQUIRES: is_packet() for each event.
+/// frame the index of its event. REQUIRES: each event carries a packet.
 std::vector<std::size_t> write_packets(const std::vector<sim::TraceEvent>& sent,
                                        std::ostream& output);
-
-/// Returns true if the event carries a TCP segment or a UDP datagram.
-bool is_packet(const sim::TraceEvent& event);
 
 }  // namespace ordeal::tools

@@ -10,6 +10,7 @@
 #include "sim/net/segment.hpp"
 #include "sim/process/ip_address.hpp"
 #include "tools/analysis/export/formats.hpp"
+#include "tools/analysis/html/packet_labels.hpp"
 #include "tools/core/support/numbers.hpp"
 
 namespace ordeal::tools {
@@ -167,7 +168,7 @@ std::map<std::uint64_t, CapturedPacket> capture(const ExportedRun& run) {
     using enum sim::EventKind;
     if (event.kind == fault)
       faults.push_back("fault at " + instant_text(event.time) + ": " + event.label);
-    if (!is_packet(event)) return;
+    if (segment_of(event) == nullptr) return;
     if (event.kind == send) packets[index] = {event, std::exchange(faults, {})};
     const auto found = packets.find(event.cause);
     if (found == packets.end() || (event.kind != deliver && event.kind != drop)) return;
@@ -182,10 +183,6 @@ std::map<std::uint64_t, CapturedPacket> capture(const ExportedRun& run) {
 }
 
 }  // namespace
-
-bool is_packet(const sim::TraceEvent& event) {
-  return event.payload && event.payload.holds<Segment>();
-}
 
 void write_pcapng(const ExportedRun& run, std::ostream& output) {
   constexpr int kComment = 1;

@@ -93,10 +93,8 @@ class FailureAnalysis final : public RunAnalysis {
   void explain() override {
     find_causes(validated_, requested_, run_, stacks_);
     find_waits(validated_, requested_, run_, stacks_);
-    find_losses();
+    losses_ = find_disk_losses(validated_, requested_, run_, stacks_);
   }
-
-  void find_losses() { losses_ = find_disk_losses(validated_, requested_, run_, stacks_); }
 
   void reduce_losses() override {
     reduce_reported_losses(validated_, requested_, run_, report_loss_runs(run_.record), losses_);
@@ -203,11 +201,9 @@ std::optional<std::string> render_run_report(ReportFormat format,
   const ExecuteOptions requested{seed,  {},   false,
                                  false, true, keeps_events_for_report(validated.scenario)};
   FinishedRun run = execute_run(validated, requested, stacks);
-  find_causes(validated, requested, run, stacks);
-  find_waits(validated, requested, run, stacks);
-  classify_histories(validated, run);
   FailureAnalysis analysis(validated, requested, run, stacks);
-  analysis.find_losses();
+  analysis.explain();
+  classify_histories(validated, run);
   analysis.reduce_losses();
   analysis.find_need(shrunk, processes);
   if (format == ReportFormat::svg) return analysis.render(&run_report_svg, "", "");

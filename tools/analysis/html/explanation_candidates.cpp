@@ -69,7 +69,7 @@ class CandidateSearch : FailedRunEvents {
       const auto index = static_cast<std::size_t>(faults[i] - result_.faults.data());
       const auto& summary = run_.record.faults[index];
       const bool is_spare = summary.needed == false;
-      // Of faults that may not matter, the last of each kind and those of the witness come first.
+      // Unless it is needed, a fault ranks lower if its kind recurs or it precedes the witness.
       const bool is_early =
           fault.ended && *fault.ended > fault.began && *fault.ended < scope_.witness_begin;
       const std::size_t doubt = --later[fault.kind] + is_early + (is_spare ? 2 : 0);

@@ -38,7 +38,7 @@ class EventSearch : FailedRunEvents {
            event(position).payload.holds<T>();
   }
 
-  // If all messages of a counterexample are drawn, the reader can tell that one was never sent.
+  // Ranks all messages of a small counterexample, so that a missing message is evident.
   void rank_few_messages() {
     constexpr std::size_t kFew = 16;
     for (std::size_t i = 0; i <= end_ && messages_ <= kFew; ++i) {

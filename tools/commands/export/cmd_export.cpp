@@ -1,4 +1,5 @@
 #include "tools/analysis/export/formats.hpp"
+#include "tools/analysis/html/packet_labels.hpp"
 #include "tools/commands/reference/read_reference.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/scenario/fields.hpp"
@@ -63,7 +64,9 @@ Result<ExitCode> cmd_export(const Invocation& call) {
   sim::StackPool stacks(validated.scenario.stack_size);
   const ExecuteOptions requested{run.seed, {}, false, false};
   bool has_packets = false;
-  const auto observe = [&](auto, const auto& event, auto) { has_packets |= is_packet(event); };
+  const auto observe = [&](auto, const auto& event, auto) {
+    has_packets |= segment_of(event) != nullptr;
+  };
   // A run whose events are observed keeps its history, however long it is.
   const RunResult result = execute_run(validated, requested, stacks, observe).result;
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);

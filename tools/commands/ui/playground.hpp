@@ -38,7 +38,7 @@ class Playground {
   /// Returns a protocol's description, default size and variants, or nullopt if it is unknown.
   std::optional<Json> describe(const std::string& protocol) const;
   /// Returns the state at `now`, the checks up to then, and everything that happens until `until`.
-  /// See LiveRun::frame(). Also has "examples" of operations, and "features", which tells the
+  /// See LiveRun::frame(). Also has "examples" of operations, and "features", which lists the
   /// controls that apply to these nodes.
   Json frame(const Json& request);
   /// Writes the scenario to a new file in `folder`, with the `expect` that it meets. Returns its

@@ -4,8 +4,8 @@ const kRowHeight = 60;
 const kBoxGap = 8;
 const kRingNodesMax = 9;
 
-// Returns the least size of a group's box. Servers form a ring, so that their links can be told
-// apart. Clients, and groups for which a ring is too small or too wide, form a grid.
+// Returns the least size of a group's box. Servers form a ring, so that their links do not
+// overlap. Clients, and groups for which a ring is too small or too wide, form a grid.
 function measureBox(name, nodes, stageWidth, isOnlyGroup) {
   const nodeWidth = Math.max(44, ...nodes.map((node) => 18 + 8 * node.name.length));
   const cell = nodes[0].is_client ? nodeWidth + 16 : Math.max(nodeWidth + 24, 96);
