@@ -20,12 +20,20 @@ const RunRecord::CheckSummary* explaining_check(const RunRecord& record) {
   return check == record.checks.end() ? nullptr : &*check;
 }
 
-// Returns the first and last steps of the checker's reasoning, or an empty string if it gave none.
+// Returns the checker's reasoning, or an empty string if it gave none. A step may refer to the
+// previous one, so long reasoning is cut at its end.
 std::string why_text(const RunRecord& record) {
   const RunRecord::CheckSummary* check = explaining_check(record);
   if (check == nullptr) return "";
-  const std::string last = sentence(check->reasons.back());
-  return check->reasons.size() == 1 ? last : sentence(check->reasons.front()) + ' ' + last;
+  constexpr std::size_t kBytesMax = 300;
+  std::string text = sentence(check->reasons.front());
+  for (std::size_t i = 1; i < check->reasons.size(); ++i) {
+    const std::size_t left = check->reasons.size() - i;
+    if (left > 1 && text.size() + check->reasons[i].size() > kBytesMax)
+      return text + " (" + counted(left, "more step") + " in the text report.)";
+    text += ' ' + sentence(check->reasons[i]);
+  }
+  return text;
 }
 
 std::string needed_text(const RunRecord& record) {

@@ -1,6 +1,7 @@
 #include "tools/analysis/shrink/disk_losses.hpp"
 
 #include <algorithm>
+#include <set>
 #include <tuple>
 
 #include "tools/analysis/shrink/failure_cause.hpp"
@@ -36,10 +37,23 @@ bool is_among(const std::vector<DiskLoss>& losses, const DiskLoss& loss) {
   return std::ranges::count(losses, identity(loss), identity) != 0;
 }
 
+// Returns the operations of the witness that were invoked before `time`.
+std::set<std::string> witness_before(const RunRecord& record, sim::Time time) {
+  std::set<std::string> operations;
+  const auto check = std::ranges::find(record.checks, record.code, &RunRecord::CheckSummary::code);
+  if (check == record.checks.end()) return operations;
+  for (const RunRecord::OperationSummary& each : check->witness) {
+    if (each.invoked_ns < time.time_since_epoch().count()) operations.insert(each.operation);
+  }
+  return operations;
+}
+
 class LossReducer {
  public:
   // Repeats the run with only the given losses, and returns true if it fails in the same way.
-  using Attempt = std::function<bool(const std::vector<DiskLoss>&, DiskLosses& occurred)>;
+  // `cut_at` is the first power cut that now keeps more.
+  using Attempt =
+      std::function<bool(const std::vector<DiskLoss>&, sim::Time cut_at, DiskLosses& occurred)>;
 
   LossReducer(std::vector<DiskLoss>& listed, std::uint64_t runs_max, Attempt attempt)
       : listed_(listed), runs_left_(runs_max), attempt_(std::move(attempt)) {}
@@ -85,9 +99,10 @@ class LossReducer {
     std::vector<DiskLoss> rest = listed_;
     rest.erase(rest.begin() + first, rest.begin() + first + count);
     DiskLosses occurred;
-    const bool fails = attempt_(rest, occurred);
+    const sim::Time cut_at = listed_.begin()[first].cut_at;
+    const bool fails = attempt_(rest, cut_at, occurred);
     const bool is_shifted = std::ranges::any_of(rest, [&](const DiskLoss& loss) {
-      return loss.cut_at > listed_.begin()[first].cut_at && !is_among(occurred.listed, loss);
+      return loss.cut_at > cut_at && !is_among(occurred.listed, loss);
     });
     shifted_ += is_shifted;
     if (!fails || is_shifted || Watchdog::interrupted() != 0) return false;
@@ -121,7 +136,8 @@ void DiskLosses::end_at_violation(const RunResult& result) {
 void reduce_disk_losses(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                         const RunOptions& options, const RunRecord& failure, std::uint64_t runs_max,
                         DiskLosses& losses, const std::function<void()>& on_run) {
-  const auto attempt = [&](const std::vector<DiskLoss>& rest, DiskLosses& occurred) {
+  const auto attempt = [&](const std::vector<DiskLoss>& rest, sim::Time cut_at,
+                           DiskLosses& occurred) {
     RunOptions changed = options;
     lose_only(rest, scenario, changed.overrides);
     changed.on_event = std::bind_front(&DiskLosses::add, &occurred);
@@ -129,6 +145,11 @@ void reduce_disk_losses(const Scenario& scenario, const protocols::ProtocolSpec&
     if (on_run) on_run();
     const RunRecord record = record_of(scenario, result);
     const FailureIdentity identity = FailureIdentity::of(failure);
+    // Each acknowledged write that is lost violates the same check, but the report shows one. Later
+    // operations are not compared, because their timing depends on the recovery.
+    if (!rest.empty() &&
+        !std::ranges::includes(witness_before(record, cut_at), witness_before(failure, cut_at)))
+      return false;
     // The identity has neither the number of the node nor the exit code.
     return identity.is_reproduced_by(record) &&
            (identity.check != kNoCrashProperty || record.title == failure.title);
