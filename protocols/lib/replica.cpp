@@ -176,6 +176,11 @@ Result<sim::Payload> AnyReplica::propose_in(Epoch epoch, sim::Payload request,
 
 // The state machine
 
+static void notify_state_changed(sim::Node& node) {
+  const StateChanged event;
+  node.world().notify_event_watchers(sim::payload_type<StateChanged>, &event, node);
+}
+
 sim::Payload AnyReplica::apply(Index index, const sim::Payload& command) {
   const Request& request = command.get<Request>();
   applied_ = index;
@@ -205,6 +210,7 @@ sim::Payload AnyReplica::apply(Index index, const sim::Payload& command) {
     session.command_type = type;
     session.reply = reply;
   }
+  notify_state_changed(node_);
   return reply;
 }
 
@@ -237,6 +243,7 @@ void AnyReplica::restore(std::string_view snapshot) {
   }
   sim::require(is_valid && decode_state(snapshot), "a state machine's snapshot must be decodable");
   end_epoch();
+  notify_state_changed(node_);
 }
 
 void AnyReplica::encode(std::string& out, const sim::Payload& command) const {

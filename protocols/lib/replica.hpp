@@ -310,6 +310,11 @@ class Replica final : public AnyReplica {
   Machine machine_;
 };
 
+/// Passed to World::watch() callbacks after a replica has executed a command or restored a
+/// snapshot, so that diagrams miss no change. It is not recorded in the trace.
+struct StateChanged {};
+BOOST_DESCRIBE_STRUCT(StateChanged, (), ())
+
 /// Returns the replica of `Machine` on a node or component, or null while there is none. Intended
 /// for properties and diagrams.
 template <class Machine>

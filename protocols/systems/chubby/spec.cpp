@@ -104,12 +104,10 @@ std::vector<StateRow> state_of(const DatabaseState& state) {
 
 // Reports the files and locks of each replica, and the session of each client.
 void watch_states(sim::World& world, const StateCallback& report_state) {
-  const auto report_replica = [report_state](const auto&, sim::Node& node) {
+  world.watch<rsm::StateChanged>([report_state](const auto&, sim::Node& node) {
     if (const auto* replica = rsm::replica_on<Database>(node))
       report_state(node, state_of(replica->machine().state));
-  };
-  world.watch<FileChanged>(report_replica);
-  world.watch<LockChanged>(report_replica);
+  });
   world.watch<SessionChanged>([report_state](const SessionChanged& view, sim::Node& client) {
     report_state(
         client,

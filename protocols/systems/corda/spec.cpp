@@ -92,10 +92,11 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
       row.cells.push_back(state.owner + '=' + std::to_string(state.amount));
     report_state(node, {row});
   });
-  world.watch<Decided>([report_state](const Decided&, sim::Node& node) {
+  world.watch<rsm::StateChanged>([report_state](const auto&, sim::Node& node) {
+    const auto* notary = rsm::replica_on<Notary>(node);
+    if (notary == nullptr) return;
     StateRow row{"consumed", {}};
-    for (const auto& [ref, consumer] : rsm::replica_on<Notary>(node)->machine().state.consumed)
-      row.cells.push_back(ref);
+    for (const auto& [ref, consumer] : notary->machine().state.consumed) row.cells.push_back(ref);
     report_state(node, {row});
   });
 }

@@ -115,7 +115,7 @@ CommandStatus run_command(const Cluster& cluster, sim::Node& admin, const Comman
 // Reports a member's readable revisions, its leases and the values of its first keys.
 void watch_states(sim::World& world, const StateCallback& report_state) {
   constexpr std::uint64_t kKeysShown = 6;
-  const auto report = [report_state](const auto&, sim::Node& node) {
+  world.watch<rsm::StateChanged>([report_state](const auto&, sim::Node& node) {
     const rsm::Replica<Store>* replica = rsm::replica_on<Store>(node);
     if (replica == nullptr) return;
     const Store& store = replica->machine();
@@ -129,11 +129,7 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
          store.range({.keys = KeyRange::with_prefix(""), .limit = kKeysShown}).kvs)
       rows.push_back({kv.key, {kv.value + '@' + std::to_string(kv.mod_revision)}});
     report_state(node, rows);
-  };
-  world.watch<RevisionApplied>(report);
-  world.watch<HistoryCompacted>(report);
-  world.watch<LeaseGranted>(report);
-  world.watch<LeaseEnded>(report);
+  });
 }
 
 }  // namespace

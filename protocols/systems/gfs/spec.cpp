@@ -127,7 +127,7 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
   };
   world.watch<Edit>(report_replicas);
   world.watch<ReplicasLoaded>(report_replicas);
-  world.watch<ChunkChanged>([report_state](const ChunkChanged&, sim::Node& node) {
+  world.watch<rsm::StateChanged>([report_state](const auto&, sim::Node& node) {
     const auto* log = rsm::replica_on<Metadata>(node);
     if (log == nullptr) return;
     std::vector<StateRow> rows;

@@ -120,16 +120,12 @@ std::vector<StateRow> state_of(const ShardMap& map) {
 }
 
 void watch_states(sim::World& world, const StateCallback& report_state) {
-  const auto report = [report_state](const auto&, sim::Node& node) {
+  world.watch<rsm::StateChanged>([report_state](const auto&, sim::Node& node) {
     if (const auto* shard = rsm::replica_on<Shard>(node))
       report_state(node, state_of(shard->machine()));
     if (const auto* directory = rsm::replica_on<Directory>(node))
       report_state(node, state_of(directory->machine().state));
-  };
-  world.watch<Prepared>(report);
-  world.watch<Ended>(report);
-  world.watch<MoveAdvanced>(report);
-  world.watch<MapChanged>(report);
+  });
 }
 
 void add_names(ProtocolSpec& spec) {

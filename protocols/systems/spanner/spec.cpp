@@ -148,11 +148,8 @@ void report_store(const sim::Node& node, const StateCallback& report_state) {
 }
 
 void watch_states(sim::World& world, const StateCallback& report_state) {
-  const auto report = [report_state](const auto&, sim::Node& node) {
-    report_store(node, report_state);
-  };
-  world.watch<PrepareApplied>(report);
-  world.watch<OutcomeApplied>(report);
+  world.watch<rsm::StateChanged>(
+      [report_state](const auto&, sim::Node& node) { report_store(node, report_state); });
 }
 
 void add_vocabulary(ProtocolSpec& spec) {
