@@ -6,6 +6,7 @@
 #include <charconv>
 #include <fstream>
 #include <nlohmann/json.hpp>
+#include <span>
 
 #include "tools/analysis/export/formats.hpp"
 #include "tools/analysis/html/packet_labels.hpp"
@@ -48,7 +49,10 @@ const DetailField kDetailFields[] = {{"http.request.method"},
                                      {"http.response.phrase"},
                                      {"http.file_data", true},
                                      {"http2.headers.path"},
+                                     {"http2.headers.status"},
                                      {"grpc.message_data", true},
+                                     {"protobuf.field.value.uint32"},
+                                     {"protobuf.field.value.uint64"},
                                      {"resp.string"},
                                      {"resp.error"},
                                      {"resp.bulk_string.value", true},
@@ -60,6 +64,22 @@ const DetailField kDetailFields[] = {{"http.request.method"},
                                      {"mysql.query"},
                                      {"mysql.row.text"},
                                      {"mysql.error.message"}};
+
+// Further fields that labels depend on.
+constexpr const char* kOtherFields[] = {
+    "frame.number",        "_ws.col.Protocol",   "_ws.col.Info",
+    "_ws.malformed",       "pgsql.type",         "http2.type",
+    "http2.header.name",   "http2.header.value", "protobuf.field.wiretype",
+    "protobuf.field.value"};
+
+// The types of message that only set up or maintain a connection. For HTTP/2 these are PRIORITY,
+// SETTINGS, PING and WINDOW_UPDATE (RFC 9113, section 6).
+constexpr std::string_view kHttp2Overhead[] = {"2", "4", "6", "8"};
+constexpr std::string_view kPostgresOverhead[] = {
+    "SSL ",      "GSS ", "Startup ",         "Authentication ",
+    "Password ", "SASL", "Parameter status", "Backend key",
+    "Ready for"};
+constexpr std::string_view kMysqlOverhead[] = {"Server Greeting", "Login Request"};
 
 // Returns the bytes of "6869" or "68:69", or `text` itself if it has another form.
 std::string from_hex(const std::string& text) {
@@ -104,7 +124,9 @@ class DissectedPacket {
       return {protocol, printable(payload)};
     // Wireshark 4.4 repeats the URI in the response.
     if (values("http.request.method").empty()) fields_.erase("http_request_uri");
-    std::string summary;
+    const bool is_grpc = protocol.starts_with("GRPC") || header("grpc-status");
+    std::string summary = is_grpc ? grpc_status() : "";
+    if (is_grpc) select_grpc_fields();
     for (const DetailField& field : kDetailFields) {
       if (!values(field.name).empty()) summary += field.lead;
       for (const std::string& value : values(field.name)) {
@@ -117,16 +139,64 @@ class DissectedPacket {
     // The rest of a body is shown as it is.
     if (text("_ws.col.info").starts_with("Continuation")) return {};
     if (summary.empty()) summary = text("pgsql.type");
-    return {protocol.substr(0, protocol.find('/')),
-            summary.empty() ? text("_ws.col.info") : summary};
+    return {is_grpc ? "GRPC" : protocol.substr(0, protocol.find('/')),
+            summary.empty() ? text("_ws.col.info") : summary, is_overhead(protocol)};
   }
 
  private:
+  bool is_overhead(const std::string& protocol) {
+    const auto has_only = [&](const char* field, std::span<const std::string_view> prefixes) {
+      return std::ranges::all_of(values(field), [&](const std::string& value) {
+        return std::ranges::any_of(prefixes, [&](auto each) { return value.starts_with(each); });
+      });
+    };
+    // The HTTP status of a gRPC response is 200 even if the call fails.
+    const bool is_grpc_header =
+        header(":status") == "200" && !header("grpc-status") &&
+        header("content-type").value_or("").starts_with("application/grpc") &&
+        values("http2.type").back() == "1";
+    if (protocol == "HTTP2") return is_grpc_header || has_only("http2.type", kHttp2Overhead);
+    if (protocol == "PGSQL") return has_only("pgsql.type", kPostgresOverhead);
+    return protocol == "MySQL" && has_only("_ws.col.info", kMysqlOverhead);
+  }
+
+  // Returns the first HTTP/2 header of that name whose value is not `ignored`.
+  std::optional<std::string> header(std::string_view name, std::string_view ignored = "") {
+    const auto &names = values("http2.header.name"), &texts = values("http2.header.value");
+    for (std::size_t i = 0; i < std::min(names.size(), texts.size()); ++i) {
+      if (names[i] == name && texts[i] != ignored) return texts[i];
+    }
+    return std::nullopt;
+  }
+
+  // Returns an empty string unless the packet ends a call. A failed call takes precedence.
+  std::string grpc_status() {
+    const auto error = header("grpc-status", "0"), message = header("grpc-message");
+    if (!error) return header("grpc-status") ? "OK" : "";
+    return "error " + *error + (message ? ": " + *message : "");
+  }
+
+  // Replaces a protobuf message by its strings, so that its integers do not appear as letters.
+  void select_grpc_fields() {
+    fields_.erase("http2_headers_status");
+    const auto &types = values("protobuf.field.wiretype"), &all = values("protobuf.field.value");
+    if (all.empty() || types.size() != all.size()) return;
+    std::vector<std::string>& strings = fields_["grpc_message_data"] = {};
+    for (std::size_t i = 0; i < all.size(); ++i) {
+      if (types[i] == "2" && all[i] != "<MISSING>") strings.push_back(all[i]);
+    }
+  }
+
+  // Returns text as it is, and the strings of binary data with a dot for each gap.
   static std::string printable(std::string bytes) {
-    if (is_binary(bytes))
-      std::ranges::replace_if(
-          bytes, [](char c) { return c < ' ' || c > '~'; }, '.');
-    return bytes;
+    if (!is_binary(bytes)) return bytes;
+    std::ranges::replace_if(
+        bytes, [](char c) { return c < ' ' || c > '~'; }, '\n');
+    std::vector<std::string> strings = split_at(bytes, '\n');
+    std::erase_if(strings, [](const std::string& each) {
+      return std::ranges::none_of(each, [](char c) { return is_word_character(c, ""); });
+    });
+    return strings.empty() ? "." : '.' + joined(strings, ".");
   }
 
   std::map<std::string, std::vector<std::string>> fields_;
@@ -138,9 +208,7 @@ bool run_tshark(const std::string& capture, const std::string& output) {
   // The capture has no acknowledgments, and the body of a streaming response never ends.
   for (const std::string preference : {"tcp.analyze_sequence_numbers", "http.desegment_body"})
     options.argv.insert(options.argv.end(), {"-o", preference + ":FALSE"});
-  for (const char* field :
-       {"frame.number", "_ws.col.Protocol", "_ws.col.Info", "_ws.malformed", "pgsql.type"})
-    options.argv.insert(options.argv.end(), {"-e", field});
+  for (const char* field : kOtherFields) options.argv.insert(options.argv.end(), {"-e", field});
   for (const DetailField& field : kDetailFields)
     options.argv.insert(options.argv.end(), {"-e", field.name});
   const Descriptor null(::open("/dev/null", O_RDWR | O_CLOEXEC));
@@ -168,7 +236,7 @@ void join_http_bodies(const std::vector<sim::TraceEvent>& sent, std::vector<Pack
     if (header == nullptr || !labels[i].protocol.empty() || is_binary(segment.bytes)) continue;
     header->summary += ' ' + segment.bytes;
     labels[i] = *header;
-    header->is_continued = true;
+    header->is_overhead = true;
   }
 }
 

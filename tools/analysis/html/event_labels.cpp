@@ -11,7 +11,6 @@
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
-namespace {
 
 std::vector<std::string> words_in(std::string text) {
   std::ranges::replace_if(
@@ -20,6 +19,8 @@ std::vector<std::string> words_in(std::string text) {
   std::erase(words, "");
   return words;
 }
+
+namespace {
 
 bool is_digits(std::string_view text) { return text.find_first_not_of("0123456789") == text.npos; }
 

@@ -10,6 +10,9 @@
 
 namespace ordeal::tools {
 
+/// Returns the runs of letters, digits, underscores and hyphens in `text`.
+std::vector<std::string> words_in(std::string text);
+
 class EventLabels {
  public:
   /// The width of a label in the wide diagram.
@@ -20,6 +23,8 @@ class EventLabels {
 
   /// Returns the label in at most `columns` columns.
   std::string of(const sim::TraceEvent& event, std::size_t columns = kColumns) const;
+  /// Returns the label before it is abbreviated.
+  std::string full_text(const sim::TraceEvent& event) const;
   /// Returns the longest value of the witness that occurs in the event, or an empty string. These
   /// are the arguments of its operations, or the numbers and identifiers in a program's failure
   /// message, if they are too long to occur by chance.
@@ -31,7 +36,6 @@ class EventLabels {
 
  private:
   void follow_values(const std::string& text, std::size_t length_min);
-  std::string full_text(const sim::TraceEvent& event) const;
   const std::set<std::string>& constant_fields(const sim::TraceEvent& event) const;
 
   const FailedRun& run_;

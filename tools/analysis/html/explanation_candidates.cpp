@@ -256,6 +256,19 @@ class CandidateSearch : FailedRunEvents {
            !drawn_.emplace(segment->endpoint, segment->sequence, event(position).kind).second;
   }
 
+  // Returns the time at which a copy of a lost TCP segment arrives, if that precedes the failure.
+  std::optional<sim::Time> retransmitted_at(std::size_t position) const {
+    const sim::Segment* lost = segment_of(event(position));
+    if (lost == nullptr || lost->kind == sim::SegmentKind::datagram) return std::nullopt;
+    for (std::size_t i = 0; i <= end_; ++i) {
+      const sim::Segment* copy = event(i).kind == Event::deliver ? segment_of(event(i)) : nullptr;
+      if (copy != nullptr && copy->endpoint == lost->endpoint && copy->kind == lost->kind &&
+          copy->sequence == lost->sequence)
+        return event(i).time;
+    }
+    return std::nullopt;
+  }
+
   void add_emitted(std::size_t position, std::size_t rank) {
     const sim::TraceEvent& each = event(position);
     const bool is_log = each.payload && each.payload.holds<Log>();
@@ -277,7 +290,8 @@ class CandidateSearch : FailedRunEvents {
     row.time = std::min(row.time, end_time_);
     std::string fate = " arrives.";
     if (row.is_lost) {
-      fate = " is lost.";
+      const auto arrival = retransmitted_at(position);
+      fate = arrival ? " is lost; another copy arrives at " + seconds(*arrival) + '.' : " is lost.";
     } else if (delay_of(position) > slow_) {
       row.label = "sent at " + seconds(event(*sent).time) + ": ";
       row.label += scope_.labels.of(message, EventLabels::kColumns - row.label.size());

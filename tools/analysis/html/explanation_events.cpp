@@ -4,6 +4,7 @@
 #include <set>
 #include <tuple>
 
+#include "checkers/history/describe.hpp"
 #include "sim/process/thread_events.hpp"
 #include "tools/analysis/html/explanation_candidates.hpp"
 #include "tools/analysis/html/failed_run_events.hpp"
@@ -21,6 +22,7 @@ class EventSearch : FailedRunEvents {
   EventRanks run() && {
     rank_lost_and_late();
     if (!result_.history.operations().empty()) rank_witness_values();
+    if (has_witness() && has_packets()) rank_races();
     rank_emitted();
     rank_log();
     if (!has_witness()) rank_last_packets();
@@ -52,8 +54,8 @@ class EventSearch : FailedRunEvents {
            segment_of(each)->kind != sim::SegmentKind::datagram;
   }
 
-  // Ranks the first lost or late message of each type on each link. A lost SYN counts only if
-  // the two nodes lost no data.
+  // Ranks the first lost or late message of each type on each link. A lost SYN or control frame
+  // counts only if the two nodes lost no data.
   void rank_lost_and_late() {
     std::set<std::tuple<sim::NodeId, sim::NodeId, std::string_view, Event>> seen;
     std::set<std::pair<sim::NodeId, sim::NodeId>> links;
@@ -63,7 +65,9 @@ class EventSearch : FailedRunEvents {
         if (each.time < scope_.begin || !is_message(i) || is_overhead(i) != wants_overhead)
           continue;
         if (each.kind != Event::drop && (wants_overhead || delay_of(i) <= slow_)) continue;
-        if (wants_overhead && segment_of(each)->kind != sim::SegmentKind::syn) continue;
+        if (wants_overhead && segment_of(each)->kind != sim::SegmentKind::syn &&
+            segment_of(each)->bytes.empty())
+          continue;
         if (is_other_request(i) || is_retransmitted(each)) continue;
         if (!links.insert(std::minmax(each.peer, each.node)).second && wants_overhead) continue;
         if (!seen.emplace(each.peer, each.node, type_of(i), each.kind).second) continue;
@@ -110,6 +114,60 @@ class EventSearch : FailedRunEvents {
       if (!value.empty() && seen.emplace(value, each.peer, each.node, each.kind).second)
         ranks_.add(i, each.kind == Event::drop ? kContext : kContext + 1 + counts[value]++ / 3);
     }
+  }
+
+  // An operation of a client program may consist of several requests. If operations of the witness
+  // overlap, the order of the requests for their common keys shows the race.
+  void rank_races() {
+    constexpr std::size_t kWitnessMax = 8;
+    if (report_->witness.size() > kWitnessMax) return;
+    const checkers::History& history = result_.history;
+    const auto words_of = [&](const checkers::Operation& each) {
+      return words_in(checkers::operation_text(history, each) + ' ' +
+                      history.value_text(each.output));
+    };
+    for (const checkers::OperationId id : report_->witness) {
+      const checkers::Operation& own = history.operation(id);
+      const auto words = words_of(own);
+      std::set<std::string> common;
+      for (const checkers::OperationId other_id : report_->witness) {
+        const checkers::Operation& other = history.operation(other_id);
+        if (other_id == id || end_of(other) <= instant(own.invoked_ns) ||
+            end_of(own) <= instant(other.invoked_ns))
+          continue;
+        for (const std::string& word : words_of(other)) {
+          if (std::ranges::count(words, word) != 0) common.insert(word);
+        }
+      }
+      if (!common.empty()) rank_requests(own, common);
+    }
+  }
+
+  // Ranks the requests that contain one of `words` with their responses, and the last request,
+  // which commits a transaction.
+  void rank_requests(const checkers::Operation& operation, const std::set<std::string>& words) {
+    const std::string client = client_of(result_.history, operation);
+    std::optional<std::size_t> last;
+    std::size_t count = 0;
+    const std::size_t end = last_until(end_of(operation));
+    for (std::size_t i = last_until(instant(operation.invoked_ns)) + 1; i <= end; ++i) {
+      if (!is_message(i) || segment_of(event(i)) == nullptr || is_overhead(i) ||
+          is_retransmitted(event(i)) || name(event(i).peer) != client ||
+          scope_.labels.is_opaque(event(i)))
+        continue;
+      last = i;
+      const auto is_wanted = [&](const std::string& word) { return words.contains(word); };
+      if (std::ranges::none_of(words_in(scope_.labels.full_text(event(i))), is_wanted)) continue;
+      const std::size_t rank = kContext + count++ / 4;
+      ranks_.add(i, rank);
+      if (const auto response = response_to(i)) ranks_.add(*response, rank + 1);
+    }
+    if (last) ranks_.add(*last, kContext);
+  }
+
+  sim::Time end_of(const checkers::Operation& operation) const {
+    return operation.is_pending() ? end_time_
+                                  : std::min(end_time_, instant(operation.completed_ns));
   }
 
   // Ranks the events whose type is rare in the run, or on a node that the failure names.
@@ -166,8 +224,7 @@ class EventSearch : FailedRunEvents {
   bool is_during_witness(sim::Time time, sim::NodeId client = sim::kNoNode) const {
     return has_witness() && std::ranges::any_of(report_->witness, [&](checkers::OperationId id) {
              const checkers::Operation& operation = result_.history.operation(id);
-             return instant(operation.invoked_ns) <= time &&
-                    (operation.is_pending() || time <= instant(operation.completed_ns)) &&
+             return instant(operation.invoked_ns) <= time && time <= end_of(operation) &&
                     (client == sim::kNoNode ||
                      client_of(result_.history, operation) == name(client));
            });
@@ -195,6 +252,8 @@ class EventSearch : FailedRunEvents {
         continue;
       ++counts[packets.emplace_back(i, scope_.labels.of(event(i))).second];
     }
+    if (!packets.empty() && event(packets[0].first).time + slow_ >= end_time_)
+      ranks_.add(packets[0].first, kContext + 1);
     std::size_t later = 0, related = 0;
     for (const auto& [position, label] : packets) {
       if (!scope_.labels.witness_value_in(event(position)).empty()) {

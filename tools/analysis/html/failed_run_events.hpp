@@ -61,12 +61,12 @@ class FailedRunEvents {
     return (end.kind == Event::deliver || end.kind == Event::drop) && end.node != end.peer &&
            end.peer != sim::kNoNode && end.node != sim::kNoNode;
   }
-  // Returns true for a packet that opens or closes a connection, or has only the header of a
-  // message.
+  // Returns true for a packet that opens, maintains or closes a connection, or has only the header
+  // of a message.
   bool is_overhead(std::size_t position) const {
     const sim::Segment* segment = segment_of(event(position));
     if (segment == nullptr || segment->kind == sim::SegmentKind::reset) return false;
-    return segment->bytes.empty() || run_.space_time.packets().is_continued(*segment);
+    return segment->bytes.empty() || run_.space_time.packets().is_overhead(*segment);
   }
 
   // The explanation ends at the focus point, or when the last operation of the witness returns.

@@ -49,9 +49,9 @@ void PacketLabels::decode() {
   sent_.clear();
 }
 
-bool PacketLabels::is_continued(const sim::Segment& segment) const {
+bool PacketLabels::is_overhead(const sim::Segment& segment) const {
   const auto found = labels_.find(key_of(segment));
-  return found != labels_.end() && found->second.is_continued;
+  return found != labels_.end() && found->second.is_overhead;
 }
 
 PacketLabel PacketLabels::of(const sim::Segment& segment) const {

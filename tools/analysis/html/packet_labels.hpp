@@ -16,9 +16,11 @@
 namespace ordeal::tools {
 
 struct PacketLabel {
-  std::string protocol;       ///< E.g. "PGSQL"; empty if the packet was not decoded.
-  std::string summary;        ///< E.g. "select 1".
-  bool is_continued = false;  ///< The next packet has the body of this message, and the same label.
+  std::string protocol;  ///< E.g. "PGSQL"; empty if the packet was not decoded.
+  std::string summary;   ///< E.g. "select 1".
+  /// The packet only sets up or maintains a connection, or the next packet has the body of this
+  /// message and the same label.
+  bool is_overhead = false;
 };
 
 /// Runs tshark and returns a label for each of the events, which send data on connections from
@@ -49,8 +51,8 @@ class PacketLabels {
 
   /// Returns the label, whose summary is printable, and empty if the payload has no text.
   PacketLabel of(const sim::Segment& segment) const;
-  /// See PacketLabel::is_continued.
-  bool is_continued(const sim::Segment& segment) const;
+  /// See PacketLabel::is_overhead.
+  bool is_overhead(const sim::Segment& segment) const;
 
  private:
   // The endpoint, sequence number and hash of the data, which a retransmission repeats.

@@ -32,10 +32,11 @@ std::string facts_of(const RunHtmlInput& run) {
   std::vector<std::string> facts = {simulated_text(run.record.simulated_ns) + " simulated",
                                     counted(run.record.operations, "operation"),
                                     counted(run.record.faults.size(), "fault")};
+  const std::string events = counted(run.result.trace.event_count, "event");
   facts.push_back(drawn.kept() == drawn.all()
-                      ? counted(drawn.all(), "event")
-                      : "the diagram shows the " + grouped(drawn.kept()) + " of " +
-                            counted(drawn.all(), "event") + " around the point of interest");
+                      ? events
+                      : "the diagram shows the " + grouped(drawn.kept()) + " of " + events +
+                            " around the point of interest");
   facts.push_back("trace " + short_digest(run.record.digest));
   return facts_paragraph(facts);
 }
@@ -88,7 +89,7 @@ std::string explanation_section(const RunHtmlInput& run) {
     out += "<span>" + counterexample_heading(*run.counterexample) + "</span> ";
   }
   out += "<a href=\"#original\">" + std::string(run.minimal_run ? "Original" : "Complete") +
-         " run (" + counted(run.space_time.all(), "event") + ")</a> " +
+         " run (" + counted(run.result.trace.event_count, "event") + ")</a> " +
          text_element("code", "command", run.replay) + "</div>\n";
   if (violated_load_check(run.result) != nullptr)
     return out + load_explanation_html({"", run.scenario, run.result, run.counts}, run.record);
