@@ -3,7 +3,7 @@
 namespace ordeal::checkers {
 
 std::string seconds_text(std::int64_t nanoseconds) {
-  const std::int64_t milliseconds = nanoseconds / 1'000'000 + (nanoseconds % 1'000'000 >= 500'000);
+  const std::int64_t milliseconds = nanoseconds / 1'000'000;
   std::string decimals = std::to_string(milliseconds % 1000);
   decimals.insert(0, 3 - decimals.size(), '0');
   return std::to_string(milliseconds / 1000) + '.' + decimals;

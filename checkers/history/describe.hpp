@@ -11,7 +11,7 @@ namespace ordeal::checkers {
 // functions, so an operation is named the same everywhere. They use neither locales nor floating
 // point.
 
-/// Formats a time as seconds with three decimals, rounding half up: 12004200000 -> "12.004".
+/// Formats a time as seconds with three decimals, truncated as in traces: 12004700000 -> "12.004".
 /// REQUIRES: nanoseconds >= 0.
 std::string seconds_text(std::int64_t nanoseconds);
 /// Returns true if the history has times and they are large enough to be worth displaying at

@@ -85,7 +85,7 @@ TEST_CASE("operations are formatted as in the report") {
   CHECK(described(3) == "read x | unknown");
   CHECK(history.process_text(history.operation(2).process) == "c3");
   CHECK(seconds_text(12'004'200'000) == "12.004");
-  CHECK(seconds_text(999'500'000) == "1.000");
+  CHECK(seconds_text(999'500'000) == "0.999");
   CHECK(seconds_text(0) == "0.000");
   CHECK(count_text(1, "read") == "1 read");
   CHECK(count_text(0, "read") == "0 reads");
