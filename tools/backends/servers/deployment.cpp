@@ -165,6 +165,26 @@ std::string expand_placeholders(const std::string& text, const std::vector<NodeG
   return expanded;
 }
 
+std::string escape_other_braces(const std::string& text,
+                                const std::function<void(const std::string&)>& expand) {
+  std::string escaped;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    try {
+      const std::size_t end =
+          escaped.ends_with('$') ? std::string::npos : placeholder_end(text, at);
+      const std::string part = text.substr(at, end == std::string::npos ? 1 : end + 1 - at);
+      if (end != std::string::npos) expand(part);
+      const bool is_doubled =
+          end != std::string::npos && escaped.ends_with('{') && text[end + 1] == '}';
+      escaped += is_doubled ? '{' + part + '}' : part;
+      at += part.size() - 1;
+    } catch (const std::invalid_argument&) {
+      escaped += "{lbrace}";
+    }
+  }
+  return escaped;
+}
+
 const std::map<std::string, int>& stop_signals() {
   static const std::map<std::string, int> signals = {
       {"SIGHUP", SIGHUP},   {"SIGINT", SIGINT},   {"SIGQUIT", SIGQUIT},  {"SIGTERM", SIGTERM},

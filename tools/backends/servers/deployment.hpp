@@ -2,6 +2,7 @@
 // Describes a cluster of unmodified servers: the node groups of a scenario and its client program.
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -216,6 +217,11 @@ struct PlaceholderScope {
 /// placeholder, if one is unknown.
 std::string expand_placeholders(const std::string& text, const std::vector<NodeGroup>& groups,
                                 const PlaceholderScope& scope);
+
+/// Returns `text` escaped so that expand_placeholders() replaces the placeholders that `expand`
+/// accepts and changes nothing else, not even "{{name}}". `expand` throws as that function does.
+std::string escape_other_braces(const std::string& text,
+                                const std::function<void(const std::string&)>& expand);
 
 /// Returns the signals that `stop_signal` may name, with their numbers.
 const std::map<std::string, int>& stop_signals();

@@ -174,6 +174,8 @@ class ServerBackend final : public NodeBackend {
                        sim::process::Command& command) const override {
     const auto state = DeploymentState::of(cluster);
     state->host(node);
+    for (std::string& argument : command.arguments)
+      argument = escape_other_braces(argument, [&](auto& text) { state->expand(node, text); });
     command = state->command(node, command.arguments);
   }
 
