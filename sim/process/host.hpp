@@ -131,9 +131,10 @@ struct HostOptions {
 
 /// A frame of a thread's stack.
 struct Frame {
-  std::string function;  ///< Empty if there is no symbol.
-  std::string site;      ///< See ThreadPause::site.
-  std::string line;      ///< E.g. "server.c:12". Empty without debugging information.
+  std::string function;              ///< Empty if there is no symbol.
+  std::string site;                  ///< See ThreadPause::site.
+  std::string line;                  ///< E.g. "server.c:12". Empty without debugging information.
+  bool has_omitted_callers = false;  ///< The stack is cut short after this frame.
 };
 
 /// The thread at which a process crashed.

@@ -4,6 +4,7 @@
 
 #include <cstring>
 #include <future>
+#include <sstream>
 
 #include "sim/process/code_file.hpp"
 #include "sim/process/process_code.hpp"
@@ -15,24 +16,30 @@ namespace {
 constexpr Dwfl_Callbacks kFileCallbacks = {nullptr, ::dwfl_build_id_find_debuginfo, nullptr,
                                            nullptr};
 
-// The argument of each callback is the Tracee.
+// The argument of each callback.
+struct Origin {
+  Tracee& tracee;
+  user_regs_struct registers;
+};
+
 constexpr Dwfl_Thread_Callbacks kThreadCallbacks = {
-    .next_thread = [](Dwfl*, void* tracee, void** thread) -> pid_t {
-      return std::exchange(*thread, tracee) == nullptr ? static_cast<Tracee*>(tracee)->id() : 0;
+    .next_thread = [](Dwfl*, void* origin, void** thread) -> pid_t {
+      return std::exchange(*thread, origin) == nullptr ? static_cast<Origin*>(origin)->tracee.id()
+                                                       : 0;
     },
     .get_thread = nullptr,
     .memory_read =
-        [](Dwfl*, Dwarf_Addr address, Dwarf_Word* out, void* tracee) {
+        [](Dwfl*, Dwarf_Addr address, Dwarf_Word* out, void* origin) {
           try {
-            *out = static_cast<Tracee*>(tracee)->get<Dwarf_Word>(address);
+            *out = static_cast<Origin*>(origin)->tracee.get<Dwarf_Word>(address);
             return true;
           } catch (const BadAddress&) {
             return false;
           }
         },
     .set_initial_registers =
-        [](Dwfl_Thread* thread, void* tracee) {
-          const user_regs_struct& r = static_cast<Tracee*>(tracee)->registers();
+        [](Dwfl_Thread* thread, void* origin) {
+          const user_regs_struct& r = static_cast<Origin*>(origin)->registers;
           // System V ABI for x86-64, figure 3.36.
           const Dwarf_Word values[] = {r.rax, r.rdx, r.rcx, r.rbx, r.rsi, r.rdi, r.rbp, r.rsp, r.r8,
                                        r.r9,  r.r10, r.r11, r.r12, r.r13, r.r14, r.r15, r.rip};
@@ -70,7 +77,7 @@ std::string source_line(Dwfl* session, Address address) {
 
 // Returns the address and the source line of the innermost `count` frames.
 std::vector<std::pair<Address, std::string>> unwind(
-    Tracee& thread, const std::vector<ProcessCode::Mapping>& mappings, std::size_t count) {
+    Origin origin, const std::vector<ProcessCode::Mapping>& mappings, std::size_t count) {
   const std::unique_ptr<Dwfl, void (*)(Dwfl*)> session(::dwfl_begin(&kFileCallbacks), ::dwfl_end);
   for (const ProcessCode::Mapping& each : mappings) {
     ::dwfl_report_elf(session.get(), each.file->name().c_str(), each.path.c_str(), -1, each.bias,
@@ -78,23 +85,49 @@ std::vector<std::pair<Address, std::string>> unwind(
   }
   ::dwfl_report_end(session.get(), nullptr, nullptr);
   FrameAddresses addresses{count};
-  if (::dwfl_attach_state(session.get(), nullptr, thread.id(), &kThreadCallbacks, &thread))
-    ::dwfl_getthread_frames(session.get(), thread.id(), add_frame, &addresses);
+  if (::dwfl_attach_state(session.get(), nullptr, origin.tracee.id(), &kThreadCallbacks, &origin))
+    ::dwfl_getthread_frames(session.get(), origin.tracee.id(), add_frame, &addresses);
   std::vector<std::pair<Address, std::string>> frames;
   for (const Address address : addresses.found)
     frames.emplace_back(address, source_line(session.get(), address));
   return frames;
 }
 
+// After a call through an invalid pointer, the fault is at the instruction pointer itself, and the
+// return address is on top of the stack. Then moves `origin` into that call and returns true.
+bool undo_invalid_call(Origin& origin) {
+  user_regs_struct& registers = origin.registers;
+  const siginfo_t fault = origin.tracee.signal_details();
+  if (fault.si_signo != SIGSEGV || reinterpret_cast<Address>(fault.si_addr) != registers.rip)
+    return false;
+  try {
+    registers.rip = origin.tracee.get<Address>(registers.rsp) - 1;
+  } catch (const BadAddress&) {
+    return false;
+  }
+  registers.rsp += sizeof(Address);
+  return true;
+}
+
 }  // namespace
 
 // libdw needs a larger stack than a fiber has.
 std::vector<Frame> ProcessCode::stack_of(Tracee& thread, std::size_t count) const {
-  const auto work = [&] { return unwind(thread, mappings_, count); };
+  Origin origin{thread, thread.registers()};
   std::vector<Frame> frames;
+  const Address current = origin.registers.rip;
+  if (mapping_at(current) == nullptr && undo_invalid_call(origin))
+    frames.push_back(
+        {"an invalid address", (std::ostringstream() << "0x" << std::hex << current).str(), ""});
+  const auto work = [&, left = count + 1 - frames.size()] {
+    return unwind(origin, mappings_, left);
+  };
   auto unwound = std::async(std::launch::async, work);  // tidy-ok: nothing else runs meanwhile
   for (const auto& [address, line] : unwound.get()) {
-    if (mapping_at(address) == nullptr) break;
+    if (frames.size() == count || mapping_at(address) == nullptr) {
+      if (!frames.empty()) frames.back().has_omitted_callers = true;
+      break;
+    }
     frames.push_back({function_at(address), name_of(address), line});
   }
   return frames;

@@ -36,6 +36,8 @@ std::optional<protocols::Diagnostic> take_crash_stack(sim::Node& node) {
       kStackTitlePrefix + ("thread " + crash->thread) + " of " + node.name() + " at its crash", {}};
   add_frames(crash->stack, stack.lines);
   for (std::string& line : stack.lines) line.erase(0, 2);
+  if (crash->stack.back().has_omitted_callers)
+    stack.lines.emplace_back("(more frames are not shown; see `sim replay --gdb`)");
   return stack;
 }
 
