@@ -63,7 +63,7 @@ class OperationTraces {
     if (event.payload && event.payload.holds<Invoked>()) return begin(index, event);
     if (event.payload && event.payload.holds<Completed>()) {
       const Completed& completed = event.payload.get<Completed>();
-      return end(is_open_loop_ ? completed.process : event.node.value, event.time,
+      return end(is_open_loop_ ? completed.process.number : event.node.value, event.time,
                  completed.ending);
     }
     const auto cause = led_to_.find(event.cause);
@@ -108,7 +108,7 @@ class OperationTraces {
                     {"kind", SpanKind::client},
                     {"attributes", Json::array({attribute("operation", operation)})}};
     const std::int64_t client =
-        is_open_loop_ ? event.payload.get<Invoked>().process : event.node.value;
+        is_open_loop_ ? event.payload.get<Invoked>().process.number : event.node.value;
     open_[client] = {{std::move(span)}, {}};
     if (!is_open_loop_) return;
     led_to_.erase(event.cause);  // The rest of this step belongs to the new operation.

@@ -198,12 +198,12 @@ class Machine {
     };
     if (event.payload.holds<Invoked>()) {
       const Invoked& invoked = event.payload.get<Invoked>();
-      add_slice('b', invoked.process, invoked.operation);
+      add_slice('b', invoked.process.number, invoked.operation);
       return true;
     }
     if (!event.payload.holds<Completed>()) return false;
     const Completed& completed = event.payload.get<Completed>();
-    add_slice('e', completed.process, completed.ending);
+    add_slice('e', completed.process.number, completed.ending);
     return true;
   }
 

@@ -123,7 +123,8 @@ Status read_view_options(const Invocation& call, TraceViewOptions& requested, si
   ORDEAL_TRY(conflict_with_syscalls(call));
   ORDEAL_TRY(conflict_with_at(call, requested.format));
   requested.is_causal = call.has(flag::kCausal);
-  requested.nodes = split(call.values(flag::kNode));
+  for (const std::string& name : split(call.values(flag::kNode)))
+    requested.nodes.push_back(node_of_process(name));
   ORDEAL_TRY(read_kinds(call, requested));
   return read_event_numbers(call, requested);
 }

@@ -151,9 +151,9 @@ void WorkloadDriver::resume(std::size_t client) {
 Outcome WorkloadDriver::perform_unrecorded(const Operation& operation) {
   Process& first = processes_.front();
   first.busy = true;
-  first.machine->emit(Invoked{first.number, generator_->text(operation)});
+  first.machine->emit(Invoked{first.id, generator_->text(operation)});
   Outcome outcome = first.client->perform(operation);
-  first.machine->emit(Completed{first.number, outcome_text(outcome)});
+  first.machine->emit(Completed{first.id, outcome_text(outcome)});
   first.busy = false;
   return outcome;
 }
@@ -282,7 +282,7 @@ RequestLog WorkloadDriver::take_request_log() {
 }
 
 void WorkloadDriver::record_invocation(Process& process, const Operation& operation) {
-  process.machine->emit(Invoked{process.number, generator_->text(operation)});
+  process.machine->emit(Invoked{process.id, generator_->text(operation)});
   checkers::Invocation invocation = generator_->invocation(history_, operation);
   invocation.time_ns = world_.now().time_since_epoch().count();
   invocation.process = process.name;
@@ -302,7 +302,7 @@ void WorkloadDriver::record_invocation(Process& process, const Operation& operat
 
 void WorkloadDriver::record_completion(Process& process, const Operation& operation,
                                        const Outcome& outcome) {
-  process.machine->emit(Completed{process.number, outcome_text(outcome)});
+  process.machine->emit(Completed{process.id, outcome_text(outcome)});
   checkers::CompletionEvent conclusion;
   conclusion.time_ns = world_.now().time_since_epoch().count();
   conclusion.process = process.name;
@@ -323,8 +323,9 @@ void WorkloadDriver::record_completion(Process& process, const Operation& operat
 // indeterminate operation of the old process may still be executing.
 void WorkloadDriver::renew(Process& process) {
   const std::int64_t session = pools_[process.home].sessions++;
-  process.number = session * std::ssize(pools_) + static_cast<std::int64_t>(process.home) + 1;
-  process.name = session == 0 ? checkers::Value::integer(process.number)
+  process.id = {session * std::ssize(pools_) + static_cast<std::int64_t>(process.home) + 1,
+                process.machine->id(), static_cast<std::uint32_t>(session)};
+  process.name = session == 0 ? checkers::Value::integer(process.id.number)
                               : history_.values().string(checkers::extra_process_name(
                                     process.machine->name(), static_cast<std::uint64_t>(session)));
   generator_->on_new_process(process.index);
@@ -336,7 +337,7 @@ void WorkloadDriver::renew(Process& process) {
     process.waits_since = world_.now();
   };
   process.client =
-      spec_.client(cluster_, *process.machine, static_cast<int>(process.number),
+      spec_.client(cluster_, *process.machine, static_cast<int>(process.id.number),
                    {process.timeout, scenario_.clients.retries, on_blocked, has_text_values_});
 }
 

@@ -24,16 +24,33 @@
 
 namespace ordeal::tools {
 
+/// Identifies a process of a client in trace events. It prints as in reports, e.g. as c1', and only
+/// its number is part of the digest.
+struct ClientProcessId {
+  std::int64_t number = 0;  ///< Jepsen's process id.
+  sim::NodeId node;
+  std::uint32_t session = 0;  ///< The number of earlier processes of the node.
+
+  bool operator==(const ClientProcessId&) const = default;
+  friend void add_to_hash(sim::Hasher& hasher, const ClientProcessId& id) {
+    sim::add_to_hash(hasher, id.number);
+  }
+  friend void add_to_text(std::string& out, const ClientProcessId& id, sim::NodeNames names) {
+    sim::add_identifier(out, checkers::extra_process_name(names.of(id.node), id.session), names);
+  }
+};
+BOOST_DESCRIBE_STRUCT(ClientProcessId, (), (number, node, session))
+
 /// Trace event: a process invoked an operation. Included in the digest.
 struct Invoked {
-  std::int64_t process = 0;
+  ClientProcessId process;
   std::string operation;  ///< "write x = 1203"
 };
 BOOST_DESCRIBE_STRUCT(Invoked, (), (process, operation))
 
 /// Trace event: a process completed an operation.
 struct Completed {
-  std::int64_t process = 0;
+  ClientProcessId process;
   std::string ending;  ///< "ok", "ok -> 1203", "fail: not the expected value", "info: timeout"
 };
 BOOST_DESCRIBE_STRUCT(Completed, (), (process, ending))
@@ -115,10 +132,10 @@ class WorkloadDriver {
   struct Process {
     sim::Node* machine = nullptr;
     std::unique_ptr<protocols::Client> client;
-    std::size_t index = 0;    // in `processes_`
-    std::size_t home = 0;     // the index of its client node
-    std::int64_t number = 0;  // Jepsen process id; replaced after an `info` operation
-    checkers::Value name;     // in the history; see client_of()
+    std::size_t index = 0;  // in `processes_`
+    std::size_t home = 0;   // the index of its client node
+    ClientProcessId id;     // replaced after an `info` operation
+    checkers::Value name;   // in the history; see client_of()
     std::uint64_t request_count = 0;
     sim::Duration timeout{};  // of its next session
     bool busy = false;

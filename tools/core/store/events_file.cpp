@@ -14,6 +14,12 @@ std::string exact_time_text(const std::string& line) {
   return json.is_object() && json.contains("t") ? "  at " + compact_json(json["t"]) + " ns" : "";
 }
 
+Json without_text(const std::string& line) {
+  Json event = Json::parse(line, nullptr, false);
+  if (event.is_object()) event.erase("text");
+  return event;
+}
+
 }  // namespace
 
 EventsWriter::EventsWriter(std::ostream& output, const std::string& scenario, std::uint64_t seed)
@@ -49,6 +55,9 @@ void EventsComparison::add(std::uint64_t index, const sim::TraceEvent& event,
   add_event_line(line_, index, event, names);
   const bool has_stored = static_cast<bool>(std::getline(stored_, stored_line_));
   if (has_stored && stored_line_ == line_) return;
+  // The detail of an emitted event is its hash, so its text may change between versions.
+  if (event.kind == sim::EventKind::emit && without_text(stored_line_) == without_text(line_))
+    return;
   // Do not compare failure messages: they may contain the scenario file's path, which is not part
   // of the digest.
   const bool is_failure = event.kind == sim::EventKind::failure;
