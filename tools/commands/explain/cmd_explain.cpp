@@ -203,7 +203,11 @@ Result<ExitCode> cmd_explain(const Invocation& call) {
     return signal != 0 && limit.has_expired() ? ExitCode::inconclusive : interrupted_by(signal);
   };
   Explainer explainer(run);
-  if (Watchdog::interrupted()) return Error{exit_code(), "stopped before the run had ended"};
+  if (Watchdog::interrupted()) {
+    const std::string saved =
+        run.stored ? "; its saved report is " + (run.stored->folder / "report.txt").string() : "";
+    return Error{exit_code(), "stopped before the run had ended" + saved};
+  }
   warn_if_digest_differs(run, explainer.record().digest, call.env);
   if (!is_shrinkable(explainer.record())) {
     return Error{ExitCode::usage,
@@ -222,8 +226,10 @@ Result<ExitCode> cmd_explain(const Invocation& call) {
   if (Watchdog::interrupted())
     print(std::string(limit.has_expired() ? "  The time is up" : "  Interrupted") +
           ": these results are partial.\n");
-  print('\n' + command_lines("  smaller  ",
-                             sim_command("shrink " + shell_quote(run.permanent_name(reference)))));
+  const std::string name = shell_quote(run.permanent_name(reference));
+  print('\n' + (is_load_code(explainer.record().code)
+                    ? command_lines("  chart    ", sim_command("open " + name))
+                    : command_lines("  smaller  ", sim_command("shrink " + name))));
   if (call.has(flag::kJson)) call.env.out << json_document("sim-explain", explainer.json());
   return exit_code();
 }
