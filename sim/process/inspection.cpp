@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "sim/process/path_argument.hpp"
+#include "sim/process/job_control.hpp"
 #include "sim/process/system.hpp"
 
 namespace ordeal::sim::process {
@@ -39,15 +39,21 @@ std::function<void(const ProcessEnd&)>& process_end_observer() {
   return observer;
 }
 
-void on_process_end(System& system, Thread& thread, int signal) {
+void hold_process(const ProcessEnd& end) {
+  for (Process& process : Host::of(end.node)->system().processes())
+    process.is_stopped |= process.id == end.process.id;
+}
+
+bool on_process_end(System& system, Thread& thread, int signal) {
   Process& process = thread.process;
-  if (std::exchange(process.is_ending, true)) return;
+  if (std::exchange(process.is_ending, true)) return true;
   if (signal != 0 && process.job->command.is_pausable)
     system.last_crash = {thread_text(thread),
                          process.code.stack_of(thread.tracee, kCrashFramesMax)};
-  if (!process_end_observer()) return;
+  if (!process_end_observer()) return true;
   thread.tracee.load_registers();
   process_end_observer()({system.node(), described(system, thread), signal});
+  return !hold_if_stopped(thread);
 }
 
 bool awaits_input(Host& host, JobId job) {
@@ -59,29 +65,5 @@ bool awaits_input(Host& host, JobId job) {
 }
 
 std::string root_folder(Host& host) { return host.system().sandbox().outside_path("/"); }
-
-// The node chooses the targets of links, so these are created last and nothing is written through
-// them.
-void copy_disk(Host& host, const std::string& folder) {
-  namespace fs = std::filesystem;
-  const Sandbox& sandbox = host.system().sandbox();
-  std::map<std::string, mode_t> modes;
-  sandbox.visit_stored(
-      [&](const std::string& path, const struct stat& real) { modes[path] = real.st_mode; });
-  const bool has_only_data = std::ranges::all_of(modes, [](const auto& entry) {
-    return entry.first.starts_with(std::string(kDataFolder) + '/');
-  });
-  std::vector<std::pair<std::string, fs::path>> links;
-  for (const auto& [path, mode] : modes) {
-    const fs::path copy =
-        folder / fs::path(path).lexically_relative(has_only_data ? kDataFolder : "/");
-    fs::create_directories(S_ISDIR(mode) ? copy : copy.parent_path());
-    if (S_ISLNK(mode)) links.emplace_back(sandbox.outside_path(path), copy);
-    if (!S_ISREG(mode)) continue;
-    fs::copy_file(reopening_path(open_as_owner(sandbox.outside_path(path), mode, O_RDONLY)), copy);
-    fs::permissions(copy, static_cast<fs::perms>((mode & 0755) | 0600));
-  }
-  for (const auto& [link, copy] : links) fs::copy_symlink(link, copy);
-}
 
 }  // namespace ordeal::sim::process

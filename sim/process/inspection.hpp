@@ -1,6 +1,6 @@
 #pragma once
 // Lets a command look into the processes and the disk of a node while the simulation stands still.
-// Nothing here affects the run.
+// Only hold_process() and copy_disk(), which numbers inodes, affect the rest of the run.
 
 #include <sys/types.h>
 
@@ -34,6 +34,10 @@ struct ProcessEnd {
 /// process and not to a scenario. It may call write_core_file().
 std::function<void(const ProcessEnd&)>& process_end_observer();
 
+/// Keeps the process from ending: it stays as if stopped by a signal, but its parent is not
+/// notified. REQUIRES: called by the observer, with its argument.
+void hold_process(const ProcessEnd& end);
+
 /// Returns true if a thread of the job is blocked on the job's standard input.
 bool awaits_input(Host& host, JobId job);
 
@@ -42,8 +46,11 @@ std::string root_folder(Host& host);
 
 /// Copies the node's disk into the existing `folder`, as programs see it, with unsynced changes.
 /// If all files are in /data, `folder` stands for that, and otherwise for the root. Unchanged files
-/// of an image or a project are left out. Throws std::system_error on failure.
-void copy_disk(Host& host, const std::string& folder);
+/// of an image or a project are left out. Holes and times of modification are kept, and symbolic
+/// links become relative. Returns the sorted paths of the other files that are left out: special
+/// files, links that would leave `folder`, and the scratch space. Throws std::system_error on
+/// failure.
+std::vector<std::string> copy_disk(Host& host, const std::string& folder);
 
 /// Writes the memory and the registers of `process` as an ELF core file; see core(5). The file is
 /// sparse, and leaves out code that is mapped from files. Throws std::system_error on failure.
@@ -53,6 +60,7 @@ void write_core_file(Host& host, const ListedProcess& process, const std::string
 
 struct Thread;
 /// Called before `thread` ends its process, with the signal that makes it crash, or else 0.
-void on_process_end(System& system, Thread& thread, int signal);
+/// Returns false if the observer has held the process.
+bool on_process_end(System& system, Thread& thread, int signal);
 
 }  // namespace ordeal::sim::process

@@ -188,8 +188,7 @@ bool System::handle_stop(Thread& thread, Tracee::Stop stop) {
   using enum Tracee::Stop::Kind;
   if (stop.kind == system_call) return thread.is_in_call = true;
   if (stop.kind == exit) {
-    on_process_end(*this, thread, 0);
-    remove_process(thread.process);
+    if (on_process_end(*this, thread, 0)) remove_process(thread.process);
     return false;
   }
   if (stop.signal == 0) return true;
@@ -202,7 +201,7 @@ bool System::handle_stop(Thread& thread, Tracee::Stop stop) {
     tracee.set_signal_details(corrected_signal(thread.process, tracee.signal_details()));
   thread.signal_to_deliver = stop.signal;
   if (action.handler == 0 && ExitStatus{0, stop.signal}.is_crash())
-    on_process_end(*this, thread, stop.signal);
+    return on_process_end(*this, thread, stop.signal);
   if (action.handler > kIgnoreSignal && (action.flags & SA_RESETHAND)) action = {};
   return true;
 }

@@ -3,8 +3,10 @@
 
 The shell is interactive, on a terminal, and exits at its first prompt, so a sample also includes the end of the cluster. It starts from
 the scenario file and from a saved run, whose events it compares. The baseline is `sim export --format files` of a client, which repeats
-the run up to TIME and then copies an empty disk. A sample is the task clock of all processes, and the kinds of sample alternate.
+the run up to TIME and then copies an empty disk. If TIME is "failure", the shells get no --at.
+A sample is the task clock of all processes, and the kinds of sample alternate.
 """
+import json
 import os
 import pty
 import shutil
@@ -34,7 +36,12 @@ def main(scenario, node, time, rounds=7):
                 'shell of a saved run': ['shell', '@last', '--node', node]}
     with tempfile.TemporaryDirectory() as folder:
         subprocess.run(['sim', 'run', scenario, '--seed', '1', '-q'], cwd=folder)
-        samples = [[task_clock_ms(folder, each + ['--at', time]) for each in commands.values()] for _ in range(int(rounds))]
+        with open(os.path.join(folder, 'runs/latest/run.json')) as file:
+            failure = f"{json.load(file)['before_failure_ns']}ns"
+        if time == 'failure':
+            commands['run'] += ['--at', failure]
+        at = [] if time == 'failure' else ['--at', time]
+        samples = [[task_clock_ms(folder, each + at) for each in commands.values()] for _ in range(int(rounds))]
     medians = [statistics.median(column) for column in zip(*samples)]
     for name, median in zip(commands, medians):
         print(f'{name}: {median:.0f} ms, ratio {median / medians[0]:.2f}')

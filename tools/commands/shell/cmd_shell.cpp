@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "sim/process/inspection.hpp"
+#include "tools/commands/shell/end_observer.hpp"
 #include "tools/commands/shell/stopped_run.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -25,7 +26,7 @@ class ShellSession {
       try {
         job_ = Host::of(node_)->start(command);
       } catch (const std::system_error& error) {
-        error_ = node_.name() + ' ' + error.what();
+        error_ = Error{ExitCode::not_found, node_.name() + ' ' + error.what()};
       }
     });
   }
@@ -39,7 +40,7 @@ class ShellSession {
       world.run_for(std::chrono::milliseconds(5));
       Watchdog::watch(nullptr);
       if (const int signal = Watchdog::interrupted()) return Error{interrupted_by(signal)};
-      if (error_) return Error{ExitCode::not_found, *error_};
+      if (error_) return *error_;
       if (world.failure()) return Error{ExitCode::broken, world.failure()->message};
       if (!world.is_up(node_.id()) || world.kernel().machine(node_.id()).incarnation != incarnation)
         return Error{ExitCode::broken, node_.name() + " went down at " + instant_text(world.now())};
@@ -78,11 +79,12 @@ class ShellSession {
   }
 
   // The bytes are not escaped, so that a file can be copied. A slow reader is not a stall.
-  static void print(int stream, std::string_view bytes) {
-    while (!bytes.empty() && Watchdog::interrupted() == 0) {
+  void print(int stream, std::string_view bytes) {
+    while (!bytes.empty() && !error_ && Watchdog::interrupted() == 0) {
       Watchdog::keep_alive();
       const ssize_t count = ::write(stream, bytes.data(), bytes.size());
-      if (count < 0 && errno != EINTR) return;
+      if (count < 0 && errno != EINTR)
+        error_ = Error{ExitCode::output_lost, "the output could not be written in full", "SIM002"};
       bytes.remove_prefix(static_cast<std::size_t>(std::max<ssize_t>(count, 0)));
     }
   }
@@ -90,10 +92,37 @@ class ShellSession {
   sim::Node& node_;
   sim::process::JobId job_ = 0;
   std::optional<ExitStatus> status_;
-  std::optional<std::string> error_;
+  std::optional<Error> error_;
   std::optional<sim::Time> last_input_;
   bool is_input_open_ = true;
 };
+
+// The servers go on during a session, so one that is about to crash would be gone before the first
+// command. It is therefore run up to its end and held there. Exits count only just before the
+// failure, because the helpers of a server exit all the time.
+Result<std::unique_ptr<StoppedRun>> stop_for_shell(const WatchedRun& run, const Invocation& call) {
+  constexpr sim::Duration kExitNoticeDelayMax = std::chrono::milliseconds(1);
+  const StopPoint point = ORDEAL_TRY(selected_stop_point(run, call));
+  if (!point.precedes_server_end) return StoppedRun::create(run, call, point.instant);
+  const sim::Time failure = point.instant + sim::Duration(1);
+  auto stopped = ORDEAL_TRY(
+      StoppedRun::create(run, call, std::max(failure - kEndNoticeDelayMax, sim::Time{})));
+  std::string notes;
+  const EndObserver observer([&](const sim::process::ProcessEnd& end) {
+    if (end.signal == 0 && end.node.kernel().now() < failure - kExitNoticeDelayMax) return;
+    hold_process(end);
+    notes +=
+        list_item_line("note: ", "process " + process_text(end.process) + " of " + end.node.name() +
+                                     " is held at " + instant_text(end.node.kernel().now()) +
+                                     process_end_text(end.signal)) +
+        "      It does not respond. To query it, give an earlier --at.\n";
+  });
+  Watchdog::watch(&stopped->world(), run.scenario.scenario.traits().stall_seconds_min);
+  stopped->run().advance_to(failure);
+  Watchdog::watch(nullptr);
+  call.env.err << notes << std::flush;
+  return stopped;
+}
 
 Status check_can_run(sim::Node& node) {
   const sim::World& world = node.world();
@@ -119,7 +148,7 @@ Result<ExitCode> cmd_shell(const Invocation& call) {
   const WatchedRun run = ORDEAL_TRY(read_reference(call));
   ORDEAL_TRY(require_traced_programs(run, "`sim shell`"));
   const Scenario& scenario = run.scenario.scenario;
-  const std::unique_ptr<StoppedRun> stopped = ORDEAL_TRY(StoppedRun::create(run, call));
+  const std::unique_ptr<StoppedRun> stopped = ORDEAL_TRY(stop_for_shell(run, call));
   sim::Node& node = *ORDEAL_TRY(stopped->selected_node(call));
   ORDEAL_TRY(check_can_run(node));
   stopped->run().freeze();

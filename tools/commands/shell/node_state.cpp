@@ -5,8 +5,10 @@
 #include <filesystem>
 
 #include "sim/process/inspection.hpp"
+#include "tools/commands/shell/end_observer.hpp"
 #include "tools/commands/shell/stopped_run.hpp"
 #include "tools/core/cli/commands.hpp"
+#include "tools/core/report/violation_context.hpp"
 #include "tools/core/session/execute_run.hpp"
 #include "tools/core/support/comma_list.hpp"
 #include "tools/core/support/folder_draft.hpp"
@@ -20,19 +22,6 @@ namespace fs = std::filesystem;
 using sim::process::Host;
 using sim::process::ListedProcess;
 using sim::process::ProcessEnd;
-
-// Observes the ends of the programs under test for the lifetime of the object.
-class EndObserver {
- public:
-  explicit EndObserver(const std::function<void(const ProcessEnd&)>& observe) {
-    sim::process::process_end_observer() = [observe](const ProcessEnd& end) {
-      if (end.process.is_under_test) observe(end);
-    };
-  }
-  EndObserver(const EndObserver&) = delete;
-  EndObserver& operator=(const EndObserver&) = delete;
-  ~EndObserver() { sim::process::process_end_observer() = nullptr; }
-};
 
 // A core file, and the run whose sandbox has the files that it refers to.
 struct Dump {
@@ -49,10 +38,6 @@ struct RecordedEnd {
   int signal;
 };
 
-std::string process_text(const ListedProcess& process) {
-  return std::to_string(process.id) + " (" + fs::path(process.program).filename().string() + ')';
-}
-
 bool is_shell(const ListedProcess& process) {
   const fs::path name = fs::path(process.program).filename();
   return name == "sh" || name == "dash" || name == "bash" || name == "busybox";
@@ -67,7 +52,7 @@ const RecordedEnd* fatal_end(const std::vector<RecordedEnd>& ends, const RunResu
   const sim::Time failure = instant_before_failure(result) + sim::Duration(1);
   const RecordedEnd* found = nullptr;
   for (const RecordedEnd& end : ends) {
-    if (end.time > failure || end.time < failure - std::chrono::milliseconds(10)) continue;
+    if (end.time > failure || end.time < failure - kEndNoticeDelayMax) continue;
     if (end.signal != 0) return &end;
     if (found == nullptr || !is_shell(end.process)) found = &end;
   }
@@ -93,9 +78,7 @@ Result<Dump> dump_at_end(const WatchedRun& run, const Invocation& call, const Re
   if (!problem.empty()) return Error{ExitCode::broken, problem};
   dump.node = &dump.stopped->world().node(fatal.node);
   dump.process = fatal.process;
-  dump.description = fatal.signal == 0
-                         ? ", as it exits"
-                         : ", as it dies of " + sim::process::ExitStatus{0, fatal.signal}.text();
+  dump.description = process_end_text(fatal.signal);
   return dump;
 }
 
@@ -156,7 +139,8 @@ void describe(const Dump& dump, Environment& env) {
           << std::flush;
 }
 
-void copy_files(sim::Node& node, FolderDraft& draft) {
+// Returns the paths that are left out.
+Args copy_files(sim::Node& node, FolderDraft& draft) {
   try {
     if (Host* host = Host::of(node)) return copy_disk(*host, draft.file(""));
     for (const std::string& name : node.disk().list()) {
@@ -167,6 +151,18 @@ void copy_files(sim::Node& node, FolderDraft& draft) {
   } catch (const std::system_error& error) {
     draft.fail(error.what());
   }
+  return {};
+}
+
+std::string omission_note(Args paths) {
+  constexpr std::size_t kPathsMax = 8;
+  if (const std::size_t count = paths.size(); count > kPathsMax) {
+    paths.resize(kPathsMax);
+    paths.push_back("and " + grouped(count - kPathsMax) + " more");
+  }
+  return list_item_line("note: ", "not exported: " + comma_list(paths)) +
+         "      Use `sim shell` for temporary files, special files and links that leave the "
+         "disk.\n";
 }
 
 }  // namespace
@@ -183,11 +179,12 @@ Result<ExitCode> export_files(const Invocation& call) {
   const std::unique_ptr<StoppedRun> stopped = ORDEAL_TRY(StoppedRun::create(run, call));
   sim::Node& node = *ORDEAL_TRY(stopped->selected_node(call));
   FolderDraft draft(folder);
-  copy_files(node, draft);
+  const Args omitted = copy_files(node, draft);
   ORDEAL_TRY(draft.publish());
   const bool is_empty = fs::is_empty(folder);
   call.env.err << "The disk of " << node.name() << " at " << instant_text(node.kernel().now())
                << (is_empty ? " is empty." : " is in " + output) << '\n';
+  if (!omitted.empty()) call.env.err << omission_note(omitted);
   return ExitCode::ok;
 }
 

@@ -5,6 +5,7 @@
 #include "tools/core/cli/flags.hpp"
 #include "tools/core/cli/run_flags.hpp"
 #include "tools/core/report/violation_context.hpp"
+#include "tools/core/run/program_events.hpp"
 #include "tools/core/session/execute_run.hpp"
 #include "tools/core/store/events_file.hpp"
 #include "tools/core/support/comma_list.hpp"
@@ -18,30 +19,32 @@ Status check_node_name(const Scenario& scenario, const Invocation& call) {
   return usage_error("CLI008", "--node is missing: the servers are " + comma_list(scenario.nodes));
 }
 
-Result<sim::Time> selected_instant(const WatchedRun& run, const Invocation& call) {
-  ORDEAL_TRY(check_node_name(run.scenario.scenario, call));
-  sim::Time instant{};
-  ORDEAL_TRY(read_instant(call, flag::kAt, instant));
-  if (call.has(flag::kAt)) return instant;
-  sim::StackPool stacks(run.scenario.scenario.stack_size);
-  return instant_before_failure(
-      execute_run(run.scenario, {run.seed, {}, false, false}, stacks).result);
+bool is_saved_unchanged(const WatchedRun& run) {
+  const Scenario& scenario = run.scenario.scenario;
+  return run.stored &&
+         run.stored->scenario_hash == single_run_scenario(scenario, run.seed, {}).hash &&
+         changed_binaries_text(run.stored->binaries, scenario).empty();
 }
 
 }  // namespace
 
-sim::Time instant_before_failure(const RunResult& result) {
-  sim::Time end = result.failure ? result.failure->time : sim::Time{result.simulated};
-  if (result.verdict == RunVerdict::violation && result.leading_check() != nullptr)
-    end = window_of(result, *result.leading_check()).end;
-  const bool has_failed = result.failure || result.verdict == RunVerdict::violation;
-  return has_failed ? std::max(end - sim::Duration(1), sim::Time{}) : end;
+Result<StopPoint> selected_stop_point(const WatchedRun& run, const Invocation& call) {
+  ORDEAL_TRY(check_node_name(run.scenario.scenario, call));
+  sim::Time instant{};
+  ORDEAL_TRY(read_instant(call, flag::kAt, instant));
+  if (call.has(flag::kAt)) return StopPoint{instant};
+  if (is_saved_unchanged(run) && run.stored->before_failure)
+    return StopPoint{*run.stored->before_failure, run.stored->violated == kNoCrashProperty};
+  sim::StackPool stacks(run.scenario.scenario.stack_size);
+  const FinishedRun finished = execute_run(run.scenario, {run.seed, {}, false, false}, stacks);
+  return StopPoint{instant_before_failure(finished.result),
+                   finished.record.failure_name == kNoCrashProperty};
 }
 
 Result<std::unique_ptr<StoppedRun>> StoppedRun::create(const WatchedRun& run,
                                                        const Invocation& call,
                                                        std::optional<sim::Time> instant) {
-  if (!instant) instant = ORDEAL_TRY(selected_instant(run, call));
+  if (!instant) instant = ORDEAL_TRY(selected_stop_point(run, call)).instant;
   std::unique_ptr<StoppedRun> stopped(new StoppedRun(run.scenario));
   if (Watchdog::interrupted() == 0) stopped->advance_to(*instant, run, call.env);
   if (const int signal = Watchdog::interrupted()) return Error{interrupted_by(signal)};
@@ -83,7 +86,7 @@ Result<sim::Node*> StoppedRun::selected_node(const Invocation& call) {
   Args names;
   for (std::uint32_t id = 0; id < world().node_count(); ++id)
     names.push_back(world().node({id}).name());
-  const std::string name = call.value(flag::kNode).value_or(names.front());
+  const std::string name = node_of_process(call.value(flag::kNode).value_or(names.front()));
   ORDEAL_TRY(check_choice(flag::kNode.name, name, names));
   return world().find(name);
 }

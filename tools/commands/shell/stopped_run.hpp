@@ -11,8 +11,14 @@
 
 namespace ordeal::tools {
 
-/// Returns the last instant before the failure of a run, or its end if it has not failed.
-sim::Time instant_before_failure(const RunResult& result);
+struct StopPoint {
+  sim::Time instant;
+  bool precedes_server_end = false;  ///< The failure is the crash or the exit of a server.
+};
+
+/// Returns the time of `--at`, or else instant_before_failure(). Finding that takes a run, unless
+/// the run is saved and its scenario and its programs are unchanged.
+Result<StopPoint> selected_stop_point(const WatchedRun& run, const Invocation& call);
 
 class StoppedRun {
  public:

@@ -39,7 +39,8 @@ constexpr Subcommand kShellCommand{
     .summary = "run commands on a node of unmodified servers, at any moment of a run",
     .about =
         "repeats a run up to a moment, and runs a shell or COMMAND on a node. The clients and the "
-        "faults stand still, and all changes are discarded. Exits with 1 if the command fails.",
+        "faults stand still, and all changes are discarded. Without --at, a server that crashes is "
+        "held at its end. Exits with 1 if the command fails.",
     .usage = "REF [flags] [-- COMMAND...]",
     .positionals = kOneRun,
     .examples = kShellExamples,

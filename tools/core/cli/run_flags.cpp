@@ -212,6 +212,7 @@ Status read_instant(const Invocation& call, const Flag& flag, sim::Time& time) {
     return bad_value(flag.name, "a time with its unit, as in " + std::string(flag.name) + " 13.98s",
                      *text);
   }
+  if (since < sim::Duration{}) return bad_value(flag.name, "a time of 0s or later", *text);
   if (text) time = sim::Time{} + since;
   return {};
 }

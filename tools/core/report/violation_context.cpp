@@ -157,6 +157,14 @@ Window window_of(const RunResult& result, const CheckResult& check) {
   return window;
 }
 
+sim::Time instant_before_failure(const RunResult& result) {
+  sim::Time end = result.failure ? result.failure->time : sim::Time{result.simulated};
+  if (result.verdict == RunVerdict::violation && result.leading_check() != nullptr)
+    end = window_of(result, *result.leading_check()).end;
+  const bool has_failed = result.failure || result.verdict == RunVerdict::violation;
+  return has_failed ? std::max(end - sim::Duration(1), sim::Time{}) : end;
+}
+
 std::optional<sim::Time> distant_cause_time(const RunResult& result, const CheckResult& check) {
   if (!check.report || check.report->witness.empty()) return std::nullopt;
   const checkers::Operation& first = result.history.operation(check.report->witness.front());

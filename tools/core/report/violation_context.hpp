@@ -23,6 +23,9 @@ struct Window {
 /// violation, and for an outage, the duration of the outage. Otherwise it is the whole run.
 Window window_of(const RunResult& result, const CheckResult& check);
 
+/// Returns the last instant before the failure of a run, or its end if it has not failed.
+sim::Time instant_before_failure(const RunResult& result);
+
 /// If the witness of a checker spans more than a few seconds, as that of a lost write does, returns
 /// the time at which its first operation ended. A report on unmodified servers centers on that
 /// time, because there are too many events to show the whole window.

@@ -78,12 +78,14 @@ void locate_log_files(const RunFolder* folder, std::vector<protocols::Diagnostic
 // Saves the run. `report_text` is the report without its summary line.
 void write_folder(RunSession& session, RunFolder& folder, const ValidatedScenario& validated,
                   const RunRecord& record, const checkers::History* history,
-                  const std::string& report_text, bool is_newest) {
+                  const std::string& report_text, bool is_newest,
+                  std::optional<sim::Time> before_failure = {}) {
   const std::uint64_t passed = record.expected ? 1 : 0;
   const std::filesystem::path announced = folder.path();
   const Status kept =
       folder.keep({record, history, session.arguments(), validated.file,
-                   for_terminal(session.style(), report_text) + counts_line(passed, 1 - passed, 0)},
+                   for_terminal(session.style(), report_text) + counts_line(passed, 1 - passed, 0),
+                   before_failure},
                   is_newest);
   session.warn_if_failed(kept);
   if (kept.ok() && folder.path() != announced) {
@@ -310,7 +312,8 @@ void DetailedRun::print_outcome(bool is_shown) {
   }
   const checkers::History* history =
       run_.result.clients.streamed_report ? nullptr : &run_.result.history;
-  write_folder(session_, *folder_, validated_, run_.record, history, plain, is_shown);
+  write_folder(session_, *folder_, validated_, run_.record, history, plain, is_shown,
+               instant_before_failure(run_.result));
   if (!passed() && run_.result.trace.event_count > kKeptEventsMax) {
     session_.warn("seed " + std::to_string(requested_.seed) + " had " +
                   grouped(run_.result.trace.event_count) + " events, more than are kept; " +

@@ -33,6 +33,8 @@ Json manifest_of(const Scenario& scenario, const RunToSave& run, const FolderDra
   for (const auto& [name, hash] : scenario.backend->binary_hashes())
     manifest["binaries"][name] = hash;
   manifest.update(to_json(run.record));
+  if (run.before_failure)
+    manifest["before_failure_ns"] = run.before_failure->time_since_epoch().count();
   manifest["files"] = Json::array();
   for (const auto& [name, bytes] : draft.files()) {
     manifest["files"].push_back({{"name", name}, {"bytes", bytes}});
@@ -168,6 +170,9 @@ Result<StoredRun> read_run(const fs::path& folder) {
     stored.events = json.at("events");
     stored.sim = json.at("sim");
     stored.verdict = json.at("verdict");
+    stored.violated = json.value("violated", std::string());
+    if (const auto time = json.find("before_failure_ns"); time != json.end())
+      stored.before_failure = sim::Time{sim::Duration(time->get<std::int64_t>())};
     stored.binaries = json.value("binaries", BinaryHashes());
     stored.is_nondeterministic = json.value("determinism", std::string()) ==
                                  determinism_text(protocols::Determinism::nondeterministic);

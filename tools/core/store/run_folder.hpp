@@ -52,6 +52,7 @@ struct RunToSave {
   const std::vector<std::string>& arguments;  ///< the command line; informational
   std::string scenario_file;                  ///< the path as the user gave it
   std::string report;
+  std::optional<sim::Time> before_failure = {};  ///< See instant_before_failure().
 };
 
 /// Writes the directory of one run.
@@ -120,8 +121,10 @@ struct StoredRun {
   std::uint64_t events = 0;
   std::string sim;  ///< the version of `sim` that produced the run
   std::string verdict;
-  bool is_nondeterministic = false;  ///< true if the same arguments do not reproduce the run
-  BinaryHashes binaries;             ///< See NodeBackend::binary_hashes().
+  std::string violated;                     ///< See RunRecord::failure_name.
+  std::optional<sim::Time> before_failure;  ///< See RunToSave.
+  bool is_nondeterministic = false;         ///< true if the same arguments do not reproduce the run
+  BinaryHashes binaries;                    ///< See NodeBackend::binary_hashes().
 
   std::filesystem::path scenario_yaml() const { return folder / "scenario.yaml"; }
   std::filesystem::path history_file() const { return folder / "history.jsonl"; }
