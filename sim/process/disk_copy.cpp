@@ -16,7 +16,7 @@ namespace {
 namespace fs = std::filesystem;
 
 void copy_sparse_file(const std::string& source, const struct stat& real, const fs::path& copy) {
-  constexpr off_t kChunkBytes = 1 << 20;
+  constexpr off_t kCopyBytesMax = 1 << 20;
   const Descriptor in = open_as_owner(source, real.st_mode, O_RDONLY);
   const Descriptor out(checked(
       ::open(copy.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, (real.st_mode & 0755) | 0600),
@@ -24,7 +24,7 @@ void copy_sparse_file(const std::string& source, const struct stat& real, const 
   checked(::ftruncate(out.number(), real.st_size), "resize a file");
   for (off_t at = 0; (at = ::lseek(in.number(), at, SEEK_DATA)) >= 0;) {
     for (const off_t end = ::lseek(in.number(), at, SEEK_HOLE); at < end;) {
-      const std::string bytes = read_range(in, at, std::min(end - at, kChunkBytes));
+      const std::string bytes = read_range(in, at, std::min(end - at, kCopyBytesMax));
       at += checked(::pwrite(out.number(), bytes.data(), bytes.size(), at), "write a file");
     }
   }
