@@ -43,11 +43,12 @@ Names targets_of(const RandomFaults& generator, const Names& all_nodes, const No
 // Generates the k-th fault of one generator.
 class Draw final : public FaultDraw {
  public:
-  Draw(Decisions& decisions, const Names& nodes, const NodeLayout& layout,
+  Draw(Decisions& decisions, const Names& nodes, const Names& cluster, const NodeLayout& layout,
        std::vector<Outage>& outages, const RandomFaults& generator, std::size_t position,
        std::uint64_t k)
       : decisions_(decisions),
         nodes_(nodes),
+        cluster_(cluster),
         layout_(layout),
         outages_(outages),
         generator_(generator),
@@ -131,9 +132,18 @@ class Draw final : public FaultDraw {
   bool overlaps(const Outage& outage) const {
     return outage.end > begin_ && outage.begin < latest_end() && outage.generator <= position_;
   }
+  // Returns the nodes of which a majority must stay available. One or two targets have no minority
+  // of their own, so the cluster's applies, unless one of them is a client.
+  const Names& counted_nodes() const {
+    const auto is_member = [&](const auto& node) {
+      return std::ranges::count(cluster_, node) != 0;
+    };
+    const bool has_no_minority = generator_.minority_down && nodes_.size() < 3;
+    return has_no_minority && std::ranges::all_of(nodes_, is_member) ? cluster_ : nodes_;
+  }
   // Returns the number of nodes of the same kind as `node` that may be unavailable at once.
   std::size_t out_max(const std::string& node) const {
-    return generator_.minority_down ? (count_of_kind(layout_, nodes_, node) - 1) / 2
+    return generator_.minority_down ? (count_of_kind(layout_, counted_nodes(), node) - 1) / 2
                                     : nodes_.size();
   }
   // Returns true if the kind of `node` stays within its limit when `victims` become unavailable. An
@@ -146,7 +156,7 @@ class Draw final : public FaultDraw {
       victims.push_back(outage.node);
     }
     Names out;
-    for (const std::string& other : nodes_) {
+    for (const std::string& other : counted_nodes()) {
       if (std::ranges::count(victims, other) != 0) out.push_back(other);
     }
     return count_of_kind(layout_, out, node) + unknown <= out_max(node);
@@ -229,7 +239,14 @@ class Draw final : public FaultDraw {
       const bool is_chosen = std::find(chosen.begin(), chosen.end(), i) != chosen.end();
       (is_chosen ? sides.chosen : sides.rest).push_back(nodes_[i]);
     }
+    if (nodes_.size() == 1) sides.rest = peers_of_only_target();
     return sides;
+  }
+  // A cut divides the targets. A single target is cut off from the rest of the cluster instead.
+  Names peers_of_only_target() const {
+    Names peers = cluster_;
+    std::erase(peers, nodes_.front());
+    return peers;
   }
 
   // Zones and racks as targets
@@ -271,7 +288,9 @@ class Draw final : public FaultDraw {
   const Names& nodes() const override { return nodes_; }
   bool require_peer() override { return generator_.has_untargeted_peer || require_nodes(2); }
   bool require_nodes(std::size_t count) override {
-    has_too_few_nodes_ = nodes_.size() < count;
+    // The rest of the cluster counts as the second side of a cut.
+    const bool has_other_side = nodes_.size() == 1 && !peers_of_only_target().empty();
+    has_too_few_nodes_ = nodes_.size() + (has_other_side ? 1 : 0) < count;
     return !has_too_few_nodes_;
   }
   bool uses_triggers() const override { return generator_.uses_triggers; }
@@ -284,7 +303,8 @@ class Draw final : public FaultDraw {
   }
 
   Decisions& decisions_;
-  const Names& nodes_;
+  const Names& nodes_;    // The possible targets.
+  const Names& cluster_;  // All nodes, without the clients.
   const NodeLayout& layout_;
   std::vector<Outage>& outages_;
   const RandomFaults& generator_;
@@ -341,7 +361,7 @@ void FaultGenerators::extend(std::size_t position, Time until) {
   };
   auto& [options, targets, past_count, past_at, upcoming, next_at] = generators_[position];
   while (!next_at || (*next_at <= until && *next_at < end_)) {
-    Draw fault(decisions_, targets, layout_, outages_, options, position,
+    Draw fault(decisions_, targets, nodes_, layout_, outages_, options, position,
                past_count + upcoming.size() + 1);
     if (!next_at) {
       const Time last = upcoming.empty() ? past_at : upcoming.back().at;

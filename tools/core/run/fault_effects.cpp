@@ -23,10 +23,13 @@ constexpr std::array kOutcomes = {
     OutcomeSpec{"after_the_end",
                 "the run ended before it was due; start it earlier, or raise `time.run`"},
     OutcomeSpec{"disabled", ""},
-    OutcomeSpec{"too_few_nodes", "there are too few nodes: a cut needs two, and a ring three"},
+    OutcomeSpec{"too_few_nodes",
+                "there are too few nodes: a cut needs two in the cluster, and a ring three "
+                "possible targets; add nodes, or list more in `among`"},
     OutcomeSpec{"no_minority",
                 "with one or two nodes, `max_down: minority` (the default) allows none to be down "
-                "or cut off (with `among`, only those count); set `max_down: all`, or add nodes"},
+                "or cut off (each kind of machine counts separately, as does an `among` with "
+                "clients or with three or more nodes); set `max_down: all`, or add nodes"},
     OutcomeSpec{"too_many_down",
                 "other faults had already taken down as many nodes as `max_down` allows"},
     OutcomeSpec{"trigger_not_fired",
