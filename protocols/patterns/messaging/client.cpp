@@ -11,8 +11,11 @@ Outcome Producer::perform(const Operation& operation) {
   if (through && !is_read && !options_.is_direct)
     return Outcome::failed(
         "a message can be sent `through` a consumer only with transport: direct");
-  return is_read ? read(operation.key, through.value_or(options_.consumers.front()))
-                 : publish(operation, through);
+  if (!is_read) return publish(operation, through);
+  Outcome outcome = read(operation.key, through.value_or(options_.consumers.front()));
+  // The database replies, but with the state of the named consumer.
+  if (outcome.type == OutcomeType::ok) outcome.served_by = operation.through;
+  return outcome;
 }
 
 Outcome Producer::publish(const Operation& operation, std::optional<sim::NodeId> through) {

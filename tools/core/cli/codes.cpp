@@ -43,6 +43,7 @@ constexpr CodeText kRunAndCommandCodes[] = {
     {"EVD015", "a third of the runs gave no evidence: the sweep is inconclusive"},
     {"EVD016", "the recovery phase ended before liveness was decided"},
     {"EVD017", "random faults cannot reach a kind of machine"},
+    {"EVD018", "the client of a scripted operation did not obey `through`"},
     {"EVD020", "a traced program used a system call or option that is not simulated"},
     {"EVD021", "external programs did not report the state that their properties use"},
     {"EVD022", "a program or script has changed since the failure was kept"},

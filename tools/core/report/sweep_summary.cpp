@@ -13,6 +13,7 @@
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/report/sweep_confidence.hpp"
 #include "tools/core/run/evidence.hpp"
+#include "tools/core/run/through_check.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -294,7 +295,9 @@ std::string SweepSummary::warnings_summary(const Style& style) const {
     // Even one such warning casts doubt on a verdict.
     const bool is_serious = code == kNondeterministicCode || code == "EVD020" || code == "EVD024" ||
                             code == "EVD045" || code == "EVD047";
-    if (!is_serious && !is_common) continue;
+    // A client that ignores `through` may choose the named node by chance in most seeds.
+    const bool is_ignored_key = !is_search_ && code == kIgnoredThroughCode;
+    if (!is_serious && !is_common && !is_ignored_key) continue;
     if ((code == kNoEffectCode && covers_faults) || code == kUnmetAssertionCode) continue;
     out += hanging(lead("warning") + " in " + counted(group.seeds, "seed") + ", first in " +
                        std::to_string(group.first_seed) + ": ",

@@ -149,6 +149,7 @@ class OngoingRun::Run {
     if (result.failure) storm_detector_.explain_livelock(*result.failure);
     warn_of_unhandled(world_, result);
     warn_of_damage(world_, result);
+    if (script_) script_->through_check().add_warnings(world_, result.warnings);
     result.choices.decisions = world_.decisions().records();
     result.choices.plan = faults_->take_plan();
     result.choices.thread_pauses = std::move(thread_pauses_);

@@ -54,6 +54,7 @@ void Script::on_lifecycle_change(sim::NodeId id) {
     protocols::Outcome& outcome = last->second.outcome.emplace();
     outcome.type = protocols::OutcomeType::info;
     outcome.error = "the client crashed";
+    through_check_.end(id, outcome);
   }
   if (current_step() != nullptr) schedule_resume();
 }
@@ -91,11 +92,7 @@ void Script::watch() {
                                            sim::NodeId from,
                                            sim::NodeId to) { on_message(phase, type, from, to); });
   }
-  if (std::ranges::any_of(scenario_.steps, is_client_step)) {
-    world_.network().watch_messages([this](sim::MessagePhase phase, std::string_view,
-                                           sim::NodeId from,
-                                           sim::NodeId to) { follow_exchange(phase, from, to); });
-  }
+  if (std::ranges::any_of(scenario_.steps, is_client_step)) watch_client_messages();
   if (failpoints) {
     world_.watch_failpoints(
         [this](std::string_view failpoint, sim::NodeId node) { on_failpoint(failpoint, node); });
@@ -105,6 +102,14 @@ void Script::watch() {
       if (is_until(current_step(), UntilKind::role)) schedule_resume();
     });
   }
+}
+
+void Script::watch_client_messages() {
+  world_.network().watch_messages(
+      [this](sim::MessagePhase phase, std::string_view type, sim::NodeId from, sim::NodeId to) {
+        follow_exchange(phase, from, to);
+        if (phase == sim::MessagePhase::sent) through_check_.on_send(type, from, to);
+      });
 }
 
 const Step* Script::current_step() const {
@@ -227,11 +232,13 @@ void Script::begin_operation(const Step& step) {
   ScriptedOperation& last = last_operations_[step.client];
   last = {step.operation, std::nullopt};
   workload_->set_suspended(client, true);
-  workload_->machine(client).spawn("script", [this, client, &last] {
+  workload_->machine(client).spawn("script", [this, client, &last, &step] {
     while (workload_->is_busy(client)) {
       workload_->machine(client).sleep(std::chrono::milliseconds(1));
     }
+    through_check_.begin(workload_->machine(client).id(), step);
     protocols::Outcome outcome = workload_->perform(client, last.operation);
+    through_check_.end(workload_->machine(client).id(), outcome);
     workload_->set_suspended(client, false);
     last.outcome = std::move(outcome);
     schedule_resume();

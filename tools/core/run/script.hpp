@@ -15,6 +15,7 @@
 #include "sim/faults/plan.hpp"
 #include "sim/world.hpp"
 #include "tools/core/run/step_feedback.hpp"
+#include "tools/core/run/through_check.hpp"
 #include "tools/core/run/workload.hpp"
 #include "tools/core/scenario/scenario.hpp"
 
@@ -43,6 +44,8 @@ class Script {
   bool is_done() const { return current_step() == nullptr; }
   /// Returns the number of awaited operations that ended with a result stated in the script.
   std::uint64_t stated_count() const { return stated_; }
+  /// Returns the observer of the operations that have `through`.
+  const ThroughCheck& through_check() const { return through_check_; }
 
   /// Resumes the current step, with `cause` as the causing trace event. Only for the event handler
   /// in script.cpp.
@@ -78,6 +81,7 @@ class Script {
   bool has_command_finished(const Step& step);
   void schedule_resume(sim::Duration after = {});
   void watch();
+  void watch_client_messages();
   void on_message(sim::MessagePhase phase, std::string_view type, sim::NodeId from, sim::NodeId to);
   void on_failpoint(std::string_view failpoint, sim::NodeId node);
   void follow_exchange(sim::MessagePhase phase, sim::NodeId from, sim::NodeId to);
@@ -103,6 +107,7 @@ class Script {
   Progress progress_;
   std::vector<sim::NodeId> clients_;                          // the client nodes
   std::map<std::string, ScriptedOperation> last_operations_;  // last operation, by client name
+  ThroughCheck through_check_;
   std::uint64_t stated_ = 0;
   bool is_command_running_ = false;
   protocols::CommandStatus command_status_;  // of the last operator command
