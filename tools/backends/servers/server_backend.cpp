@@ -254,7 +254,10 @@ class ServerBackend final : public NodeBackend {
     // The report of a twin run has its own list of the commands and faults.
     if (result.verdict != RunVerdict::violation || result.leading_check()->name == kTwinsAgree)
       return std::vector<protocols::Diagnostic>();
-    ServerTimeline events(result, *result.leading_check());
+    std::vector<std::string> servers;
+    for (const NodeGroup& group : deployment_.groups)
+      servers.insert(servers.end(), group.nodes.begin(), group.nodes.end());
+    ServerTimeline events(result, *result.leading_check(), servers);
     replay([&](const sim::TraceEvent& event) { events.add(event); });
     return events.diagnostics();
   }

@@ -14,14 +14,25 @@ namespace {
 
 constexpr const char* kFault = "fault";  // In place of a node's name.
 constexpr const char* kStateCommandSuccess = "the state command ended with exit code 0 ";
+constexpr const char* kServerStart = "[sim] starting ";
+constexpr const char* kServerEvent = "[sim] the server ";
+constexpr const char* kServerReady = "[sim] the server is ready";
+constexpr std::ptrdiff_t kBannerEntriesMax = 3;
 constexpr std::size_t kEntriesMax = 32;
 constexpr sim::Duration kMergedSpanMax = std::chrono::seconds(1);
 constexpr std::size_t kLinesPerEntryMax = (kTimelineLinesMax - 1) / kEntriesMax;
 
+std::string without_digits(std::string line) {
+  std::erase_if(line, [](char c) { return c >= '0' && c <= '9'; });
+  return line;
+}
+
 }  // namespace
 
-ServerTimeline::ServerTimeline(const RunResult& result, const CheckResult& check)
+ServerTimeline::ServerTimeline(const RunResult& result, const CheckResult& check,
+                               const std::vector<std::string>& servers)
     : result_(result) {
+  for (const std::string& server : servers) banners_.try_emplace(server);
   const Window window = window_of(result, check);
   const auto cause = distant_cause_time(result, check);
   window_ = {window.begin - std::chrono::seconds(1),
@@ -37,17 +48,65 @@ ServerTimeline::ServerTimeline(const RunResult& result, const CheckResult& check
 }
 
 void ServerTimeline::add(const sim::TraceEvent& event) {
-  if (event.time < window_.begin || event.time > window_.end) return;
-  if (event.kind == sim::EventKind::fault) return add_entry(event, event.label);
-  if (!event.payload) return;
-  if (event.payload.holds<Log>()) {
-    const std::string& line = event.payload.get<Log>().line;
-    // The output of a test has a section of its own.
-    if (result_.node_names[event.node.value] == kTestRunner && !line.starts_with("[sim]")) return;
-    if (line.starts_with("[sim]") && line.find(kStateCommandSuccess) != std::string::npos) return;
-    return add_entry(event, line);
+  if (event.time > window_.end) return;
+  if (event.kind == sim::EventKind::fault) {
+    for (auto& [server, banner] : banners_) banner.is_first = false;
+    return add_entry(event, event.label);
   }
+  if (!event.payload) return;
+  if (event.payload.holds<Log>()) return add_log(event, event.payload.get<Log>().line);
+  if (event.time < window_.begin) return;
   if (event.payload.holds<sim::Segment>() && event.node != event.peer) add_segment(event);
+}
+
+void ServerTimeline::add_log(const sim::TraceEvent& event, const std::string& line) {
+  const std::string& node = result_.node_names[event.node.value];
+  const auto server = banners_.find(node);
+  if (line.starts_with("[sim]")) {
+    if (server != banners_.end()) {
+      if (line.starts_with(kServerStart)) server->second.is_open = true;
+      if (line.starts_with(kServerEvent)) end_banner(node, line == kServerReady);
+    }
+    if (line.find(kStateCommandSuccess) == std::string::npos) add_entry(event, line);
+    return;
+  }
+  if (node == kTestRunner) return;  // The output of a test has a section of its own.
+  if (line.find_first_not_of(" \t\r") == std::string::npos) return;
+  if (server == banners_.end()) {
+    if (!skips_traceback(node, line)) add_entry(event, line);
+    return;
+  }
+  Banner& banner = server->second;
+  if (banner.is_first) banner.lines.insert(without_digits(line));
+  banner.is_open = banner.is_open && banner.lines.contains(without_digits(line));
+  const std::size_t count = entries_.size();
+  add_entry(event, line);
+  if (entries_.size() > count) entries_.back().is_banner = banner.is_open;
+}
+
+// Returns true for the lines of a traceback other than the exception, which follows the frames.
+// A client normally ends this way when a fault breaks its connection.
+bool ServerTimeline::skips_traceback(const std::string& client, const std::string& line) {
+  if (line == "Traceback (most recent call last):") {
+    in_traceback_.insert(client);
+  } else if (!line.starts_with(' ')) {
+    in_traceback_.erase(client);
+  }
+  return in_traceback_.contains(client) ||
+         line.starts_with("During handling of the above exception") ||
+         line.starts_with("The above exception was the direct cause");
+}
+
+// Replaces the server's banner with one entry, unless it is short or the start-up has failed.
+void ServerTimeline::end_banner(const std::string& server, bool is_ready) {
+  banners_.at(server).is_first = banners_.at(server).is_open = false;
+  const auto is_banner = [&](const Entry& each) { return each.is_banner && each.node == server; };
+  if (is_ready && std::ranges::count_if(entries_, is_banner) > kBannerEntriesMax) {
+    Entry& first = *std::ranges::find_if(entries_, is_banner);
+    first = {first.time, server, "(start-up output omitted; see " + server + ".log)"};
+    std::erase_if(entries_, is_banner);
+  }
+  for (Entry& each : entries_) each.is_banner = each.is_banner && each.node != server;
 }
 
 // `event.node` is the receiver. The ephemeral port is left out, so that retries have the same text.
@@ -71,6 +130,7 @@ void ServerTimeline::add_segment(const sim::TraceEvent& event) {
 
 void ServerTimeline::add_entry(const sim::TraceEvent& event, std::string text, bool is_data,
                                bool is_handshake) {
+  if (event.time < window_.begin) return;
   constexpr std::ptrdiff_t kDataMax = 4;
   const std::size_t columns = is_data ? 68 : 160;
   if (text.size() > columns) {
