@@ -134,9 +134,11 @@ class BankCheck : WorkloadCheck {
     if (good) shown.operations = {id, *good};
     add_races(shown, good, [&](const Operation& first, const Operation& second) {
       const bool is_first_read = first.function == Function::read;
-      if (!is_first_read && second.function != Function::read) return share_account(first, second);
-      return first.function != second.function &&
-             (is_first_read ? &first : &second) == &operation(id);
+      const bool conflicts = !is_first_read && second.function != Function::read
+                                 ? share_account(first, second)
+                                 : first.function != second.function &&
+                                       (is_first_read ? &first : &second) == &operation(id);
+      return conflicts ? Fit::likely : Fit::none;
     });
     return shown;
   }

@@ -206,17 +206,49 @@ class CounterCheck : WorkloadCheck {
                          std::to_string(begun) + " more may have taken effect before it ended.",
                      is_no_sum ? "No choice of these makes " + decimal_text(seen) + '.'
                                : "So it had to return " + possible + '.'};
-    if (!too_low) return shown;
-    const auto is_earlier = [&](const Operation& each) {
-      return each.complete_event < operation.invoke_event;
-    };
-    const bool is_good = last_exact_read_ && is_earlier(history_.operation(*last_exact_read_));
-    add_races(shown, is_good ? last_exact_read_ : std::nullopt,
-              [&](const Operation& first, const Operation& second) {
-                return is_earlier(first) && is_earlier(second) && Counter::delta_of(first) > 0 &&
-                       Counter::delta_of(second) > 0;
-              });
+    if (too_low) add_lost_updates(shown, seen, bounds);
     return shown;
+  }
+
+  // Names the overlapping adds of which one may have overwritten the other, if such races can
+  // account for the result `seen`.
+  void add_lost_updates(Occurrence& shown, WideInteger seen, const Bounds& bounds) const {
+    const OperationId id = shown.operations.front();
+    const auto is_earlier = [&](const Operation& each) {
+      return each.complete_event < operation(id).invoke_event;
+    };
+    std::optional<OperationId> good = last_exact_read_;
+    if (good && !is_earlier(operation(*good))) good.reset();
+    if (bounds.lower - seen > race_loss_max(id, good.value_or(0))) return;
+    const auto fit = [&](const Operation& lost, const Operation& kept) {
+      if (!is_earlier(lost) || Counter::delta_of(lost) <= 0 || Counter::delta_of(kept) == 0)
+        return Fit::none;
+      const WideInteger repaired = seen + Counter::delta_of(lost);
+      const WideInteger lower =
+          bounds.lower + (is_earlier(kept) ? 0 : std::max<WideInteger>(Counter::delta_of(kept), 0));
+      if (repaired == lower) return Fit::exact;
+      return repaired > lower && repaired <= bounds.upper ? Fit::likely : Fit::possible;
+    };
+    add_races(shown, good, [&](const Operation& first, const Operation& second) {
+      return std::max(fit(first, second), fit(second, first));
+    });
+  }
+
+  // Returns the most that races between the adds from `first` on can have taken from the read `id`.
+  // At least one add survives from each group of overlapping adds.
+  WideInteger race_loss_max(OperationId id, OperationId first) const {
+    WideInteger loss = 0, survivor = 0;
+    EventNumber group_end = 0;
+    each_add_before(id, [&](OperationId each, bool) {
+      const Operation& add = operation(each);
+      if (each < first || !add.is_ok()) return;
+      const WideInteger delta = std::max<WideInteger>(Counter::delta_of(add), 0);
+      const bool overlaps = add.invoke_event < group_end;
+      if (overlaps) loss += std::max(survivor, delta);
+      survivor = overlaps ? std::min(survivor, delta) : delta;
+      group_end = std::max(group_end, add.complete_event);
+    });
+    return loss;
   }
 
   std::optional<OperationId> last_exact_read_;  // of this key; only one result was possible

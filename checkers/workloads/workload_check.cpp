@@ -161,7 +161,7 @@ std::string WorkloadCheck::process_label(OperationId id) const {
 // An operation with an unknown outcome would overlap all later ones, so it is left out.
 void WorkloadCheck::add_races(
     Occurrence& shown, std::optional<OperationId> good,
-    const std::function<bool(const Operation&, const Operation&)>& conflict) const {
+    const std::function<Fit(const Operation&, const Operation&)>& fit) const {
   constexpr std::size_t kCandidatesMax = 1000, kPairsMax = 2;
   if (!history_.has_real_time()) return;
   const Operation& wrong = operation(shown.operations.front());
@@ -174,15 +174,18 @@ void WorkloadCheck::add_races(
       candidates.push_back(id);
   }
   std::vector<std::pair<OperationId, OperationId>> pairs;
+  Fit best = Fit::possible;
   for (auto later = candidates.begin(); later != candidates.end(); ++later) {
     for (auto earlier = later + 1; earlier != candidates.end(); ++earlier) {
-      if (operation(*later).invoke_event < operation(*earlier).complete_event &&
-          conflict(operation(*earlier), operation(*later)))
-        pairs.emplace_back(*earlier, *later);
+      if (operation(*later).invoke_event > operation(*earlier).complete_event) continue;
+      const Fit own = fit(operation(*earlier), operation(*later));
+      if (own < best) continue;
+      if (std::exchange(best, own) < own) pairs.clear();
+      pairs.emplace_back(*earlier, *later);
     }
   }
   if (pairs.empty()) return;
-  Sentence hint("A likely cause: ");
+  Sentence hint(best == Fit::possible ? "A possible cause: " : "A likely cause: ");
   if (good && std::ranges::count(shown.operations, *good) != 0)
     hint = hint + "after " + text(*good) + ", which was right, ";
   for (std::size_t i = std::min(pairs.size(), kPairsMax); i-- > 0;) {

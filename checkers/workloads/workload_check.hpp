@@ -106,11 +106,13 @@ class WorkloadCheck {
   void found(std::string_view code, const std::function<Occurrence()>& describe);
   void found(std::string_view code, Ids operations, std::vector<Sentence> reasons);
 
+  /// How well a race between two operations explains a wrong read.
+  enum class Fit : std::uint8_t { none, possible, likely, exact };
   /// Adds likely causes of the wrong read `shown.operations.front()` to the witness and the
-  /// reasons: the last two pairs of overlapping operations that `conflict`, since the `good` read
-  /// or else since the start.
+  /// reasons: the last two pairs of overlapping operations with the best `fit`, since the `good`
+  /// read or else since the start.
   void add_races(Occurrence& shown, std::optional<OperationId> good,
-                 const std::function<bool(const Operation&, const Operation&)>& conflict) const;
+                 const std::function<Fit(const Operation&, const Operation&)>& fit) const;
 
   /// Adds a warning (EVD050) to a valid report: the checker tests only necessary conditions of its
   /// model. `missed_violation` describes a violation that it misses.
