@@ -68,13 +68,22 @@ class CandidateSearch : FailedRunEvents {
       const sim::FaultRecord& fault = *faults[i];
       const auto index = static_cast<std::size_t>(faults[i] - result_.faults.data());
       const auto& summary = run_.record.faults[index];
-      const bool is_spare = summary.needed == false;
+      // A power cut whose loss is shown matters, even if a later one would have had the same
+      // effect.
+      const bool has_loss =
+          run_.losses != nullptr && run_.losses->is_minimal &&
+          std::ranges::any_of(run_.losses->listed, [&](const DiskLoss& loss) {
+            return loss.cut_at == fault.began &&
+                   std::ranges::any_of(fault.victims.nodes,
+                                       [&](sim::NodeId node) { return name(node) == loss.node; });
+          });
+      const bool is_spare = summary.needed == false && !has_loss;
       // Unless it is needed, a fault ranks lower if its kind recurs or it precedes the witness.
       const bool is_early =
           fault.ended && *fault.ended > fault.began && *fault.ended < scope_.witness_begin;
       const std::size_t doubt = --later[fault.kind] + is_early + (is_spare ? 2 : 0);
       const std::size_t rank =
-          kCause + (summary.needed == true
+          kCause + (summary.needed == true || has_loss
                         ? 0
                         : (faults.size() - 1 - i) / 2 * 2 + (run_.is_shrunk ? 0 : 4 * doubt));
       const bool has_ended = fault.ended && *fault.ended <= end_time_ && *fault.ended > fault.began;

@@ -22,8 +22,8 @@ class NodeSearch : FailedRunEvents {
   static std::string kind_of(const RoleChange& of) {
     return of.role.substr(of.role.rfind('.') + 1);
   }
-  // Returns "leader" if the run has that role, or else the role that is taken least often, apart
-  // from the initial one. In a tie the later role wins.
+  // Returns "leader" or a synonym if the run has that role, or else the role that is taken least
+  // often, apart from the initial one. In a tie the later role wins.
   std::string leading_kind() const {
     std::map<std::string, std::size_t> counts;
     std::set<std::string> holders;
@@ -31,13 +31,31 @@ class NodeSearch : FailedRunEvents {
     const auto& roles = result_.cluster.roles;
     for (const RoleChange& change : roles) {
       const std::string kind = kind_of(change);
+      if (kind == kNoRole) continue;
       // A server has no initial role: it has a role only when its log says so.
       const bool is_initial =
           holders.insert(change.holder()).second || kind == kind_of(roles.front());
       if ((!is_initial || has_packets()) && counts[kind]++ == 0) kinds.insert(kinds.begin(), kind);
     }
-    if (counts.contains("leader")) return "leader";
+    for (const char* kind : {"leader", "primary", "master"}) {
+      if (counts.contains(kind)) return kind;
+    }
     return kinds.empty() ? "" : std::ranges::min(kinds, {}, [&](auto& k) { return counts[k]; });
+  }
+
+  // Returns e.g. " until 2.500 s" if the role taken at `position` ends before the failure.
+  std::string role_end_text(const RoleChange& change, std::size_t position) const {
+    const auto& roles = result_.cluster.roles;
+    const auto next = std::ranges::find_if(roles, [&](const RoleChange& each) {
+      return each.event > change.event && each.role != change.role &&
+             each.holder() == change.holder();
+    });
+    sim::Time end = next == roles.end() ? end_time_ : std::min(end_time_, next->time);
+    for (std::size_t i = position; i <= end_ && event(i).time < end; ++i) {
+      if (event(i).kind == Event::crash && event(i).node == event(position).node)
+        end = event(i).time;
+    }
+    return end < end_time_ ? " until " + seconds(end) : "";
   }
 
   // Adds the changes of leadership, and records each node's last role.
@@ -65,10 +83,15 @@ class NodeSearch : FailedRunEvents {
           kind_of(*change) == leading && later[component] > 0 && role == change->role;
       if (change->event >= started_at[change->node])
         held[change->node].try_emplace(
-            component, role + (is_superseded ? " (as of " + seconds(change->time) + ')' : ""));
+            component,
+            role == kNoRole
+                ? ""
+                : role + (is_superseded ? " (as of " + seconds(change->time) + ')' : ""));
       if (kind_of(*change) != leading) continue;
       const std::size_t age = later[component]++;
-      if (!position) continue;
+      if (!position || age > kRowRankMax) continue;
+      const std::string label =
+          role + (role == change->role ? role_end_text(*change, *position) : "");
       // The only election of a component is usually part of the start-up.
       const bool is_routine =
           elections_[component] == 1 && !scope_.labels.is_in_title(change->node);
@@ -78,10 +101,10 @@ class NodeSearch : FailedRunEvents {
                                                                  : kContext - 1) +
                                age;
       out_.rows.push_back(
-          {{Kind::role, change->time, event(*position).node, sim::kNoNode, role},
+          {{Kind::role, change->time, event(*position).node, sim::kNoNode, label},
            *position,
            rank,
-           is_routine && elections_.size() > 1 ? "" : change->node + " becomes " + role + '.',
+           is_routine && elections_.size() > 1 ? "" : change->node + " becomes " + label + '.',
            is_routine});
       if (!is_initial)
         ranks_.add_chain(run_, scope_, deliveries_before(*position, scope_.begin), rank + kContext);

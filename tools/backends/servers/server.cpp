@@ -224,7 +224,7 @@ void Server::poll_role(const std::string& role, const Probe& probe) {
   while (true) {
     node_.sleep(kProbeInterval);
     const bool has_role = succeeds(probe);
-    if (has_role != (node_.role() == role)) take_role(has_role ? role : "none", "");
+    if (has_role != (node_.role() == role)) take_role(has_role ? role : kNoRole, "");
   }
 }
 

@@ -147,7 +147,7 @@ std::string violation_text(const RunReportInput& input) {
   }
   out += part(faults_text(input.style, input.result, window, input.attributions, kFaultLinesMax));
   if (check.report || check.property || check.outage) {
-    out += part(roles_text(input.result, check, window, kRoleLinesMax));
+    out += part(roles_text(input.scenario, input.result, check, window, kRoleLinesMax));
   }
   return out + also_violated(input, check) + part(input.counterexample);
 }

@@ -57,6 +57,7 @@ const FaultAttribution* attribution_of(const std::vector<FaultAttribution>& attr
 
 // Returns a description such as "n3 becomes leader of term 5".
 std::string role_description(const RoleChange& change, const std::string& role_number) {
+  if (change.role == kNoRole) return change.node + " loses its role";
   return change.node + " becomes " + role_text(change, role_number);
 }
 
@@ -65,7 +66,9 @@ std::string role_description(const RoleChange& change, const std::string& role_n
 std::string rarest_role(const std::vector<RoleChange>& roles) {
   std::set<std::string> nodes;
   for (const RoleChange& change : roles) nodes.insert(change.holder());
-  return roles.size() == nodes.size() ? "" : rarest_roles_first(roles).front();
+  std::vector<std::string> ranked = rarest_roles_first(roles);
+  std::erase(ranked, kNoRole);
+  return roles.size() == nodes.size() || ranked.empty() ? "" : ranked.front();
 }
 
 // Returns a description such as "c1  write x = 3, in doubt" or "c2  read x → 3, 0.596 s".
@@ -89,11 +92,12 @@ bool holds_at(const std::vector<RoleChange>& roles, std::size_t index, sim::Time
 
 // Returns the indices of the role changes worth printing: roles (such as leader) still held when
 // the window opened, and all changes within the window. Changes to the initial role are omitted.
-std::vector<std::size_t> relevant_roles(const std::vector<RoleChange>& roles,
-                                        const Window& window) {
+std::vector<std::size_t> relevant_roles(const std::vector<RoleChange>& roles, const Window& window,
+                                        bool has_initial_role) {
   std::vector<std::size_t> relevant;
   for (std::size_t i = 0; i < roles.size() && roles[i].time <= window.end; ++i) {
-    if (sim::unqualified(roles[i].role) == sim::unqualified(roles.front().role)) continue;
+    if (has_initial_role && sim::unqualified(roles[i].role) == sim::unqualified(roles.front().role))
+      continue;
     if (roles[i].time >= window.begin || holds_at(roles, i, window.begin)) relevant.push_back(i);
   }
   return relevant;
@@ -208,10 +212,12 @@ std::string faults_text(const Style& style, const RunResult& result, const Windo
   return out;
 }
 
-std::string roles_text(const RunResult& result, const CheckResult& check, const Window& window,
-                       std::size_t lines_max) {
+std::string roles_text(const Scenario& scenario, const RunResult& result, const CheckResult& check,
+                       const Window& window, std::size_t lines_max) {
   if (result.cluster.roles.empty()) return {};
-  std::vector<std::size_t> relevant = relevant_roles(result.cluster.roles, window);
+  // An unmodified server has a role only when its log or a probe says so.
+  std::vector<std::size_t> relevant =
+      relevant_roles(result.cluster.roles, window, !scenario.traits().has_transport_events);
   if (relevant.size() > lines_max) {
     relevant.erase(relevant.begin(), relevant.end() - static_cast<std::ptrdiff_t>(lines_max));
   }

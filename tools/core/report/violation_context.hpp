@@ -52,8 +52,8 @@ std::string role_text(const RoleChange& change, const std::string& role_number);
 /// Returns the section "What the nodes were doing:", which lists the roles taken shortly before and
 /// during the window, and the node that served the impossible operation. Returns an empty string if
 /// the protocol has no roles.
-std::string roles_text(const RunResult& result, const CheckResult& check, const Window& window,
-                       std::size_t lines_max);
+std::string roles_text(const Scenario& scenario, const RunResult& result, const CheckResult& check,
+                       const Window& window, std::size_t lines_max);
 
 /// Returns the section "What happened:", which lists faults, operations and leader changes up to
 /// the end of the window, ordered by start time. For a minimal counterexample, this describes the

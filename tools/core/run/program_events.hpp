@@ -6,6 +6,9 @@
 
 namespace ordeal::tools {
 
+/// The role that a server takes when the probe of its role no longer succeeds.
+inline constexpr const char* kNoRole = "none";
+
 /// Trace event: a program wrote a line to its log.
 struct Log {
   std::string line;
