@@ -227,7 +227,8 @@ class CounterCheck : WorkloadCheck {
       const WideInteger lower =
           bounds.lower + (is_earlier(kept) ? 0 : std::max<WideInteger>(Counter::delta_of(kept), 0));
       if (repaired == lower) return Fit::exact;
-      return repaired > lower && repaired <= bounds.upper ? Fit::likely : Fit::possible;
+      if (repaired > bounds.upper) return Fit::none;
+      return repaired > lower ? Fit::likely : Fit::possible;
     };
     add_races(shown, good, [&](const Operation& first, const Operation& second) {
       return std::max(fit(first, second), fit(second, first));
@@ -239,11 +240,12 @@ class CounterCheck : WorkloadCheck {
   WideInteger race_loss_max(OperationId id, OperationId first) const {
     WideInteger loss = 0, survivor = 0;
     EventNumber group_end = 0;
-    each_add_before(id, [&](OperationId each, bool) {
+    each_add_before(id, [&](OperationId each, bool is_certain) {
       const Operation& add = operation(each);
       if (each < first || !add.is_ok()) return;
       const WideInteger delta = std::max<WideInteger>(Counter::delta_of(add), 0);
       const bool overlaps = add.invoke_event < group_end;
+      if (!is_certain) loss -= overlaps ? delta : 0;  // The lower bound lacks it already.
       if (overlaps) loss += std::max(survivor, delta);
       survivor = overlaps ? std::min(survivor, delta) : delta;
       group_end = std::max(group_end, add.complete_event);

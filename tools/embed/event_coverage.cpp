@@ -15,7 +15,9 @@ void count_event_pairs(sim::World& world, std::span<std::uint8_t> counters) {
     *last = now;
   };
   world.watch_roles([count](sim::Node& node) { count("role", node); });
-  world.watch_all_events([count](std::string_view type, sim::Node& node) { count(type, node); });
+  world.watch_all_events([count](std::string_view type, sim::Node& node) {
+    if (type != "StateChanged") count(type, node);  // It follows every command of a replica.
+  });
   world.watch_failpoints(
       [count, &world](std::string_view mark, sim::NodeId id) { count(mark, world.node(id)); });
   world.watch_lifecycle([count, &world](sim::NodeId id) {

@@ -151,11 +151,10 @@ class DissectedPacket {
       });
     };
     // The HTTP status of a gRPC response is 200 even if the call fails.
-    const bool is_grpc_header =
-        header(":status") == "200" && !header("grpc-status") &&
-        header("content-type").value_or("").starts_with("application/grpc") &&
-        values("http2.type").back() == "1";
-    if (protocol == "HTTP2") return is_grpc_header || has_only("http2.type", kHttp2Overhead);
+    const bool is_grpc_header = header(":status") == "200" && !header("grpc-status") &&
+                                header("content-type").value_or("").starts_with("application/grpc");
+    if (is_grpc_header) std::erase(fields_["http2_type"], "1");
+    if (protocol == "HTTP2") return has_only("http2.type", kHttp2Overhead);
     if (protocol == "PGSQL") return has_only("pgsql.type", kPostgresOverhead);
     return protocol == "MySQL" && has_only("_ws.col.info", kMysqlOverhead);
   }
@@ -179,6 +178,10 @@ class DissectedPacket {
   // Replaces a protobuf message by its strings, so that its integers do not appear as letters.
   void select_grpc_fields() {
     fields_.erase("http2_headers_status");
+    for (std::string& number : fields_["protobuf_field_value_uint64"]) {
+      if (std::uint64_t bits = 0; parse_unsigned(number, bits))
+        number = std::to_string(static_cast<std::int64_t>(bits));
+    }
     const auto &types = values("protobuf.field.wiretype"), &all = values("protobuf.field.value");
     if (all.empty() || types.size() != all.size()) return;
     std::vector<std::string>& strings = fields_["grpc_message_data"] = {};

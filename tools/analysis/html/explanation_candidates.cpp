@@ -73,7 +73,7 @@ class CandidateSearch : FailedRunEvents {
       const bool has_loss =
           run_.losses != nullptr && run_.losses->is_minimal &&
           std::ranges::any_of(run_.losses->listed, [&](const DiskLoss& loss) {
-            return loss.cut_at == fault.began &&
+            return loss.cut_at == fault.began && fault.kind == "crash" &&
                    std::ranges::any_of(fault.victims.nodes,
                                        [&](sim::NodeId node) { return name(node) == loss.node; });
           });

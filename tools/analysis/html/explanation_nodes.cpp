@@ -127,8 +127,13 @@ class NodeSearch : FailedRunEvents {
   std::vector<RowCandidate> state_changes_of(sim::NodeId node) {
     std::vector<RowCandidate> changes;
     std::vector<StateLine>& known = out_.snapshots[node].lines;
+    // A replica reports its state after the last event of the command that caused the failure.
+    std::size_t last = end_;
+    while (has_trigger_ && last + 1 < events_.size() && event(last + 1).kind == Event::emit &&
+           event(last + 1).time == end_time_)
+      ++last;
     for (const SpaceTime::State& state : run_.space_time.states()[node.value]) {
-      if (state.index > events_[end_].index) break;
+      if (state.index > events_[last].index) break;
       const std::vector<StateLine>& lines = state.lines;
       std::erase_if(known, [&](const StateLine& old) {
         return std::ranges::find(lines, old.name, &StateLine::name) == lines.end();

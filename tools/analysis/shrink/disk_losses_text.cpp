@@ -69,7 +69,7 @@ std::string reduction_text(const DiskLosses& losses) {
   const std::string from = "from " + counted(losses.total, "change");
   if (losses.is_minimal)
     return (is_reduced ? "Reduced " + from + ". " : "") +
-           "These losses suffice, and no fewer of them do.";
+           "This failure needs these losses, and no others.";
   return (is_reduced ? "Partly reduced " + from : "Not reduced") + ": some may not matter." +
          (losses.has_complete_budget ? "" : " `sim shrink` searches for longer.");
 }

@@ -218,6 +218,12 @@ std::string roles_text(const Scenario& scenario, const RunResult& result, const 
   // An unmodified server has a role only when its log or a probe says so.
   std::vector<std::size_t> relevant =
       relevant_roles(result.cluster.roles, window, !scenario.traits().has_transport_events);
+  if (relevant.size() > lines_max && scenario.traits().has_transport_events) {
+    const std::string leading = rarest_role(result.cluster.roles);
+    const auto is_other = [&](std::size_t i) { return result.cluster.roles[i].role != leading; };
+    while (relevant.size() > lines_max && std::ranges::any_of(relevant, is_other))
+      relevant.erase(std::ranges::find_if(relevant, is_other));
+  }
   if (relevant.size() > lines_max) {
     relevant.erase(relevant.begin(), relevant.end() - static_cast<std::ptrdiff_t>(lines_max));
   }
