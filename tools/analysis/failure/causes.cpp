@@ -4,7 +4,9 @@
 #include <deque>
 
 #include "tools/analysis/failure/wait_graph.hpp"
+#include "tools/analysis/html/load_explanation.hpp"
 #include "tools/core/crash/watchdog.hpp"
+#include "tools/core/run/load_metrics.hpp"
 #include "tools/core/run/program_events.hpp"
 
 namespace ordeal::tools {
@@ -24,8 +26,9 @@ void visit_events(const ValidatedScenario& validated, const ExecuteOptions& requ
 // Inserts diagnostics after those that show the failure itself.
 void add_sections(const std::vector<protocols::Diagnostic>& sections, FinishedRun& run) {
   std::vector<protocols::Diagnostic>& all = run.result.protocol.diagnostics;
-  const auto shows_cause = [](const protocols::Diagnostic& each) {
-    return is_failure_title(each.title);
+  const auto shows_cause = [&](const protocols::Diagnostic& each) {
+    return is_failure_title(each.title) ||
+           (each.title.starts_with(kLoadTitlePrefix) && violated_load_check(run.result) != nullptr);
   };
   all.insert(std::stable_partition(all.begin(), all.end(), shows_cause), sections.begin(),
              sections.end());

@@ -11,15 +11,6 @@
 namespace ordeal::tools {
 namespace {
 
-// Returns the requests that `check` selects, with the latency up to which they are good.
-LoadCheck selection_of(const Scenario& scenario, const Check& check) {
-  LoadCheck selection = *check.load();
-  const auto* latency = check.get_if<LatencyCheck>();
-  selection.deadline =
-      latency != nullptr ? latency->at_most : selection.deadline.value_or(scenario.clients.timeout);
-  return selection;
-}
-
 // Returns the consecutive requests with the largest excess of bad requests over half of their share
 // in the check's window (the maximum subarray; Bentley 1984). The first and the last are bad.
 std::vector<LoggedRequest> worst_period(const RunResult& result, const LoadCheck& check) {
@@ -54,14 +45,14 @@ const Check* violated_load_check(const RunResult& result) {
 }
 
 std::optional<sim::Time> degradation_time(const Scenario& scenario, const RunResult& result) {
-  const auto period = worst_period(result, selection_of(scenario, *violated_load_check(result)));
+  const auto period = worst_period(result, load_selection(scenario, *violated_load_check(result)));
   return period.empty() ? std::nullopt : std::optional(period.front().ended);
 }
 
 std::string load_explanation_html(const ChartedRun& run, const RunRecord& record) {
   constexpr std::size_t kFaultsMax = 5;
   const Check& check = *violated_load_check(run.result);
-  const LoadCheck selection = selection_of(run.scenario, check);
+  const LoadCheck selection = load_selection(run.scenario, check);
   const std::vector<LoggedRequest> period = worst_period(run.result, selection);
   const sim::Time start = period.empty() ? sim::Time{} : period.front().arrived;
 

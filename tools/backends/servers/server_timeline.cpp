@@ -31,7 +31,7 @@ std::string without_digits(std::string line) {
 
 ServerTimeline::ServerTimeline(const RunResult& result, const CheckResult& check,
                                const std::vector<std::string>& servers)
-    : result_(result) {
+    : result_(result), shows_data_(check.check.load() == nullptr) {
   for (const std::string& server : servers) banners_.try_emplace(server);
   const Window window = window_of(result, check);
   const auto cause = distant_cause_time(result, check);
@@ -118,6 +118,7 @@ void ServerTimeline::add_segment(const sim::TraceEvent& event) {
   if (segment.bytes.empty() && segment.kind != reset && !is_lost) return;
   const std::string from = "<- " + result_.node_names[event.peer.value] + ' ';
   if (segment.kind == bytes || segment.kind == datagram) {
+    if (!shows_data_) return;
     return add_entry(event, from + event.payload.text({&result_.node_names}), true);
   }
   const std::uint16_t port =

@@ -58,6 +58,7 @@ class ServerTimeline {
                  bool is_handshake = false);
 
   const RunResult& result_;
+  const bool shows_data_;  // The last requests of a run do not explain a failure under load.
   std::map<std::string, Banner> banners_;  // by server
   std::set<std::string> in_traceback_;     // clients
   Window window_;

@@ -8,6 +8,8 @@
 #include "tools/core/scenario/arrivals.hpp"
 #include "tools/core/scenario/load_checks.hpp"
 #include "tools/core/support/numbers.hpp"
+#include "tools/core/support/style.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -25,16 +27,44 @@ std::string load_cell(const std::string& text, std::size_t columns) {
   return std::string(columns - std::min(columns - 1, text.size()), ' ') + text;
 }
 
+// Describes the faults that were active in [from, to), in as much detail as fits beside a bar.
+std::string active_faults_cell(const RunResult& result, sim::Time from, sim::Time to) {
+  constexpr std::size_t kCellColumns = 21;
+  std::vector<std::string> texts, kinds;
+  for (const sim::FaultRecord& fault : result.faults) {
+    const bool is_over = fault.began < from && fault.ended.value_or(fault.began) <= from;
+    if (!fault.affected_any_node || fault.began >= to || is_over) continue;
+    texts.push_back(fault.text);
+    kinds.push_back(fault.kind);
+  }
+  for (const std::string& cell : {joined(texts, ", "), joined(kinds, ", ")}) {
+    if (cell.size() <= kCellColumns) return cell;
+  }
+  return counted(texts.size(), "fault");
+}
+
+// Appends `cells` to the lines below the header, unless all are empty.
+void add_faults_column(const std::vector<std::string>& cells, std::size_t column,
+                       std::vector<std::string>& lines) {
+  if (std::ranges::all_of(cells, [](const std::string& cell) { return cell.empty(); })) return;
+  lines[0] = padded(lines[0], column) + "faults";
+  for (std::size_t i = 0; i < cells.size(); ++i) {
+    if (!cells[i].empty()) lines[i + 1] = padded(lines[i + 1], column) + cells[i];
+  }
+}
+
 protocols::Diagnostic load_timeline(const Scenario& scenario, const LoadCheck& check,
-                                    const RequestLog& log) {
-  constexpr std::int64_t kBarColumns = 30;
-  const std::vector<LoggedRequest> requests = log.select(check.function, check.accepts_degraded);
-  const sim::Duration deadline = check.deadline.value_or(goodput_deadline(scenario));
+                                    const RunResult& result) {
+  constexpr std::int64_t kBarColumns = 20;
+  const std::vector<LoggedRequest> requests =
+      result.clients.request_log.select(check.function, check.accepts_degraded);
+  const sim::Duration deadline = *check.deadline;
   const sim::Duration length = load_row_length(scenario.run_time);
   protocols::Diagnostic table{
       kLoadTitlePrefix + (" (# served within " + sim::duration_text(deadline)) + ", . not)",
       {"    from  offered/s  goodput/s   share  p99 latency"}};
   std::vector<std::pair<std::int64_t, std::int64_t>> rates;  // offered and good
+  std::vector<std::string> faults;
   for (sim::Duration from{}; from < scenario.run_time; from += length) {
     const sim::Duration to = std::min(from + length, scenario.run_time);
     const auto row = arrived_between(requests, from, to);
@@ -42,6 +72,7 @@ protocols::Diagnostic load_timeline(const Scenario& scenario, const LoadCheck& c
     std::vector<std::int64_t> latencies = request_latencies(row, scenario.clients.timeout);
     rates.emplace_back(hundredths_per_second(counts.all(), to - from),
                        hundredths_per_second(counts.good, to - from));
+    faults.push_back(active_faults_cell(result, sim::Time{from}, sim::Time{to}));
     table.lines.push_back(
         load_cell(sim::duration_text(from), 8) +
         load_cell(rate_text(counts.all(), (to - from).count()), 11) +
@@ -59,6 +90,7 @@ protocols::Diagnostic load_timeline(const Scenario& scenario, const LoadCheck& c
     if (offered == 0) continue;
     table.lines[i + 1] += "  " + std::string(good, '#') + std::string(offered - good, '.');
   }
+  add_faults_column(faults, table.lines[0].size() + kBarColumns + 4, table.lines);
   return table;
 }
 
@@ -122,8 +154,16 @@ void explain_load(const Scenario& scenario, RunResult& result) {
     if (std::exchange(has_timeline, true)) continue;
     result.protocol.diagnostics.insert(
         result.protocol.diagnostics.begin(),
-        load_timeline(scenario, *check.check.load(), result.clients.request_log));
+        load_timeline(scenario, load_selection(scenario, check.check), result));
   }
+}
+
+LoadCheck load_selection(const Scenario& scenario, const Check& check) {
+  LoadCheck selection = *check.load();
+  const auto* latency = check.get_if<LatencyCheck>();
+  selection.deadline =
+      latency != nullptr ? latency->at_most : selection.deadline.value_or(scenario.clients.timeout);
+  return selection;
 }
 
 sim::Duration goodput_deadline(const Scenario& scenario) {

@@ -9,11 +9,15 @@
 namespace ordeal::tools {
 
 /// Adds the warnings about the load of a checked run. If a load check is violated, also adds a
-/// table of offered load and goodput over time to the diagnostics.
+/// table of offered load, goodput and faults over time to the diagnostics.
 void explain_load(const Scenario& scenario, RunResult& result);
 
 /// Begins the title of that table.
 inline constexpr const char* kLoadTitlePrefix = "Requests by time of arrival";
+
+/// Returns the requests that `check` selects, with the latency up to which they are good.
+/// REQUIRES: it is a load check.
+LoadCheck load_selection(const Scenario& scenario, const Check& check);
 
 /// Returns the latency up to which a response counts as goodput in metrics and charts: that of the
 /// first check which states one, or else the clients' timeout.
