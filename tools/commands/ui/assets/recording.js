@@ -11,7 +11,12 @@ const recording = {
     for (const action of this.actions) if (action.endedAt > now) delete action.endedAt;
   },
 
-  isActive: (action, now) => action.endLabel && action.at <= now && !(action.endedAt <= now),
+  // A crash or a kill ends a pause. That sets no `endedAt`, which would resume the node first.
+  isActive(action, now) {
+    const paused = action.fault?.pause;
+    const endsPause = ({ at, fault }) => action.at < at && at <= now && (fault?.crash ?? fault?.kill) === paused;
+    return action.endLabel && action.at <= now && !(action.endedAt <= now) && !(paused && this.actions.some(endsPause));
+  },
 
   // Returns the active fault with this text, if any.
   active(text, now) {
