@@ -157,8 +157,13 @@ async function loseUpdateInRealProgram(page) {
   assert.match(await text("#verdict"), /^bank is violated/);
   await screenshots(page, "program");
   await click("#node-app");
-  await press("Kill");
+  for (const name of ["Pause", "Kill"]) await press(name);
   assert.equal(await text("#node-app .caption"), "down");
+  for (const name of ["Restart", "+100 ms"]) await press(name);
+  assert.equal(await page.getByRole("button", { name: "Resume" }).count(), 0, "a kill ends a pause");
+  for (const name of ["Pause", "Resume"]) await press(name);
+  assert.match(await text("#selection"), /^app is up/);
+  assert.match(await text("#checks .final"), /only at the end.*servers-ready/);
 }
 
 async function browseCampaign(page) {

@@ -4,11 +4,16 @@
 
 #include "sim/core/qualified_name.hpp"
 #include "sim/net/segment.hpp"
+#include "tools/analysis/shrink/disk_losses.hpp"
+#include "tools/backends/servers/deployment_state.hpp"
 #include "tools/core/run/program_events.hpp"
 #include "tools/core/run/workload.hpp"
+#include "tools/core/support/numbers.hpp"
 
 namespace ordeal::tools {
 namespace {
+
+using sim::process::LostChange;
 
 constexpr std::size_t kEarlierItemsMax = 40;      // events and operations from before the stretch
 constexpr std::size_t kEarlierLogLinesMax = 200;  // for each node
@@ -22,6 +27,15 @@ bool is_tcp_bookkeeping(const sim::Payload& message) {
   using enum sim::SegmentKind;
   const sim::SegmentKind kind = message.get<sim::Segment>().kind;
   return kind == syn || kind == syn_ack || kind == ack || kind == fin;
+}
+
+// A protocol's own events are shown with their fields, as in reports.
+std::string frame_event_text(const sim::TraceEvent& event, sim::NodeNames names) {
+  const sim::Payload& payload = event.payload;
+  if (!payload) return (event.kind == sim::EventKind::role ? "becomes " : "") + event.label;
+  if (payload.holds<StateReport>()) return payload.get<StateReport>().changes;
+  if (payload.holds<ServerFailed>()) return payload.get<ServerFailed>().reason;
+  return payload.text(names);
 }
 
 }  // namespace
@@ -62,6 +76,7 @@ void FrameRecorder::add(std::uint64_t index, const sim::TraceEvent& event) {
   if (event.kind == emit && event.payload.holds<Completed>()) return end_operation(event);
   if (event.kind == emit && event.payload.holds<Log>()) return logs_[event.node].push_back(event);
   if (event.kind == emit && event.payload.holds<sim::process::ThreadPause>()) return;  // too many
+  if (event.kind == emit && event.payload.holds<LostChange>()) return add_loss(event);
   if (event.kind == role || event.kind == emit || event.kind == fault || event.kind == failure)
     events_.push_back(event);
 }
@@ -96,6 +111,12 @@ void FrameRecorder::add_role(const sim::TraceEvent& event) {
       event.label.substr(0, std::max(event.label.size() - text.size(), 1UL) - 1);
   if (!spec_.vocabulary.role_number.empty()) text += ' ' + std::to_string(event.detail);
   change(event.time, event.node, "role:" + component, text);
+}
+
+void FrameRecorder::add_loss(const sim::TraceEvent& event) {
+  std::vector<sim::Payload>& losses = losses_[{event.node, event.time}];
+  if (losses.empty()) events_.push_back(event);
+  losses.push_back(event.payload);
 }
 
 void FrameRecorder::add_message(std::uint64_t index, const sim::TraceEvent& event) {
@@ -177,6 +198,39 @@ Json FrameRecorder::change_json(const Change& change, sim::NodeNames names) cons
           {"value", value}};
 }
 
+// Describes a power cut in a few lines, so that its losses do not displace all other events.
+std::vector<std::string> FrameRecorder::loss_lines(const sim::TraceEvent& first,
+                                                   sim::NodeNames names) const {
+  constexpr std::size_t kLossLinesMax = 4;
+  const std::string node = names.of(first.node);
+  DiskLosses losses;
+  for (const sim::Payload& loss : losses_.at({first.node, first.time}))
+    losses.listed.push_back({.node = node, .cut_at = first.time, .change = loss.get<LostChange>()});
+  std::vector<std::string> lines;
+  for (const LossSummary& summary : loss_summaries(losses)) lines.push_back(summary.loss);
+  if (const std::size_t count = lines.size(); count > kLossLinesMax) {
+    lines.erase(lines.begin(), lines.end() - kLossLinesMax);
+    lines.front() = node + " lost " + counted(count - kLossLinesMax + 1, "other unsynced change");
+  }
+  return lines;
+}
+
+Json FrameRecorder::events_json(sim::NodeNames names) const {
+  Json events = Json::array();
+  for (const sim::TraceEvent& event : events_) {
+    const auto append = [&](const std::string& node, const std::string& text) {
+      events.push_back({{"at", frame_time(event.time)}, {"node", node}, {"text", text}});
+    };
+    if (event.payload && event.payload.holds<LostChange>()) {
+      for (const std::string& line : loss_lines(event, names)) append("", line);
+    } else {
+      append(event.node == sim::kNoNode ? "" : names.of(event.node),
+             frame_event_text(event, names));
+    }
+  }
+  return events;
+}
+
 Json FrameRecorder::message_json(const Message& message, sim::NodeNames names) const {
   const std::string from = names.of(message.sent.node);
   const std::string to = names.of(message.sent.peer);
@@ -197,8 +251,11 @@ Json FrameRecorder::operation_json(const ClientOperation& operation, sim::NodeNa
   Json contacted = Json::array();
   for (const auto& [node, at] : operation.first_sent)
     contacted.push_back({{"at", frame_time(at)}, {"node", names.of(node)}});
-  return {{"client", names.of(operation.invoked.node)},
-          {"operation", operation.invoked.payload.get<Invoked>().operation},
+  const Invoked& invoked = operation.invoked.payload.get<Invoked>();
+  const std::string client = names.of(operation.invoked.node);
+  return {{"client", client},
+          {"process", checkers::extra_process_name(client, invoked.process.session)},
+          {"operation", invoked.operation},
           {"invoked", frame_time(operation.invoked.time)},
           {"completed", completed ? Json(frame_time(*completed)) : Json()},
           {"ending", operation.ending},
@@ -209,20 +266,12 @@ Json FrameRecorder::operation_json(const ClientOperation& operation, sim::NodeNa
 Json FrameRecorder::to_json(sim::NodeNames names) const {
   Json changes = Json::array();
   Json messages = Json::array();
-  Json events = Json::array();
   Json operations = Json::array();
   for (const auto& [key, change] : initial_) changes.push_back(change_json(change, names));
   for (const Change& change : changes_) changes.push_back(change_json(change, names));
   for (const auto& [index, message] : messages_) messages.push_back(message_json(message, names));
   for (const ClientOperation& operation : operations_)
     operations.push_back(operation_json(operation, names));
-  for (const sim::TraceEvent& event : events_) {
-    const bool is_role = event.kind == sim::EventKind::role;
-    events.push_back({{"at", frame_time(event.time)},
-                      {"node", event.node == sim::kNoNode ? "" : names.of(event.node)},
-                      {"text", event.payload ? event.payload.text(names)
-                                             : (is_role ? "becomes " : "") + event.label}});
-  }
   Json logs = Json::array();
   for (const auto& [node, lines] : logs_) {
     for (const sim::TraceEvent& line : lines)
@@ -232,7 +281,7 @@ Json FrameRecorder::to_json(sim::NodeNames names) const {
   }
   return {{"changes", std::move(changes)},
           {"messages", std::move(messages)},
-          {"events", std::move(events)},
+          {"events", events_json(names)},
           {"logs", std::move(logs)},
           {"operations", std::move(operations)}};
 }

@@ -37,9 +37,11 @@ class FrameRecorder {
   ///   "rows:COMPONENT". Those before the stretch are reduced to the last for each node and key.
   /// - "messages": {decision, from, to, type, text, sent, ended, fate} for those in flight, except
   ///   TCP handshakes and acknowledgments. `fate` is "delivered", the reason for a drop, or empty.
-  /// - "events": {at, node, text} for faults, roles and emitted events.
+  /// - "events": {at, node, text} for faults, roles and emitted events. `node` is empty if the
+  ///   text names it.
   /// - "logs": {at, node, text} for the lines that programs have written, by node.
-  /// - "operations": {client, operation, invoked, completed, ending, through, contacted}. If a
+  /// - "operations": {client, process, operation, invoked, completed, ending, through, contacted}.
+  /// If a
   ///   server was chosen, `contacted` has {at, node} for the client's first message to each node.
   Json to_json(sim::NodeNames names) const;
 
@@ -67,6 +69,7 @@ class FrameRecorder {
 
   void change(sim::Time at, sim::NodeId node, const std::string& key, ChangedValue value);
   void add_role(const sim::TraceEvent& event);
+  void add_loss(const sim::TraceEvent& event);
   void add_message(std::uint64_t index, const sim::TraceEvent& event);
   void end_message(const sim::TraceEvent& event);
   void add_operation(const sim::TraceEvent& event);
@@ -78,6 +81,8 @@ class FrameRecorder {
 
   std::int64_t frame_time(sim::Time time) const;
   Json change_json(const Change& change, sim::NodeNames names) const;
+  std::vector<std::string> loss_lines(const sim::TraceEvent& first, sim::NodeNames names) const;
+  Json events_json(sim::NodeNames names) const;
   Json message_json(const Message& message, sim::NodeNames names) const;
   Json operation_json(const ClientOperation& operation, sim::NodeNames names) const;
 
@@ -89,7 +94,8 @@ class FrameRecorder {
   std::map<sim::NodeId, std::string> states_;
   std::map<std::tuple<sim::NodeId, sim::NodeId, std::uint64_t>, std::uint64_t> sent_;
   std::map<std::uint64_t, Message> messages_;  // by the index of the send
-  std::deque<sim::TraceEvent> events_;
+  std::deque<sim::TraceEvent> events_;         // has only the first loss of each power cut
+  std::map<std::pair<sim::NodeId, sim::Time>, std::vector<sim::Payload>> losses_;
   std::deque<ClientOperation> operations_;
   std::map<std::pair<sim::NodeId, sim::Time>, std::string> chosen_servers_;
   std::map<sim::NodeId, std::deque<sim::TraceEvent>> logs_;

@@ -4,7 +4,10 @@
 
 #include "protocols/api/combined_properties.hpp"
 #include "tools/core/run/check_run.hpp"
+#include "tools/core/run/evidence.hpp"
+#include "tools/core/run/recovery.hpp"
 #include "tools/core/run/workload.hpp"
+#include "tools/core/scenario/load_checks.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -192,13 +195,18 @@ Json LiveRun::checks_at(sim::Time now) const {
   };
   for (const CheckResult& check : result.checks) {
     if (check.is_about_run) continue;
-    add(check.name, "", "history",
+    add(check.name, "", check.code == kNoFinalStateCode ? "final" : "history",
         check.report && check.report->verdict != checkers::Verdict::unknown,
         check.verdict == RunVerdict::violation ? check.title : "");
   }
   for (const PropertySet& set : property_sets_) {
     for (const protocols::Property& property : set.properties->all()) {
-      if (property.kind == protocols::PropertyKind::eventually) continue;
+      if (property.kind == protocols::PropertyKind::eventually) {
+        const auto selects = [&](const Check& check) { return selects_property(check, property); };
+        if (std::ranges::any_of(scenario_.checks, selects))
+          add(property.name, set.group, "final", false, "");
+        continue;
+      }
       const auto first = set.first_checked.find(property.name);
       add(property.name, set.group,
           property.kind == protocols::PropertyKind::always ? "always" : "sometimes",
@@ -206,6 +214,12 @@ Json LiveRun::checks_at(sim::Time now) const {
           property.is_violated() && property.first_violation_at <= now ? property.first_violation
                                                                        : "");
     }
+  }
+  for (const Check& check : scenario_.checks) {
+    if (check.is<AllPropertiesCheck>() || check.is<CostReport>()) continue;
+    const std::string name = check.name + (check.load() ? load_scope_text(*check.load()) : "");
+    if (std::ranges::none_of(checks, [&](const Json& listed) { return listed["name"] == name; }))
+      add(name, "", "final", false, "");
   }
   return checks;
 }

@@ -23,8 +23,8 @@ class LiveRun {
   std::optional<Scenario> advance(sim::Duration begin, sim::Duration until);
   /// Returns the members of FrameRecorder::to_json(), and:
   /// - "nodes": {name, group, is_client} for each machine.
-  /// - "checks": {name, group, kind, is_checked, violation} for the checkers and the properties at
-  /// `now`.
+  /// - "checks": {name, group, kind, is_checked, violation} for the checks and the properties at
+  ///   `now`. Those of the kind "final" need the end of a run, and are not evaluated.
   /// - "digests": [at, digest] at fixed times from a second before `begin`. A digest covers the
   ///   messages sent and the events emitted before `at`, including log lines.
   /// - "ended": the reason, if the run has ended by `now`.

@@ -93,14 +93,18 @@ function drawChecks({ checks, ended }) {
     if (!isChecked) return html("span", { class: "tag off", title: kind === "sometimes" ? "has not happened" : "not checked yet" }, name);
     return html("span", { class: "tag", title: kind === "sometimes" ? "has happened" : "holds" }, `\u2713 ${name}`);
   };
+  const tags = (members) => {
+    const { live = [], final } = Object.groupBy(members, ({ kind }) => (kind === "final" ? "final" : "live"));
+    return [live.map(tag), final && html("div", { class: "final" }, soft("Checked only at the end of a saved run: "), final.map(tag))];
+  };
   // The properties of a group are folded until the user opens them or one is violated.
   const section = ([group, members]) => {
-    if (!group) return html("div", {}, members.map(tag));
+    if (!group) return html("div", {}, tags(members));
     const violated = members.filter((check) => check.violation).length;
     const wasOpen = byId(`checks-${group}`)?.open ?? false;
     return html("details", { id: `checks-${group}`, open: wasOpen || violated > 0 },
       html("summary", {}, html("b", {}, group), " ", violated > 0 ? `${violated} violated`
-        : `${members.filter((check) => check.is_checked).length} of ${members.length} checked, none violated`), members.map(tag));
+        : `${members.filter((check) => check.is_checked).length} of ${members.length} checked, none violated`), tags(members));
   };
   update(byId("checks"), checks, () => [...Map.groupBy(checks, ({ group }) => group)].map(section));
 }
@@ -144,7 +148,7 @@ function drawPanels(machines) {
     fill(line(seconds(action.at), [action.text, action.endedAt && soft(` until ${seconds(action.endedAt)}`)],
       isActive && button(action.endLabel, () => heal(action))), { class: isFuture ? "line future" : "line" }, []))));
   const operations = frame.operations.filter(({ invoked }) => invoked <= now).slice(-8).map((operation) =>
-    [seconds(operation.invoked), `${operation.client}: ${operation.operation}`,
+    [seconds(operation.invoked), `${operation.process}: ${operation.operation}`,
       operation.completed !== null && operation.completed <= now ? operation.ending : "pending"]);
   update(byId("operations"), operations, () => (operations.length === 0 ? soft("None yet.")
     : operations.map(([when, what, ending]) => line(when, what, html("span", { class: "mono", title: ending }, ending)))));
