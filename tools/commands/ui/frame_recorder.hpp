@@ -41,8 +41,7 @@ class FrameRecorder {
   ///   text names it.
   /// - "logs": {at, node, text} for the lines that programs have written, by node.
   /// - "operations": {client, process, operation, invoked, completed, ending, through, contacted}.
-  /// If a
-  ///   server was chosen, `contacted` has {at, node} for the client's first message to each node.
+  ///   If a server was chosen, `contacted` has {at, node} for the first message to each node.
   Json to_json(sim::NodeNames names) const;
 
  private:
