@@ -134,6 +134,7 @@ DeploymentState::DeploymentState(Deployment deployment, const Scenario& scenario
       deployment_(with_driver_command(with_test_runner(std::move(deployment)), workload_)),
       launcher_(command_lines(deployment_), Launcher::Files::relocated, deployment_.source_root) {
   launcher_.pause_threads(scenario);
+  is_open_loop = scenario.workload.arrivals.has_value();
   if (scenario.branch.at) branch_point = sim::Time{*scenario.branch.at};
 }
 

@@ -122,6 +122,9 @@ class DeploymentState {
   /// Makes the servers that are ready meet their condition again. Only the first call has an
   /// effect.
   void recheck_readiness();
+  bool is_open_loop = false;
+  /// The earliest time at which each client node restarts a program that has exited.
+  std::map<sim::NodeId, sim::Time> client_restart_at;
   Supervision supervision;
   std::map<sim::NodeId, std::function<void()>> readiness_checks;  ///< Each server adds its own.
   /// Receives the records of programs; see HostOptions::on_record.

@@ -15,6 +15,8 @@ namespace {
 
 using protocols::Outcome;
 
+constexpr sim::Duration kClientRestartDelay = std::chrono::milliseconds(100);
+
 // Returns "db1:6379" for "10.0.0.1:6379", and any text that is no address of a node unchanged.
 std::string with_node_name(std::string server, sim::World& world) {
   const std::string host = server.substr(0, server.find(':'));
@@ -69,6 +71,7 @@ class LineClient final : public protocols::Client {
   }
 
   void await_service() override {
+    await_restart();
     while (!state_->is_set_up() || state_->comparisons > 0)
       machine_.sleep(std::chrono::milliseconds(10));
   }
@@ -104,6 +107,11 @@ class LineClient final : public protocols::Client {
   }
 
  private:
+  void await_restart() {
+    const sim::Duration left = state_->client_restart_at[machine_.id()] - machine_.world().now();
+    if (left > sim::Duration::zero()) machine_.sleep(left);
+  }
+
   Outcome exchange(const protocols::Operation& operation) {
     while (!state_->is_set_up()) await_service();
     if (job_ == 0 || status_) launch();
@@ -126,11 +134,15 @@ class LineClient final : public protocols::Client {
     if (!program_.urls.empty() && status_->code == static_cast<int>(ExitCode::usage)) {
       state_->fail_to_start(machine_, "the built-in driver cannot run");
     }
-    machine_.sleep(std::chrono::milliseconds(100));  // Starting a program is expensive; back off.
+    // Starting a program is expensive, so back off before the next operation. In an open loop that
+    // would count as latency, and the arrivals limit the starts anyway.
+    if (!state_->is_open_loop)
+      state_->client_restart_at[machine_.id()] = machine_.world().now() + kClientRestartDelay;
     return Outcome::in_doubt("the client ended with " + status_->text());
   }
 
   void launch() {
+    await_restart();  // A set-up operation does not call await_service().
     status_.reset();
     sim::process::Command command = state_->command(machine_, arguments_, nullptr, &program_);
     command.has_input = true;
