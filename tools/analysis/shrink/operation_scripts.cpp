@@ -1,6 +1,7 @@
 #include "tools/analysis/shrink/operation_scripts.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "tools/analysis/shrink/explicit_run.hpp"
@@ -46,6 +47,24 @@ std::vector<Scenario> operation_scripts(const Scenario& run, const protocols::Pr
   prefix.run_time = std::min<sim::Duration>(
       whole.run_time, std::chrono::floor<std::chrono::seconds>(needed) + std::chrono::seconds(1));
   return {with_only_culprits(prefix, result, *check), prefix, whole};
+}
+
+std::vector<Scenario> without_idle_clients(Scenario script) {
+  constexpr int kSeedCount = 4;
+  std::map<std::string, std::string> names;
+  for (Step& step : script.steps) {
+    if (!step.client.starts_with('c')) continue;
+    step.client =
+        names.try_emplace(step.client, 'c' + std::to_string(names.size() + 1)).first->second;
+  }
+  if (names.empty() || std::ssize(names) >= script.clients.count) return {};
+  script.clients.count = static_cast<int>(names.size());
+  std::vector<Scenario> variations;
+  for (int i = 0; i < kSeedCount; ++i) {
+    variations.push_back(script);
+    script.seeds.first = ++script.seeds.last;
+  }
+  return variations;
 }
 
 }  // namespace ordeal::tools

@@ -13,4 +13,8 @@ namespace ordeal::tools {
 /// REQUIRES: `run` has no set-up phase.
 std::vector<Scenario> operation_scripts(const Scenario& run, const protocols::ProtocolSpec& spec);
 
+/// Returns variations of `script` that have only the clients that its steps use, renumbered from
+/// c1, or none if it uses all. Another client draws other latencies, so they have several seeds.
+std::vector<Scenario> without_idle_clients(Scenario script);
+
 }  // namespace ordeal::tools

@@ -194,7 +194,7 @@ class ServerRunMinimizer {
     remove_items();
     remove_pauses();
     end_after_faults();
-    remove_clients();
+    if (remove_clients()) remove_items();
     best_->is_minimal = !runner_.is_over();
     // A long script is harder to read than the workload.
     if (scenario().steps.size() > kStepsMax) best_ = unscripted;
@@ -352,6 +352,8 @@ class ServerRunMinimizer {
 
   // The loader rejects the candidate if a fault or a step names another client.
   bool remove_clients() {
+    const std::vector<Scenario> renumbered = without_idle_clients(scenario());
+    if (!renumbered.empty() && is_loadable(renumbered.front()) && accept(renumbered)) return true;
     Scenario fewer = scenario();
     for (fewer.clients.count = 1; fewer.clients.count < scenario().clients.count;
          ++fewer.clients.count) {
