@@ -124,9 +124,10 @@ class FailureAnalysis final : public RunAnalysis {
 
   // For a violation or a crash, tries to find a minimal counterexample. If the scenario has no
   // randomness, and so is already reduced, instead marks the necessary faults in the record.
-  void find_need(const std::optional<Scenario>& shrunk, int processes) {
+  void find_need(const std::string& shrunk_file, int processes) {
     if (!is_quickly_shrinkable(run_.record) || Watchdog::interrupted()) return;
     const Scenario& scenario = validated_.scenario;
+    const std::optional<Scenario> shrunk = read_counterexample_file(shrunk_file, *validated_.spec);
     if (scenario.traits().runs_processes) {
       if (!shrunk) return;
       const RunRecord record = execute_run({validated_.file, *shrunk, validated_.spec},
@@ -145,6 +146,9 @@ class FailureAnalysis final : public RunAnalysis {
       for (std::size_t i = 0; i < attributions.size(); ++i)
         run_.record.faults[i].needed = attributions[i].needed;
     }
+    if (counterexample_ && shrunk &&
+        resolved_text(*shrunk) == resolved_text(counterexample_->scenario))
+      restore_minimality(shrunk_file, *counterexample_);
   }
 
   // Calls `write` with the inputs of the report. They include the run of the counterexample, if
@@ -196,16 +200,18 @@ class FailureAnalysis final : public RunAnalysis {
 
 std::optional<std::string> render_run_report(ReportFormat format,
                                              const ValidatedScenario& validated, std::uint64_t seed,
-                                             const std::optional<Scenario>& shrunk, int processes) {
+                                             const std::string& shrunk_file, int processes,
+                                             std::uint64_t* digest) {
   sim::StackPool stacks(validated.scenario.stack_size);
   const ExecuteOptions requested{seed,  {},   false,
                                  false, true, keeps_events_for_report(validated.scenario)};
   FinishedRun run = execute_run(validated, requested, stacks);
+  if (digest != nullptr) *digest = run.record.digest;
   FailureAnalysis analysis(validated, requested, run, stacks);
   analysis.explain();
   classify_histories(validated, run);
   analysis.reduce_losses();
-  analysis.find_need(shrunk, processes);
+  analysis.find_need(shrunk_file, processes);
   if (format == ReportFormat::svg) return analysis.render(&run_report_svg, "", "");
   const Style plain{.color = false, .unicode = true};
   return analysis.html_report(

@@ -28,6 +28,15 @@ std::string failure_text(const RunRecord& record) {
                       : "violates " + FailureIdentity::of(record).check;
 }
 
+std::string heading_comment(const ShrinkResult& counterexample) {
+  return "# " + counterexample_heading(counterexample) + "; " + necessity_text(counterexample) +
+         ".\n";
+}
+
+std::string unsaved_counterexample_path(const ReferencedRun& run) {
+  return run.scenario.scenario.name + "." + kCounterexampleFile;
+}
+
 Error interrupted_search(Environment& env) {
   env.err << "interrupted before a counterexample was found\n";
   return {interrupted_by(Watchdog::interrupted())};
@@ -39,6 +48,7 @@ Result<RunRecord> failure_of(const ReferencedRun& run, const std::string& refere
   sim::StackPool stacks(run.scenario.scenario.stack_size);
   FinishedRun failure = execute_run(run.scenario, {run.seed, {}, false, false}, stacks);
   if (Watchdog::interrupted() != 0) return interrupted_search(env);
+  warn_if_digest_differs(run, failure.record.digest, env);
   if (is_shrinkable(failure.record)) return std::move(failure.record);
   return Error{ExitCode::usage,
                reference + " ends in " + run_verdict_text(failure.record.verdict) +
@@ -76,7 +86,7 @@ std::optional<ShrinkResult> shrink_with_progress(
 }  // namespace
 
 std::string counterexample_path(const ReferencedRun& run) {
-  if (!run.stored) return run.scenario.scenario.name + "." + kCounterexampleFile;
+  if (!run.stored) return unsaved_counterexample_path(run);
   // The name is printed, so it must remain valid when the link `latest` moves to another run.
   const std::filesystem::path& folder = run.stored->folder;
   std::error_code not_a_link;
@@ -91,12 +101,21 @@ std::optional<Scenario> read_counterexample_file(const std::string& file,
   return reload_scenario(file, spec);
 }
 
+void restore_minimality(const std::string& file, ShrinkResult& counterexample) {
+  const std::string text = read_file_or_empty(file);
+  ShrinkResult finished = counterexample;
+  finished.is_minimal = true;
+  for (const bool has_zeroed_inputs : {false, true}) {
+    finished.has_zeroed_inputs = has_zeroed_inputs;
+    if (text.starts_with(heading_comment(finished))) counterexample = finished;
+  }
+}
+
 std::string counterexample_file_text(const ShrinkResult& counterexample,
                                      const protocols::ProtocolSpec& spec) {
   constexpr std::size_t kBriefItemsMax = 200;  // brief_text() takes quadratic time.
   const Scenario& scenario = counterexample.scenario;
-  return "# " + counterexample_heading(counterexample) + "; " + necessity_text(counterexample) +
-         ".\n# It " + failure_text(counterexample.record) + ".\n" +
+  return heading_comment(counterexample) + "# It " + failure_text(counterexample.record) + ".\n" +
          (size_of(scenario) <= kBriefItemsMax ? brief_text(scenario, spec)
                                               : resolved_text(scenario));
 }
@@ -105,7 +124,8 @@ Result<CounterexampleFile> shrink_to_file(const ReferencedRun& run, const std::s
                                           std::string file, const RunFlags& flags,
                                           Environment& env) {
   const RunRecord failure = ORDEAL_TRY(failure_of(run, reference, env));
-  if (file.empty()) file = counterexample_path(run);
+  const bool is_saved = run.stored && run.stored->digest == failure.digest;
+  if (file.empty()) file = is_saved ? counterexample_path(run) : unsaved_counterexample_path(run);
   const protocols::ProtocolSpec& spec = *run.scenario.spec;
   Status saved;
   const auto save = [&](ShrinkResult stored) {
@@ -123,7 +143,7 @@ Result<CounterexampleFile> shrink_to_file(const ReferencedRun& run, const std::s
   }
   save(*counterexample);
   ORDEAL_TRY(saved);
-  return CounterexampleFile{std::move(file), *std::move(counterexample)};
+  return CounterexampleFile{std::move(file), *std::move(counterexample), failure.operations};
 }
 
 bool is_quickly_shrinkable(const RunRecord& record) {

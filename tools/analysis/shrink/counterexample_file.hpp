@@ -23,6 +23,10 @@ std::string counterexample_file_text(const ShrinkResult& counterexample,
 std::optional<Scenario> read_counterexample_file(const std::string& file,
                                                  const protocols::ProtocolSpec& spec);
 
+/// Marks `counterexample`, which was read from `file`, as minimal if that file has the heading that
+/// a finished search gives it.
+void restore_minimality(const std::string& file, ShrinkResult& counterexample);
+
 /// Shrinks `run`, whose record is `failure`, within a budget of about one second. Returns the
 /// smallest counterexample found, or nullopt if none reproduced the violation. `known` is the
 /// result of an earlier search; it is the starting point if it still has the same violation.
@@ -42,13 +46,15 @@ std::string counterexample_path(const ReferencedRun& run);
 struct CounterexampleFile {
   std::string file;
   ShrinkResult counterexample;
+  std::uint64_t original_operations = 0;  ///< in the run that was shrunk
 };
 
 /// Implements `sim shrink`. `reference` names the run in messages, e.g. "raft@17".
 /// Shrinks `run` with `flags.jobs` processes, shows `flags.progress`, and writes the counterexample
 /// to `file`. If `file` is empty, writes to counterexample_path(). An existing file is the starting
 /// point of the search, and each improvement is written immediately. After an interrupt,
-/// returns the best result so far, if there is one.
+/// returns the best result so far, if there is one. A run whose trace is no longer the saved one
+/// gets a warning and counts as not saved.
 Result<CounterexampleFile> shrink_to_file(const ReferencedRun& run, const std::string& reference,
                                           std::string file, const RunFlags& flags,
                                           Environment& env);

@@ -15,8 +15,9 @@
 namespace ordeal::tools {
 namespace {
 
-std::string default_report_path(const ReferencedRun& run) {
-  if (run.stored) return (run.stored->folder / kHtmlReportFile).string();
+// A run's folder takes only the report of the trace that is saved there.
+std::string default_report_path(const ReferencedRun& run, std::uint64_t digest) {
+  if (run.stored && run.stored->digest == digest) return run.stored->folder / kHtmlReportFile;
   return run.scenario.scenario.name + '_' + std::to_string(run.seed) + ".html";
 }
 
@@ -47,20 +48,30 @@ Result<ExitCode> cmd_open(const Invocation& call) {
   RunFlags flags;
   ORDEAL_TRY(read_jobs(call, flags));
   const WatchedRun run = ORDEAL_TRY(read_reference(call));
-  const std::string file = call.value(flag::kOutput).value_or(default_report_path(run));
-  const std::optional<Scenario> shrunk =
-      read_counterexample_file(counterexample_path(run), *run.scenario.spec);
-  const ReportFormat format = file.ends_with(".svg") ? ReportFormat::svg : ReportFormat::html;
+  const std::optional<std::string> output = call.value(flag::kOutput);
+  std::uint64_t digest = run.stored ? run.stored->digest : 0;
+  const std::string usual_file = output.value_or(default_report_path(run, digest));
+  const ReportFormat format = usual_file.ends_with(".svg") ? ReportFormat::svg : ReportFormat::html;
   auto diagram = format == ReportFormat::html ? saved_report(run) : std::nullopt;
-  if (!diagram) diagram = render_run_report(format, run.scenario, run.seed, shrunk, flags.jobs);
+  if (!diagram) {
+    diagram = render_run_report(format, run.scenario, run.seed, counterexample_path(run),
+                                flags.jobs, &digest);
+  }
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
+  warn_if_digest_differs(run, digest, env);
   if (!diagram) {
     return Error{ExitCode::usage,
                  "an SVG diagram explains a violation or a crash, and seed " +
                      std::to_string(run.seed) +
                      " has neither; choose a failing seed, or an --output that ends in .html"};
   }
-  ORDEAL_TRY(write_file_atomically(file, *diagram));
+  std::string file = output.value_or(default_report_path(run, digest));
+  if (std::error_code ignored; file != usual_file && std::filesystem::exists(usual_file, ignored)) {
+    env.err << list_item_line("note: ", "showing the report that was saved with the run");
+    file = usual_file;
+  } else {
+    ORDEAL_TRY(write_file_atomically(file, *diagram));
+  }
   env.out << (call.has(flag::kJson) ? json_document("sim-open", {{"file", file}}) : file + '\n')
           << std::flush;
   show_in_browser(file, env);

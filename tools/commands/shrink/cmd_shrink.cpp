@@ -14,14 +14,24 @@ namespace {
 
 std::string text_of(const CounterexampleFile& found, const std::string& reference) {
   std::string text = counterexample_text(found.counterexample) + '\n';
-  text += command_lines("  smaller  ", sim_command("run " + shell_quote(found.file)));
+  // Clients complete more operations once the faults and pauses that delayed them are gone.
+  const bool has_grown = !found.counterexample.scenario.workload.is_script_only() &&
+                         found.counterexample.record.operations > found.original_operations;
+  if (has_grown) {
+    text += hanging("  ", "The original run has only " +
+                              counted(found.original_operations, "operation") +
+                              ": faults and pauses are removed before operations.") +
+            '\n';
+  }
+  text += command_lines(has_grown ? "  saved    " : "  smaller  ",
+                        sim_command("run " + shell_quote(found.file)));
   text += command_lines("  why      ", sim_command("explain " + shell_quote(reference)));
   if (!found.counterexample.is_minimal) {
     text += Watchdog::interrupted() != 0 ? "the search was interrupted" : "the budget ran out";
     text += "; run the command again to continue from this result\n";
   }
-  return text + "the smallest of " + counted(found.counterexample.runs, "run") +
-         " that were tried\n";
+  return text + (has_grown ? "the simplest of " : "the smallest of ") +
+         counted(found.counterexample.runs, "run") + " that were tried\n";
 }
 
 }  // namespace

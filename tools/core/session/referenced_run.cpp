@@ -104,6 +104,9 @@ void warn_if_digest_differs(const ReferencedRun& run, std::uint64_t digest, Envi
   env.err << list_item_line(style.painted(Tint::doubt, "warning:") + ' ',
                             "this is not the trace of the saved run; " + sim_command("replay") +
                                 " shows where they diverge");
+  const std::string changed = changed_binaries_text(run.stored->binaries, run.scenario.scenario);
+  if (!changed.empty())
+    env.err << list_item_line("note: ", "changed since the run was saved: " + changed);
 }
 
 }  // namespace ordeal::tools
