@@ -38,6 +38,7 @@ namespace sharded_store { ProtocolSpec spec(); }
 namespace spanner { ProtocolSpec spec(); }
 namespace two_phase_commit { ProtocolSpec spec(); }
 namespace upgrades { ProtocolSpec spec(); }
+namespace viewstamped { ProtocolSpec spec(); }
 namespace zookeeper { ProtocolSpec spec(); }
 }  // namespace ordeal::protocols
 // clang-format on

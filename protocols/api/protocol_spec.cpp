@@ -29,7 +29,13 @@ std::vector<std::string> names_enabled_by(const ProtocolSpec& spec, const Settin
   for (const ConditionalNames& conditional : spec.vocabulary.conditional_names) {
     if (is_enabled(conditional)) continue;
     std::erase_if(names, [&](const std::string& name) {
-      return std::ranges::find(conditional.names, name) != conditional.names.end();
+      // Entries with the same setting are alternatives.
+      const auto enables_name = [&](const ConditionalNames& other) {
+        return other.setting == conditional.setting && is_enabled(other) &&
+               std::ranges::count(other.names, name) != 0;
+      };
+      return std::ranges::count(conditional.names, name) != 0 &&
+             std::ranges::none_of(spec.vocabulary.conditional_names, enables_name);
     });
   }
   return names;

@@ -93,8 +93,8 @@ Service::Service(consensus::Algorithm algorithm, bool is_deterministic) {
   world.run_for(2s);
 }
 
-constexpr consensus::Algorithm kAlgorithms[] = {consensus::Algorithm::raft,
-                                                consensus::Algorithm::paxos};
+constexpr consensus::Algorithm kAlgorithms[] = {
+    consensus::Algorithm::raft, consensus::Algorithm::paxos, consensus::Algorithm::viewstamped};
 
 TEST_CASE("two groups on the same nodes keep separate states across a restart of all nodes") {
   for (const consensus::Algorithm algorithm : kAlgorithms) {

@@ -5,6 +5,7 @@
 
 #include "protocols/algorithms/paxos/api.hpp"
 #include "protocols/algorithms/raft/api.hpp"
+#include "protocols/algorithms/viewstamped/api.hpp"
 #include "protocols/api/world_properties.hpp"
 
 namespace ordeal::protocols::consensus {
@@ -28,6 +29,17 @@ paxos::Options paxos_options(const Group& group) {
   options.leader_timeout = group.options.election_timeout;
   options.heartbeat = group.options.heartbeat;
   options.round_timeout = group.options.rpc_timeout;
+  return options;
+}
+
+viewstamped::Options viewstamped_options(const Group& group) {
+  viewstamped::Options options;
+  options.servers = group.servers;
+  options.view_timeout = group.options.election_timeout;
+  options.heartbeat = group.options.heartbeat;
+  options.rpc_timeout = group.options.rpc_timeout;
+  options.checkpoint_every = group.options.snapshot_every;
+  options.roles = {"leader", "follower", "candidate"};
   return options;
 }
 
@@ -68,12 +80,14 @@ void add_missing(std::vector<std::string>& names, const std::vector<std::string>
   }
 }
 
-// Declares names that occur only with one algorithm, unless the protocol uses them itself.
+// Declares names that occur only with some algorithms, unless the protocol uses them itself.
 void add_conditional(ProtocolSpec& spec, std::vector<std::string>& declared,
-                     std::vector<std::string> names, const std::string& algorithm) {
+                     std::vector<std::string> names,
+                     std::initializer_list<const char*> algorithms) {
   std::erase_if(names, [&](const auto& name) { return std::ranges::count(declared, name) != 0; });
   add_missing(declared, names);
-  spec.vocabulary.conditional_names.push_back({names, "consensus", algorithm});
+  for (const char* algorithm : algorithms)
+    spec.vocabulary.conditional_names.push_back({names, "consensus", algorithm});
 }
 
 }  // namespace
@@ -91,9 +105,9 @@ std::vector<Setting> with_settings(std::vector<Setting> own, Options& options) {
            "consensus_timeout", options.rpc_timeout,
            "timeout of a request between replicas; must exceed a round trip and a sync"),
        Setting::count("snapshot_every", options.snapshot_every,
-                      "with Raft: a replica takes a snapshot after applying this many entries")
+                      "a replica takes a snapshot after applying this many entries")
            .tunable()
-           .needs(options.algorithm, Algorithm::raft)});
+           .needs(options.algorithm, {Algorithm::raft, Algorithm::viewstamped})});
   return own;
 }
 
@@ -101,17 +115,25 @@ void add_to_spec(ProtocolSpec& spec) {
   add_conditional(spec, spec.vocabulary.messages,
                   messages_of<raft::RequestPreVote, raft::RequestVote, raft::AppendEntries,
                               raft::InstallSnapshot>(),
-                  "raft");
+                  {"raft"});
   add_conditional(spec, spec.vocabulary.failpoints,
                   {"entry_appended_unsynced", "committed_before_reply", "vote_cast_unsynced",
                    "vote_granted", "snapshot_taken"},
-                  "raft");
+                  {"raft"});
   spec.vocabulary.conditional_names.push_back(
       {messages_of<raft::InstallSnapshot>(), "snapshot_every"});
   spec.vocabulary.conditional_names.push_back({{"snapshot_taken"}, "snapshot_every"});
-  add_conditional(spec, spec.vocabulary.messages, messages_of<paxos::Paxos>(), "paxos");
+  add_conditional(spec, spec.vocabulary.messages, {"Prepare"}, {"paxos", "viewstamped"});
+  add_conditional(spec, spec.vocabulary.messages, messages_of<paxos::Paxos>(), {"paxos"});
   add_conditional(spec, spec.vocabulary.failpoints, {"promise_unsynced", "vote_unsynced", "chosen"},
-                  "paxos");
+                  {"paxos"});
+  add_conditional(
+      spec, spec.vocabulary.messages,
+      messages_of<viewstamped::Prepare, viewstamped::StartViewChange, viewstamped::DoViewChange,
+                  viewstamped::StartView, viewstamped::GetState, viewstamped::NewState>(),
+      {"viewstamped"});
+  add_conditional(spec, spec.vocabulary.failpoints,
+                  {"view_promised", "view_started", "state_requested"}, {"viewstamped"});
   if (!spec.vocabulary.roles) spec.vocabulary.roles.emplace();
   add_missing(*spec.vocabulary.roles, {"leader", "follower", "candidate", "acceptor", "proposer"});
   if (spec.vocabulary.role_number.empty()) spec.vocabulary.role_number = "term";
@@ -124,14 +146,16 @@ void add_to_spec(ProtocolSpec& spec) {
   spec.diagrams.watch_states = [](sim::World& world, const StateCallback& report_state) {
     raft::watch_states(world, report_state);
     paxos::watch_states(world, report_state);
+    viewstamped::watch_states(world, report_state);
   };
 }
 
 bool Group::has(sim::NodeId node) const { return std::ranges::count(servers, node) != 0; }
 
 rsm::ReplicaOptions Group::replica_options() const {
-  return options.algorithm == Algorithm::raft ? raft::replica_options(raft_options(*this))
-                                              : paxos::replica_options(paxos_options(*this));
+  if (options.algorithm == Algorithm::raft) return raft::replica_options(raft_options(*this));
+  if (options.algorithm == Algorithm::paxos) return paxos::replica_options(paxos_options(*this));
+  return viewstamped::replica_options(viewstamped_options(*this));
 }
 
 rsm::RetryPolicy Group::retry_policy() const {
@@ -154,6 +178,9 @@ rsm::ServiceClient Group::client(sim::Node& machine) const {
 void Group::add_properties(CombinedProperties& properties, sim::World& world) const {
   if (options.algorithm == Algorithm::raft) {
     properties.add(std::make_unique<raft::RaftProperties>(world, raft_options(*this), component),
+                   component);
+  } else if (options.algorithm == Algorithm::viewstamped) {
+    properties.add(viewstamped::make_properties(world, viewstamped_options(*this), component),
                    component);
   } else {
     properties.add(std::make_unique<paxos::PaxosProperties>(world, paxos_options(*this), component),

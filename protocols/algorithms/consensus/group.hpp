@@ -1,10 +1,12 @@
 #pragma once
-// Lets a service run on Raft or on Multi-Paxos, as the scenario's `consensus` setting chooses. A
-// Group describes one instance of the algorithm, and creates its replicas, clients and properties.
-// Sources: Ongaro and Ousterhout 2014; Lamport 2001.
+// Lets a service run on Raft, Multi-Paxos or Viewstamped Replication, as the scenario's `consensus`
+// setting chooses. A Group describes one instance of the algorithm, and creates its replicas,
+// clients and properties. Sources: Ongaro and Ousterhout 2014; Lamport 2001; Liskov and Cowling
+// 2012.
 //
 // Raft runs with pre-vote and check quorum, as in etcd. Paxos has no snapshots, so a restarted
-// server learns all commands again. The members of a group are fixed.
+// server learns all commands again. Viewstamped Replication keeps its log on disk. The members of a
+// group are fixed.
 
 #include <cstdint>
 #include <optional>
@@ -19,8 +21,8 @@
 
 namespace ordeal::protocols::consensus {
 
-enum class Algorithm : std::uint8_t { raft, paxos };
-BOOST_DESCRIBE_ENUM(Algorithm, raft, paxos)
+enum class Algorithm : std::uint8_t { raft, paxos, viewstamped };
+BOOST_DESCRIBE_ENUM(Algorithm, raft, paxos, viewstamped)
 
 struct Options {
   Algorithm algorithm = Algorithm::raft;
@@ -28,14 +30,14 @@ struct Options {
       sim::Distribution::uniform(std::chrono::milliseconds(150), std::chrono::milliseconds(300));
   sim::Duration heartbeat = std::chrono::milliseconds(50);
   sim::Duration rpc_timeout = std::chrono::milliseconds(50);
-  std::uint64_t snapshot_every = 1000;  ///< Raft only: applied entries between snapshots.
+  std::uint64_t snapshot_every = 1000;  ///< Not for Paxos: applied entries between snapshots.
 };
 
 /// Returns `own` followed by the settings of `options`: consensus, election_timeout,
 /// consensus_heartbeat, consensus_timeout and snapshot_every.
 std::vector<Setting> with_settings(std::vector<Setting> own, Options& options);
 
-/// Adds the messages, failpoints, roles and leader condition of both
+/// Adds the messages, failpoints, roles and leader condition of all
 /// algorithms to `spec`, and their logs to its diagrams unless it has `watch_states`. Call it after
 /// setting the protocol's own. REQUIRES: `spec.settings` includes those of with_settings().
 void add_to_spec(ProtocolSpec& spec);

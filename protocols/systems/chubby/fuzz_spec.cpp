@@ -9,8 +9,10 @@ FuzzSpec fuzz_spec() {
   FuzzSpec fuzz;
   fuzz.nodes = {3, 3, 3, 3, 5};
   fuzz.settings = {
-      {"consensus", {"paxos", "paxos", "raft"}},   {"snapshot_every", {"1000", "10"}},
-      {"session_lease", {"1s", "600ms", "300ms"}}, {"grace_period", {"4s", "4s", "300ms"}},
+      {"consensus", {"paxos", "paxos", "raft", "viewstamped"}},
+      {"snapshot_every", {"1000", "10"}},
+      {"session_lease", {"1s", "600ms", "300ms"}},
+      {"grace_period", {"4s", "4s", "300ms"}},
       {"lock_delay", {"500ms", "100ms", "0s"}},
   };
   fuzz.workloads = {{"register", "linearizable"},

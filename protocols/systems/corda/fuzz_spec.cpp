@@ -12,7 +12,7 @@ FuzzSpec fuzz_spec() {
       {"soft_locks", {"on", "on", "off"}},
       {"time_window", {"0s", "200ms", "2s"}},
       {"resend_after", {"300ms", "100ms"}},
-      {"consensus", {"raft", "raft", "raft", "paxos"}},
+      {"consensus", {"raft", "raft", "raft", "paxos", "viewstamped"}},
       {"snapshot_every", {"1000", "50"}},
   };
   fuzz.workloads = {{"bank", "bank"}};

@@ -7,7 +7,7 @@ FuzzSpec fuzz_spec() {
   FuzzSpec fuzz;
   fuzz.nodes = {3, 3, 4, 5};
   fuzz.settings = {
-      {"consensus", {"raft", "paxos"}},
+      {"consensus", {"raft", "paxos", "viewstamped"}},
       {"snapshot_every", {"1000", "10"}},
       {"shards", {"2", "2", "3"}},
       {"balancer", {"random", "random", "random", "size", "off"}},
