@@ -11,4 +11,5 @@ steps:
   - {perform: cas x 1 -> 3, result: fail}
   - {perform: read x, result: 2}
 check: [linearizable, invariants]
+expect: pass
 seeds: 1..5

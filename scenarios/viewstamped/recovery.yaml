@@ -1,7 +1,7 @@
 # Each replica in turn loses its log, and recovers it from the others.
 sim: 1
 scenario: recovery
-nodes: {count: 3, run: viewstamped, settings: {log: memory, checkpoint_every: 2}}
+nodes: {count: 3, run: viewstamped, settings: {log: memory, checkpoint_every: 1}}
 clients: {count: 2, timeout: 2s}
 time: {run: 6s}
 steps:
@@ -16,4 +16,5 @@ steps:
   - {wait: 1s}
   - {perform: read x, client: c2, result: 2}
 check: [linearizable, invariants, {invariant: log-recovered}, {invariant: checkpoint-restored}]
+expect: pass
 seeds: 1..5

@@ -109,11 +109,12 @@ struct LogInstalled {
 };
 BOOST_DESCRIBE_STRUCT(LogInstalled, (), (view, op, source))
 
-/// A replica's log now ends at `op`.
+/// A replica's log now ends at `op`, after a restart or a change on behalf of `view`.
 struct LogChanged {
+  View view = 0;
   OpNumber op = 0;
 };
-BOOST_DESCRIBE_STRUCT(LogChanged, (), (op))
+BOOST_DESCRIBE_STRUCT(LogChanged, (), (view, op))
 
 struct OpExecuted {
   View view = 0;

@@ -116,7 +116,7 @@ PrepareOk Replica::on(const Prepare& request, sim::NodeId) {
 
 void Replica::append(std::span<const sim::Payload> commands) {
   storage_.append(commands);
-  node_.emit(LogChanged{log().op()});
+  node_.emit(LogChanged{storage_.normal_view(), log().op()});
 }
 
 // Executes the committed operations up to `op`, as far as the log has them.
@@ -126,10 +126,17 @@ void Replica::execute_through(OpNumber op) {
     node_.emit(OpExecuted{view(), commit_, command});
     sim::Payload result = machine_.apply(commit_, command);
     if (const auto waiting = proposals_.extract(commit_)) *waiting.mapped() = std::move(result);
-    if (commit_ - log().checkpoint >= options_.checkpoint_every)
-      storage_.take_checkpoint(commit_, machine_.snapshot());
+    if (commit_ % options_.checkpoint_every == 0) take_checkpoint();
   }
   acknowledged_.notify_all();
+}
+
+// Discards the log only up to the previous checkpoint, so that a slow backup needs no state
+// transfer. A backup that has just received one must also have the time to catch up.
+void Replica::take_checkpoint() {
+  if (node_.clock().monotonic() < keep_log_until_) return;
+  auto [op, snapshot] = std::exchange(latest_checkpoint_, {commit_, machine_.snapshot()});
+  if (op > log().checkpoint) storage_.discard_through(op, std::move(snapshot));
 }
 
 }  // namespace ordeal::protocols::viewstamped

@@ -15,6 +15,11 @@ class ViewstampedProperties final : public WorldProperties {
       check_promise(event.view, node);
       promised_[node.id()] = event.view;
     });
+    // A replica without a log on disk learns its view by recovery.
+    watch<LogChanged>([this, is_durable = !options.is_log_in_memory](const LogChanged& event,
+                                                                     const sim::Node& node) {
+      if (is_durable || event.op != 0) check_promise(event.view, node);
+    });
     held_on<CheckpointRestored>(checkpoint_restored_);
   }
 

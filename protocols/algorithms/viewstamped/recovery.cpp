@@ -11,7 +11,7 @@ void Replica::start() {
   std::erase(others_, node_.id());
   timeout_ = node_.draw("view_timeout", options_.view_timeout);
   restore_checkpoint();
-  node_.emit(LogChanged{log().op()});
+  node_.emit(LogChanged{view(), log().op()});
   if (view() != 0 && options_.is_log_in_memory && options_.rules.restart_recovers_log) {
     node_.take_role("recovering", view());
   } else if (view() == 0 || (primary() == node_.id() && options_.rules.restart_ends_view)) {
@@ -64,14 +64,16 @@ void Replica::request_state() {
     Log committed = log();
     committed.commands.resize(commit_ - committed.checkpoint);
     storage_.replace(storage_.normal_view(), std::move(committed));
-    node_.emit(LogChanged{commit_});
+    node_.emit(LogChanged{view(), commit_});
   }
   node_.send(primary(), GetState{view()});
   node_.reached("state_requested");
 }
 
 void Replica::on(const GetState& request, sim::NodeId from) {
-  if (leads(request.view)) node_.send(from, NewState{view(), log()});
+  if (!leads(request.view)) return;
+  keep_log_until_ = node_.clock().monotonic() + timeout_;
+  node_.send(from, NewState{view(), log()});
 }
 
 void Replica::on(const NewState& message, sim::NodeId) {

@@ -3,11 +3,11 @@
 // take turns as the primary. Source: B. Liskov and J. Cowling, "Viewstamped Replication Revisited",
 // 2012. Two errors of that paper are corrected: in recovery (E. Michael et al., "Recovering Shared
 // Objects Without Stable Storage", 2017) and in state transfer (J. Vanlightly, "VR Revisited: State
-// Transfer"). Unlike in the paper, a backup stays in its view until a quorum asks for the next.
+// Transfer"). Unlike in the paper, one backup cannot end a view; see view_change.cpp.
 //
 // Fault model: messages may be lost, delayed, duplicated or reordered, and clocks may be wrong.
 // With the log on disk, any number of replicas may crash. With the log in memory, as in the paper,
-// the group stops forever once fewer than a majority have their logs. No disk may be wiped.
+// the group may stop forever once fewer than a majority have their logs. No disk may be wiped.
 //
 // Not implemented: reconfiguration (section 7), witnesses and leases (6.1 and 6.3), the transfer of
 // partial logs and checkpoints (5.1 and 5.3), and compaction of the file on disk.
@@ -77,6 +77,7 @@ class Replica final : public rsm::ReplicatedLog {
   std::uint64_t reached_by_quorum(std::uint64_t Progress::*field) const;
   void append(std::span<const sim::Payload> commands);
   void execute_through(OpNumber op);
+  void take_checkpoint();
 
   // view_change.cpp
   void tick();
@@ -108,7 +109,10 @@ class Replica final : public rsm::ReplicatedLog {
   bool is_log_promised_ = false;  // DoViewChange was sent, and the view has not started yet.
   std::map<sim::NodeId, DoViewChange> offers_;  // For the current view.
 
+  std::pair<OpNumber, std::string> latest_checkpoint_;  // The log begins at the one before.
+
   // State of the primary
+  sim::Duration keep_log_until_{};  // After a state transfer.
   std::map<sim::NodeId, Progress> progress_;
   OpNumber initial_op_ = 0;          // Earlier views have committed nothing beyond it.
   std::uint64_t round_ = 0;          // Counts the attempts to confirm the view.

@@ -33,7 +33,7 @@ void Storage::replace(View normal_view, Log log) {
   write({view_, normal_view_, log_.checkpoint, log_.snapshot}, log_.commands);
 }
 
-void Storage::take_checkpoint(OpNumber op, std::string snapshot) {
+void Storage::discard_through(OpNumber op, std::string snapshot) {
   const auto later = std::span(log_.commands).subspan(op - log_.checkpoint);
   log_ = {op, {later.begin(), later.end()}, std::move(snapshot)};
 }

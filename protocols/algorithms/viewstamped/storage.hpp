@@ -36,7 +36,7 @@ class Storage {
   /// Replaces the log by one that the primary of `normal_view` has held.
   void replace(View normal_view, Log log);
   /// Discards the operations up to `op` from memory. `snapshot` is the state after them.
-  void take_checkpoint(OpNumber op, std::string snapshot);
+  void discard_through(OpNumber op, std::string snapshot);
   void sync() { file_.sync(); }
 
  private:
