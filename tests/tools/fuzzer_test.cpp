@@ -47,8 +47,10 @@ TEST_CASE("every draw checks progress, and the history if its responses carry da
     for (std::uint64_t seed = 1; seed <= 60 && spec.client; ++seed) {
       const Scenario drawn = fuzzer.draw(seed).scenario;
       INFO(drawn.resolved);
-      const bool fills_disk =
-          drawn.settings.contains("log_max") && drawn.settings.at("log_max") == "61";
+      const bool fills_disk = drawn.settings.contains("log_max") &&
+                              drawn.settings.at("log_max") == "61" &&
+                              (!drawn.settings.contains("checkpoint_interval") ||
+                               drawn.settings.at("checkpoint_interval") == "0s");
       CHECK(has_check<ProgressCheck>(drawn) != fills_disk);
       CHECK(longest_recovery(drawn) == kRecoveryTimeMax);
       const bool has_data = !find_workload(drawn.workload.kind)->checkers.empty();

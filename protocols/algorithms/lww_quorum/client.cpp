@@ -59,7 +59,7 @@ void StoreClient::begin(const std::string& key, const std::string& through) {
 std::optional<Siblings> StoreClient::get(const std::string& key) {
   while (has_time()) {
     const sim::Duration left = time_left();
-    const sim::Duration response_timeout = 3 * options_.rpc_timeout;
+    const sim::Duration response_timeout = 3 * options_.rpc_timeout + options_.fallback_time();
     const auto reply =
         machine_.call(coordinators_[coordinator_index_], Get{key, options_.read_quorum},
                       client_.retries ? std::min(left, response_timeout) : left);

@@ -12,14 +12,20 @@ Peer::Peer(sim::Node& node, const Options& options)
       options_(options),
       precedence_{options.order, options.rules.dot_is_separate},
       ring_(options.nodes, options.tokens, options.replicas),
-      store_(node, precedence_, [this](const Version& version) { observe_version(version); }) {
+      store_(node, precedence_, [this](const Version& version) { observe_version(version); }),
+      hints_(node, precedence_, options.has_durable_hints()) {
+  if (options.sloppy_quorum)
+    full_ring_.emplace(options.nodes, options.tokens, options.nodes.size());
   sim::require(options.read_quorum <= options.replicas && options.write_quorum <= options.replicas,
                "R and W are at most N");
 }
 
 void Peer::start() {
   if (options_.handoff > sim::Duration::zero() && options_.rules.hints_are_delivered) {
-    node_.spawn("handoff", [this] { handoff_loop(); });
+    node_.spawn("handoff", [this] {
+      if (options_.has_durable_hints()) node_.emit(HintsRecovered{hint_count()});
+      handoff_loop();
+    });
   }
   if (options_.anti_entropy > sim::Duration::zero()) {
     node_.spawn("anti-entropy", [this] { anti_entropy_loop(); });
@@ -32,7 +38,8 @@ void Peer::start() {
 // that duplicates can be detected there.
 std::optional<PutReply> Peer::on(const Put& put, sim::NodeId) {
   if (!ring_.is_replica(node_.id(), put.key)) {
-    return node_.call(ring_.replicas_of(put.key).front(), put, 2 * options_.rpc_timeout);
+    return node_.call(ring_.replicas_of(put.key).front(), put,
+                      2 * options_.rpc_timeout + options_.fallback_time());
   }
   if (is_duplicate(put.id)) return std::nullopt;
   Version version{put.id, put.elements, put.deleted, 0, {}, put.context};
@@ -44,19 +51,27 @@ std::optional<PutReply> Peer::on(const Put& put, sim::NodeId) {
   const auto round = call_all(node_, others_of(put.key), Keep{put.key, siblings, Cause::write},
                               options_.rpc_timeout);
   round->add(node_.id(), on(Keep{put.key, siblings, Cause::write}, node_.id()));
-  const bool is_enough = round->wait_for(options_.rules.acks_are_awaited ? put.write_quorum : 1);
+  bool is_enough = round->wait_for(options_.rules.acks_are_awaited ? put.write_quorum : 1);
   if (options_.handoff > sim::Duration::zero()) {
-    node_.spawn("hints", [this, round, key = put.key] {
+    node_.spawn("hints", [this, round, key = put.key, siblings] {
       round->wait_for_all();
-      for (const sim::NodeId silent : round->unresponsive()) hints_.emplace(silent, key);
+      for (const sim::NodeId silent : round->unresponsive()) {
+        on(KeepHint{silent, key, siblings}, node_.id());
+      }
     });
+  }
+  std::size_t copies = round->responses().size();
+  if (!is_enough) {
+    copies +=
+        write_to_fallbacks(put.key, siblings, round->unresponsive(), put.write_quorum - copies);
+    is_enough = copies >= put.write_quorum;
   }
   if (is_enough) {
     node_.emit(Acknowledged{put.key, put.id});
   } else {
     node_.emit(WriteQuorumMissed{put.key, put.id});
   }
-  return PutReply{is_enough ? Status::ok : Status::no_quorum, round->responses().size(), siblings};
+  return PutReply{is_enough ? Status::ok : Status::no_quorum, copies, siblings};
 }
 
 // Returns true if this node has already seen this write or a later one from the same client. Each
@@ -97,7 +112,9 @@ GetReply Peer::on(const Get& get, sim::NodeId) {
   node_.emit(ReadBegan{get.key, number});
   const auto round =
       call_all(node_, ring_.replicas_of(get.key), Fetch{get.key}, options_.rpc_timeout);
-  if (!round->wait_for(get.read_quorum)) return {Status::no_quorum, {}};
+  if (!round->wait_for(get.read_quorum) && !read_from_fallbacks(get, *round)) {
+    return {Status::no_quorum, {}};
+  }
   const Siblings newest = newest_of(round->responses());
   ReadQuorumReached gathered{get.key, number, {}};
   for (const auto& response : round->responses()) gathered.replicas.push_back(response.from);
@@ -124,6 +141,7 @@ Siblings Peer::newest_of(const Responses& responses) const {
 bool Peer::repair(const std::string& key, const Siblings& newest, const Responses& responses) {
   std::vector<sim::NodeId> stale;
   for (const auto& response : responses) {
+    if (!ring_.is_replica(response.from, key)) continue;  // a fallback
     if (sim::hash_of(response.reply) != sim::hash_of(Fetched{newest}))
       stale.push_back(response.from);
   }

@@ -77,6 +77,20 @@ struct HandedOff {
 };
 BOOST_DESCRIBE_STRUCT(HandedOff, (), (key, replica))
 
+/// A coordinator or a fallback has durably stored these versions in a hint for `replica`.
+struct HintStored {
+  std::string key;
+  sim::NodeId replica;
+  std::vector<WriteId> ids;
+};
+BOOST_DESCRIBE_STRUCT(HintStored, (), (key, replica, ids))
+
+/// A new incarnation has read its durable hints.
+struct HintsRecovered {
+  std::uint64_t count = 0;
+};
+BOOST_DESCRIBE_STRUCT(HintsRecovered, (), (count))
+
 // Replicas
 
 /// A replica added a version to the key's siblings.

@@ -5,15 +5,22 @@ namespace ordeal::protocols::lww_quorum {
 
 FuzzSpec fuzz_spec() {
   FuzzSpec fuzz;
+  const FuzzConditions sloppy = {{"sloppy_quorum", "on"}};
   fuzz.settings = {
       {"order", {"wall", "lamport", "siblings", "clients"}},
+      {"handoff", {"200ms", "20ms", "0s"}},
+      {"durable_hints", {"off", "on"}},
+      {"sloppy_quorum", {"off", "on"}},
+      // Fallbacks take writes only if N is less than the number of nodes and W exceeds 1.
+      {"n", {"2", "2", "3"}, sloppy},
       {"n", {"3", "3", "2", "5"}},
       {"r", {"1", "2", "2", "3"}},
+      {"w", {"2", "3"}, sloppy},
       {"w", {"1", "2", "2", "3"}},
       {"tokens", {"8", "1"}},
       {"read_repair", {"none", "after", "before"}},
-      {"handoff", {"200ms", "0s"}},
       {"anti_entropy", {"500ms", "100ms"}},
+      {"grace", {"10s", "1s", "300ms"}, sloppy},
       {"grace", {"10s", "10s", "1s", "300ms"}},
   };
   // Only version vectors keep concurrent adds to a set; with timestamps, one of them wins.

@@ -21,7 +21,7 @@ BOOST_DESCRIBE_ENUM(Status, ok, no_quorum)
 
 struct PutReply {
   Status status = Status::ok;
-  std::uint64_t replicas = 0;  ///< replicas known to store the write
+  std::uint64_t replicas = 0;  ///< replicas and fallbacks known to store the write
   Siblings siblings;           ///< the coordinator's siblings, for the writer's context
 };
 BOOST_DESCRIBE_STRUCT(PutReply, (), (status, replicas, siblings))
@@ -58,7 +58,7 @@ struct Fetched {
 };
 BOOST_DESCRIBE_STRUCT(Fetched, (), (siblings))
 
-/// Asks a replica for its siblings of `key`.
+/// Asks a replica for its siblings of `key`, or a fallback for those in its hints.
 struct Fetch {
   using Reply = Fetched;
   std::string key;
@@ -83,6 +83,19 @@ struct Keep {
   Cause cause = Cause::write;
 };
 BOOST_DESCRIBE_STRUCT(Keep, (), (key, siblings, cause))
+
+/// The response to `KeepHint`: the hint is durable.
+struct HintKept {};
+BOOST_DESCRIBE_STRUCT(HintKept, (), ())
+
+/// Asks a fallback to store `siblings` until it can hand them off to `replica`.
+struct KeepHint {
+  using Reply = HintKept;
+  sim::NodeId replica;
+  std::string key;
+  Siblings siblings;
+};
+BOOST_DESCRIBE_STRUCT(KeepHint, (), (replica, key, siblings))
 
 /// Instructs a replica to purge `tombstones`, which every replica now stores. There is no reply.
 struct Forget {

@@ -17,14 +17,19 @@
 // shorter than `grace`. With `order: clients`, a client that adds to a set after a purge writes its
 // own earlier elements again.
 //
-// Not implemented: membership changes and gossip, sloppy quorums, and compaction. Hints are lost in
-// a crash; anti-entropy repairs the writes that they covered.
+// By default, quorums are strict and hints are lost in a crash; anti-entropy repairs the writes
+// that they covered. With `sloppy_quorum`, other nodes count toward R and W, so quorums need not
+// intersect.
 //
-//   coordinator.cpp  client requests and read repair
-//   replica.cpp      requests from coordinators
-//   repair.cpp       hinted handoff, anti-entropy and tombstone garbage collection
-//   properties.hpp   safety and liveness properties
-//   ring.hpp, version.hpp, merkle_tree.hpp, store.hpp: self-contained components
+// Not implemented: membership changes and gossip, compaction, and writes while no replica of the
+// key is reachable.
+//
+//   coordinator.cpp    client requests and read repair
+//   replica.cpp        requests from coordinators
+//   repair.cpp         hinted handoff, anti-entropy and tombstone garbage collection
+//   sloppy_quorum.cpp  reads and writes at nodes other than the replicas
+//   properties.hpp     safety and liveness properties
+//   ring.hpp, version.hpp, merkle_tree.hpp, store.hpp, hints.hpp: self-contained components
 
 #include <cstdint>
 #include <map>
@@ -34,6 +39,7 @@
 #include <utility>
 #include <vector>
 
+#include "protocols/algorithms/lww_quorum/hints.hpp"
 #include "protocols/algorithms/lww_quorum/merkle_tree.hpp"
 #include "protocols/algorithms/lww_quorum/messages.hpp"
 #include "protocols/algorithms/lww_quorum/ring.hpp"
@@ -57,6 +63,10 @@ struct Rules {
   bool timestamp_exceeds_seen = true;
   /// A write that misses its quorum is reported as indeterminate.
   bool no_quorum_is_indeterminate = true;
+  bool hint_is_synced = true;          ///< A durable hint is synced before it counts as stored.
+  bool updated_hint_is_kept = true;    ///< A durable hint that changed during its handoff is kept.
+  bool fallbacks_are_distinct = true;  ///< A fallback counts only once toward W.
+  bool purge_waits_for_hints = true;   ///< Tombstones outlive the fallbacks' hints for their key.
 };
 
 /// When read repair runs: never, after the reply to the client, or before it.
@@ -76,12 +86,22 @@ struct Options {
   sim::Duration handoff = std::chrono::milliseconds(200);       ///< interval; zero disables hints
   sim::Duration anti_entropy = std::chrono::milliseconds(500);  ///< interval; zero disables it
   sim::Duration grace = std::chrono::seconds(10);               ///< minimum lifetime of a tombstone
+  bool durable_hints = false;
+  bool sloppy_quorum = false;
   Rules rules;
+
+  /// Hints that count toward W are always durable.
+  bool has_durable_hints() const { return durable_hints || sloppy_quorum; }
+  /// Returns the longest time that a coordinator spends on the fallbacks of one request.
+  sim::Duration fallback_time() const {
+    if (!sloppy_quorum || nodes.size() <= replicas) return {};
+    return static_cast<std::int64_t>(nodes.size() - replicas) * rpc_timeout;
+  }
 };
 
 class Peer {
  public:
-  using Handles = sim::Handles<Put, Get, Fetch, Keep, Forget, AskHashes, SyncRanges>;
+  using Handles = sim::Handles<Put, Get, Fetch, Keep, Forget, AskHashes, SyncRanges, KeepHint>;
 
   Peer(sim::Node& node, const Options& options);
   /// Starts the background fibers for hinted handoff, anti-entropy and tombstone collection.
@@ -94,13 +114,15 @@ class Peer {
   Kept on(const Keep& keep, sim::NodeId from);
   Fetched on(const Fetch& fetch, sim::NodeId from);
   void on(const Forget& forget, sim::NodeId from);
-  // Anti-entropy requests (repair.cpp)
+  // Hints and anti-entropy requests (repair.cpp)
+  HintKept on(const KeepHint& hint, sim::NodeId from);
   Hashes on(const AskHashes& request, sim::NodeId from);
   RangesSynced on(const SyncRanges& theirs, sim::NodeId from);
 
   // Accessors for properties and tests
   const Store& store() const { return store_; }
-  std::size_t hint_count() const { return hints_.size(); }
+  std::size_t hint_count() const { return hints_.all().size(); }
+  const Hints& hints() const { return hints_; }
 
  private:
   using Responses = std::vector<Round<Fetch>::Response>;
@@ -114,6 +136,14 @@ class Peer {
 
   // replica.cpp
   Siblings durable(const std::string& key);
+
+  // sloppy_quorum.cpp
+  std::vector<sim::NodeId> fallbacks_of(const std::string& key) const;
+  std::size_t write_to_fallbacks(const std::string& key, const Siblings& siblings,
+                                 const std::vector<sim::NodeId>& silent, std::size_t needed);
+  bool read_from_fallbacks(const Get& get, Round<Fetch>& round);
+  Siblings hinted_versions(const std::string& key);
+  bool fallbacks_are_drained(const std::string& key);
 
   // repair.cpp
   void handoff_loop();
@@ -134,19 +164,21 @@ class Peer {
   const Options options_;
   const Precedence precedence_;
   const Ring ring_;
+  std::optional<Ring> full_ring_;  // lists all nodes for each key; only for sloppy quorums
 
   // Rebuilt by observe_version() while the store recovers.
   std::map<std::uint64_t, std::uint64_t> last_serial_;  // latest serial number per writer
   std::uint64_t max_timestamp_ = 0;                     // maximum over all versions seen here
   std::uint64_t dots_ = 0;                              // counter of this node's last dot
   Store store_;
+  Hints hints_;  // volatile unless Options::has_durable_hints()
 
   // Volatile state
   std::uint64_t reads_ = 0;
-  std::set<std::pair<sim::NodeId, std::string>> hints_;  // (replica, key) of missed writes
   struct PendingPurge {
     Siblings tombstones;
     sim::Duration since{};
+    bool awaits_fallbacks = false;  // they may still have hints with a deleted version
   };
   struct CachedTree {
     std::uint64_t changes = 0;  // Store::changes() when the tree was built

@@ -40,6 +40,11 @@ StoreProperties::StoreProperties(sim::World& world, const Options& options)
   watch(&StoreProperties::on_versions_stored);
   watch<FetchServed>(
       [this](const FetchServed& event, sim::Node& node) { check_promises(event.key, node.id()); });
+  watch(&StoreProperties::on_hint_stored);
+  watch(&StoreProperties::on_hints_recovered);
+  watch<HandedOff>([this](const HandedOff& event, sim::Node& node) {
+    check_hint(node.id(), {event.replica, event.key});
+  });
   watch_sometimes();
 }
 
@@ -128,28 +133,36 @@ void StoreProperties::on_version_created(const VersionCreated& event, sim::Node&
   write.has_version = true;
 }
 
-// Checks that W replicas have durably stored a write before it is acknowledged.
+// Checks that W replicas or fallbacks have durably stored a write before it is acknowledged.
 void StoreProperties::on_acknowledged(const Acknowledged& event, sim::Node& node) {
   Key& key = keys_[event.key];
   const std::size_t index = index_of(key, event.id);
   if (index == kNone) return;
-  const std::vector<sim::NodeId>& replicas = ring_.replicas_of(event.key);
-  const auto count = static_cast<std::uint64_t>(
-      std::count_if(replicas.begin(), replicas.end(),
-                    [&](sim::NodeId replica) { return has_promised(key, replica, index); }));
+  const auto copies_on = [&](const std::vector<sim::NodeId>& nodes) {
+    return static_cast<std::uint64_t>(std::ranges::count_if(
+        nodes, [&](sim::NodeId holder) { return has_promised(key, holder, index); }));
+  };
+  const std::uint64_t on_replicas = copies_on(ring_.replicas_of(event.key));
+  const std::uint64_t count = options_.sloppy_quorum ? copies_on(options_.nodes) : on_replicas;
   expect(write_quorum_reached_, count >= options_.write_quorum, [&] {
     return node.name() + " acknowledged " + text(key, index) + ", which " + std::to_string(count) +
            " of " + std::to_string(options_.write_quorum) + " replicas have";
   });
+  if (on_replicas < options_.write_quorum && count > on_replicas) return held(sloppy_write_);
   key.acknowledged = index;
 }
 
 // Checks that a read quorum intersects the last write quorum if R + W > N (Gifford 1979).
+// Quorums that needed a fallback are exempt.
 void StoreProperties::on_read_quorum(const ReadQuorumReached& event, sim::Node& node) {
   const auto read = reads_.find({node.id(), event.number});
   if (read == reads_.end()) return;
   const std::size_t index = read->second;
   reads_.erase(read);
+  const auto is_fallback = [&](sim::NodeId from) { return !ring_.is_replica(from, event.key); };
+  if (options_.sloppy_quorum && std::ranges::any_of(event.replicas, is_fallback)) {
+    return held(sloppy_read_);
+  }
   const bool intersect = options_.read_quorum + options_.write_quorum > options_.replicas;
   if (index == kNone || !intersect) return;
   const Key& key = keys_[event.key];
@@ -270,20 +283,27 @@ void StoreProperties::check_promises(const std::string& name, sim::NodeId replic
     expect(value_was_written_,
            world_.node(replica).name() + " has a version of " + name + " twice");
   for (const std::size_t index : promised->second) {
-    const bool is_gone = std::ranges::any_of(key.purged, [&](std::size_t tombstone) {
-      return tombstone == index || supersedes(key, tombstone, index);
-    });
-    if (is_gone) continue;
-    const bool kept = std::any_of(siblings.begin(), siblings.end(), [&](const Version& version) {
-      const std::size_t stored_index = index_of(key, version.id);
-      return stored_index != kNone &&
-             (stored_index == index || supersedes(key, stored_index, index));
-    });
-    expect(replica_acks_are_durable_, kept, [&] {
+    if (is_purged(key, index)) continue;
+    expect(replica_acks_are_durable_, includes(key, siblings, index), [&] {
       return world_.node(replica).name() + " no longer has " + text(key, index) + " of " + name +
              ", which it had acknowledged";
     });
   }
+}
+
+// Returns true if the write is a purged tombstone, or was deleted by one.
+bool StoreProperties::is_purged(const Key& key, std::size_t index) const {
+  return std::ranges::any_of(key.purged, [&](std::size_t tombstone) {
+    return tombstone == index || supersedes(key, tombstone, index);
+  });
+}
+
+// Returns true if `siblings` has the write or one that supersedes it.
+bool StoreProperties::includes(const Key& key, const Siblings& siblings, std::size_t index) const {
+  return std::ranges::any_of(siblings, [&](const Version& version) {
+    const std::size_t stored = index_of(key, version.id);
+    return stored != kNone && (stored == index || supersedes(key, stored, index));
+  });
 }
 
 // End-of-run checks
@@ -334,6 +354,7 @@ void StoreProperties::check_liveness() {
 }
 
 void StoreProperties::finish() {
+  for (const sim::NodeId node : options_.nodes) check_hints(node);
   for (const auto& entry : keys_) {
     for (const sim::NodeId node : ring_.replicas_of(entry.first)) check_promises(entry.first, node);
   }

@@ -24,24 +24,43 @@ void Peer::handoff_loop() {
   while (true) {
     node_.sleep(options_.handoff);
     std::vector<sim::NodeId> targets;
-    for (const auto& [target, key] : hints_) {
+    for (const auto& hint : hints_.all()) {
+      const sim::NodeId target = hint.first.first;
       if (targets.empty() || targets.back() != target) targets.push_back(target);
     }
     for (const sim::NodeId target : targets) hand_off(target);
   }
 }
 
-// Delivers the hints for `target`. A hint stores only the key, so the current siblings are sent.
+// Stores a hint, as a fallback or as the coordinator. A volatile hint has only the key.
+HintKept Peer::on(const KeepHint& hint, sim::NodeId) {
+  if (!options_.has_durable_hints()) {
+    hints_.add({hint.replica, hint.key}, {});
+    return {};
+  }
+  hints_.add({hint.replica, hint.key}, hint.siblings);
+  if (options_.rules.hint_is_synced) hints_.sync();
+  HintStored stored{hint.key, hint.replica, {}};
+  for (const Version& version : hint.siblings) stored.ids.push_back(version.id);
+  node_.emit(stored);
+  return {};
+}
+
+// Delivers the hints for `target`. A replica of the key sends its current siblings, so only the
+// hint of a fallback can be out of date.
 void Peer::hand_off(sim::NodeId target) {
-  auto hint = hints_.lower_bound({target, ""});
-  while (hint != hints_.end() && hint->first == target) {
-    const std::string key = hint->second;
-    if (!node_.call(target, Keep{key, durable(key), Cause::handoff}, options_.rpc_timeout)) {
-      return;  // still unreachable
+  auto hint = hints_.all().lower_bound({target, ""});
+  while (hint != hints_.all().end() && hint->first.first == target) {
+    const std::string key = hint->first.second;
+    const Siblings hinted = hint->second;
+    const Keep keep{key, ring_.is_replica(node_.id(), key) ? durable(key) : hinted, Cause::handoff};
+    if (!node_.call(target, keep, options_.rpc_timeout)) return;  // still unreachable
+    // Pitfall: another write may have been merged into the hint during the call.
+    if (are_equal(hint->second, hinted) || !options_.rules.updated_hint_is_kept) {
+      hints_.remove({target, key});
     }
     node_.emit(HandedOff{key, target});
-    hints_.erase({target, key});
-    hint = hints_.upper_bound({target, key});
+    hint = hints_.all().upper_bound({target, key});
   }
 }
 
@@ -169,6 +188,15 @@ void Peer::collect_tombstones(const std::string& key) {
   const std::vector<sim::NodeId> others = others_of(key);
   if (const auto pending = pending_purges_.find(key); pending != pending_purges_.end()) {
     if (node_.clock().monotonic() - pending->second.since < options_.grace) return;
+    // Pitfall: a hint can hold the deleted version for longer than any grace period. By now all
+    // such hints have reached their fallbacks. A second grace period covers the messages that those
+    // sent.
+    if (pending->second.awaits_fallbacks) {
+      if (!fallbacks_are_drained(key)) return;
+      pending->second.awaits_fallbacks = false;
+      pending->second.since = node_.clock().monotonic();
+      return;
+    }
     const Forget forget{key, pending->second.tombstones};
     pending_purges_.erase(pending);
     for (const sim::NodeId other : others) node_.send(other, forget);
@@ -184,7 +212,8 @@ void Peer::collect_tombstones(const std::string& key) {
   }
   // Pitfall: the grace period starts only now. Until it acknowledged the tombstones, a replica may
   // have sent the deleted version, and that message must arrive before the purge.
-  pending_purges_[key] = {tombstones, node_.clock().monotonic()};
+  pending_purges_[key] = {tombstones, node_.clock().monotonic(),
+                          options_.rules.purge_waits_for_hints && !fallbacks_of(key).empty()};
 }
 
 }  // namespace ordeal::protocols::lww_quorum

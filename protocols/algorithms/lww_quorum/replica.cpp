@@ -23,6 +23,7 @@ Kept Peer::on(const Keep& keep, sim::NodeId) {
 }
 
 Fetched Peer::on(const Fetch& fetch, sim::NodeId) {
+  if (!ring_.is_replica(node_.id(), fetch.key)) return {hinted_versions(fetch.key)};
   node_.emit(FetchServed{fetch.key});
   return {durable(fetch.key)};
 }

@@ -11,7 +11,7 @@
 namespace ordeal::protocols::lww_quorum {
 namespace {
 
-std::vector<Variant> variants(Options& options) {
+std::vector<Variant> basic_variants(Options& options) {
   return {
       Variant("per_server_vectors", options.rules.dot_is_separate,
               "versions have per-server version vectors without dots: the second of two concurrent "
@@ -51,6 +51,32 @@ std::vector<Variant> variants(Options& options) {
   };
 }
 
+// Returns the variants of durable hints and of sloppy quorums.
+std::vector<Variant> extension_variants(Options& options) {
+  return {
+      Variant("hint_without_sync", options.rules.hint_is_synced,
+              "a hint counts as stored before it is synced: a crash loses it")
+          .needs(options.durable_hints),
+      Variant("handoff_drops_new_hint", options.rules.updated_hint_is_kept,
+              "a hint is removed after its handoff even if another write was added to it meanwhile")
+          .needs(options.durable_hints),
+      Variant(
+          "fallback_counts_twice", options.rules.fallbacks_are_distinct,
+          "one fallback replaces several replicas: an acknowledged write is on fewer than W nodes")
+          .needs(options.sloppy_quorum),
+      Variant("purge_ignores_hints", options.rules.purge_waits_for_hints,
+              "tombstones are purged while a fallback has a hint for the key: its handoff "
+              "resurrects the deleted value")
+          .needs(options.sloppy_quorum),
+  };
+}
+
+std::vector<Variant> variants(Options& options) {
+  std::vector<Variant> all = basic_variants(options);
+  for (Variant& variant : extension_variants(options)) all.push_back(std::move(variant));
+  return all;
+}
+
 std::vector<Setting> settings(Options& options) {
   return {
       Setting::choice("order", options.order,
@@ -70,6 +96,13 @@ std::vector<Setting> settings(Options& options) {
                        "timeout for a replica's reply; must exceed a round trip and a sync"),
       Setting::duration("handoff", options.handoff,
                         "how often hinted handoff is attempted; 0s: no hints are stored"),
+      Setting::on_off("durable_hints", options.durable_hints,
+                      "hints are stored on disk and survive a crash")
+          .needs_nonzero(options.handoff),
+      Setting::on_off("sloppy_quorum", options.sloppy_quorum,
+                      "if too few replicas reply, the next nodes on the ring count toward R and W; "
+                      "implies durable hints")
+          .needs_nonzero(options.handoff),
       Setting::duration("anti_entropy", options.anti_entropy,
                         "minimum interval between a node's anti-entropy rounds with all its "
                         "peers; 0s: never"),
@@ -79,9 +112,12 @@ std::vector<Setting> settings(Options& options) {
   };
 }
 
-// Returns an error message if R or W exceeds the number of replicas, or an empty string otherwise.
+// Returns an error message if the settings contradict each other, or an empty string otherwise.
 std::string validate_settings(const Settings& values, std::size_t nodes) {
   const Options options = parse_settings(settings, values);
+  if (options.sloppy_quorum && options.handoff == sim::Duration::zero()) {
+    return "sloppy_quorum needs hinted handoff: set handoff to more than 0s";
+  }
   const std::uint64_t replicas = std::min<std::uint64_t>(options.replicas, nodes);
   for (const auto& [name, quorum] :
        {std::pair{"r", options.read_quorum}, std::pair{"w", options.write_quorum}}) {
@@ -148,6 +184,7 @@ ProtocolSpec spec() {
   spec.validate_settings = validate_settings;
   spec.vocabulary.roles.emplace();  // the protocol has no roles
   spec.vocabulary.messages = messages_of<Peer>();
+  spec.vocabulary.conditional_names = {{messages_of<KeepHint>(), "sloppy_quorum", "on"}};
   spec.vocabulary.failpoints = {"write_unsynced"};
   spec.admin.commands = {{"delete",
                           "deletes a key, superseding its current versions",

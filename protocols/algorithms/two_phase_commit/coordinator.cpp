@@ -28,6 +28,7 @@ std::optional<Executed> Site::on(const Execute& execute, sim::NodeId) {
   std::optional<ExecutionStatus> failure = work(attempt);
   if (!failure) {
     node_.emit(LockPoint{attempt.transaction, attempt.parts, attempt.read_results});
+    if (can_delegate(attempt)) return delegate(attempt);
     failure = gather_votes(attempt);
   }
   if (failure) {
@@ -131,9 +132,11 @@ void Site::decide_commit(const Attempt& attempt) {
   const TransactionId& transaction = attempt.transaction;
   if (!attempt.writers.empty()) {
     wal_.append({RecordKind::decided, transaction, 0, attempt.writers, {}});
+    deciding_[transaction] = attempt.writers;
     // Pitfall: the commit point is the sync. Until then, inquiries must be answered with
     // `undecided`.
     if (options_.rules.decision_is_synced) wal_.sync();
+    deciding_.erase(transaction);
     if (options_.rules.remembers_until_acked) {
       decided_[transaction] = {attempt.writers.begin(), attempt.writers.end()};
     }

@@ -102,4 +102,34 @@ struct HeuristicDamage {
 };
 BOOST_DESCRIBE_STRUCT(HeuristicDamage, (), (transaction))
 
+/// The coordinator is about to leave the decision to the transaction's only participant.
+struct Delegated {
+  TransactionId transaction;
+};
+BOOST_DESCRIBE_STRUCT(Delegated, (), (transaction))
+
+/// A participant has durably committed without a vote, and is about to release the locks.
+struct CommittedInOnePhase {
+  TransactionId transaction;
+};
+BOOST_DESCRIBE_STRUCT(CommittedInOnePhase, (), (transaction))
+
+/// Follows Recovered if one-phase commit is enabled.
+struct CommitsRecovered {
+  std::vector<TransactionId> transactions;  ///< all that this participant has committed; sorted
+};
+BOOST_DESCRIBE_STRUCT(CommitsRecovered, (), (transactions))
+
+/// A node replaced its log with a checkpoint.
+struct CheckpointTaken {
+  std::uint64_t records_kept = 0;
+};
+BOOST_DESCRIBE_STRUCT(CheckpointTaken, (), (records_kept))
+
+/// A new incarnation starts to replay its log from a checkpoint.
+struct CheckpointLoaded {
+  std::uint64_t number = 0;
+};
+BOOST_DESCRIBE_STRUCT(CheckpointLoaded, (), (number))
+
 }  // namespace ordeal::protocols::two_phase_commit

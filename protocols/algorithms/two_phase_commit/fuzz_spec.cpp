@@ -14,6 +14,8 @@ FuzzSpec fuzz_spec() {
       {"rpc_timeout", {"100ms", "60ms", "300ms"}},
       {"inquiry_interval", {"200ms", "100ms", "20ms"}},
       {"log_max", {"1000000000", "1000000000", "1000000000", "61"}},
+      {"checkpoint_interval", {"0s", "0s", "30ms", "300ms"}},
+      {"one_phase", {"off", "on"}},
   };
   fuzz.recovery_time = std::chrono::seconds(1);
   return fuzz;

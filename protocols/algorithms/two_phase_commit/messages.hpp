@@ -147,6 +147,20 @@ struct Abort {
 };
 BOOST_DESCRIBE_STRUCT(Abort, (), (transaction))
 
+struct OnePhaseOutcome {
+  bool committed = false;
+};
+BOOST_DESCRIBE_STRUCT(OnePhaseOutcome, (), (committed))
+
+/// Asks a transaction's only participant to commit `branch` if it can, without a vote. The
+/// coordinator resends it until it is answered.
+struct CommitOnePhase {
+  using Reply = OnePhaseOutcome;
+  TransactionId transaction;
+  std::uint64_t branch = 0;
+};
+BOOST_DESCRIBE_STRUCT(CommitOnePhase, (), (transaction, branch))
+
 // Termination protocol
 
 /// The outcome of a transaction, as far as the replying node knows.

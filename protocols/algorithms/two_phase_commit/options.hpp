@@ -38,6 +38,16 @@ struct Rules {
   /// A participant stays in doubt if its peers are also in doubt.
   bool blocks_if_peers_in_doubt = true;
   bool deadlocks_are_broken = true;  ///< One transaction in each deadlock cycle is aborted.
+  // Checkpoints
+  bool checkpoint_is_synced = true;  ///< A checkpoint is durable before the old log is deleted.
+  bool checkpoint_keeps_prepared = true;  ///< It includes the in-doubt transactions.
+  bool checkpoint_keeps_deciding = true;  ///< It includes decisions that are still being synced.
+  bool checkpoint_keeps_outcomes = true;  ///< It includes outcomes, which other nodes may request.
+  // One-phase commit
+  bool one_phase_is_synced = true;        ///< The commit record is durable before the reply.
+  bool one_phase_awaits_outcome = true;   ///< The coordinator does not abort after a timeout.
+  bool one_phase_repeats_outcome = true;  ///< A repeated request gets the same reply.
+  bool one_phase_counts_readers = true;   ///< A read-only second participant requires two phases.
 };
 
 /// The strategy for handling deadlocks.
@@ -64,8 +74,11 @@ struct Options {
   sim::Duration inquiry_interval = std::chrono::milliseconds(200);
   std::uint64_t log_max = 1'000'000'000;   ///< capacity of a node's log, in records
   bool has_dedicated_coordinator = false;  ///< the first node only coordinates
+  sim::Duration checkpoint_interval{};     ///< zero disables checkpoints
+  bool uses_one_phase = false;             ///< a transaction's only participant decides its outcome
   Rules rules;
 
+  bool takes_checkpoints() const { return checkpoint_interval > sim::Duration::zero(); }
   /// Returns the participant that stores `key`.
   sim::NodeId owner_of(const std::string& key) const { return owner_of_key(participants, key); }
 };

@@ -10,10 +10,12 @@ namespace ordeal::protocols::two_phase_commit {
 
 Site::Site(sim::Node& node, const Options& options)
     : node_(node), options_(options), wal_(node, options.log_max), released_(node) {
-  wal_.recover([this](const Record& record) { recover(record); });
+  wal_.recover([this](const Record& record) { recover(record); },
+               [this](const Checkpoint& checkpoint) { load(checkpoint); });
   Recovered event{wal_.incarnation(), in_doubt(), {}};
   for (const auto& [transaction, writers] : decided_) event.unfinished.push_back(transaction);
   node_.emit(event);
+  if (options_.uses_one_phase) emit_recovered_commits();
   wal_.force_reserve(event.in_doubt.size() + event.unfinished.size());
   if (!options_.rules.restart_keeps_locks) return;
   for (const auto& [transaction, branch] : branches_) {
@@ -28,6 +30,11 @@ void Site::recover(const Record& record) {
   const TransactionId& transaction = record.transaction;
   switch (record.kind) {
     case RecordKind::incarnation:
+    case RecordKind::checkpoint:
+      break;
+    case RecordKind::committed_in_one_phase:
+      for (const auto& [key, value] : record.writes) store_[key] = value;
+      outcomes_[transaction] = true;
       break;
     case RecordKind::prepared: {
       Branch& branch = branches_[transaction];
@@ -64,6 +71,7 @@ void Site::start() {
   if (options_.deadlocks == Deadlocks::detection && options_.rules.deadlocks_are_broken) {
     node_.spawn("deadlocks", [this] { deadlock_detection_loop(); });
   }
+  if (options_.takes_checkpoints()) node_.spawn("checkpoints", [this] { checkpoint_loop(); });
 }
 
 // Execution
@@ -103,7 +111,7 @@ std::uint64_t Site::begin_branch(const TransactionId& transaction) {
 
 bool Site::is_executing(const TransactionId& transaction, std::uint64_t branch) const {
   const auto found = branches_.find(transaction);
-  return found != branches_.end() && found->second.number == branch && !found->second.is_prepared;
+  return found != branches_.end() && found->second.number == branch && found->second.is_executing();
 }
 
 // Tries to acquire the lock for `work` and returns true on success. Called again whenever locks are
@@ -119,7 +127,7 @@ bool Site::lock(const Work& work) {
     reported = holders;
     if (options_.deadlocks != Deadlocks::wound_wait) return false;
     for (const TransactionId& holder : holders) {
-      if (work.transaction < holder && !branches_.at(holder).is_prepared) {
+      if (work.transaction < holder && branches_.at(holder).is_executing()) {
         node_.emit(DeadlockVictim{holder});
         resolve(holder, false, OutcomeSource::unilateral);
       }
@@ -205,6 +213,7 @@ void Site::resolve(const TransactionId& transaction, bool commit, OutcomeSource 
     }
     return;
   }
+  if (found->second.is_committing) return;
   // Pitfall: in a committed transaction, an unprepared branch is an orphan created by a duplicate
   // message. Its writes must not be applied.
   const Branch branch = std::move(found->second);
@@ -221,10 +230,14 @@ void Site::resolve(const TransactionId& transaction, bool commit, OutcomeSource 
     }
     node_.emit(Resolved{transaction, commit, source});
   }
+  unlock(transaction);
+  if (branch.is_prepared && commit) node_.reached("committed");
+}
+
+void Site::unlock(const TransactionId& transaction) {
   locks_.release(transaction);
   node_.emit(Unlocked{transaction, false});
   released_.notify_all();
-  if (branch.is_prepared && commit) node_.reached("committed");
 }
 
 Site::Branch* Site::find(const TransactionId& transaction) {

@@ -25,6 +25,8 @@ CommitProperties::CommitProperties(sim::World& world, const Options& options)
     : WorldProperties(world), options_(options), blocking_(world) {
   watch_commitment();
   watch_locks();
+  held_on<CheckpointTaken>(declare("checkpoint-taken", PropertyKind::sometimes));
+  held_on<CheckpointLoaded>(declare("recovered-from-checkpoint", PropertyKind::sometimes));
 }
 
 void CommitProperties::watch_commitment() {
@@ -32,6 +34,10 @@ void CommitProperties::watch_commitment() {
   watch(&CommitProperties::on_decided);
   watch(&CommitProperties::on_resolved);
   watch(&CommitProperties::on_recovered);
+  watch<Delegated>(
+      [this](const Delegated& event) { transactions_[event.transaction].is_delegated = true; });
+  watch(&CommitProperties::on_one_phase_commit);
+  watch(&CommitProperties::on_commits_recovered);
   watch<CommitAcknowledged>([this](const CommitAcknowledged& event, sim::Node& node) {
     const TransactionState& state = transactions_[event.transaction];
     const auto outcome = state.outcomes.find(node.id());
@@ -86,6 +92,10 @@ void CommitProperties::on_voted(const Voted& event, const sim::Node& node) {
 void CommitProperties::on_decided(const Decided& event, const sim::Node& node) {
   TransactionState& state = transactions_[event.transaction];
   if (!event.commit) {
+    if (state.decision == true) {
+      expect(agreement_, node.name() + " aborts " + name(event.transaction) +
+                             ", which its participant has committed");
+    }
     state.decision = false;
     // AC4. A late vote counts as a failure, so only the votes received in time are considered.
     const bool all_said_yes =
@@ -167,6 +177,42 @@ void CommitProperties::on_recovered(const Recovered& event, const sim::Node& nod
     held(coordinator_resumed_);
     // The commit record reached the disk before the crash, but was never announced.
     if (!transactions_[transaction].decision) commit(transaction);
+  }
+}
+
+// One-phase commit
+
+void CommitProperties::on_one_phase_commit(const CommittedInOnePhase& event,
+                                           const sim::Node& node) {
+  const TransactionState& state = transactions_[event.transaction];
+  expect(agreement_, state.is_delegated && !state.decision.has_value(), [&] {
+    return node.name() + " has committed " + name(event.transaction) + " in one phase, although " +
+           (state.decision ? "it was already " + std::string(outcome_text(*state.decision))
+                           : "its coordinator did not request that");
+  });
+  for (const MicroOperation& part : state.parts) {
+    const sim::NodeId owner = options_.owner_of(part.key);
+    expect(commit_needs_every_yes_, owner == node.id(), [&] {
+      return node.name() + " commits " + name(event.transaction) + " without a yes vote from " +
+             world_.node(owner).name();
+    });
+  }
+  commit(event.transaction);
+  one_phase_commits_[node.id()].push_back(event.transaction);
+  held(one_phase_commit_);
+}
+
+void CommitProperties::on_commits_recovered(const CommitsRecovered& event, const sim::Node& node) {
+  for (const TransactionId& transaction : one_phase_commits_[node.id()]) {
+    expect(no_reversal_, std::ranges::binary_search(event.transactions, transaction), [&] {
+      return node.name() + " has restarted without " + name(transaction) +
+             ", which it had committed in one phase";
+    });
+  }
+  for (const TransactionId& transaction : event.transactions) {
+    // The commit record may have reached the disk although the crash interrupted its sync.
+    const TransactionState& state = transactions_[transaction];
+    if (state.is_delegated && state.decision != true) on_one_phase_commit({transaction}, node);
   }
 }
 

@@ -39,6 +39,7 @@ class CommitProperties final : public WorldProperties {
     std::map<sim::NodeId, bool> outcomes;  // each participant's first outcome
     std::set<sim::NodeId> forced;          // nodes with a heuristic decision
     std::optional<bool> decision;
+    bool is_delegated = false;  // its only participant decides
   };
   /// Liveness is checked only if the run continues this long after the faults are healed, which
   /// allows several rounds of resends and inquiries.
@@ -48,6 +49,8 @@ class CommitProperties final : public WorldProperties {
 
   void watch_commitment();
   void watch_locks();
+  void on_one_phase_commit(const CommittedInOnePhase& event, const sim::Node& node);
+  void on_commits_recovered(const CommitsRecovered& event, const sim::Node& node);
   void on_voted(const Voted& event, const sim::Node& node);
   void on_decided(const Decided& event, const sim::Node& node);
   void commit(const TransactionId& transaction);
@@ -94,11 +97,13 @@ class CommitProperties final : public WorldProperties {
   const std::size_t blocked_by_in_doubt_ = declare("blocked-by-in-doubt", PropertyKind::sometimes);
   const std::size_t deadlock_was_broken_ = declare("deadlock-was-broken", PropertyKind::sometimes);
   const std::size_t heuristic_damage_ = declare("heuristic-damage", PropertyKind::sometimes);
+  const std::size_t one_phase_commit_ = declare("one-phase-commit", PropertyKind::sometimes);
 
   std::map<TransactionId, TransactionState> transactions_;
   std::map<std::string, Value> store_;  // committed state, applied in decision order
   std::map<sim::NodeId, Locks> locks_;
   std::map<sim::NodeId, std::uint64_t> incarnations_;
+  std::map<sim::NodeId, std::vector<TransactionId>> one_phase_commits_;
   std::optional<sim::Time> healed_at_;  // when the faults were healed, if ever
   std::set<TransactionId> committed_when_healed_;
 };

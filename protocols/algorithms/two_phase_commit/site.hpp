@@ -21,11 +21,14 @@
 // Fault model: any number of nodes may crash, losing unsynced writes. Messages may be lost,
 // delayed, duplicated or reordered. Clock errors and pauses are tolerated.
 //
-// Not implemented: log checkpoints, range locks and moving keys between nodes.
+// Not implemented: range locks, moving keys between nodes, and garbage collection of a
+// participant's outcomes, which every checkpoint copies.
 //
 //   coordinator.cpp                  client requests and both phases
 //   participant.cpp                  execution, voting, outcomes and recovery
 //   termination.cpp                  termination protocol and deadlock detection
+//   checkpoint.cpp                   log checkpoints (off by default)
+//   one_phase.cpp                    the one-phase optimization (off by default)
 //   wal.hpp                          write-ahead log
 //   properties.hpp                   safety and liveness properties
 //   protocols/lib/lock_table.hpp     lock manager
@@ -51,12 +54,12 @@ namespace ordeal::protocols::two_phase_commit {
 
 class Site {
  public:
-  using Handles =
-      sim::Handles<Begin, Execute, Work, WhoWaits, Prepare, Commit, Abort, Inquire, Force>;
+  using Handles = sim::Handles<Begin, Execute, Work, WhoWaits, Prepare, Commit, Abort, Inquire,
+                               Force, CommitOnePhase>;
 
   /// Replays the log and reacquires the write locks of in-doubt transactions.
   Site(sim::Node& node, const Options& options);
-  /// Resends unacknowledged commits, and starts the inquiry and deadlock detection fibers.
+  /// Resends unacknowledged commits, and starts the background fibers.
   void start();
 
   // Coordinator (coordinator.cpp)
@@ -73,6 +76,9 @@ class Site {
   Known on(const Inquire& inquire, sim::NodeId from);
   Waits on(const WhoWaits& request, sim::NodeId from);
   Forced on(const Force& force, sim::NodeId from);
+
+  // One-phase commit (one_phase.cpp)
+  OnePhaseOutcome on(const CommitOnePhase& request, sim::NodeId from);
 
   // Accessors for properties and tests
   const std::map<std::string, Value>& store() const { return store_; }
@@ -109,9 +115,12 @@ class Site {
     Writes writes;
     std::vector<sim::NodeId> writers;  // all writers of the transaction, from Prepare
     bool is_prepared = false;
+    bool is_committing = false;  // its one-phase commit record is being synced
     bool is_inquiring = false;
     sim::Duration last_contact{};  // last contact, by the monotonic clock
     std::vector<TransactionId> blocked_by;
+
+    bool is_executing() const { return !is_prepared && !is_committing; }
   };
 
   // Coordinator (coordinator.cpp)
@@ -133,8 +142,21 @@ class Site {
   Worked perform(const Work& work);
   bool prepare(Branch& branch, const Prepare& request);
   /// Ends the transaction's branch, if any, and releases its locks. Only a prepared branch can
-  /// commit. Logs the outcome of a prepared branch but does not sync.
+  /// commit. Logs the outcome of a prepared branch but does not sync. Ignores a branch that is
+  /// committing in one phase.
   void resolve(const TransactionId& transaction, bool commit, OutcomeSource source);
+  void unlock(const TransactionId& transaction);
+
+  // Checkpoints (checkpoint.cpp)
+  void checkpoint_loop();
+  Checkpoint make_checkpoint() const;
+  void load(const Checkpoint& checkpoint);
+
+  // One-phase commit (one_phase.cpp)
+  bool can_delegate(const Attempt& attempt) const;
+  Executed delegate(const Attempt& attempt);
+  bool log_one_phase_commit(const CommitOnePhase& request);
+  void emit_recovered_commits();
 
   // Termination and deadlocks (termination.cpp)
   void inquiry_loop();
@@ -153,13 +175,15 @@ class Site {
   std::uint64_t begun_count_ = 0;
   std::set<TransactionId> begun_;   // id issued, not yet executed
   std::set<TransactionId> active_;  // executing, not yet decided
+  // The writers of each commit whose record is being synced.
+  std::map<TransactionId, std::vector<sim::NodeId>> deciding_;
   // For each commit, the writers that have not acknowledged it.
   std::map<TransactionId, std::set<sim::NodeId>> decided_;
 
   // Participant state. Only committed data, prepared branches and their outcomes are recovered.
   std::map<std::string, Value> store_;
   std::map<TransactionId, Branch> branches_;
-  std::map<TransactionId, bool> outcomes_;  // true if committed; prepared branches only
+  std::map<TransactionId, bool> outcomes_;  // true if committed; logged branches only
   LockTable<TransactionId> locks_;
 
   std::uint64_t branch_count_ = 0;

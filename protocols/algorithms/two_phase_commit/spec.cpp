@@ -11,7 +11,7 @@
 namespace ordeal::protocols::two_phase_commit {
 namespace {
 
-std::vector<Variant> variants(Options& options) {
+std::vector<Variant> basic_variants(Options& options) {
   return {
       Variant("execute_twice", options.rules.executes_once,
               "a delayed duplicate of a transaction is executed as a new one: its money moves "
@@ -67,6 +67,48 @@ std::vector<Variant> variants(Options& options) {
   };
 }
 
+// Returns the variants of checkpoints and of the one-phase optimization.
+std::vector<Variant> extension_variants(Options& options) {
+  return {
+      Variant("checkpoint_without_sync", options.rules.checkpoint_is_synced,
+              "the old log is deleted before the checkpoint is durable: a crash loses both")
+          .needs_nonzero(options.checkpoint_interval),
+      Variant("checkpoint_drops_prepared", options.rules.checkpoint_keeps_prepared,
+              "a checkpoint omits in-doubt transactions: after a crash the participant cannot "
+              "commit them")
+          .needs_nonzero(options.checkpoint_interval),
+      Variant("checkpoint_drops_decision", options.rules.checkpoint_keeps_deciding,
+              "a checkpoint omits a decision that is still being synced: after a crash the "
+              "coordinator presumes abort")
+          .needs_nonzero(options.checkpoint_interval),
+      Variant("checkpoint_drops_outcomes", options.rules.checkpoint_keeps_outcomes,
+              "a checkpoint omits the outcomes of finished transactions: after a crash the "
+              "participant reports a commit as aborted")
+          .needs_nonzero(options.checkpoint_interval),
+      Variant("one_phase_without_sync", options.rules.one_phase_is_synced,
+              "a one-phase commit is reported before its record is durable: a crash undoes it")
+          .needs(options.uses_one_phase),
+      Variant("one_phase_timeout_aborts", options.rules.one_phase_awaits_outcome,
+              "the coordinator reports an abort when a one-phase commit times out: the participant "
+              "may have committed")
+          .needs(options.uses_one_phase),
+      Variant("one_phase_refuses_retry", options.rules.one_phase_repeats_outcome,
+              "a repeated one-phase request is refused because its branch has ended, even if it "
+              "committed")
+          .needs(options.uses_one_phase),
+      Variant("one_phase_ignores_readers", options.rules.one_phase_counts_readers,
+              "a single writer commits without the votes of read-only participants, which may have "
+              "lost their locks")
+          .needs(options.uses_one_phase),
+  };
+}
+
+std::vector<Variant> variants(Options& options) {
+  std::vector<Variant> all = basic_variants(options);
+  for (Variant& variant : extension_variants(options)) all.push_back(std::move(variant));
+  return all;
+}
+
 std::vector<Setting> settings(Options& options) {
   return {
       Setting::choice("roles", options.has_dedicated_coordinator,
@@ -93,7 +135,22 @@ std::vector<Setting> settings(Options& options) {
                        "a participant asks for a transaction's outcome after this long without a "
                        "message about it"),
       Setting::count("log_max", options.log_max, "records that fit on a node's disk"),
+      Setting::duration("checkpoint_interval", options.checkpoint_interval,
+                        "how often a node replaces its log with a checkpoint; 0s: never"),
+      Setting::on_off("one_phase", options.uses_one_phase,
+                      "a transaction with a single participant commits there without a vote"),
   };
+}
+
+// With a small `log_max`, no number of nodes guarantees service unless checkpoints soon free enough
+// space for a transaction.
+std::size_t min_healthy_nodes(const Settings& values, std::size_t nodes) {
+  constexpr std::uint64_t kRecordsPerTransaction = 4;  // two for each role
+  const Options options = parse_settings(settings, values);
+  const bool frees_space = options.takes_checkpoints() &&
+                           options.checkpoint_interval <= std::chrono::seconds(1) &&
+                           options.log_max >= kRecordsPerTransaction;
+  return options.log_max < Options().log_max && !frees_space ? nodes + 1 : nodes;
 }
 
 // Runs an operator command such as `{operator: decide, at: n2, outcome: abort}`.
@@ -170,14 +227,15 @@ ProtocolSpec spec() {
        "{operator: decide, at: n2, outcome: abort}",
        {{"at", "node"}, {"outcome", "commit|abort"}}}};
   spec.vocabulary.messages = messages_of<Site>();
-  spec.vocabulary.conditional_names = {{messages_of<WhoWaits>(), "deadlocks", "detection"},
-                                       {messages_of<Force>(), kNeedsAnyCommand}};
+  spec.vocabulary.conditional_names = {
+      {messages_of<WhoWaits>(), "deadlocks", "detection"},
+      {messages_of<Force>(), kNeedsAnyCommand},
+      {messages_of<CommitOnePhase>(), "one_phase", "on"},
+      {{"checkpoint_unsynced", "old_log_deleted"}, "checkpoint_interval"}};
   spec.vocabulary.roles = {{"coordinator", "participant"}};
-  spec.vocabulary.failpoints = {"voted_yes", "all_voted_yes", "decided", "committed"};
-  // The log is never compacted, so with a small `log_max`, no number of nodes guarantees service.
-  spec.availability.min_healthy_nodes = [](const Settings& values, std::size_t nodes) {
-    return parse_settings(settings, values).log_max < Options().log_max ? nodes + 1 : nodes;
-  };
+  spec.vocabulary.failpoints = {"voted_yes", "all_voted_yes",       "decided",
+                                "committed", "checkpoint_unsynced", "old_log_deleted"};
+  spec.availability.min_healthy_nodes = min_healthy_nodes;
   spec.fuzz = fuzz_spec;
   spec.boot = program_factory<Site>(options_of);
   spec.client = client_factory<TransactionClient>(options_of);

@@ -1,12 +1,20 @@
 #pragma once
 // Implements a node's write-ahead log, which its coordinator and participant roles share (Gray
 // 1978, section 5.8; Mohan, Lindsay and Obermarck 1986, section 3).
+//
+// The log alternates between two files. A checkpoint is the first frame of the other file, and
+// later records follow it there, so transactions need not wait for a checkpoint. Recovery uses the
+// file with the latest intact checkpoint.
 
+#include <array>
 #include <cstdint>
+#include <functional>
+#include <map>
+#include <string>
 #include <vector>
 
 #include "protocols/algorithms/two_phase_commit/messages.hpp"
-#include "protocols/lib/record_file.hpp"
+#include "protocols/lib/frame_file.hpp"
 
 namespace ordeal::protocols::two_phase_commit {
 
@@ -20,42 +28,55 @@ enum class RecordKind : std::uint8_t {
   /// logged.
   decided,
   ended,  ///< All writers acknowledged the commit. Not forced: if it is lost, Commit is resent.
+  committed_in_one_phase,  ///< The only participant committed. Forced before locks are released.
+  checkpoint,  ///< A Checkpoint follows in the same frame. Forced before the old log is deleted.
 };
-BOOST_DESCRIBE_ENUM(RecordKind, incarnation, prepared, committed, aborted, decided, ended)
+BOOST_DESCRIBE_ENUM(RecordKind, incarnation, prepared, committed, aborted, decided, ended,
+                    committed_in_one_phase, checkpoint)
 
 struct Record {
   RecordKind kind = RecordKind::incarnation;
   TransactionId transaction;
   std::uint64_t branch = 0;          ///< for `prepared`
   std::vector<sim::NodeId> writers;  ///< for `prepared` and `decided`
-  Writes writes;                     ///< for `prepared`
+  Writes writes;                     ///< for `prepared` and `committed_in_one_phase`
 };
 BOOST_DESCRIBE_STRUCT(Record, (), (kind, transaction, branch, writers, writes))
+
+/// The effect of all earlier records of the log.
+struct Checkpoint {
+  std::uint64_t number = 0;       ///< from 1; set by the Wal
+  std::uint64_t incarnation = 0;  ///< set by the Wal
+  Writes store;
+  std::map<TransactionId, bool> outcomes;
+  /// The `prepared` and `decided` records of unfinished transactions. Only these count toward the
+  /// log's capacity.
+  std::vector<Record> records;
+};
+BOOST_DESCRIBE_STRUCT(Checkpoint, (), (number, incarnation, store, outcomes, records))
 
 /// An append-only log of bounded size, in which space must be reserved before it is used.
 class Wal {
  public:
   /// `records_max` is the capacity in records, excluding `incarnation` records. Written plus
   /// reserved records never exceed it, across all incarnations, except through force_reserve().
-  Wal(sim::Node& node, std::uint64_t records_max) : file_(node, "wal"), records_max_(records_max) {}
+  Wal(sim::Node& node, std::uint64_t records_max);
 
-  /// Calls `visit` for each record of earlier incarnations, in order, then starts a new
-  /// incarnation.
-  /// REQUIRES: called once, before any other method.
-  template <class Visitor>
-  void recover(Visitor visit) {
-    file_.recover([&](Record record) {
-      if (record.kind == RecordKind::incarnation) {
-        ++incarnation_;
-      } else {
-        ++count_;
-        visit(std::move(record));
-      }
-    });
-    ++incarnation_;
-    file_.append(Record{});
-    file_.sync();
-  }
+  /// Calls `load` for the latest checkpoint, if any, and `visit` for each record in and after it,
+  /// in order. Then starts a new incarnation. Stops the node if the log is damaged. REQUIRES:
+  /// called once, before any other method.
+  void recover(
+      const std::function<void(const Record&)>& visit,
+      const std::function<void(const Checkpoint&)>& load = [](const Checkpoint&) {});
+
+  /// Continues the log in the other file, starting with `checkpoint`. Does not block.
+  /// REQUIRES: `checkpoint` reflects every appended record, and the previous checkpoint has ended.
+  void begin_checkpoint(Checkpoint checkpoint);
+  /// Deletes the old file and frees its space. Blocks.
+  /// REQUIRES: sync() was called after begin_checkpoint().
+  void end_checkpoint();
+  /// Returns true if records follow the latest checkpoint.
+  bool has_new_records() const { return count_ > checkpoint_records_; }
 
   /// Returns the node's incarnation number, starting at 1.
   std::uint64_t incarnation() const { return incarnation_; }
@@ -76,14 +97,23 @@ class Wal {
   /// Appends `record`, consuming one reservation. The record is not durable until sync().
   void append(const Record& record) {
     --reserved_;
-    file_.append(record);
+    write(record);
     ++count_;
   }
   /// Blocks until all records appended before the call are durable.
-  void sync() { file_.sync(); }
+  void sync() { file().sync(); }
 
  private:
-  RecordFile<Record> file_;
+  FrameFile& file() { return files_[checkpoint_number_ % 2]; }
+  FrameFile& other_file() { return files_[(checkpoint_number_ + 1) % 2]; }
+  void write(const Record& record, const Checkpoint* checkpoint = nullptr);
+
+  sim::Disk& disk_;
+  std::array<FrameFile, 2> files_;
+  std::string payload_;                   // scratch buffer
+  std::uint64_t checkpoint_number_ = 0;   // 0 before the first checkpoint
+  std::uint64_t checkpoint_records_ = 0;  // records in the latest checkpoint
+  std::uint64_t obsolete_records_ = 0;    // records that end_checkpoint() frees
   const std::uint64_t records_max_;
   std::uint64_t count_ = 0;
   std::uint64_t reserved_ = 0;
