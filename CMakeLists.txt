@@ -67,6 +67,7 @@ ordeal_module(protocols/algorithms/consensus NEEDS algorithms/raft algorithms/pa
 ordeal_protocol(algorithms/abd)
 ordeal_protocol(algorithms/atomic_commit)
 ordeal_protocol(algorithms/chandy_lamport WITH protocols/algorithms/chandy_lamport/apps)
+ordeal_protocol(algorithms/epaxos)
 ordeal_protocol(algorithms/gossip)
 ordeal_protocol(algorithms/isolation)
 ordeal_protocol(algorithms/lease_lock NEEDS algorithms/consensus)

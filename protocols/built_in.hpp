@@ -14,6 +14,7 @@ namespace chandy_lamport { ProtocolSpec spec(); }
 namespace chubby { ProtocolSpec spec(); }
 namespace corda { ProtocolSpec spec(); }
 namespace data_sync { ProtocolSpec spec(); }
+namespace epaxos { ProtocolSpec spec(); }
 namespace etcd { ProtocolSpec spec(); }
 namespace flink { ProtocolSpec spec(); }
 namespace gfs { ProtocolSpec spec(); }

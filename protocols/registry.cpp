@@ -75,6 +75,8 @@ constexpr ProtocolEntry kProtocols[] = {
         "a consensus group per shard, ranges that split and move, and two-phase commit"),
     built_in<partitioning::spec>(
         "partitioning", "ranges, consistent hashing and shuffle sharding: balance and rebalancing"),
+    built_in<epaxos::spec>(
+        "epaxos", "Egalitarian Paxos: no leader, and only interfering commands are ordered"),
     built_in<pbft::spec>("pbft",
                          "PBFT: a key-value store on 3f + 1 replicas, of which f may be Byzantine"),
     built_in<kafka::consumer_group_spec>(

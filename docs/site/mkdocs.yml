@@ -47,6 +47,7 @@ nav:
       - reference/protocols.md
       - protocols/raft_extensions.md
       - protocols/paxos.md
+      - protocols/epaxos.md
       - protocols/zookeeper.md
       - protocols/chubby.md
       - protocols/etcd.md
