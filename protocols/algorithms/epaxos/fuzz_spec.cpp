@@ -9,7 +9,7 @@ FuzzSpec fuzz_spec() {
   FuzzSpec fuzz;
   fuzz.settings = {{"round_timeout", {"100ms", "60ms"}},
                    {"recovery_timeout", {"150ms..300ms", "50ms..300ms"}}};
-  fuzz.recovery_time = std::chrono::seconds(4);
+  fuzz.recovery_time = std::chrono::seconds(1);
   fuzz.served_within = std::chrono::seconds(3);
   return fuzz;
 }

@@ -4,16 +4,21 @@
 
 namespace ordeal::protocols::epaxos {
 
-// Recovers each instance that has been known for a whole timeout and is still not committed.
+// Recovers each instance that has been known for a whole timeout and is still not committed. A
+// replica that seems cut off from a majority tries only the first of each row, as its backlog
+// grows.
 void Replica::start() {
   execute_committed();
   Frontier known(options_.replicas.size());
   while (true) {
+    const bool is_connected = heard_from_.size() + 1 >= options_.majority();
+    if (is_connected) heard_from_.clear();
     for (std::size_t row = 0; row < known.size(); ++row) {
       for (std::uint64_t i = executor_.committed()[row]; i < known[row]; ++i) {
         if (acceptor_.row(row)[i].phase == Phase::committed) continue;
         const InstanceId id{options_.replicas[row], i + 1};
         node_.spawn("recover", [this, id] { recover(id); });
+        if (!is_connected) break;
       }
       known[row] = acceptor_.row(row).size();
     }
@@ -78,6 +83,7 @@ Proposal Replica::safe_proposal(const Round<Prepare>& promises) const {
 }
 
 void Replica::on(const Status& message, sim::NodeId from) {
+  heard_from_.insert(from);
   Transfer transfer;
   for (std::size_t row = 0; row < options_.replicas.size(); ++row) {
     for (std::uint64_t i = message.committed[row]; i < executor_.committed()[row]; ++i) {

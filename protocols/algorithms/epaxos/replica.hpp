@@ -4,6 +4,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "protocols/algorithms/epaxos/acceptor.hpp"
@@ -56,6 +57,7 @@ class Replica {
 
   // Volatile
   Executor executor_;
+  std::set<sim::NodeId> heard_from_;  // The senders of a Status since the last full recovery pass.
   std::map<std::uint64_t, sim::Future<key_value::ClientReply>>
       replies_;  // By number in the own row.
 };
