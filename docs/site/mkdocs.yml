@@ -48,6 +48,7 @@ nav:
       - protocols/raft_extensions.md
       - protocols/paxos.md
       - protocols/viewstamped.md
+      - protocols/epaxos.md
       - protocols/zookeeper.md
       - protocols/chubby.md
       - protocols/etcd.md
