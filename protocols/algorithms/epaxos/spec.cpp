@@ -57,12 +57,18 @@ Options options_of(const Cluster& cluster) {
 }
 
 std::vector<StateRow> state_of(const Replica& replica, const sim::World& world) {
+  constexpr std::size_t kShown = 4;
   const Options& options = replica.options();
   std::vector<StateRow> rows;
   for (std::size_t i = 0; i < options.replicas.size(); ++i) {
-    StateRow row{
-        "led by " + world.node(options.replicas[i]).name(), {}, replica.executor().committed()[i]};
-    for (const Instance& instance : replica.acceptor().row(i)) {
+    const std::deque<Instance>& instances = replica.acceptor().row(i);
+    const std::size_t first = instances.size() - std::min(instances.size(), kShown);
+    StateRow row{"led by " + world.node(options.replicas[i]).name() +
+                     (first == 0 ? "" : " from " + std::to_string(first + 1)),
+                 {},
+                 std::max(replica.executor().committed()[i], first) - first};
+    for (std::size_t k = first; k < instances.size(); ++k) {
+      const Instance& instance = instances[k];
       row.cells.push_back(instance.phase == Phase::unknown
                               ? "?"
                               : proposal_text(instance.proposal, options, world));

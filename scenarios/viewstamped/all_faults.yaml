@@ -1,6 +1,6 @@
 # With the log on disk, the store stays linearizable under any number of crashes and network faults.
 sim: 1
-scenario: everything_at_once
+scenario: all_faults
 nodes: {count: 5, run: viewstamped, settings: {checkpoint_every: [2, 16, 1000]}}
 clients: {count: 3}
 workload: {kind: register, rate: 30/s}
