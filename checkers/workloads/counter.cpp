@@ -238,19 +238,24 @@ class CounterCheck : WorkloadCheck {
   // Returns the most that races between the adds from `first` on can have taken from the read `id`.
   // At least one add survives from each group of overlapping adds.
   WideInteger race_loss_max(OperationId id, OperationId first) const {
-    WideInteger loss = 0, survivor = 0;
+    WideInteger loss = 0;
+    WideInteger certain = 0, survivor = 0;  // Of the current group: the sum and the smallest.
+    const auto group_loss = [&] { return std::max<WideInteger>(certain - survivor, 0); };
     EventNumber group_end = 0;
     each_add_before(id, [&](OperationId each, bool is_certain) {
       const Operation& add = operation(each);
       if (each < first || !add.is_ok()) return;
       const WideInteger delta = std::max<WideInteger>(Counter::delta_of(add), 0);
-      const bool overlaps = add.invoke_event < group_end;
-      if (!is_certain) loss -= overlaps ? delta : 0;  // The lower bound lacks it already.
-      if (overlaps) loss += std::max(survivor, delta);
-      survivor = overlaps ? std::min(survivor, delta) : delta;
+      if (add.invoke_event >= group_end) {
+        loss += group_loss();
+        certain = 0;
+        survivor = delta;
+      }
+      if (is_certain) certain += delta;
+      survivor = std::min(survivor, delta);
       group_end = std::max(group_end, add.complete_event);
     });
-    return loss;
+    return loss + group_loss();
   }
 
   std::optional<OperationId> last_exact_read_;  // of this key; only one result was possible

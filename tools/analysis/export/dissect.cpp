@@ -179,7 +179,8 @@ class DissectedPacket {
   void select_grpc_fields() {
     fields_.erase("http2_headers_status");
     for (std::string& number : fields_["protobuf_field_value_uint64"]) {
-      if (std::uint64_t bits = 0; parse_unsigned(number, bits))
+      // The type is unknown, and a value this close to 2^64 is probably negative.
+      if (std::uint64_t bits = 0; parse_unsigned(number, bits) && ~bits >> 32 == 0)
         number = std::to_string(static_cast<std::int64_t>(bits));
     }
     const auto &types = values("protobuf.field.wiretype"), &all = values("protobuf.field.value");

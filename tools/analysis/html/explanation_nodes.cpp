@@ -37,8 +37,8 @@ class NodeSearch : FailedRunEvents {
           holders.insert(change.holder()).second || kind == kind_of(roles.front());
       if ((!is_initial || has_packets()) && counts[kind]++ == 0) kinds.insert(kinds.begin(), kind);
     }
-    for (const char* kind : {"leader", "primary", "master"}) {
-      if (counts.contains(kind)) return kind;
+    for (const std::string_view kind : kLeadingRoles) {
+      if (counts.contains(std::string(kind))) return std::string(kind);
     }
     return kinds.empty() ? "" : std::ranges::min(kinds, {}, [&](auto& k) { return counts[k]; });
   }

@@ -220,7 +220,10 @@ std::string roles_text(const Scenario& scenario, const RunResult& result, const 
       relevant_roles(result.cluster.roles, window, !scenario.traits().has_transport_events);
   if (relevant.size() > lines_max && scenario.traits().has_transport_events) {
     const std::string leading = rarest_role(result.cluster.roles);
-    const auto is_other = [&](std::size_t i) { return result.cluster.roles[i].role != leading; };
+    const auto is_other = [&](std::size_t i) {
+      const std::string& role = result.cluster.roles[i].role;
+      return role != leading && std::ranges::count(kLeadingRoles, role) == 0;
+    };
     while (relevant.size() > lines_max && std::ranges::any_of(relevant, is_other))
       relevant.erase(std::ranges::find_if(relevant, is_other));
   }

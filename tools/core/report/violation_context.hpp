@@ -12,6 +12,9 @@
 
 namespace ordeal::tools {
 
+/// The usual names of the role that matters most in a report.
+inline constexpr std::string_view kLeadingRoles[] = {"leader", "primary", "master"};
+
 /// The interval of virtual time relevant to a violation.
 struct Window {
   sim::Time begin;
