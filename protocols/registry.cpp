@@ -42,9 +42,8 @@ constexpr ProtocolEntry kProtocols[] = {
         "corda", "a distributed ledger: checkpointed flows between parties, replicated notaries"),
     built_in<paxos::spec>(
         "paxos", "Multi-Paxos: a replicated key-value store with a consensus instance per command"),
-    built_in<viewstamped::spec>("viewstamped",
-                                "Viewstamped Replication: a replicated key-value store whose "
-                                "replicas take turns as the primary"),
+    built_in<viewstamped::spec>(
+        "viewstamped", "Viewstamped Replication: a key-value store with a rotating primary"),
     built_in<isolation::spec>(
         "isolation", "a single-node store: isolation by locking, MVCC or optimistic validation"),
     built_in<spanner::spec>(

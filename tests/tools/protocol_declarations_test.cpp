@@ -35,7 +35,7 @@ void add_run(const Scenario& scenario, const protocols::ProtocolSpec& spec, std:
 }
 
 // Returns the messages and failpoints seen in shortened runs of the protocol's scenarios. Runs one
-// seed of each scenario and two of `all_faults`.
+// seed of each scenario and two of `all_faults`, which also runs on each replicated log.
 Seen seen_in(const protocols::ProtocolSpec& spec) {
   Seen seen;
   for (const auto& entry : std::filesystem::directory_iterator("scenarios/" + spec.name)) {
@@ -43,7 +43,13 @@ Seen seen_in(const protocols::ProtocolSpec& spec) {
         load_scenario(entry.path().string(), {spec}, {{"time.run", "5s"}, {"time.recover", "2s"}});
     if (!loaded.scenario) continue;  // the scenario needs a longer run
     add_run(*loaded.scenario, spec, 1, seen);
-    if (entry.path().stem() == "all_faults") add_run(*loaded.scenario, spec, 2, seen);
+    if (entry.path().stem() != "all_faults") continue;
+    add_run(*loaded.scenario, spec, 2, seen);
+    for (const char* log : {"paxos", "viewstamped"}) {
+      const LoadedScenario other = load_scenario(
+          entry.path().string(), {spec}, {{"time.run", "5s"}, {"nodes.settings.consensus", log}});
+      if (other.scenario) add_run(*other.scenario, spec, 1, seen);
+    }
   }
   seen.messages.erase("ConnectionRefused");  // sent by the simulator, not a protocol
   return seen;
