@@ -239,7 +239,8 @@ class CounterCheck : WorkloadCheck {
   // At least one add survives from each group of overlapping adds.
   WideInteger race_loss_max(OperationId id, OperationId first) const {
     WideInteger loss = 0;
-    WideInteger certain = 0, survivor = 0;  // Of the current group: the sum and the smallest.
+    WideInteger certain = 0;   // The sum of the current group's certain adds.
+    WideInteger survivor = 0;  // The current group's smallest add.
     const auto group_loss = [&] { return std::max<WideInteger>(certain - survivor, 0); };
     EventNumber group_end = 0;
     each_add_before(id, [&](OperationId each, bool is_certain) {

@@ -180,7 +180,8 @@ void WorkloadCheck::add_races(
       if (operation(*later).invoke_event > operation(*earlier).complete_event) continue;
       const Fit own = fit(operation(*earlier), operation(*later));
       if (own < best) continue;
-      if (std::exchange(best, own) < own) pairs.clear();
+      if (own > best) pairs.clear();
+      best = own;
       pairs.emplace_back(*earlier, *later);
     }
   }

@@ -53,6 +53,15 @@ class CandidateSearch : FailedRunEvents {
  private:
   static constexpr std::size_t kTooltipColumns = 400;
 
+  // Such a power cut matters even if a later one would have had the same effect.
+  bool causes_needed_loss(const sim::FaultRecord& fault) const {
+    if (run_.losses == nullptr || !run_.losses->is_minimal || fault.kind != "crash") return false;
+    return std::ranges::any_of(run_.losses->listed, [&](const DiskLoss& loss) {
+      const auto is_victim = [&](sim::NodeId node) { return name(node) == loss.node; };
+      return loss.cut_at == fault.began && std::ranges::any_of(fault.victims.nodes, is_victim);
+    });
+  }
+
   void add_faults() {
     std::vector<const sim::FaultRecord*> faults;
     for (const sim::FaultRecord& fault : result_.faults) {
@@ -68,15 +77,7 @@ class CandidateSearch : FailedRunEvents {
       const sim::FaultRecord& fault = *faults[i];
       const auto index = static_cast<std::size_t>(faults[i] - result_.faults.data());
       const auto& summary = run_.record.faults[index];
-      // A power cut whose loss is shown matters, even if a later one would have had the same
-      // effect.
-      const bool has_loss =
-          run_.losses != nullptr && run_.losses->is_minimal &&
-          std::ranges::any_of(run_.losses->listed, [&](const DiskLoss& loss) {
-            return loss.cut_at == fault.began && fault.kind == "crash" &&
-                   std::ranges::any_of(fault.victims.nodes,
-                                       [&](sim::NodeId node) { return name(node) == loss.node; });
-          });
+      const bool has_loss = causes_needed_loss(fault);
       const bool is_spare = summary.needed == false && !has_loss;
       // Unless it is needed, a fault ranks lower if its kind recurs or it precedes the witness.
       const bool is_early =
