@@ -58,6 +58,7 @@ FaultSpec byzantine_spec() {
         return byzantine_fault(target, behavior);
       },
       .is_drawn_by_default = false,
+      .idle_reason = IdleReason::no_misbehavior,
   };
 }
 

@@ -115,6 +115,7 @@ enum class IdleReason : std::uint8_t {
   no_matching_message,
   no_event,
   no_work,
+  no_misbehavior,
   no_sync,
   file_not_read,
   clock_not_read,

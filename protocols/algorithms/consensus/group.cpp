@@ -174,7 +174,7 @@ pbft::Options Group::pbft_options() const {
   result.retransmit = options.heartbeat;
   // Not `snapshot_every`, which may differ between servers and is too large for a view change.
   result.checkpoint_every = 32;
-  result.trusts_primary = true;
+  result.trusts_primary = trusts_primary;
   result.roles = {"leader", "follower", "candidate"};
   return result;
 }

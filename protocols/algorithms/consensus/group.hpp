@@ -55,6 +55,8 @@ struct Group {
   std::string component;  ///< Its name on servers and clients. May be empty if it is the only one.
   std::vector<sim::NodeId> servers;
   Options options = {};
+  /// For PBFT: false if servers may be Byzantine. See pbft::Options::trusts_primary.
+  bool trusts_primary = true;
 
   bool has(sim::NodeId node) const;
   /// Returns the options of an rsm::Replica in this group. Construct it on

@@ -29,7 +29,7 @@ pbft::Encoded opposite_verdict(const pbft::Encoded& truth) {
 
 rsm::ReplicaOptions byzantine_tolerant_log(const consensus::Group& group,
                                            std::shared_ptr<const sim::ByzantineNodes> byzantine) {
-  pbft::Options options = pbft_options(group);
+  pbft::Options options = group.pbft_options();
   options.byzantine = std::move(byzantine);
   options.lies.result = opposite_verdict;
   return pbft::replica_options(options);
@@ -71,12 +71,6 @@ Status Notary::validate(const Notarize& request) {
   return verify(request.transaction, state.verified, options_.rules);
 }
 
-pbft::Options pbft_options(const consensus::Group& group) {
-  pbft::Options options = group.pbft_options();
-  options.trusts_primary = false;
-  return options;
-}
-
 NotaryServer::NotaryServer(sim::Node& node, Options options,
                            const std::shared_ptr<const sim::ByzantineNodes>& byzantine)
     : options_(std::move(options)) {
@@ -101,7 +95,7 @@ void NotaryServer::start() {
 NotaryClient::NotaryClient(sim::Node& machine, const consensus::Group& group)
     : node_(machine.component(group.component)), leader_(group.client(machine)) {
   if (group.options.algorithm == consensus::Algorithm::pbft) {
-    pbft::Options options = pbft_options(group);
+    pbft::Options options = group.pbft_options();
     options.retransmit = group.options.rpc_timeout;
 
     quorum_.emplace(node_, options);

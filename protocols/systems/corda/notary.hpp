@@ -39,9 +39,6 @@ class Notary {
   const Options& options_;
 };
 
-/// Returns the options of a notary on PBFT, whose primary may only order the requests of parties.
-pbft::Options pbft_options(const consensus::Group& group);
-
 /// The program of a notary machine, which has one replica of each notary.
 class NotaryServer {
  public:

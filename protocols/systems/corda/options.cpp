@@ -20,7 +20,7 @@ std::size_t Options::signature_threshold() const {
 std::vector<consensus::Group> Options::notary_groups() const {
   std::vector<consensus::Group> groups;
   for (std::size_t index = 0; index < notaries; ++index)
-    groups.push_back({notary_name(index), notary_servers, replication});
+    groups.push_back({notary_name(index), notary_servers, replication, /*trusts_primary=*/false});
   return groups;
 }
 

@@ -127,13 +127,7 @@ void add_factories(ProtocolSpec& spec) {
     auto properties = std::make_unique<CombinedProperties>();
     properties->add(std::make_unique<LedgerProperties>(cluster.world, options));
     for (const consensus::Group& group : options.notary_groups()) {
-      if (options.is_byzantine_tolerant()) {  // `checkpoints-agree` compares the correct replicas.
-        properties->add(std::make_unique<pbft::PbftProperties>(cluster.world, pbft_options(group),
-                                                               group.component),
-                        group.component);
-      } else {
-        group.add_properties(*properties, cluster.world);
-      }
+      group.add_properties(*properties, cluster.world);
     }
     return properties;
   };

@@ -45,6 +45,9 @@ constexpr std::array kOutcomes = {
     OutcomeSpec{"no_work",
                 "the node began no modeled work while it was active; if its protocol has no "
                 "service times, use `slow_node`"},
+    OutcomeSpec{"no_misbehavior",
+                "the node never misbehaved: it had no occasion to, or the protocol does not model "
+                "this behavior for its kind of node"},
     OutcomeSpec{"command_failed", "the command did not succeed; see the node's log"},
     OutcomeSpec{"no_sync",
                 "the node did not sync the file while it was active; check the file name and the "
@@ -70,6 +73,8 @@ FaultOutcome outcome_of(sim::IdleReason reason) {
       return FaultOutcome::no_event;
     case sim::IdleReason::no_work:
       return FaultOutcome::no_work;
+    case sim::IdleReason::no_misbehavior:
+      return FaultOutcome::no_misbehavior;
     case sim::IdleReason::command_failed:
       return FaultOutcome::command_failed;
     case sim::IdleReason::no_sync:

@@ -34,6 +34,7 @@ enum class FaultOutcome : std::uint8_t {
   no_traffic,
   no_event,
   no_work,
+  no_misbehavior,
   command_failed,
   no_sync,
   file_not_read,
