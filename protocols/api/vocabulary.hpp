@@ -22,7 +22,7 @@ namespace ordeal::protocols {
 /// Message types or failpoints that occur only under a condition.
 struct ConditionalNames {
   std::vector<std::string> names;
-  /// The enabling setting, e.g. "pre_vote", or kNeedsAnyCommand or kNeedsDamage.
+  /// The enabling setting, e.g. "pre_vote", or one of the constants below.
   std::string setting;
   std::string value = {};  ///< The enabling value, e.g. "on"; empty means any non-default value.
 };
@@ -30,6 +30,8 @@ struct ConditionalNames {
 inline constexpr const char* kNeedsAnyCommand = "";
 /// ConditionalNames::setting for names that occur only after damage to a file.
 inline constexpr const char* kNeedsDamage = "damaged file";
+/// ConditionalNames::setting for names that occur only with hundreds of client processes.
+inline constexpr const char* kNeedsManyClients = "many clients";
 
 /// The names that a scenario may use in scripts and faults.
 ///

@@ -151,7 +151,7 @@ TEST_CASE("conditional names refer to declared names and settings of their proto
       const auto found = std::ranges::find(spec.settings, conditional.setting, &SettingSpec::name);
       if (conditional.setting == kNeedsAnyCommand) {
         CHECK_FALSE(spec.admin.commands.empty());
-      } else if (conditional.setting != kNeedsDamage) {
+      } else if (conditional.setting != kNeedsDamage && conditional.setting != kNeedsManyClients) {
         REQUIRE(found != spec.settings.end());
       }
       // A value is compared as text, so it must be an alternative: "on|off" or "1s" never matches.

@@ -55,9 +55,6 @@ Seen seen_in(const protocols::ProtocolSpec& spec) {
     }
   }
   seen.messages.erase("ConnectionRefused");  // sent by the simulator, not a protocol
-  // The session library sends these for any service whose clients outnumber kPreassignedSessions.
-  seen.messages.erase("RegisterClient");
-  seen.messages.erase("Registered");
   return seen;
 }
 

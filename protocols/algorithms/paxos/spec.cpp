@@ -132,7 +132,7 @@ std::vector<Setting> settings(Options& options) {
                      "instances; by default only when the members change")
           .tunable(),
       Setting::count("members", options.member_count,
-                     "number of nodes (the first ones) that are initially acceptors; the rest are "
+                     "at most this many nodes (the first) are initially acceptors; the rest are "
                      "learners and can be added"),
       Setting::count("alpha", options.alpha,
                      "a change of members takes effect this many instances after its own; also the "
@@ -238,12 +238,13 @@ ProtocolSpec spec() {
   spec.paper = "L. Lamport: Paxos Made Simple, 2001";
   declare_options(spec, settings, variants);
   spec.clients.workloads = {"register"};
-  spec.vocabulary.messages = messages_of<Paxos, key_value::Store>();
+  spec.vocabulary.messages = messages_of<Paxos, key_value::Store, rsm::RegisterClient>();
   spec.vocabulary.roles = {{"acceptor", "proposer", "leader"}};
   spec.vocabulary.failpoints = {"promise_unsynced", "vote_unsynced", "chosen", "snapshot_taken"};
   spec.vocabulary.conditional_names = {
       {{"InstallSnapshot", "snapshot_taken"}, "snapshot_every"},
-      {messages_of<ChangeMembers, FetchSnapshot>(), kNeedsAnyCommand}};
+      {messages_of<ChangeMembers, FetchSnapshot>(), kNeedsAnyCommand},
+      {messages_of<rsm::RegisterClient>(), kNeedsManyClients}};
   spec.admin.commands = commands();
   spec.admin.run_command = run_command;
   spec.vocabulary.role_number = "ballot";

@@ -35,7 +35,7 @@ std::vector<Setting> consensus_settings(Options& options) {
           .tunable()
           .needs_non_default(options.snapshot_every),
       Setting::count("members", options.member_count,
-                     "number of nodes (the first ones) that are initially voters; the rest are "
+                     "at most this many nodes (the first) are initially voters; the rest are "
                      "learners and can be added"),
       Setting::choice("replacement", options.uses_joint_consensus,
                       {{"joint", true}, {"one_by_one", false}},
