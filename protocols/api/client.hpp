@@ -39,6 +39,15 @@ class Client {
   virtual Outcome perform(const Operation& operation) = 0;
 };
 
+/// The history check of a workload in a scenario that has no `check` key.
+struct DefaultChecker {
+  std::string workload;
+  std::string checker;     ///< If empty, only the protocol's properties are checked.
+  std::string model = {};  ///< Empty for the checker's default.
+  /// The entry applies if each of these is met in some run of the scenario, on some node.
+  std::vector<Prerequisite> when = {};
+};
+
 /// The workloads that the clients of a protocol can run.
 struct ClientSupport {
   /// The workloads that the clients support, e.g. "register".
@@ -50,10 +59,9 @@ struct ClientSupport {
   /// True if the clients support values other than integers: they read Operation::any_value() and
   /// return Outcome::ok_with(). Otherwise a scenario that uses such a value is an error.
   bool accepts_text_values = false;
-  /// Maps a workload to the checker used when a scenario has no `check` key, e.g. {"set", "set"}.
-  /// Needed if the protocol guarantees less than the workload's default checker requires. An empty
-  /// checker name means that only the protocol's properties are checked.
-  std::map<std::string, std::string> checkers;
+  /// Needed if the protocol guarantees less than a workload's own checker requires, e.g.
+  /// {{"set", "set"}}. The first entry that applies is used, so list the weakest first.
+  std::vector<DefaultChecker> checkers;
   /// True if a node can run only one client at a time, because the client reads its responses from
   /// an Inbox, or the servers or properties identify it by its node. Limits open-loop load.
   bool needs_node_per_client = false;

@@ -36,12 +36,12 @@ void Broker::start() {
 }
 
 void Broker::cleaner_loop() {
-  while (true) {
+  do {
     node_.sleep(options_.cleanup.interval);
     for (Partition i = 0; i < options_.partitions; ++i) {
       if (replicas_[i]) replicas_[i]->clean();
     }
-  }
+  } while (options_.rules.cleaner_keeps_running);
 }
 
 void Broker::heartbeat_loop() {

@@ -133,6 +133,63 @@ void CleanupProperties::on_delivered(const Delivered& event, const sim::Node& no
   }
 }
 
+void CleanupProperties::before_healing() {
+  healed_at_ = world_.now();
+  for (Observed& partition : partitions_) {
+    partition.stable_when_healed = partition.stable;
+    partition.end_when_healed = partition.committed.size();
+  }
+}
+
+// Returns a record that the replica would not have if it had cleaned its log since the healing.
+// Both policies end at the first young record, although timestamps need not be in order.
+std::optional<Offset> CleanupProperties::first_overdue(Partition number,
+                                                       const sim::Node& node) const {
+  const CleanupOptions& cleanup = options_.cleanup;
+  const Observed& partition = partitions_[number];
+  const sim::Duration healed = node.clock().wall().time_since_epoch() - (world_.now() - healed_at_);
+  std::vector<Offset> kept;
+  std::map<std::string, Offset> seen;
+  bool is_compactable = cleanup.compacts();
+  for (const Record& record : log_of(node, number).view(0, partition.stable_when_healed)) {
+    const sim::Duration age = std::max(healed - record.timestamp, sim::Duration::zero());
+    if (age < cleanup.compaction_lag) is_compactable = false;
+    if (record.is_removed) continue;
+    const bool is_expired = kept.empty() && age >= cleanup.retention;
+    kept.push_back(record.offset);
+    if (cleanup.deletes() && (is_expired || kept.size() > cleanup.retention_records))
+      return kept.front();
+    if (!is_compactable || record.is_marker()) continue;
+    const auto horizon =
+        record.delete_horizon.value_or(record.timestamp + cleanup.delete_retention);
+    const bool is_purgeable = record.is_tombstone && horizon <= healed;
+    if (is_purgeable || partition.committed[record.offset].is_aborted) return record.offset;
+    if (!seen.emplace(record.key, record.offset).second) return seen.at(record.key);
+  }
+  return std::nullopt;
+}
+
+void CleanupProperties::check_liveness() {
+  constexpr sim::Duration kCatchUpTime = std::chrono::seconds(10);
+  const sim::Duration spare = world_.now() - healed_at_ - 2 * options_.cleanup.interval;
+  if (options_.cleanup.interval > kCatchUpTime && spare < sim::Duration::zero()) return;
+  for (Partition i = 0; i < partitions_.size(); ++i) {
+    for (const sim::NodeId id : replicas_of(options_, i)) {
+      const sim::Node& node = world_.node(id);
+      const Broker* broker = node.program<Broker>();
+      // A lagging replica may not know which records are stable.
+      if (broker == nullptr ||
+          broker->replica(i)->high_watermark() < partitions_[i].end_when_healed)
+        continue;
+      const std::optional<Offset> offset = first_overdue(i, node);
+      expect_eventually(cleaned_, !offset, spare > kCatchUpTime, [&] {
+        return node.name() + " still has the obsolete offset " + std::to_string(*offset) +
+               " of partition " + std::to_string(i);
+      });
+    }
+  }
+}
+
 void CleanupProperties::before_final_reads() {
   for (Partition i = 0; i < partitions_.size(); ++i) {
     Observed& partition = partitions_[i];

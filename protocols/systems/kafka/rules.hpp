@@ -58,6 +58,8 @@ struct Rules {
   bool marker_outlives_records = true;        ///< a marker stays while its transaction has records
   /// A follower that has missed an expired tombstone or marker replaces its log with the leader's.
   bool purge_resets_follower = true;
+  /// The cleaner runs for as long as its broker does.
+  bool cleaner_keeps_running = true;
 };
 
 /// The rules that the variants of `consumer_group` disable.

@@ -124,6 +124,9 @@ std::vector<Variant> cleanup_variants(Options& options) {
               "and takes the outcome of the next")
           .needs_setting("cleanup", kCompacting)
           .needs(options.has_transactions),
+      Variant("cleaner_exits", rules.cleaner_keeps_running,
+              "the cleaner exits after its first pass: the log grows without bound")
+          .needs_non_default(options.cleanup.policy),
       Variant("follower_misses_tombstone", rules.purge_resets_follower,
               "a follower keeps its log although it has missed an expired tombstone or marker: a "
               "deleted value returns when it leads (as in Kafka 4.2)")
@@ -219,6 +222,19 @@ std::string validate_settings(const Settings& values, std::size_t nodes) {
   return validate_min_insync(options);
 }
 
+// To a consumer, cleanup looks like loss. The properties decide whether it came too early.
+std::vector<DefaultChecker> default_checkers() {
+  const Prerequisite deletes{"cleanup", std::string(kDeleting)};
+  const Prerequisite compacts{"cleanup", std::string(kCompacting)};
+  std::vector<DefaultChecker> table = {{"register", kEventualConsistency, "weak", {deletes}}};
+  for (const char* workload : {"log", "log-transactions"}) {
+    table.push_back({workload, "kafka", "compact-delete", {deletes, compacts}});
+    table.push_back({workload, "kafka", "delete", {deletes}});
+    table.push_back({workload, "kafka", "compact", {compacts}});
+  }
+  return table;
+}
+
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
@@ -239,6 +255,7 @@ ProtocolSpec spec() {
       "2011";
   declare_options(spec, settings, variants);
   spec.clients.workloads = {"log", "log-transactions", "register"};
+  spec.clients.checkers = default_checkers();
   spec.clients.unsupported_functions = {"cas"};
   spec.clients.prerequisites = {{"log-transactions", {"transactions", "on"}},
                                 {"register", {"acks", "all|leader"}}};

@@ -322,12 +322,12 @@ FuzzSpec fuzz_spec_of(const FuzzTemplate& base) {
   FuzzSpec fuzz = base.spec->fuzz != nullptr ? base.spec->fuzz() : derived_spec(base);
   if (!base.fault_kinds.empty()) select_kinds(base.fault_kinds, fuzz.faults);
   if (!fuzz.workloads.empty()) return fuzz;
+  Scenario widest = base.scenario;  // The checker must suit every setting that may be drawn.
+  for (const protocols::FuzzSetting& setting : fuzz.settings)
+    std::ranges::copy(setting.values, std::back_inserter(widest.randomized_settings[setting.name]));
   for (const std::string& kind : base.spec->clients.workloads) {
-    const auto fitting = find_workload(kind)->checkers;
-    const auto own = base.spec->clients.checkers.find(kind);
-    fuzz.workloads.push_back({kind, own != base.spec->clients.checkers.end() ? own->second
-                                    : fitting.empty()                        ? ""
-                                                      : std::string(fitting.front())});
+    const auto chosen = default_checker(widest, *base.spec, kind);
+    fuzz.workloads.push_back({kind, chosen.checker, {}, chosen.model});
   }
   return fuzz;
 }

@@ -329,19 +329,13 @@ Codec checks_codec(Scenario& scenario) {
   });
 }
 
-std::string default_checker(const ParseContext& context) {
-  const std::string& kind = context.scenario.workload.kind;
-  if (context.spec->clients.checkers.contains(kind)) return context.spec->clients.checkers.at(kind);
-  const auto& fitting = find_workload(kind)->checkers;
-  return fitting.empty() ? "" : std::string(fitting.front());
-}
-
 void default_checks(ParseContext& context) {
   if (context.spec == nullptr) return;
-  const std::string checker = default_checker(context);
+  const auto chosen =
+      default_checker(context.scenario, *context.spec, context.scenario.workload.kind);
   const SourceLocation file{context.document.source().name(), 0, 0};
-  const Check check(checker, HistoryCheck{}, file);
-  if (has_clients(context) && !checker.empty() && may_have_results(context.scenario) &&
+  const Check check(chosen.checker, HistoryCheck{chosen.model}, file);
+  if (has_clients(context) && !check.name.empty() && may_have_results(context.scenario) &&
       (!are_operations_known(context) || is_useful_default(context, check)))
     context.scenario.checks.push_back(check);
   if (context.spec->properties)

@@ -281,10 +281,6 @@ std::optional<sim::Target> read_target(ParseContext& context, const Value& value
 /// Returns the options of `check`. Those of a checker include the ones that it does not read.
 KeySet check_option_keys(Check& check);
 Codec checks_codec(Scenario& scenario);
-/// Returns the default checker for the scenario's workload and protocol, or an empty string if
-/// there is none.
-/// REQUIRES: the protocol is known.
-std::string default_checker(const ParseContext& context);
 /// Adds the checks for a scenario without a `check` section: the default checker, if it is
 /// applicable, and the protocol's invariants.
 void default_checks(ParseContext& context);

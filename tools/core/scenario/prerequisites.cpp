@@ -155,6 +155,19 @@ bool are_prerequisites_met(const Scenario& scenario, const protocols::ProtocolSp
                              });
 }
 
+protocols::DefaultChecker default_checker(const Scenario& scenario,
+                                          const protocols::ProtocolSpec& spec,
+                                          const std::string& workload) {
+  const auto can_be_met = [&](const protocols::Prerequisite& needed) {
+    return can_be(scenario, spec, needed.key, needed.values);
+  };
+  for (const protocols::DefaultChecker& entry : spec.clients.checkers) {
+    if (entry.workload == workload && std::ranges::all_of(entry.when, can_be_met)) return entry;
+  }
+  const auto& fitting = find_workload(workload)->checkers;
+  return {workload, fitting.empty() ? "" : std::string(fitting.front())};
+}
+
 void check_prerequisites(ParseContext& context, const Value& nodes) {
   check_program(context, nodes);
   check_workload(context, nodes);

@@ -31,4 +31,10 @@ bool can_be(const Scenario& scenario, const protocols::ProtocolSpec& spec, const
 bool are_prerequisites_met(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                            const std::string& name);
 
+/// Returns the history check that suits `workload` with the scenario's settings. The checker's name
+/// is empty if there is none. REQUIRES: `workload` is registered.
+protocols::DefaultChecker default_checker(const Scenario& scenario,
+                                          const protocols::ProtocolSpec& spec,
+                                          const std::string& workload);
+
 }  // namespace ordeal::tools

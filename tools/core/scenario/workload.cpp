@@ -6,6 +6,7 @@
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/print.hpp"
 #include "tools/core/scenario/sample.hpp"
+#include "tools/core/scenario/settings.hpp"
 #include "tools/core/scenario/text_values.hpp"
 #include "tools/core/support/text.hpp"
 #include "tools/core/workload/commands.hpp"
@@ -162,7 +163,8 @@ void choose_workload_for_steps(ParseContext& context) {
     workload.arrivals = first.arrivals;
     workload.final_reads = first.final_reads;
     workload.values = first.values;
-    const Check check(default_checker(context), HistoryCheck{});
+    const auto chosen = default_checker(context.scenario, *context.spec, workload.kind);
+    const Check check(chosen.checker, HistoryCheck{chosen.model});
     if (check.name.empty()) return;
     const checkers::History sample = sample_history(context.scenario);
     if (checker_rejection_reason(sample, context.scenario, check).empty()) return;
