@@ -3,6 +3,12 @@
 #include "protocols/systems/kafka/committed_records.hpp"
 
 namespace ordeal::protocols::kafka {
+namespace {
+
+// The time that a cleaner gets after the healing, in addition to two of its intervals.
+constexpr sim::Duration kCleanerGrace = std::chrono::seconds(10);
+
+}  // namespace
 
 CleanupProperties::CleanupProperties(sim::World& world, const Options& options)
     : WorldProperties(world), options_(options), partitions_(options.partitions) {
@@ -169,10 +175,21 @@ std::optional<Offset> CleanupProperties::first_overdue(Partition number,
   return std::nullopt;
 }
 
+bool CleanupProperties::is_next_pass_distant() const {
+  const sim::Duration interval = options_.cleanup.interval;
+  return interval > kCleanerGrace && world_.now() - healed_at_ < 2 * interval;
+}
+
+std::vector<Warning> CleanupProperties::warnings() const {
+  if (!is_next_pass_distant()) return {};
+  return {
+      {"",
+       "a dead cleaner would go unnoticed: raise time.recover to three times cleanup_interval"}};
+}
+
 void CleanupProperties::check_liveness() {
-  constexpr sim::Duration kCatchUpTime = std::chrono::seconds(10);
-  const sim::Duration spare = world_.now() - healed_at_ - 2 * options_.cleanup.interval;
-  if (options_.cleanup.interval > kCatchUpTime && spare < sim::Duration::zero()) return;
+  if (is_next_pass_distant()) return;
+  const bool is_overdue = world_.now() - healed_at_ > 2 * options_.cleanup.interval + kCleanerGrace;
   for (Partition i = 0; i < partitions_.size(); ++i) {
     for (const sim::NodeId id : replicas_of(options_, i)) {
       const sim::Node& node = world_.node(id);
@@ -182,7 +199,8 @@ void CleanupProperties::check_liveness() {
           broker->replica(i)->high_watermark() < partitions_[i].end_when_healed)
         continue;
       const std::optional<Offset> offset = first_overdue(i, node);
-      expect_eventually(cleaned_, !offset, spare > kCatchUpTime, [&] {
+      if (!offset && partitions_[i].is_complete()) continue;
+      expect_eventually(cleaned_, !offset, is_overdue, [&] {
         return node.name() + " still has the obsolete offset " + std::to_string(*offset) +
                " of partition " + std::to_string(i);
       });
@@ -214,10 +232,7 @@ void CleanupProperties::finish() {
 }
 
 std::vector<Diagnostic> CleanupProperties::diagnostics() const {
-  const auto is_complete = [](const Observed& partition) {
-    return partition.required.size() == partition.committed.size();
-  };
-  if (std::ranges::all_of(partitions_, is_complete)) return {};
+  if (std::ranges::all_of(partitions_, &Observed::is_complete)) return {};
   const CleanupOptions& cleanup = options_.cleanup;
   const std::string model = !cleanup.compacts() ? "delete"
                             : cleanup.deletes() ? "compact-delete"

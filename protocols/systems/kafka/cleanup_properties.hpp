@@ -34,6 +34,7 @@ class CleanupProperties final : public WorldProperties {
   void check_liveness() override;
   void before_final_reads() override;
   void finish() override;
+  std::vector<Warning> warnings() const override;
   /// If the policy allowed any removal, names the history checks that do not take it for loss.
   std::vector<Diagnostic> diagnostics() const override;
 
@@ -56,6 +57,8 @@ class CleanupProperties final : public WorldProperties {
     Offset end_when_healed = 0;
     Offset readable = 0;  ///< every leader must serve the final reads up to this offset
     std::optional<Offset> drained_at;  ///< the furthest position of an empty final poll
+
+    bool is_complete() const { return required.size() == committed.size(); }
   };
 
   static void add(Observed& partition, const Record& record);
@@ -63,6 +66,7 @@ class CleanupProperties final : public WorldProperties {
   void on_appended(const Appended& event, const sim::Node& node);
   void on_cleaned(const LogCleaned& event, const sim::Node& node);
   void check_replica(Partition number, const sim::Node& node);
+  bool is_next_pass_distant() const;
   std::optional<Offset> first_overdue(Partition number, const sim::Node& node) const;
   void on_delivered(const Delivered& event, const sim::Node& node);
   std::string describe(Partition number, Offset offset) const;
