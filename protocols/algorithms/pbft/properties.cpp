@@ -104,8 +104,9 @@ std::vector<Diagnostic> PbftProperties::diagnostics() const {
   }
   if (count <= options_.faulty()) return {};
   return {{"More than f replicas were Byzantine",
-           {names + " were Byzantine, but " + std::to_string(options_.replicas.size()) +
-            " replicas tolerate only " + std::to_string(options_.faulty())}}};
+           {names + (count == 1 ? " was" : " were") + " Byzantine, but " +
+            std::to_string(options_.replicas.size()) + " replicas tolerate only " +
+            std::to_string(options_.faulty())}}};
 }
 
 }  // namespace ordeal::protocols::pbft
