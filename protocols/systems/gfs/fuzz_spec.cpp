@@ -21,6 +21,8 @@ FuzzSpec fuzz_spec() {
                     {"set", "set-full", {{"mode", "hdfs"}}}};
   fuzz.favor_faults({"client_crash", "client_pause", "client_isolate"}, 2);
   fuzz.recovery_time = std::chrono::seconds(7);
+  // An HDFS append takes some twenty message delays and syncs, and must fit into a client timeout.
+  fuzz.latency_max = std::chrono::milliseconds(5);
   fuzz.served_within = std::chrono::seconds(5);
   return fuzz;
 }
