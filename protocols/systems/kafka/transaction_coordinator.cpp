@@ -72,8 +72,13 @@ TransactionStatus TransactionCoordinator::on(const EndTransaction& request, sim:
     decide(request.name, request.commits);
   }
   const bool is_decided = state.phase == Phase::prepared || state.phase == Phase::complete;
-  if (!is_decided || state.producer != ProducerId{request.producer.id, request.producer.epoch + 1})
-    return respond<TransactionStatus>(Error::fenced_producer);
+  if (!is_decided ||
+      state.producer != ProducerId{request.producer.id, request.producer.epoch + 1}) {
+    // A fenced producer gives up its commit. A deposed coordinator may merely not know the
+    // transaction, so it must confirm its leadership by committing a record.
+    write({.key = request.name, .content = to_content(state)});
+    return settle(TransactionStatus{Error::fenced_producer});
+  }
   return settle(TransactionStatus{state.commits ? Error::none : Error::aborted, state.producer});
 }
 
