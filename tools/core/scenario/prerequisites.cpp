@@ -1,5 +1,6 @@
 // Warns about settings and variants that have no effect under the rest of the scenario.
 #include <algorithm>
+#include <span>
 
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
@@ -44,6 +45,13 @@ bool is_met(const ParseContext& context, const protocols::Prerequisite& prerequi
       prerequisite.key == protocols::kNeedsWorkload && !context.scenario.steps.empty();
   return is_scripted ||
          can_be(context.scenario, *context.spec, prerequisite.key, prerequisite.values);
+}
+
+bool can_all_be_met(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                    std::span<const protocols::Prerequisite> prerequisites) {
+  return std::ranges::all_of(prerequisites, [&](const protocols::Prerequisite& needed) {
+    return can_be(scenario, spec, needed.key, needed.values);
+  });
 }
 
 std::string condition_text(const protocols::Prerequisite& prerequisite) {
@@ -149,20 +157,14 @@ bool can_be(const Scenario& scenario, const protocols::ProtocolSpec& spec, const
 
 bool are_prerequisites_met(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                            const std::string& name) {
-  return std::ranges::all_of(prerequisites_of(spec, name),
-                             [&](const protocols::Prerequisite& needed) {
-                               return can_be(scenario, spec, needed.key, needed.values);
-                             });
+  return can_all_be_met(scenario, spec, prerequisites_of(spec, name));
 }
 
 protocols::DefaultChecker default_checker(const Scenario& scenario,
                                           const protocols::ProtocolSpec& spec,
                                           const std::string& workload) {
-  const auto can_be_met = [&](const protocols::Prerequisite& needed) {
-    return can_be(scenario, spec, needed.key, needed.values);
-  };
   for (const protocols::DefaultChecker& entry : spec.clients.checkers) {
-    if (entry.workload == workload && std::ranges::all_of(entry.when, can_be_met)) return entry;
+    if (entry.workload == workload && can_all_be_met(scenario, spec, entry.when)) return entry;
   }
   const auto& fitting = find_workload(workload)->checkers;
   return {workload, fitting.empty() ? "" : std::string(fitting.front())};
