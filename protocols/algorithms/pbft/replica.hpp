@@ -46,7 +46,7 @@ class Replica final : public rsm::ReplicatedLog {
   void start() override;
   /// The primary acts as a client, and signs the request with its own key.
   rsm::Result<sim::Payload> propose(sim::Payload command) override;
-  rsm::Status read_barrier() override { return propose({}).status; }
+  rsm::Status read_barrier() override;
   rsm::Leadership leadership() const override;
 
   template <class Message>

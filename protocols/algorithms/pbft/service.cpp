@@ -18,6 +18,16 @@ rsm::Result<sim::Payload> Replica::propose(sim::Payload command) {
   return *own->result;
 }
 
+// A read waits for any request that is ordered after the read began. Pitfall: if each read queued
+// its own request behind a full window, the retries of expired reads would keep that queue growing.
+rsm::Status Replica::read_barrier() {
+  const auto unordered = own_requests_.upper_bound(own_ordered_);
+  if (unordered == own_requests_.end()) return propose({}).status;
+  const std::shared_ptr<OwnRequest> own = unordered->second;
+  own_finished_.wait([&] { return own->result.has_value(); });
+  return own->result->status;
+}
+
 // The timestamp is durable before the request is sent. If a restarted primary reused it, it would
 // take the result of the old request for that of the new one.
 std::shared_ptr<Replica::OwnRequest> Replica::submit(sim::Payload command) {
