@@ -72,4 +72,17 @@ void draw_server_environment(const Chooser& choose, const FuzzTemplate& base, Sc
                                           4 * scenario.network.latency.middle());
 }
 
+// An operation may take several rounds of consensus. If it timed out even without faults, the
+// liveness checks would blame the protocol.
+void draw_client_timeout(const Chooser& choose, const FuzzTemplate& base, Scenario& scenario) {
+  constexpr int kHopsPerOperation = 20;
+  if (scenario.clients.count == 0 || base.is_fixed("clients.timeout")) return;
+  const sim::Duration usual = scenario.clients.timeout;
+  const sim::Duration hop = scenario.network.latency.middle() + scenario.disk.sync_latency.middle();
+  const sim::Duration shortest = scenario.traits().starts_slowly
+                                     ? usual
+                                     : std::clamp(kHopsPerOperation * hop, usual / 5, usual);
+  scenario.clients.timeout = choose.duration("timeout", {shortest, usual, usual, 2 * usual});
+}
+
 }  // namespace ordeal::tools

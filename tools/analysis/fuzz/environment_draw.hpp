@@ -15,4 +15,8 @@ void draw_environment(const Chooser& choose, const FuzzTemplate& base,
 /// the start-up was measured with it; faults vary it later.
 void draw_server_environment(const Chooser& choose, const FuzzTemplate& base, Scenario& scenario);
 
+/// Draws the clients' timeout, unless `base` fixes it. It is shortened only as far as the delays of
+/// `scenario` allow. REQUIRES: the environment has been drawn.
+void draw_client_timeout(const Chooser& choose, const FuzzTemplate& base, Scenario& scenario);
+
 }  // namespace ordeal::tools

@@ -62,6 +62,7 @@ class ScenarioDraw {
     draw_workload(choose_ / "workload", base_, *workload_, is_mix_valid_, scenario_);
     has_episodes_ ? draw_server_environment(choose_, base_, scenario_)
                   : draw_environment(choose_, base_, fuzz_, scenario_);
+    draw_client_timeout(choose_ / "clients", base_, scenario_);
     draw_faults(leave_trunk);
     scenario_.fuzz = {};
     adapt_checks(base_, fuzz_, scenario_);
@@ -254,12 +255,6 @@ class ScenarioDraw {
     if (!keeps_references() && !scenario_.traits().has_fixed_configuration &&
         !base_.is_fixed("clients.count") && !base_.is_fixed("clients.per_node")) {
       draw_client_count(choose, base_.scenario, scenario_);
-    }
-    const sim::Duration usual = clients.timeout;
-    if (!base_.is_fixed("clients.timeout")) {
-      clients.timeout = choose.duration(
-          "timeout",
-          {scenario_.traits().starts_slowly ? usual : usual / 5, usual, usual, 2 * usual});
     }
     if (!is_external_ && !base_.is_fixed("clients.retries") && clients.retries) {
       clients.retries = choose.chance("retries", 85);
