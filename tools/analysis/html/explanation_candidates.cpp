@@ -73,12 +73,17 @@ class CandidateSearch : FailedRunEvents {
     out_.faults = faults.size();
     std::map<std::string, std::size_t> later;  // The number of later faults, by kind.
     for (const sim::FaultRecord* fault : faults) ++later[fault->kind];
+    // If two faults each suffice, neither is needed, although one of them caused this violation.
+    const bool is_ambiguous =
+        faults.size() > 1 && std::ranges::none_of(run_.record.faults, [](const auto& summary) {
+          return summary.needed == true;
+        });
     for (std::size_t i = 0; i < faults.size(); ++i) {
       const sim::FaultRecord& fault = *faults[i];
       const auto index = static_cast<std::size_t>(faults[i] - result_.faults.data());
       const auto& summary = run_.record.faults[index];
       const bool has_loss = causes_needed_loss(fault);
-      const bool is_spare = summary.needed == false && !has_loss;
+      const bool is_spare = summary.needed == false && !has_loss && !is_ambiguous;
       // Unless it is needed, a fault ranks lower if its kind recurs or it precedes the witness.
       const bool is_early =
           fault.ended && *fault.ended > fault.began && *fault.ended < scope_.witness_begin;

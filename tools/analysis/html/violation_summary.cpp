@@ -44,7 +44,7 @@ std::string needed_text(const RunRecord& record) {
     if (fault.needed.value_or(false)) needed.push_back(fault.text);
   }
   if (tried == 0) return "";
-  if (needed.empty()) return "The violation persists if any single fault is removed.";
+  if (needed.empty()) return "The same kind of violation occurs if any single fault is removed.";
   return "Faults required for the violation: " + joined(needed, "; ") + '.';
 }
 

@@ -189,6 +189,8 @@ std::string faults_text(const Style& style, const RunResult& result, const Windo
   const auto others = std::stable_partition(faults.begin(), faults.end(), is_needed);
   const std::size_t all = faults.size();
   const bool is_attributed = others != faults.begin();
+  // If two faults each suffice, neither is needed, although one of them caused this violation.
+  const bool is_ambiguous = !attributions.empty() && !is_attributed && all > 1;
   if (all > lines_max) {  // Keep the faults closest to the violation.
     const auto excess = std::min<std::ptrdiff_t>(static_cast<std::ptrdiff_t>(all - lines_max),
                                                  faults.end() - others);
@@ -198,7 +200,8 @@ std::string faults_text(const Style& style, const RunResult& result, const Windo
   std::string out =
       result.has_crashed() ? "  Faults near the failure:\n" : "  Faults near the violation:\n";
   for (std::size_t i = 0; i < shown; ++i) {
-    out += fault_line(style, *faults[i], attribution_of(attributions, faults[i]->id));
+    out += fault_line(style, *faults[i],
+                      is_ambiguous ? nullptr : attribution_of(attributions, faults[i]->id));
   }
   std::string rest;
   // Includes faults that affected no target.
@@ -206,8 +209,10 @@ std::string faults_text(const Style& style, const RunResult& result, const Windo
   if (omitted != 0) rest = "and " + grouped(omitted) + " more";
   if (later != 0) rest += (rest.empty() ? "and " : ", ") + grouped(later) + " after it";
   if (!rest.empty()) out += hanging(kTimeIndent, rest);
-  if (!attributions.empty() && !is_attributed) {
-    out += hanging(kTimeIndent, "the violation persists if any single fault is removed");
+  if (is_ambiguous) {
+    out += hanging(kTimeIndent,
+                   "the same kind of failure occurs if any single fault is removed: it has several "
+                   "possible causes, or needs no fault");
   }
   return out;
 }
