@@ -2,6 +2,7 @@
 sim: 1
 nodes:
   - name: db
+    packages: [python3-pymongo]
     setup: [mkdir, db]
     command: [mongod, --dbpath, /data/db, --bind_ip_all]
     ready: {log: Waiting for connections}
