@@ -6,17 +6,16 @@ namespace ordeal::protocols::epaxos {
 namespace {
 
 // Returns the number of instances of `row` that a pass may recover, given the indices that the last
-// pass `tried`. The window grows only with commits, so failing rounds cause constant traffic
-// however long the backlog is.
+// pass `tried`. Failed rounds shrink the window, because they may have timed out behind each
+// other's messages. Pitfall: a return to the initial size after one commit renews the overload.
 std::size_t recovery_window(const std::deque<Instance>& row,
                             const std::vector<std::uint64_t>& tried) {
-  constexpr std::size_t kMinimum = 16;
+  constexpr std::size_t kInitial = 16;
   constexpr std::size_t kGrowthPerCommit = 4;
-  std::size_t window = kMinimum;
-  for (const std::uint64_t i : tried) {
-    if (row[i].phase == Phase::committed) window += kGrowthPerCommit;
-  }
-  return window;
+  if (tried.empty()) return kInitial;
+  const auto commits = static_cast<std::size_t>(std::ranges::count_if(
+      tried, [&](std::uint64_t i) { return row[i].phase == Phase::committed; }));
+  return (tried.size() + 1) / 2 + kGrowthPerCommit * commits;
 }
 
 }  // namespace
