@@ -73,6 +73,9 @@ CheckResult unknown_final_state(const Check& check, const Scenario& scenario,
                            : "the final reads did not succeed";
   reason +=
       " within time.recover (" + sim::duration_text(longest_recovery(scenario)) + "); increase it";
+  const RecoveryService& service = result.clients.recovery;
+  if (!service.has_final_reads && !service.last_error.empty())
+    reason += " unless the last error is permanent: " + service.last_error;
   return check_result(
       check, RunVerdict::inconclusive, kNoFinalStateCode,
       "the final state is unknown: " + (result.failure ? "the run was cut short" : reason));
