@@ -3,7 +3,7 @@
 sim: 1
 scenario: reads_recover_from_overload
 nodes: {count: 4, run: etcd, settings: {consensus: pbft}}
-clients: {count: 30, timeout: 1s}
+clients: {count: 90, timeout: 1s}
 network: {latency: 12ms}
 disk: {sync: 6ms}
 workload: {kind: register, rate: 100/s, mix: {read: 90%, write: 10%}}

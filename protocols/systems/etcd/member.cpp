@@ -113,10 +113,19 @@ rsm::Result<RangeResponse> Member::read(const Range& request) {
 // 2014, section 6.4). Returns false on timeout. Unlike a write, a read survives a change of leader.
 bool Member::catch_up() {
   const sim::Duration deadline = now() + config_.options.request_timeout;
+  const sim::Duration timeout = 2 * config_.group.options.rpc_timeout;
+  sim::Duration backoff{};
   while (const std::optional<sim::NodeId> leader = await_leader(node_.id(), deadline)) {
     if (leader == node_.id()) return replica_.read_barrier() == rsm::Status::ok;
-    const auto response = forward(*leader, GetReadIndex{}, 2 * config_.group.options.rpc_timeout);
-    if (!response) continue;
+    const auto response = forward(*leader, GetReadIndex{}, timeout);
+    if (!response) {
+      // Pitfall: without backoff, the retries of abandoned reads keep a slow leader overloaded.
+      const auto is_replaced = [&] { return replica_.leadership().leader != leader; };
+      const sim::Duration pause = std::min(backoff, deadline - now());
+      if (pause > sim::Duration::zero()) replica_.changed().wait(pause, is_replaced);
+      backoff = is_replaced() ? sim::Duration::zero() : 3 * backoff + 2 * timeout;
+      continue;
+    }
     if (!config_.options.rules.read_waits_for_apply) return true;
     return replica_.changed().wait(deadline - now(),
                                    [&] { return replica_.applied() >= response->index; });

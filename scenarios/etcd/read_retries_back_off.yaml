@@ -1,0 +1,14 @@
+# Reads pile up during a partition. Paxos confirms its leadership for each, so retries without
+# backoff would keep a slow leader overloaded.
+sim: 1
+scenario: read_retries_back_off
+nodes: {count: 4, run: etcd, settings: {consensus: paxos}}
+clients: {count: 20, timeout: 2s}
+workload: {kind: register, rate: 5/s, mix: {read: 50%, write: 50%}}
+time: {run: 14s, recover: 5s}
+faults:
+  - {at: 1ms, slow_node: all, by: 300us..400us, for: 14s}
+  - {at: 2s, partition: [[n1, n2], [n3, n4]], for: 3s}
+check: [invariants, {available: {outage_at_most: 8s}}]
+expect: pass
+seeds: 1..2
