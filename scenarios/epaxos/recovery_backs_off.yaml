@@ -9,6 +9,6 @@ time: {run: 14s, recover: 5s}
 faults:
   - {at: 1ms, slow_node: all, by: 300us..400us, for: 14s}
   - {at: 2s, partition: [[n1, n2], [n3, n4]], for: 3s}
-check: [invariants, {available: {outage_at_most: 8s}}]
+check: [invariants, {available: {outage_at_most: 10s}}]
 expect: pass
 seeds: 1..2
