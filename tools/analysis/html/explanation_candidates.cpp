@@ -73,25 +73,24 @@ class CandidateSearch : FailedRunEvents {
     out_.faults = faults.size();
     std::map<std::string, std::size_t> later;  // The number of later faults, by kind.
     for (const sim::FaultRecord* fault : faults) ++later[fault->kind];
+    const auto is_needed = [&](const sim::FaultRecord& fault) {
+      return run_.record.faults[static_cast<std::size_t>(&fault - result_.faults.data())].needed;
+    };
     // If two faults each suffice, neither is needed, although one of them caused this violation.
-    const bool is_ambiguous =
-        faults.size() > 1 && std::ranges::none_of(run_.record.faults, [](const auto& summary) {
-          return summary.needed == true;
-        });
+    const auto is_cause = [&](const sim::FaultRecord* fault) {
+      return is_needed(*fault) == true || causes_needed_loss(*fault);
+    };
+    const bool is_ambiguous = faults.size() > 1 && std::ranges::none_of(faults, is_cause);
     for (std::size_t i = 0; i < faults.size(); ++i) {
       const sim::FaultRecord& fault = *faults[i];
-      const auto index = static_cast<std::size_t>(faults[i] - result_.faults.data());
-      const auto& summary = run_.record.faults[index];
-      const bool has_loss = causes_needed_loss(fault);
-      const bool is_spare = summary.needed == false && !has_loss && !is_ambiguous;
+      const bool is_spare = is_needed(fault) == false && !is_cause(&fault) && !is_ambiguous;
       // Unless it is needed, a fault ranks lower if its kind recurs or it precedes the witness.
       const bool is_early =
           fault.ended && *fault.ended > fault.began && *fault.ended < scope_.witness_begin;
       const std::size_t doubt = --later[fault.kind] + is_early + (is_spare ? 2 : 0);
-      const std::size_t rank =
-          kCause + (summary.needed == true || has_loss
-                        ? 0
-                        : (faults.size() - 1 - i) / 2 * 2 + (run_.is_shrunk ? 0 : 4 * doubt));
+      const std::size_t rank = kCause + (is_cause(&fault) ? 0
+                                                          : (faults.size() - 1 - i) / 2 * 2 +
+                                                                (run_.is_shrunk ? 0 : 4 * doubt));
       const bool has_ended = fault.ended && *fault.ended <= end_time_ && *fault.ended > fault.began;
       const std::string verb = fault.heal_verb.empty() ? "ended" : fault.heal_verb;
       const std::string description =
