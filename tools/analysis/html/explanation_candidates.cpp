@@ -76,10 +76,10 @@ class CandidateSearch : FailedRunEvents {
     const auto is_needed = [&](const sim::FaultRecord& fault) {
       return run_.record.faults[static_cast<std::size_t>(&fault - result_.faults.data())].needed;
     };
-    // If two faults each suffice, neither is needed, although one of them caused this violation.
     const auto is_cause = [&](const sim::FaultRecord* fault) {
       return is_needed(*fault) == true || causes_needed_loss(*fault);
     };
+    // If two faults each suffice, neither is needed, although one of them caused this violation.
     const bool is_ambiguous = faults.size() > 1 && std::ranges::none_of(faults, is_cause);
     for (std::size_t i = 0; i < faults.size(); ++i) {
       const sim::FaultRecord& fault = *faults[i];
