@@ -5,20 +5,33 @@
 #include <sstream>
 
 namespace ordeal::protocols::runtime {
+namespace {
+
+// Returns the bytes that have arrived, without blocking. Control lines arrive atomically.
+std::string read_available(int socket) {
+  std::string bytes;
+  for (char byte = 0; ::recv(socket, &byte, 1, MSG_DONTWAIT) == 1;) bytes += byte;
+  return bytes;
+}
+
+}  // namespace
 
 void send_control_line(int socket, const std::string& line) {
   const std::string bytes = line + '\n';
   ::send(socket, bytes.data(), bytes.size(), MSG_DONTWAIT | MSG_NOSIGNAL);
 }
 
-Supervisor::Supervisor(Host& host)
-    : reader_(host.reactor(), STDIN_FILENO, std::bind_front(&Supervisor::on_line, this)) {
+Supervisor::Supervisor(Host& host) {
+  // A server that restarts within a partition starts cut off. The reactor must not read these
+  // lines: it would also accept peers, before Gateway::check_directories() has been called.
+  std::istringstream pending(read_available(STDIN_FILENO));
+  for (std::string line; std::getline(pending, line);) on_line(line);
+  reader_.emplace(host.reactor(), STDIN_FILENO, std::bind_front(&Supervisor::on_line, this));
   host.gateway().filter(std::bind_front(&Supervisor::drops, this));
   host.world().watch_roles([](sim::Node& node) {
     send_control_line(STDIN_FILENO,
                       "role " + node.role() + ' ' + std::to_string(node.role_number()));
   });
-  host.reactor().wait_for({});  // A server that restarts within a partition starts cut off.
   send_control_line(STDIN_FILENO, "ready");
 }
 

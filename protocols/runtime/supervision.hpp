@@ -10,6 +10,7 @@
 // The server shuts down when the socket is closed.
 
 #include <map>
+#include <optional>
 #include <string>
 
 #include "protocols/runtime/host.hpp"
@@ -32,7 +33,7 @@ class Supervisor {
 
   std::map<std::uint32_t, bool> cut_;  // The value is true once a drop has been reported.
   bool has_ended_ = false;
-  sim::real::LineReader reader_;
+  std::optional<sim::real::LineReader> reader_;
 };
 
 }  // namespace ordeal::protocols::runtime

@@ -39,7 +39,7 @@ struct Reactor::State {
   int stop_signal = 0;
 };
 
-Reactor::Reactor(World& world, Duration origin)
+Reactor::Reactor(World& world, std::optional<Duration> origin)
     : world_(world), origin_(origin), state_(std::make_unique<State>()) {}
 
 Reactor::~Reactor() = default;

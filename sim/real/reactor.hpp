@@ -34,17 +34,18 @@ std::uint64_t random_bits();
 class Reactor {
  public:
   /// `origin` is the reading of time_since_boot() that corresponds to the World's time zero.
-  Reactor(World& world, Duration origin);
+  /// Without it, the clock stands still until start_clock().
+  Reactor(World& world, std::optional<Duration> origin);
   Reactor(const Reactor&) = delete;
   Reactor& operator=(const Reactor&) = delete;
   ~Reactor();
 
   World& world() { return world_; }
   boost::asio::io_context& context();
-  /// Returns the real time, on the World's scale.
-  Time now() const { return Time{time_since_boot() - origin_}; }
-  /// Makes now() equal to the World's time.
-  void restart_clock() { origin_ = time_since_boot() - world_.now().time_since_epoch(); }
+  /// Returns the real time, on the World's scale, or the World's time before the clock starts.
+  Time now() const { return origin_ ? Time{time_since_boot() - *origin_} : world_.now(); }
+  /// Starts the clock at the World's time. REQUIRES: the constructor got no origin.
+  void start_clock() { origin_ = time_since_boot() - world_.now().time_since_epoch(); }
   /// Steps the wall clock of `node` to the real time of day, if it is off by over a millisecond.
   void correct_wall_clock(NodeId node);
 
@@ -63,7 +64,7 @@ class Reactor {
   struct State;
 
   World& world_;
-  Duration origin_;
+  std::optional<Duration> origin_;
   std::unique_ptr<State> state_;
 };
 

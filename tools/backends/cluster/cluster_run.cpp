@@ -70,6 +70,8 @@ class LocalCluster {
     await_servers();  // A restart must succeed even if the workload ended first.
     RunResult result = loop.finish();
     loop.account_for_stall(result);
+    // Receives a signal that arrived while the history was being checked.
+    if (reactor_->stop_signal() == 0) reactor_->wait_for({});
     return {std::move(result), reactor_->stop_signal()};
   }
 
@@ -94,7 +96,7 @@ class LocalCluster {
   }
 
   void attach(sim::World& world) {
-    reactor_.emplace(world, sim::real::time_since_boot());
+    reactor_.emplace(world, std::nullopt);
     reactor_->catch_stop_signals();
     const auto first_client = static_cast<std::uint32_t>(config_.peers.size());
     sim::real::GatewayOptions options{
@@ -128,9 +130,9 @@ class LocalCluster {
     signal_paused(SIGCONT);
     while (!reactor_->world().failure() && reactor_->stop_signal() == 0 &&
            std::ranges::any_of(running, &ServerProcess::is_starting)) {
-      const sim::Time before = reactor_->now();
+      const sim::Duration before = sim::real::time_since_boot();
       reactor_->wait_for(std::chrono::milliseconds(100));
-      const sim::Duration elapsed = std::min(reactor_->now() - before, kStall);
+      const sim::Duration elapsed = std::min(sim::real::time_since_boot() - before, kStall);
       for (const ServerProcess* server : running) server->count_start_time(elapsed);
     }
     signal_paused(SIGSTOP);
@@ -139,7 +141,7 @@ class LocalCluster {
   // The scenario's time begins when all servers listen. Their clocks and the clients' then agree.
   void start_clocks() {
     const sim::World& world = reactor_->world();
-    reactor_->restart_clock();
+    reactor_->start_clock();
     for (auto id = config_.peers.size(); id < world.node_count(); ++id)
       reactor_->correct_wall_clock({static_cast<std::uint32_t>(id)});
   }

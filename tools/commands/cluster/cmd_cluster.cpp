@@ -9,6 +9,7 @@
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/run_flags.hpp"
 #include "tools/core/report/run_report.hpp"
+#include "tools/core/report/sweep_summary.hpp"
 #include "tools/core/run/check_run.hpp"
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/session/run_session.hpp"
@@ -117,13 +118,23 @@ std::optional<RunRecord> run_cluster_seed(const ValidatedScenario& validated,
   return record;
 }
 
-ExitCode exit_code_of(const RunRecord& record) {
-  if (record.expected) return ExitCode::ok;
-  if (record.verdict == RunVerdict::inconclusive) return ExitCode::inconclusive;
-  return record.verdict == RunVerdict::broken ? ExitCode::broken : ExitCode::violation;
+ExitCode exit_code_of(const SweepSummary& summary) {
+  if (summary.has_broken()) return ExitCode::broken;
+  if (summary.has_violation()) return ExitCode::violation;
+  return summary.has_inconclusive() ? ExitCode::inconclusive : ExitCode::ok;
 }
 
-// With --json, appends each run to `records`.
+// Returns the reason why a sweep did not pass, unless the report of its last run gives it.
+std::string sweep_failure_text(const SweepSummary& summary) {
+  const bool has_failed_run =
+      summary.is_search() ? summary.reported_seed().has_value() : summary.failed() != 0;
+  const std::vector<SweepSummary::Kind> failures = summary.failures();
+  if (has_failed_run || failures.empty()) return "";
+  const SweepSummary::Kind& kind = failures.back();
+  return hanging(kind.code.empty() ? "" : "inconclusive[" + kind.code + "]: ", kind.title);
+}
+
+// Runs the seeds up to the first failure. With --json, appends each run to `records`.
 ExitCode run_cluster_seeds(const ValidatedScenario& validated, const ClusterFlags& flags,
                            const Invocation& call, Json& records) {
   Environment& env = call.env;
@@ -133,6 +144,7 @@ ExitCode run_cluster_seeds(const ValidatedScenario& validated, const ClusterFlag
   const std::optional<SeedChoice>& chosen = flags.run.seeds;
   SeedRange seeds = chosen ? chosen->range : scenario.seeds;
   if (!chosen && !scenario.expect.violation) seeds.last = seeds.first;
+  SweepSummary summary(scenario, seeds.first, seeds.last);
   for (std::uint64_t seed = seeds.first;; ++seed) {
     int signal = 0;
     const std::optional<RunRecord> record =
@@ -142,12 +154,14 @@ ExitCode run_cluster_seeds(const ValidatedScenario& validated, const ClusterFlag
       return interrupted_by(signal);
     }
     if (flags.run.format == Format::json) records.push_back(to_json(*record));
-    if (record->verdict == RunVerdict::pass && seed != seeds.last) continue;
-    const std::uint64_t earlier = scenario.expect.violation ? 0 : seed - seeds.first;
-    if (flags.run.format == Format::human)
-      env.out << counts_line(earlier + record->expected, !record->expected, 0);
-    return exit_code_of(*record);
+    summary.add(*record);
+    if (summary.is_settled() || summary.failed() != 0 || seed == seeds.last) break;
   }
+  if (flags.run.format == Format::human) {
+    env.out << for_terminal(call.out_style(), sweep_failure_text(summary));
+    env.out << counts_line(summary.passed(), summary.failed(), 0, 0, summary.set_aside());
+  }
+  return exit_code_of(summary);
 }
 
 }  // namespace

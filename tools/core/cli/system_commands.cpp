@@ -143,7 +143,7 @@ constexpr FlagUse kClusterFlags[] = {
     FlagUse(flag::kSeed,
             "draws the faults and operations; default: the scenario's first seed, or all of its "
             "seeds if it expects a violation"),
-    FlagUse(flag::kSeeds, "every seed from A to B, until a run does not pass; N means 1..N"),
+    FlagUse(flag::kSeeds, "every seed from A to B, until a run fails; N means 1..N"),
     flag::kSet,
     flag::kServer,
     flag::kStartTimeout,
