@@ -10,6 +10,7 @@
 #include "tools/backends/cluster/served_scenario.hpp"
 #include "tools/backends/cluster/server_process.hpp"
 #include "tools/core/support/atomic_file.hpp"
+#include "tools/core/support/stop_signal.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -54,7 +55,7 @@ class LocalCluster {
     };
   }
 
-  ClusterRun run() {
+  RunResult run() {
     RunOptions options;
     options.seed = options_.seed;
     options.on_world = [this](sim::World* world) { world != nullptr ? attach(*world) : void(); };
@@ -64,15 +65,13 @@ class LocalCluster {
     start_clocks();
     RealTimeLoop loop(
         run, [this] { return reactor_->now(); }, [this] { wait(); });
-    while (reactor_->stop_signal() == 0 && loop.turn()) {
+    while (StopSignal::first() == 0 && loop.turn()) {
       for (const ServerProcess* server : servers()) server->update_cuts();
     }
     await_servers();  // A restart must succeed even if the workload ended first.
     RunResult result = loop.finish();
     loop.account_for_stall(result);
-    // Receives a signal that arrived while the history was being checked.
-    if (reactor_->stop_signal() == 0) reactor_->wait_for({});
-    return {std::move(result), reactor_->stop_signal()};
+    return result;
   }
 
  private:
@@ -97,7 +96,6 @@ class LocalCluster {
 
   void attach(sim::World& world) {
     reactor_.emplace(world, std::nullopt);
-    reactor_->catch_stop_signals();
     const auto first_client = static_cast<std::uint32_t>(config_.peers.size());
     sim::real::GatewayOptions options{
         proxy_spec_.name, {}, {first_client}, static_cast<std::uint32_t>(scenario_.clients.count)};
@@ -128,7 +126,7 @@ class LocalCluster {
       }
     };
     signal_paused(SIGCONT);
-    while (!reactor_->world().failure() && reactor_->stop_signal() == 0 &&
+    while (!reactor_->world().failure() && StopSignal::first() == 0 &&
            std::ranges::any_of(running, &ServerProcess::is_starting)) {
       const sim::Duration before = sim::real::time_since_boot();
       reactor_->wait_for(std::chrono::milliseconds(100));
@@ -159,9 +157,11 @@ class LocalCluster {
 
 ClusterRun run_cluster(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                        const ClusterRunOptions& options) {
-  ClusterRun run = LocalCluster(scenario, spec, options).run();
-  run.result.determinism = protocols::Determinism::nondeterministic;
-  return run;
+  const StopSignal handlers;      // They also cover the checks and the teardown.
+  std::signal(SIGQUIT, SIG_DFL);  // Ends a stuck run. The servers die with this process.
+  RunResult result = LocalCluster(scenario, spec, options).run();
+  result.determinism = protocols::Determinism::nondeterministic;
+  return {std::move(result), StopSignal::first()};
 }
 
 }  // namespace ordeal::tools

@@ -55,6 +55,7 @@ ServerProcess::ServerProcess(sim::Node& node, const Options& options)
                             .stdio = {input.number(), log.number(), log.number()},
                             .group = ProcessGroup::new_group,
                             .dies_with_parent = true};
+  process.default_signals = {SIGPIPE};
   process.argv.insert(process.argv.end(),
                       {"--node", node.name(), "--data", directory, "--supervised"});
   if (node.disk().exists("was_wiped")) process.argv.emplace_back("--rejoin");
@@ -113,9 +114,9 @@ void ServerProcess::update_cuts() const {
 }
 
 // Runs `action` when the World has caught up with real time, unless this process has ended by then.
-void ServerProcess::in_world(std::function<void(sim::Node&)> action) {
+sim::EventHandle ServerProcess::in_world(std::function<void(sim::Node&)> action) {
   const std::uint32_t incarnation = node_.kernel().machine(node_.id()).incarnation;
-  node_.kernel().at(reactor_.now(), [&node = node_, incarnation, action] {
+  return node_.kernel().at(reactor_.now(), [&node = node_, incarnation, action] {
     const sim::Machine& machine = node.kernel().machine(node.id());
     if (machine.up && machine.incarnation == incarnation) action(node);
   });
@@ -129,12 +130,18 @@ void ServerProcess::on_line(const std::optional<std::string>& line) {
   std::uint64_t number = 0;
   tokens >> report;
   if (report == "role" && tokens >> role >> number) {
-    in_world([role, number](sim::Node& node) {
-      const std::string_view plain = sim::unqualified(role);
-      node.component(plain == role ? "" : role.substr(0, role.size() - plain.size() - 1))
-          .take_role(plain, number);
-    });
+    const std::string plain(sim::unqualified(role));
+    const std::string component =
+        plain == role ? "" : role.substr(0, role.size() - plain.size() - 1);
+    const sim::EventHandle event =
+        in_world([=](sim::Node& node) { node.component(component).take_role(plain, number); });
+    // A role that ended during start-up must not trigger a fault.
+    if (is_before_scenario())
+      node_.kernel().cancel(std::exchange(initial_roles_[component], event));
   } else if (sim::NodeId to; report == "dropped" && tokens >> to.value) {
+    // A drop during start-up does not show that a fault affected the workload. After another `cut`,
+    // the server reports its next drop too.
+    if (is_before_scenario()) return cuts_sent_.clear();
     in_world([to](sim::Node& node) {
       if (node.world().network().is_cut(node.id(), to)) node.send(to, MessageOnCutLink{});
     });
@@ -147,8 +154,10 @@ void ServerProcess::on_exit() {
   signal(SIGKILL);
   int status = 0;
   ::waitpid(std::exchange(pid_, -1), &status, 0);
-  if (is_stopping_ && (status == 0 || (!is_ready_ && WIFSIGNALED(status))))
-    return in_world([](sim::Node& node) { node.world().kill(node.id()); });
+  if (is_stopping_ && (status == 0 || (!is_ready_ && WIFSIGNALED(status)))) {
+    in_world([](sim::Node& node) { node.world().kill(node.id()); });
+    return;
+  }
   node_.kernel().fail(sim::FailureKind::program,
                       kServerExitedCode + (": " + node_.name() + ' ' + exit_text(status) +
                                            "; its log ends with:" + last_log_lines(log_)));

@@ -6,6 +6,7 @@
 #include <sys/types.h>
 
 #include <filesystem>
+#include <map>
 #include <optional>
 #include <ostream>
 #include <string>
@@ -53,7 +54,8 @@ class ServerProcess {
  private:
   void on_line(const std::optional<std::string>& line);
   void on_exit();
-  void in_world(std::function<void(sim::Node&)> action);
+  bool is_before_scenario() const { return reactor_.now() == sim::Time{}; }
+  sim::EventHandle in_world(std::function<void(sim::Node&)> action);
 
   sim::Node& node_;
   sim::real::Reactor& reactor_;
@@ -64,6 +66,7 @@ class ServerProcess {
   pid_t pid_ = -1;
   Descriptor control_;
   std::optional<sim::real::LineReader> reader_;
+  std::map<std::string, sim::EventHandle> initial_roles_;  // By component.
   bool is_ready_ = false;
   bool is_stopping_ = false;
   mutable std::string cuts_sent_ = "cut";

@@ -31,9 +31,11 @@ StopSignal::StopSignal() {
   is_repeated = 0;
   for (const int signal : {SIGINT, SIGTERM, SIGHUP, SIGQUIT, SIGPIPE}) {
     struct sigaction action = {};
+    ::sigaction(signal, nullptr, &action);
+    if (signal == SIGHUP && action.sa_handler == SIG_IGN) continue;  // nohup
+    old_.emplace_back(signal, std::exchange(action, {}));
     action.sa_handler = signal == SIGPIPE ? SIG_IGN : &on_signal;
-    old_.emplace_back(signal, action);
-    ::sigaction(signal, &action, &old_.back().second);
+    ::sigaction(signal, &action, nullptr);
   }
 }
 

@@ -1,6 +1,7 @@
 #pragma once
-// Handles SIGINT, SIGTERM, SIGHUP and SIGQUIT during a recording. The first signal stops the
-// workload; the second also stops waiting for pending operations.
+// Handles SIGINT, SIGTERM, SIGQUIT and, except under nohup, SIGHUP during a run in real time. The
+// first signal stops the workload; in a recording, the second also stops waiting for pending
+// operations.
 
 #include <csignal>
 #include <vector>
