@@ -8,19 +8,21 @@ namespace {
 
 // Adds the results of `property`, which belongs to `instance`, to `total`.
 void merge_property(Property& total, const Property& property, const std::string& instance) {
-  const bool is_first =
-      property.violations > 0 &&
-      (total.violations == 0 || property.first_violation_event < total.first_violation_event);
   total.checks += property.checks;
   total.violations += property.violations;
   const auto qualified = [&](const std::string& text) {
     return instance.empty() ? text : instance + ": " + text;
   };
   if (property.pending && !total.pending) total.pending = qualified(*property.pending);
-  if (!is_first) return;
-  total.first_violation = qualified(property.first_violation);
-  total.first_violation_at = property.first_violation_at;
-  total.first_violation_event = property.first_violation_event;
+  std::vector<PropertyViolation>& first = total.first_violations;
+  for (PropertyViolation violation : property.first_violations) {
+    const auto same = std::ranges::find(first, violation.key, &PropertyViolation::key);
+    if (same != first.end() && same->event <= violation.event) continue;
+    if (same != first.end()) first.erase(same);
+    violation.description = qualified(violation.description);
+    const auto is_later = [&](const auto& other) { return other.event > violation.event; };
+    first.insert(std::ranges::find_if(first, is_later), violation);
+  }
 }
 
 }  // namespace

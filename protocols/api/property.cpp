@@ -1,6 +1,26 @@
 #include "protocols/api/property.hpp"
 
+#include <algorithm>
+
 namespace ordeal::protocols {
+
+std::string CallSite::text() const {
+  const std::string path = file;
+  return path.substr(path.rfind('/') + 1) + ':' + std::to_string(line);
+}
+
+void Properties::violated(std::size_t property, ViolationKey key, std::string description,
+                          sim::Time when, std::uint64_t event) {
+  constexpr std::size_t kKeysMax = 1000;
+  Property& entry = properties_[property];
+  ++entry.checks;
+  ++entry.violations;
+  std::vector<PropertyViolation>& first = entry.first_violations;
+  if (first.size() > kKeysMax || std::ranges::count(first, key, &PropertyViolation::key) != 0)
+    return;
+  if (first.size() == kKeysMax) key = {.cause = "other"};
+  first.push_back({std::move(key), std::move(description), when, event});
+}
 
 std::vector<std::string> Properties::unsatisfied_liveness() {
   std::vector<Property> recorded = properties_;

@@ -30,28 +30,77 @@ enum class RequiredIn : std::uint8_t { no_run, some_run, every_run };
 /// The progress of the work that precedes the fault phase; see Properties::advance_setup().
 enum class SetupState : std::uint8_t { running, complete, failed };
 
+/// Distinguishes the ways in which one property can be violated. It has no times, counts, node
+/// numbers or data values, so that one bug has one key in all runs. Each part may be empty.
+struct ViolationKey {
+  std::string subject = {};  ///< A node group, a test or a command.
+  std::string cause = {};    ///< E.g. "exit 70" or "timeout".
+  std::string site = {};     ///< The rule's source location, e.g. "properties.cpp:120".
+
+  bool operator==(const ViolationKey&) const = default;
+};
+
+/// The first violation of a property with one key.
+struct PropertyViolation {
+  ViolationKey key;
+  std::string description;  ///< E.g. "n1 and n3 both lead term 4".
+  sim::Time at{};
+  std::uint64_t event = 0;  ///< The index in the trace; 0 if unknown.
+};
+
 /// One property and its results in a run.
 struct Property {
   std::string name;  ///< E.g. "election-safety".
   PropertyKind kind = PropertyKind::always;
   std::uint64_t checks = 0;      ///< Number of checks (always), or of times it held (sometimes).
   std::uint64_t violations = 0;  ///< Number of times it was false (always, eventually).
-  std::string
-      first_violation;  ///< Describes the first violation, e.g. "n1 and n3 both lead term 4".
-  sim::Time first_violation_at{};
-  std::uint64_t first_violation_event = 0;  ///< Trace index of the first violation.
+  /// In the order of their occurrence. Beyond 1,000 keys, one entry stands for all others.
+  std::vector<PropertyViolation> first_violations;
   /// Set if an `eventually` property was false at the end of the run, but had not had the time that
   /// it may take. Describes the state, e.g. "n3 still has 4 undelivered hints".
   std::optional<std::string> pending;
   RequiredIn required_in = RequiredIn::no_run;
 
   bool is_violated() const { return kind == PropertyKind::sometimes ? false : violations > 0; }
+  /// Returns the earliest violation, or an empty one if there is none.
+  PropertyViolation first_violation() const {
+    return first_violations.empty() ? PropertyViolation() : first_violations.front();
+  }
+};
+
+/// As a default argument, the source location of the caller. Clang 14 lacks std::source_location.
+struct CallSite {
+  explicit CallSite(const char* path = __builtin_FILE(), int number = __builtin_LINE())
+      : file(path), line(number) {}
+  /// Returns e.g. "properties.cpp:120".
+  std::string text() const;
+
+  const char* file;
+  int line;
 };
 
 /// A protocol-specific diagnostic, shown in the run's report.
 struct Diagnostic {
+  enum class Kind : std::uint8_t {
+    note,
+    log,
+    log_files,
+    test_output,
+    stack,
+    difference,
+    timeline,
+    start_up,
+    commands,
+    threads,
+    unhandled_messages
+  };
+
   std::string title;               ///< E.g. "Blocked while in doubt".
   std::vector<std::string> lines;  ///< E.g. "n2 holds x and y for n1.4, in doubt since 1.2 s".
+  Kind kind = Kind::note;
+  /// The check and the ViolationKey::subject of the failure that this explains; empty for any.
+  std::string check = {};
+  std::string subject = {};
 };
 
 /// A caveat to the verdict of a run.
@@ -133,15 +182,14 @@ class Properties {
   }
   /// Records that the property was checked and held.
   void held(std::size_t property) { ++properties_[property].checks; }
-  /// Records a violation. The description, time and trace index are kept only for the first one.
+  /// Records a violation. The description, time and trace index are kept only for the first one
+  /// with each key.
+  void violated(std::size_t property, ViolationKey key, std::string description, sim::Time when,
+                std::uint64_t event);
+  /// As above, for a property that can be violated in only one way.
   void violated(std::size_t property, std::string description, sim::Time when,
                 std::uint64_t event) {
-    Property& entry = properties_[property];
-    ++entry.checks;
-    if (entry.violations++ > 0) return;
-    entry.first_violation = std::move(description);
-    entry.first_violation_at = when;
-    entry.first_violation_event = event;
+    violated(property, {}, std::move(description), when, event);
   }
   /// Records that an `eventually` property is false, but may still become true in time. Only the
   /// first description is kept.

@@ -46,25 +46,30 @@ class WorldProperties : public Properties {
   }
 
   /// Records one check of `property`. If `holds` is false, records a violation described by
-  /// describe(), which is called only in that case.
-  void expect(std::size_t property, bool holds, const auto& describe) {
+  /// describe(), which is called only in that case. Violations at different call sites are
+  /// different failures.
+  void expect(std::size_t property, bool holds, const auto& describe, CallSite site = CallSite()) {
     if (holds) [[likely]]
       return held(property);
-    violated(property, describe(), world_.now(), world_.trace().count());
+    violated(property, {.site = site.text()}, describe(), world_.now(), world_.trace().count());
   }
   /// Records one check of `property`, given an error message that is empty if the property holds.
-  void expect(std::size_t property, const std::string& error_message) {
-    expect(property, error_message.empty(), [&] { return error_message; });
+  void expect(std::size_t property, const std::string& error_message, CallSite site = CallSite()) {
+    expect(
+        property, error_message.empty(), [&] { return error_message; }, site);
   }
   /// Like expect(), for check_liveness(). `is_overdue` is true once the property has had the time
   /// that it may take. Until then, a false property is pending instead of violated.
-  void expect_eventually(std::size_t property, bool holds, bool is_overdue, const auto& describe) {
-    if (holds || is_overdue) return expect(property, holds, describe);
+  void expect_eventually(std::size_t property, bool holds, bool is_overdue, const auto& describe,
+                         CallSite site = CallSite()) {
+    if (holds || is_overdue) return expect(property, holds, describe, site);
     pending(property, describe());
   }
   /// As above, given an error message that is empty if the property holds.
-  void expect_eventually(std::size_t property, const std::string& error_message, bool is_overdue) {
-    expect_eventually(property, error_message.empty(), is_overdue, [&] { return error_message; });
+  void expect_eventually(std::size_t property, const std::string& error_message, bool is_overdue,
+                         CallSite site = CallSite()) {
+    expect_eventually(
+        property, error_message.empty(), is_overdue, [&] { return error_message; }, site);
   }
 
   sim::World& world_;

@@ -36,6 +36,10 @@ const char* failure_kind_text(FailureKind kind) {
   return "?";
 }
 
+std::string Failure::full_message() const {
+  return (code.empty() ? "" : code + ": ") + message + (details.empty() ? "" : '\n' + details);
+}
+
 std::string Failure::reason() const {
   return std::string(failure_kind_text(kind)) + ": " + message;
 }
@@ -49,8 +53,10 @@ void contract_failed(const char* requirement, const char* file, int line) {
   // Keep only the base name, so that traces and reports do not contain build paths.
   std::string_view path(file);
   path.remove_prefix(path.rfind('/') + 1);
-  throw ContractFailed(std::string(requirement) + " [" + std::string(path) + ":" +
+  ContractFailed error(std::string(requirement) + " [" + std::string(path) + ":" +
                        std::to_string(line) + "]");
+  error.requirement = requirement;
+  throw error;
 }
 
 }  // namespace ordeal::sim

@@ -34,12 +34,22 @@ enum class FailureKind : std::uint8_t {
 /// Returns a description of `kind`, e.g. "livelock" or "contract failed".
 const char* failure_kind_text(FailureKind kind);
 
+/// The text of a failure.
+struct FailureMessage {
+  std::string code;  ///< E.g. "NODE002"; may be empty.
+  std::string title;
+  std::string details = {};  ///< Further lines, without a final newline.
+};
+
 /// A failure, with the context needed to reproduce it.
 struct Failure {
   FailureKind kind = FailureKind::contract;
+  std::string code;  ///< This and the next two are the parts of a FailureMessage.
   std::string message;
-  std::string node;   ///< E.g. "n3", or "the world" if no node was running.
-  std::string fiber;  ///< E.g. "append_entries #17", or "-" if no fiber was running.
+  std::string details;
+  std::string requirement;  ///< Of a failed require(): the message without its source location.
+  std::string node;         ///< E.g. "n3", or "the world" if no node was running.
+  std::string fiber;        ///< E.g. "append_entries #17", or "-" if no fiber was running.
   std::uint64_t event = 0;
   std::uint64_t seed = 0;
   Time time{};
@@ -51,8 +61,11 @@ struct Failure {
   Backtrace backtrace;             ///< The stack at a crash or at an uncaught throw.
   std::vector<std::string> stack;  ///< `backtrace` with function names and source locations.
   std::string location;            ///< In the code under test, e.g. "log.c:120"; may be empty.
+  std::string function;            ///< The function at `location`; may be empty.
   std::string output;  ///< The last output of the crashing code, or a sanitizer's report.
 
+  /// Returns the code, the message and the details.
+  std::string full_message() const;
   /// Returns the kind and message without the location or seed, e.g. "contract failed: ...".
   std::string reason() const;
   /// Returns a one-line description, e.g.
@@ -64,6 +77,8 @@ struct Failure {
 class ContractFailed : public std::logic_error {
  public:
   using std::logic_error::logic_error;
+
+  std::string requirement;  ///< what() without the source location; may be empty.
 };
 
 /// Throws ContractFailed with the message `requirement` and the source location.

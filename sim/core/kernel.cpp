@@ -328,8 +328,14 @@ bool Kernel::run_until(Time until) {
 }
 
 void Kernel::fail(FailureKind kind, std::string message) {
+  fail(kind, FailureMessage{"", std::move(message)});
+}
+
+void Kernel::fail(FailureKind kind, FailureMessage message) {
   if (!failure_) {
-    failure_ = describe_failure(kind, std::move(message));
+    failure_ = describe_failure(kind, std::move(message.title));
+    failure_->code = std::move(message.code);
+    failure_->details = std::move(message.details);
     record_failure();
   }
   if (fibers_.running() != nullptr) block();
@@ -363,11 +369,13 @@ void Kernel::fail_with(std::exception_ptr failure, const Fiber* fiber) {
   if (failure_) return;
   FailureKind kind = FailureKind::exception;
   std::string message = "an exception not derived from std::exception";
+  std::string requirement;
   try {
     std::rethrow_exception(failure);
   } catch (const ContractFailed& contract) {
     kind = FailureKind::contract;
     message = contract.what();
+    requirement = contract.requirement;
   } catch (const StackOverflowed&) {
     kind = FailureKind::stack_overflow;
     message = "noticed when the fiber waited; raise limits.stack";
@@ -376,6 +384,7 @@ void Kernel::fail_with(std::exception_ptr failure, const Fiber* fiber) {
   } catch (...) {
   }
   failure_ = describe_failure(kind, message, fiber);
+  failure_->requirement = requirement;
   if (fiber != nullptr && kind != FailureKind::stack_overflow) {
     failure_->backtrace = FiberPool::last_uncaught_throw();
   }
@@ -386,7 +395,7 @@ void Kernel::fail_with(std::exception_ptr failure, const Fiber* fiber) {
 // library-specific text.
 void Kernel::record_failure() {
   record(EventKind::failure, kNoNode, kNoNode, static_cast<std::uint64_t>(failure_->kind));
-  trace_.label_last(failure_->message);
+  trace_.label_last(failure_->full_message());
 }
 
 std::string Kernel::fiber_text(const Fiber* fiber) {

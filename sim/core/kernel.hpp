@@ -277,6 +277,7 @@ class Kernel {
   /// Aborts the run with a failure. Only the first failure is kept. Does not return when called
   /// from a fiber.
   void fail(FailureKind kind, std::string message);
+  void fail(FailureKind kind, FailureMessage message);
   /// Aborts the run with `failure`, which replaces any earlier one.
   /// REQUIRES: called from the hub.
   void abort(Failure failure);

@@ -25,7 +25,7 @@ const protocols::ProtocolSpec& raft() {
 
 double in_place(sim::Duration before) {
   constexpr int kTries = 5'000;
-  const tools::Expectation any_violation{true, false, ""};
+  const tools::FailurePattern any_violation;
   const auto shares = tools::measure_failure_rates(
       checked_raft(5, before + 1s), raft(), {}, any_violation, {sim::Time{} + before}, {kTries, 1});
   sim::require(shares[0].continued == kTries && shares[0].failed + shares[0].broken == 0,

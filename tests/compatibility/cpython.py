@@ -81,7 +81,7 @@ def simulate_alone(folder, module, name):
                                    "--runs-dir", runs)
     log = runs / "latest/db.log"
     cases = parse_cases(log.read_text(errors="replace").splitlines() if log.exists() else [])
-    warnings = [text for text in record["warnings"] if text.startswith("EVD020")]
+    warnings = ["EVD020: " + each["text"] for each in record["warnings"] if each["code"] == "EVD020"]
     return cases, warnings, "" if record["verdict"] == "pass" else programs.outcome_text(record)
 
 

@@ -148,7 +148,7 @@ def measure_seed(arguments, runs, path, has_clients):
             "recovers": not notes and len(by_period) > 1,
             "repeats": starts and record.get("code") != "EVD011",
             "has_clients": has_clients, "digest": record.get("digest"), "notes": notes,
-            "warnings": [text for text in record["warnings"] if text.startswith("EVD020")]}
+            "warnings": ["EVD020: " + each["text"] for each in record["warnings"] if each["code"] == "EVD020"]}
 
 
 def add_speed(result, arguments, path):

@@ -53,7 +53,8 @@ struct Service {
   std::string violation() {
     properties.finish();
     for (const protocols::Property& property : properties.all()) {
-      if (property.is_violated()) return property.name + ": " + property.first_violation;
+      if (property.is_violated())
+        return property.name + ": " + property.first_violation().description;
     }
     return "";
   }

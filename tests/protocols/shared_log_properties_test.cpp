@@ -19,7 +19,8 @@ struct LogWorld {
   std::string violations() const {
     std::string text;
     for (const Property& property : properties.all()) {
-      if (property.is_violated()) text += property.name + ": " + property.first_violation;
+      if (property.is_violated())
+        text += property.name + ": " + property.first_violation().description;
     }
     return text;
   }

@@ -13,7 +13,8 @@ inline std::string violation_message_of(const sim::World& world,
                                         const protocols::Properties& properties) {
   if (world.failure()) return world.failure()->text();
   for (const protocols::Property& property : properties.all()) {
-    if (property.is_violated()) return property.name + ": " + property.first_violation;
+    if (property.is_violated())
+      return property.name + ": " + property.first_violation().description;
   }
   return "";
 }

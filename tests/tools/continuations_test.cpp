@@ -91,13 +91,12 @@ Scenario scenario_of(const std::string& variant = "") {
   return scenario;
 }
 
-const Expectation kHeadsTwice{true, false, "rarely-heads"};
+const FailurePattern kHeadsTwice{"rarely-heads"};
 
 /// Returns the options of the first failing run.
 RunOptions options_of_failure() {
   RunOptions options;
-  while (!meets_expectation(kHeadsTwice, run_scenario(scenario_of(), coins(), options)))
-    ++options.seed;
+  while (!run_scenario(scenario_of(), coins(), options).has(kHeadsTwice)) ++options.seed;
   return options;
 }
 
@@ -143,8 +142,7 @@ TEST_CASE("the point after which a failure is inevitable is found to the millise
   CHECK(found->uncertain.from >= sim::Time{} + 1999ms);
   CHECK(found->uncertain.from < sim::Time{} + 2s);
   RunOptions passes;
-  while (meets_expectation(kHeadsTwice, run_scenario(scenario_of(), coins(), passes)))
-    ++passes.seed;
+  while (run_scenario(scenario_of(), coins(), passes).has(kHeadsTwice)) ++passes.seed;
   CHECK_FALSE(find_failure_probability(scenario_of(), coins(), passes, kHeadsTwice,
                                        sim::Time{} + 3s, {10, 1}));
 }

@@ -26,15 +26,16 @@ sim::Failure aborted_after(const std::string& output) {
 }
 
 TEST_CASE("the message of a failed assertion gives its expression and location") {
-  CHECK(crash_title(
+  CHECK(failure_title(
             aborted_after("log\nserver: src/log.c:12: logAppend: Assertion `n > 0' failed.\n")) ==
         "assertion failed: n > 0, at log.c:12");
+  CHECK(failure_title(
+            aborted_after("a.cpp:7: int A::f(B::C): Assertion `x ? y : \"a: b\"' failed.")) ==
+        "assertion failed: x ? y : \"a: b\", at a.cpp:7");
   CHECK(
-      crash_title(aborted_after("a.cpp:7: int A::f(B::C): Assertion `x ? y : \"a: b\"' failed.")) ==
-      "assertion failed: x ? y : \"a: b\", at a.cpp:7");
-  CHECK(crash_title(aborted_after("/usr/include/c++/12/bits/stl_vector.h:1123: T& at(): Assertion "
+      failure_title(aborted_after("/usr/include/c++/12/bits/stl_vector.h:1123: T& at(): Assertion "
                                   "'__n < size()' failed.")) == "assertion failed: __n < size()");
-  CHECK(crash_title(aborted_after("the write' failed.\n")) == "killed by a signal: 6 (Aborted)");
+  CHECK(failure_title(aborted_after("the write' failed.\n")) == "killed by a signal: 6 (Aborted)");
 }
 
 TEST_CASE("exceptions that differ only in numbers and node names have one cause") {
@@ -43,7 +44,7 @@ TEST_CASE("exceptions that differ only in numbers and node names have one cause"
     failure.kind = sim::FailureKind::exception;
     failure.message = message;
     failure.location = location;
-    return crash_cause(failure);
+    return failure_key(failure);
   };
   CHECK(cause("n1 lacks entry 17", "a.cpp:1") == cause("n3 lacks entry 0x2f", "a.cpp:1"));
   CHECK(cause("n1 lacks entry 17", "a.cpp:1") != cause("n1 lacks entry 17", "a.cpp:2"));

@@ -63,7 +63,7 @@ TEST_CASE("a violated invariant ends the run, and checks that need its end give 
   const Scenario scenario = loses_entries("check: [invariants, {available: {at_least: 100%}}]\n");
   const RunResult result = long_run(scenario);
   CHECK(result.verdict == RunVerdict::violation);
-  const sim::Time violated = check_named(result, result.ended_by).property->first_violation_at;
+  const sim::Time violated = check_named(result, result.ended_by).property->first_violation().at;
   CHECK(sim::Time{result.simulated} == violated + kGracePeriod);
   CHECK(check_named(result, "available").verdict == RunVerdict::inconclusive);
   CHECK(check_named(result, "replicas-catch-up").verdict == RunVerdict::inconclusive);
@@ -85,9 +85,9 @@ TEST_CASE("a run continues while its scenario waits for something else") {
   CHECK(long_run(loses_entries("check: [invariants]\nexpect: {violation: election-safety}\n"))
             .ended_by.empty());
   Scenario regression = loses_entries("check: [invariants]\n");
-  regression.guards.emplace().breaks = "replicas-catch-up";
+  regression.guards.emplace().breaks.name = "replicas-catch-up";
   CHECK(long_run(regression).ended_by.empty());
-  regression.guards->breaks = "leader-completeness";
+  regression.guards->breaks.name = "leader-completeness";
   CHECK(long_run(regression).ended_by == "leader-completeness");
   CHECK(long_run(loses_entries("check: [invariants]\nsteps: [{wait: 80s}]\n")).simulated == 90s);
 }

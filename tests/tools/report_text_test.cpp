@@ -95,7 +95,7 @@ RunRecord record(std::uint64_t seed, RunVerdict verdict, bool expected, const st
   record.seed = seed;
   record.verdict = verdict;
   record.expected = expected;
-  record.code = code;
+  record.key.code = code;
   record.title = "what " + code + " says";
   record.digest = 100 + seed;
   return record;
@@ -107,7 +107,7 @@ TEST_CASE("a tally groups failures by check or property, not by seed") {
   SweepSummary tally(scenario, 1, 6);
   const auto add = [&](std::uint64_t seed, const std::string& broke) {
     RunRecord sample = record(seed, RunVerdict::violation, false, "PRP001");
-    sample.failure_name = broke;
+    sample.key.check = broke;
     sample.line = 20;
     return tally.add(sample);
   };
@@ -117,7 +117,7 @@ TEST_CASE("a tally groups failures by check or property, not by seed") {
   CHECK(tally.add(record(4, RunVerdict::pass, true, "")) == 0);
   CHECK(add(5, "election-safety") == 2);
   REQUIRE(tally.kinds().size() == 2);
-  CHECK(tally.kinds()[1].broke == "log-matching");
+  CHECK(tally.kinds()[1].key.check == "log-matching");
   CHECK(tally.kinds()[1].seeds == 2);
   CHECK(tally.kinds()[1].first_seed == 2);
   CHECK(tally.kinds()[1].line == 20);
@@ -128,10 +128,10 @@ TEST_CASE("messages that differ for each seed do not flood the report") {
   SweepSummary tally(scenario, 1, 1000);
   for (std::uint64_t seed = 1; seed <= 1000; ++seed) {
     RunRecord sample = record(seed, RunVerdict::broken, false, "");
-    sample.failure_name = "uncaught exception: at " + std::to_string(seed);
+    sample.key.cause = "uncaught exception: at " + std::to_string(seed);
     tally.add(sample);
   }
-  CHECK(tally.kinds().size() == 20);
+  CHECK(tally.kinds().size() == FailureGroups::kGroupsMax + 1);
   CHECK(tally.failed() == 1000);
 }
 
@@ -196,7 +196,7 @@ TEST_CASE("a count of one operation is singular") {
 
 TEST_CASE("a search: found, not found, another violation, broken on the way") {
   Scenario scenario;
-  scenario.expect = {.violation = true, .violation_name = "LIN001"};
+  scenario.expect = {.violation = true, .failure = {"LIN001"}};
   const auto after = [&](const std::vector<RunRecord>& records) {
     SweepSummary tally(scenario, 1, 3);
     for (const RunRecord& each : records) {
@@ -234,12 +234,12 @@ TEST_CASE("a record round-trips through JSON") {
   before.events = 5;
   before.simulated_ns = 6;
   before.wall_ns = 7'000'000;
-  before.failure_name = "linearizable";
+  before.key.check = "linearizable";
   before.line = 21;
   before.operations = 8;
   before.ok = 7;
   before.checks = {{"linearizable",
-                    "violation",
+                    RunVerdict::violation,
                     "LIN001",
                     "t",
                     "s",
@@ -254,7 +254,8 @@ TEST_CASE("a record round-trips through JSON") {
   before.unused_overrides = {"a/b"};
   before.bad_overrides = {{"c", "d", "e"}};
   const Json json = to_json(before);
-  CHECK(json["warnings"] == Json::array({"EVD001: w: x", "no code: y"}));
+  CHECK(json["warnings"] ==
+        Json::parse(R"([{"code": "EVD001", "text": "w: x"}, {"code": "", "text": "no code: y"}])"));
   CHECK(record_from_json(json).warnings == before.warnings);
   const RunRecord after = record_from_json(json);
   CHECK(to_json(after) == json);

@@ -27,7 +27,7 @@ Evaluated evaluated(const std::string& text, std::uint64_t seed = 1) {
       protocols::find_protocol(protocols::registry(), loaded.scenario->protocol);
   const RunResult result = run_scenario(*loaded.scenario, *spec, options);
   const CheckResult* leading = result.leading_check();
-  std::string why = result.failure ? result.failure->message : "";
+  std::string why = result.failure ? result.failure->full_message() : "";
   if (why.empty() && leading != nullptr) why = leading->title;
   return {result.verdict, why};
 }

@@ -80,7 +80,7 @@ TEST_CASE("every scenario key is parsed") {
   CHECK(scenario.checks[0].location.line == 42);
   CHECK(scenario.checks[0].location.column == 5);
   CHECK(std::get<AvailabilityCheck>(scenario.checks[3].kind).at_least_percent == 90);
-  CHECK(scenario.expect.violation_name == "LIN001");
+  CHECK(scenario.expect.failure.name == "LIN001");
   CHECK(scenario.seeds.last == 200);
   CHECK(scenario.overrides.at("net/a>b/AppendEntries/17/delay") == "30ms");
   CHECK(scenario.stack_size == 128 * 1024);

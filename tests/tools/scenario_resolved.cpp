@@ -83,7 +83,7 @@ TEST_CASE("a resolved scenario loads again to the same scenario") {
       }
     }
     CHECK(second.expect.violation == first.expect.violation);
-    CHECK(second.expect.violation_name == first.expect.violation_name);
+    CHECK(second.expect.failure.name == first.expect.failure.name);
     CHECK(second.seeds.last == first.seeds.last);
     CHECK(second.limits.events_max == first.limits.events_max);
     CHECK(second.limits.events_per_instant_max == first.limits.events_per_instant_max);

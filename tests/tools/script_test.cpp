@@ -178,9 +178,7 @@ TEST_CASE("an operator command runs immediately or when awaited") {
   CHECK(result.verdict == RunVerdict::pass);
 }
 
-std::string first_line_of_failure(const RunResult& result) {
-  return result.failure->message.substr(0, result.failure->message.find('\n'));
-}
+std::string first_line_of_failure(const RunResult& result) { return result.failure->message; }
 
 TEST_CASE("a script may expect an operator command to be rejected") {
   const auto why = [](const std::string& steps) {
@@ -283,7 +281,7 @@ TEST_CASE("a failed step reports how far the request got and the state of the no
   const auto details = [](const std::string& steps) {
     const RunResult result = run(steps + "  - {perform: write x = 1}\n");
     REQUIRE(result.failure.has_value());
-    return result.failure->message.substr(result.failure->message.find('\n') + 1);
+    return result.failure->details;
   };
   CHECK(details("  - {crash: n1}\n").starts_with("n1 did not receive the request. At "));
   CHECK(details("  - {crash: n1}\n").find("n1 was down") != std::string::npos);

@@ -78,7 +78,7 @@ std::string failure_without_variant(Scenario scenario, const protocols::Protocol
   scenario.variant.clear();
   for (Step& step : scenario.steps) step.result.is_any = true;
   const RunRecord record = first_seed_record(scenario, spec);
-  return is_shrinkable(record) ? record.code + ' ' + record.title : "";
+  return is_shrinkable(record) ? record.key.code + ' ' + record.title : "";
 }
 
 // Returns one scenario for each variant that has a scenario which expects a violation.
@@ -194,7 +194,7 @@ TEST_CASE("a search that its budget ends returns a counterexample that is not ca
   REQUIRE(best.has_value());
   CHECK_FALSE(best->is_minimal);
   CHECK(first_seed_record(best->scenario, protocol_of(failing.scenario)).code ==
-        failing.record.code);
+        failing.record.key.code);
 }
 
 }  // namespace ordeal::tools::shrink_test

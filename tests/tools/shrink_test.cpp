@@ -62,7 +62,7 @@ TEST_CASE("a shrunk failure is small, needs no randomness and is minimal") {
         "scenarios/calvin/lock_in_arrival_order.yaml"}) {
     CAPTURE(file);
     const Failing failing = first_failure(file);
-    const FailureIdentity property = FailureIdentity::of(failing.record);
+    const FailureKey property = failing.record.key;
     const ShrinkResult small = shrunk(failing);
     CHECK(small.is_minimal);
     CHECK(small.scenario.faults.size() <= 2);
@@ -71,11 +71,11 @@ TEST_CASE("a shrunk failure is small, needs no randomness and is minimal") {
     CHECK(read.resolved == resolved_text(small.scenario));
     for (const std::uint64_t seed : {1U, 2U, 99U}) {
       const RunRecord record = record_of_seed(read, seed);
-      CHECK(property.is_reproduced_by(record));
+      CHECK(record.has(property));
       CHECK(record.expected);
     }
     for (const Scenario& less : each_without_one(small.scenario)) {
-      CHECK_FALSE(property.is_reproduced_by(record_of_seed(less, 1)));
+      CHECK_FALSE(record_of_seed(less, 1).has(property));
     }
   }
 }
@@ -90,28 +90,6 @@ TEST_CASE("a shrunk outage depends on its one remaining fault") {
   Scenario calm = small.scenario;
   calm.steps.pop_back();
   CHECK(record_of_seed(calm, 1).verdict == RunVerdict::pass);
-}
-
-TEST_CASE("a failure is identified by its first check and by the wording of its message") {
-  const auto violating = [](const std::vector<std::pair<std::string, std::string>>& checks) {
-    RunRecord record;
-    record.verdict = RunVerdict::violation;
-    for (const auto& [name, title] : checks) {
-      RunRecord::CheckSummary& line = record.checks.emplace_back();
-      line.name = name;
-      line.verdict = "violation";
-      line.code = "PRP001";
-      line.title = title;
-    }
-    return record;
-  };
-  const FailureIdentity property =
-      FailureIdentity::of(violating({{"p", "n3 and n5 lost 12 writes to k17"}}));
-  CHECK(property.is_reproduced_by(violating({{"p", "n1 lost 1 write to x"}})));
-  CHECK(property.is_reproduced_by(violating({{"p", "n1 lost 1 write to x"}, {"q", "too"}})));
-  CHECK_FALSE(property.is_reproduced_by(violating({{"p", "n1 repeated 1 write to x"}})));
-  CHECK_FALSE(
-      property.is_reproduced_by(violating({{"q", "first"}, {"p", "n1 lost 1 write to x"}})));
 }
 
 TEST_CASE("the message type in a violation survives shrinking") {

@@ -62,7 +62,7 @@ std::string failure_of(const Traffic& traffic, sim::Duration span, tools::Scenar
   world.run_until(sim::Time{} + span);
   std::optional<sim::Failure> failure = world.failure();
   if (failure) detector.explain_livelock(*failure);
-  return failure ? failure->message : "";
+  return failure ? failure->full_message() : "";
 }
 
 constexpr std::string_view kStorm = "NODE009: message storm: the number of Rumor messages";

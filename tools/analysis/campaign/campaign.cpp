@@ -53,6 +53,7 @@ Json read_failures(Sqlite& database, const std::string& scenario) {
               failure["cause"].get<std::string>()})) {
       seeds.push_back(example["seed"]);
     }
+    if (seeds.empty()) seeds.push_back(failure["first_seed"]);
     failure["seeds"] = std::move(seeds);
   }
   return failures;

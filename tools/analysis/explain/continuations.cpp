@@ -21,8 +21,11 @@
 #include "sim/core/decision.hpp"
 #include "sim/core/stack_pool.hpp"
 #include "tools/analysis/explain/memory_snapshot.hpp"
+#include "tools/core/crash/output_capture.hpp"
 #include "tools/core/crash/sanitizer_hooks.hpp"
+#include "tools/core/crash/symbolizer.hpp"
 #include "tools/core/crash/watchdog.hpp"
+#include "tools/core/run/crash_codes.hpp"
 #include "tools/core/support/forked_task.hpp"
 
 namespace ordeal::tools {
@@ -36,7 +39,7 @@ struct Task {
   const Scenario& scenario;
   const protocols::ProtocolSpec& spec;
   const RunOptions& options;
-  const Expectation& property;
+  const FailurePattern& failure;
   const std::vector<sim::Time>& instants;
   const ContinuationOptions& continuation_options;
   std::span<ContinuationOutcome> outcomes;  // per instant and try; in shared memory
@@ -141,8 +144,8 @@ class Continuer {
 
   void continue_from(sim::Time instant, std::span<ContinuationOutcome> outcomes) {
     keep_stacks_ready();
-    // A crash ends the process, so when crashes are expected, each continuation gets its own.
-    const bool is_saved = task_.property.violation && memory_.save();
+    const bool seeks_crash = is_crash_code(task_.failure.code);
+    const bool is_saved = !seeks_crash && memory_.save();
     const auto processes = static_cast<std::size_t>(task_.continuation_options.processes);
     for (std::size_t i = static_cast<std::size_t>(part_); i < outcomes.size(); i += processes) {
       if (outcomes[i] != ContinuationOutcome::untried) continue;
@@ -150,6 +153,10 @@ class Continuer {
         try_seed(continuation_seed(instant, i), instant, outcomes[i]);
         return 0;
       };
+      if (seeks_crash) {
+        continue_to_crash(go_on, outcomes[i]);
+        continue;
+      }
       if (!is_saved) {
         if (const int signal = end_of(ForkedTask(go_on)); signal != 0) ::raise(signal);
         continue;
@@ -157,6 +164,26 @@ class Continuer {
       go_on();
       if (!memory_.restore()) ::_exit(0);  // a new process takes over
     }
+  }
+
+  // Calls `go_on` in a process of its own. If that crashes, compares the crash with the failure.
+  void continue_to_crash(const std::function<int()>& go_on, ContinuationOutcome& outcome) {
+    static std::optional<FatalError>* error = nullptr;
+    const auto memory = boost::interprocess::anonymous_shared_memory(sizeof(*error));
+    error = new (memory.get_address()) std::optional<FatalError>();
+    load_symbols();
+    OutputCapture output;
+    const int signal = end_of(ForkedTask([&] {
+      Watchdog::enter_probe([](const FatalError& fatal) { *error = fatal; }, false);
+      Watchdog::watch(&run_->world());
+      output.start();
+      return go_on();
+    }));
+    if (!*error && signal != 0) ::raise(signal);
+    if (!*error) return;
+    sim::Failure crash;
+    describe(**error, output.take(), crash);
+    if (task_.failure.matches(failure_key(crash))) outcome = ContinuationOutcome::failed;
   }
 
   // Preallocates spare fiber stacks, because memory mapped during a continuation prevents restoring
@@ -176,10 +203,12 @@ class Continuer {
     outcome = ContinuationOutcome::running;
     give_time();
     run_->change_seed(seed);
-    const bool fails =
-        task_.property.violation
-            ? is_broken_on_the_way(instant) || meets_expectation(task_.property, run_->finish())
-            : run_->finish().has_crashed();
+    bool fails = is_broken_on_the_way(instant);
+    if (!fails) {
+      RunResult result = run_->finish();
+      if (result.failure && is_crash_code(task_.failure.code)) symbolize(*result.failure);
+      fails = result.has(task_.failure);
+    }
     outcome = fails ? ContinuationOutcome::failed : ContinuationOutcome::passed;
   }
 
@@ -189,7 +218,7 @@ class Continuer {
   bool is_broken_on_the_way(sim::Time instant) {
     const sim::Time end = sim::Time{} + task_.scenario.run_time + task_.scenario.recovery_time;
     while (task_.scenario.steps.empty() && instant < end) {
-      if (run_->is_violated(task_.property.violation_name)) return true;
+      if (run_->is_violated(task_.failure)) return true;
       run_->advance_to(instant += std::chrono::milliseconds(100));
     }
     return false;
@@ -236,7 +265,7 @@ bool work_together(const Task& task) {
 std::vector<FailureRate> measure_failure_rates(const Scenario& scenario,
                                                const protocols::ProtocolSpec& spec,
                                                const RunOptions& options,
-                                               const Expectation& property,
+                                               const FailurePattern& failure,
                                                const std::vector<sim::Time>& instants,
                                                const ContinuationOptions& continuation_options) {
   const auto tries = static_cast<std::size_t>(continuation_options.tries);
@@ -244,7 +273,7 @@ std::vector<FailureRate> measure_failure_rates(const Scenario& scenario,
       boost::interprocess::anonymous_shared_memory(instants.size() * tries);
   const std::span outcomes(static_cast<ContinuationOutcome*>(memory.get_address()),
                            memory.get_size());
-  const Task task{scenario, spec, options, property, instants, continuation_options, outcomes};
+  const Task task{scenario, spec, options, failure, instants, continuation_options, outcomes};
   // If a continuation crashes its process, new processes take over the untried ones.
   std::ptrdiff_t left = std::ranges::count(outcomes, ContinuationOutcome::untried);
   while (left > 0 && work_together(task)) {
@@ -259,7 +288,6 @@ std::vector<FailureRate> measure_failure_rates(const Scenario& scenario,
     };
     shares.push_back({instants[i], continuation_options.tries - count(ContinuationOutcome::untried),
                       count(ContinuationOutcome::failed), count(ContinuationOutcome::running)});
-    if (!property.violation) shares.back().failed += std::exchange(shares.back().broken, 0);
   }
   return shares;
 }

@@ -38,12 +38,12 @@ struct ContinuationOptions {
 /// Returns the continuation results for each of `instants`. The result depends only on the
 /// arguments. All work is done in child processes, whose output (including that of the code under
 /// test) is discarded. Throws std::system_error if no process can be created.
-/// If `property` is not a violation, every continuation that crashes counts as failed.
+/// A continuation counts as failed if it has a failure that matches `failure`.
 /// REQUIRES: `instants` is sorted, and the run does not crash at or before the last of them.
 std::vector<FailureRate> measure_failure_rates(const Scenario& scenario,
                                                const protocols::ProtocolSpec& spec,
                                                const RunOptions& options,
-                                               const Expectation& property,
+                                               const FailurePattern& failure,
                                                const std::vector<sim::Time>& instants,
                                                const ContinuationOptions& continuation_options);
 

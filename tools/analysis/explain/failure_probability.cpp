@@ -94,7 +94,7 @@ bool is_significantly_lower(const FailureRate& a, const FailureRate& b) {
 
 std::optional<FailureProbability> find_failure_probability(
     const Scenario& scenario, const protocols::ProtocolSpec& spec, const RunOptions& options,
-    const Expectation& property, sim::Time violated_at,
+    const FailurePattern& failure, sim::Time violated_at,
     const ContinuationOptions& continuation_options,
     const std::function<void(const FailureRate&)>& on_sample) {
   const Resolution resolution = resolution_of(scenario, violated_at);
@@ -107,7 +107,7 @@ std::optional<FailureProbability> find_failure_probability(
     const auto end =
         scenario.traits().rewinding == Rewinding::replay ? instants.begin() + 1 : instants.end();
     for (const FailureRate& sample : measure_failure_rates(
-             scenario, spec, options, property, {instants.begin(), end}, continuation_options)) {
+             scenario, spec, options, failure, {instants.begin(), end}, continuation_options)) {
       if (sample.continued < continuation_options.tries) return std::nullopt;
       samples.push_back(sample);
       if (on_sample) on_sample(sample);

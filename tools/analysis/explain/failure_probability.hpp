@@ -38,7 +38,7 @@ struct FailureProbability {
 /// Even then, `on_sample` has received each complete sample, as soon as it was known.
 std::optional<FailureProbability> find_failure_probability(
     const Scenario& scenario, const protocols::ProtocolSpec& spec, const RunOptions& options,
-    const Expectation& property, sim::Time violated_at,
+    const FailurePattern& failure, sim::Time violated_at,
     const ContinuationOptions& continuation_options,
     const std::function<void(const FailureRate&)>& on_sample = {});
 

@@ -62,7 +62,7 @@ void find_causes(const ValidatedScenario& validated, const ExecuteOptions& reque
   if (!has_crashed && (leading == nullptr || !leading->property)) return;
   std::vector<sim::TraceEvent>& causes = run.result.trace.causes;
   std::uint64_t wanted =
-      has_crashed ? run.result.failure->event : leading->property->first_violation_event;
+      has_crashed ? run.result.failure->event : leading->property->first_violation().event;
   while (wanted != 0 && causes.size() < kCausesMax && !Watchdog::interrupted()) {
     std::deque<sim::TraceEvent> recent;  // window that ends at event `wanted`
     const auto remember = [&](std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames) {
@@ -123,7 +123,7 @@ void find_waits(const ValidatedScenario& validated, const ExecuteOptions& reques
   }
   const auto& property = leading->property;
   if (property && property->kind == protocols::PropertyKind::eventually) {
-    span = {property->first_violation_at - kBefore, property->first_violation_at};
+    span = {property->first_violation().at - kBefore, property->first_violation().at};
   }
   if (!span || Watchdog::interrupted()) return;
   WaitGraph waits(run.result, validated.scenario.nodes.size(), *span);

@@ -133,18 +133,13 @@ class FailureAnalysis final : public RunAnalysis {
       const RunRecord record = execute_run({validated_.file, *shrunk, validated_.spec},
                                            {shrunk->seeds.first, {}}, stacks_)
                                    .record;
-      if (FailureIdentity::of(run_.record).is_reproduced_by(record))
-        counterexample_ = ShrinkResult{*shrunk, record};
+      if (record.has(run_.record.key)) counterexample_ = ShrinkResult{*shrunk, record};
     } else if (scenario.randomness == sim::Randomness::drawn) {
       counterexample_ = quick_shrink(single_run_scenario(scenario, run_.result.seed, {}),
                                      *validated_.spec, run_.record, shrunk, processes);
     } else if (run_.result.faults.size() <= attributed_faults_max(scenario)) {
-      RunOptions options;
-      options.seed = run_.result.seed;
-      options.stacks = &stacks_;
-      const auto attributions = blame_faults(scenario, *validated_.spec, run_.result, options);
-      for (std::size_t i = 0; i < attributions.size(); ++i)
-        run_.record.faults[i].needed = attributions[i].needed;
+      add_attributions(blame_faults({scenario, *validated_.spec, run_.record, {}}, run_.record),
+                       run_.record);
     }
     if (counterexample_ && shrunk &&
         resolved_text(*shrunk) == resolved_text(counterexample_->scenario))
@@ -173,7 +168,7 @@ class FailureAnalysis final : public RunAnalysis {
     const ValidatedScenario small{validated_.file, counterexample_->scenario, validated_.spec};
     const ExecuteOptions options{small.scenario.seeds.first, {}};
     FinishedRun run = execute_run(small, options, stacks_);
-    if (run.record.code != counterexample_->record.code || Watchdog::interrupted())
+    if (run.record.key != counterexample_->record.key || Watchdog::interrupted())
       return write(input);
     TracedRun events = traced(small, options, run.result, stacks_);
     events.space_time.decode_packets();

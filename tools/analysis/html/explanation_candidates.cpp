@@ -249,7 +249,7 @@ class CandidateSearch : FailedRunEvents {
                     out_.cycle[(i + 1) % out_.cycle.size()].name + " (" + out_.cycle[i].edge + ')';
       }
     }
-    const std::string label = run_.record.code + ' ' + run_.record.title;
+    const std::string label = run_.record.key.code + ' ' + run_.record.title;
     // A load check covers the whole run, although the diagram ends where service degraded.
     const sim::Time time =
         violated_load_check(result_) != nullptr ? sim::Time{result_.simulated} : end_time_;

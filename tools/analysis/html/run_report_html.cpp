@@ -153,7 +153,7 @@ FocusPoint focus_point(const Scenario& scenario, const RunResult& result) {
     if (const auto time = distant_cause_time(result, *check)) return {*time};
   }
   FocusPoint focus{window_of(result, *check).end};
-  if (check->property) focus.event = check->property->first_violation_event;
+  if (check->property) focus.event = check->property->first_violation().event;
   if (check->report && check->report->culprit) {
     const checkers::Operation& culprit = result.history.operation(*check->report->culprit);
     const auto lane = std::ranges::find(result.node_names, client_of(result.history, culprit));

@@ -15,7 +15,7 @@ std::string sentence(const std::string& text) { return text.ends_with('.') ? tex
 // Returns the check that explains the violation, or null if there is none.
 const RunRecord::CheckSummary* explaining_check(const RunRecord& record) {
   const auto check = std::ranges::find_if(record.checks, [&](const RunRecord::CheckSummary& line) {
-    return line.code == record.code && !line.reasons.empty();
+    return line.code == record.key.code && !line.reasons.empty();
   });
   return check == record.checks.end() ? nullptr : &*check;
 }

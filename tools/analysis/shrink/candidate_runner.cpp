@@ -57,7 +57,7 @@ SweepOptions CandidateRunner::sweep_of(std::uint64_t count) const {
   many.last = count - 1;
   many.processes = limits_.processes;
   many.stall_seconds = kCandidateStallSeconds;
-  many.probes = is_crash_code(cause_.identity().code);
+  many.probes = is_crash_code(cause_.key().code);
   if (many.probes) load_symbols();
   many.died = [](std::uint64_t number, const std::string&) {
     RunRecord record;
@@ -81,13 +81,13 @@ void CandidateRunner::each(std::uint64_t count, const Make& make,
     return record;
   };
   many.take = [&](const RunRecord& record) {
-    const bool reproduces = cause_.identity().is_reproduced_by(record);
+    const bool reproduces = record.has(cause_.key());
     if (!reproduces && sample.traits().has_slow_runs &&
         !rejected_.insert(resolved_text(make(record.seed))).second)
       return true;
     const bool has_run = record.events != 0 || record.verdict != RunVerdict::pass;
     if (has_run) ++runs_;
-    events_ += record.events + (record.code == kStallCode ? kStallEvents : 0);
+    events_ += record.events + (record.key.code == kStallCode ? kStallEvents : 0);
     if (reproduces && !take({record.seed, record})) return false;
     return events_ < limits_.events_max && events_ < events_max && runs_ < limits_.runs_max;
   };
@@ -119,8 +119,7 @@ RunRecord CandidateRunner::run(const Scenario& candidate, sim::StackPool& stacks
   const auto summarize = [&](const RunResult& result) { return record_of(candidate, result); };
   const std::optional<RunRecord> branch =
       branches_ ? branches_->run(candidate, spec(), options, summarize) : std::nullopt;
-  if (branch && runs_ > 0 && branch->verdict != RunVerdict::broken &&
-      !cause_.identity().is_reproduced_by(*branch))
+  if (branch && runs_ > 0 && branch->verdict != RunVerdict::broken && !branch->has(cause_.key()))
     return *branch;
   RunRecord record = cause_.run_with_controls(candidate, stacks);
   if (branch && branch->digest != record.digest) branches_->disable();
@@ -139,7 +138,7 @@ bool CandidateRunner::is_plausible(const Scenario& candidate) {
   };
   single.take = [&](const RunRecord& record) {
     events_ += record.events;
-    reproduces = cause_.identity().is_reproduced_by(record);
+    reproduces = record.has(cause_.key());
     return true;
   };
   single.tick = [](std::uint64_t) { return true; };

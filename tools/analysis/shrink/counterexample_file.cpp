@@ -24,8 +24,7 @@ constexpr std::uint64_t kSearchedEventsMax = 100'000'000;  // about 30 s of simu
 
 // Returns "violates linearizable" or "crashes with CRS001".
 std::string failure_text(const RunRecord& record) {
-  return record.crash ? "crashes with " + record.code
-                      : "violates " + FailureIdentity::of(record).check;
+  return record.crash ? "crashes with " + record.key.code : "violates " + record.key.check;
 }
 
 std::string heading_comment(const ShrinkResult& counterexample) {
@@ -147,8 +146,8 @@ Result<CounterexampleFile> shrink_to_file(const ReferencedRun& run, const std::s
 }
 
 bool is_quickly_shrinkable(const RunRecord& record) {
-  return is_shrinkable(record) && record.code != kStallCode && record.code != kCostCode &&
-         !is_load_code(record.code);
+  return is_shrinkable(record) && record.key.code != kStallCode && record.key.code != kCostCode &&
+         !is_load_code(record.key.code);
 }
 
 std::optional<ShrinkResult> quick_shrink(const Scenario& run, const protocols::ProtocolSpec& spec,

@@ -40,7 +40,8 @@ bool is_among(const std::vector<DiskLoss>& losses, const DiskLoss& loss) {
 // Returns the operations of the witness that were invoked before `time`.
 std::set<std::string> witness_before(const RunRecord& record, sim::Time time) {
   std::set<std::string> operations;
-  const auto check = std::ranges::find(record.checks, record.code, &RunRecord::CheckSummary::code);
+  const auto check =
+      std::ranges::find(record.checks, record.key.code, &RunRecord::CheckSummary::code);
   if (check == record.checks.end()) return operations;
   for (const RunRecord::OperationSummary& each : check->witness) {
     if (each.invoked_ns < time.time_since_epoch().count()) operations.insert(each.operation);
@@ -144,15 +145,13 @@ void reduce_disk_losses(const Scenario& scenario, const protocols::ProtocolSpec&
     const RunResult result = run_guarded(scenario, spec, changed);
     if (on_run) on_run();
     const RunRecord record = record_of(scenario, result);
-    const FailureIdentity identity = FailureIdentity::of(failure);
+
     // Each acknowledged write that is lost violates the same check, but the report shows one. Later
     // operations are not compared, because their timing depends on the recovery.
     if (!rest.empty() &&
         !std::ranges::includes(witness_before(record, cut_at), witness_before(failure, cut_at)))
       return false;
-    // The identity has neither the number of the node nor the exit code.
-    return identity.is_reproduced_by(record) &&
-           (identity.check != kNoCrashProperty || record.title == failure.title);
+    return record.has(failure.key);
   };
   losses.has_complete_budget = runs_max >= kLossRunsMax;
   losses.is_minimal = LossReducer(losses.listed, runs_max, attempt).reduce();

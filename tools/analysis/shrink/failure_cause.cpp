@@ -13,25 +13,6 @@
 namespace ordeal::tools {
 namespace {
 
-// Generated names either contain a digit (n1, k17) or are a single letter (x, y).
-std::set<std::string> symptom_of(const std::string& message) {
-  const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
-  std::set<std::string> words;
-  std::string word;
-  for (const char c : message + ' ') {
-    if (is_digit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z')) {
-      word += c;
-      continue;
-    }
-    if (word.ends_with('s')) word.pop_back();  // plurals, and the units ns, us and ms
-    if (word.size() > 1 && std::ranges::none_of(word, is_digit)) words.insert(word);
-    word.clear();
-  }
-  words.erase("min");
-  words.erase("and");  // depends on the length of a list of nodes
-  return words;
-}
-
 sim::Duration longest_fault_of(const RunRecord& record) {
   std::int64_t longest_ns = 0;
   for (const RunRecord::FaultSummary& fault : record.faults) {
@@ -74,37 +55,23 @@ RunResult run_first_seed(const Scenario& scenario, const protocols::ProtocolSpec
 
 }  // namespace
 
-FailureIdentity FailureIdentity::of(const RunRecord& record) {
-  if (record.crash) return {record.failure_name, record.code, {}};
-  for (const RunRecord::CheckSummary& check : record.checks) {
-    if (check.verdict != run_verdict_text(RunVerdict::violation)) continue;
-    if (is_load_code(check.code)) return {check.name, check.code, {}};
-    return {check.name, check.code, symptom_of(check.title)};
-  }
-  return {};
-}
-
-bool FailureIdentity::is_reproduced_by(const RunRecord& record) const {
-  return is_shrinkable(record) && of(record) == *this;
-}
-
 FailureCause::FailureCause(Scenario run, const protocols::ProtocolSpec& spec,
                            const RunRecord& failure, bool compares_variant)
     : original_(std::move(run)),
       spec_(spec),
-      identity_(FailureIdentity::of(failure)),
+      key_(failure.key),
       simulated_(failure.simulated_ns),
       longest_fault_(longest_fault_of(failure)) {
-  if (identity_.code == kStallCode) return;  // Each run takes seconds.
+  if (key_.code == kStallCode) return;  // Each run takes seconds.
   sim::StackPool stacks(original_.stack_size);
   const auto control = [&](const Scenario& scenario) {
     return record_of(scenario, run_first_seed(scenario, spec_, stacks));
   };
   classify(run_first_seed(original_, spec_, stacks));
   // The properties of unmodified servers have deadlines of their own, for which a run waits.
-  const bool has_own_deadline = original_.traits().is_traced && identity_.code == kPropertyCode;
-  if (kind_ == Kind::liveness && identity_.code != kLivenessCode && !has_own_deadline) {
-    persists_with_more_time_ = identity_.is_reproduced_by(control(with_more_time(original_)));
+  const bool has_own_deadline = original_.traits().is_traced && key_.code == kPropertyCode;
+  if (kind_ == Kind::liveness && key_.code != kLivenessCode && !has_own_deadline) {
+    persists_with_more_time_ = control(with_more_time(original_)).has(key_);
     if (!persists_with_more_time_) {
       kind_ = Kind::limit;
       needs_run_time_ = true;
@@ -126,7 +93,7 @@ void FailureCause::classify(const RunResult& result) {
     if (relies_on_final_reads(check.check) || check.check.is<ProgressCheck>())
       liveness_checks_.insert(check.name);
   }
-  const std::string& code = identity_.code;
+  const std::string& code = key_.code;
   const bool is_figure = code == kOutageCode || code == kCostCode || is_load_code(code);
   const auto limits_share = [](const Check& check) {
     return check.is<AvailabilityCheck>() && check.get_if<AvailabilityCheck>()->at_least_percent > 0;
@@ -136,7 +103,7 @@ void FailureCause::classify(const RunResult& result) {
       code == kOutageCode ? std::ranges::any_of(original_.checks, limits_share) : is_figure;
   if (is_figure) {
     kind_ = Kind::limit;
-  } else if (code == kLivenessCode || liveness_checks_.contains(identity_.check)) {
+  } else if (code == kLivenessCode || liveness_checks_.contains(key_.check)) {
     kind_ = Kind::liveness;
   }
 }
@@ -152,8 +119,7 @@ Scenario FailureCause::with_more_time(Scenario scenario) const {
 
 bool FailureCause::violates_same_check(const RunRecord& record) const {
   return std::ranges::any_of(record.checks, [&](const RunRecord::CheckSummary& check) {
-    return check.name == identity_.check &&
-           check.verdict == run_verdict_text(RunVerdict::violation);
+    return check.name == key_.check && check.verdict == RunVerdict::violation;
   });
 }
 
@@ -172,7 +138,7 @@ bool FailureCause::admits(const Scenario& candidate) const {
 
 RunRecord FailureCause::run_with_controls(const Scenario& candidate, sim::StackPool& stacks) const {
   RunRecord record = record_of(candidate, run_first_seed(candidate, spec_, stacks));
-  if (!identity_.is_reproduced_by(record)) return record;
+  if (!record.has(key_)) return record;
   const auto control = [&](const Scenario& scenario) {
     RunRecord other = record_of(scenario, run_first_seed(scenario, spec_, stacks));
     record.events += other.events;
@@ -183,10 +149,11 @@ RunRecord FailureCause::run_with_controls(const Scenario& candidate, sim::StackP
       (kind_ == Kind::limit && longest_fault_of(record) > longest_fault_ + kRounding) ||
       (needs_variant_ && is_shrinkable(control(without_variant(completed(candidate, record))))) ||
       (needs_faults_ && violates_same_check(control(fault_free_control(candidate)))) ||
-      (persists_with_more_time_ && !identity_.is_reproduced_by(control(with_more_time(candidate))));
+      (persists_with_more_time_ && !control(with_more_time(candidate)).has(key_));
   if (has_other_cause) {
     record.verdict = RunVerdict::pass;
     record.crash.reset();
+    record.failures.clear();
   }
   return record;
 }
@@ -216,7 +183,7 @@ RunRecord FailureCause::run_with_seeds(const Scenario& candidate, sim::StackPool
     seeded.seeds = {seed, seed};
     record = record_of(seeded, run_first_seed(seeded, spec_, stacks));
     events += record.events;
-    if (identity_.is_reproduced_by(record) || events >= kEventsMax) break;
+    if (record.has(key_) || events >= kEventsMax) break;
   }
   record.events = events;
   return record;

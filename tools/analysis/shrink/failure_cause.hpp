@@ -11,24 +11,6 @@
 
 namespace ordeal::tools {
 
-/// The identity of a failure, which shrinking preserves: the first check that a run violates, its
-/// anomaly code, and the symptom; or the code and cause of a crash.
-struct FailureIdentity {
-  std::string check;  ///< "linearizable", "leader-completeness", or the cause of a crash
-  std::string code;   ///< "LIN001"
-  /// The words of the violation message, without the parts that change when a run gets smaller
-  /// (numbers, units, generated names of nodes and keys). All properties share one code, and a
-  /// property can be violated in several ways, which it describes in different words.
-  std::set<std::string> symptom;
-
-  bool operator==(const FailureIdentity&) const = default;
-
-  /// Returns the identity of the run's failure. REQUIRES: is_shrinkable(record).
-  static FailureIdentity of(const RunRecord& record);
-  /// Returns true if the run fails, and its report would lead with this failure.
-  bool is_reproduced_by(const RunRecord& record) const;
-};
-
 /// What a counterexample must share with the original run. Most requirements are control runs,
 /// such as "the failure persists with a longer recovery". A control applies only if the original
 /// run satisfies it.
@@ -49,7 +31,7 @@ class FailureCause {
                bool compares_variant);
 
   const protocols::ProtocolSpec& spec() const { return spec_; }
-  const FailureIdentity& identity() const { return identity_; }
+  const FailureKey& key() const { return key_; }
   Kind kind() const { return kind_; }
   /// Returns true if the clients must keep issuing requests, because the check measures them.
   bool needs_workload() const { return needs_workload_; }
@@ -80,7 +62,7 @@ class FailureCause {
 
   const Scenario original_;
   const protocols::ProtocolSpec& spec_;
-  const FailureIdentity identity_;
+  const FailureKey key_;
   const sim::Duration simulated_;
   const sim::Duration longest_fault_;
   Kind kind_ = Kind::safety;

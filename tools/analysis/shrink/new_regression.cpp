@@ -72,7 +72,7 @@ Neighbours probe_neighbours(const Scenario& kept,
     const RunResult result = run(near);
     events += result.trace.event_count;
     if (result.failure && crash_code(*result.failure) == kStallCode) events += kStallEvents;
-    const bool fails = shows_failure(result, kept.guards->breaks) && has_failed(result);
+    const bool fails = result.has(kept.guards->breaks) && has_failed(result);
     if (!fails && !describe_unmet_conditions(near, result).empty()) continue;
     std::set<std::size_t>& had = (fails ? neighbours.failed : neighbours.passed).emplace_back();
     for (std::size_t i = 0; i < failure_conditions.size(); ++i) {
@@ -154,13 +154,13 @@ Scenario guard_against(const RunResult& failure, const Scenario& run) {
   any.is_any = true;
   for (Step& step : out.steps) step.result = any;
   if (failure.verdict == RunVerdict::broken) {
-    guards.breaks = kBrokenRun;
-    out.about = failure.has_crashed() ? crash_title(*failure.failure) : failure.failure->text();
+    guards.breaks.name = kBrokenRun;
+    out.about = failure.has_crashed() ? failure_title(*failure.failure) : failure.failure->text();
     out.name = name_of(system, out.about);
     return out;
   }
   const CheckResult& broken = *failure.leading_check();
-  guards.breaks = broken.name;
+  guards.breaks.name = broken.name;
   out.name = name_of(system, broken.title);
   out.about = broken.property ? broken.title : broken.name + ": " + broken.title;
   out.checks = {broken.check};
@@ -181,7 +181,7 @@ std::optional<Scenario> new_regression(const Scenario& run, const RunFirstSeed& 
   Scenario regression = guard_against(failure, run);
   const RunResult result = run_first(regression);
   RegressionGuard& guards = *regression.guards;
-  if (!shows_failure(result, guards.breaks)) return std::nullopt;
+  if (!result.has(guards.breaks)) return std::nullopt;
   const std::vector<FailureCondition> failure_conditions =
       failure_conditions_of(regression, result);
   Neighbours neighbours = probe_neighbours(regression, failure_conditions, run_first);

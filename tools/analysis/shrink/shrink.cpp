@@ -205,7 +205,7 @@ std::optional<ShrinkResult> shrink_open_loop(CandidateRunner& runner, const Scen
 std::optional<ShrinkResult> shrink_by_kind(CandidateRunner& runner, const Scenario& run,
                                            const ShrinkOptions& options) {
   const FailureCause& cause = runner.cause();
-  if (run.traits().has_fixed_configuration && !is_load_code(cause.identity().code)) {
+  if (run.traits().has_fixed_configuration && !is_load_code(cause.key().code)) {
     return shrink_server_run(runner, run, options);
   }
   if (cause.kind() == FailureCause::Kind::limit) return shrink_under_load(runner, run, options);
@@ -217,14 +217,14 @@ std::optional<ShrinkResult> shrink_by_kind(CandidateRunner& runner, const Scenar
 
 std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::ProtocolSpec& spec,
                                    const RunRecord& failure, const ShrinkOptions& options) {
-  const FailureIdentity property = FailureIdentity::of(failure);
+  const FailureKey& property = failure.key;
   Scenario expecting = run;  // expects only the shrunk violation; the original run may have more
   sim::Decisions decisions(trunk_seed(run, run.seeds.first), run.overrides, run.randomness);
   expecting.settings = draw_settings(run, decisions);  // fixed across all seeds tried
   expecting.randomized_settings.clear();
   if (failure.crash) expecting.expect = {};
-  std::string& expected_name = expecting.expect.violation_name;
-  if (!expected_name.empty() && expected_name != property.code) expected_name = property.check;
+  if (!expecting.expect.failure.matches(property)) expecting.expect.failure = {property.check};
+  expecting.focus = FailurePattern::exactly(failure.key);
   if (!is_load_code(property.code)) {
     std::erase_if(expecting.checks, [](const Check& check) { return check.load() != nullptr; });
   }
@@ -234,6 +234,7 @@ std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::Protoco
   CandidateRunner runner(cause, limits, options.on_progress);
   const auto completed = [&](ShrinkResult result) {
     result.scenario = cause.completed(std::move(result.scenario), result.record);
+    result.scenario.focus = focus_for(result.record, failure.key);
     result.record.seed = result.scenario.seeds.first;
     result.runs = runner.runs();
     return result;

@@ -49,7 +49,10 @@ std::set<std::string> remove_simulated_faults(Scenario& scenario, std::set<std::
 
 // REQUIRES: only the checks that satisfy needs_only_clients() remain.
 bool expects_removed_check(const Scenario& scenario) {
-  const std::string& name = scenario.expect.violation_name;
+  const FailurePattern& expected = scenario.expect.failure;
+  const std::string& name = !expected.name.empty()    ? expected.name
+                            : !expected.check.empty() ? expected.check
+                                                      : expected.code;
   const auto can_report_it = [&](const Check& check) {
     if (name == check.name) return true;
     if (check.is<AvailabilityCheck>()) return name == kOutageCode || name == kLivenessCode;
@@ -138,7 +141,7 @@ std::vector<protocols::Warning> restrict_to_real_processes(Scenario& scenario) {
   warn_if(std::erase_if(scenario.checks, std::not_fn(needs_only_clients)) > 0,
           "properties and message counts were not checked, because they look inside the nodes");
   if (expects_removed_check(scenario)) {
-    throw only_simulated(scenario, "it expects a violation of " + scenario.expect.violation_name +
+    throw only_simulated(scenario, "it expects a violation of " + scenario.expect.failure.text() +
                                        ", which only the simulator checks; to look for any other "
                                        "violation, add --set expect=violation");
   }

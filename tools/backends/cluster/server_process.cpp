@@ -29,7 +29,7 @@ std::string last_log_lines(const std::filesystem::path& log) {
   std::string text;
   for (std::size_t i = lines.size() - std::min(lines.size(), kLinesMax); i < lines.size(); ++i)
     text += "\n    " + lines[i];
-  return text;
+  return text.erase(0, 1);
 }
 
 }  // namespace
@@ -63,8 +63,9 @@ ServerProcess::ServerProcess(sim::Node& node, const Options& options)
   pid_ = start_subprocess(process);
   if (pid_ < 0) {
     const std::string reason = std::generic_category().message(errno);
-    node.kernel().fail(sim::FailureKind::program,
-                       kServerExitedCode + (": cannot start " + process.argv[0] + ": " + reason));
+    node.kernel().fail(
+        sim::FailureKind::program,
+        sim::FailureMessage{kServerExitedCode, "cannot start " + process.argv[0] + ": " + reason});
   }
   reader_.emplace(reactor_, control_.number(), std::bind_front(&ServerProcess::on_line, this));
   node.on_shutdown() = [this] {
@@ -95,11 +96,13 @@ void ServerProcess::count_start_time(sim::Duration elapsed) const {
   const bool is_restart = node_.kernel().now() > sim::Time{};
   node_.kernel().fail(
       sim::FailureKind::program,
-      kServerExitedCode +
-          (": " + node_.name() + " was not ready " + sim::seconds_text(start_timeout_) +
-           " after its " + (is_restart ? "restart" : "start") +
-           "; its program must call server_main(), and a slow one needs a longer --start-timeout" +
-           (log.empty() ? "" : "; its log ends with:" + log)));
+      sim::FailureMessage{kServerExitedCode,
+                          node_.name() + " was not ready " + sim::seconds_text(start_timeout_) +
+                              " after its " + (is_restart ? "restart" : "start") +
+                              "; its program must call server_main(), and a slow one needs a "
+                              "longer --start-timeout" +
+                              (log.empty() ? "" : "; its log ends with:"),
+                          log});
 }
 
 void ServerProcess::update_cuts() const {
@@ -158,9 +161,11 @@ void ServerProcess::on_exit() {
     in_world([](sim::Node& node) { node.world().kill(node.id()); });
     return;
   }
-  node_.kernel().fail(sim::FailureKind::program,
-                      kServerExitedCode + (": " + node_.name() + ' ' + exit_text(status) +
-                                           "; its log ends with:" + last_log_lines(log_)));
+  node_.kernel().fail(
+      sim::FailureKind::program,
+      sim::FailureMessage{
+          kServerExitedCode,
+          node_.name() + ' ' + exit_text(status) + "; its log ends with:", last_log_lines(log_)});
 }
 
 }  // namespace ordeal::tools

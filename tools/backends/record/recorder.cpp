@@ -204,7 +204,7 @@ class Recorder {
   Status status() const {
     const auto error = [](const std::string& text) { return Error{ExitCode::inconclusive, text}; };
     if (!history_.is_written()) return error("cannot write " + options_.file);
-    if (world_.failure()) return error(world_.failure()->message);
+    if (world_.failure()) return error(world_.failure()->full_message());
     if (nemesis_.is_history_tainted) return error(nemesis_.failures.back());
     if (workload_.ok_count() > 0) return {};
     return error((clients_.is_set_up ? "no operation succeeded" : "cannot set up the workload") +

@@ -131,7 +131,7 @@ std::string sweep_failure_text(const SweepSummary& summary) {
   const std::vector<SweepSummary::Kind> failures = summary.failures();
   if (has_failed_run || failures.empty()) return "";
   const SweepSummary::Kind& kind = failures.back();
-  return hanging(kind.code.empty() ? "" : "inconclusive[" + kind.code + "]: ", kind.title);
+  return hanging(kind.key.code.empty() ? "" : "inconclusive[" + kind.key.code + "]: ", kind.title);
 }
 
 // Runs the seeds up to the first failure. With --json, appends each run to `records`.

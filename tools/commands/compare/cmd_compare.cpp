@@ -44,7 +44,8 @@ std::string head_text(const char* letter, const Side& side, const std::string& o
 std::string verdict_text(const Style& style, const Side& side, const RunRecord& record) {
   const std::string head = header_text(style, side.scenario(), record);
   if (record.title.empty()) return head;
-  return head + hanging("  " + (record.code.empty() ? "" : record.code + ": "), record.title);
+  return head +
+         hanging("  " + (record.key.code.empty() ? "" : record.key.code + ": "), record.title);
 }
 
 // Returns the HTML report. It has the same text as the terminal output, with charts in place of the

@@ -33,13 +33,6 @@ sim::Time broken_at(const RunResult& result) {
   return result.has_crashed() ? end : std::min(end, window_of(result, *result.leading_check()).end);
 }
 
-// Returns the violation that continuations are tested for; none for a crash.
-Expectation violation_of(const RunResult& result) {
-  if (result.has_crashed()) return {};
-  const CheckResult& check = *result.leading_check();
-  return {.violation = true, .violation_name = check.property ? check.name : check.code};
-}
-
 // Interrupts this process after a wall-clock time, unless that is zero.
 class TimeLimit {
  public:
@@ -100,9 +93,9 @@ class Explainer {
     run_.result.trace.events = {};
     std::vector<FaultAttribution> needed;
     if (run_.result.faults.size() <= attributed_faults_max(scenario_) && !Watchdog::interrupted())
-      needed = blame_faults(scenario_, *validated_.spec, run_.result, options_);
+      needed = blame_faults({scenario_, *validated_.spec, record(), options_.overrides}, record());
     if (Watchdog::interrupted()) needed.clear();
-    for (std::size_t i = 0; i < needed.size(); ++i) run_.record.faults[i].needed = needed[i].needed;
+    add_attributions(needed, run_.record);
     reduce_reported_losses(validated_, requested_, run_, report_loss_runs(record()), losses_);
     std::erase_if(run_.result.protocol.diagnostics,
                   [](const auto& each) { return each.title == kLogFilesTitle; });
@@ -118,9 +111,10 @@ class Explainer {
     const RunResult& result = run_.result;
     // A continuation gets as much time as the run had. Given a day, all of them would fail.
     Scenario scenario = scenario_;
+    scenario.focus = FailurePattern::exactly(record().key);
     if (!result.ended_by.empty()) scenario.run_time = result.simulated - result.setup_time;
     probability_ = find_failure_probability(
-        scenario, *validated_.spec, options_, violation_of(result), broken_at(result),
+        scenario, *validated_.spec, options_, *scenario.focus, broken_at(result),
         continuation_options(jobs),
         [&](const FailureRate& sample) { on_sample(samples_.emplace_back(sample)); });
     std::ranges::sort(samples_, {}, &FailureRate::from);
@@ -156,7 +150,8 @@ class Explainer {
     if (scenario_.traits().rewinding == Rewinding::none) return "these nodes cannot be rewound.";
     if (run_.result.failure && crash_code(*run_.result.failure) == kStallCode)
       return "each stall takes seconds.";
-    return is_load_code(record().code) ? "a load check has no single instant of failure." : nullptr;
+    return is_load_code(record().key.code) ? "a load check has no single instant of failure."
+                                           : nullptr;
   }
 
   ContinuationOptions continuation_options(int jobs) const {
@@ -227,7 +222,7 @@ Result<ExitCode> cmd_explain(const Invocation& call) {
     print(std::string(limit.has_expired() ? "  The time is up" : "  Interrupted") +
           ": these results are partial.\n");
   const std::string name = shell_quote(run.permanent_name(reference));
-  print('\n' + (is_load_code(explainer.record().code)
+  print('\n' + (is_load_code(explainer.record().key.code)
                     ? command_lines("  chart    ", sim_command("open " + name))
                     : command_lines("  smaller  ", sim_command("shrink " + name))));
   if (call.has(flag::kJson)) call.env.out << json_document("sim-explain", explainer.json());

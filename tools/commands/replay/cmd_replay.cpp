@@ -124,7 +124,7 @@ ExitCode print_outcome(const Comparison& comparison, const ValidatedScenario& va
     const Style style = call.out_style();
     std::string page = header_text(style, validated.scenario, comparison.now.record);
     if (!comparison.now.record.title.empty()) {
-      const std::string& code = comparison.now.record.code;
+      const std::string& code = comparison.now.record.key.code;
       page += hanging("  " + (code.empty() ? "" : code + ": "), comparison.now.record.title);
     }
     page += comparison_text(style, comparison);

@@ -35,7 +35,7 @@ std::uint64_t failing_slice(const ValidatedScenario& validated, const RunResult&
   const CheckResult* check = is_violation ? result.leading_check() : nullptr;
   const sim::Time time = check != nullptr ? window_of(result, *check).end : sim::kEndOfTime;
   const bool is_property = check != nullptr && check->property;
-  const std::uint64_t event = is_property ? check->property->first_violation_event : UINT64_MAX;
+  const std::uint64_t event = is_property ? check->property->first_violation().event : UINT64_MAX;
   return slice_at(validated, result, time, event);
 }
 

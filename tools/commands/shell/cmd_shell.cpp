@@ -41,7 +41,7 @@ class ShellSession {
       Watchdog::watch(nullptr);
       if (const int signal = Watchdog::interrupted()) return Error{interrupted_by(signal)};
       if (error_) return *error_;
-      if (world.failure()) return Error{ExitCode::broken, world.failure()->message};
+      if (world.failure()) return Error{ExitCode::broken, world.failure()->full_message()};
       if (!world.is_up(node_.id()) || world.kernel().machine(node_.id()).incarnation != incarnation)
         return Error{ExitCode::broken, node_.name() + " went down at " + instant_text(world.now())};
       if (!status_ && wants_input()) forward_input();

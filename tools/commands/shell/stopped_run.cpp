@@ -38,7 +38,7 @@ Result<StopPoint> selected_stop_point(const WatchedRun& run, const Invocation& c
   sim::StackPool stacks(run.scenario.scenario.stack_size);
   const FinishedRun finished = execute_run(run.scenario, {run.seed, {}, false, false}, stacks);
   return StopPoint{instant_before_failure(finished.result),
-                   finished.record.failure_name == kNoCrashProperty};
+                   finished.record.key.check == kNoCrashProperty};
 }
 
 Result<std::unique_ptr<StoppedRun>> StoppedRun::create(const WatchedRun& run,

@@ -27,7 +27,7 @@ sim::Time measure_setup_end(Scenario scenario) {
 }
 
 std::string end_reason_of(const RunResult& result) {
-  if (result.failure) return result.failure->message;
+  if (result.failure) return result.failure->full_message();
   if (result.ended_by.empty()) return "The run has ended.";
   return "The run ended 30 s after " + result.ended_by + " was violated.";
 }
@@ -211,8 +211,9 @@ Json LiveRun::checks_at(sim::Time now) const {
       add(property.name, set.group,
           property.kind == protocols::PropertyKind::always ? "always" : "sometimes",
           first != set.first_checked.end() && first->second <= now,
-          property.is_violated() && property.first_violation_at <= now ? property.first_violation
-                                                                       : "");
+          property.is_violated() && property.first_violation().at <= now
+              ? property.first_violation().description
+              : "");
     }
   }
   for (const Check& check : scenario_.checks) {

@@ -141,6 +141,7 @@ void symbolize(sim::Failure& failure) {
   failure.location = top.file.empty()
                          ? top.function
                          : fs::path(top.file).filename().string() + ':' + std::to_string(top.line);
+  failure.function = top.function;
   failure.stack.clear();
   for (auto frame = frames.begin(); frame != frames.end();) {
     const auto next =

@@ -48,7 +48,7 @@ std::string in_table(std::string_view text) {
 
 // Returns a label such as "PRP001 election-safety".
 std::string kind_text(const SweepSummary::Kind& kind) {
-  return kind.label() + (kind.code.empty() ? "" : ' ' + kind.broke);
+  return kind.label() + (kind.key.code.empty() ? "" : ' ' + kind.key.name()) + kind.needs_text();
 }
 
 std::string annotation(const TestCase& test, const TestCase::Failure& failure) {

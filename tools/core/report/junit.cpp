@@ -17,7 +17,10 @@ std::string decimal_seconds(std::int64_t nanoseconds) {
 std::string verdict_element(const TestCase& test) {
   if (test.status == TestCase::Status::passed) return {};
   if (test.status == TestCase::Status::skipped)
-    return "<skipped>stopped before this scenario ran</skipped>";
+    return "<skipped>" +
+           (test.known_failures.empty() ? "stopped before this scenario ran"
+                                        : escaped(test.report_text)) +
+           "</skipped>";
   const std::string element = test.status == TestCase::Status::failed ? "failure" : "error";
   const SweepSummary::Kind& first = test.failures.front().kind;
   return '<' + element + attribute("message", first.title) + attribute("type", first.label()) +
@@ -46,9 +49,39 @@ std::string testcase_element(const TestCase& test) {
          output_element(test) + warnings + "</testcase>\n";
 }
 
+// Consumers show one failure per test case, and merge the test cases that have one name.
+TestCases with_one_failure_each(const TestCases& scenarios) {
+  TestCases cases;
+  for (const TestCase& scenario : scenarios) {
+    cases.push_back(scenario);
+    cases.back().known_failures.clear();
+    std::map<std::string, int> names;
+    const auto add = [&](const TestCase::Failure& failure) {
+      using enum TestCase::Status;
+      const FailureGroup& kind = failure.kind;
+      TestCase& test = cases.emplace_back();
+      test.folder = scenario.folder;
+      test.name = scenario.name + ": " + kind.label() + ' ' + kind.key.name() + kind.needs_text();
+      if (const int count = ++names[test.name]; count > 1)
+        test.name += " #" + std::to_string(count);
+      test.status = kind.is_known                           ? skipped
+                    : kind.verdict == RunVerdict::violation ? failed
+                                                            : error;
+      (kind.is_known ? test.known_failures : test.failures) = {failure};
+      test.report_text = kind.title + "\nin " + grouped(kind.seeds) + " of " +
+                         counted(scenario.seeds, "seed") + "\nagain: " + failure.rerun_command +
+                         '\n';
+    };
+    for (std::size_t i = 1; i < scenario.failures.size(); ++i) add(scenario.failures[i]);
+    std::ranges::for_each(scenario.known_failures, add);
+  }
+  return cases;
+}
+
 }  // namespace
 
-std::string junit_xml(const TestCases& cases) {
+std::string junit_xml(const TestCases& scenarios) {
+  const TestCases cases = with_one_failure_each(scenarios);
   const auto with = [&](TestCase::Status status) {
     return std::ranges::count(cases, status, &TestCase::status);
   };

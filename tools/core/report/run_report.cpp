@@ -35,9 +35,10 @@ VerdictSign sign_of(const Style& style, const Scenario& scenario, const RunRecor
   if (record.regression_status == RegressionStatus::fixed)
     return {style.tick(), "FIXED", Tint::good};
   if (record.regression_status == RegressionStatus::stale) return {"?", "STALE", Tint::doubt};
-  const std::string& wanted = scenario.expect.violation_name;
+  const FailurePattern& wanted = scenario.expect.failure;
   switch (record.verdict) {
     case RunVerdict::pass:
+      if (record.is_known_failure()) return {"~", "KNOWN FAILURE", Tint::doubt};
       if (record.expected) return {style.tick(), "", Tint::good};
       return {style.cross(),
               scenario.expect.inconclusive ? "PASSED, but an inconclusive run was expected"
@@ -47,7 +48,7 @@ VerdictSign sign_of(const Style& style, const Scenario& scenario, const RunRecor
       if (record.expected) return {style.tick(), "VIOLATION, as expected", Tint::good};
       if (!scenario.expect.violation || wanted.empty())
         return {style.cross(), "VIOLATION", Tint::bad};
-      return {style.cross(), "VIOLATION, not the expected " + wanted, Tint::bad};
+      return {style.cross(), "VIOLATION, not the expected " + wanted.text(), Tint::bad};
     case RunVerdict::inconclusive:
       if (record.expected) return {style.tick(), "INCONCLUSIVE, as expected", Tint::good};
       return {"?", "INCONCLUSIVE", Tint::doubt};
@@ -86,7 +87,7 @@ std::string checks_lines(const Style& style, const RunResult& result) {
   std::vector<std::string> held;
   std::vector<std::string> unevaluated;
   for (const CheckResult& check : result.checks) {
-    if (check.is_about_run) continue;
+    if (check.is_about_run || check.is_known) continue;
     if (check.evaluation() != Evaluation::held) {
       unevaluated.push_back(check.name);
       continue;
@@ -100,14 +101,13 @@ std::string checks_lines(const Style& style, const RunResult& result) {
   return facts_line(held, 2) + not_evaluated_line(style, unevaluated);
 }
 
-std::string also_violated(const RunReportInput& input, const CheckResult& leading) {
+// Lists the failures other than the leading one, unless they are known.
+std::string other_failures_text(const RunRecord& record) {
   std::string out;
-  for (const CheckResult& check : input.result.checks) {
-    if (&check == &leading || check.verdict != RunVerdict::violation) continue;
-    out += hanging("  also " + check.code + ": ", check.title);
-  }
-  if (const auto& failure = input.result.failure; failure && !crash_code(*failure).empty()) {
-    out += hanging("  also " + std::string(crash_code(*failure)) + ": ", crash_title(*failure));
+  for (const RunFailure& failure : record.failures) {
+    if (failure.key == record.key || failure.is_known) continue;
+    const std::string& code = failure.key.code;
+    out += hanging("  also" + (code.empty() ? "" : ' ' + code) + ": ", failure.description);
   }
   return out.empty() ? out : '\n' + out;
 }
@@ -125,10 +125,10 @@ std::string part(const std::string& text) { return text.empty() ? text : '\n' + 
 
 std::string property_text(const RunReportInput& input, const protocols::Property& property) {
   const std::string out =
-      hanging("  ", "First violated at " + instant_text(property.first_violation_at) +
-                        (property.first_violation_event == 0
+      hanging("  ", "First violated at " + instant_text(property.first_violation().at) +
+                        (property.first_violation().event == 0
                              ? ""
-                             : ", event " + grouped(property.first_violation_event)) +
+                             : ", event " + grouped(property.first_violation().event)) +
                         "; checked " + counted(property.checks, "time") + ", false " +
                         counted(property.violations, "time") + '.');
   return out + part(causes_text(input.result));
@@ -143,13 +143,13 @@ std::string violation_text(const RunReportInput& input) {
   const Window window = window_of(input.result, check);
   if (input.scenario.randomness == sim::Randomness::none) {
     out += part(event_summary_text(input.style, input.result, window, kEventLinesMax));
-    return out + also_violated(input, check) + part(input.counterexample);
+    return out + other_failures_text(input.record) + part(input.counterexample);
   }
   out += part(faults_text(input.style, input.result, window, input.attributions, kFaultLinesMax));
   if (check.report || check.property || check.outage) {
     out += part(roles_text(input.scenario, input.result, check, window, kRoleLinesMax));
   }
-  return out + also_violated(input, check) + part(input.counterexample);
+  return out + other_failures_text(input.record) + part(input.counterexample);
 }
 
 std::string certificates_text(const RunResult& result) {
@@ -176,7 +176,7 @@ std::string model_bounds_text(const RunResult& result) {
 }
 
 std::string spin_text(const RunReportInput& input) {
-  return '\n' + error_line(input.style, input.record.code, input.record.title) +
+  return '\n' + error_line(input.style, input.record.key.code, input.record.title) +
          hanging("  ", "The run stopped at " + instant_text(input.result.failure->time) +
                            ". The thread is in an endless loop or in a long computation. If it "
                            "waits for another one, turn off the program's busy polling.");
@@ -192,16 +192,6 @@ std::string inconclusive_text(const RunReportInput& input) {
                    is_exhausted ? exhaustion_text(*check.report->exhausted) + '.' : check.title);
   }
   return out;
-}
-
-// Formats the failure of an external program. The first line has the form "NODE002: n1 wrote ...";
-// further lines are copied verbatim.
-std::string program_text(const Style& style, const std::string& message) {
-  const std::size_t colon = message.find(": ");
-  const std::size_t end = std::min(message.find('\n'), message.size());
-  return '\n' +
-         error_line(style, message.substr(0, colon), message.substr(colon + 2, end - colon - 2)) +
-         (end == message.size() ? "" : message.substr(end + 1) + '\n');
 }
 
 // Returns a section with the first `head` and the last `tail` of `lines`, which are not wrapped.
@@ -260,15 +250,19 @@ std::string crash_context_text(const RunReportInput& input) {
 std::string broken_text(const RunReportInput& input) {
   if (!input.result.failure) return {};
   const sim::Failure& failure = *input.result.failure;
-  if (failure.kind == sim::FailureKind::program) return program_text(input.style, failure.message);
+  if (failure.kind == sim::FailureKind::program) {
+    return '\n' + error_line(input.style, failure.code, failure.message) +
+           (failure.details.empty() ? "" : failure.details + '\n');
+  }
   if (failure.kind == sim::FailureKind::script) {
     std::string out = "\n";
-    for (const std::string& line : lines_of(failure.reason())) out += hanging("  ", line);
+    for (const std::string& line : lines_of(failure.reason() + '\n' + failure.details))
+      out += hanging("  ", line);
     return out;
   }
   const bool has_crashed = input.result.has_crashed();
   std::string out =
-      '\n' + (has_crashed ? error_line(input.style, input.record.code, input.record.title)
+      '\n' + (has_crashed ? error_line(input.style, input.record.key.code, input.record.title)
                           : hanging("  ", failure.reason()));
   out += "    node   " + failure.node + '\n';
   out += "    fiber  " + failure.fiber + '\n';
@@ -319,8 +313,17 @@ std::string warnings_text(const Style& style, const RunRecord& record) {
 std::string expectation_text(const Expectation& expectation) {
   if (expectation.inconclusive) return "expected an inconclusive run";
   if (!expectation.violation) return "expected a pass";
-  return expectation.violation_name.empty() ? "expected a violation"
-                                            : "expected violation " + expectation.violation_name;
+  return expectation.failure.empty() ? "expected a violation"
+                                     : "expected violation " + expectation.failure.text();
+}
+
+std::string known_failure_text(const Scenario& scenario, const FailureKey& key,
+                               const std::string& description) {
+  std::vector<std::string> reasons;
+  for (const KnownFailure& known : scenario.known_failures) {
+    if (known.pattern.matches(key)) reasons.push_back(known.reason);
+  }
+  return "known (" + joined(reasons, "; ") + "): " + description;
 }
 
 std::string run_report(const RunReportInput& input) {
@@ -337,7 +340,7 @@ std::string run_report(const RunReportInput& input) {
       out += inconclusive_text(input) + checks_lines(input.style, input.result);
       break;
     case RunVerdict::broken:
-      out += broken_text(input);
+      out += broken_text(input) + other_failures_text(input.record);
       break;
     case RunVerdict::violation:
       // Print the scenario's description only for the expected violation. It is irrelevant to any
@@ -347,6 +350,10 @@ std::string run_report(const RunReportInput& input) {
       }
       out += violation_text(input);
       break;
+  }
+  for (const RunFailure& failure : input.record.failures) {
+    if (failure.is_known)
+      out += hanging("  ", known_failure_text(input.scenario, failure.key, failure.description));
   }
   const std::string bounds_texts = model_bounds_text(input.result);
   out += input.record.verdict == RunVerdict::pass ? bounds_texts : part(bounds_texts);

@@ -46,6 +46,10 @@ std::string warnings_text(const Style& style, const RunRecord& record);
 /// Describes an expectation, such as "expected violation LIN001" or "expected a violation".
 std::string expectation_text(const Expectation& expectation);
 
+/// Returns "known (REASON): " and `description`, for a failure that `scenario` lists as known.
+std::string known_failure_text(const Scenario& scenario, const FailureKey& key,
+                               const std::string& description);
+
 /// Returns a line that names the checks without evidence, or an empty string if there are none.
 std::string not_evaluated_line(const Style& style, const std::vector<std::string>& names);
 

@@ -20,8 +20,6 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr std::size_t kKindsMax = 20;  // Broken runs may have a different message per seed.
-
 constexpr const char* kLittleEvidenceCode = "EVD015";
 
 // Formats a percentage with two significant digits: 0.0597 -> "6%", 0.00597 -> "0.6%".
@@ -42,10 +40,6 @@ std::set<std::string> kinds_without_effect(const std::vector<FaultEffect>& effec
     if (effect.count > 0) kinds.erase(effect.kind);
   }
   return kinds;
-}
-
-bool is_of_kind(const RunRecord& record, const SweepSummary::Kind& kind) {
-  return kind.code == record.code && kind.broke == record.failure_name;
 }
 
 }  // namespace
@@ -70,22 +64,22 @@ void SweepSummary::replan(SeedRange seeds) {
 }
 
 std::uint64_t SweepSummary::seeds_like(const RunRecord& record) const {
-  const auto known = std::ranges::find_if(kinds_, std::bind_front(&is_of_kind, std::cref(record)));
-  if (known != kinds_.end()) return known->seeds;
-  return kinds_.size() == kKindsMax ? kinds_.back().seeds : 0;
+  const auto known = std::ranges::find(kinds(), record.key, &Kind::key);
+  if (known != kinds().end()) return known->seeds;
+  return kinds().size() > FailureGroups::kGroupsMax ? kinds().back().seeds : 0;
 }
 
-SweepSummary::Kind& SweepSummary::kind_of(const RunRecord& record) {
-  const auto known = std::ranges::find_if(kinds_, std::bind_front(&is_of_kind, std::cref(record)));
-  if (known != kinds_.end()) return *known;
-  if (kinds_.size() == kKindsMax) return kinds_.back();
-  const bool passed = record.verdict == RunVerdict::pass;
-  std::string title =
-      passed ? expectation_text(scenario_.expect) + ", and the run passed" : record.title;
-  if (record.verdict == RunVerdict::inconclusive && record.tallies.contains(record.failure_name))
-    title.insert(0, record.failure_name + ": ");
-  return kinds_.emplace_back(Kind{record.verdict, record.expected, record.code, record.failure_name,
-                                  record.line, title, 0, record.seed});
+// Returns the number of seeds with the leading failure of `record`.
+std::uint64_t SweepSummary::add_to_groups(const RunRecord& record) {
+  RunRecord titled = record;
+  if (record.verdict == RunVerdict::pass) {
+    titled.title = expectation_text(scenario_.expect) + ", and the run passed";
+    titled.expected |= is_search_;
+  }
+  if (record.verdict == RunVerdict::inconclusive && record.tallies.contains(record.key.check))
+    titled.title.insert(0, record.key.check + ": ");
+  const std::size_t leading = groups_.add(titled).front();
+  return kinds()[leading].seeds;
 }
 
 // An inconclusive run whose thread spins is a finding.
@@ -95,7 +89,7 @@ bool SweepSummary::sets_aside(RunVerdict verdict, const std::string& code) const
 }
 
 bool SweepSummary::sets_aside(const RunRecord& record) const {
-  return sets_aside(record.verdict, record.code);
+  return sets_aside(record.verdict, record.key.code);
 }
 
 // An enumeration is exhaustive, so it is no weaker if some of its combinations cannot occur.
@@ -120,23 +114,19 @@ SweepSummary::Kind SweepSummary::little_evidence() const {
   if (!has_too_few_conclusive_runs()) {
     const std::string title = "no run reached or satisfied these assertions or tests: ";
     return {RunVerdict::inconclusive,
-            false,
-            kLittleEvidenceCode,
-            "",
-            0,
+            {kLittleEvidenceCode},
             title + joined(unmet_assertions(), ", "),
             run_,
             first_};
   }
   const Kind* commonest = nullptr;
-  for (const Kind& kind : kinds_) {
-    if (!sets_aside(kind.verdict, kind.code)) continue;
+  for (const Kind& kind : kinds()) {
+    if (!sets_aside(kind.verdict, kind.key.code)) continue;
     if (commonest == nullptr || kind.seeds > commonest->seeds) commonest = &kind;
   }
   std::string title = grouped(set_aside_) + " of " + counted(run_, "run") + " gave no evidence";
   if (commonest != nullptr) title += ", most often because of " + commonest->label();
-  return {RunVerdict::inconclusive, false, kLittleEvidenceCode, "", 0, title, set_aside_,
-          *first_set_aside_};
+  return {RunVerdict::inconclusive, {kLittleEvidenceCode}, title, set_aside_, *first_set_aside_};
 }
 
 std::uint64_t SweepSummary::add(const RunRecord& record) {
@@ -158,10 +148,12 @@ std::uint64_t SweepSummary::add(const RunRecord& record) {
   if (record.determinism == protocols::Determinism::nondeterministic) ++nondeterministic_;
   if (sets_aside(record)) {
     if (set_aside_++ == 0) first_set_aside_ = record.seed;
-    impossible_ += scenario_.each_fault && record.code == kNoFaultCode;
-    return ++kind_of(record).seeds;
+    impossible_ += scenario_.each_fault && record.key.code == kNoFaultCode;
+    return add_to_groups(record);
   }
   if (record.expected) ++expectations_met_;
+  known_ += record.verdict == RunVerdict::pass && !record.failures.empty() &&
+            (record.expected || is_search_);
   if (record.regression_status == RegressionStatus::stale) ++stale_;
   if (!is_search_) {
     if (!record.expected && !first_failed_) first_failed_ = record.seed;
@@ -173,7 +165,7 @@ std::uint64_t SweepSummary::add(const RunRecord& record) {
     first_failed_ = record.seed;
   }
   const bool just_passed = record.verdict == RunVerdict::pass && (record.expected || is_search_);
-  return just_passed ? 0 : ++kind_of(record).seeds;
+  return just_passed && record.failures.empty() ? 0 : add_to_groups(record);
 }
 
 void SweepSummary::stop() {
@@ -193,7 +185,7 @@ std::uint64_t SweepSummary::with(RunVerdict verdict) const {
 }
 
 std::uint64_t SweepSummary::passed() const {
-  if (!is_search_) return expectations_met_;
+  if (!is_search_) return expectations_met_ - known_;
   return found_ && !unexpected_ && !has_broken() ? 1 : 0;
 }
 
@@ -225,13 +217,13 @@ bool SweepSummary::has_inconclusive() const {
 
 std::vector<SweepSummary::Kind> SweepSummary::failures() const {
   std::vector<Kind> failures;
-  for (const Kind& kind : kinds_) {
+  for (const Kind& kind : kinds()) {
     const bool is_on_the_way = is_search_ && kind.verdict < RunVerdict::broken;
-    if (!kind.expected && !is_on_the_way && !sets_aside(kind.verdict, kind.code))
+    if (!kind.expected && !is_on_the_way && !sets_aside(kind.verdict, kind.key.code))
       failures.push_back(kind);
   }
   if (is_search_ && !found_ && failures.empty()) {
-    failures.push_back({RunVerdict::pass, false, "", "", 0, search_text(), run_, first_});
+    failures.push_back({RunVerdict::pass, {}, search_text(), run_, first_});
   }
   if (lacks_evidence()) failures.push_back(little_evidence());
   return failures;
@@ -267,16 +259,17 @@ std::string SweepSummary::search_text() const {
 }
 
 std::string SweepSummary::kinds_table(const Style& style) const {
-  if (kinds_.empty()) return {};
+  if (kinds().empty()) return {};
   const auto lead = [](const std::string& code, const std::string& seeds,
                        const std::string& first) {
     return "    " + padded(code, 14) + right_aligned(seeds, 8) + right_aligned(first, 14) + "  ";
   };
   std::string out =
       style.painted(Tint::dim, lead("kind", "seeds", "first seed") + "description") + '\n';
-  for (const Kind& kind : kinds_) {
+  for (const Kind& kind : kinds()) {
     out += hanging(lead(kind.label(), grouped(kind.seeds), std::to_string(kind.first_seed)),
-                   kind.title);
+                   kind.is_known ? known_failure_text(scenario_, kind.key, kind.title)
+                                 : kind.title + kind.needs_text());
   }
   return out;
 }
@@ -313,12 +306,13 @@ std::string SweepSummary::warnings_summary(const Style& style) const {
   if (!is_search_ && failed() == 0) out += not_evaluated_line(style, unevaluated);
   if (!lacks_evidence()) return out;
   const Kind kind = little_evidence();
-  return out + hanging(lead("inconclusive[" + kind.code + "]:") + ' ', kind.title);
+  return out + hanging(lead("inconclusive[" + kind.key.code + "]:") + ' ', kind.title);
 }
 
 std::string SweepSummary::text(const Style& style, std::int64_t wall_ns, bool interrupted) const {
   std::string out = headline(style, wall_ns);
-  std::vector<std::string> facts = {"  " + grouped(with(RunVerdict::pass)) + " pass"};
+  std::vector<std::string> facts = {"  " + grouped(with(RunVerdict::pass) - known_) + " pass"};
+  if (known_ != 0) facts.push_back(grouped(known_) + " known");
   for (const RunVerdict verdict :
        {RunVerdict::violation, RunVerdict::broken, RunVerdict::inconclusive}) {
     if (with(verdict) == 0) continue;
@@ -334,7 +328,7 @@ std::string SweepSummary::text(const Style& style, std::int64_t wall_ns, bool in
            std::to_string(last_) + '\n';
   }
   out += warnings_summary(style);
-  const bool is_in_report = is_search_ && kinds_.size() == 1 && found_;
+  const bool is_in_report = is_search_ && kinds().size() == 1 && found_;
   return is_in_report ? out : out + kinds_table(style);
 }
 
@@ -343,7 +337,7 @@ std::uint64_t SweepSummary::clean_seeds_needed() const {
   if (is_search_) return 0;
   std::uint64_t rarest = 0;
   for (const Kind& kind : failures()) {
-    if (kind.code == kLittleEvidenceCode) continue;
+    if (kind.key.code == kLittleEvidenceCode) continue;
     if (rarest == 0 || kind.seeds < rarest) rarest = kind.seeds;
   }
   return rarest == 0 ? 0 : tools::clean_seeds_needed(rarest, run_);
@@ -373,9 +367,19 @@ void SweepSummary::add_confidence(const std::vector<std::string>& failpoints, Js
   }
   if (is_fuzzed_ || !totals_.coverage.empty()) json["coverage"] = totals_.coverage;
   json["checks"] = tallies_json(checks());
-  for (const Kind& kind : kinds_) {
-    if (!sets_aside(kind.verdict, kind.code)) continue;
-    json["inconclusive_runs"].push_back({{"code", kind.code},
+  for (const Kind& kind : kinds()) {
+    if (kind.verdict < RunVerdict::broken) continue;
+    Json group = {{"key", to_json(kind.key)},
+                  {"title", kind.title},
+                  {"seeds", kind.seeds},
+                  {"first_seed", kind.first_seed}};
+    if (kind.needs) group["needs"] = *kind.needs;
+    if (kind.expected) group[kind.is_known ? "known" : "expected"] = true;
+    json["failures"].push_back(std::move(group));
+  }
+  for (const Kind& kind : kinds()) {
+    if (!sets_aside(kind.verdict, kind.key.code)) continue;
+    json["inconclusive_runs"].push_back({{"code", kind.key.code},
                                          {"title", kind.title},
                                          {"seeds", kind.seeds},
                                          {"first_seed", kind.first_seed}});

@@ -10,6 +10,7 @@
 
 #include "tools/core/run/run_record.hpp"
 #include "tools/core/support/style.hpp"
+#include "tools/core/sweep/failure_groups.hpp"
 
 namespace ordeal::tools {
 
@@ -19,21 +20,7 @@ std::string seeds_text(SeedRange seeds);
 /// Counts the verdicts of a sweep and groups its failures.
 class SweepSummary {
  public:
-  /// A group of seeds that did not simply pass and had the same outcome, such as a violation of the
-  /// same check or property.
-  struct Kind {
-    RunVerdict verdict = RunVerdict::violation;
-    bool expected = false;
-    std::string code;
-    std::string broke;  ///< See `RunRecord::failure_name`.
-    int line = 0;
-    std::string title;  ///< Title of the first seed's record.
-    std::uint64_t seeds = 0;
-    std::uint64_t first_seed = 0;
-
-    /// Returns the code, such as "LIN001", or the verdict, such as "broken", if there is no code.
-    std::string label() const { return code.empty() ? run_verdict_text(verdict) : code; }
-  };
+  using Kind = FailureGroup;
 
   /// Prepares for the seeds `first` to `last`, inclusive. If the scenario expects a violation and
   /// there are several seeds, the sweep is a search: at least one seed must produce the violation.
@@ -81,6 +68,8 @@ class SweepSummary {
   std::uint64_t passed() const;
   std::uint64_t failed() const;
   std::uint64_t skipped() const;
+  /// Returns the number of runs with only known failures, which have neither passed nor failed.
+  std::uint64_t known() const { return is_search_ ? 0 : known_; }
   /// Returns the number of stale regression runs, which no longer test anything. They do not count
   /// as failures.
   std::uint64_t stale() const { return stale_; }
@@ -98,7 +87,7 @@ class SweepSummary {
   /// Returns the outcomes of each check over all runs.
   const CheckTallies& checks() const { return totals_.tallies; }
   /// Returns the groups, ordered by their first seed.
-  const std::vector<Kind>& kinds() const { return kinds_; }
+  const std::vector<Kind>& kinds() const { return groups_.all(); }
   /// Returns the unexpected groups. A search that found nothing yields a single group that says so.
   std::vector<Kind> failures() const;
 
@@ -124,11 +113,11 @@ class SweepSummary {
     std::string text;
   };
 
-  Kind& kind_of(const RunRecord& record);
+  std::uint64_t add_to_groups(const RunRecord& record);
   bool sets_aside(RunVerdict verdict, const std::string& code) const;
   Kind little_evidence() const;
   bool is_clean() const {
-    return !is_search_ && run_ > 1 && run_ == with(RunVerdict::pass) + set_aside_ &&
+    return !is_search_ && run_ > 1 && run_ == with(RunVerdict::pass) + set_aside_ && known_ == 0 &&
            !lacks_evidence();
   }
   bool has_too_few_conclusive_runs() const;
@@ -166,7 +155,8 @@ class SweepSummary {
   std::uint64_t set_aside_ = 0;
   std::uint64_t impossible_ = 0;  // of those, combinations of `each` that cannot occur
   std::optional<std::uint64_t> first_set_aside_;
-  std::vector<Kind> kinds_;
+  FailureGroups groups_;
+  std::uint64_t known_ = 0;
   std::map<std::string, WarningGroup> warnings_;  // Keyed by warning code.
 };
 

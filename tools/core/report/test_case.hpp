@@ -27,6 +27,7 @@ struct TestCase {
   std::uint64_t seeds = 0;  ///< Number of seeds run.
   std::int64_t wall_ns = 0;
   std::vector<Failure> failures;  ///< Ordered by first failing seed.
+  std::vector<Failure> known_failures;
   CheckTallies checks;
   std::string report_text;  ///< Full report, for a monospaced font.
   std::string warnings;     ///< Empty, or lines that each end in a newline.
@@ -34,8 +35,8 @@ struct TestCase {
 
 using TestCases = std::vector<TestCase>;
 
-/// Returns JUnit XML with one test case per scenario. An `error` scenario is reported as an
-/// error, because it fails the job.
+/// Returns JUnit XML with one test case per scenario, and one more for each further failure. A
+/// known failure is a skipped test case. An `error` scenario is an error, because it fails the job.
 ///
 /// The output uses only features that all consumers accept. A test case has at most one failure,
 /// with all details in its text, because GitLab shows nothing else. All attributes are in the

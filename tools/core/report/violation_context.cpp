@@ -1,6 +1,7 @@
 #include "tools/core/report/violation_context.hpp"
 
 #include <algorithm>
+#include <array>
 #include <set>
 #include <utility>
 
@@ -34,8 +35,10 @@ std::string fault_line(const Style& style, const sim::FaultRecord& fault,
   constexpr std::size_t kNeedColumns = 12;
   const std::string text = fault_description(fault);
   if (attribution == nullptr) return hanging(time_cell(fault.began), text);
-  const std::string need = attribution->needed ? style.painted(Tint::strong, "needed")
-                                               : style.painted(Tint::dim, "not needed");
+  constexpr std::array kLabels = {"needed", "either", "not needed", "undecided"};
+  const std::string need =
+      style.painted(attribution->need <= FaultNeed::alternative ? Tint::strong : Tint::dim,
+                    kLabels[static_cast<std::size_t>(attribution->need)]);
   const std::size_t columns = terminal().columns - kNeedColumns;
   std::string out;
   std::string line = time_cell(fault.began);
@@ -145,22 +148,6 @@ std::string role_text(const RoleChange& change, const std::string& role_number) 
   return change.role + " of " + role_number + ' ' + std::to_string(change.number);
 }
 
-Window window_of(const RunResult& result, const CheckResult& check) {
-  Window window{sim::Time{}, sim::Time{} + result.simulated};
-  if (check.property)
-    return {check.property->first_violation_at, check.property->first_violation_at};
-  if (check.outage) return {check.outage->began, check.outage->ended};
-  if (!check.report || check.report->witness.empty()) return window;
-  window.begin = at(result.history.operation(check.report->witness.front()).invoked_ns);
-  // A lost element was enqueued before the fault that lost it, and no later operation shows the
-  // loss.
-  if (check.report->culprit && check.code != checkers::kQueueLostElement) {
-    const checkers::Operation& culprit = result.history.operation(*check.report->culprit);
-    window.end = at(culprit.is_pending() ? culprit.invoked_ns : culprit.completed_ns);
-  }
-  return window;
-}
-
 sim::Time instant_before_failure(const RunResult& result) {
   sim::Time end = result.failure ? result.failure->time : sim::Time{result.simulated};
   if (result.verdict == RunVerdict::violation && result.leading_check() != nullptr)
@@ -184,13 +171,11 @@ std::string faults_text(const Style& style, const RunResult& result, const Windo
   if (faults.empty()) return {};
   const auto is_needed = [&](const sim::FaultRecord* fault) {
     const FaultAttribution* attribution = attribution_of(attributions, fault->id);
-    return attribution != nullptr && attribution->needed;
+    return attribution != nullptr && attribution->need <= FaultNeed::alternative;
   };
   const auto others = std::stable_partition(faults.begin(), faults.end(), is_needed);
   const std::size_t all = faults.size();
-  const bool is_attributed = others != faults.begin();
-  // If two faults each suffice, neither is needed, although one of them caused this violation.
-  const bool is_ambiguous = !attributions.empty() && !is_attributed && all > 1;
+
   if (all > lines_max) {  // Keep the faults closest to the violation.
     const auto excess = std::min<std::ptrdiff_t>(static_cast<std::ptrdiff_t>(all - lines_max),
                                                  faults.end() - others);
@@ -200,8 +185,7 @@ std::string faults_text(const Style& style, const RunResult& result, const Windo
   std::string out =
       result.has_crashed() ? "  Faults near the failure:\n" : "  Faults near the violation:\n";
   for (std::size_t i = 0; i < shown; ++i) {
-    out += fault_line(style, *faults[i],
-                      is_ambiguous ? nullptr : attribution_of(attributions, faults[i]->id));
+    out += fault_line(style, *faults[i], attribution_of(attributions, faults[i]->id));
   }
   std::string rest;
   // Includes faults that affected no target.
@@ -209,11 +193,13 @@ std::string faults_text(const Style& style, const RunResult& result, const Windo
   if (omitted != 0) rest = "and " + grouped(omitted) + " more";
   if (later != 0) rest += (rest.empty() ? "and " : ", ") + grouped(later) + " after it";
   if (!rest.empty()) out += hanging(kTimeIndent, rest);
-  if (is_ambiguous) {
-    out += hanging(kTimeIndent,
-                   "the same kind of failure occurs if any single fault is removed: it has several "
-                   "possible causes, or needs no fault");
-  }
+  const auto explain = [&](FaultNeed need, const char* text) {
+    if (std::ranges::count(attributions, need, &FaultAttribution::need) != 0)
+      out += hanging(kTimeIndent, text);
+  };
+  explain(FaultNeed::alternative, "either: any one of these faults can be removed, but not all");
+  explain(FaultNeed::undecided,
+          "undecided: without this fault, another failure ends the run first");
   return out;
 }
 

@@ -15,17 +15,6 @@ namespace ordeal::tools {
 /// The usual names of the role that matters most in a report.
 inline constexpr std::string_view kLeadingRoles[] = {"leader", "primary", "master"};
 
-/// The interval of virtual time relevant to a violation.
-struct Window {
-  sim::Time begin;
-  sim::Time end;
-};
-
-/// Returns the window of a violation. For a checker, it extends from the first operation of the
-/// witness to the end of the impossible operation. For a property, it is the instant of the first
-/// violation, and for an outage, the duration of the outage. Otherwise it is the whole run.
-Window window_of(const RunResult& result, const CheckResult& check);
-
 /// Returns the last instant before the failure of a run, or its end if it has not failed.
 sim::Time instant_before_failure(const RunResult& result);
 

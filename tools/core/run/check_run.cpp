@@ -21,6 +21,7 @@
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/run/load_metrics.hpp"
 #include "tools/core/run/refused_cas.hpp"
+#include "tools/core/run/verdict.hpp"
 #include "tools/core/scenario/sample.hpp"
 #include "tools/core/support/numbers.hpp"
 
@@ -45,16 +46,20 @@ void certify_verdict(checkers::HistoryChecker& history_checker, const checkers::
   set_verdict(outcome, RunVerdict::broken, "", outcome.name + ": " + outcome.certificate);
 }
 
-// Returns true if the history is invalid only because of missing updates, which a later read might
-// have seen.
-bool finds_only_missing_updates(const checkers::Report& report) {
+// Returns true for an anomaly that a later read might have resolved.
+bool is_missing_update(const checkers::AnomalyReport& anomaly) {
   constexpr std::array<std::string_view, 8> kCodes = {
       checkers::kSetLostElement,       checkers::kQueueLostElement, checkers::kDiverged,
       checkers::kCounterTooLow,        checkers::kCounterNoSum,     checkers::kAllUpdatesLost,
       checkers::kOverwrittenValueWins, checkers::kKafkaUnseen};
+  return std::ranges::count(kCodes, anomaly.code) != 0;
+}
+
+// Returns true if the history is invalid only because of missing updates.
+bool finds_only_missing_updates(const checkers::Report& report) {
   if (report.verdict != checkers::Verdict::invalid) return false;
   return std::ranges::all_of(report.anomalies, [&](const checkers::AnomalyReport& anomaly) {
-    return !anomaly.is_forbidden || std::ranges::count(kCodes, anomaly.code) != 0;
+    return !anomaly.is_forbidden || is_missing_update(anomaly);
   });
 }
 
@@ -193,6 +198,46 @@ CheckResult run_checker(const Check& check, const Scenario& scenario, RunResult&
   return outcome;
 }
 
+// Returns `outcome` with `anomaly` in the place of the anomaly that the checker has chosen.
+CheckResult with_anomaly(CheckResult outcome, const checkers::AnomalyReport& anomaly) {
+  checkers::Report& report = *outcome.report;
+  if (report.code == anomaly.code) return outcome;
+  outcome.code = report.code = anomaly.code;
+  outcome.title = report.title = anomaly.title;
+  outcome.certificate.clear();
+  const std::set<checkers::OperationId> members(anomaly.operations.begin(),
+                                                anomaly.operations.end());
+  report.witness.assign(members.begin(), members.end());
+  report.witness_is_minimal = false;
+  report.culprit = members.empty() ? std::nullopt
+                                   : std::optional(report.named.empty() ? anomaly.operations.front()
+                                                                        : report.witness.back());
+  if (!report.named.empty()) report.named = anomaly.operations;
+  report.reasons = anomaly.reasons;
+  report.steps = anomaly.steps;
+  report.key.clear();
+  report.mentions.clear();
+  return outcome;
+}
+
+// Adds the result of a checker, or one for each kind of anomaly that it has found.
+void check_history(const Check& check, const Scenario& scenario, RunResult& result) {
+  CheckResult outcome = run_checker(check, scenario, result);
+  if (outcome.verdict != RunVerdict::violation) return result.checks.push_back(std::move(outcome));
+  const bool is_unfinished = relies_on_final_reads(check) &&
+                             (!result.ended_by.empty() || lacks_final_state(scenario, result));
+  std::vector<checkers::AnomalyReport> anomalies = outcome.report->anomalies;
+  std::erase_if(anomalies, [](const auto& anomaly) { return !anomaly.is_forbidden; });
+  const auto is_chosen = [&](const auto& anomaly) { return anomaly.code == outcome.code; };
+  if (std::ranges::none_of(anomalies, is_chosen)) result.checks.push_back(outcome);
+  std::stable_partition(anomalies.begin(), anomalies.end(), is_chosen);
+  std::set<std::string> codes;
+  for (const checkers::AnomalyReport& anomaly : anomalies) {
+    if ((!is_unfinished || !is_missing_update(anomaly)) && codes.insert(anomaly.code).second)
+      result.checks.push_back(with_anomaly(outcome, anomaly));
+  }
+}
+
 CheckResult check_property(const Check& check, const protocols::Property& property,
                            bool ended_early) {
   if (ended_early && property.kind == protocols::PropertyKind::eventually &&
@@ -213,7 +258,7 @@ CheckResult check_property(const Check& check, const protocols::Property& proper
     outcome.summary = "came true " + std::to_string(property.checks) + " times";
   } else if (property.is_violated()) {
     set_verdict(outcome, RunVerdict::violation, kPropertyCode,
-                property.name + ": " + property.first_violation);
+                property.name + ": " + property.first_violation().description);
   } else if (property.pending) {
     set_verdict(
         outcome, RunVerdict::inconclusive, kUndecidedCode,
@@ -224,11 +269,19 @@ CheckResult check_property(const Check& check, const protocols::Property& proper
   return outcome;
 }
 
-// Adds a result for each property that `check` selects.
+// Adds a result for each property that `check` selects, or one for each key of its violations.
 void check_properties(const Check& check, bool ended_early, RunResult& result) {
   for (const protocols::Property& property : result.protocol.properties) {
-    if (selects_property(check, property))
+    if (!selects_property(check, property)) continue;
+    if (!property.is_violated()) {
       result.checks.push_back(check_property(check, property, ended_early));
+      continue;
+    }
+    protocols::Property single = property;
+    for (const protocols::PropertyViolation& violation : property.first_violations) {
+      single.first_violations = {violation};
+      result.checks.push_back(check_property(check, single, ended_early));
+    }
   }
 }
 
@@ -251,7 +304,6 @@ void note_long_run(RunResult& result) {
              " was checked during the run and not kept; `sim export` regenerates it"});
   }
   if (!result.ended_by.empty()) {
-    result.verdict = RunVerdict::inconclusive;  // at best: a part of a run cannot pass
     result.warnings.push_back(
         {std::string(kEndedEarlyCode),
          "the run was ended early after the violation of " + result.ended_by +
@@ -270,7 +322,7 @@ void check_run(const Scenario& scenario, RunResult& result) {
   const bool ended_early = !result.ended_by.empty();
   for (const Check& check : scenario.checks) {
     if (check.is<HistoryCheck>()) {
-      result.checks.push_back(run_checker(check, scenario, result));
+      check_history(check, scenario, result);
     } else if (check.is<AllPropertiesCheck>() || check.is<PropertyCheck>()) {
       check_properties(check, ended_early, result);
     } else if (check.is<AvailabilityCheck>()) {
@@ -282,19 +334,11 @@ void check_run(const Scenario& scenario, RunResult& result) {
       result.protocol.diagnostics.push_back(cost_report(scenario, result));
     }
   }
+  mark_known_failures(scenario, result);
   require_evidence(scenario, result);
   explain_load(scenario, result);
   note_long_run(result);
-  if (result.failure) {
-    const bool spins = result.failure->kind == sim::FailureKind::spin;
-    result.verdict = spins ? RunVerdict::inconclusive : RunVerdict::broken;
-  }
-  for (const CheckResult& check : result.checks) {
-    result.verdict = std::max(result.verdict, check.verdict);
-  }
-  // If the run deviated from its script, the check results say nothing about the scripted case.
-  const bool left_script = result.failure && result.failure->kind == sim::FailureKind::script;
-  if (left_script) result.verdict = RunVerdict::broken;
+  settle_verdict(scenario, result);
 }
 
 void classify_histories(const Scenario& scenario, RunResult& result) {
@@ -304,6 +348,9 @@ void classify_histories(const Scenario& scenario, RunResult& result) {
     if (!check.report) continue;
     const bool is_requested = check.check.get_if<HistoryCheck>()->classify;
     if (check.verdict != RunVerdict::violation && !is_requested) continue;
+    const bool is_first =
+        &*std::ranges::find(result.checks, check.name, &CheckResult::name) == &check;
+    if (!is_first && &check != result.leading_check()) continue;  // another anomaly of one history
     const checkers::ModelBoundsLimits limits =
         is_requested ? checkers::kUnboundedModelLimits : checkers::ModelBoundsLimits();
     const auto evidence = with_refusals_as_evidence(scenario, check.check, result.history);

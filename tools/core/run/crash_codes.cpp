@@ -20,6 +20,11 @@ std::string without_numbers(const std::string& text) {
   return out;
 }
 
+bool has_telling_location(const sim::Failure& failure) {
+  return !failure.location.empty() && failure.kind != sim::FailureKind::stack_overflow &&
+         failure.kind != sim::FailureKind::livelock;
+}
+
 }  // namespace
 
 std::string_view crash_code(const sim::Failure& failure) {
@@ -51,20 +56,32 @@ std::string_view crash_code(const sim::Failure& failure) {
   return "";
 }
 
-std::string crash_title(const sim::Failure& failure) {
+std::string failure_title(const sim::Failure& failure) {
   using enum sim::FailureKind;
+  if (failure.kind == program || failure.kind == script) return failure.message;
+  if (failure.kind != spin && crash_code(failure).empty()) return failure.text();
   // The message of a failed require() has its own location.
-  const bool is_located = failure.kind != stack_overflow && failure.kind != livelock &&
-                          failure.kind != contract && !failure.location.empty();
+  const bool is_located = has_telling_location(failure) && failure.kind != contract;
   return failure.reason() + (is_located ? ", at " + failure.location : "");
 }
 
-std::string crash_cause(const sim::Failure& failure) {
-  sim::Failure general = failure;
-  if (failure.kind == sim::FailureKind::exception || failure.kind == sim::FailureKind::livelock) {
-    general.message = without_numbers(failure.message);
+FailureKey failure_key(const sim::Failure& failure) {
+  using enum sim::FailureKind;
+  const sim::FailureKind kind = failure.kind;
+  if (kind == spin) return {.code = kSpinCode, .cause = sim::failure_kind_text(kind)};
+  FailureKey key{failure.code.empty() ? std::string(crash_code(failure)) : failure.code};
+  if (kind == livelock || kind == event_limit || kind == stack_overflow) {
+    key.cause = sim::failure_kind_text(kind);
+  } else if (kind == exception || kind == program) {  // These quote the code under test.
+    key.cause = without_numbers(failure.message);
+  } else {
+    key.cause = failure.requirement.empty() ? failure.message : failure.requirement;
   }
-  return crash_title(general);
+  if (!has_telling_location(failure)) return key;
+  // The function depends on inlining, so it is used only if the message does not name a rule.
+  if (kind != assertion && kind != contract && kind != exception) key.subject = failure.function;
+  if (failure.location != key.subject) key.site = failure.location;
+  return key;
 }
 
 }  // namespace ordeal::tools

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "sim/core/failure.hpp"
+#include "tools/core/scenario/failure_key.hpp"
 
 namespace ordeal::tools {
 
@@ -21,11 +22,14 @@ inline constexpr std::string_view kStallCode = "CRS007";
 /// The number of events that a stall counts for in the budget of a search.
 inline constexpr std::uint64_t kStallEvents = 1'000'000;
 
-/// Returns the reason for a crash with its source location, e.g. "assertion failed: n > 0, at
-/// log.c:120". The location is left out if it is accidental, as for a stack overflow.
-std::string crash_title(const sim::Failure& failure);
+/// The code of a run that was ended because a thread of a traced program spins.
+inline constexpr const char* kSpinCode = "EVD023";
 
-/// Like crash_title(), without the numbers and node names that differ between runs with one cause.
-std::string crash_cause(const sim::Failure& failure);
+/// Returns a one-line description. That of a crash has its source location, e.g. "assertion failed:
+/// n > 0, at log.c:120", unless the location is accidental, as for a stack overflow.
+std::string failure_title(const sim::Failure& failure);
+
+/// Returns the key of any failure that aborts a run.
+FailureKey failure_key(const sim::Failure& failure);
 
 }  // namespace ordeal::tools

@@ -1,7 +1,6 @@
 #include "tools/core/run/early_end.hpp"
 
 #include <algorithm>
-#include <set>
 
 #include "tools/core/run/recovery.hpp"
 
@@ -13,23 +12,25 @@ std::vector<Violation> violated_invariants(const Scenario& scenario,
   for (const protocols::Property& property : properties) {
     if (property.kind != protocols::PropertyKind::always || !property.is_violated()) continue;
     const auto covers = [&](const Check& check) { return selects_property(check, property); };
-    if (std::ranges::any_of(scenario.checks, covers)) {
-      violations.push_back({property.name, kPropertyCode, property.first_violation_at});
-    }
+    if (std::ranges::none_of(scenario.checks, covers)) continue;
+    for (const auto& [key, description, at, event] : property.first_violations)
+      violations.push_back({{kPropertyCode, property.name, key.subject, key.cause, key.site}, at});
   }
   return violations;
 }
 
 std::optional<Violation> first_awaited(const Scenario& scenario,
                                        std::vector<Violation> violations) {
-  std::set<std::string> awaited;
-  if (!scenario.expect.violation_name.empty()) awaited.insert(scenario.expect.violation_name);
-  if (scenario.guards) awaited.insert(scenario.guards->breaks);
+  std::vector<FailurePattern> awaited;
+  if (!scenario.expect.failure.empty()) awaited.push_back(scenario.expect.failure);
+  if (scenario.guards) awaited.push_back(scenario.guards->breaks);
+  // A checker may report another anomaly for a longer history.
+  if (scenario.focus && (scenario.focus->code.empty() || scenario.focus->code == kPropertyCode))
+    awaited.push_back(*scenario.focus);
   std::ranges::stable_sort(violations, {}, &Violation::at);
   for (const Violation& violation : violations) {
-    awaited.erase(violation.check);
-    awaited.erase(violation.code);
-    if (awaited.empty()) return violation;
+    std::erase_if(awaited, [&](const auto& pattern) { return pattern.matches(violation.key); });
+    if (awaited.empty() && !is_known(scenario.known_failures, violation.key)) return violation;
   }
   return std::nullopt;
 }

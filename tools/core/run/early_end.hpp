@@ -22,8 +22,7 @@ inline constexpr const char* kPropertyCode = "PRP001";
 
 /// A safety violation that was detected while the run was in progress.
 struct Violation {
-  std::string check;  ///< the name of the property or checker
-  std::string code;
+  FailureKey key;
   sim::Time at;
 };
 
@@ -32,8 +31,8 @@ std::vector<Violation> violated_invariants(const Scenario& scenario,
                                            const std::vector<protocols::Property>& properties);
 
 /// Returns the earliest of `violations` by which the scenario has seen the violations that its
-/// `expect` and `guards` name, or the earliest of all if they name none. Returns nothing if there
-/// is no such violation yet.
+/// `expect`, `guards` and `focus` name, or the earliest of all if they name none. Known failures
+/// do not count. Returns nothing if there is no such violation yet.
 std::optional<Violation> first_awaited(const Scenario& scenario, std::vector<Violation> violations);
 
 }  // namespace ordeal::tools

@@ -86,14 +86,14 @@ std::string fixes(NodeError error_kind, const std::vector<std::string>& command)
 
 }  // namespace
 
-std::string node_error_text(NodeError error_kind, const std::string& title,
-                            const std::vector<std::string>& details,
-                            const std::vector<std::string>& command) {
-  std::string text =
-      std::ranges::find(kNodeErrorCodes, error_kind, &NodeErrorCode::error_kind)->code +
-      (": " + title);
+sim::FailureMessage node_error_text(NodeError error_kind, const std::string& title,
+                                    const std::vector<std::string>& details,
+                                    const std::vector<std::string>& command) {
+  std::string text;
   for (const std::string& line : details) text += "\n  " + line;
-  return text + fixes(error_kind, command);
+  text += fixes(error_kind, command);
+  return {std::ranges::find(kNodeErrorCodes, error_kind, &NodeErrorCode::error_kind)->code, title,
+          text.erase(0, 1)};
 }
 
 }  // namespace ordeal::tools

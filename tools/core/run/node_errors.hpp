@@ -6,6 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/core/failure.hpp"
+
 namespace ordeal::tools {
 
 enum class NodeError {
@@ -24,10 +26,10 @@ enum class NodeError {
   no_tests,        ///< a test command succeeded without running any test
 };
 
-/// Formats a diagnostic: the code and `title` ("NODE002: n1 wrote ..."), the indented `details`
-/// lines, and a fix for the language inferred from `command`.
-std::string node_error_text(NodeError error_kind, const std::string& title,
-                            const std::vector<std::string>& details,
-                            const std::vector<std::string>& command);
+/// Returns the error's code, `title`, and the indented `details` with a fix for the language
+/// inferred from `command`.
+sim::FailureMessage node_error_text(NodeError error_kind, const std::string& title,
+                                    const std::vector<std::string>& details,
+                                    const std::vector<std::string>& command);
 
 }  // namespace ordeal::tools

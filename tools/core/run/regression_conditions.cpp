@@ -43,14 +43,6 @@ std::string describe_unmet_fault(const FailureCondition& condition, const RunRes
 
 }  // namespace
 
-bool shows_failure(const RunResult& result, const std::string& failure_name) {
-  if (failure_name == kBrokenRun) return result.verdict == RunVerdict::broken;
-  return std::ranges::any_of(result.checks, [&](const CheckResult& check) {
-    return check.verdict == RunVerdict::violation &&
-           (check.code == failure_name || check.name == failure_name);
-  });
-}
-
 std::string describe_unmet(const FailureCondition& condition, const RunResult& result) {
   switch (condition.kind) {
     case FailureCondition::Kind::fault:
@@ -73,9 +65,10 @@ std::string describe_unmet(const FailureCondition& condition, const RunResult& r
 }
 
 std::string describe_unmet_conditions(const Scenario& scenario, const RunResult& result) {
-  if (result.failure) return result.failure->message;
+  if (result.failure) return result.failure->full_message();
   for (const CheckResult& check : result.checks) {
-    if (check.name != scenario.guards->breaks) continue;
+    if (check.name != scenario.guards->breaks.name && check.name != scenario.guards->breaks.check)
+      continue;
     if (check.evidence == 0 && !check.check.is<AllPropertiesCheck>()) {
       return check.name + " was never evaluated (set time.recover if the faults now block it" +
              (check.property ? ", or replace the check by `invariants` if the fix removed the "
@@ -86,7 +79,8 @@ std::string describe_unmet_conditions(const Scenario& scenario, const RunResult&
   }
   const auto has_evidence = [](const CheckResult& check) { return check.evidence > 0; };
   // This also covers a `breaks` that is an error code, which does not identify a check.
-  if (std::ranges::none_of(result.checks, has_evidence) && scenario.guards->breaks != kBrokenRun)
+  if (std::ranges::none_of(result.checks, has_evidence) &&
+      scenario.guards->breaks.name != kBrokenRun)
     return "no check was evaluated";
   for (const FailureCondition& condition : scenario.guards->reached) {
     if (std::string failure_name = describe_unmet(condition, result); !failure_name.empty())

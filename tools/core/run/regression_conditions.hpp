@@ -9,10 +9,6 @@
 
 namespace ordeal::tools {
 
-/// Returns true if the run shows the failure `failure_name`, which is a check name, a property
-/// name, a violation code or `kBrokenRun`.
-bool shows_failure(const RunResult& result, const std::string& failure_name);
-
 /// Returns an empty string if the condition `condition` held in the run, or else a description of
 /// the mismatch.
 std::string describe_unmet(const FailureCondition& condition, const RunResult& result);

@@ -175,11 +175,10 @@ class OngoingRun::Run {
     had_time_to_converge_ = properties_->had_time_to_converge();
   }
 
-  bool is_violated(std::string_view name) const {
-    return properties_ && std::ranges::any_of(properties_->all(), [name](const auto& property) {
-             return property.name == name && property.kind == protocols::PropertyKind::always &&
-                    property.is_violated();
-           });
+  bool is_violated(const FailurePattern& pattern) const {
+    const auto matches = [&](const Violation& violation) { return pattern.matches(violation.key); };
+    return properties_ &&
+           std::ranges::any_of(violated_invariants(scenario_, properties_->all()), matches);
   }
 
   void freeze() {
@@ -295,7 +294,7 @@ class OngoingRun::Run {
       if (!trunk_->run_until(checkpoint_)) return false;
       const std::optional<Violation> violation = final_violation();
       if (violation && violation->at + kGracePeriod <= checkpoint_) {
-        ended_by_ = violation->check;
+        ended_by_ = violation->key.check;
         return false;
       }
       checkpoint_ = (violation ? violation->at : checkpoint_) + kGracePeriod;
@@ -384,8 +383,8 @@ bool OngoingRun::advance_to_branch_point() { return run_->advance_to_branch_poin
 bool OngoingRun::branch() { return run_->branch(); }
 void OngoingRun::change_seed(std::uint64_t seed) { run_->change_seed(seed); }
 
-bool OngoingRun::is_violated(std::string_view property) const {
-  return run_->is_violated(property);
+bool OngoingRun::is_violated(const FailurePattern& pattern) const {
+  return run_->is_violated(pattern);
 }
 
 sim::World& OngoingRun::world() { return run_->world(); }

@@ -86,7 +86,21 @@ struct RunOptions {
   std::function<void(sim::World*)> on_world;
 };
 
-/// One entry of the scenario's `check:` list and its result.
+/// A violation, or the error that broke a run.
+struct RunFailure {
+  FailureKey key;
+  RunVerdict verdict = RunVerdict::violation;  ///< The verdict of a run with only this failure.
+  std::string description;
+  std::int64_t at_ns = 0;  ///< The simulated time at which it was complete.
+  int line = 0;            ///< The line of the check in the scenario file; 0 if none.
+  bool is_known = false;   ///< See Scenario::known_failures.
+  /// The kinds of fault that the failure needs; see FailureClassifier. Empty if not determined.
+  std::optional<std::vector<std::string>> needs = {};
+  sim::Overrides without_other_faults = {};  ///< Disables the other kinds; may be empty.
+};
+
+/// One entry of the scenario's `check:` list and its result. A check that is violated in several
+/// ways has a result for each.
 struct CheckResult {
   Check check;
   RunVerdict verdict = RunVerdict::pass;
@@ -107,7 +121,11 @@ struct CheckResult {
   /// True if this is no check of the scenario, but a reason why the run as a whole is inconclusive.
   bool is_about_run = false;
 
+  /// True if this is a violation that the scenario lists as known. The verdict is then `pass`.
+  bool is_known = false;
+
   Evaluation evaluation() const;
+  FailureKey key() const;
 };
 
 /// A node's change of role, for the report section "what the nodes were doing".
@@ -207,6 +225,8 @@ struct RunResult {
   RegressionStatus regression_status = RegressionStatus::none;  ///< set when replaying a regression
   std::vector<CheckResult> checks;
   std::optional<sim::Failure> failure;  ///< set if the run is broken
+  bool is_failure_known = false;  ///< `failure` is a known one, and does not affect the verdict
+  FailurePattern focus;           ///< the scenario's `focus`, or else `guards.breaks`; may be empty
   std::vector<protocols::Warning> warnings;
   protocols::Determinism determinism = protocols::Determinism::full;
   sim::Duration simulated{};
@@ -225,12 +245,26 @@ struct RunResult {
   ProtocolResult protocol;
   ChoiceResult choices;
 
-  /// Returns the check that determines the verdict: the first violated check, else the first broken
-  /// one, else the first inconclusive one. Returns null if all checks passed.
+  /// Returns all failures, including known ones: those of `checks` in order, and then `failure`.
+  std::vector<RunFailure> failures() const;
+  /// Returns true if failures() has such a failure.
+  bool has(const FailureKey& key) const;
+  bool has(const FailurePattern& pattern) const;
+  /// Returns the check that determines the verdict: the first violated check in `focus`, else the
+  /// first violated, broken or inconclusive one, in this order. Returns null if all checks passed.
   const CheckResult* leading_check() const;
   /// Returns true if the verdict is due to a crash of the code under test; see crash_codes.hpp.
   bool has_crashed() const;
 };
+
+/// The time span of a violation, from its first operation to the impossible one.
+struct Window {
+  sim::Time begin;
+  sim::Time end;
+};
+
+/// Returns the time span of the violation of `check`, or the whole run if it has none.
+Window window_of(const RunResult& result, const CheckResult& check);
 
 class WorkloadDriver;
 
@@ -263,8 +297,8 @@ class OngoingRun {
   /// Derives all later decisions from `seed`: delays, event order, client requests, and random
   /// faults that have not begun yet. Values fixed by the scenario or an override are unchanged.
   void change_seed(std::uint64_t seed);
-  /// Returns true if the named `always` property has been violated. Such a violation is permanent.
-  bool is_violated(std::string_view property) const;
+  /// Returns true if an `always` property has such a violation, which is permanent.
+  bool is_violated(const FailurePattern& pattern) const;
   sim::World& world();
   const protocols::Cluster& cluster() const;
   /// Returns the faults that have begun.

@@ -33,9 +33,8 @@ std::vector<RunRecord::OperationSummary> witness_of(const checkers::History& his
 RunRecord::CheckSummary line_of(const CheckResult& check, const checkers::History& history) {
   RunRecord::CheckSummary line;
   line.name = check.name;
-  const bool is_unused = check.verdict == RunVerdict::pass && check.evidence == 0;
-  line.verdict = is_unused ? evaluation_text(check.evaluation()) : run_verdict_text(check.verdict);
-  if (!check.is_about_run) line.evaluation = evaluation_text(check.evaluation());
+  line.verdict = check.verdict;
+  if (!check.is_about_run) line.evaluation = check.evaluation();
   line.evidence = check.evidence;
   line.code = check.code;
   line.title = check.title;
@@ -48,33 +47,14 @@ RunRecord::CheckSummary line_of(const CheckResult& check, const checkers::Histor
   return line;
 }
 
-// Copies `failure` into `record`. For an external program, the first line of the message holds both
-// code and title: "NODE002: n1 wrote ...".
+// Makes `failure` the leading failure of `record`.
 void add_failure(const sim::Failure& failure, RunRecord& record) {
+  record.key = failure_key(failure);
+  record.title = failure_title(failure);
   record.line = 0;
-  if (const std::string_view code = crash_code(failure); !code.empty()) {
-    record.code = code;
-    record.title = crash_title(failure);
-    record.failure_name = crash_cause(failure);
-    record.crash = {failure.node,  failure.event,  nanoseconds(failure.time), failure.location,
-                    failure.stack, failure.output, failure.crash_slice != 0};
-    return;
-  }
-  const std::string first_line = failure.message.substr(0, failure.message.find('\n'));
-  const bool has_code = failure.kind == sim::FailureKind::program;
-  const bool is_step = failure.kind == sim::FailureKind::script;  // further lines vary by seed
-  record.code = has_code ? first_line.substr(0, first_line.find(':')) : "";
-  record.title = is_step ? first_line : failure.text();
-  if (has_code) record.title = first_line.substr(record.code.size() + 2);
-  record.failure_name = has_code || is_step ? record.title : failure.reason();
-}
-
-// Only a spinning thread makes a failed run inconclusive instead of broken.
-void add_spin(const sim::Failure& failure, RunRecord& record) {
-  record.code = "EVD023";
-  record.title = failure.reason();
-  record.failure_name = sim::failure_kind_text(failure.kind);
-  record.line = 0;
+  if (crash_code(failure).empty()) return;
+  record.crash = {failure.node,  failure.event,  nanoseconds(failure.time), failure.location,
+                  failure.stack, failure.output, failure.crash_slice != 0};
 }
 
 // Records which of the properties that a sweep requires were reached.
@@ -94,15 +74,15 @@ RunRecord record_of(const Scenario& scenario, const RunResult& result) {
   record.verdict = result.verdict;
   record.expected = meets_expectation(scenario.expect, result);
   record.regression_status = result.regression_status;
-  if (const CheckResult* leading = result.leading_check()) {
-    record.code = leading->code;
+  record.failures = result.failures();
+  const CheckResult* leading = result.leading_check();
+  if (leading != nullptr && result.verdict != RunVerdict::pass) {
+    record.key = leading->key();
     record.title = leading->title;
-    record.failure_name = leading->name;
     record.line = leading->check.location.line;
   }
-  if (result.failure && result.verdict == RunVerdict::broken) add_failure(*result.failure, record);
-  if (result.failure && result.verdict == RunVerdict::inconclusive)
-    add_spin(*result.failure, record);
+  if (result.failure && !result.is_failure_known && result.verdict != RunVerdict::violation)
+    add_failure(*result.failure, record);
   record.determinism = result.determinism;
   record.digest = result.trace.digest;
   record.events = result.trace.event_count;
@@ -136,8 +116,8 @@ void add_model_bounds(const RunResult& result, RunRecord& record) {
   }
 }
 
-RunRecord record_of_crash(const Scenario& scenario, std::uint64_t seed,
-                          const std::string& failure_name, const std::string& title) {
+RunRecord record_of_crash(const Scenario& scenario, std::uint64_t seed, const std::string& cause,
+                          const std::string& title, std::string_view code) {
   RunRecord record;
   record.scenario = scenario.name;
   record.seed = seed;
@@ -145,8 +125,26 @@ RunRecord record_of_crash(const Scenario& scenario, std::uint64_t seed,
   record.expected = false;
   record.died = true;
   record.title = title;
-  record.failure_name = failure_name;
+  record.key = {.code = std::string(code), .cause = cause};
+  record.failures = {{record.key, record.verdict, title}};
   return record;
+}
+
+bool RunRecord::has(const FailureKey& wanted) const {
+  return std::ranges::count(failures, wanted, &RunFailure::key) != 0;
+}
+
+bool RunRecord::has(const FailurePattern& pattern) const {
+  return std::ranges::any_of(failures, [&](const auto& each) { return pattern.matches(each.key); });
+}
+
+std::optional<FailurePattern> focus_for(const RunRecord& record, const FailureKey& key) {
+  const auto leading = std::ranges::find(record.failures, false, &RunFailure::is_known);
+  if (leading != record.failures.end() && leading->key == key) return std::nullopt;
+  const FailurePattern pattern = FailurePattern::of(key);
+  const auto matches = [&](const RunFailure& each) { return pattern.matches(each.key); };
+  return std::ranges::count_if(record.failures, matches) > 1 ? FailurePattern::exactly(key)
+                                                             : pattern;
 }
 
 bool is_shrinkable(const RunRecord& record) {
@@ -163,9 +161,9 @@ void merge_coverage(const Coverage& coverage, Coverage& total) {
 CheckTallies tallies_of(const std::vector<RunRecord::CheckSummary>& checks) {
   CheckTallies tallies;
   for (const RunRecord::CheckSummary& check : checks) {
-    if (check.evaluation.empty()) continue;
+    if (!check.evaluation) continue;
     CheckTally& tally = tallies[check.name];
-    const auto is = [&](Evaluation wanted) { return check.evaluation == evaluation_text(wanted); };
+    const auto is = [&](Evaluation wanted) { return check.evaluation == wanted; };
     tally.held |= is(Evaluation::held);
     tally.violated |= is(Evaluation::violated);
     tally.not_evaluated |= is(Evaluation::not_evaluated);

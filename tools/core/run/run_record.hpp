@@ -68,7 +68,7 @@ struct RunRecord {
   /// The result of one checker or property.
   struct CheckSummary {
     std::string name;
-    std::string verdict;  ///< A RunVerdict, or "not evaluated" if it does not affect the run's.
+    RunVerdict verdict = RunVerdict::pass;
     std::string code;
     std::string title;
     std::string summary;
@@ -79,8 +79,8 @@ struct RunRecord {
     /// run that was examined in detail, and only if the check failed or requested them
     /// (`classify`).
     std::vector<std::string> models_violated, models_satisfied, models_undecided;
-    std::string evaluation = {};  ///< See evaluation_text(); empty unless it is a scenario's check.
-    std::uint64_t evidence = 0;   ///< See CheckResult::evidence.
+    std::optional<Evaluation> evaluation = {};  ///< Empty unless it is a scenario's check.
+    std::uint64_t evidence = 0;                 ///< See CheckResult::evidence.
   };
   /// One injected fault. Times are in virtual nanoseconds.
   struct FaultSummary {
@@ -89,9 +89,10 @@ struct RunRecord {
     std::string text;
     std::int64_t began_ns = 0;
     std::int64_t ended_ns = -1;  ///< -1 if the fault never ended.
-    /// Whether the violation requires this fault. Empty if no run without it was tried.
+    /// Whether the failure requires this fault. Empty if that was not decided.
     std::optional<bool> needed = {};
-    bool has_acted = true;  ///< See `sim::FaultRecord`.
+    bool has_acted = true;        ///< See `sim::FaultRecord`.
+    bool is_alternative = false;  ///< See FaultNeed::alternative.
   };
 
   /// The details of a crash of the code under test; see sim::Failure.
@@ -113,13 +114,13 @@ struct RunRecord {
   RegressionStatus regression_status = RegressionStatus::none;
   /// Only a title is available, because the run killed its process or cannot be repeated alone.
   bool died = false;
-  std::string code;  ///< Code of the violation, or of the error that prevented a verdict.
+  /// The failure that the report leads with. For an inconclusive run, the code and the check that
+  /// prevented a verdict.
+  FailureKey key;
   std::string title;
-  /// The name of the leading check or property or, for a broken run, the failure message without
-  /// its location. A sweep groups its seeds by this field.
-  std::string failure_name;
-  int line = 0;                ///< Line of that check in the scenario file; 0 if none.
-  std::optional<Crash> crash;  ///< Set if `code` is a crash code.
+  std::vector<RunFailure> failures;  ///< See RunResult::failures().
+  int line = 0;                      ///< Line of the leading check in the scenario file; 0 if none.
+  std::optional<Crash> crash;        ///< Set if `key` has a crash code.
   protocols::Determinism determinism = protocols::Determinism::full;
   std::uint64_t digest = 0;
   std::uint64_t events = 0;
@@ -138,6 +139,14 @@ struct RunRecord {
   std::vector<protocols::Warning> warnings;
   std::vector<std::string> unused_overrides;
   std::vector<sim::BadOverride> bad_overrides;
+
+  /// Returns true if `failures` has such a failure.
+  bool has(const FailureKey& wanted) const;
+  bool has(const FailurePattern& pattern) const;
+  /// Returns true if the run is accepted because all of its failures are known ones.
+  bool is_known_failure() const {
+    return verdict == RunVerdict::pass && expected && !failures.empty();
+  }
 };
 
 /// Returns the tallies of the one run that has these `checks`.
@@ -148,8 +157,12 @@ RunRecord record_of(const Scenario& scenario, const RunResult& result);
 
 /// Returns the record of a run that killed its process, for example by a signal or a spinning
 /// fiber. The verdict is `broken`.
-RunRecord record_of_crash(const Scenario& scenario, std::uint64_t seed,
-                          const std::string& failure_name, const std::string& title);
+RunRecord record_of_crash(const Scenario& scenario, std::uint64_t seed, const std::string& cause,
+                          const std::string& title, std::string_view code = {});
+
+/// Returns the Scenario::focus with which the run of `record` leads with the failure `key`, or
+/// nothing if it does so without one. The pattern has a site only if the run requires that.
+std::optional<FailurePattern> focus_for(const RunRecord& record, const FailureKey& key);
 
 /// Returns true if the run ended in a violation or a crash, which shrinking can preserve.
 bool is_shrinkable(const RunRecord& record);
@@ -161,11 +174,13 @@ void add_coverage(const RunRecord& record, RunRecord& total);
 /// Copies the model lists computed by `classify_histories()` from `result` into `record`.
 void add_model_bounds(const RunResult& result, RunRecord& record);
 
-/// Returns "CODE: text", the form of a warning in JSON and in the summary of a sweep.
+/// Returns "CODE: text", the form of a warning in the summary of a sweep.
 std::string warning_text(const protocols::Warning& warning);
 
 /// Returns the record as `--json` prints it.
 Json to_json(const RunRecord& record);
+/// Returns an object with the parts of `key` that are not empty.
+Json to_json(const FailureKey& key);
 /// Parses the output of `to_json()`. Throws nlohmann::json exceptions on malformed input.
 RunRecord record_from_json(const Json& json);
 

@@ -17,6 +17,7 @@ class JsonMembers {
   JsonMembers(Json& json, bool is_reading) : json_(json), is_reading_(is_reading) {}
 
   bool is_reading() const { return is_reading_; }
+  bool has(const char* name) const { return json_.contains(name); }
 
   void required(const char* name, auto& field) { member(name).transfer(field); }
 
@@ -67,15 +68,6 @@ class JsonMembers {
     for (auto& [name, item] : items) required(name.c_str(), item);
   }
 
-  // The inverse of warning_text() relies on the fact that a code has no spaces.
-  void transfer(protocols::Warning& warning) {
-    if (!is_reading_) return void(json_ = warning_text(warning));
-    const std::string text = json_;
-    const std::size_t colon = text.find(": ");
-    const bool has_code = colon != std::string::npos && text.find(' ') > colon;
-    warning = {text.substr(0, has_code ? colon : 0), text.substr(has_code ? colon + 2 : 0)};
-  }
-
  private:
   template <class Key>
   JsonMembers member(Key key) {
@@ -85,6 +77,29 @@ class JsonMembers {
   Json& json_;
   const bool is_reading_;
 };
+
+void list_members(JsonMembers& json, protocols::Warning& warning) {
+  json.required("code", warning.code);
+  json.required("text", warning.text);
+}
+
+void list_members(JsonMembers& json, FailureKey& key) {
+  json.unless_empty("code", key.code);
+  json.unless_empty("check", key.check);
+  json.unless_empty("subject", key.subject);
+  json.unless_empty("cause", key.cause);
+  json.unless_empty("site", key.site);
+}
+
+void list_members(JsonMembers& json, RunFailure& failure) {
+  json.required("key", failure.key);
+  json.enumerator("verdict", failure.verdict, run_verdict_text, RunVerdict::violation);
+  json.required("title", failure.description);
+  json.required("at_ns", failure.at_ns);
+  json.optional("line", failure.line, failure.line != 0);
+  json.optional("known", failure.is_known, failure.is_known);
+  json.optional("needs", failure.needs, failure.needs.has_value());
+}
 
 void list_members(JsonMembers& json, RunRecord::OperationSummary& operation) {
   json.required("client", operation.client);
@@ -97,9 +112,18 @@ void list_members(JsonMembers& json, RunRecord::OperationSummary& operation) {
 
 void list_members(JsonMembers& json, RunRecord::CheckSummary& check) {
   json.required("name", check.name);
-  json.required("verdict", check.verdict);
-  json.unless_empty("outcome", check.evaluation);
-  json.optional("evidence", check.evidence, !check.evaluation.empty());
+  Evaluation evaluation = check.evaluation.value_or(Evaluation::held);
+  // A check that does not affect the verdict of the run has not necessarily held.
+  const auto verdict_text = [&](RunVerdict verdict) {
+    if (verdict != RunVerdict::pass || evaluation == Evaluation::held)
+      return run_verdict_text(verdict);
+    return evaluation == Evaluation::violated ? "known" : evaluation_text(evaluation);
+  };
+  json.enumerator("verdict", check.verdict, verdict_text, RunVerdict::violation);
+  json.enumerator("outcome", evaluation, evaluation_text, Evaluation::not_evaluated,
+                  check.evaluation.has_value());
+  if (json.is_reading() && json.has("outcome")) check.evaluation = evaluation;
+  json.optional("evidence", check.evidence, check.evaluation.has_value());
   json.unless_empty("code", check.code);
   json.unless_empty("title", check.title);
   json.unless_empty("summary", check.summary);
@@ -128,6 +152,7 @@ void list_members(JsonMembers& json, RunRecord::FaultSummary& fault) {
   json.required("began_ns", fault.began_ns);
   json.optional("ended_ns", fault.ended_ns, fault.ended_ns >= 0);
   json.optional("needed", fault.needed, fault.needed.has_value());
+  json.optional("alternative", fault.is_alternative, fault.is_alternative);
   json.optional("took_effect", fault.has_acted, !fault.has_acted);
 }
 
@@ -175,9 +200,12 @@ void list_verdict_members(JsonMembers& json, RunRecord& record) {
   json.enumerator("regression", record.regression_status, regression_status_text,
                   RegressionStatus::stale, record.regression_status != RegressionStatus::none);
   json.optional("died", record.died, record.died);
-  json.unless_empty("code", record.code);
+  json.unless_empty("code", record.key.code);
   json.unless_empty("title", record.title);
-  json.unless_empty("violated", record.failure_name);
+  std::string violated = record.key.check.empty() ? record.key.cause : record.key.check;
+  json.unless_empty("violated", violated);
+  json.optional("key", record.key, record.key != FailureKey());
+  json.unless_empty("failures", record.failures);
   json.optional("line", record.line, record.line != 0);
   json.optional("crash", record.crash, record.crash.has_value());
   json.enumerator("determinism", record.determinism, determinism_text,
@@ -229,6 +257,7 @@ std::string warning_text(const protocols::Warning& warning) {
 
 Json tallies_json(const CheckTallies& tallies) { return members_json(tallies); }
 Json fault_effects_json(const std::vector<FaultEffect>& effects) { return members_json(effects); }
+Json to_json(const FailureKey& key) { return members_json(key); }
 Json to_json(const RunRecord& record) { return members_json(record); }
 
 RunRecord record_from_json(const Json& json) {

@@ -200,10 +200,12 @@ void Script::break_run(const Step& step, const std::string& problem, const std::
   const auto number = &step - scenario_.steps.data() + 1;
   // The problem of a client's step names the operation in plain words.
   const std::string source = is_client_step(step) ? "" : ", " + step_text(step);
-  world_.kernel().fail(sim::FailureKind::script,
-                       step.location.text() + ": step " + std::to_string(number) + source + ": " +
-                           problem + '\n' + details + (details.empty() ? "" : " ") +
-                           cluster_state_text(world_, cluster_.all_nodes()));
+  world_.kernel().fail(
+      sim::FailureKind::script,
+      sim::FailureMessage{
+          "", step.location.text() + ": step " + std::to_string(number) + source + ": " + problem,
+          details + (details.empty() ? "" : " ") +
+              cluster_state_text(world_, cluster_.all_nodes())});
 }
 
 // Operations

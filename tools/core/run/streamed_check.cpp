@@ -50,7 +50,7 @@ std::optional<Violation> StreamedCheck::catch_up() {
   stream_.check_now();
   const std::optional<checkers::StreamViolation>& found = stream_.violation();
   if (!found) return std::nullopt;
-  Violation violation{check_.name, found->report.code, {}};
+  Violation violation{{found->report.code, check_.name}, {}};
   for (const checkers::Operation& operation : found->history.operations()) {
     if (operation.is_pending()) continue;
     violation.at = std::max(violation.at, sim::Time{sim::Duration{operation.completed_ns}});

@@ -263,16 +263,19 @@ void read_checks(const Input& in) {
   }
 }
 
-std::optional<std::string> read_expected_violation(ParseContext& context, const Value& value) {
-  const auto name = read_violation(context, value, {});
-  context.scenario.expect.violation = name.has_value();
-  return name;
+void expect_violation(const Input& in) {
+  Expectation& expect = in.context.scenario.expect;
+  expect.violation = true;
+  if (expect.failure.name != kBrokenRun) return;
+  in.error(codes::kNoSuchViolation, "a broken run is not a violation",
+           "list it under known_failures");
 }
 
 KeySet expect_keys(Expectation& expect) {
-  return {key("violation", as::check_name(expect.violation_name, read_expected_violation),
-              "a code such as LIN001, a checker or a property")
-              .required("expect: {violation: LIN001}")};
+  return {key("violation", failure_pattern_codec(expect.failure),
+              "a code such as LIN001, a checker, a property, or a pattern over a failure's key")
+              .required("expect: {violation: LIN001}")
+              .then(expect_violation)};
 }
 
 Strings verdict_names() { return {"pass", "violation", "inconclusive"}; }
@@ -284,7 +287,7 @@ void read_expected_verdict(const Input& in) {
                     "write {violation: " + text.substr(text.find_last_of(' ') + 1) + "}");
   }
   const auto verdict = read_choice(in.document, in.value, in.subject, verdict_names());
-  in.context.scenario.expect = {verdict == "violation", verdict == "inconclusive", ""};
+  in.context.scenario.expect = {verdict == "violation", verdict == "inconclusive", {}};
 }
 
 }  // namespace
@@ -348,7 +351,7 @@ Codec expect_codec(Expectation& expect) {
   codec.print = [&expect]() -> std::string {
     if (expect.inconclusive || !expect.violation)
       return expect.inconclusive ? "inconclusive" : "pass";
-    return expect.violation_name.empty() ? "violation" : expect_keys(expect).flow();
+    return expect.failure.empty() ? "violation" : expect_keys(expect).flow();
   };
   return codec;
 }

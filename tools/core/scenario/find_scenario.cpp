@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <system_error>
 
+#include "tools/core/scenario/failure_key.hpp"
 #include "tools/core/support/suggest.hpp"
 
 namespace ordeal::tools {
@@ -47,6 +48,7 @@ std::vector<fs::path> list_scenario_files(const fs::path& folder) {
   std::vector<fs::path> files;
   std::error_code ignored;
   for (const fs::directory_entry& entry : fs::recursive_directory_iterator(folder, ignored)) {
+    if (entry.path().filename() == kKnownFailuresFile) continue;
     if (entry.path().extension() == kEnding) files.push_back(entry.path());
   }
   std::sort(files.begin(), files.end());

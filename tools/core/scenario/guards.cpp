@@ -79,13 +79,9 @@ void read_binaries(const Input& in) {
   }
 }
 
-std::optional<std::string> read_broken_check(ParseContext& context, const Value& value) {
-  return read_violation(context, value, {std::string(kBrokenRun)});
-}
-
 KeySet guard_keys(RegressionGuard& guards) {
-  return {key("breaks", as::check_name(guards.breaks, read_broken_check),
-              "the violated check: a code, a checker or a property")
+  return {key("breaks", failure_pattern_codec(guards.breaks),
+              "the failure: a code, a checker, a property, or a pattern over its key")
               .required("guards: {breaks: linearizable}"),
           key("reached", as::maps(guards.reached, condition_keys, read_reached),
               "the conditions which show that a run exercised the path to the failure"),

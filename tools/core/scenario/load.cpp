@@ -74,6 +74,7 @@ void read_sections(ParseContext& context, const Fields& fields) {
   backend.finish_checks(context, fields);
   if (scenario.each_fault) scenario.seeds = {1, scenario.each_fault->combinations()};
   fields.read(context);
+  read_shared_known_failures(context);
 }
 
 LoadedScenario finished(const Document& document, std::optional<Scenario> scenario) {

@@ -295,5 +295,9 @@ std::optional<std::string> read_property(ParseContext& context, const Value& val
 // guards.cpp
 /// REQUIRES: it is parsed after `faults`, `steps` and `expect`.
 Codec guards_codec(RegressionGuard& guards);
+Codec failure_pattern_codec(FailurePattern& pattern);
+Codec known_failures_codec(Scenario& scenario);
+/// Adds the entries of the kKnownFailuresFile beside the scenario, if there is one.
+void read_shared_known_failures(ParseContext& context);
 
 }  // namespace ordeal::tools

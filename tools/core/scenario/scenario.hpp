@@ -21,6 +21,7 @@
 #include "sim/net/network.hpp"
 #include "sim/process/thread_events.hpp"
 #include "tools/core/scenario/check.hpp"
+#include "tools/core/scenario/failure_key.hpp"
 #include "tools/core/scenario/node_backend.hpp"
 #include "tools/core/scenario/step.hpp"
 #include "tools/core/workload/workload_spec.hpp"
@@ -37,8 +38,7 @@ struct Clients {
 struct Expectation {
   bool violation = false;
   bool inconclusive = false;
-  std::string
-      violation_name;  ///< a code (LIN001), check name or property name; empty for any violation
+  FailurePattern failure;  ///< empty for any violation
 };
 
 /// A condition that held in every failing run and is a precondition of the failure, not a
@@ -58,14 +58,11 @@ struct FailureCondition {
 /// The failure that a regression guards against, and its trigger conditions. See
 /// tools/core/run/regression_conditions.hpp.
 struct RegressionGuard {
-  std::string breaks;  ///< a check name, property name, violation code or kBrokenRun
+  FailurePattern breaks;
   std::vector<FailureCondition> reached;
   std::uint64_t runs = 1;  ///< passing runs that must meet all conditions to count as fixed
   BinaryHashes binaries;   ///< NodeBackend::binary_hashes() when the failure was kept
 };
-
-/// The value of `RegressionGuard::breaks` for a run that could not continue.
-inline constexpr std::string_view kBrokenRun = "broken";
 
 /// An inclusive range of seeds.
 struct SeedRange {
@@ -169,6 +166,9 @@ struct Scenario {
   std::vector<Step> steps;
   std::vector<Check> checks;
   Expectation expect;
+  std::vector<KnownFailure> known_failures;
+  /// The failure that a run's report and record lead with, even if it is a known one.
+  std::optional<FailurePattern> focus;
   std::optional<RegressionGuard> guards;  ///< set for regressions
   SeedRange seeds;
   BranchOptions branch;

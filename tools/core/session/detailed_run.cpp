@@ -51,7 +51,7 @@ void add_replay_warnings(const Scenario& scenario, const RegressionResult& repla
       "processor, kernel or libraries may differ. A search of " +
       counted(replay.runs - 1, "similar run");
   if (is_unchanged && replay.is_variation) {
-    const bool is_same = shows_failure(result, scenario.guards->breaks);
+    const bool is_same = result.has(scenario.guards->breaks);
     result.warnings.push_back(
         {"EVD030", no_replay + (is_same ? " found the same failure" : " found another failure")});
   } else if (is_unchanged && result.regression_status == RegressionStatus::stale) {
@@ -177,7 +177,7 @@ void DetailedRun::confirm_failure() {
   const bool has_failed = record().verdict > RunVerdict::inconclusive;
   const bool depends_on_machine =
       validated_.scenario.determinism() == protocols::Determinism::same_machine;
-  if (!depends_on_machine || !has_failed || record().code == kNondeterministicCode) return;
+  if (!depends_on_machine || !has_failed || record().key.code == kNondeterministicCode) return;
   if (trace_again(false) == run_.result.trace.digest || Watchdog::interrupted()) return;
   mark_nondeterministic(validated_, requested_, run_, stacks_);
 }
@@ -222,12 +222,8 @@ std::vector<FaultAttribution> DetailedRun::attributions() {
   const bool has_few = result.faults.size() <= attributed_faults_max(validated_.scenario);
   const bool is_wanted = is_shrinkable(record()) && has_time && has_few;
   if (!is_wanted || is_nondeterministic()) return {};
-  RunOptions options;
-  options.seed = result.seed;
-  options.overrides = requested_.overrides;
-  options.stacks = &stacks_;
-  std::vector<FaultAttribution> attributions =
-      blame_faults(validated_.scenario, *validated_.spec, result, options);
+  std::vector<FaultAttribution> attributions = blame_faults(
+      {validated_.scenario, *validated_.spec, record(), requested_.overrides}, record());
   if (Watchdog::interrupted()) attributions.clear();  // some of the reruns were interrupted
   return attributions;
 }
@@ -295,7 +291,7 @@ void DetailedRun::print_outcome(bool is_shown) {
     analysis_->reduce_losses();
   const std::vector<FaultAttribution> needed =
       is_shown && counterexample_.empty() ? attributions() : std::vector<FaultAttribution>();
-  for (std::size_t i = 0; i < needed.size(); ++i) run_.record.faults[i].needed = needed[i].needed;
+  add_attributions(needed, run_.record);
   if (is_shown && session_.is_human()) {
     session_.show(session_.flags().quiet
                       ? header_text(session_.style(), validated_.scenario, run_.record) +
@@ -342,9 +338,9 @@ void save_record(RunSession& session, const ValidatedScenario& validated, const 
 
 void report_crashed_run(RunSession& session, const ValidatedScenario& validated,
                         const RunRecord& record, SeedRange sweep) {
-  const std::string lead = record.code.empty() ? "  " : "error[" + record.code + "]: ";
+  const std::string lead = record.key.code.empty() ? "  " : "error[" + record.key.code + "]: ";
   // Such a failure needs the seeds that ran before it, in one process.
-  const std::string again = record.code == kSurvivingStateCode
+  const std::string again = record.key.code == kSurvivingStateCode
                                 ? session.rerun_command(validated, sweep) + " -j 1"
                                 : session.rerun_command(validated, {record.seed, record.seed});
   const std::string plain = session.report([&](const Style& style) {

@@ -14,6 +14,7 @@
 #include "tools/core/session/fuzzing.hpp"
 #include "tools/core/store/events_file.hpp"
 #include "tools/core/support/descriptor.hpp"
+#include "tools/core/sweep/fault_attribution.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -95,6 +96,7 @@ std::optional<std::string> first_divergence(const ValidatedScenario& validated,
 FinishedRun finished(const ValidatedScenario& validated, const ExecuteOptions& requested,
                      RunResult result, std::chrono::steady_clock::time_point begin) {
   const auto wall = std::chrono::steady_clock::now() - begin;
+  confirm_known_failures(validated.scenario, *validated.spec, requested.overrides, result);
   FinishedRun run{std::move(result), {}};
   if (validated.fuzzer) describe_draw(validated, requested.decisions, run.result);
   run.record = record_of(validated.scenario, run.result);
@@ -192,14 +194,15 @@ void mark_nondeterministic(const ValidatedScenario& validated, const ExecuteOpti
   sim::Failure failure;
   failure.kind = sim::FailureKind::program;
   failure.crash_slice = run.result.failure ? run.result.failure->crash_slice : 0;
-  failure.message =
-      std::string(kNondeterministicCode) +
-      ": nondeterminism: two runs with the same seed differed\n" +
+  failure.code = kNondeterministicCode;
+  failure.message = "nondeterminism: two runs with the same seed differed";
+  failure.details =
       hanging("  ", "The first run ended in " + std::string(run_verdict_text(run.record.verdict)) +
                         (run.record.title.empty() ? "." : ": " + run.record.title + '.')) +
       hanging("  ", difference_text(validated, requested, run.result, stacks)) +
       hanging("  ", hint);
-  failure.message.pop_back();
+  failure.details.pop_back();
+  run.result.is_failure_known = false;
   run.result.failure = std::move(failure);
   run.result.verdict = RunVerdict::broken;
   run.result.checks.clear();

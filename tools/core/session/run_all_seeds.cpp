@@ -12,6 +12,7 @@
 #include "tools/core/session/fuzzing.hpp"
 #include "tools/core/session/progress.hpp"
 #include "tools/core/session/run_seeds.hpp"
+#include "tools/core/session/sweep_failures.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/sweep/sweep.hpp"
 
@@ -153,7 +154,7 @@ class SweepRunner {
       });
       if (branch && is_final(*branch) && !must_save(*branch)) return *branch;
       if (branch && branch->verdict == RunVerdict::violation)
-        confirmed_.emplace(trunk_seed(own.scenario, seed), branch->failure_name);
+        confirmed_.emplace(trunk_seed(own.scenario, seed), branch->key);
     }
     DetailedRun run(session_, own, execute_run(own, requested, stacks_), stacks_);
     const bool is_confirmed = branch && branch->digest == run.record().digest;
@@ -186,7 +187,7 @@ class SweepRunner {
   bool needs_confirmation(const Scenario& scenario, const RunRecord& branch) const {
     return branch.verdict == RunVerdict::broken ||
            (branch.verdict == RunVerdict::violation &&
-            !confirmed_.contains({trunk_seed(scenario, branch.seed), branch.failure_name}));
+            !confirmed_.contains({trunk_seed(scenario, branch.seed), branch.key}));
   }
 
   RunRecord summary_of(const ValidatedScenario& own, const RunResult& result,
@@ -194,7 +195,7 @@ class SweepRunner {
     if (own.fuzzer) merge_coverage(reached_in(*own.fuzzer, own.scenario, result), record.coverage);
     if (own.draws_faults()) record.fault_effects.clear();  // They cannot be summed over seeds.
     if ((session_.is_human() || session_.flags().shard) && record.verdict == RunVerdict::pass &&
-        record.expected) {
+        record.expected && record.failures.empty()) {
       record.checks.clear();  // The summary does not show them.
       if (!validated_.scenario.each_fault) record.faults.clear();
     }
@@ -205,7 +206,7 @@ class SweepRunner {
   // crash has been repeated in a new process already.
   bool needs_verification(const RunRecord& record) const {
     const bool has_failed = record.verdict > RunVerdict::inconclusive && !record.died &&
-                            record.code != kNondeterministicCode &&
+                            record.key.code != kNondeterministicCode &&
                             record.determinism == protocols::Determinism::full;
     const bool was_repeated = record.crash && record.crash->ends_process;
     return has_failed && !was_repeated && record.seed != seeds_.range.first &&
@@ -214,7 +215,7 @@ class SweepRunner {
 
   RunRecord verified(RunRecord record) {
     const std::optional<RunRecord> alone = run_alone(sweep_, record.seed);
-    if (alone && (alone->verdict != record.verdict || alone->code != record.code)) {
+    if (alone && (alone->verdict != record.verdict || !alone->has(record.key))) {
       mark_unrepeatable(record, *alone, record.title);
     }
     return record;
@@ -233,8 +234,8 @@ class SweepRunner {
                   : "the code under test is nondeterministic. Look for real clocks and "
                     "uninitialized memory.") +
         " In the sweep: " + title;
-    record = record_of_crash(validated_.scenario, record.seed, "unrepeatable", text);
-    record.code = is_state ? kSurvivingStateCode : kNondeterministicCode;
+    record = record_of_crash(validated_.scenario, record.seed, "unrepeatable", text,
+                             is_state ? kSurvivingStateCode : kNondeterministicCode);
   }
 
   bool take(RunRecord record) {
@@ -244,9 +245,12 @@ class SweepRunner {
       refused_ = true;
       return false;
     }
+    if (is_failure(record) && !session_.flags().shard && session_.flags().failures_max > 1)
+      classify_failures(classifier_, validated_, session_.flags(), sweep_, record);
     session_.add_run(validated_, record);
-    is_unreliable_ = !validated_.scenario.traits().runs_processes &&
-                     (record.code == kSurvivingStateCode || record.code == kNondeterministicCode);
+    is_unreliable_ =
+        !validated_.scenario.traits().runs_processes &&
+        (record.key.code == kSurvivingStateCode || record.key.code == kNondeterministicCode);
     if (validated_.scenario.each_fault)
       covered_ += was_injected(*validated_.scenario.each_fault, record);
     unchecked_ += record.determinism == protocols::Determinism::unchecked;
@@ -304,6 +308,7 @@ class SweepRunner {
     });
     session_.record_warnings(summary_.warnings_summary(session_.plain_style()));
     show_failures();
+    report_each_failure(session_, validated_, summary_, stacks_);
     if (session_.flags().keep == Keep::all && !summary_.reported_seed()) point_at_last_run();
     if (!interrupted) {
       warn_about_unused_overrides(session_, scenario_of(seeds_.range.first), seeds_.range.first,
@@ -403,8 +408,9 @@ class SweepRunner {
   std::uint64_t last_discovery_ = 0;  // the number of the last run with new coverage of a program
   sim::StackPool stacks_;
   BranchRunner branches_;  // This and the next are used only in workers.
-  std::set<std::pair<std::uint64_t, std::string>> confirmed_;  // Trunks and their failures.
+  std::set<std::pair<std::uint64_t, FailureKey>> confirmed_;  // Trunks and their failures.
   SweepSummary summary_;
+  FailureClassifier classifier_;
   Progress progress_;
   std::vector<std::string> unused_;              // overrides that no run has used so far
   std::map<std::uint64_t, RunRecord> failures_;  // by seed; the first few of each kind

@@ -6,18 +6,22 @@
 #include <utility>
 
 #include "sim/trace/trace.hpp"
+#include "tools/core/report/run_report.hpp"
+#include "tools/core/run/verdict.hpp"
 #include "tools/core/session/fuzzing.hpp"
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/store/run_folder.hpp"
 #include "tools/core/support/atomic_file.hpp"
+#include "tools/core/support/numbers.hpp"
 #include "tools/core/support/shell_quote.hpp"
 #include "tools/core/support/version.hpp"
 
 namespace ordeal::tools {
 
 std::string counts_line(std::uint64_t passed, std::uint64_t failed, std::uint64_t skipped,
-                        std::uint64_t stale, std::uint64_t inconclusive) {
+                        std::uint64_t stale, std::uint64_t inconclusive, std::uint64_t known) {
   std::string line = std::to_string(passed) + " passed, " + std::to_string(failed) + " failed";
+  if (known != 0) line += ", " + std::to_string(known) + " known";
   if (inconclusive != 0) line += ", " + std::to_string(inconclusive) + " inconclusive";
   if (stale != 0) line += ", " + std::to_string(stale) + " stale";
   if (skipped != 0) line += ", " + std::to_string(skipped) + " skipped";
@@ -100,6 +104,7 @@ std::string RunSession::rerun_command(const ValidatedScenario& validated, SeedRa
   std::string command = sim_command((validated.fuzzer ? "fuzz " : "run ") +
                                     shell_quote(validated.file) + " --" + seeds_text(seeds));
   sim::Overrides overrides = flags_.overrides;
+  overrides.insert(validated.overrides.begin(), validated.overrides.end());
   if (validated.fuzzer) command += fuzzer_flags(*validated.fuzzer, overrides);
   for (const std::string& set : flags_.sets) command += " --set " + shell_quote(set);
   for (const std::string& set : validated.sets) command += " --set " + shell_quote(set);
@@ -119,23 +124,57 @@ std::string RunSession::saved_run_command(const std::string& verb,
 }
 
 void RunSession::add_to_database(const ValidatedScenario& validated, const RunRecord& record) {
-  const auto yaml = [&] {
-    return single_run_scenario(validated.for_seed(record.seed).scenario, record.seed,
-                               flags_.overrides)
-        .resolved;
+  const auto yaml = [&](const std::optional<FailurePattern>& focus) {
+    Scenario scenario = validated.for_seed(record.seed).scenario;
+    if (focus) scenario.focus = focus;
+    return single_run_scenario(scenario, record.seed, flags_.overrides).resolved;
   };
   if (!database_->has_sweep()) {
     std::string command;
     for (const std::string& argument : arguments_)
       command += (command.empty() ? "" : " ") + shell_quote(argument);
     database_->begin_sweep({validated.scenario.name, validated.scenario.hash, overrides_text(),
-                            command, validated.fuzzer ? "" : yaml()});
+                            command, validated.fuzzer ? "" : yaml({})});
   }
   database_->add(record, yaml);
 }
 
+void RunSession::count_known_failures(const Scenario& scenario, const RunRecord& record) {
+  for (const KnownFailure& known : scenario.known_failures) {
+    KnownFailureUse& use =
+        known_failures_[known.location.text() + known.pattern.text() + known.needs];
+    if (use.runs++ == 0) use.entry = known;
+    use.test_case = cases_.size();
+    for (const RunFailure& failure : record.failures) {
+      const bool has_cause =
+          known.needs.empty() ||
+          (failure.is_known && effective_kinds(record.faults).contains(known.needs));
+      use.has_matched |= has_cause && known.pattern.matches(failure.key);
+    }
+  }
+}
+
+// Several scenarios may share a list, so an entry is unmatched only if none of them has matched it.
+Json RunSession::report_unmatched_known_failures() {
+  Json unmatched = Json::array();
+  for (const auto& [name, use] : known_failures_) {
+    if (use.has_matched || flags_.shard) continue;
+    const KnownFailure& known = use.entry;
+    const std::string text = known.location.text() + ": the known failure " + known.pattern.text() +
+                             " (" + known.reason + ") did not occur in " +
+                             counted(use.runs, "run") + "; remove it if it is fixed";
+    warn(text);
+    if (use.test_case < cases_.size())
+      cases_[use.test_case].warnings += "  warning: " + text + '\n';
+    unmatched.push_back(
+        {{"location", known.location.text()}, {"reason", known.reason}, {"runs", use.runs}});
+  }
+  return unmatched;
+}
+
 void RunSession::add_run(const ValidatedScenario& validated, const RunRecord& record,
                          const Json& decisions) {
+  count_known_failures(validated.scenario, record);
   if (database_) add_to_database(validated, record);
   if (is_human()) return;
   if (flags_.shard) {
@@ -183,9 +222,17 @@ void RunSession::close(const ValidatedScenario& validated, const SweepSummary& s
   TestCase& test = add_case(validated, status);
   test.seeds = summary.run();
   test.checks = summary.checks();
-  for (const SweepSummary::Kind& kind : summary.failures()) {
-    test.failures.push_back({kind, rerun_command(validated, {kind.first_seed, kind.first_seed})});
+  const auto with_command = [&](const FailureGroup& kind) {
+    return TestCase::Failure{
+        kind, rerun_command(validated.for_group(kind), {kind.first_seed, kind.first_seed})};
+  };
+  for (const FailureGroup& kind : summary.failures()) test.failures.push_back(with_command(kind));
+  for (FailureGroup kind : summary.kinds()) {
+    if (!kind.is_known) continue;
+    kind.title = known_failure_text(validated.scenario, kind.key, kind.title);
+    test.known_failures.push_back(with_command(kind));
   }
+  known_ += summary.known();
   passed_ += summary.passed();
   failed_ += summary.failed();
   skipped_ += std::min(summary.skipped(), UINT64_MAX - skipped_);
@@ -215,7 +262,7 @@ void RunSession::report_empty(const std::string& folder) {
   test.folder = test.name = test.file = folder;
   test.status = TestCase::Status::error;
   test.report_text = text;
-  const SweepSummary::Kind kind = {RunVerdict::inconclusive, false, "", "", 0, text, 0, 0};
+  const SweepSummary::Kind kind = {RunVerdict::inconclusive, {}, text};
   test.failures.push_back({kind, sim_command("run " + shell_quote(folder))});
 }
 
@@ -244,6 +291,7 @@ void RunSession::report_cases() {
 
 ExitCode RunSession::finish() {
   commit();
+  const Json unmatched = report_unmatched_known_failures();
   report_cases();
   if (flags_.diagram && !has_diagram_ && !is_interrupted()) {
     warn("no run was shown, so there is no diagram; --seed N shows one");
@@ -252,7 +300,8 @@ ExitCode RunSession::finish() {
   const bool is_lesser = worse(exit_, ExitCode::violation) != exit_;
   const ExitCode exit = is_interrupted() && is_lesser ? interrupted_by(interrupted_by_) : exit_;
   if (is_human()) {
-    env_.out << counts_line(passed_, failed_, skipped_, stale_, inconclusive_) << std::flush;
+    env_.out << counts_line(passed_, failed_, skipped_, stale_, inconclusive_, known_)
+             << std::flush;
   } else if (flags_.format == Format::json) {
     Json document = {{"sim", sim_version()}};
     document["runs"] = std::move(runs_);
@@ -261,6 +310,8 @@ ExitCode RunSession::finish() {
     document["failed"] = failed_;
     document["skipped"] = skipped_;
     if (inconclusive_ != 0) document["inconclusive"] = inconclusive_;
+    if (known_ != 0) document["known"] = known_;
+    if (!unmatched.empty()) document["unmatched_known_failures"] = unmatched;
     if (stale_ != 0) document["stale"] = stale_;
     if (scenarios_.size() == 1) {
       document["digest_of_digests"] = scenarios_[0]["digest_of_digests"];

@@ -5,6 +5,7 @@
 #include <chrono>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <optional>
@@ -99,6 +100,8 @@ class RunSession {
   void add_to_database(const ValidatedScenario& validated, const RunRecord& record);
   TestCase& add_case(const ValidatedScenario& validated, TestCase::Status status);
   void report_cases();
+  void count_known_failures(const Scenario& scenario, const RunRecord& record);
+  Json report_unmatched_known_failures();
 
   const RunFlags& flags_;
   std::vector<std::string> arguments_;
@@ -117,6 +120,14 @@ class RunSession {
   std::uint64_t skipped_ = 0;
   std::uint64_t stale_ = 0;
   std::uint64_t inconclusive_ = 0;
+  std::uint64_t known_ = 0;
+  struct KnownFailureUse {
+    KnownFailure entry;
+    std::uint64_t runs = 0;
+    bool has_matched = false;
+    std::size_t test_case = 0;  // the index of the last scenario that lists it
+  };
+  std::map<std::string, KnownFailureUse> known_failures_;  // by location and pattern
   ExitCode exit_ = ExitCode::ok;
   int interrupted_by_ = 0;
   Json runs_ = Json::array();
@@ -128,8 +139,9 @@ class RunSession {
   std::chrono::steady_clock::time_point opened_ = std::chrono::steady_clock::now();
 };
 
-/// Returns "N passed, N failed", followed by any nonzero inconclusive, stale and skipped counts.
+/// Returns "N passed, N failed", followed by any nonzero other counts.
 std::string counts_line(std::uint64_t passed, std::uint64_t failed, std::uint64_t skipped,
-                        std::uint64_t stale = 0, std::uint64_t inconclusive = 0);
+                        std::uint64_t stale = 0, std::uint64_t inconclusive = 0,
+                        std::uint64_t known = 0);
 
 }  // namespace ordeal::tools

@@ -4,12 +4,30 @@
 
 #include "tools/core/session/fuzzing.hpp"
 #include "tools/core/support/result.hpp"
+#include "tools/core/sweep/failure_groups.hpp"
 
 namespace ordeal::tools {
 
 ValidatedScenario ValidatedScenario::for_seed(std::uint64_t seed) const {
   return fuzzer ? ValidatedScenario{file, drawn_scenario(*fuzzer, seed), spec, sets, fuzzer}
                 : *this;
+}
+
+ValidatedScenario ValidatedScenario::for_group(const FailureGroup& group) const {
+  ValidatedScenario own = for_seed(group.first_seed);
+  std::optional<FailurePattern> focus = group.focus;
+  // The seed may have both bugs with this key, so the faults of the other one are left out.
+  if (group.has_sibling || is_known(scenario.known_failures, group.key)) {
+    own.overrides = group.without_other_faults;
+    for (const auto& [name, value] : own.overrides) own.scenario.overrides[name] = value;
+  }
+  const bool may_lead_with_other =
+      !own.overrides.empty() || (scenario.focus && !scenario.focus->matches(group.key));
+  if (!focus && may_lead_with_other) focus = FailurePattern::of(group.key);
+  if (!focus || group.verdict < RunVerdict::broken) return own;
+  own.scenario.focus = focus;
+  own.sets.push_back("focus=" + focus->text());
+  return own;
 }
 
 bool ValidatedScenario::draws_faults() const { return fuzzer && varies_faults(*fuzzer); }

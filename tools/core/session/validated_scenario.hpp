@@ -18,6 +18,7 @@
 namespace ordeal::tools {
 
 class Fuzzer;
+struct FailureGroup;
 
 /// A validated scenario together with its protocol.
 struct ValidatedScenario {
@@ -27,9 +28,12 @@ struct ValidatedScenario {
   std::vector<std::string> sets = {};  ///< extra `--set` options, beyond the command line's
   /// For `sim fuzz`. Then `scenario` is either the fuzzer's base or one that it has drawn.
   std::shared_ptr<const Fuzzer> fuzzer = {};
+  sim::Overrides overrides = {};  ///< extra `--override` options, which `scenario` includes
 
   /// Returns the scenario to run with `seed`: the drawn one if there is a fuzzer, or else a copy.
   ValidatedScenario for_seed(std::uint64_t seed) const;
+  /// Returns the scenario of the first seed of `group`, whose report leads with that failure.
+  ValidatedScenario for_group(const FailureGroup& group) const;
   /// Returns true if each seed has faults of its own, so that many of them are bound to miss.
   bool draws_faults() const;
 

@@ -15,7 +15,6 @@ namespace {
 constexpr std::size_t kRowsPerCommit = 1000;  // the most that a killed process can lose
 constexpr std::chrono::seconds kCommitInterval(1);
 constexpr std::uint64_t kExamplesPerCause = 10;
-constexpr std::size_t kCausesMax = 100;  // per sweep; a message may contain a value
 
 constexpr std::array kSchema = {
     "CREATE TABLE IF NOT EXISTS runs("
@@ -71,9 +70,35 @@ void ResultsDatabase::begin_sweep(SweepOrigin origin) {
   committed_at_ = std::chrono::steady_clock::now();
 }
 
-void ResultsDatabase::add(const RunRecord& record, const std::function<std::string()>& yaml) {
+void ResultsDatabase::add_failures(const RunRecord& record, const ScenarioText& yaml) {
+  const std::vector<std::size_t> indices = totals_.groups.add(record);
+  const std::vector<FailureGroup>& groups = totals_.groups.all();
+  std::vector<GroupRow>& rows = totals_.rows;
+  const std::int64_t now = unix_time_ms();
+  while (rows.size() < groups.size()) {
+    // The site changes with the build, so it is left out unless this sweep needs it.
+    const FailureGroup& group = groups[rows.size()];
+    std::string cause = group.key.name();
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+      if (groups[i].key.code != group.key.code || rows[i].cause != cause) continue;
+      const std::string qualified = group.key.located_name() + group.needs_text();
+      cause = qualified != cause ? qualified : cause + " #" + std::to_string(rows.size() + 1);
+    }
+    rows.push_back({cause, 0, now, now});
+  }
+  for (const std::size_t index : indices) rows[index].last_ms = now;
+  // A seed is the example of only one of its failures.
+  const std::size_t index =
+      std::ranges::min(indices, {}, [&](std::size_t i) { return rows[i].examples; });
+  if (++rows[index].examples > kExamplesPerCause) return;
+  const FailureKey& key = groups[index].key;
+  examples_.push_back({std::to_string(record.seed), key.code, rows[index].cause,
+                       yaml(record.has(key) ? focus_for(record, key) : std::nullopt)});
+}
+
+void ResultsDatabase::add(const RunRecord& record, const ScenarioText& yaml) {
   runs_.push_back({record.scenario, sim::digest_text(origin_->scenario_hash), record.seed,
-                   origin_->overrides, run_verdict_text(record.verdict), record.code,
+                   origin_->overrides, run_verdict_text(record.verdict), record.key.code,
                    sim::digest_text(record.digest), record.events, record.operations, record.ok,
                    record.simulated_ns / 1'000'000,
                    static_cast<double>(record.wall_ns / 1000) / 1000.0, sim_version()});
@@ -82,16 +107,7 @@ void ResultsDatabase::add(const RunRecord& record, const std::function<std::stri
   for (const std::string& name : record.failpoints) totals_.coverage["failpoints"][name] = true;
   for (const RunRecord::FaultSummary& fault : record.faults)
     totals_.coverage["faults that took effect"][fault.kind] |= fault.has_acted;
-  if (record.verdict != RunVerdict::pass) {
-    Cause cause{record.code, record.failure_name};
-    if (totals_.failures.size() >= kCausesMax && !totals_.failures.contains(cause))
-      cause.second = "other";
-    FailureGroup& group = totals_.failures[cause];
-    group.last_ms = unix_time_ms();
-    if (++group.runs == 1) group = {record, 1, group.last_ms, group.last_ms};
-    if (group.runs <= kExamplesPerCause)
-      examples_.push_back({std::to_string(record.seed), cause.first, cause.second, yaml()});
-  }
+  if (record.verdict != RunVerdict::pass || record.is_known_failure()) add_failures(record, yaml);
   if (runs_.size() >= kRowsPerCommit ||
       std::chrono::steady_clock::now() - committed_at_ >= kCommitInterval)
     commit();
@@ -113,12 +129,13 @@ void ResultsDatabase::write_sweep() {
       {unix_time_ms(), std::int64_t{totals_.is_finished}, verdicts[RunVerdict::pass],
        verdicts[RunVerdict::violation], verdicts[RunVerdict::inconclusive],
        verdicts[RunVerdict::broken], compact_json(totals_.coverage), totals_.id});
-  for (const auto& [cause, group] : totals_.failures) {
-    database_->execute(
-        "INSERT OR REPLACE INTO failures VALUES(?,?,?,?,?,?,?,?,?,?)",
-        {totals_.id, cause.first, cause.second, run_verdict_text(group.first.verdict),
-         std::int64_t{group.first.expected}, group.first.title, group.runs,
-         std::to_string(group.first.seed), group.first_ms, group.last_ms});
+  for (std::size_t i = 0; i < totals_.rows.size(); ++i) {
+    const FailureGroup& group = totals_.groups.all()[i];
+    const GroupRow& row = totals_.rows[i];
+    database_->execute("INSERT OR REPLACE INTO failures VALUES(?,?,?,?,?,?,?,?,?,?)",
+                       {totals_.id, group.key.code, row.cause, run_verdict_text(group.verdict),
+                        std::int64_t{group.expected}, group.title, group.seeds,
+                        std::to_string(group.first_seed), row.first_ms, row.last_ms});
   }
   for (Row& example : examples_) {
     example.insert(example.begin(), totals_.id);

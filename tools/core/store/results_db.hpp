@@ -16,6 +16,7 @@
 #include "tools/core/run/run_record.hpp"
 #include "tools/core/store/sqlite.hpp"
 #include "tools/core/support/result.hpp"
+#include "tools/core/sweep/failure_groups.hpp"
 
 namespace ordeal::tools {
 
@@ -42,10 +43,11 @@ class ResultsDatabase {
   bool has_sweep() const { return origin_.has_value(); }
   /// Starts a sweep. REQUIRES: !has_sweep().
   void begin_sweep(SweepOrigin origin);
+  using ScenarioText = std::function<std::string(const std::optional<FailurePattern>& focus)>;
   /// Buffers `record` until the next commit(), which happens automatically every 1,000 rows or
   /// second. `yaml` returns the self-contained scenario of this run; it is called only for the
   /// first failures of each cause. REQUIRES: has_sweep().
-  void add(const RunRecord& record, const std::function<std::string()>& yaml);
+  void add(const RunRecord& record, const ScenarioText& yaml);
   /// Writes all buffered rows and the sweep's totals in one transaction.
   void commit();
   /// Commits and marks the current sweep, if any, as finished.
@@ -56,10 +58,9 @@ class ResultsDatabase {
 
  private:
   using Row = std::vector<Sqlite::Parameter>;
-  using Cause = std::pair<std::string, std::string>;  // code and RunRecord::failure_name
-  struct FailureGroup {
-    RunRecord first;
-    std::uint64_t runs = 0;
+  struct GroupRow {
+    std::string cause;  // unique among the groups with one code
+    std::uint64_t examples = 0;
     std::int64_t first_ms = 0;  // since the Unix epoch
     std::int64_t last_ms = 0;
   };
@@ -68,11 +69,13 @@ class ResultsDatabase {
     std::int64_t started_ms = 0;
     std::map<RunVerdict, std::uint64_t> verdicts;
     Coverage coverage;
-    std::map<Cause, FailureGroup> failures;
+    FailureGroups groups;
+    std::vector<GroupRow> rows;  // one for each group
     bool is_finished = false;
   };
 
   void attempt(const std::function<void()>& work);
+  void add_failures(const RunRecord& record, const ScenarioText& yaml);
   void write_sweep();
 
   std::optional<Sqlite> database_;

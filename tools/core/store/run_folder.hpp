@@ -121,7 +121,7 @@ struct StoredRun {
   std::uint64_t events = 0;
   std::string sim;  ///< the version of `sim` that produced the run
   std::string verdict;
-  std::string violated;                     ///< See RunRecord::failure_name.
+  std::string violated;                     ///< The check of RunRecord::key.
   std::optional<sim::Time> before_failure;  ///< See RunToSave.
   bool is_nondeterministic = false;         ///< true if the same arguments do not reproduce the run
   BinaryHashes binaries;                    ///< See NodeBackend::binary_hashes().

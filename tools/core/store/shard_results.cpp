@@ -83,7 +83,7 @@ void ShardWriter::write(const RunOrigin& origin, Json line) {
 
 void ShardWriter::add(const RunOrigin& origin, const RunRecord& record, bool needs_details) {
   const bool is_plain = record.verdict == RunVerdict::pass && record.unused_overrides.empty() &&
-                        record.bad_overrides.empty() && !needs_details;
+                        record.bad_overrides.empty() && record.failures.empty() && !needs_details;
   const bool fits = !block_.empty() && block_.size() < kBlockRunsMax && origin == origin_ &&
                     record.determinism == block_.front().determinism;
   if (!is_plain) return write(origin, to_json(record));

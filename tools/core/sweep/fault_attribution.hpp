@@ -1,25 +1,41 @@
 #pragma once
-// Finds the faults that a failure needs, by repeating the run without each of them.
+// Finds the faults that a failure needs, by repeating the run without some of them.
 
+#include <set>
 #include <string>
 #include <vector>
 
-#include "tools/core/run/run.hpp"
+#include "tools/core/sweep/reproducer.hpp"
 
 namespace ordeal::tools {
 
-/// Whether a fault is necessary for a failure. `needed` is true if the run without the fault (its
-/// decision `faults/<id>/happens` overridden) no longer ends in a violation with the same code, or
-/// in a crash with the same cause.
-struct FaultAttribution {
-  std::string id;
-  bool needed = false;
+enum class FaultNeed : std::uint8_t {
+  needed,       ///< The failure vanishes without this fault.
+  alternative,  ///< Other faults can take its place, but the failure needs some of them.
+  not_needed,
+  undecided,  ///< See Recurrence::undecided.
 };
 
-/// Repeats the run once per fault in `result`, each time without that fault. Returns an empty list
-/// if `result` is neither a violation nor a crash, or if it is a stall, which would take too long.
-std::vector<FaultAttribution> blame_faults(const Scenario& scenario,
-                                           const protocols::ProtocolSpec& spec,
-                                           const RunResult& result, const RunOptions& options);
+struct FaultAttribution {
+  std::string id;
+  FaultNeed need = FaultNeed::undecided;
+};
+
+/// Returns the part that each fault of `original` has in its leading failure. Takes one run per
+/// fault, and more if there are alternatives. Returns an empty list if the failure is neither a
+/// violation nor a crash, or if it is a stall, which would take too long.
+std::vector<FaultAttribution> blame_faults(const Reproducer& reproducer, const RunRecord& original);
+
+/// Stores the result of blame_faults() in `record.faults`.
+void add_attributions(const std::vector<FaultAttribution>& attributions, RunRecord& record);
+
+/// Repeats `original` without any fault of `kinds`, and adds those faults to `variation`.
+Recurrence run_without_kinds(const Reproducer& reproducer, const RunRecord& original,
+                             const std::set<std::string>& kinds, Variation& variation);
+
+/// Repeats the run for each failure that is known only if it needs a kind of fault. If it
+/// recurs without those faults, it is no longer marked as known, and the verdict changes.
+void confirm_known_failures(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                            const sim::Overrides& overrides, RunResult& result);
 
 }  // namespace ordeal::tools

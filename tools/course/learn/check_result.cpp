@@ -8,6 +8,7 @@
 #include "tools/analysis/html/violation_summary.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/report/sweep_summary.hpp"
+#include "tools/core/run/crash_codes.hpp"
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/run/program_events.hpp"
 #include "tools/core/session/execute_run.hpp"
@@ -15,11 +16,6 @@
 
 namespace ordeal::tools {
 namespace {
-
-std::string lines_behind_first(const std::string& text) {
-  const std::size_t end = text.find('\n');
-  return end == std::string::npos ? "" : text.substr(end + 1);
-}
 
 std::string without_folder(std::string text, const std::string& file) {
   const std::string folder = std::filesystem::path(file).parent_path().string() + '/';
@@ -34,8 +30,10 @@ void describe_failure(const FinishedRun& run, const std::string& file, ExerciseC
   part.title = run.record.title;
   part.details = violation_details(run.record);
   if (const auto& failure = run.result.failure) {
-    part.title = run.record.failure_name;  // omit fiber details
-    part.details = lines_behind_first(failure->message);
+    const bool is_limit = failure->kind == sim::FailureKind::livelock ||
+                          failure->kind == sim::FailureKind::event_limit;
+    part.title = is_limit ? failure->reason() : failure_title(*failure);  // omit fiber details
+    part.details = failure->details;
   }
   for (const protocols::Diagnostic& diagnostic : run.result.protocol.diagnostics) {
     if (diagnostic.title != kUnhandledMessagesTitle) continue;
@@ -80,7 +78,7 @@ ExerciseCheckResult run_check(const ValidatedScenario& ready, const ExerciseChec
     const bool has_passed = run.record.expected || is_allowed_by_script(ready.scenario, run);
     const bool may_be_chance = !has_passed && run.record.verdict == RunVerdict::inconclusive &&
                                !run.result.failure &&
-                               (ready.fuzzer || run.record.code == kNoFaultCode);
+                               (ready.fuzzer || run.record.key.code == kNoFaultCode);
     inconclusive += may_be_chance;
     if (may_be_chance &&
         !are_too_many_inconclusive(inconclusive, std::max(count + inconclusive, kSampleMin)))

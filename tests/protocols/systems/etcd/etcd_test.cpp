@@ -134,7 +134,7 @@ TEST_CASE("etcd: a server lists and watches a prefix, while its other fibers wri
   REQUIRE(world.run_for(5s));
   CHECK(versions_text(seen) == "pods/a=1@2 pods/b=3@4 pods/b@5");
   for (const Property& property : properties.all()) {
-    CAPTURE(property.first_violation);
+    CAPTURE(property.first_violation().description);
     CHECK_FALSE(property.is_violated());
     if (property.name == "lease-lasts-its-ttl") CHECK(property.checks == 1);
   }

@@ -37,7 +37,7 @@ void run_gfs_client(Mode mode, const std::function<void(sim::Node&, FileSystem&)
   CHECK(has_finished);
   properties.check_liveness();
   properties.finish();
-  for (const Property& property : properties.all()) CHECK(property.first_violation == "");
+  for (const Property& property : properties.all()) CHECK(!property.is_violated());
   world.end();
 }
 

@@ -1,0 +1,76 @@
+#include "tools/core/run/verdict.hpp"
+
+#include <algorithm>
+
+#include "tools/core/run/crash_codes.hpp"
+#include "tools/core/run/program_events.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// Returns true if a known failure has stopped the service, which explains a lack of evidence.
+bool has_known_outage(const RunResult& result) {
+  return result.is_failure_known ||
+         std::ranges::any_of(result.checks, [](const CheckResult& check) {
+           return check.is_known &&
+                  (check.name == kNoCrashProperty || check.check.is<ProgressCheck>() ||
+                   check.check.is<AvailabilityCheck>() ||
+                   (check.property && check.property->kind == protocols::PropertyKind::eventually));
+         });
+}
+
+}  // namespace
+
+std::vector<const KnownFailure*> matching_known_failures(const Scenario& scenario,
+                                                         const FailureKey& key,
+                                                         const std::set<std::string>& fault_kinds) {
+  const FailurePattern& expected = scenario.expect.failure;
+  if (!expected.empty() && expected.matches(key)) return {};
+  if (scenario.focus && scenario.focus->matches(key)) return {};
+  std::vector<const KnownFailure*> entries;
+  for (const KnownFailure& known : scenario.known_failures) {
+    if (known.pattern.matches(key) && (known.needs.empty() || fault_kinds.contains(known.needs)))
+      entries.push_back(&known);
+  }
+  return entries;
+}
+
+void set_known(const FailureKey& key, bool is_known, RunResult& result) {
+  if (result.failure && failure_key(*result.failure) == key) result.is_failure_known = is_known;
+  for (CheckResult& check : result.checks) {
+    if (check.evaluation() != Evaluation::violated || check.key() != key) continue;
+    check.is_known = is_known;
+    check.verdict = is_known ? RunVerdict::pass : RunVerdict::violation;
+  }
+}
+
+void mark_known_failures(const Scenario& scenario, RunResult& result) {
+  if (scenario.known_failures.empty()) return;
+  const std::set<std::string> kinds = effective_kinds(result.faults);
+  const auto mark = [&](const FailureKey& key) {
+    set_known(key, !matching_known_failures(scenario, key, kinds).empty(), result);
+  };
+  if (result.failure) mark(failure_key(*result.failure));
+  for (const RunFailure& failure : result.failures()) mark(failure.key);
+}
+
+void settle_verdict(const Scenario& scenario, RunResult& result) {
+  result.focus =
+      scenario.focus.value_or(scenario.guards ? scenario.guards->breaks : FailurePattern());
+  // A part of a run cannot pass.
+  result.verdict = result.ended_by.empty() ? RunVerdict::pass : RunVerdict::inconclusive;
+  for (const CheckResult& check : result.checks)
+    result.verdict = std::max(result.verdict, check.verdict);
+  if (result.verdict == RunVerdict::inconclusive && has_known_outage(result))
+    result.verdict = RunVerdict::pass;
+  if (!result.failure || result.is_failure_known) return;
+  const bool spins = result.failure->kind == sim::FailureKind::spin;
+  result.verdict = std::max(result.verdict, spins ? RunVerdict::inconclusive : RunVerdict::broken);
+  // If the run deviated from its script, the check results say nothing about the scripted case.
+  const bool left_script = result.failure->kind == sim::FailureKind::script;
+  const bool is_in_focus =
+      !spins && !result.focus.empty() && result.focus.matches(failure_key(*result.failure));
+  if (left_script || is_in_focus) result.verdict = RunVerdict::broken;
+}
+
+}  // namespace ordeal::tools

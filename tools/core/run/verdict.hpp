@@ -1,0 +1,35 @@
+#pragma once
+// Derives the verdict of a run from its failures, leaving out the known ones.
+
+#include <vector>
+
+#include "tools/core/run/run.hpp"
+
+namespace ordeal::tools {
+
+/// Returns the entries of `scenario.known_failures` that match `key`, in a run with faults of the
+/// kinds `fault_kinds`. Returns none for a failure that the scenario expects or has in focus.
+std::vector<const KnownFailure*> matching_known_failures(const Scenario& scenario,
+                                                         const FailureKey& key,
+                                                         const std::set<std::string>& fault_kinds);
+
+/// Returns the kinds of those `faults` that took effect.
+std::set<std::string> effective_kinds(const auto& faults) {
+  std::set<std::string> kinds;
+  for (const auto& fault : faults) {
+    if (fault.has_acted) kinds.insert(fault.kind);
+  }
+  return kinds;
+}
+
+/// Marks the failures that match an entry of `scenario.known_failures`. For KnownFailure::needs,
+/// this only requires that such a fault took effect; confirm_known_failures() decides.
+void mark_known_failures(const Scenario& scenario, RunResult& result);
+
+/// Marks the failure with `key` as known or not. Leaves the verdict of the run to settle_verdict().
+void set_known(const FailureKey& key, bool is_known, RunResult& result);
+
+/// Sets `result.verdict` and `result.focus`.
+void settle_verdict(const Scenario& scenario, RunResult& result);
+
+}  // namespace ordeal::tools

@@ -1,0 +1,20 @@
+#pragma once
+// Tells the failures of a sweep apart, and saves a run for each.
+
+#include "tools/core/session/run_session.hpp"
+#include "tools/core/sweep/failure_groups.hpp"
+#include "tools/core/sweep/sweep.hpp"
+
+namespace ordeal::tools {
+
+/// Lets `classifier` classify the failures of `record`, which is a run of `validated` in `sweep`.
+/// Each further run has a process of its own. Does nothing if the run cannot be repeated.
+void classify_failures(FailureClassifier& classifier, const ValidatedScenario& validated,
+                       const RunFlags& flags, const SweepOptions& sweep, RunRecord& record);
+
+/// If the sweep has several failures, saves a run for each that no saved run leads with, and lists
+/// their keys and runs.
+void report_each_failure(RunSession& session, const ValidatedScenario& validated,
+                         const SweepSummary& summary, sim::StackPool& stacks);
+
+}  // namespace ordeal::tools

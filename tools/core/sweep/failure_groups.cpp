@@ -1,0 +1,130 @@
+#include "tools/core/sweep/failure_groups.hpp"
+
+#include <algorithm>
+#include <tuple>
+
+#include "tools/core/run/verdict.hpp"
+#include "tools/core/support/text.hpp"
+#include "tools/core/sweep/fault_attribution.hpp"
+
+namespace ordeal::tools {
+
+std::string FailureGroup::needs_text() const {
+  if (!has_sibling || !needs) return "";
+  return " (needs " + (needs->empty() ? "no fault" : joined(*needs, " and ")) + ')';
+}
+
+std::size_t FailureGroups::index_of(FailureGroup group) {
+  const auto has_key = [&](const FailureGroup& other) {
+    return std::tie(other.key, other.verdict, other.expected, other.is_known) ==
+           std::tie(group.key, group.verdict, group.expected, group.is_known);
+  };
+  const auto is_same = [&](const FailureGroup& other) {
+    return has_key(other) && (other.needs == group.needs || !other.needs || !group.needs);
+  };
+  if (groups_.size() >= kGroupsMax && std::ranges::none_of(groups_, is_same)) {
+    group.key = {.cause = "other"};
+    group.title.insert(0, "all further kinds, such as: ");
+    group.needs.reset();
+  }
+  if (const auto same = std::ranges::find_if(groups_, is_same); same != groups_.end()) {
+    if (!same->needs) same->needs = group.needs;
+    return static_cast<std::size_t>(same - groups_.begin());
+  }
+  for (FailureGroup& other : groups_) {
+    if (has_key(other)) other.has_sibling = group.has_sibling = true;
+  }
+  groups_.push_back(std::move(group));
+  return groups_.size() - 1;
+}
+
+std::vector<std::size_t> FailureGroups::add(const RunRecord& record) {
+  std::vector<std::size_t> indices;
+  const bool is_accepted = record.verdict == RunVerdict::pass && record.expected;
+  if (!is_accepted && !record.has(record.key)) {
+    indices.push_back(index_of(
+        {record.verdict, record.key, record.title, 0, record.seed, record.line, record.expected}));
+  }
+  for (const RunFailure& failure : record.failures) {
+    const bool is_leading = failure.key == record.key;
+    // An expected violation covers its consequences.
+    if (record.expected && !is_leading && !failure.is_known) continue;
+    const std::size_t index =
+        index_of({failure.verdict, failure.key, failure.description, 0, record.seed, failure.line,
+                  record.expected || failure.is_known, failure.is_known, failure.needs, false,
+                  focus_for(record, failure.key), failure.without_other_faults});
+    if (std::ranges::count(indices, index) == 0)
+      indices.insert(is_leading ? indices.begin() : indices.end(), index);
+  }
+  for (const std::size_t index : indices) ++groups_[index].seeds;
+  return indices;
+}
+
+void FailureClassifier::classify(RunRecord& record, const Reproducer& reproducer,
+                                 const std::vector<KnownFailure>& known) {
+  std::map<std::set<std::string>, RunRecord> runs;  // The failures of one seed share them.
+  for (RunFailure& failure : record.failures) {
+    if (failure.is_known) continue;
+    if (classes_.size() >= FailureGroups::kGroupsMax && !classes_.contains(failure.key)) continue;
+    bool is_decided = true;
+    const Reproducer shared([&](const Variation& variation) {
+      const auto [run, is_new] = runs.try_emplace(variation.disabled_faults);
+      if (is_new) run->second = reproducer.run(variation).record;
+      is_decided &= run->second.events != 0;
+      return Reproduction{
+          run->second.has(failure.key) ? Recurrence::same_failure : Recurrence::no_failure,
+          run->second};
+    });
+    Kinds of_known;
+    for (const KnownFailure& each : known) {
+      if (each.pattern.matches(failure.key)) of_known.insert(each.needs);
+    }
+    const Kinds needs = needs_of(failure, record, shared, of_known);
+    std::vector<Kinds>& classes = classes_[failure.key].needs;
+    if (std::ranges::count(classes, needs) == 0) {
+      if (!is_decided) continue;
+      classes.push_back(needs);
+    }
+    failure.needs.emplace(needs.begin(), needs.end());
+  }
+}
+
+FailureClassifier::Kinds FailureClassifier::needs_of(RunFailure& failure, const RunRecord& record,
+                                                     const Reproducer& reproducer,
+                                                     const Kinds& known) {
+  constexpr std::uint64_t kFirstTested = 32, kTestedEvery = 16;
+  Classes& classes = classes_[failure.key];
+  const bool is_tested = ++classes.failures <= kFirstTested || classes.failures % kTestedEvery == 0;
+  Kinds left = effective_kinds(record.faults);
+  Kinds removed;
+  const auto has_any = [&](const Kinds& kinds) {
+    return std::ranges::find_first_of(left, kinds) != left.end();
+  };
+  const auto try_removing = [&](Kinds kinds) {
+    if (!has_any(kinds)) return true;
+    kinds.insert(removed.begin(), removed.end());
+    Variation variation;
+    if (run_without_kinds(reproducer, record, kinds, variation) != Recurrence::same_failure)
+      return false;
+    removed = kinds;
+    std::erase_if(left, [&](const std::string& kind) { return removed.contains(kind); });
+    failure.without_other_faults = variation.all_overrides();
+    return true;
+  };
+  if (!is_tested) {
+    for (const Kinds& needs : classes.needs) {
+      if (needs.empty() || has_any(needs)) return needs;
+    }
+  }
+  const bool may_need_none =
+      classes.needs.empty() || std::ranges::count(classes.needs, Kinds()) != 0;
+  if (may_need_none && try_removing(left)) return {};
+  try_removing(known);
+  for (const Kinds& needs : classes.needs) {
+    if (!try_removing(needs)) return needs;
+  }
+  for (const std::string& kind : Kinds(left)) try_removing({kind});
+  return left;
+}
+
+}  // namespace ordeal::tools
