@@ -124,7 +124,7 @@ if(NOT ORDEAL_SANITIZE)  # documents and sources do not depend on the build, and
 endif()
 set(schema_check ${CMAKE_CURRENT_SOURCE_DIR}/tools/schema/fixtures/schema_check.py)
 if(NOT ORDEAL_SANITIZE)
-  set(shipped scenarios tools/course/exercises tests/regressions)
+  set(shipped scenarios tools/course/exercises tests/regressions/kept)
   ordeal_test(tools/schema/shipped unit ${schema_check} valid ${shipped})
   ordeal_test(tools/schema/bad_scenarios unit ${schema_check} rejected 74 tests/tools/bad_scenarios)
   ordeal_test(tools/schema/mutants nightly ${schema_check} mutants 2000 ${shipped})

@@ -10,6 +10,7 @@
 
 #include "sim/process/call.hpp"
 #include "sim/process/call_text.hpp"
+#include "sim/process/path_observer.hpp"
 
 namespace ordeal::sim::process {
 namespace {
@@ -184,7 +185,9 @@ void CallHistory::record(System& system, const Thread& thread, Result result) tr
   visit_used_paths(thread, error.value_or(0) != 0, [&](const UsedPath& used) {
     // A path that has been removed on purpose is not missing.
     const bool is_removed = used.intent == PathIntent::remove && error != EROFS;
-    record_path(thread, used.folder, thread.tracee.read_string(used.text),
+    std::string path = thread.tracee.read_string(used.text);
+    observe_path(system, thread, used.folder, path);
+    record_path(thread, used.folder, std::move(path),
                 {++order_, is_removed ? 0 : error, used.intent});
   });
 } catch (const BadAddress&) {

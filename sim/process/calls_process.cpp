@@ -6,6 +6,7 @@
 
 #include "sim/process/call.hpp"
 #include "sim/process/job_control.hpp"
+#include "sim/process/path_observer.hpp"
 #include "sim/process/restored_family.hpp"
 
 namespace ordeal::sim::process {
@@ -64,8 +65,9 @@ std::vector<Thread*> other_threads(const Call& call) {
   return others;
 }
 
-Result sys_execve(Call& call, Path /*path*/, Pointer<Address> /*arguments*/,
+Result sys_execve(Call& call, Path path, Pointer<Address> /*arguments*/,
                   Pointer<Address> /*environment*/) {
+  if (path_observer()) observe_path(call.system, call.thread, AT_FDCWD, path.text());
   const std::vector<Thread*> others = other_threads(call);
   std::vector<pid_t> host_ids;
   for (const Thread* thread : others) host_ids.push_back(thread->tracee.id());

@@ -32,7 +32,7 @@ TEST_CASE_FIXTURE(SavedFailure,
   const std::string text = read(file);
   CHECK(text.starts_with("# linearizable: stale read: "));
   CHECK(contains(text, "# Run it: sim run " + file + "\n"));
-  CHECK(contains(text, "guards:\n  breaks: linearizable\n  runs: "));
+  CHECK(contains(text, "guards:\n  breaks: {code: LIN001, check: linearizable}\n  runs: "));
   CHECK(contains(text, "check:\n  - linearizable"));
   CHECK(sim({"lint", file}).exit == 0);
   const Result result = sim({"run", "regressions"});
@@ -57,13 +57,11 @@ TEST_CASE_FIXTURE(SavedFailure, "a regression counts as fixed once the bug is re
 
 TEST_CASE_FIXTURE(SavedFailure,
                   "a regression that is never on its way to the failure is stale, not green") {
-  write(file, with(read(file), "check:\n", "faults: [{at: 1s, crash: n1, id: fall}]\n"));
-  write(file,
-        with(read(file), "  runs: ", "  reached: [{fault: fall, node: n1, role: visitor}]\n"));
-  // The search for a run that reaches the trigger is proportional to `runs`.
-  std::string text = read(file);
-  const std::size_t count = text.find("  runs: ");
-  write(file, text.replace(count, text.find('\n', count) - count, "  runs: 1"));
+  const std::string text =
+      with(read(file), "check:\n", "faults: [{at: 1s, crash: n1, id: fall}]\n");
+  write(file, text.substr(0, text.find("guards:")) +
+                  "guards: {breaks: linearizable, budget: 20, "
+                  "reached: [{fault: fall, node: n1, role: visitor}]}\n");
   const Result result = sim({"run", "regressions", "--set", "nodes.variant=none"});
   CHECK(result.exit == 2);
   CHECK(contains(result.out, "? shelf_stale_read  seed "));
@@ -91,9 +89,9 @@ TEST_CASE("a failure that an edit has shifted is found again nearby") {
   CHECK(directory.sim({"keep", "old@" + std::to_string(fails)}).exit == 0);
   const std::string file = "regressions/shelf_stale_read.yaml";
   const std::string text = directory.read(file);
-  const std::size_t seeds = text.find("seeds: ");
+  const std::size_t seeds = text.find("\nseeds: ") + 1;
   const std::string moved = "seeds: " + std::to_string(passes) + ".." + std::to_string(passes);
-  directory.write(file, std::string(text).replace(seeds, text.find('\n', seeds) - seeds, moved));
+  directory.write(file, text.substr(0, seeds == 0 ? text.size() : seeds) + moved + '\n');
   const Result result = directory.sim({"run", file});
   CHECK(result.exit == 1);
   CHECK(contains(result.out, "  FAILS  "));
@@ -129,7 +127,7 @@ TEST_CASE("a broken run is saved too") {
   CHECK(directory.sim({"run", directory.scenario("throws", "throws")}).exit == 3);
   CHECK(directory.sim({"keep", "@last"}).exit == 0);
   const std::string file = "regressions/shelf_uncaught_exception.yaml";
-  CHECK(contains(directory.read(file), "breaks: broken\n"));
+  CHECK(contains(directory.read(file), "breaks: {code: CRS003"));
   CHECK(directory.sim({"run", file}).exit == 3);
   CHECK(directory.sim({"run", file, "--set", "nodes.variant=none"}).exit == 0);
 }

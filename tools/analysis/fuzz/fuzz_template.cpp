@@ -238,12 +238,6 @@ Names remove_scripted_parts(FuzzTemplate& base) {
   return warnings;
 }
 
-bool is_performance_limit(const Check& check) {
-  if (const auto* available = check.get_if<AvailabilityCheck>())
-    return available->outage_at_most || available->at_least_percent > 0;
-  return check.is<CostCheck>() || check.load() != nullptr;
-}
-
 // A limit on outages, cost or latency is stated for one cluster under one load, so only the faults
 // are drawn. Otherwise the fuzzer draws a closed loop with few operations, which is cheap.
 void fix_load(FuzzTemplate& base, Names& warnings) {

@@ -1,8 +1,6 @@
 #pragma once
-// Turns a failing run into a regression scenario. It records the failed check, the conditions that
-// the failure depends on, and how many runs must meet those conditions and pass before the bug
-// counts as fixed. The conditions and the count are estimated from variations of the failing run
-// with other seeds.
+// Turns a failing run into a regression: the shrunk run, the scenario in which the failure was
+// found, its key, and the rate at which a search finds it.
 
 #include <optional>
 
@@ -10,7 +8,9 @@
 
 namespace ordeal::tools {
 
-/// Returns a regression for the first seed of `run`, or nullopt if that run does not fail.
-std::optional<Scenario> new_regression(const Scenario& run, const RunFirstSeed& run_first);
+/// Returns a regression for the first seed of `shrunk`, or nullopt if that run does not fail.
+/// `original` is the run before shrinking. If that is a recurrence of a regression's failure, the
+/// result inherits the regression's original scenario. The searches use `jobs` processes.
+std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original, int jobs);
 
 }  // namespace ordeal::tools

@@ -1,130 +1,185 @@
 #include "tools/analysis/shrink/regression.hpp"
 
 #include <algorithm>
+#include <cmath>
 
-#include "tools/analysis/shrink/explicit_run.hpp"
+#include "tools/analysis/shrink/fault_events.hpp"
 #include "tools/core/crash/watchdog.hpp"
+#include "tools/core/run/crash_codes.hpp"
+#include "tools/core/run/evidence.hpp"
 #include "tools/core/run/regression_conditions.hpp"
+#include "tools/core/run/verdict.hpp"
+#include "tools/core/sweep/sweep.hpp"
 
 namespace ordeal::tools {
-
-bool has_failed(const RunResult& result) {
-  if (result.verdict == RunVerdict::violation) return true;
-  return result.failure && result.failure->kind != sim::FailureKind::script &&
-         result.failure->kind != sim::FailureKind::spin;
-}
-
 namespace {
 
-// Returns true if any client was served. A rejection by the replicated object counts as a response.
-bool has_answered(const RunResult& result) {
-  return std::ranges::any_of(result.clients.waits, &ClientWait::is_served);
+// Returns why a run that did not fail says nothing about the bug, or an empty string. After a fix,
+// all operations of a script may rightly fail.
+std::string missing_evidence(const Scenario& scenario, const RunResult& result) {
+  if (std::string unmet = describe_unmet_conditions(scenario, result); !unmet.empty()) return unmet;
+  for (const CheckResult& check : result.checks) {
+    if (check.is_about_run && (scenario.steps.empty() || check.code == kNoFaultCode))
+      return check.title;
+  }
+  return "";
 }
 
-// Scales the start times and durations of faults and steps by `times / parts`. The run time is
-// never reduced.
-Scenario at_pace(Scenario scenario, int times, int parts) {
-  const auto change = [&](sim::Duration& span) { span = span * times / parts; };
-  const auto change_time = [&](std::optional<sim::Time>& time) {
-    if (time) time = sim::Time{} + time->time_since_epoch() * times / parts;
+// Returns true if the system worked without ever taking the action that the guarded property
+// checks. A correct fix may have removed that action.
+bool lacks_only_evaluation(const Scenario& scenario, const RunResult& result) {
+  const auto is_idle = [&](const CheckResult& check) {
+    return check.property && check.evidence == 0 && is_guarded_check(scenario, check);
   };
-  for (sim::PlannedFault& fault : scenario.faults) {
-    change_time(fault.at);
-    if (fault.lasts) change(*fault.lasts);
+  return !result.failure && !scenario.traits().has_dynamic_properties &&
+         std::ranges::any_of(result.checks, is_idle) &&
+         std::ranges::any_of(result.protocol.properties, &protocols::Property::checks);
+}
+
+bool fails_regression(const Scenario& scenario, const RunResult& result) {
+  return has_failed(result) || has_guarded_failure(scenario, result);
+}
+
+// Returns a record with the status that this seed alone supports.
+RunRecord record_of_member(const Scenario& scenario, const RunResult& result, std::uint64_t k,
+                           std::uint64_t events) {
+  RunRecord record = record_of(scenario, result);
+  const bool has_stalled = result.failure && (crash_code(*result.failure) == kStallCode ||
+                                              result.failure->kind == sim::FailureKind::spin);
+  record.seed = k;
+  record.events = events + (has_stalled ? kStallEvents : 0);
+  record.title = missing_evidence(scenario, result);
+  using enum RegressionStatus;
+  record.regression_status = fails_regression(scenario, result)        ? fails
+                             : record.title.empty()                    ? fixed
+                             : lacks_only_evaluation(scenario, result) ? not_reproduced
+                                                                       : stale;
+  return record;
+}
+
+// Tries one member of a family, in up to three runs. If one fails, `scenario` becomes that run.
+RunRecord try_member(Scenario& scenario, std::uint64_t k, sim::StackPool* stacks) {
+  // Observing events slows a C++ protocol down, which pays only if its bug is rare.
+  constexpr std::uint64_t kPlainSeeds = 100;
+  RunOptions options;
+  options.stacks = stacks;
+  const bool moves_faults =
+      k > (scenario.traits().runs_processes ? 0 : kPlainSeeds) && !has_performance_limit(scenario);
+  ObservedRun run = moves_faults ? observe_first_seed(scenario, options)
+                                 : ObservedRun{run_first_seed(scenario, options), {}};
+  RunResult& result = run.result;
+  std::uint64_t events = result.trace.event_count;
+  const auto try_instead = [&](const Scenario& other, bool only_if_failing) {
+    RunResult outcome = run_first_seed(other, options);
+    events += outcome.trace.event_count;
+    if (only_if_failing && !fails_regression(scenario, outcome)) return;
+    scenario = other;
+    result = std::move(outcome);
+  };
+  if (moves_faults && !fails_regression(scenario, result) && !result.failure) {
+    if (const auto moved = move_faults_to_events(scenario, run, k)) try_instead(*moved, true);
   }
-  for (Step& step : scenario.steps) {
-    change_time(step.at);
-    change(step.duration);
+  const auto has_evidence = [](const CheckResult& check) { return check.evidence > 0; };
+  if (!fails_regression(scenario, result) && scenario.recovery_time == sim::Duration::zero() &&
+      std::ranges::none_of(result.checks, has_evidence)) {
+    Scenario healed = scenario;  // A fix may block the operations for as long as the faults last.
+    healed.recovery_time = std::chrono::seconds(2);
+    healed.recovery_time_max = kRecoveryTimeMax;
+    try_instead(healed, false);
   }
-  if (times > parts) change(scenario.run_time);
-  return scenario;
+  return record_of_member(scenario, result, k, events);
 }
 
-// Adds clients before and after the existing ones. With `before` = 1, "c1" becomes "c2" and
-// therefore contacts a different server first.
-Scenario with_more_clients(Scenario scenario, int before, int after) {
-  scenario.clients.count += before + after;
-  for (Step& step : scenario.steps) {
-    if (step.client.size() < 2 || step.client == kOperator) continue;
-    step.client = "c" + std::to_string(std::stoi(step.client.substr(1)) + before);
+void add_to_tally(const RunRecord& record, const FailurePattern& guarded, SearchTally& tally) {
+  ++tally.seeds;
+  tally.events += record.events;
+  tally.is_served = tally.is_served || record.ok > 0;
+  if (record.regression_status == RegressionStatus::fixed) {
+    ++tally.passed;
+  } else if (record.regression_status != RegressionStatus::fails) {
+    tally.unevaluated += record.regression_status == RegressionStatus::not_reproduced;
+    if (tally.missing.empty()) tally.missing = record.title;
+  } else if (record.has(guarded)) {
+    if (tally.recurrences++ == 0) tally.failing = record.seed;
+  } else {
+    ++tally.other_failures;
+    if (!tally.failing) tally.failing = record.seed;
   }
-  return scenario;
-}
-
-// A run of traced programs may pass only because this is another machine, so it is never enough.
-std::uint64_t passing_runs_needed(const Scenario& regression) {
-  constexpr std::uint64_t kTracedRunsMin = 5;
-  const bool depends_on_machine = regression.determinism() == protocols::Determinism::same_machine;
-  return std::max<std::uint64_t>(regression.guards->runs, depends_on_machine ? kTracedRunsMin : 1);
-}
-
-// Returns true if the programs are known to be those that failed. No number of passing runs then
-// shows a fix.
-bool has_unchanged_programs(const Scenario& regression) {
-  const BinaryHashes& kept = regression.guards->binaries;
-  return !kept.empty() && changed_binaries_text(kept, regression).empty();
-}
-
-std::uint64_t replay_runs_max(const Scenario& regression) {
-  const std::uint64_t needed = passing_runs_needed(regression);
-  return regression.traits().has_slow_runs ? 4 * needed : 1'000 + 20 * needed;
 }
 
 }  // namespace
 
-Scenario regression_variation(const Scenario& regression, std::uint64_t k) {
-  Scenario near = regression;
-  if (k == 0) return near;
-  near.seeds = {k, k};
-  near.randomness = sim::Randomness::drawn;
-  if (!near.thread_pauses.empty() && k % 2 == 0) {  // Their sites may have moved.
-    near.thread_pauses.clear();
-    near.has_random_thread_pauses = true;
-  }
-  if (near.traits().has_fixed_configuration) return near;
-  if (k % 3 == 1) near = at_pace(std::move(near), 2, 1);
-  if (k % 3 == 2) near = at_pace(std::move(near), 1, 2);
-  return with_more_clients(std::move(near), static_cast<int>(k / 3 % 3),
-                           static_cast<int>(k / 9 % 3));
+bool has_failed(const RunResult& result) {
+  if (result.verdict == RunVerdict::violation) return true;
+  return result.verdict == RunVerdict::broken && result.failure &&
+         result.failure->kind != sim::FailureKind::script;
 }
 
-RegressionResult replay_regression(const Scenario& regression, const RunFirstSeed& run) {
-  const std::uint64_t most = replay_runs_max(regression);
-  const bool is_unchanged = has_unchanged_programs(regression);
-  const std::uint64_t needed = is_unchanged ? most : passing_runs_needed(regression);
-  RegressionResult replay;
-  replay.scenario = regression;
-  bool is_answered = false;
-  while (replay.runs < most && replay.reached < needed && Watchdog::interrupted() == 0) {
-    const Scenario near = regression_variation(regression, replay.runs);
-    const RunResult result = run(near);
-    ++replay.runs;
-    if (result.failure && result.failure->kind == sim::FailureKind::spin) {
-      replay.missing = result.failure->message;
-      return replay;
-    }
-    if (has_failed(result)) {
-      replay.regression_status = RegressionStatus::fails;
-      replay.is_variation = replay.runs != 1;
-      replay.scenario = near;
-      return replay;
-    }
-    is_answered = is_answered || !result.clients.has_requests || has_answered(result);
-    const std::string missing = describe_unmet_conditions(near, result);
-    if (replay.runs == 1) replay.missing = missing;
-    if (missing.empty()) ++replay.reached;
-  }
-  if (is_unchanged) {
-    if (replay.missing.empty()) replay.missing = "the saved run does not replay on this machine";
-  } else if (replay.reached < needed) {
-    if (replay.missing.empty())
-      replay.missing = "too few runs reach the trigger; the minimum is " + std::to_string(needed);
-  } else if (is_answered || has_answered(run(without_faults(regression)))) {
-    replay.regression_status = RegressionStatus::fixed;
-  } else {
-    replay.missing = "no client gets a response, even without the faults";
-  }
-  return replay;
+bool has_guarded_failure(const Scenario& regression, const RunResult& result) {
+  const bool has_left_script = result.failure && result.failure->kind == sim::FailureKind::script;
+  return !has_left_script && std::ranges::any_of(result.failures(), [&](const RunFailure& failure) {
+    // An entry with `needs` describes another bug with the same key.
+    const bool is_other_bug =
+        failure.is_known && matching_known_failures(regression, failure.key, {}).empty();
+    return regression.guards->breaks.matches(failure.key) && !is_other_bug;
+  });
+}
+
+SearchBudget search_budget(const Scenario& regression, std::uint64_t divisor) {
+  SearchBudget budget{10'000, 20'000'000};
+  if (regression.traits().runs_processes) budget = {400, 2'000'000};
+  if (regression.guards->budget) budget = {*regression.guards->budget, UINT64_MAX};
+  return {std::max<std::uint64_t>(budget.seeds / divisor, 1), budget.events / divisor};
+}
+
+SearchTally search_family(const Scenario& regression, RunFamily family, std::uint64_t first,
+                          SearchBudget budget, int jobs,
+                          const std::function<bool(const SearchTally&)>& is_enough) {
+  SearchTally tally;
+  if (Watchdog::interrupted() != 0) return tally;
+  std::optional<sim::StackPool> stacks;
+  SweepOptions sweep;
+  sweep.first = first;
+  sweep.last = first + budget.seeds - 1;
+  sweep.processes = jobs;
+  sweep.run = [&](std::uint64_t k) {
+    Scenario member = family(regression, k);
+    if (!stacks) stacks.emplace(member.stack_size);
+    return try_member(member, k, &*stacks);
+  };
+  sweep.died = [](std::uint64_t k, const std::string&) {
+    RunRecord record;
+    record.seed = k;
+    record.events = kStallEvents;
+    record.regression_status = RegressionStatus::fails;
+    return record;
+  };
+  sweep.take = [&](const RunRecord& record) {
+    add_to_tally(record, regression.guards->breaks, tally);
+    return !is_enough(tally) && tally.events < budget.events;
+  };
+  sweep.tick = [](std::uint64_t) { return Watchdog::interrupted() == 0; };
+  run_sweep(sweep);
+  return tally;
+}
+
+Scenario failing_run_of(const Scenario& regression, RunFamily family, std::uint64_t k) {
+  Scenario member = family(regression, k);
+  try_member(member, k, nullptr);
+  return member;
+}
+
+// The bound is Wilson's, at 90% confidence. With that rate, 20 failures are due. If an edit has
+// lowered it to a quarter, the search misses the bug once in 150 times; with 12 due, once in 20.
+std::optional<std::uint64_t> seeds_for_rate(const Scenario& regression, FailureRate rate) {
+  if (rate.failed == 0) return std::nullopt;
+  constexpr double kZ = 1.2816;
+  const double due = regression.traits().runs_processes ? 12 : 20;
+  const auto failed = static_cast<double>(rate.failed);
+  const auto seeds = static_cast<double>(std::max(rate.seeds, rate.failed));
+  const double spread = kZ * std::sqrt(failed * (seeds - failed) / seeds + kZ * kZ / 4);
+  const double bound = (failed + kZ * kZ / 2 - spread) / (seeds + kZ * kZ);
+  return static_cast<std::uint64_t>(std::ceil(due / bound));
 }
 
 }  // namespace ordeal::tools

@@ -1,14 +1,16 @@
 #pragma once
-// Replays a regression scenario after the code has changed. A single passing run proves little,
-// because an unrelated edit can shift messages and elections so that the run misses the bug. A pass
-// is therefore followed by variations of the run, until one fails or enough of them have reached
-// the trigger and passed for the bug to count as fixed. If the programs of a regression are
-// unchanged, its run has merely failed to replay, so the search is longer and never ends in
-// "fixed".
+// Searches for the bug of a regression. That the saved run passes proves little, because an
+// unrelated edit can shift messages and elections so that the run misses the bug. `sim keep`
+// therefore measures how often a search finds the bug, and a replay repeats that search for long
+// enough. See "Regressions" in docs/reference/scenario.md.
 
 #include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
 
-#include "tools/core/sweep/regression_replay.hpp"
+#include "tools/analysis/shrink/regression_variations.hpp"
+#include "tools/core/run/run.hpp"
 
 namespace ordeal::tools {
 
@@ -16,10 +18,42 @@ namespace ordeal::tools {
 /// count.
 bool has_failed(const RunResult& result);
 
-/// Returns the k-th variation of `regression`; k = 0 is `regression` itself. A variation has
-/// another seed, may run at half or double speed, and may have extra clients before and after the
-/// active ones. This compensates for edits that change server timeouts or which server a client
-/// contacts. Every other variation replaces listed thread pauses by random ones.
-Scenario regression_variation(const Scenario& regression, std::uint64_t k);
+/// Returns true if `result` has the failure that `regression` guards against, even as a known one.
+bool has_guarded_failure(const Scenario& regression, const RunResult& result);
+
+/// The outcome of a search in one RunFamily.
+struct SearchTally {
+  std::uint64_t seeds = 0;
+  std::uint64_t passed = 0;       ///< The seeds that could have shown the failure, and did not.
+  std::uint64_t unevaluated = 0;  ///< Those that lacked only an evaluation of the guarded property.
+  std::uint64_t recurrences = 0;
+  std::uint64_t other_failures = 0;
+  std::uint64_t events = 0;
+  std::optional<std::uint64_t> failing;  ///< The k of the first recurrence, or else other failure.
+  bool is_served = false;                ///< An operation of a client has succeeded.
+  std::string missing;                   ///< Why the first seed without evidence gave none.
+};
+
+/// The limits of one search. They count no real time, so that the result is deterministic.
+struct SearchBudget {
+  std::uint64_t seeds = 0;
+  std::uint64_t events = 0;
+};
+
+/// Returns the budget of the search in the original scenario, divided by `divisor`.
+SearchBudget search_budget(const Scenario& regression, std::uint64_t divisor = 1);
+
+/// Runs `family` from k = `first` on in `jobs` processes, until `is_enough` returns true, the
+/// budget is spent, or the user interrupts.
+SearchTally search_family(const Scenario& regression, RunFamily family, std::uint64_t first,
+                          SearchBudget budget, int jobs,
+                          const std::function<bool(const SearchTally&)>& is_enough);
+
+/// Returns the run that failed when a search tried the k-th member of `family`.
+Scenario failing_run_of(const Scenario& regression, RunFamily family, std::uint64_t k);
+
+/// Returns the number of seeds that must pass before a bug with this rate counts as fixed, or
+/// nullopt if the rate may be zero.
+std::optional<std::uint64_t> seeds_for_rate(const Scenario& regression, FailureRate rate);
 
 }  // namespace ordeal::tools

@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "sim/core/hash.hpp"
+#include "sim/process/path_observer.hpp"
 #include "sim/trace/trace.hpp"
 #include "tools/backends/host/search_path.hpp"
 #include "tools/backends/servers/node_files.hpp"
@@ -91,6 +92,34 @@ std::uint64_t fold_project(std::uint64_t hash, const std::filesystem::path& fold
   return hash;
 }
 
+// Returns true for caches and installed dependencies.
+bool is_installed(const std::filesystem::path& path) {
+  return std::ranges::any_of(path, [](const std::filesystem::path& part) {
+    return part == "node_modules" || part == "site-packages" || part == "__pycache__" ||
+           part == "venv" || part == ".venv" || part == ".git";
+  });
+}
+
+// Returns the paths, relative to `root`, that the programs use during `run`. Of a project, only
+// those are returned that fold_project() skips.
+std::set<std::string> paths_used_in(const std::function<void()>& run,
+                                    const std::filesystem::path& root) {
+  std::set<std::string> paths;
+  struct Scope {
+    ~Scope() { sim::process::path_observer() = nullptr; }
+  } const scope;
+  sim::process::path_observer() = [&](const std::filesystem::path& path, bool is_mounted) {
+    const std::string folder = path.parent_path().string() + '/';
+    const bool is_hidden = folder.starts_with(kProjectFolder + std::string("/")) &&
+                           folder.find("/.") != std::string::npos;
+    if (!is_mounted && !is_hidden) return;
+    const auto relative = path.lexically_relative(is_mounted ? root : kProjectFolder);
+    if (!is_installed(relative)) paths.insert("./" + relative.string());
+  };
+  run();
+  return paths;
+}
+
 void relocate_path(std::string& path, const std::filesystem::path& folder) {
   if (path.starts_with('.')) path = relative_path(path, folder);
 }
@@ -143,6 +172,26 @@ BinaryHashes hash_program_files(Deployment deployment) {
   BinaryHashes texts;
   for (const auto& [name, hash] : hashes) texts[name] = sim::digest_text(hash);
   return texts;
+}
+
+BinaryHashes hash_files_of_run(const Deployment& deployment, const std::function<void()>& run,
+                               const BinaryHashes& earlier) {
+  const std::string& folder =
+      deployment.project.empty() ? deployment.source_root : deployment.project;
+  std::error_code ignored;
+  const auto root = std::filesystem::canonical(folder.empty() ? "/" : folder, ignored);
+  std::set<std::string> paths = paths_used_in(run, root);
+  for (const auto& [name, hash] : earlier) {
+    if (name.starts_with("./")) paths.insert(name);
+  }
+  BinaryHashes hashes = hash_program_files(deployment);
+  for (const std::string& path : paths) {
+    if (!is_host_file(root / path)) continue;
+    const std::string hash = sim::digest_text(fold_file(0, root / path));
+    const auto named = hashes.find((root / path).filename());
+    if (named == hashes.end() || named->second != hash) hashes[path] = hash;
+  }
+  return hashes;
 }
 
 // The source root is the scenario's folder, or its parent, if that holds a file of the commands.

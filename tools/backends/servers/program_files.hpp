@@ -15,6 +15,11 @@ namespace ordeal::tools {
 /// by its digest.
 BinaryHashes hash_program_files(Deployment deployment);
 
+/// See NodeBackend::hashes_of_run(). The further files are named by their paths from the project or
+/// the source root, such as "./lib/store.py".
+BinaryHashes hash_files_of_run(const Deployment& deployment, const std::function<void()>& run,
+                               const BinaryHashes& earlier);
+
 /// Rewrites the arguments that name files relative to `folder`, which holds the scenario, so that
 /// the result does not depend on how the scenario's own path is spelled. Also chooses the default
 /// of Deployment::source_root.

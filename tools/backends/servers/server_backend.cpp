@@ -217,6 +217,10 @@ class ServerBackend final : public NodeBackend {
   }
 
   BinaryHashes binary_hashes() const override { return hash_program_files(deployment_); }
+  BinaryHashes hashes_of_run(const std::function<void()>& run,
+                             const BinaryHashes& earlier) const override {
+    return hash_files_of_run(deployment_, run, earlier);
+  }
 
   std::string system_name() const override {
     return deployment_.tests ? "tests" : deployment_.groups.front().name;

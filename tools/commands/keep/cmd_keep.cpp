@@ -3,15 +3,17 @@
 #include <nlohmann/json.hpp>
 
 #include "tools/analysis/shrink/counterexample_file.hpp"
+#include "tools/analysis/shrink/fault_events.hpp"
 #include "tools/analysis/shrink/new_regression.hpp"
 #include "tools/commands/keep/regressions.hpp"
 #include "tools/commands/reference/read_reference.hpp"
 #include "tools/core/cli/commands.hpp"
-#include "tools/core/crash/guarded_run.hpp"
-#include "tools/core/session/execute_run.hpp"
+#include "tools/core/cli/run_flags.hpp"
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/support/json.hpp"
+#include "tools/core/support/numbers.hpp"
 #include "tools/core/support/shell_quote.hpp"
+#include "tools/core/support/text.hpp"
 #include "tools/core/support/utc_text.hpp"
 #include "tools/core/support/version.hpp"
 
@@ -32,19 +34,42 @@ Result<ValidatedScenario> smallest_of(const ReferencedRun& run, const Invocation
   return read.front();
 }
 
+// Shrinks the run that is to replace a regression, which would otherwise grow with each refresh.
+Status prepare_refresh(const ReferencedRun& run, const RunFlags& flags, const Invocation& call) {
+  if (call.has(flag::kOutput))
+    return usage_error("CLI007", "--refresh and --output exclude each other");
+  const Scenario& scenario = run.scenario.scenario;
+  const std::optional<Scenario> kept =
+      run.stored ? reload_scenario(run.stored->scenario_file, *run.scenario.spec) : std::nullopt;
+  if (!kept || !kept->guards || !has_guarded_failure(*kept, run_first_seed(scenario))) {
+    return usage_error("CLI007",
+                       "--refresh needs a saved run in which the failure of a regression has "
+                       "recurred; keep any other run without the flag");
+  }
+  // If nothing smaller is found, the run is kept as it is.
+  std::ignore = shrink_to_file(run, call.positionals[0], counterexample_path(run), flags, call.env);
+  return {};
+}
+
 ExitCode print_outcome(const SavedRegression& kept, const Scenario& regression,
                        const Invocation& call) {
   Environment& env = call.env;
   const Style style = call.out_style();
+  const FailureRate rate = regression.guards->rate;
   if (call.has(flag::kJson)) {
-    env.out << json_document("sim-keep", {{"file", kept.file.string()},
-                                          {"already_kept", kept.already_existed},
-                                          {"guards_against", regression.about}});
+    env.out << json_document("sim-keep",
+                             {{"file", kept.file.string()},
+                              {"already_kept", kept.already_existed},
+                              {"guards_against", regression.about},
+                              {"rate", {{"failed", rate.failed}, {"seeds", rate.seeds}}}});
     return ExitCode::ok;
   }
   std::string page = hanging(
       "", (kept.already_existed ? "this run is kept already: " : "kept as ") + kept.file.string());
   page += hanging("  guards against ", regression.about);
+  page += hanging(
+      "  " + padded("rate", 9),
+      grouped(rate.failed) + " of " + counted(rate.seeds, "seed") + " of the original scenario");
   page += command_lines("  " + padded("replay", 9), sim_command("run " + shell_quote(kept.file)));
   env.out << for_terminal(style, page) << std::flush;
   return ExitCode::ok;
@@ -54,15 +79,12 @@ ExitCode print_outcome(const SavedRegression& kept, const Scenario& regression,
 
 Result<ExitCode> cmd_keep(const Invocation& call) {
   const WatchedRun run = ORDEAL_TRY(read_reference(call));
-  ValidatedScenario validated = ORDEAL_TRY(smallest_of(run, call));
-  sim::StackPool stacks(validated.scenario.stack_size);
-  const RunFirstSeed run_first = [&](const Scenario& scenario) {
-    validated.scenario = scenario;
-    return execute_run(validated, {scenario.seeds.first, {}, false, false}, stacks).result;
-  };
-  const Scenario failing = validated.scenario;
-  std::optional<Scenario> regression;
-  run_rehearsed(failing, [&] { regression = new_regression(failing, run_first); });
+  RunFlags flags;
+  ORDEAL_TRY(read_jobs(call, flags));
+  if (call.has(flag::kRefresh)) ORDEAL_TRY(prepare_refresh(run, flags, call));
+  const ValidatedScenario validated = ORDEAL_TRY(smallest_of(run, call));
+  std::optional<Scenario> regression = new_regression(
+      validated.scenario, single_run_scenario(run.scenario.scenario, run.seed, {}), flags.jobs);
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
   if (!regression) {
     return Error{ExitCode::usage, call.positionals[0] + " does not fail: there is nothing to keep",
@@ -72,8 +94,11 @@ Result<ExitCode> cmd_keep(const Invocation& call) {
   const std::string since = "Kept " + utc_text(today) + " with sim " + sim_version() + ", of " +
                             run.scenario.scenario.name + '@' + std::to_string(run.seed) + '.';
   const std::string folder = call.value(flag::kOutput).value_or("regressions");
-  const SavedRegression kept =
-      ORDEAL_TRY(save_regression(folder, *regression, since, *validated.spec));
+  if (call.has(flag::kRefresh)) regression->name = run.scenario.scenario.name;
+  const SavedRegression kept = ORDEAL_TRY(
+      call.has(flag::kRefresh)
+          ? write_regression(run.stored->scenario_file, *regression, since, *validated.spec)
+          : save_regression(folder, *regression, since, *validated.spec));
   return print_outcome(kept, *regression, call);
 }
 

@@ -17,12 +17,15 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Returns text that identifies the run, ignoring its name, description and trigger conditions.
+// Returns text that identifies the run, ignoring its name, description and measurements.
 std::string run_alone(Scenario scenario) {
   scenario.name = "run";
   scenario.about.clear();
+  scenario.known_failures.clear();
   scenario.guards->reached.clear();
   scenario.guards->runs = 1;
+  scenario.guards->rate = {};
+  scenario.guards->original.reset();
   return resolved_text(scenario);
 }
 
@@ -50,14 +53,20 @@ Result<SavedRegression> save_regression(const fs::path& folder, Scenario regress
   const std::string wanted = run_alone(regression);
   for (const fs::path& file : list_scenario_files(folder)) {
     const std::optional<Scenario> loaded = reload_scenario(file, spec);
-    if (loaded && loaded->guards && run_alone(*loaded) == wanted)
+    if (loaded && loaded->guards && loaded->guards->original && run_alone(*loaded) == wanted)
       return SavedRegression{file, true};
   }
   std::error_code error;
   fs::create_directories(folder, error);
   regression.name = free_name(folder, folder_name(regression.name));
   const fs::path file = folder / (regression.name + ".yaml");
-  relocate(regression, folder);
+  return write_regression(file, std::move(regression), since, spec);
+}
+
+Result<SavedRegression> write_regression(const fs::path& file, Scenario regression,
+                                         const std::string& since,
+                                         const protocols::ProtocolSpec& spec) {
+  relocate(regression, file.parent_path());
   const std::string head = comment(std::exchange(regression.about, "")) + comment(since) +
                            comment("Run it: " + sim_command("run " + shell_quote(file)));
   ORDEAL_TRY(write_file_atomically(file, head + brief_text(regression, spec)));

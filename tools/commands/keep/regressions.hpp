@@ -1,7 +1,6 @@
 #pragma once
 // Stores regressions as ordinary scenario files in a directory that is committed with the code.
-// Each file is named after the failure that it guards against, and existing files are never
-// overwritten.
+// Each file is named after the failure that it guards against.
 
 #include <filesystem>
 #include <string>
@@ -25,5 +24,10 @@ struct SavedRegression {
 Result<SavedRegression> save_regression(const std::filesystem::path& folder, Scenario regression,
                                         const std::string& since,
                                         const protocols::ProtocolSpec& spec);
+
+/// Like save_regression(), but writes `file` even if it exists.
+Result<SavedRegression> write_regression(const std::filesystem::path& file, Scenario regression,
+                                         const std::string& since,
+                                         const protocols::ProtocolSpec& spec);
 
 }  // namespace ordeal::tools

@@ -218,7 +218,12 @@ constexpr CommandExample kKeepExamples[] = {
     {"run regressions", "run all regression tests"}};
 constexpr FlagUse kKeepFlags[] = {
     FlagUse(flag::kOutput, "folder of regression tests; default: regressions").formerly("--to"),
-    flag::kJson, flag::kNoExec, flag::kRunsDir, flag::kColor};
+    flag::kRefresh,
+    flag::kJobs,
+    flag::kJson,
+    flag::kNoExec,
+    flag::kRunsDir,
+    flag::kColor};
 constexpr Subcommand kKeepCommand{
     .name = "keep",
     .run = &cmd_keep,

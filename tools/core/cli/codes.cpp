@@ -66,6 +66,8 @@ constexpr CodeText kRunAndCommandCodes[] = {
     {"EVD047", "a twin run ended its comparison early, or compared too little"},
     {"EVD048", "a clock fault turned off the check that leases last for their TTL"},
     {"EVD050", "the checker tests only necessary conditions, and can miss violations"},
+    {"EVD060", "a regression's failure did not recur, but the search does not show a fix"},
+    {"EVD061", "a regression has another failure than the one that it guards against"},
     {"RUN001", "no such run is saved, or its folder cannot be read"},
     {"RUN002", "the run does not fail, so there is nothing to keep or shrink"},
     {"RUN003", "no smaller run was found that fails in the same way"},

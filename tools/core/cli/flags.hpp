@@ -78,6 +78,8 @@ inline constexpr Flag kFaults{
     "<faults>"};
 inline constexpr Flag kPrint{"--print", "",
                              "with --seed: print the drawn scenario instead of running it"};
+inline constexpr Flag kRefresh{"--refresh", "",
+                               "replace the regression whose search has found this run"};
 inline constexpr Flag kVary{
     "--vary", "PATH=A,B,C",
     "run each value with --seeds (default: 10); print means and 95% confidence intervals"};

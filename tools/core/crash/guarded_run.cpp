@@ -25,8 +25,6 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr int kRehearsed = 97;  // an exit code that the code under test is unlikely to use
-
 bool uses_probes = true;
 
 // A forked process that performs a run ahead of its parent.
@@ -251,21 +249,6 @@ bool is_probed(const Scenario& scenario) {
   return uses_probes && !scenario.traits().runs_processes;
 }
 
-// Returns true if a child process completes `work` without probes.
-bool survives_rehearsal(const std::function<void()>& work) {
-  ForkedTask process([&]() noexcept {
-    Watchdog::enter_worker({});
-    use_probes(false);
-    work();
-    return kRehearsed;
-  });
-  while (process.is_started() && !process.poll()) {
-    if (Watchdog::interrupted() != 0) process.kill(SIGKILL);
-    ::usleep(1'000);
-  }
-  return process.wait().exit_code == kRehearsed;
-}
-
 RunResult with_stack(RunResult result) {
   if (result.failure && result.failure->stack.empty()) symbolize(*result.failure);
   return result;
@@ -276,13 +259,6 @@ RunResult with_stack(RunResult result) {
 void use_probes(bool enabled) {
   uses_probes = enabled;
   Watchdog::exit_quietly(!enabled);
-}
-
-void run_rehearsed(const Scenario& scenario, const std::function<void()>& work) {
-  if (!is_probed(scenario) || !survives_rehearsal(work)) return work();
-  uses_probes = false;
-  work();
-  uses_probes = true;
 }
 
 RunResult run_guarded(const Scenario& scenario, const protocols::ProtocolSpec& spec,

@@ -27,12 +27,6 @@ RunResult run_guarded(const Scenario& scenario, const protocols::ProtocolSpec& s
 RunResult rerun_guarded(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                         const RunOptions& options, const std::optional<sim::Failure>& failure);
 
-/// Calls `work`, which performs many short runs of variations of `scenario`. A probe for each would
-/// take longer than the runs, so `work` is first rehearsed in one child process. Its runs then have
-/// probes only if that process crashed. REQUIRES: `work` is deterministic and has no effects
-/// outside this process.
-void run_rehearsed(const Scenario& scenario, const std::function<void()>& work);
-
 /// Turns probes and logs on or off for this process. Without them, runs take half the processor
 /// time, and a crash ends the process. This suits a worker whose parent repeats such a run.
 void use_probes(bool enabled);

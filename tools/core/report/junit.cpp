@@ -18,8 +18,8 @@ std::string verdict_element(const TestCase& test) {
   if (test.status == TestCase::Status::passed) return {};
   if (test.status == TestCase::Status::skipped)
     return "<skipped>" +
-           (test.known_failures.empty() ? "stopped before this scenario ran"
-                                        : escaped(test.report_text)) +
+           (test.report_text.empty() ? "stopped before this scenario ran"
+                                     : escaped(test.report_text)) +
            "</skipped>";
   const std::string element = test.status == TestCase::Status::failed ? "failure" : "error";
   const SweepSummary::Kind& first = test.failures.front().kind;

@@ -30,10 +30,15 @@ struct VerdictSign {
 };
 
 VerdictSign sign_of(const Style& style, const Scenario& scenario, const RunRecord& record) {
+  if (record.regression_status == RegressionStatus::fails && record.expected &&
+      !record.failures.empty())
+    return {"?", "FAILS, as known", Tint::doubt};
   if (record.regression_status == RegressionStatus::fails)
     return {style.cross(), "FAILS", Tint::bad};
   if (record.regression_status == RegressionStatus::fixed)
     return {style.tick(), "FIXED", Tint::good};
+  if (record.regression_status == RegressionStatus::not_reproduced)
+    return {"?", "NOT REPRODUCED", Tint::doubt};
   if (record.regression_status == RegressionStatus::stale) return {"?", "STALE", Tint::doubt};
   const FailurePattern& wanted = scenario.expect.failure;
   switch (record.verdict) {

@@ -155,6 +155,7 @@ std::uint64_t SweepSummary::add(const RunRecord& record) {
   known_ += record.verdict == RunVerdict::pass && !record.failures.empty() &&
             (record.expected || is_search_);
   if (record.regression_status == RegressionStatus::stale) ++stale_;
+  if (record.regression_status == RegressionStatus::not_reproduced) ++not_reproduced_;
   if (!is_search_) {
     if (!record.expected && !first_failed_) first_failed_ = record.seed;
   } else if (record.expected) {

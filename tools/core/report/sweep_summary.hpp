@@ -73,6 +73,8 @@ class SweepSummary {
   /// Returns the number of stale regression runs, which no longer test anything. They do not count
   /// as failures.
   std::uint64_t stale() const { return stale_; }
+  /// Returns the number of regressions among passed() whose search does not show a fix.
+  std::uint64_t not_reproduced() const { return not_reproduced_; }
   /// Returns the number of seeds with the given verdict.
   std::uint64_t with(RunVerdict verdict) const;
   /// These three predicates determine the exit code. An expected violation does not count.
@@ -142,6 +144,7 @@ class SweepSummary {
   std::uint64_t counts_[4] = {};
   std::uint64_t expectations_met_ = 0;
   std::uint64_t stale_ = 0;
+  std::uint64_t not_reproduced_ = 0;
   std::uint64_t nondeterministic_ = 0;  // runs of exec programs that cannot be repeated
   std::optional<std::uint64_t> found_;
   std::optional<std::uint64_t> unexpected_;

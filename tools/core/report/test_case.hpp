@@ -11,7 +11,7 @@ namespace ordeal::tools {
 /// The result of one scenario over all of its seeds.
 struct TestCase {
   /// `error`: a run was broken or reached no verdict. `skipped`: the session was stopped before
-  /// this scenario.
+  /// this scenario, or it is a regression that was not reproduced.
   enum class Status : std::uint8_t { passed, failed, error, skipped };
   struct Failure {
     SweepSummary::Kind kind;

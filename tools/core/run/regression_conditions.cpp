@@ -43,6 +43,11 @@ std::string describe_unmet_fault(const FailureCondition& condition, const RunRes
 
 }  // namespace
 
+bool is_guarded_check(const Scenario& scenario, const CheckResult& check) {
+  const FailurePattern& breaks = scenario.guards->breaks;
+  return check.name == breaks.name || check.name == breaks.check;
+}
+
 std::string describe_unmet(const FailureCondition& condition, const RunResult& result) {
   switch (condition.kind) {
     case FailureCondition::Kind::fault:
@@ -67,20 +72,17 @@ std::string describe_unmet(const FailureCondition& condition, const RunResult& r
 std::string describe_unmet_conditions(const Scenario& scenario, const RunResult& result) {
   if (result.failure) return result.failure->full_message();
   for (const CheckResult& check : result.checks) {
-    if (check.name != scenario.guards->breaks.name && check.name != scenario.guards->breaks.check)
-      continue;
-    if (check.evidence == 0 && !check.check.is<AllPropertiesCheck>()) {
-      return check.name + " was never evaluated (set time.recover if the faults now block it" +
-             (check.property ? ", or replace the check by `invariants` if the fix removed the "
-                               "action that the property checks)"
-                             : ")");
-    }
+    if (!is_guarded_check(scenario, check)) continue;
+    if (check.evidence == 0 && !check.check.is<AllPropertiesCheck>())
+      return check.name + " was never evaluated";
     if (check.verdict == RunVerdict::inconclusive) return check.title;
   }
   const auto has_evidence = [](const CheckResult& check) { return check.evidence > 0; };
+  const FailurePattern& breaks = scenario.guards->breaks;
+  const bool guards_broken_run =
+      breaks.name == kBrokenRun || (breaks.check.empty() && !breaks.cause.empty());
   // This also covers a `breaks` that is an error code, which does not identify a check.
-  if (std::ranges::none_of(result.checks, has_evidence) &&
-      scenario.guards->breaks.name != kBrokenRun)
+  if (std::ranges::none_of(result.checks, has_evidence) && !guards_broken_run)
     return "no check was evaluated";
   for (const FailureCondition& condition : scenario.guards->reached) {
     if (std::string failure_name = describe_unmet(condition, result); !failure_name.empty())

@@ -9,6 +9,9 @@
 
 namespace ordeal::tools {
 
+/// Returns true if `guards.breaks` names the check. REQUIRES: `scenario.guards` is set.
+bool is_guarded_check(const Scenario& scenario, const CheckResult& check);
+
 /// Returns an empty string if the condition `condition` held in the run, or else a description of
 /// the mismatch.
 std::string describe_unmet(const FailureCondition& condition, const RunResult& result);

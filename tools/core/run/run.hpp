@@ -45,11 +45,12 @@ const char* evaluation_text(Evaluation evaluation);
 
 /// The status of a regression scenario:
 /// - `fails`: the failure still occurs.
-/// - `fixed`: the run reached the triggering conditions and did not fail.
-/// - `stale`: the run no longer reaches those conditions, so it proves nothing.
-enum class RegressionStatus : std::uint8_t { none, fails, fixed, stale };
+/// - `fixed`: a search that was long enough for the failure's rate did not find it.
+/// - `not_reproduced`: the search did not find it, but was too short to show a fix.
+/// - `stale`: no run could have shown the failure, so the regression proves nothing.
+enum class RegressionStatus : std::uint8_t { none, fails, fixed, not_reproduced, stale };
 
-/// Returns "fails", "fixed" or "stale", or an empty string for `none`.
+/// Returns "fails", "fixed", "not reproduced" or "stale", or an empty string for `none`.
 const char* regression_status_text(RegressionStatus regression_status);
 
 /// A callback that receives the trace events of a run in order. `index` starts at 1.

@@ -48,7 +48,7 @@ std::vector<std::string> rarest_roles_first(const std::vector<RoleChange>& roles
 }
 
 const char* regression_status_text(RegressionStatus regression_status) {
-  constexpr std::array kTexts = {"", "fails", "fixed", "stale"};
+  constexpr std::array kTexts = {"", "fails", "fixed", "not reproduced", "stale"};
   return kTexts[static_cast<std::size_t>(regression_status)];
 }
 

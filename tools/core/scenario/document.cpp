@@ -131,6 +131,18 @@ Document::Document(SourceText source, std::vector<SetOption> sets, YamlDialect d
   has_tree_ = true;
 }
 
+Document Document::nested(Value root, const std::vector<std::string>& skipped) const {
+  Document inner = *this;
+  inner.root_ = std::move(root);
+  for (std::size_t set = 0; set < sets_.size(); ++set) {
+    if (std::ranges::count(skipped, split_at(sets_[set].path, '.').front()) == 0)
+      inner.apply_set_option(static_cast<int>(set));
+  }
+  inner.diagnostics_.clear();
+  inner.error_count_ = 0;
+  return inner;
+}
+
 // Rejects input that must not reach the parser: excessive size or nesting, invalid UTF-8, and tabs.
 // Returns true if it reported an error.
 bool Document::reject_invalid_text(YamlDialect dialect) {

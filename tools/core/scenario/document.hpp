@@ -67,6 +67,10 @@ class Document {
   Document(SourceText source, std::vector<SetOption> sets,
            YamlDialect dialect = YamlDialect::scenario);
 
+  /// Returns a document without diagnostics for `root`, a map of the same file. The `--set` options
+  /// are applied to it where they fit, except those for the keys in `skipped`.
+  Document nested(Value root, const std::vector<std::string>& skipped) const;
+
   bool has_tree() const { return has_tree_; }
   const Value& root() const { return root_; }
   const SourceText& source() const { return source_; }

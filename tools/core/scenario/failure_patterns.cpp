@@ -116,13 +116,18 @@ Codec known_failures_codec(Scenario& scenario) {
 }
 
 void read_shared_known_failures(ParseContext& context) {
-  const std::filesystem::path file = beside_scenario(context, kKnownFailuresFile);
-  const auto is_from_file = [&](const KnownFailure& known) { return known.location.file == file; };
-  std::error_code ignored;
-  if (std::filesystem::exists(context.scenario.location.file, ignored) &&
-      std::filesystem::exists(file, ignored) &&
-      std::ranges::none_of(context.scenario.known_failures, is_from_file))
-    read_known_file(context, file, {});
+  for (const std::string folder : {"", "../"}) {
+    const std::filesystem::path file = beside_scenario(context, folder + kKnownFailuresFile);
+    const auto is_from_file = [&](const KnownFailure& known) {
+      return known.location.file == file;
+    };
+    std::error_code ignored;
+    if (std::filesystem::exists(context.scenario.location.file, ignored) &&
+        std::filesystem::exists(file, ignored) &&
+        std::ranges::none_of(context.scenario.known_failures, is_from_file))
+      read_known_file(context, file, {});
+    if (!context.scenario.guards) return;
+  }
 }
 
 }  // namespace ordeal::tools

@@ -79,22 +79,51 @@ void read_binaries(const Input& in) {
   }
 }
 
-KeySet guard_keys(RegressionGuard& guards) {
+KeySet failure_rate_keys(FailureRate& rate) {
+  constexpr const char* kShown = "rate: {failed: 10, seeds: 40}";
+  return {
+      key("failed", as::count(rate.failed, 0, 1'000'000'000), "the seeds that showed the failure")
+          .required(kShown),
+      key("seeds", as::count(rate.seeds, 1, 1'000'000'000), "the seeds that were tried")
+          .required(kShown)};
+}
+
+// load_scenario_text() reads the contents.
+void check_original(const Input& in) {
+  if (in.value.is_map() && in.value.find("guards") == nullptr) return;
+  in.error(codes::kWrongShape, "\"original\" is a scenario without \"guards\"",
+           "sim keep writes it");
+}
+
+KeySet guard_keys(Scenario& scenario) {
+  RegressionGuard& guards = scenario.guards ? *scenario.guards : defaults<RegressionGuard>();
   return {key("breaks", failure_pattern_codec(guards.breaks),
               "the failure: a code, a checker, a property, or a pattern over its key")
               .required("guards: {breaks: linearizable}"),
           key("reached", as::maps(guards.reached, condition_keys, read_reached),
               "the conditions which show that a run exercised the path to the failure"),
           key("runs", as::count(guards.runs, 1, 1'000'000),
-              "the number of runs that must meet them and pass"),
+              "the number of runs in the search around the saved run"),
+          key("rate", as::map(guards.rate, failure_rate_keys),
+              "how often a search in `original` found the failure")
+              .printed_if(guards.rate.seeds != 0),
+          key("budget", as::count(guards.budget, 1, 1'000'000'000),
+              "the most seeds that a search may try"),
           key("binaries", as::texts_by_name(guards.binaries, read_binaries),
-              "for unmodified servers: the hash of each program")};
+              "for unmodified servers: the hash of each program"),
+          key("original",
+              as::dictionary(Form::any).with(check_original,
+                                             [&scenario] { return original_text(scenario); }),
+              "the scenario in which the failure was found")
+              .printed_if(guards.original != nullptr)};
 }
 
 void read_guards(const Input& in) {
   Scenario& scenario = in.context.scenario;
-  KeySet keys = guard_keys(*scenario.guards);
-  if (!scenario.traits().hashes_binaries) keys = keys.only({"breaks", "reached", "runs"});
+  scenario.guards.emplace();
+  KeySet keys = guard_keys(scenario);
+  if (!scenario.traits().hashes_binaries)
+    keys = keys.only({"breaks", "reached", "runs", "rate", "budget", "original"});
   const Fields fields(in.document, in.value, in.subject, keys);
   if (fields.is_map() && (scenario.expect.violation || scenario.expect.inconclusive)) {
     in.error(codes::kExclusiveKeys, "a scenario with \"guards\" must expect a pass",
@@ -114,10 +143,10 @@ std::vector<std::string> fault_ids(const Scenario& scenario) {
   return ids;
 }
 
-Codec guards_codec(RegressionGuard& guards) {
-  Codec codec = as::block(as::map(guards, guard_keys)).named("guards");
-  codec.read = read_guards;
-  return codec;
+Codec guards_codec(Scenario& scenario) {
+  return as::map(scenario, guard_keys).named("guards").with(read_guards, [&scenario] {
+    return scenario.guards ? guard_keys(scenario).block() : "";
+  });
 }
 
 }  // namespace ordeal::tools

@@ -50,7 +50,7 @@ void read_nodes(ParseContext& context, const Fields& fields) {
 }
 
 // Parses the sections in dependency order, regardless of their order in the file.
-void read_sections(ParseContext& context, const Fields& fields) {
+void read_sections(ParseContext& context, const Fields& fields, bool is_regression) {
   Scenario& scenario = context.scenario;
   read_nodes(context, fields);
   NodeBackend& backend = *context.backend;
@@ -64,8 +64,10 @@ void read_sections(ParseContext& context, const Fields& fields) {
     fields.read(context, name);
   }
   backend.finish_environment(context, fields);
+  context.accepts_unknown_names = is_regression;
   fields.read(context, "faults");
   fields.read(context, "steps");  // may choose the workload
+  context.accepts_unknown_names = false;
   if (const Value* workload = fields.find("workload")) check_key_distribution(context, *workload);
   check_text_values(context);
   backend.finish_script(context, fields);
@@ -75,6 +77,50 @@ void read_sections(ParseContext& context, const Fields& fields) {
   if (scenario.each_fault) scenario.seeds = {1, scenario.each_fault->combinations()};
   fields.read(context);
   read_shared_known_failures(context);
+}
+
+Scenario read_scenario(Document& document, const protocols::ProtocolCatalog& specs,
+                       LoadOptions options, bool is_regression) {
+  Scenario scenario;
+  scenario.name = stem_of(document.source().name());
+  scenario.location = {document.source().name(), 1, 1};
+  const Fields fields(document, document.root(), "a scenario", scenario_keys(scenario));
+  ParseContext context{document, specs, scenario, nullptr};
+  context.renaming = options.renaming;
+  fields.read(context, "sim");
+  context.backend = select_backend(document, fields, options);
+  if (context.backend == nullptr) return scenario;
+  fields.read(context, "scenario");
+  fields.read(context, "about");
+  read_sections(context, fields, is_regression);
+  if (document.error_count() == 0 && context.spec != nullptr) {
+    const Value* nodes = fields.find("nodes");
+    check_prerequisites(context, nodes ? program_of(*nodes) : Value{});
+  }
+  return scenario;
+}
+
+// Reads `guards.original`. Unless it describes a system of its own, it has that of the regression.
+// Options that edit the saved run do not apply to it.
+Scenario read_original(Document& document, Value root, const protocols::ProtocolCatalog& specs,
+                       LoadOptions options) {
+  Strings inherited = {"nodes",       "services", "requests", "project",
+                       "source_root", "settings", "compose",  "tests"};
+  if (!root.keys_among(inherited).empty()) inherited.clear();
+  if (root.find("sim") == nullptr) inherited.emplace_back("sim");
+  for (const Key* key : document.root().keys_among(inherited)) {
+    root.keys.push_back(*key);
+    root.items.push_back(*document.root().find(key->text));
+  }
+  Document inner =
+      document.nested(std::move(root), {"guards", "faults", "steps", "override", "seeds"});
+  Scenario original = read_scenario(inner, specs, options, true);
+  for (const Diagnostic& found : inner.diagnostics()) {
+    if (found.severity == Severity::error || found.code == codes::kOutdatedName)
+      document.add(found);
+  }
+  original.known_failures.clear();  // Those of the regression apply.
+  return original;
 }
 
 LoadedScenario finished(const Document& document, std::optional<Scenario> scenario) {
@@ -108,20 +154,14 @@ LoadedScenario load_scenario_text(const std::string& name, const std::string& te
                                   const std::vector<SetOption>& sets, LoadOptions options) {
   Document document(SourceText(name, text), sets);
   if (!document.has_tree()) return finished(document, std::nullopt);
-  Scenario scenario;
-  scenario.name = stem_of(name);
-  scenario.location = {name, 1, 1};
-  const Fields fields(document, document.root(), "a scenario", scenario_keys(scenario));
-  ParseContext context{document, specs, scenario, nullptr};
-  fields.read(context, "sim");
-  context.backend = select_backend(document, fields, options);
-  if (context.backend == nullptr) return finished(document, std::nullopt);
-  fields.read(context, "scenario");
-  fields.read(context, "about");
-  read_sections(context, fields);
+  const Value* guards = document.root().find("guards");
+  Scenario scenario = read_scenario(document, specs, options, guards != nullptr);
+  const Value* original = guards != nullptr ? guards->find("original") : nullptr;
+  if (document.error_count() == 0 && original != nullptr) {
+    scenario.guards->original =
+        std::make_shared<Scenario>(read_original(document, *original, specs, options));
+  }
   if (document.error_count() == 0) {
-    const Value* nodes = fields.find("nodes");
-    if (context.spec != nullptr) check_prerequisites(context, nodes ? program_of(*nodes) : Value{});
     scenario.resolved = resolved_text(scenario);
     scenario.hash = sim::hash_bytes(scenario.resolved);
   }

@@ -29,6 +29,8 @@ struct LoadOptions {
   bool allows_programs = false;
   /// If false, a scenario of a system that is already running is an error: it cannot be simulated.
   bool allows_running_systems = false;
+  /// For a regression: replaces each unknown message, failpoint or role by one that this selects.
+  std::optional<std::uint64_t> renaming = {};
 };
 
 /// Loads the file that find_scenario() finds for `name` and applies the `--set` options in `sets`.

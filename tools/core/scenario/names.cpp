@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "sim/core/hash.hpp"
 #include "sim/core/qualified_name.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
@@ -66,6 +67,26 @@ bool is_declared(const ParseContext& context, const std::vector<std::string>& de
          contains(components_of(context), name.substr(0, name.rfind('.')));
 }
 
+// Returns the name that a regression uses in place of the unknown one in `value`.
+std::string replace_unknown(ParseContext& context, const Value& value, const std::string& subject,
+                            std::vector<std::string> known) {
+  constexpr std::uint64_t kRenamingsMax = 1'000'000;
+  const auto [entry, is_new] = context.renamed.try_emplace(value.text, value.text);
+  if (!is_new) return entry->second;
+  context.document.warning(
+      codes::kOutdatedName, value.location,
+      context.spec->name + " has no " + subject + " \"" + value.text + '"',
+      "if it was renamed, rename it here; until then the search tries each " + subject);
+  std::erase(known, "all");
+  if (known.empty()) return entry->second;
+  if (context.renaming)
+    entry->second =
+        known[sim::fold(sim::mix(*context.renaming), context.renamed.size()) % known.size()];
+  context.scenario.renamings =
+      std::min(context.scenario.renamings * std::max<std::size_t>(known.size(), 2), kRenamingsMax);
+  return entry->second;
+}
+
 // Parses a name that must be in `declared_names`. Accepts any name if the protocol lists none.
 std::optional<std::string> read_declared_name(ParseContext& context, const Value& value,
                                               std::string_view code, const std::string& subject,
@@ -73,6 +94,8 @@ std::optional<std::string> read_declared_name(ParseContext& context, const Value
   const auto name = read_text(context.document, value, "the name of a " + subject);
   if (!name || context.spec == nullptr || declared_names.empty()) return name;
   if (is_declared(context, declared_names, *name)) return name;
+  if (context.accepts_unknown_names)
+    return replace_unknown(context, value, subject, declared_names);
   report_unknown(
       context.document, code, value.location, context.spec->name + " has no " + subject, *name,
       declared_names,
@@ -197,6 +220,7 @@ std::optional<std::string> read_role(ParseContext& context, const Value& value) 
   if (!name || context.spec == nullptr || !context.spec->vocabulary.roles) return name;
   const std::vector<std::string>& roles = *context.spec->vocabulary.roles;
   if (is_declared(context, roles, *name)) return name;
+  if (context.accepts_unknown_names) return replace_unknown(context, value, "role", roles);
   report_unknown(context.document, codes::kNoSuchRole, value.location,
                  context.spec->name + " has no role", *name, roles,
                  roles.empty() ? "its nodes have no roles"

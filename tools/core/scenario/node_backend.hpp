@@ -197,6 +197,13 @@ class NodeBackend {
   }
   /// Returns the current hashes of the programs and files that the nodes run.
   virtual BinaryHashes binary_hashes() const { return {}; }
+  /// Calls `run`, and returns binary_hashes() together with the hashes of the project's files that
+  /// the programs have read meanwhile, or that the `earlier` result of this function lists.
+  virtual BinaryHashes hashes_of_run(const std::function<void()>& run,
+                                     const BinaryHashes& /*earlier*/) const {
+    run();
+    return binary_hashes();
+  }
   /// Returns a name for the system under test, or an empty string to use that of the protocol.
   virtual std::string system_name() const { return ""; }
   virtual DeclaredNames declared_names() const { return {}; }

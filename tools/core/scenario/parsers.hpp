@@ -30,6 +30,10 @@ struct ParseContext {
   const protocols::ProtocolSpec* spec = nullptr;  ///< null until the protocol is known
   bool nodes_are_known = false;                   ///< if false, node names cannot be validated
   std::map<std::string, std::vector<std::string>> groups = {};  ///< the nodes of each node group
+  /// Set while the faults and steps of a regression are read: it must outlive a renaming.
+  bool accepts_unknown_names = false;
+  std::optional<std::uint64_t> renaming = {};       ///< see LoadOptions
+  std::map<std::string, std::string> renamed = {};  ///< the replacement of each unknown name
 
   /// Returns the names of the client nodes.
   std::vector<std::string> client_names() const;
@@ -40,6 +44,8 @@ struct ParseContext {
 // scenario_keys.cpp
 /// Returns the top-level keys. The backend parses and prints the nodes.
 KeySet scenario_keys(Scenario& scenario);
+/// Returns the block under `guards.original`. REQUIRES: `regression` has that key.
+std::string original_text(const Scenario& regression);
 
 // search_sections.cpp
 Codec branch_codec(BranchOptions& branch);
@@ -294,10 +300,11 @@ std::optional<std::string> read_property(ParseContext& context, const Value& val
 
 // guards.cpp
 /// REQUIRES: it is parsed after `faults`, `steps` and `expect`.
-Codec guards_codec(RegressionGuard& guards);
+Codec guards_codec(Scenario& scenario);
 Codec failure_pattern_codec(FailurePattern& pattern);
 Codec known_failures_codec(Scenario& scenario);
-/// Adds the entries of the kKnownFailuresFile beside the scenario, if there is one.
+/// Adds the entries of the kKnownFailuresFile beside the scenario, if there is one. A regression
+/// also gets those of the folder above.
 void read_shared_known_failures(ParseContext& context);
 
 }  // namespace ordeal::tools

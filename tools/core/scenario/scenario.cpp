@@ -43,11 +43,27 @@ std::string Check::model() const { return is<HistoryCheck>() ? get_if<HistoryChe
 
 void relocate(Scenario& scenario, const std::filesystem::path& folder) {
   if (auto backend = scenario.backend->relocated(folder)) scenario.backend = std::move(backend);
+  if (!scenario.guards || !scenario.guards->original) return;
+  const auto original = std::make_shared<Scenario>(*scenario.guards->original);
+  relocate(*original, folder);
+  scenario.guards->original = original;
+}
+
+bool is_performance_limit(const Check& check) {
+  if (const auto* available = check.get_if<AvailabilityCheck>())
+    return available->outage_at_most || available->at_least_percent > 0;
+  return check.is<CostCheck>() || check.load() != nullptr;
+}
+
+bool has_performance_limit(const Scenario& scenario) {
+  return std::ranges::any_of(scenario.checks, is_performance_limit);
 }
 
 std::string changed_binaries_text(const BinaryHashes& recorded, const Scenario& scenario) {
-  if (recorded.empty()) return "";
-  const BinaryHashes current = scenario.backend->binary_hashes();
+  return recorded.empty() ? "" : changed_binaries_text(recorded, scenario.backend->binary_hashes());
+}
+
+std::string changed_binaries_text(const BinaryHashes& recorded, const BinaryHashes& current) {
   std::string text;
   for (const auto& [name, hash] : recorded) {
     const std::string now = current.contains(name) ? current.at(name) : "missing";

@@ -55,13 +55,23 @@ struct FailureCondition {
   std::string node;  ///< the node that must have held `role`; empty for any
 };
 
+/// How often a search has found a failure.
+struct FailureRate {
+  std::uint64_t failed = 0;
+  std::uint64_t seeds = 0;
+};
+
 /// The failure that a regression guards against, and its trigger conditions. See
 /// tools/core/run/regression_conditions.hpp.
 struct RegressionGuard {
   FailurePattern breaks;
   std::vector<FailureCondition> reached;
-  std::uint64_t runs = 1;  ///< passing runs that must meet all conditions to count as fixed
-  BinaryHashes binaries;   ///< NodeBackend::binary_hashes() when the failure was kept
+  std::uint64_t runs = 1;  ///< the length of the search around the saved run
+  BinaryHashes binaries;   ///< NodeBackend::hashes_of_run() when the failure was kept
+  /// The scenario before shrinking, with the seed that failed. Null in files of 0.3 and earlier.
+  std::shared_ptr<const Scenario> original;
+  FailureRate rate;                     ///< in `original`, when the failure was kept
+  std::optional<std::uint64_t> budget;  ///< the most seeds of a search; see search_budget()
 };
 
 /// An inclusive range of seeds.
@@ -171,6 +181,9 @@ struct Scenario {
   std::optional<FailurePattern> focus;
   std::optional<RegressionGuard> guards;  ///< set for regressions
   SeedRange seeds;
+  /// A regression may name messages, failpoints and roles that no longer exist. This is the number
+  /// of ways to replace them; see LoadOptions::renaming.
+  std::uint64_t renamings = 1;
   BranchOptions branch;
   FuzzOptions fuzz;
   sim::Randomness randomness = sim::Randomness::drawn;
@@ -191,6 +204,11 @@ void relocate(Scenario& scenario, const std::filesystem::path& folder);
 /// Describes the files whose hash is no longer the `recorded` one, e.g. "kv.py (now 0123...)".
 /// Returns an empty string if there are none.
 std::string changed_binaries_text(const BinaryHashes& recorded, const Scenario& scenario);
+std::string changed_binaries_text(const BinaryHashes& recorded, const BinaryHashes& current);
+
+/// Return true for a limit on outages, cost or latency, which is stated for one cluster and load.
+bool is_performance_limit(const Check& check);
+bool has_performance_limit(const Scenario& scenario);
 
 /// Returns the names of the nodes that are the protocol's main kind of machine.
 std::vector<std::string> main_nodes(const Scenario& scenario);

@@ -2,6 +2,7 @@
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/print.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -83,41 +84,41 @@ KeySet header_keys(Scenario& scenario) {
 // Returns the keys that follow the nodes.
 KeySet section_keys(Scenario& scenario) {
   const auto print_workload = [&scenario] { return workload_keys(scenario.workload).block(); };
-  return {key("clients", clients_codec(scenario),
-              "the clients, each of which runs one operation at a time"),
-          key("network", as::block(as::map(scenario, network_keys)).named("network"),
-              "the behavior of the network in the absence of faults"),
-          key("disk", as::map(scenario, disk_keys),
-              "the behavior of the disks in the absence of faults"),
-          key("clocks", clocks_codec(scenario), "the clocks that are wrong from the start"),
-          key("workload", {Form::workload, read_workload, print_workload},
-              "the operations that clients issue")
-              .printed_if(scenario.clients.count != 0),
-          key("time", as::map(scenario, time_keys), "the duration of the run, in simulated time"),
-          key("faults", faults_codec(scenario), "faults and generators of faults"),
-          key("thread_pauses", thread_pauses_codec(scenario),
-              "where the threads of unmodified servers are held back, which exposes their races"),
-          key("steps", steps_codec(scenario), "a script, whose steps run in order"),
-          key("check", checks_codec(scenario),
-              "the checks; default: the workload's checker and the protocol's invariants"),
-          key("expect", expect_codec(scenario.expect), "the expected verdict"),
-          key("known_failures", known_failures_codec(scenario),
-              "open bugs, which are counted but do not fail a run; or a file that lists them"),
-          key("focus", as::optional(scenario.focus, failure_pattern_codec),
-              "the failure that is reported, shrunk and kept if a run has several"),
-          key("guards", as::optional(scenario.guards, guards_codec),
-              "for a regression: the failure that it guards against"),
-          key("seeds", seeds_codec(scenario.seeds), "the seeds to run: a range, or N for 1..N"),
-          key("branch", branch_codec(scenario.branch),
-              "for unmodified servers: the run that this one repeats up to a point, or none"),
-          key("fuzz", fuzz_codec(scenario.fuzz),
-              "for unmodified servers: what `sim fuzz` may draw besides faults and settings"),
-          key("randomness", as::enumerator(scenario.randomness, {"seeded", "none"}),
-              "with none, every decision that is not overridden takes its default value")
-              .printed_if(scenario.randomness == sim::Randomness::none),
-          key("override", as::texts_by_name(scenario.overrides, read_overrides),
-              "fixed values of decisions, such as {faults/2/happens: false}"),
-          key("limits", as::map(scenario, limit_keys), "the limits at which a run is stopped")};
+  return {
+      key("clients", clients_codec(scenario),
+          "the clients, each of which runs one operation at a time"),
+      key("network", as::block(as::map(scenario, network_keys)).named("network"),
+          "the behavior of the network in the absence of faults"),
+      key("disk", as::map(scenario, disk_keys),
+          "the behavior of the disks in the absence of faults"),
+      key("clocks", clocks_codec(scenario), "the clocks that are wrong from the start"),
+      key("workload", {Form::workload, read_workload, print_workload},
+          "the operations that clients issue")
+          .printed_if(scenario.clients.count != 0),
+      key("time", as::map(scenario, time_keys), "the duration of the run, in simulated time"),
+      key("faults", faults_codec(scenario), "faults and generators of faults"),
+      key("thread_pauses", thread_pauses_codec(scenario),
+          "where the threads of unmodified servers are held back, which exposes their races"),
+      key("steps", steps_codec(scenario), "a script, whose steps run in order"),
+      key("check", checks_codec(scenario),
+          "the checks; default: the workload's checker and the protocol's invariants"),
+      key("expect", expect_codec(scenario.expect), "the expected verdict"),
+      key("known_failures", known_failures_codec(scenario),
+          "open bugs, which are counted but do not fail a run; or a file that lists them"),
+      key("focus", as::optional(scenario.focus, failure_pattern_codec),
+          "the failure that is reported, shrunk and kept if a run has several"),
+      key("guards", guards_codec(scenario), "for a regression: the failure that it guards against"),
+      key("seeds", seeds_codec(scenario.seeds), "the seeds to run: a range, or N for 1..N"),
+      key("branch", branch_codec(scenario.branch),
+          "for unmodified servers: the run that this one repeats up to a point, or none"),
+      key("fuzz", fuzz_codec(scenario.fuzz),
+          "for unmodified servers: what `sim fuzz` may draw besides faults and settings"),
+      key("randomness", as::enumerator(scenario.randomness, {"seeded", "none"}),
+          "with none, every decision that is not overridden takes its default value")
+          .printed_if(scenario.randomness == sim::Randomness::none),
+      key("override", as::texts_by_name(scenario.overrides, read_overrides),
+          "fixed values of decisions, such as {faults/2/happens: false}"),
+      key("limits", as::map(scenario, limit_keys), "the limits at which a run is stopped")};
 }
 
 }  // namespace
@@ -146,6 +147,15 @@ KeySet scenario_keys(Scenario& scenario) {
   keys.add(key("tests", Codec(Form::section).named("tests"), "an application's own tests"));
   keys.add_all(section_keys(scenario));
   return keys;
+}
+
+std::string original_text(const Scenario& regression) {
+  const Scenario& original = *regression.guards->original;
+  std::string system = original.backend->nodes_text(original);
+  if (system == regression.backend->nodes_text(regression)) system.clear();
+  const std::string text = "scenario: " + original.name + '\n' + system +
+                           section_keys(for_printing(original)).text("\n");
+  return "\n  " + joined(split_at(text, '\n'), "\n  ");
 }
 
 std::string resolved_text(const Scenario& scenario) {

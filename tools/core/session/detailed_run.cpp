@@ -8,7 +8,6 @@
 #include "tools/core/report/violation_context.hpp"
 #include "tools/core/run/crash_codes.hpp"
 #include "tools/core/run/program_events.hpp"
-#include "tools/core/run/regression_conditions.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/modules.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -21,51 +20,6 @@ namespace ordeal::tools {
 namespace {
 
 constexpr std::uint64_t kKeptEventsMax = 4'000'000;  // more would fill the disk
-
-// Returns the check result for a regression that did not fail, i.e. one that is fixed or stale.
-CheckResult check_of(const RegressionResult& replay) {
-  CheckResult check;
-  check.name = "trigger";
-  const std::string reached = grouped(replay.reached) + " of " + counted(replay.runs, "run");
-  if (replay.regression_status == RegressionStatus::fixed) {
-    check.summary = "reached by " + reached;
-    check.evidence = replay.reached;
-    return check;
-  }
-  check.verdict = RunVerdict::inconclusive;
-  check.code = "EVD006";
-  check.title = "this regression can no longer detect the failure: " + replay.missing + "; of " +
-                counted(replay.runs, "run") + " near it, " + grouped(replay.reached) +
-                " reached that state and passed";
-  return check;
-}
-
-// Says why the kept run may have had another outcome than when it was kept.
-void add_replay_warnings(const Scenario& scenario, const RegressionResult& replay,
-                         RunResult& result) {
-  const BinaryHashes& binaries = scenario.guards->binaries;
-  const std::string changed = changed_binaries_text(binaries, scenario);
-  const bool is_unchanged = !binaries.empty() && changed.empty();
-  const std::string no_replay =
-      "the saved run does not fail here although its programs are unchanged; this machine's "
-      "processor, kernel or libraries may differ. A search of " +
-      counted(replay.runs - 1, "similar run");
-  if (is_unchanged && replay.is_variation) {
-    const bool is_same = result.has(scenario.guards->breaks);
-    result.warnings.push_back(
-        {"EVD030", no_replay + (is_same ? " found the same failure" : " found another failure")});
-  } else if (is_unchanged && result.regression_status == RegressionStatus::stale) {
-    result.warnings.push_back({"EVD030", no_replay + " did not find the failure. If you have fixed "
-                                                     "it in a library or in the configuration, "
-                                                     "remove guards.binaries"});
-  } else if (replay.is_variation) {
-    result.warnings.push_back(
-        {"", "the saved run passes after an edit, but this similar run fails"});
-  }
-  if (changed.empty()) return;
-  result.warnings.push_back({"EVD022", "changed since the failure was kept: " + changed +
-                                           "; if that is intended, remove guards.binaries"});
-}
 
 // Completes the diagnostic kLogFilesTitle. `folder` is null if the run is not saved.
 void locate_log_files(const RunFolder* folder, std::vector<protocols::Diagnostic>& diagnostics) {
@@ -121,14 +75,16 @@ void DetailedRun::conclude(const RegressionResult& replay) {
   const bool fails = replay.regression_status == RegressionStatus::fails ||
                      result.verdict == RunVerdict::violation;
   result.regression_status = fails ? RegressionStatus::fails : replay.regression_status;
-  add_replay_warnings(validated_.scenario, replay, result);
+  result.warnings.insert(result.warnings.end(), replay.warnings.begin(), replay.warnings.end());
+  replay_ = &replay;
   if (!fails) {
-    // the check added below covers all runs
+    // the checks added below cover all runs
     std::erase_if(result.checks, [](const CheckResult& check) {
       return check.verdict == RunVerdict::inconclusive;
     });
-    result.checks.push_back(check_of(replay));
-    result.verdict = result.checks.back().verdict;
+    result.checks.insert(result.checks.end(), replay.evidence.begin(), replay.evidence.end());
+    const bool is_stale = replay.regression_status == RegressionStatus::stale;
+    result.verdict = is_stale ? RunVerdict::inconclusive : RunVerdict::pass;
     result.failure.reset();  // e.g. a script that diverged
   }
   run_.update_record(validated_.scenario);
@@ -240,6 +196,11 @@ void DetailedRun::find_counterexample() {
 std::vector<NextCommand> DetailedRun::next_commands() const {
   const NextCommand again = {
       "again", session_.rerun_command(validated_, {requested_.seed, requested_.seed})};
+  if (passed()) {
+    if (replay_ == nullptr || replay_->longer_budget == 0) return {};
+    return {{"longer",
+             again.command + " --set guards.budget=" + std::to_string(replay_->longer_budget)}};
+  }
   if (!folder_ || !folder_->status().ok()) return {again};
   const auto on_run = [&](const char* purpose, const char* verb) {
     return NextCommand{purpose, session_.saved_run_command(verb, folder_->reference())};
@@ -257,6 +218,8 @@ std::vector<NextCommand> DetailedRun::next_commands() const {
              record().verdict == RunVerdict::violation) {
     commands.push_back(on_run("smaller", "shrink"));
   }
+  if (replay_ != nullptr && replay_->can_refresh)
+    commands.push_back(on_run("refresh", "keep --refresh"));
   if (record().crash) commands.push_back(on_run("debug", "replay --gdb"));
   commands.push_back({"files", folder_->path().string()});
   return commands;
@@ -264,7 +227,7 @@ std::vector<NextCommand> DetailedRun::next_commands() const {
 
 std::string DetailedRun::report_text(const Style& style,
                                      const std::vector<FaultAttribution>& attributions) const {
-  const std::vector<NextCommand> commands = passed() ? std::vector<NextCommand>() : next_commands();
+  const std::vector<NextCommand> commands = next_commands();
   return run_report({style, validated_.scenario, run_.result, run_.record, attributions, commands,
                      counterexample_});
 }

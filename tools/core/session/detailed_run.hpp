@@ -29,7 +29,7 @@ class DetailedRun {
   /// Returns true if the run passed and was expected to pass.
   bool passed() const { return record().expected && record().verdict == RunVerdict::pass; }
 
-  /// Applies a regression's status (failing, fixed or stale) to this run's result.
+  /// Applies a regression's status to this run's result. `replay` must outlive this object.
   void conclude(const RegressionResult& replay);
 
   /// Repeats a failed run of unmodified servers, and marks it as broken if the traces differ. Does
@@ -74,6 +74,7 @@ class DetailedRun {
   sim::StackPool& stacks_;
   ExecuteOptions requested_;
   FinishedRun run_;
+  const RegressionResult* replay_ = nullptr;
   std::optional<RunFolder> folder_;
   std::unique_ptr<RunAnalysis> analysis_;  // see analysis()
   std::string counterexample_;             // its description; empty if there is none

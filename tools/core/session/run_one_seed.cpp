@@ -43,7 +43,9 @@ void run_one_seed(RunSession& session, const ValidatedScenario& validated, std::
     session.skip(validated, 1);
     return;
   }
-  if (!accept_overrides(session, validated, run.record())) return;
+  // The overrides in a regression may no longer fit the code; its search makes up for that.
+  const bool checks_overrides = replay == nullptr || !flags.overrides.empty();
+  if (checks_overrides && !accept_overrides(session, validated, run.record())) return;
   if (replay != nullptr) run.conclude(*replay);
   // Skip the rerun if only the verdict is needed.
   const bool reruns = session.is_human() || flags.keep != Keep::none;
@@ -58,7 +60,8 @@ void run_one_seed(RunSession& session, const ValidatedScenario& validated, std::
   run.print_outcome(is_news);
   session.add_run(validated, run.record(), flags.decisions ? decisions_json(run.result()) : Json());
   session.record_warnings(warnings_text(session.plain_style(), run.record()));
-  warn_about_unused_overrides(session, validated, seed, run.record().unused_overrides, stacks);
+  if (checks_overrides)
+    warn_about_unused_overrides(session, validated, seed, run.record().unused_overrides, stacks);
   session.close(validated, summary);
   if (const int signal = Watchdog::interrupted()) session.interrupt(signal);
 }

@@ -19,10 +19,12 @@
 namespace ordeal::tools {
 
 std::string counts_line(std::uint64_t passed, std::uint64_t failed, std::uint64_t skipped,
-                        std::uint64_t stale, std::uint64_t inconclusive, std::uint64_t known) {
+                        std::uint64_t stale, std::uint64_t inconclusive, std::uint64_t known,
+                        std::uint64_t not_reproduced) {
   std::string line = std::to_string(passed) + " passed, " + std::to_string(failed) + " failed";
   if (known != 0) line += ", " + std::to_string(known) + " known";
   if (inconclusive != 0) line += ", " + std::to_string(inconclusive) + " inconclusive";
+  if (not_reproduced != 0) line += ", " + std::to_string(not_reproduced) + " not reproduced";
   if (stale != 0) line += ", " + std::to_string(stale) + " stale";
   if (skipped != 0) line += ", " + std::to_string(skipped) + " skipped";
   return line + '\n';
@@ -101,8 +103,10 @@ RunOrigin RunSession::origin_of(const Scenario& scenario) const {
 }
 
 std::string RunSession::rerun_command(const ValidatedScenario& validated, SeedRange seeds) const {
-  std::string command = sim_command((validated.fuzzer ? "fuzz " : "run ") +
-                                    shell_quote(validated.file) + " --" + seeds_text(seeds));
+  std::string command =
+      sim_command((validated.fuzzer ? "fuzz " : "run ") + shell_quote(validated.file));
+  // The run of a regression may be one that only its search finds.
+  if (!flags_.replays(validated.scenario)) command += " --" + seeds_text(seeds);
   sim::Overrides overrides = flags_.overrides;
   overrides.insert(validated.overrides.begin(), validated.overrides.end());
   if (validated.fuzzer) command += fuzzer_flags(*validated.fuzzer, overrides);
@@ -218,7 +222,7 @@ void RunSession::close(const ValidatedScenario& validated, const SweepSummary& s
   TestCase::Status status = summary.has_violation() ? failed : error;
   if (summary.failed() == 0 && is_interrupted()) status = skipped;
   if (summary.failed() + summary.skipped() + summary.stale() == 0 && !summary.has_inconclusive())
-    status = passed;
+    status = summary.not_reproduced() == 0 ? passed : skipped;
   TestCase& test = add_case(validated, status);
   test.seeds = summary.run();
   test.checks = summary.checks();
@@ -233,7 +237,8 @@ void RunSession::close(const ValidatedScenario& validated, const SweepSummary& s
     test.known_failures.push_back(with_command(kind));
   }
   known_ += summary.known();
-  passed_ += summary.passed();
+  not_reproduced_ += summary.not_reproduced();
+  passed_ += summary.passed() - std::min(summary.passed(), summary.not_reproduced());
   failed_ += summary.failed();
   skipped_ += std::min(summary.skipped(), UINT64_MAX - skipped_);
   stale_ += summary.stale();
@@ -300,7 +305,8 @@ ExitCode RunSession::finish() {
   const bool is_lesser = worse(exit_, ExitCode::violation) != exit_;
   const ExitCode exit = is_interrupted() && is_lesser ? interrupted_by(interrupted_by_) : exit_;
   if (is_human()) {
-    env_.out << counts_line(passed_, failed_, skipped_, stale_, inconclusive_, known_)
+    env_.out << counts_line(passed_, failed_, skipped_, stale_, inconclusive_, known_,
+                            not_reproduced_)
              << std::flush;
   } else if (flags_.format == Format::json) {
     Json document = {{"sim", sim_version()}};
@@ -312,6 +318,7 @@ ExitCode RunSession::finish() {
     if (inconclusive_ != 0) document["inconclusive"] = inconclusive_;
     if (known_ != 0) document["known"] = known_;
     if (!unmatched.empty()) document["unmatched_known_failures"] = unmatched;
+    if (not_reproduced_ != 0) document["not_reproduced"] = not_reproduced_;
     if (stale_ != 0) document["stale"] = stale_;
     if (scenarios_.size() == 1) {
       document["digest_of_digests"] = scenarios_[0]["digest_of_digests"];

@@ -119,6 +119,7 @@ class RunSession {
   std::uint64_t failed_ = 0;
   std::uint64_t skipped_ = 0;
   std::uint64_t stale_ = 0;
+  std::uint64_t not_reproduced_ = 0;
   std::uint64_t inconclusive_ = 0;
   std::uint64_t known_ = 0;
   struct KnownFailureUse {
@@ -142,6 +143,6 @@ class RunSession {
 /// Returns "N passed, N failed", followed by any nonzero other counts.
 std::string counts_line(std::uint64_t passed, std::uint64_t failed, std::uint64_t skipped,
                         std::uint64_t stale = 0, std::uint64_t inconclusive = 0,
-                        std::uint64_t known = 0);
+                        std::uint64_t known = 0, std::uint64_t not_reproduced = 0);
 
 }  // namespace ordeal::tools

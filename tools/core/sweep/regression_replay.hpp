@@ -3,28 +3,30 @@
 // there for the method.
 
 #include <cstdint>
-#include <functional>
-#include <string>
+#include <vector>
 
 #include "tools/core/run/run.hpp"
 
 namespace ordeal::tools {
 
-/// A callback that runs the first seed of a scenario.
-using RunFirstSeed = std::function<RunResult(const Scenario&)>;
+struct ReplayOptions {
+  int jobs = 1;               ///< does not affect the result
+  bool has_set_keys = false;  ///< `--set` may have fixed the bug without changing a program
+};
 
 /// The result of replaying a regression.
 struct RegressionResult {
   RegressionStatus regression_status = RegressionStatus::stale;
-  Scenario scenario;          ///< the run that failed, or else the stored scenario
-  bool is_variation = false;  ///< true if a modified copy of the stored scenario failed
-  std::uint64_t runs = 0;     ///< runs executed
-  std::uint64_t reached = 0;  ///< runs that reached the trigger and passed
-  std::string missing;        ///< why the trigger was not reached, as text
+  Scenario scenario;                  ///< the run that failed, or else the stored scenario
+  bool is_variation = false;          ///< the search has found that run
+  bool can_refresh = false;           ///< and it has the guarded failure
+  std::vector<CheckResult> evidence;  ///< of all runs, unless one has failed
+  std::vector<protocols::Warning> warnings;
+  std::uint64_t longer_budget = 0;  ///< if not reproduced: a `guards.budget` worth trying
 };
 
-/// Runs `regression` and its variations, and classifies the regression as failing, fixed or stale.
+/// Runs `regression`, and searches for its failure if that run passes.
 /// REQUIRES: `regression.guards` is set.
-RegressionResult replay_regression(const Scenario& regression, const RunFirstSeed& run);
+RegressionResult replay_regression(const Scenario& regression, const ReplayOptions& options);
 
 }  // namespace ordeal::tools

@@ -1,0 +1,151 @@
+#include "tools/analysis/shrink/fault_events.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "sim/core/qualified_name.hpp"
+#include "tools/analysis/shrink/explicit_run.hpp"
+#include "tools/core/crash/guarded_run.hpp"
+#include "tools/core/sweep/fault_attribution.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+std::optional<sim::Trigger> trigger_at(const Scenario& scenario, const sim::TraceEvent& event) {
+  using Kind = sim::Trigger::Kind;
+  if (event.node.value >= scenario.nodes.size()) return std::nullopt;
+  const auto named = [&](Kind kind, std::string_view name, const std::vector<std::string>& known) {
+    const bool is_known = known.empty() || scenario.traits().is_traced ||
+                          std::ranges::count(known, sim::unqualified(name)) != 0;
+    const sim::Trigger trigger{kind, std::string(name), scenario.nodes[event.node.value]};
+    return is_known ? std::optional(trigger) : std::nullopt;
+  };
+  const auto& vocabulary = scenario.backend->spec().vocabulary;
+  if (event.kind == sim::EventKind::failpoint)
+    return named(Kind::failpoint, event.label, vocabulary.failpoints);
+  if (event.kind == sim::EventKind::role && vocabulary.roles)
+    return named(Kind::role, event.label, *vocabulary.roles);
+  const bool is_sent = event.kind == sim::EventKind::send;
+  if ((!is_sent && event.kind != sim::EventKind::deliver) || event.node == event.peer)
+    return std::nullopt;
+  return named(is_sent ? Kind::sent : Kind::delivered,
+               scenario.traits().has_transport_events ? "all" : event.payload.type().name,
+               vocabulary.messages);
+}
+
+// Returns the events of the victims of `fault` between `since` and its start, with one list for
+// each trigger.
+std::vector<std::vector<const TriggerEvent*>> events_before(const ObservedRun& run,
+                                                            const sim::FaultRecord& fault,
+                                                            sim::Time since) {
+  std::vector<std::vector<const TriggerEvent*>> lists;
+  std::map<std::tuple<sim::Trigger::Kind, std::string, std::string>, std::size_t> positions;
+  const std::vector<sim::NodeId>& victims = fault.victims.nodes;
+  for (auto event = std::ranges::upper_bound(run.events, since, {}, &TriggerEvent::time);
+       event != run.events.end() && event->index < fault.began_event; ++event) {
+    if (!victims.empty() && std::ranges::count(victims, event->node) == 0) continue;
+    const auto& [kind, name, node, count] = event->trigger;
+    const auto [position, is_new] = positions.try_emplace({kind, name, node}, lists.size());
+    if (is_new) lists.emplace_back();
+    lists[position->second].push_back(&*event);
+  }
+  return lists;
+}
+
+// Returns the triggers to try for a fault. Failpoints and roles come first, because more edits
+// change the number of messages. The hundredth heartbeat is no more stable than a time.
+std::vector<sim::Trigger> triggers_before(const ObservedRun& run, const std::string& id) {
+  constexpr std::size_t kTriggersMax = 4;
+  constexpr std::size_t kMessagesMax = 16;
+  const auto fault = std::ranges::find(run.result.faults, id, &sim::FaultRecord::id);
+  if (fault == run.result.faults.end()) return {};
+  auto lists = events_before(run, *fault, sim::Time{run.result.setup_time} - sim::Duration{1});
+  const auto is_message = [](const sim::Trigger& trigger) {
+    return trigger.kind == sim::Trigger::Kind::sent ||
+           trigger.kind == sim::Trigger::Kind::delivered;
+  };
+  std::ranges::sort(lists, std::greater(), [](const auto& list) { return list.back()->index; });
+  std::vector<sim::Trigger> triggers;
+  for (const auto& list : lists) {
+    if (is_message(list.back()->trigger) && list.size() > kMessagesMax) continue;
+    triggers.emplace_back(list.back()->trigger).count = list.size();
+    if (triggers.size() == kTriggersMax) break;
+  }
+  std::ranges::stable_sort(triggers, {}, is_message);
+  return triggers;
+}
+
+}  // namespace
+
+RunResult run_first_seed(const Scenario& scenario, RunOptions options) {
+  options.seed = scenario.seeds.first;
+  std::optional<sim::StackPool> stacks;
+  if (options.stacks == nullptr) options.stacks = &stacks.emplace(scenario.stack_size);
+  RunResult result = run_guarded(scenario, scenario.backend->spec(), options);
+  confirm_known_failures(scenario, scenario.backend->spec(), options.overrides, result);
+  return result;
+}
+
+ObservedRun observe_first_seed(const Scenario& scenario, RunOptions options) {
+  constexpr std::size_t kObservedMax = 1'000'000;
+  ObservedRun run;
+  options.list_decisions = true;
+  options.on_event = [&](std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames) {
+    if (run.events.size() == kObservedMax) return;
+    if (auto trigger = trigger_at(scenario, event))
+      run.events.push_back({*std::move(trigger), event.node, event.time, index});
+  };
+  run.result = run_first_seed(scenario, options);
+  return run;
+}
+
+Scenario tie_faults_to_events(Scenario scenario,
+                              const std::function<bool(const RunResult&)>& still_fails) {
+  constexpr std::size_t kTiedFaultsMax = 8;  // A run with more has not been shrunk.
+  if (scenario.faults.empty() && scenario.random_faults.empty()) return scenario;
+  ObservedRun run = observe_first_seed(scenario);
+  if (run.result.faults.size() > kTiedFaultsMax) return scenario;
+  const auto accept = [&](const Scenario& candidate) {
+    ObservedRun other = observe_first_seed(candidate);
+    if (!still_fails(other.result)) return false;
+    scenario = candidate;
+    run = std::move(other);
+    return true;
+  };
+  if (!scenario.random_faults.empty()) accept(with_effective_faults(scenario, run.result));
+  for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
+    if (scenario.faults[i].trigger) continue;
+    for (const sim::Trigger& trigger : triggers_before(run, scenario.faults[i].id)) {
+      Scenario tied = scenario;
+      tied.faults[i].trigger = trigger;
+      tied.faults[i].at.reset();
+      if (accept(tied)) break;
+    }
+  }
+  return scenario;
+}
+
+std::optional<Scenario> move_faults_to_events(const Scenario& scenario, const ObservedRun& run,
+                                              std::uint64_t seed) {
+  Scenario moved = with_effective_faults(scenario, run.result);
+  const auto choose = [&](const auto& items) -> const auto& {
+    return items[(seed = sim::mix(seed + 1)) % items.size()];
+  };
+  const sim::Duration setup = run.result.setup_time;
+  sim::Time calm_since{scenario.branch.at ? setup : std::max(setup, run.result.branch_time)};
+  bool has_moved = false;
+  for (const sim::FaultRecord& record : run.result.faults) {
+    const auto lists = events_before(run, record, calm_since);
+    calm_since = std::max(calm_since, record.ended.value_or(record.began));
+    const auto fault = std::ranges::find(moved.faults, record.id, &sim::PlannedFault::id);
+    if (fault == moved.faults.end() || fault->trigger || lists.empty()) continue;
+    const TriggerEvent& event = *choose(choose(lists));
+    fault->trigger = event.trigger;
+    fault->at = event.time - setup;
+    fault->trigger_timeout = std::max(record.began - event.time, sim::Duration{1});
+    has_moved = true;
+  }
+  return has_moved ? std::optional(std::move(moved)) : std::nullopt;
+}
+
+}  // namespace ordeal::tools

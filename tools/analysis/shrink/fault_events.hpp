@@ -1,0 +1,42 @@
+#pragma once
+// Ties faults that begin at fixed times to events of a run. An edit that delays the code under test
+// then delays the fault too.
+
+#include <functional>
+#include <optional>
+#include <vector>
+
+#include "tools/core/run/run.hpp"
+
+namespace ordeal::tools {
+
+/// An event at which a fault can begin.
+struct TriggerEvent {
+  sim::Trigger trigger;  ///< Its count is 1.
+  sim::NodeId node;
+  sim::Time time;
+  std::uint64_t index = 0;  ///< in the trace
+};
+
+/// A run with its decisions, and with the events that a scenario can name as triggers.
+struct ObservedRun {
+  RunResult result;
+  std::vector<TriggerEvent> events;
+};
+
+/// Runs the first seed of `scenario`.
+RunResult run_first_seed(const Scenario& scenario, RunOptions options = {});
+/// Likewise, and collects the events of the fault phase.
+ObservedRun observe_first_seed(const Scenario& scenario, RunOptions options = {});
+
+/// Lets each timed fault begin at a preceding event, if the run `still_fails` that way.
+Scenario tie_faults_to_events(Scenario scenario,
+                              const std::function<bool(const RunResult&)>& still_fails);
+
+/// Returns the scenario of `run` with each timed fault moved back to an event of one of its
+/// victims, which `seed` chooses. No fault moves into an earlier one, so limits such as `max_down`
+/// still hold. Returns nullopt if no fault can move.
+std::optional<Scenario> move_faults_to_events(const Scenario& scenario, const ObservedRun& run,
+                                              std::uint64_t seed);
+
+}  // namespace ordeal::tools

@@ -1,0 +1,205 @@
+// Decides whether a regression fails, is fixed, is not reproduced or is stale.
+#include "tools/core/sweep/regression_replay.hpp"
+
+#include <algorithm>
+
+#include "tools/analysis/shrink/explicit_run.hpp"
+#include "tools/analysis/shrink/fault_events.hpp"
+#include "tools/analysis/shrink/regression.hpp"
+#include "tools/core/support/numbers.hpp"
+#include "tools/core/support/text.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+class RegressionReplay {
+ public:
+  RegressionReplay(const Scenario& regression, ReplayOptions options)
+      : regression_(regression), guards_(*regression.guards), options_(options) {
+    outcome_.scenario = regression;
+  }
+
+  RegressionResult run() {
+    RunResult saved;
+    compare_programs(regression_.backend->hashes_of_run(
+        [&] { saved = run_first_seed(regression_); }, guards_.binaries));
+    if (has_failed(saved) || has_guarded_failure(regression_, saved)) {
+      report_failure(has_guarded_failure(regression_, saved));
+      return outcome_;
+    }
+    search();
+    if (near_.failing || wide_.failing) {
+      report_search_failure();
+    } else if (const std::string reason = reason_for_staleness(); !reason.empty()) {
+      report_stale(reason);
+    } else {
+      report_pass();
+    }
+    return outcome_;
+  }
+
+ private:
+  void warn(const char* code, const std::string& text) {
+    outcome_.warnings.push_back({code, text});
+  }
+
+  // A file that the regression does not list may have changed too.
+  void compare_programs(const BinaryHashes& now) {
+    is_unchanged_ = !now.empty() && now == guards_.binaries && !options_.has_set_keys;
+    const std::string changed = changed_binaries_text(guards_.binaries, now);
+    if (changed.empty()) return;
+    warn("EVD022", "changed since the failure was kept: " + changed +
+                       "; if that is intended, remove guards.binaries");
+  }
+
+  RunFamily wide_family() const { return guards_.original ? in_original : in_rebuilt_original; }
+
+  // Only one guess at the new names may be right, so each guess needs its share of the seeds.
+  std::uint64_t near_needed() const { return guards_.runs * regression_.renamings; }
+
+  // Without a measured rate, this is what a pull request can afford.
+  std::optional<std::uint64_t> wide_needed() const {
+    if (!guards_.original)
+      return guards_.budget.value_or(regression_.traits().runs_processes ? 40 : 100);
+    const Scenario& original = *guards_.original;
+    std::optional<std::uint64_t> needed = seeds_for_rate(regression_, guards_.rate);
+    if (original.each_fault && original.renamings == 1)
+      return std::min(needed.value_or(UINT64_MAX), original.each_fault->combinations());
+    if (needed) *needed *= original.renamings;
+    return needed;
+  }
+
+  // Another failure does not end the search, because it would hide a recurrence.
+  void search() {
+    const std::uint64_t fruitless_max = regression_.traits().runs_processes ? 20 : 1'000;
+    const auto until = [&](std::uint64_t needed) {
+      return [=, limit = guards_.budget.value_or(fruitless_max)](const SearchTally& tally) {
+        const std::uint64_t decided = tally.passed + tally.other_failures;
+        return tally.recurrences > 0 || decided >= needed ||
+               (decided == 0 && (tally.seeds >= limit || tally.unevaluated >= needed));
+      };
+    };
+    // The search that can show a fix gets the whole budget.
+    SearchBudget near = search_budget(regression_, guards_.original ? 10 : 1);
+    SearchBudget wide = search_budget(regression_, guards_.original ? 1 : 4);
+    if (guards_.original) {
+      near.seeds = std::min(near.seeds, near_needed());
+    } else {
+      wide.seeds = *wide_needed();
+    }
+    near_ =
+        search_family(regression_, near_saved_run, 1, near, options_.jobs, until(near_needed()));
+    if (near_.recurrences > 0) return;
+    wide_ = search_family(regression_, wide_family(), 0, wide, options_.jobs,
+                          until(wide_needed().value_or(UINT64_MAX)));
+  }
+
+  void report_failure(bool is_guarded) {
+    outcome_.regression_status = RegressionStatus::fails;
+    outcome_.can_refresh = is_guarded && outcome_.is_variation;
+    if (is_guarded) return;
+    warn("EVD061",
+         "this is another failure than the one that the regression guards against; fix "
+         "it, or list it under known_failures");
+  }
+
+  void report_search_failure() {
+    const bool is_near = near_.failing && wide_.recurrences == 0;
+    const SearchTally& tally = is_near ? near_ : wide_;
+    Scenario& run = outcome_.scenario;
+    run = failing_run_of(regression_, is_near ? near_saved_run : wide_family(), *tally.failing);
+    run.guards->reached.clear();  // They name faults that shrinking may remove.
+    outcome_.is_variation = true;
+    if (is_unchanged_) {
+      warn_of_no_replay(tally.recurrences > 0 ? "found the same failure" : "found another failure");
+    } else {
+      warn("", std::string("the saved run passes after an edit, but this ") +
+                   (is_near || !guards_.original ? "similar run" : "run of the original scenario") +
+                   " fails");
+    }
+    report_failure(tally.recurrences > 0);
+  }
+
+  void warn_of_no_replay(const std::string& result) {
+    warn("EVD030",
+         "the saved run does not fail here although its programs are unchanged; this machine's "
+         "processor, kernel or libraries may differ. A search of " +
+             counted(near_.seeds + wide_.seeds, "similar run") + ' ' + result);
+  }
+
+  const SearchTally& decisive() const { return guards_.original ? wide_ : near_; }
+
+  // A rejection by the replicated object counts as a response.
+  bool serves_clients() const {
+    if (near_.is_served || wide_.is_served || regression_.clients.count == 0) return true;
+    const ClientResult clients =
+        run_first_seed(without_faults(guards_.original ? in_original(regression_, 0) : regression_))
+            .clients;
+    return !clients.has_requests || std::ranges::any_of(clients.waits, &ClientWait::is_served);
+  }
+
+  std::string reason_for_staleness() const {
+    if (!serves_clients()) return "no client gets a response, even without the faults";
+    if (decisive().passed + decisive().unevaluated + wide_.passed == 0) return decisive().missing;
+    return is_unchanged_ ? "the saved run does not replay on this machine" : "";
+  }
+
+  void report_stale(const std::string& reason) {
+    CheckResult& check = outcome_.evidence.emplace_back();
+    check.name = "trigger";
+    check.verdict = RunVerdict::inconclusive;
+    check.code = "EVD006";
+    check.title = "this regression can no longer detect the failure: " + reason + "; " +
+                  counted(near_.seeds + wide_.seeds, "seed") + " were tried";
+    if (!is_unchanged_) return;
+    warn_of_no_replay(
+        "did not find the failure. If you have fixed it in a library or in the configuration, "
+        "remove guards.binaries");
+  }
+
+  void add_evidence(const char* name, std::uint64_t passed, const std::string& summary) {
+    if (passed == 0) return;
+    CheckResult& check = outcome_.evidence.emplace_back();
+    check.name = name;
+    check.evidence = passed;
+    check.summary = summary;
+  }
+
+  void report_pass() {
+    const std::string rate = grouped(guards_.rate.failed) + " of " + grouped(guards_.rate.seeds) +
+                             " failed with the bug";
+    add_evidence("trigger", near_.passed,
+                 "reached by " + grouped(near_.passed) + " of " + counted(near_.seeds, "run"));
+    add_evidence(guards_.original ? "original" : "search", wide_.passed,
+                 counted(wide_.passed, "seed") + " passed; " +
+                     (guards_.original ? rate : "the file has no original scenario"));
+    const SearchTally& tally = decisive();
+    const std::optional<std::uint64_t> needed = guards_.original ? wide_needed() : near_needed();
+    outcome_.regression_status = RegressionStatus::fixed;
+    if (needed && tally.passed >= *needed) return;
+    outcome_.regression_status = RegressionStatus::not_reproduced;
+    outcome_.longer_budget =
+        needed && tally.passed > 0 ? 2 * *needed * tally.seeds / tally.passed : 10 * tally.seeds;
+    const std::string reason = tally.passed == 0 ? tally.missing
+                               : needed          ? "that takes " + counted(*needed, "passing seed")
+                                                 : rate + " either";
+    warn("EVD060", "the failure did not recur in " + counted(tally.seeds, "seed") +
+                       ", which does not show a fix: " + reason);
+  }
+
+  const Scenario& regression_;
+  const RegressionGuard& guards_;
+  const ReplayOptions options_;
+  bool is_unchanged_ = false;  // The programs are known to be those that failed.
+  SearchTally near_;           // Around the saved run.
+  SearchTally wide_;           // In the original scenario, or in its stand-in.
+  RegressionResult outcome_;
+};
+
+}  // namespace
+
+RegressionResult replay_regression(const Scenario& regression, const ReplayOptions& options) {
+  return RegressionReplay(regression, options).run();
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,155 @@
+#include "tools/analysis/shrink/regression_variations.hpp"
+
+#include <algorithm>
+
+#include "sim/core/hash.hpp"
+#include "tools/core/scenario/load.hpp"
+#include "tools/core/scenario/print.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// Scales the start times and durations of faults and steps by `times / parts`. The run time is
+// never reduced.
+Scenario at_pace(Scenario scenario, int times, int parts) {
+  const auto change = [&](sim::Duration& span) { span = span * times / parts; };
+  const auto change_time = [&](std::optional<sim::Time>& time) {
+    if (time) time = sim::Time{} + time->time_since_epoch() * times / parts;
+  };
+  for (sim::PlannedFault& fault : scenario.faults) {
+    change_time(fault.at);
+    if (fault.lasts) change(*fault.lasts);
+  }
+  for (Step& step : scenario.steps) {
+    change_time(step.at);
+    change(step.duration);
+  }
+  if (times > parts) change(scenario.run_time);
+  return scenario;
+}
+
+// Adds clients before and after the existing ones. With `before` = 1, "c1" becomes "c2" and
+// therefore contacts a different server first.
+Scenario with_more_clients(Scenario scenario, int before, int after) {
+  scenario.clients.count += before + after;
+  for (Step& step : scenario.steps) {
+    if (step.client.size() < 2 || step.client == kOperator) continue;
+    step.client = "c" + std::to_string(std::stoi(step.client.substr(1)) + before);
+  }
+  return scenario;
+}
+
+// Delays all timed faults alike, by up to the time of the first. A fault that only counts events
+// waits for up to three times as many.
+void delay_faults(Scenario& scenario, std::uint64_t random) {
+  std::optional<sim::Duration> delay;
+  for (sim::PlannedFault& fault : scenario.faults) {
+    if (!fault.at) {
+      fault.trigger->count += random % (2 * fault.trigger->count + 1);
+      continue;
+    }
+    if (!delay) delay = fault.at->time_since_epoch() / 1'024 * static_cast<int>(random % 1'024);
+    *fault.at += *delay;
+  }
+  scenario.run_time += delay.value_or(sim::Duration{});
+}
+
+// Returns `scenario` as loading it gives it, with the k-th guess for the names that no longer
+// exist.
+std::optional<Scenario> reloaded(Scenario scenario, std::uint64_t k) {
+  const RegressionGuard guards = *scenario.guards;
+  scenario.guards->original.reset();
+  std::optional<Scenario> loaded =
+      load_scenario_text("-", resolved_text(scenario), scenario.backend->spec(), {},
+                         {.allows_programs = scenario.traits().runs_processes, .renaming = k})
+          .scenario;
+  if (!loaded) return std::nullopt;
+  scenario.guards = guards;
+  scenario.faults = loaded->faults;
+  scenario.random_faults = loaded->random_faults;
+  scenario.each_fault = loaded->each_fault;
+  scenario.steps = loaded->steps;
+  return scenario;
+}
+
+// Each seed gets a start-up of its own. Runs of one trunk would be a single sample of a bug that
+// depends on it.
+Scenario reseeded(Scenario scenario, std::uint64_t k) {
+  constexpr std::uint64_t kPrime = 2'147'483'647;  // Spreads the first runs over an enumeration.
+  if (scenario.renamings > 1) scenario = reloaded(scenario, k).value_or(scenario);
+  const std::uint64_t seed =
+      scenario.each_fault ? k * kPrime % scenario.each_fault->combinations() + 1 : k;
+  scenario.seeds = {seed, seed};
+  scenario.randomness = sim::Randomness::drawn;
+  if (has_trunk(scenario)) scenario.branch.from = seed;
+  return scenario;
+}
+
+Scenario varied(Scenario scenario, std::uint64_t k) {
+  if (has_performance_limit(scenario)) return scenario;
+  if (!scenario.thread_pauses.empty() && k % 2 == 0) {  // Their sites may have moved.
+    scenario.thread_pauses.clear();
+    scenario.has_random_thread_pauses = true;
+  }
+  const bool is_fixed = scenario.traits().has_fixed_configuration;
+  if (k % (is_fixed ? 2 : 4) == 1) delay_faults(scenario, sim::mix(k));
+  if (is_fixed) return scenario;
+  if (k % 3 == 1) scenario = at_pace(std::move(scenario), 2, 1);
+  if (k % 3 == 2) scenario = at_pace(std::move(scenario), 1, 2);
+  if (scenario.clients.count == 0) return scenario;
+  return with_more_clients(std::move(scenario), static_cast<int>(k / 3 % 3),
+                           static_cast<int>(k / 9 % 3));
+}
+
+// Appends copies of the fault phase, unless a fault never ends.
+void repeat_faults(Scenario& scenario, int copies) {
+  const std::vector<sim::PlannedFault> faults = scenario.faults;
+  sim::Duration period = scenario.run_time;
+  for (const sim::PlannedFault& fault : faults) {
+    if (!fault.lasts) return;
+    period = std::max(period, scenario.run_time + *fault.lasts);
+  }
+  for (int copy = 1; copy <= copies; ++copy) {
+    for (sim::PlannedFault fault : faults) {
+      fault.id = "again" + std::to_string(scenario.faults.size());
+      fault.at = fault.at.value_or(sim::Time{}) + copy * period;
+      scenario.faults.push_back(std::move(fault));
+    }
+  }
+  scenario.run_time += copies * period;
+}
+
+}  // namespace
+
+Scenario near_saved_run(const Scenario& regression, std::uint64_t k) {
+  return k == 0 ? regression : varied(reseeded(regression, k), k);
+}
+
+Scenario in_original(const Scenario& regression, std::uint64_t k) {
+  Scenario original = *regression.guards->original;
+  original.name = regression.name;
+  original.known_failures = regression.known_failures;
+  original.guards = regression.guards;
+  std::erase_if(original.guards->reached, [](const FailureCondition& condition) {
+    return condition.kind == FailureCondition::Kind::fault;  // of the saved run
+  });
+  if (k == 0) return original;
+  original = reseeded(std::move(original), k);
+  const bool is_scripted =
+      original.random_faults.empty() && !original.each_fault && !fault_ids(original).empty();
+  return is_scripted && k % 2 == 0 ? varied(std::move(original), k / 2) : original;
+}
+
+Scenario in_rebuilt_original(const Scenario& regression, std::uint64_t k) {
+  constexpr std::uint64_t kFirstSeed = 1'000'000;  // beyond those of near_saved_run()
+  const Scenario near = near_saved_run(regression, kFirstSeed + k);
+  const auto is_drawn = [](const Step& step) { return step.kind == StepKind::begin && step.at; };
+  if (near.steps.empty() || !std::ranges::all_of(near.steps, is_drawn)) return near;
+  Scenario rebuilt = near;
+  rebuilt.steps.clear();
+  rebuilt.workload.operations_max.reset();
+  if (!rebuilt.traits().runs_processes) repeat_faults(rebuilt, 3);
+  return reloaded(std::move(rebuilt), k).value_or(near);
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,29 @@
+#pragma once
+// Defines the families of runs in which a regression searches for its bug. Each is a function of
+// the regression and a number `k`, so a search is deterministic. The results keep the section
+// `guards`. REQUIRES, for all functions: `regression.guards` is set.
+
+#include <cstdint>
+
+#include "tools/core/scenario/scenario.hpp"
+
+namespace ordeal::tools {
+
+/// Returns the k-th run of a family, as the first seed of a scenario.
+using RunFamily = Scenario (*)(const Scenario& regression, std::uint64_t k);
+
+/// The saved run for k = 0. The others have another seed, and may have later faults, half or double
+/// speed, extra clients, and random thread pauses instead of the listed ones. This compensates for
+/// edits that change timeouts, sizes, or the server that a client contacts.
+Scenario near_saved_run(const Scenario& regression, std::uint64_t k);
+
+/// The original scenario: with the seed that failed for k = 0, and otherwise with another one. If
+/// its faults are not random, every other run is varied as by near_saved_run().
+/// REQUIRES: `guards->original` is set.
+Scenario in_original(const Scenario& regression, std::uint64_t k);
+
+/// Stands in for the original scenario of a file that lacks it: the operations that shrinking has
+/// listed are drawn again, and the faults repeat.
+Scenario in_rebuilt_original(const Scenario& regression, std::uint64_t k);
+
+}  // namespace ordeal::tools
