@@ -3,6 +3,7 @@
 #include "sim/disk/file_pattern.hpp"
 #include "sim/faults/fault_text.hpp"
 #include "sim/faults/kinds.hpp"
+#include "sim/faults/retarget.hpp"
 
 namespace ordeal::sim {
 namespace {
@@ -48,9 +49,10 @@ PreparedFault prepare_bit_flip(const FaultContext& context, const std::string& n
 FaultPointer bit_flip_fault(Target target, std::string file) {
   FaultFields fields = {{"bit_flip", target_text(target)}};
   if (!file.empty()) fields.push_back({"file", file_text(file)});
-  return make_fault(fields, [=](const FaultContext& context, const std::string& name) {
+  const auto prepare = [=](const FaultContext& context, const std::string& name) {
     return prepare_bit_flip(context, name, target, file);
-  });
+  };
+  return make_fault(fields, prepare, retarget_with(&bit_flip_fault, target, file));
 }
 
 FaultSpec bit_flip_spec() {

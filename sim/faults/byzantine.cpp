@@ -2,6 +2,7 @@
 
 #include "sim/faults/fault_text.hpp"
 #include "sim/faults/kinds.hpp"
+#include "sim/faults/retarget.hpp"
 
 namespace ordeal::sim {
 namespace {
@@ -31,7 +32,8 @@ FaultPointer byzantine_fault(const Target& target, ByzantineBehavior behavior) {
             [=](World& world) { return turn_byzantine(world, victims, behavior); }};
   };
   return make_fault(
-      {{std::string(kByzantineKind), target_text(target)}, {"behavior", behavior_name}}, prepare);
+      {{std::string(kByzantineKind), target_text(target)}, {"behavior", behavior_name}}, prepare,
+      retarget_with(&byzantine_fault, target, behavior));
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 
 #include "sim/faults/fault_text.hpp"
 #include "sim/faults/kinds.hpp"
+#include "sim/faults/retarget.hpp"
 
 namespace ordeal::sim {
 namespace {
@@ -73,12 +74,15 @@ FaultPointer clock_fault(Target target, std::int64_t drift_ppm, Duration step) {
     if (victims.empty()) return {"clock of " + target_phrase(target) + ": no matching node"};
     std::string text = "clock of " + context.text(victims);
     if (drift_ppm != 0) text += " drifts by " + std::to_string(drift_ppm) + " ppm";
-    if (step != Duration::zero()) text += " jumps by " + duration_text(step);
-    return {text, {victims, {}}, [=](World& world) {
-              return adjust_clocks(world, victims, drift_ppm, step);
-            }};
+    const auto with_step = [&](Duration shown) {
+      return step == Duration::zero() ? text : text + " jumps by " + duration_text(shown);
+    };
+    return {.text = with_step(step),
+            .victims = {victims, {}},
+            .inject = [=](World& world) { return adjust_clocks(world, victims, drift_ppm, step); },
+            .rounded_text = with_step(rounded_for_reports(step))};
   };
-  return make_fault(fields, prepare);
+  return make_fault(fields, prepare, retarget_with(&clock_fault, target, drift_ppm, step));
 }
 
 FaultSpec clock_spec() {

@@ -1,5 +1,6 @@
 #include "sim/faults/fault_text.hpp"
 #include "sim/faults/kinds.hpp"
+#include "sim/faults/retarget.hpp"
 
 namespace ordeal::sim {
 namespace {
@@ -70,9 +71,10 @@ FaultPointer crash_fault(Target target, UnsyncedWrites rule, CrashOptions option
                         {"disk", unsynced_writes_names()[static_cast<std::size_t>(rule)]}};
   if (options.refuses_calls) fields.push_back({"calls", "refused"});
   if (!options.version.empty()) fields.push_back({"restart_as", options.version});
-  return make_fault(fields, [=](const FaultContext& context, const std::string& name) {
+  const auto prepare = [=](const FaultContext& context, const std::string& name) {
     return prepare_crash(context, name, target, rule, options);
-  });
+  };
+  return make_fault(fields, prepare, retarget_with(&crash_fault, target, rule, options));
 }
 
 FaultSpec crash_spec() {

@@ -1,5 +1,6 @@
 #include "sim/faults/fault_text.hpp"
 #include "sim/faults/kinds.hpp"
+#include "sim/faults/retarget.hpp"
 
 namespace ordeal::sim {
 namespace {
@@ -53,7 +54,7 @@ FaultPointer disk_fault(Target target, SyncFault sync_fault) {
             {victims, {}},
             [=](World& world) { return disrupt_syncs(world, victims, sync_fault); }};
   };
-  return make_fault(fields, prepare);
+  return make_fault(fields, prepare, retarget_with(&disk_fault, target, sync_fault));
 }
 
 FaultSpec stall_spec() {

@@ -114,20 +114,28 @@ struct PreparedFault {
   /// Injects the fault. Called once, right after the fault's trace event is recorded. Null if there
   /// is nothing to affect.
   std::function<ActiveFault(World&)> inject = {};
-  std::string remark = {};  ///< Reports append it to `text`. It is not part of the trace.
+  std::string remark = {};        ///< Reports append it to `text`. It is not part of the trace.
+  std::string rounded_text = {};  ///< If `text` has durations: with rounded_for_reports() applied.
 };
 
 /// A fault in scenario syntax, as key-value pairs: {"crash", "n5"}, {"disk", "lose-unsynced"}.
 /// Values are flow-style YAML. The first key is the fault's kind.
 using FaultFields = std::vector<std::pair<std::string, std::string>>;
 
+class Fault;
+using FaultPointer = std::shared_ptr<const Fault>;
+
+/// Inspects or changes a target of a fault. A name in a list or link is a Target::Kind::node.
+using TargetEdit = std::function<void(Target&)>;
+
 /// An immutable description of a fault, independent of any run. See make_fault().
 class Fault {
  public:
   using Prepare = std::function<PreparedFault(const FaultContext&, const std::string& name)>;
+  using Retarget = std::function<FaultPointer(const TargetEdit&)>;
 
-  Fault(FaultFields fields, Prepare prepare)
-      : fields_(std::move(fields)), prepare_(std::move(prepare)) {
+  Fault(FaultFields fields, Prepare prepare, Retarget retarget = {})
+      : fields_(std::move(fields)), prepare_(std::move(prepare)), retarget_(std::move(retarget)) {
     require(!fields_.empty(), "a fault needs at least one field, whose key is its kind");
   }
 
@@ -144,19 +152,25 @@ class Fault {
     return prepare_(context, name);
   }
 
+  /// Returns this fault with `edit` applied to each target, in no particular order. A fault that
+  /// was made without a Retarget function has no known targets.
+  FaultPointer retargeted(const TargetEdit& edit) const {
+    return retarget_ ? retarget_(edit) : std::make_shared<const Fault>(*this);
+  }
+
  private:
   FaultFields fields_;
   Prepare prepare_;
+  Retarget retarget_;
 };
-
-using FaultPointer = std::shared_ptr<const Fault>;
 
 /// Returns a fault of any kind, including one that scenario files do not know. `prepare` is shared
 /// by all runs of a plan, so it must keep no state. It and the functions that it returns are called
 /// later, and must capture by value everything but the World and its parts.
 /// REQUIRES: `fields` is not empty.
-inline FaultPointer make_fault(FaultFields fields, Fault::Prepare prepare) {
-  return std::make_shared<const Fault>(std::move(fields), std::move(prepare));
+inline FaultPointer make_fault(FaultFields fields, Fault::Prepare prepare,
+                               Fault::Retarget retarget = {}) {
+  return std::make_shared<const Fault>(std::move(fields), std::move(prepare), std::move(retarget));
 }
 
 }  // namespace ordeal::sim

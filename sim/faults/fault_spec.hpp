@@ -130,8 +130,19 @@ enum class GrayFailure : std::uint8_t {
 };
 
 /// The kind of fault that the shrinker uses in place of this kind when it searches for a
-/// counterexample on a small cluster. Substitutes make no random choices per message.
-enum class Substitute : std::uint8_t { isolate, crash, pause, clock_step, drop, hold, duplicate };
+/// counterexample on a small cluster. Substitutes make no random choices per message. They have
+/// the same effect on a protocol, so kinds with the same substitute count as one cause of a
+/// failure.
+enum class Substitute : std::uint8_t {
+  none,
+  isolate,
+  crash,
+  pause,
+  clock_step,
+  drop,
+  hold,
+  duplicate
+};
 
 /// Draws a random fault. Returns null if it has no allowed target.
 using DrawFault = FaultPointer (*)(FaultDraw& draw);
@@ -166,7 +177,7 @@ struct FaultSpec {
   Facility facility = Facility::none;
   IdleReason idle_reason = IdleReason::no_traffic;
   GrayFailure gray_failure = GrayFailure::no;
-  Substitute substitute = Substitute::isolate;
+  Substitute substitute = Substitute::none;
   /// If true, the victim does not count as healthy after the fault either.
   bool leaves_damage = false;
 };

@@ -49,6 +49,17 @@ std::string distribution_text(const Distribution& distribution) {
   return "";
 }
 
+Duration rounded_for_reports(Duration span) {
+  const Duration truncated = std::chrono::duration_cast<std::chrono::milliseconds>(span);
+  return truncated == Duration::zero() || span.count() % 1'000 == 0 ? span : truncated;
+}
+
+Distribution rounded_for_reports(Distribution distribution) {
+  distribution.low = rounded_for_reports(distribution.low);
+  distribution.high = rounded_for_reports(distribution.high);
+  return distribution;
+}
+
 std::vector<std::pair<std::string, std::string>> trigger_fields(const Trigger& trigger) {
   struct TriggerKeys {
     const char* name_key;

@@ -24,6 +24,11 @@ std::string factor_text(std::int64_t hundredths);
 ///   {kind: lognormal, median: 5ms, sigma: 0.5}
 std::string distribution_text(const Distribution& distribution);
 
+/// Truncates a drawn duration to milliseconds. One that is shorter than a millisecond, or a whole
+/// number of microseconds, is returned unchanged.
+Duration rounded_for_reports(Duration span);
+Distribution rounded_for_reports(Distribution distribution);
+
 /// Formats a target in scenario syntax, e.g. "n1", "{role: leader}", "any", "minority" or "all".
 std::string target_text(const Target& target);
 

@@ -1,6 +1,7 @@
 #include "sim/faults/active_rules.hpp"
 #include "sim/faults/fault_text.hpp"
 #include "sim/faults/kinds.hpp"
+#include "sim/faults/retarget.hpp"
 
 namespace ordeal::sim {
 
@@ -13,7 +14,8 @@ FaultPointer isolate_fault(Target target) {
     links.affected[1][1] = target.zone.empty() && target.rack.empty();
     return prepare_cuts("isolate " + context.text(victims), name, {links});
   };
-  return make_fault({{"isolate", target_text(target)}}, prepare);
+  return make_fault({{"isolate", target_text(target)}}, prepare,
+                    retarget_with(&isolate_fault, target));
 }
 
 FaultSpec isolate_spec() {
@@ -33,6 +35,7 @@ FaultSpec isolate_spec() {
         const std::optional<Target> target = draw.take_down_one(Unavailability::disconnected);
         return target ? isolate_fault(*target) : nullptr;
       },
+      .substitute = Substitute::isolate,
   };
 }
 

@@ -3,40 +3,47 @@
 #include "sim/faults/active_rules.hpp"
 #include "sim/faults/fault_text.hpp"
 #include "sim/faults/kinds.hpp"
+#include "sim/faults/retarget.hpp"
 
 namespace ordeal::sim {
 namespace {
 
+// The text of the result names only the links, e.g. " on all links".
 PreparedFault prepare_links(const FaultContext& context, const std::string& name,
-                            const Links& links, const std::string& description, LinkRule rule) {
+                            const Links& links, LinkRule rule) {
   if (links.kind == Links::Kind::all) {
     rule.links = LinkSet::all();
-    return prepare_rules(description + " on all links", name, {rule}, {});
+    return prepare_rules(" on all links", name, {rule}, {});
   }
   if (links.kind == Links::Kind::one) {
     rule.links = LinkSet::one_way(context.find({links.from}), context.find({links.to}));
-    return prepare_rules(description + " on " + links.from + ">" + links.to, name, {rule},
-                         {{}, {rule.links}});
+    return prepare_rules(" on " + links.from + ">" + links.to, name, {rule}, {{}, {rule.links}});
   }
   const std::vector<NodeId> nodes = context.resolve(links.target, name);
-  if (nodes.empty()) {
-    return {description + " around " + target_phrase(links.target) + ": no matching node"};
-  }
+  if (nodes.empty()) return {" around " + target_phrase(links.target) + ": no matching node"};
   rule.links = LinkSet::touching(nodes);
-  return prepare_rules(description + " around " + context.text(nodes), name, {rule}, {nodes, {}});
+  return prepare_rules(" around " + context.text(nodes), name, {rule}, {nodes, {}});
 }
 
-// Returns a fault that gives `links` the effect of `rule`. `fields` are its parameters without the
+// Returns a fault that gives `links` the effect of `rule`. `parameters` are its fields without the
 // link selector, e.g. {"loss", "20%"}, and `description` names the effect, e.g. "loss 20%".
-FaultPointer link_fault(FaultFields fields, const std::string& description, const Links& links,
-                        const LinkRule& rule) {
+FaultPointer link_fault(const FaultFields& parameters, const std::string& description,
+                        const Links& links, const LinkRule& rule,
+                        const std::string& rounded_description = "") {
+  FaultFields fields = parameters;
   if (links.kind == Links::Kind::all) fields.push_back({"links", "all"});
   if (links.kind == Links::Kind::touching)
     fields.push_back({"touching", target_text(links.target)});
   if (links.kind == Links::Kind::one) fields.push_back({"link", links.from + ">" + links.to});
-  return make_fault(fields, [=](const FaultContext& context, const std::string& name) {
-    return prepare_links(context, name, links, description, rule);
-  });
+  const auto prepare = [=](const FaultContext& context, const std::string& name) {
+    PreparedFault prepared = prepare_links(context, name, links, rule);
+    if (!rounded_description.empty()) prepared.rounded_text = rounded_description + prepared.text;
+    prepared.text.insert(0, description);
+    return prepared;
+  };
+  return make_fault(
+      fields, prepare,
+      retarget_with(&link_fault, parameters, description, links, rule, rounded_description));
 }
 
 // Draws the links of a random link fault: all of them, or those of one node.
@@ -63,7 +70,8 @@ FaultPointer slow_fault(Distribution extra_delay, Links links) {
   LinkRule rule;
   rule.extra_delay = extra_delay;
   const std::string delay = distribution_text(extra_delay);
-  return link_fault({{"slow", delay}}, "slow by " + delay, links, rule);
+  return link_fault({{"slow", delay}}, "slow by " + delay, links, rule,
+                    "slow by " + distribution_text(rounded_for_reports(extra_delay)));
 }
 
 FaultSpec slow_spec() {
@@ -145,7 +153,8 @@ FaultPointer reorder_fault(Probability share, Distribution by, Links links) {
   const std::string percent = percent_text(share);
   const std::string delay = distribution_text(by);
   return link_fault({{"reorder", percent}, {"by", delay}}, "reorder " + percent + " by " + delay,
-                    links, rule);
+                    links, rule,
+                    "reorder " + percent + " by " + distribution_text(rounded_for_reports(by)));
 }
 
 FaultSpec reorder_spec() {

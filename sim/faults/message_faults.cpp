@@ -1,5 +1,6 @@
 #include "sim/faults/fault_text.hpp"
 #include "sim/faults/kinds.hpp"
+#include "sim/faults/retarget.hpp"
 
 namespace ordeal::sim {
 namespace {
@@ -73,7 +74,7 @@ FaultPointer gate_fault(GateAction act, const MessageTarget& selector) {
     return {text, victims_of(pattern),
             [=](World& world) { return close_gate(world.network(), pattern, act, selector.nth); }};
   };
-  return make_fault(fields, prepare);
+  return make_fault(fields, prepare, retarget_with(&gate_fault, act, selector));
 }
 
 std::vector<FaultParameter> message_options() {

@@ -1,6 +1,7 @@
 #include "sim/faults/active_rules.hpp"
 #include "sim/faults/fault_text.hpp"
 #include "sim/faults/kinds.hpp"
+#include "sim/faults/retarget.hpp"
 
 namespace ordeal::sim {
 
@@ -12,7 +13,7 @@ FaultPointer one_way_fault(std::vector<std::string> from, std::vector<std::strin
                         name, {LinkSet::one_way(senders, receivers)});
   };
   return make_fault({{"one_way", "{from: " + names_text(from) + ", to: " + names_text(to) + "}"}},
-                    prepare);
+                    prepare, retarget_with(&one_way_fault, from, to));
 }
 
 FaultSpec one_way_spec() {
@@ -36,6 +37,7 @@ FaultSpec one_way_spec() {
                            : one_way_fault(sides.rest, sides.chosen);
       },
       .gray_failure = GrayFailure::partial_cut,
+      .substitute = Substitute::isolate,
   };
 }
 

@@ -4,6 +4,7 @@
 
 #include "sim/faults/fault_text.hpp"
 #include "sim/faults/kinds.hpp"
+#include "sim/faults/retarget.hpp"
 
 namespace ordeal::sim {
 namespace {
@@ -27,7 +28,8 @@ FaultPointer operate_fault(const Target& target, const std::string& command) {
               return request_command(world, nodes, command);
             }};
   };
-  return make_fault({{kOperateKind, target_text(target)}, {"command", command}}, prepare);
+  return make_fault({{kOperateKind, target_text(target)}, {"command", command}}, prepare,
+                    retarget_with(&operate_fault, target, command));
 }
 
 }  // namespace

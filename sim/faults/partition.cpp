@@ -4,6 +4,7 @@
 #include "sim/faults/fault_text.hpp"
 #include "sim/faults/kinds.hpp"
 #include "sim/faults/registry.hpp"
+#include "sim/faults/retarget.hpp"
 
 namespace ordeal::sim {
 
@@ -19,7 +20,8 @@ FaultPointer partition_fault(NodeGroups groups) {
   };
   std::vector<std::string> lists;
   for (const auto& group : groups) lists.push_back(names_text(group));
-  return make_fault({{"partition", names_text(lists)}}, prepare);
+  return make_fault({{"partition", names_text(lists)}}, prepare,
+                    retarget_with(&partition_fault, groups));
 }
 
 namespace {
@@ -56,6 +58,7 @@ FaultSpec partition_spec() {
       .draw = draw_any_cut,
       .alias = "split",
       .draw_alias = draw_split,
+      .substitute = Substitute::isolate,
   };
 }
 

@@ -1,5 +1,6 @@
 #include "sim/faults/fault_text.hpp"
 #include "sim/faults/kinds.hpp"
+#include "sim/faults/retarget.hpp"
 #include "sim/net/transport.hpp"
 
 namespace ordeal::sim {
@@ -67,13 +68,20 @@ FaultPointer pause_fault(Target target, ClocksInPause clocks, ResumeOrder resume
     if (clocks == ClocksInPause::freeze) text += ", clocks stopped";
     if (resume_order == ResumeOrder::timers_first) text += ", then timers first";
     if (resume_order == ResumeOrder::messages_first) text += ", then messages first";
-    if (stagger != Duration::zero())
-      text += ", connections up to " + duration_text(stagger) + " later";
-    return {text, {victims, {}}, [=](World& world) {
-              return pause_nodes(world, victims, clocks, resume_order, stagger, name);
-            }};
+    const auto with_stagger = [&](Duration shown) {
+      if (stagger == Duration::zero()) return text;
+      return text + ", connections up to " + duration_text(shown) + " later";
+    };
+    const auto inject = [=](World& world) {
+      return pause_nodes(world, victims, clocks, resume_order, stagger, name);
+    };
+    return {.text = with_stagger(stagger),
+            .victims = {victims, {}},
+            .inject = inject,
+            .rounded_text = with_stagger(rounded_for_reports(stagger))};
   };
-  return make_fault(fields, prepare);
+  return make_fault(fields, prepare,
+                    retarget_with(&pause_fault, target, clocks, resume_order, stagger));
 }
 
 FaultSpec pause_spec() {

@@ -185,6 +185,7 @@ void FaultDriver::begin(Position position, bool mid_event, std::uint64_t cause,
   record.heal_verb = spec != nullptr ? spec->heal_verb : "ended";
   PreparedFault prepared = planned.fault->prepare(context_.with_trigger_node(trigger_node), name);
   record.text = prepared.text;
+  record.rounded_text = std::move(prepared.rounded_text);
   record.affected_any_node = record.has_acted = prepared.inject != nullptr;
   record.victims = std::move(prepared.victims);
   // Within a step, do not make the fault the current event: the fiber continues afterwards, and its

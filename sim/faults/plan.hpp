@@ -60,7 +60,11 @@ struct FaultRecord {
   Victims victims;
   std::uint64_t began_event = 0;  ///< This and `ended_event` are trace indices.
   std::uint64_t ended_event = 0;
-  std::string drawn_as = {};  ///< see PlannedFault::drawn_as
+  std::string drawn_as = {};      ///< see PlannedFault::drawn_as
+  std::string rounded_text = {};  ///< see PreparedFault::rounded_text
+
+  /// Returns `text` with rounded durations.
+  const std::string& report_text() const { return rounded_text.empty() ? text : rounded_text; }
 };
 
 /// Executes a copy of the fault plan during one run, and must outlive that run. Faults act before

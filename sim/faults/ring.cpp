@@ -3,6 +3,7 @@
 #include "sim/faults/active_rules.hpp"
 #include "sim/faults/fault_text.hpp"
 #include "sim/faults/kinds.hpp"
+#include "sim/faults/retarget.hpp"
 
 namespace ordeal::sim {
 namespace {
@@ -39,7 +40,7 @@ FaultPointer ring_fault(std::vector<std::string> order) {
     }
     return prepare_cuts(text, name, links_across(ring));
   };
-  return make_fault({{"ring", names_text(order)}}, prepare);
+  return make_fault({{"ring", names_text(order)}}, prepare, retarget_with(&ring_fault, order));
 }
 
 FaultSpec ring_spec() {
@@ -64,6 +65,7 @@ FaultSpec ring_spec() {
         return ring_fault(std::move(order));
       },
       .gray_failure = GrayFailure::partial_cut,
+      .substitute = Substitute::isolate,
   };
 }
 

@@ -2,6 +2,7 @@
 
 #include "sim/faults/fault_text.hpp"
 #include "sim/faults/kinds.hpp"
+#include "sim/faults/retarget.hpp"
 
 namespace ordeal::sim {
 namespace {
@@ -32,13 +33,19 @@ FaultPointer slow_node_fault(Target target, Distribution processing_time) {
       return context.world().kernel().machine(node).slowness != nullptr;
     });
     if (victims.empty()) return {"slow down " + target_phrase(target) + ": slow already"};
-    return {"slow down " + context.text(victims) + " by " + by + " an event",
-            {victims, {}},
-            [=](World& world) {
-              return slow_down_nodes(world.kernel(), victims, processing_time, name);
-            }};
+    const auto text = [&](const Distribution& shown) {
+      return "slow down " + context.text(victims) + " by " + distribution_text(shown) + " an event";
+    };
+    const auto inject = [=](World& world) {
+      return slow_down_nodes(world.kernel(), victims, processing_time, name);
+    };
+    return {.text = text(processing_time),
+            .victims = {victims, {}},
+            .inject = inject,
+            .rounded_text = text(rounded_for_reports(processing_time))};
   };
-  return make_fault({{"slow_node", target_text(target)}, {"by", by}}, prepare);
+  return make_fault({{"slow_node", target_text(target)}, {"by", by}}, prepare,
+                    retarget_with(&slow_node_fault, target, processing_time));
 }
 
 FaultSpec slow_node_spec() {

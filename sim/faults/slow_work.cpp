@@ -2,6 +2,7 @@
 
 #include "sim/faults/fault_text.hpp"
 #include "sim/faults/kinds.hpp"
+#include "sim/faults/retarget.hpp"
 
 namespace ordeal::sim {
 namespace {
@@ -35,7 +36,8 @@ FaultPointer slow_work_fault(const Target& target, std::int64_t hundredths) {
             {victims, {}},
             [=](World& world) { return slow_down_work(world.kernel(), victims, hundredths); }};
   };
-  return make_fault({{"slow_work", target_text(target)}, {"factor", factor}}, prepare);
+  return make_fault({{"slow_work", target_text(target)}, {"factor", factor}}, prepare,
+                    retarget_with(&slow_work_fault, target, hundredths));
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 #include "sim/faults/fault_text.hpp"
 #include "sim/faults/kinds.hpp"
+#include "sim/faults/retarget.hpp"
 
 namespace ordeal::sim {
 namespace {
@@ -32,7 +33,7 @@ FaultPointer stop_fault(const Target& target, bool is_clean, const std::string& 
               return stop_nodes(world, victims, is_clean, version);
             }};
   };
-  return make_fault(fields, prepare);
+  return make_fault(fields, prepare, retarget_with(&stop_fault, target, is_clean, version));
 }
 
 template <bool kIsClean>
@@ -53,7 +54,6 @@ FaultSpec stop_spec(std::string_view kind, std::string_view about, std::string_v
         return target ? stop_fault(*target, kIsClean, "") : nullptr;
       },
       .is_drawn_by_default = false,
-      .substitute = Substitute::crash,
   };
 }
 

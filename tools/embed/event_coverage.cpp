@@ -2,6 +2,9 @@
 
 #include <memory>
 #include <string_view>
+#include <utility>
+
+#include "protocols/lib/replica.hpp"
 
 namespace ordeal::tools {
 
@@ -15,8 +18,11 @@ void count_event_pairs(sim::World& world, std::span<std::uint8_t> counters) {
     *last = now;
   };
   world.watch_roles([count](sim::Node& node) { count("role", node); });
-  world.watch_all_events([count](std::string_view type, sim::Node& node) {
-    if (type != "StateChanged") count(type, node);  // It follows every command of a replica.
+  // This notification follows every command of a replica. Watchers of a type are called first.
+  const auto skips_event = std::make_shared<bool>(false);
+  world.watch<protocols::rsm::StateChanged>([=](const auto&, sim::Node&) { *skips_event = true; });
+  world.watch_all_events([=](std::string_view type, sim::Node& node) {
+    if (!std::exchange(*skips_event, false)) count(type, node);
   });
   world.watch_failpoints(
       [count, &world](std::string_view mark, sim::NodeId id) { count(mark, world.node(id)); });

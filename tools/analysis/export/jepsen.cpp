@@ -122,10 +122,7 @@ class JepsenHistory {
   std::int64_t process_number(const Operation& operation) const {
     const Value name = history_.process_value(operation.process);
     if (name.is_integer()) return name.as_integer();
-    const std::string client = client_of(history_, operation);
-    const std::string suffix = history_.process_text(operation.process).substr(client.size());
-    const std::int64_t predecessors =
-        suffix.ends_with('\'') ? std::ssize(suffix) : std::stol(suffix.substr(1));
+    const auto [client, predecessors] = read_process_name(history_.process_text(operation.process));
     return std::stol(client.substr(1)) + predecessors * clients_;
   }
 

@@ -141,9 +141,10 @@ class FailureAnalysis final : public RunAnalysis {
       add_attributions(blame_faults({scenario, *validated_.spec, run_.record, {}}, run_.record),
                        run_.record);
     }
-    if (counterexample_ && shrunk &&
-        resolved_text(*shrunk) == resolved_text(counterexample_->scenario))
-      restore_minimality(shrunk_file, *counterexample_);
+    if (!counterexample_ || !shrunk) return;
+    restore_minimality(*shrunk, *counterexample_);
+    counterexample_->changed_settings = changed_settings(
+        single_run_scenario(scenario, run_.result.seed, {}), counterexample_->scenario);
   }
 
   // Calls `write` with the inputs of the report. They include the run of the counterexample, if

@@ -93,8 +93,7 @@ class CandidateSearch : FailedRunEvents {
                                                                 (run_.is_shrunk ? 0 : 4 * doubt));
       const bool has_ended = fault.ended && *fault.ended <= end_time_ && *fault.ended > fault.began;
       const std::string verb = fault.heal_verb.empty() ? "ended" : fault.heal_verb;
-      const std::string description =
-          in_milliseconds(fault.text) + (is_spare ? " (not needed)" : "");
+      const std::string description = fault.report_text() + (is_spare ? " (not needed)" : "");
       SequenceRow row{.kind = Kind::fault, .time = fault.began, .label = description};
       row.interval = ++intervals_;
       scope_.involved.insert(fault.victims.nodes.begin(), fault.victims.nodes.end());

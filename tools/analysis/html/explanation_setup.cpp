@@ -3,6 +3,7 @@
 #include <cstdlib>
 #include <map>
 
+#include "sim/faults/fault_text.hpp"
 #include "tools/analysis/html/explanation_candidates.hpp"
 #include "tools/analysis/html/failed_run_events.hpp"
 #include "tools/core/report/violation_context.hpp"
@@ -22,7 +23,7 @@ class SetupSearch : FailedRunEvents {
     for (const Scenario::ClockSetting& clock : run_.scenario.clocks) {
       std::string error;
       if (clock.wall_offset != sim::Duration{}) {
-        error = sim::duration_text(std::chrono::abs(clock.wall_offset)) +
+        error = sim::duration_text(sim::rounded_for_reports(std::chrono::abs(clock.wall_offset))) +
                 (clock.wall_offset < sim::Duration{} ? " behind" : " ahead");
       }
       if (clock.drift_ppm != 0) {
@@ -32,7 +33,7 @@ class SetupSearch : FailedRunEvents {
       if (!error.empty()) clocks += (clocks.empty() ? "" : ", ") + clock.node + " is " + error;
     }
     if (clocks.empty()) return;
-    clocks = shortened(in_milliseconds(clocks), 140);
+    clocks = shortened(clocks, 140);
     rows.push_back({{.kind = Kind::fault, .time = {}, .label = "clocks: " + clocks},
                     0,
                     rank_,

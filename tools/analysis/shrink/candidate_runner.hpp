@@ -10,6 +10,7 @@
 #include <optional>
 #include <vector>
 
+#include "tools/analysis/shrink/changed_settings.hpp"
 #include "tools/analysis/shrink/disk_losses.hpp"
 #include "tools/analysis/shrink/failure_cause.hpp"
 #include "tools/core/sweep/branch_runner.hpp"
@@ -29,6 +30,7 @@ struct ShrinkResult {
   /// True if overrides set random inputs to 0. They simplify the run, and are not required.
   bool has_zeroed_inputs = false;
   DiskLosses losses = {};
+  std::vector<ChangedSetting> changed_settings = {};
 };
 
 /// Tests candidates against one violation, within a budget shared by all calls.
@@ -75,6 +77,8 @@ class CandidateRunner {
                    std::uint64_t events = UINT64_MAX);
   /// Counts a run that the caller has performed.
   void count_run();
+  /// Charges each later candidate `factor` times its events, because making it takes runs too.
+  void set_cost_factor(std::uint64_t factor) { cost_factor_ = factor; }
   std::uint64_t runs_left() const { return limits_.runs_max - std::min(runs_, limits_.runs_max); }
   std::uint64_t runs() const { return runs_; }
 
@@ -95,6 +99,7 @@ class CandidateRunner {
   const OnProgress on_progress_;
   std::uint64_t runs_ = 0;
   std::uint64_t events_ = 0;
+  std::uint64_t cost_factor_ = 1;
   std::set<std::string> rejected_;  // The texts of candidates, if runs are slow.
   std::optional<BranchRunner> branches_;
 };

@@ -12,6 +12,7 @@
 #include "tools/core/scenario/brief.hpp"
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/scenario/load_checks.hpp"
+#include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/print.hpp"
 #include "tools/core/session/execute_run.hpp"
 #include "tools/core/session/progress.hpp"
@@ -100,23 +101,25 @@ std::optional<Scenario> read_counterexample_file(const std::string& file,
   return reload_scenario(file, spec);
 }
 
-void restore_minimality(const std::string& file, ShrinkResult& counterexample) {
-  const std::string text = read_file_or_empty(file);
-  ShrinkResult finished = counterexample;
-  finished.is_minimal = true;
-  for (const bool has_zeroed_inputs : {false, true}) {
-    finished.has_zeroed_inputs = has_zeroed_inputs;
-    if (text.starts_with(heading_comment(finished))) counterexample = finished;
-  }
+void restore_minimality(const Scenario& saved, ShrinkResult& counterexample) {
+  if (saved.shrunk == Shrunk::partly ||
+      resolved_text(saved) != resolved_text(counterexample.scenario))
+    return;
+  counterexample.is_minimal = true;
+  counterexample.has_zeroed_inputs = saved.shrunk == Shrunk::zeroed;
 }
 
 std::string counterexample_file_text(const ShrinkResult& counterexample,
                                      const protocols::ProtocolSpec& spec) {
   constexpr std::size_t kBriefItemsMax = 200;  // brief_text() takes quadratic time.
   const Scenario& scenario = counterexample.scenario;
+  Shrunk shrunk = counterexample.has_zeroed_inputs ? Shrunk::zeroed : Shrunk::minimal;
+  if (!counterexample.is_minimal) shrunk = Shrunk::partly;
   return heading_comment(counterexample) + "# It " + failure_text(counterexample.record) + ".\n" +
+         changed_settings_text(counterexample.changed_settings, "# ") +
          (size_of(scenario) <= kBriefItemsMax ? brief_text(scenario, spec)
-                                              : resolved_text(scenario));
+                                              : resolved_text(scenario)) +
+         KeySet{shrunk_key(shrunk)}.text() + '\n';
 }
 
 Result<CounterexampleFile> shrink_to_file(const ReferencedRun& run, const std::string& reference,

@@ -13,7 +13,7 @@
 
 namespace ordeal::tools {
 
-/// Returns the contents of a counterexample file: a two-line descriptive comment followed by the
+/// Returns the contents of a counterexample file: a descriptive comment followed by the
 /// scenario in compact form.
 std::string counterexample_file_text(const ShrinkResult& counterexample,
                                      const protocols::ProtocolSpec& spec);
@@ -23,9 +23,8 @@ std::string counterexample_file_text(const ShrinkResult& counterexample,
 std::optional<Scenario> read_counterexample_file(const std::string& file,
                                                  const protocols::ProtocolSpec& spec);
 
-/// Marks `counterexample`, which was read from `file`, as minimal if that file has the heading that
-/// a finished search gives it.
-void restore_minimality(const std::string& file, ShrinkResult& counterexample);
+/// Marks `counterexample` as minimal if it equals `saved`, and a finished search wrote that file.
+void restore_minimality(const Scenario& saved, ShrinkResult& counterexample);
 
 /// Shrinks `run`, whose record is `failure`, within a budget of about one second. Returns the
 /// smallest counterexample found, or nullopt if none reproduced the violation. `known` is the

@@ -67,10 +67,8 @@ std::string elements_text(const Scenario& counterexample) {
     last = std::max(last, step.at.value_or(last));
     lines.emplace_back(last, without_braces(step_text(step)));
   }
-  for (const sim::PlannedFault& fault : counterexample.faults) {
-    const std::string text = without_braces(fault_text(fault));
-    lines.emplace_back(fault.at.value_or(sim::Time{}), text.substr(text.find(", ") + 2));
-  }
+  for (const sim::PlannedFault& fault : counterexample.faults)
+    lines.emplace_back(fault.at.value_or(sim::Time{}), fault_keys_text(fault));
   for (const sim::process::ThreadPause& pause : counterexample.thread_pauses)
     lines.emplace_back(sim::Time{} + pause.at, pause_text(pause));
   std::ranges::stable_sort(lines, {}, &std::pair<sim::Time, std::string>::first);
@@ -110,7 +108,22 @@ std::string counterexample_text(const ShrinkResult& counterexample) {
   const std::string parts = elements_text(counterexample.scenario) + remainder_text(counterexample);
   return hanging("  ", counterexample_heading(counterexample) +
                            (parts.empty() ? "." : "; " + necessity_text(counterexample) + ':')) +
-         parts + pause_report_text(counterexample) + losses_text(counterexample);
+         parts + changed_settings_text(counterexample.changed_settings, "  ") +
+         pause_report_text(counterexample) + losses_text(counterexample);
+}
+
+std::string changed_settings_text(const std::vector<ChangedSetting>& changes,
+                                  const std::string& margin) {
+  constexpr std::size_t kLineColumns = 100;
+  if (changes.empty()) return "";
+  std::string out, line = margin + "Changed by shrinking:";
+  for (const ChangedSetting& each : changes) {
+    const std::string item = ' ' + each.name + ": " + each.value + " (was " + each.original +
+                             (&each == &changes.back() ? ")" : "),");
+    if (line.size() + item.size() > kLineColumns) out += std::exchange(line, margin + "   ") + '\n';
+    line += item;
+  }
+  return out + line + '\n';
 }
 
 std::string counterexample_heading(const ShrinkResult& counterexample) {

@@ -8,8 +8,13 @@
 namespace ordeal::tools {
 
 /// Returns the report section on `counterexample`: its heading, one line per fault and step in time
-/// order, one per overridden decision, and what else the run consists of.
+/// order, one per overridden decision, what else the run consists of, and changed_settings_text().
 std::string counterexample_text(const ShrinkResult& counterexample);
+
+/// Returns lines that name each setting that shrinking changed, with both values, or an empty
+/// string if there is none. Each line begins with `margin`.
+std::string changed_settings_text(const std::vector<ChangedSetting>& changes,
+                                  const std::string& margin);
 
 /// Returns "Minimal counterexample with " and size_text(). Says only "Counterexample" if the search
 /// did not finish, or if operations of the workload remain.

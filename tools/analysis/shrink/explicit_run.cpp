@@ -4,6 +4,7 @@
 #include <map>
 #include <string_view>
 
+#include "tools/core/run/programs.hpp"
 #include "tools/core/run/recovery.hpp"
 
 namespace ordeal::tools {
@@ -82,12 +83,30 @@ Scenario explicit_run(const Scenario& scenario, const RunResult& result, Recover
   return with_operations_as_steps(std::move(out), result, recovery);
 }
 
+Scenario with_drawn_settings(Scenario scenario) {
+  sim::Decisions decisions(trunk_seed(scenario, scenario.seeds.first), scenario.overrides,
+                           scenario.randomness);
+  scenario.settings = draw_settings(scenario, decisions);
+  for (const auto& [name, values] : std::exchange(scenario.randomized_settings, {}))
+    scenario.overrides.erase("settings/" + name);
+  return scenario;
+}
+
 Scenario without_faults(Scenario scenario) {
-  scenario.faults.clear();
   scenario.random_faults.clear();
   scenario.each_fault.reset();
-  std::erase_if(scenario.steps, [](const Step& step) {
-    return step.kind == StepKind::fault || step.kind == StepKind::end;
+  return without_faults(std::move(scenario), [](const sim::PlannedFault&) { return true; });
+}
+
+Scenario without_faults(Scenario scenario,
+                        const std::function<bool(const sim::PlannedFault&)>& is_removed) {
+  std::erase_if(scenario.faults, is_removed);
+  std::erase_if(scenario.steps, [&](const Step& step) {
+    return step.kind == StepKind::fault && is_removed(step.fault);
+  });
+  const std::vector<std::string> kept = fault_ids(scenario);
+  std::erase_if(scenario.steps, [&](const Step& step) {
+    return step.kind == StepKind::end && std::ranges::count(kept, step.name) == 0;
   });
   return scenario;
 }

@@ -27,8 +27,14 @@ Scenario with_effective_faults(Scenario scenario, const RunResult& result);
 /// scripted scenario is returned unchanged. REQUIRES: as for with_effective_faults().
 Scenario with_operations_as_steps(Scenario scenario, const RunResult& result, Recovery recovery);
 
+/// Returns `scenario` with the values that its first seed draws in place of randomized settings.
+Scenario with_drawn_settings(Scenario scenario);
+
 /// Returns `scenario` without its faults, fault generators and fault steps.
 Scenario without_faults(Scenario scenario);
+/// Returns `scenario` without the listed faults and fault steps that `is_removed` selects.
+Scenario without_faults(Scenario scenario,
+                        const std::function<bool(const sim::PlannedFault&)>& is_removed);
 
 /// Gives `scenario` a recovery phase of exactly this length.
 void set_recovery_time(Scenario& scenario, sim::Duration recovery_time);

@@ -1,8 +1,8 @@
 #include "tools/analysis/shrink/run_minimizer.hpp"
 
 #include <algorithm>
-#include <type_traits>
 
+#include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/analysis/shrink/message_faults.hpp"
 #include "tools/analysis/shrink/rounding.hpp"
 #include "tools/analysis/shrink/simplify.hpp"
@@ -20,23 +20,6 @@ void erase_range(List& list, std::size_t first, std::size_t count) {
   list.erase(begin, std::next(begin, static_cast<std::ptrdiff_t>(most)));
 }
 
-// Decrements the message number in each message override, to compensate for the removal of an
-// earlier operation.
-void count_down(sim::Overrides& overrides) {
-  sim::Overrides renamed;
-  for (const auto& [name, value] : overrides) {
-    const std::string message = message_prefix(name);
-    const std::size_t digits = message.rfind('/') + 1;
-    const std::uint64_t number = message.empty() ? 0 : std::stoull(message.substr(digits));
-    const std::string earlier =
-        number < 2
-            ? name
-            : message.substr(0, digits) + std::to_string(number - 1) + name.substr(message.size());
-    renamed.emplace(earlier, value);
-  }
-  overrides = std::move(renamed);
-}
-
 }  // namespace
 
 std::size_t size_of(const Scenario& scenario) {
@@ -51,8 +34,9 @@ bool RunMinimizer::shrink() {
     replace_overrides_with_faults();
   }
   while (!runner_.is_over()) {
-    const bool is_smaller = remove_any_items() || join_faults() || try_random_variations() ||
-                            simplify_scenario() || round_times();
+    const bool is_smaller = remove_any_items() || remove_pinned_items() || join_faults() ||
+                            try_random_variations() || simplify_scenario() || reset_settings() ||
+                            round_times();
     if (!is_smaller) return !runner_.is_over();
   }
   return false;
@@ -78,7 +62,7 @@ std::optional<std::uint64_t> RunMinimizer::accept(std::uint64_t count,
   if (!found) return std::nullopt;
   scenario_ = make(found->number);
   record_ = found->record;
-  // The record of a crash ends before the step that crashed, whose overrides thus look unused.
+  // A process that is killed cannot report which overrides its last step used.
   if (!record_.crash) {
     for (const std::string& name : record_.unused_overrides) scenario_.overrides.erase(name);
   }
@@ -110,29 +94,72 @@ void RunMinimizer::replace_overrides_with_faults() {
 }
 
 // Tries to remove items in chunks of halving size, down to single items. Returns true if any were
-// removed.
+// removed. With `ordinals`, the overrides of each candidate are renumbered.
 template <class List>
-bool RunMinimizer::remove_items(List Scenario::*items) {
-  constexpr bool kAreSteps = std::is_same_v<List, std::vector<Step>>;
+bool RunMinimizer::remove_items(List Scenario::*items, const Ordinals* ordinals) {
   bool is_smaller = false;
   for (std::size_t chunk = (scenario_.*items).size(); chunk > 0; chunk /= 2) {
     std::size_t from = 0;
     while (from < (scenario_.*items).size()) {
       const std::size_t left = ((scenario_.*items).size() - from + chunk - 1) / chunk;
-      const std::size_t ways = kAreSteps && !scenario_.overrides.empty() ? 2 : 1;
       const auto make = [&](std::uint64_t number) {
         Scenario smaller = scenario_;
-        erase_range(smaller.*items, from + number / ways * chunk, chunk);
-        if (number % ways == 1) count_down(smaller.overrides);
-        return smaller;
+        erase_range(smaller.*items, from + number * chunk, chunk);
+        return ordinals != nullptr ? ordinals->renumbered(std::move(smaller)) : smaller;
       };
-      const auto which = accept(left * ways, make);
+      const auto which = accept(left, make);
       if (!which) break;
-      from += *which / ways * chunk;
+      from += *which * chunk;
       is_smaller = true;
     }
   }
   return is_smaller;
+}
+
+// Tries to remove the steps and faults that are needed only to advance a counter to an ordinal.
+bool RunMinimizer::remove_pinned_items() {
+  if (scenario_.steps.size() + scenario_.faults.size() < 2 || runner_.is_over() ||
+      size_of(scenario_) == scenario_.steps.size())
+    return false;
+  const Ordinals ordinals(scenario_, runner_.spec());
+  const ShrinkResult before{scenario_, record_};
+  bool has_ordinals = ordinals.has_overrides();
+  for (const sim::PlannedFault& timed : ordinals.timed_faults()) {
+    Scenario changed = scenario_;
+    std::ranges::replace(changed.faults, timed.id, timed, &sim::PlannedFault::id);
+    has_ordinals |= timed.at < sim::Time{changed.run_time} && accept({changed});
+  }
+  if (!has_ordinals) return false;
+  runner_.set_cost_factor(ordinals.has_overrides() ? Ordinals::kRunsMax : 1);
+  const bool has_fewer_steps = remove_items(&Scenario::steps, &ordinals);
+  const bool is_smaller = remove_items(&Scenario::faults, &ordinals) || has_fewer_steps;
+  runner_.set_cost_factor(1);
+  if (is_smaller) return true;
+  scenario_ = before.scenario;
+  record_ = before.record;
+  return false;
+}
+
+// Tries to reset each setting of the protocol to its default. If that makes a fault unnecessary,
+// the default has a failure of its own, and the setting stays.
+bool RunMinimizer::reset_settings() {
+  bool is_simpler = false;
+  for (const protocols::SettingSpec& setting : runner_.spec().settings) {
+    Scenario reset = scenario_;
+    if (std::exchange(reset.settings[setting.name], setting.default_value) == setting.default_value)
+      continue;
+    const std::optional<ShrinkResult> found = runner_.first({reset});
+    if (!found) continue;
+    std::vector<Scenario> smaller;
+    for (const std::string& id : fault_ids(reset)) {
+      smaller.push_back(without_faults(reset, [&](const auto& fault) { return fault.id == id; }));
+    }
+    if (runner_.first(smaller) || runner_.is_over()) continue;
+    scenario_ = found->scenario;
+    record_ = found->record;
+    is_simpler = true;
+  }
+  return is_simpler;
 }
 
 // Tries to replace two faults by one that lasts from the earlier start to the end of the removed

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "tools/analysis/shrink/candidate_runner.hpp"
+#include "tools/analysis/shrink/ordinals.hpp"
 
 namespace ordeal::tools {
 
@@ -32,7 +33,9 @@ class RunMinimizer {
   void drop_decision_kinds();
   void replace_overrides_with_faults();
   template <class List>
-  bool remove_items(List Scenario::*items);
+  bool remove_items(List Scenario::*items, const Ordinals* ordinals = nullptr);
+  bool remove_pinned_items();
+  bool reset_settings();
   bool remove_any_items();
   bool simplify_scenario();
   bool round_times();

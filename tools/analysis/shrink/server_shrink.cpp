@@ -54,36 +54,31 @@ Scenario with_explicit_faults(Scenario run, const protocols::ProtocolSpec& spec)
   return run.random_faults.empty() && !run.each_fault ? run : with_effective_faults(run, result);
 }
 
-// Exchanges two node names in the text of a fault.
-std::string with_names_swapped(const std::string& text, const std::string& a,
-                               const std::string& b) {
-  std::string swapped;
-  for (std::size_t begin = 0; begin < text.size();) {
-    const std::size_t end = std::min(text.find_first_of("[]{}, >:", begin), text.size());
-    const std::string word = text.substr(begin, end - begin);
-    swapped += (word == a ? b : word == b ? a : word) + text.substr(end, 1);
-    begin = end + 1;
+// Exchanges two nodes in the targets and triggers of `faults`. Returns false if they name neither.
+bool swap_nodes(std::vector<sim::PlannedFault>& faults, const std::string& a,
+                const std::string& b) {
+  bool is_changed = false;
+  const auto swap = [&](std::string& node) {
+    if (node != a && node != b) return;
+    node = node == a ? b : a;
+    is_changed = true;
+  };
+  for (sim::PlannedFault& planned : faults) {
+    if (planned.trigger) swap(planned.trigger->node);
+    planned.fault = planned.fault->retargeted([&](sim::Target& target) {
+      if (target.kind == sim::Target::Kind::node) swap(target.name);
+    });
   }
-  return swapped;
+  return is_changed;
 }
 
 // Returns the variations of a scenario in whose faults two nodes of a group change places.
-std::vector<Scenario> with_other_targets(const Scenario& scenario,
-                                         const protocols::ProtocolSpec& spec) {
-  const std::string text = resolved_text(scenario);
+std::vector<Scenario> with_other_targets(const Scenario& scenario) {
   std::vector<Scenario> variations;
   for (const std::vector<std::string>& nodes : scenario.backend->interchangeable_nodes()) {
     for (auto a = nodes.begin(); a != nodes.end(); ++a) {
       for (auto b = a + 1; b != nodes.end(); ++b) {
-        std::string swapped = text;
-        for (const sim::PlannedFault& planned : scenario.faults) {
-          const std::string fault = fault_text(planned);
-          if (const std::size_t at = swapped.rfind(fault); at != std::string::npos)
-            swapped.replace(at, fault.size(), with_names_swapped(fault, *a, *b));
-        }
-        if (swapped == text) continue;
-        const std::optional<Scenario> loaded = reload_scenario_text(swapped, spec);
-        if (loaded) variations.emplace_back(scenario).faults = loaded->faults;
+        if (!swap_nodes(variations.emplace_back(scenario).faults, *a, *b)) variations.pop_back();
       }
     }
   }
@@ -223,7 +218,7 @@ class ServerRunMinimizer {
       plain.thread_pauses.clear();
       plain.seeds.first = plain.seeds.last += i;
       candidates.push_back(plain);
-      std::ranges::move(with_other_targets(plain, runner_.spec()), std::back_inserter(candidates));
+      std::ranges::move(with_other_targets(plain), std::back_inserter(candidates));
     }
     candidates.resize(std::min(candidates.size(), kServerShrinkRunsMax / 8));
     return accept(candidates);
@@ -304,7 +299,7 @@ class ServerRunMinimizer {
     for (std::size_t i = scenario().faults.size(); i-- > 0;) {
       Scenario single = scenario();
       single.faults = {scenario().faults[i]};
-      std::ranges::move(with_other_targets(single, runner_.spec()), std::back_inserter(candidates));
+      std::ranges::move(with_other_targets(single), std::back_inserter(candidates));
       single.seeds.first = ++single.seeds.last;
       candidates.push_back(std::move(single));
     }

@@ -12,22 +12,21 @@ namespace {
 
 using Names = std::vector<std::string>;
 
-// Returns true if one of `names` is a token of `text`, which looks like "[[n1, n2], [n3]]", "n1>n3"
-// or "{role: leader}".
-bool names_one_of(const std::string& text, const Names& names) {
-  constexpr const char* kEnds = "[]{}, >:";
-  std::size_t begin = text.find_first_not_of(kEnds);
-  while (begin != std::string::npos) {
-    const std::size_t end = std::min(text.find_first_of(kEnds, begin), text.size());
-    if (std::ranges::find(names, text.substr(begin, end - begin)) != names.end()) return true;
-    begin = text.find_first_not_of(kEnds, end);
-  }
-  return false;
+bool names_one_of(const std::string& name, const Names& names) {
+  return std::ranges::count(names, name) != 0;
 }
 
+// `names` are machines, zones or racks, or DomainSpec::key for all domains of that kind.
 bool names_one_of(const sim::Fault& fault, const Names& names) {
-  return std::ranges::any_of(fault.fields(),
-                             [&](const auto& word) { return names_one_of(word.second, names); });
+  bool is_named = false;
+  fault.retargeted([&](const sim::Target& target) {
+    is_named |= target.kind == sim::Target::Kind::node && names_one_of(target.name, names);
+    for (const DomainSpec& domain : kDomainSpecs) {
+      const std::string& name = target.*domain.of_target;
+      is_named |= !name.empty() && (names_one_of(name, names) || names_one_of(domain.key, names));
+    }
+  });
+  return is_named;
 }
 
 bool names_one_of(const sim::PlannedFault& planned, const Names& names) {
@@ -35,7 +34,10 @@ bool names_one_of(const sim::PlannedFault& planned, const Names& names) {
 }
 
 bool names_one_of(const Step& step, const Names& names) {
-  return names_one_of(step_text(step), names);
+  if (step.kind == StepKind::fault) return names_one_of(step.fault, names);
+  Names own = {step.client, step.node, step.operation.through, step.message.from, step.message.to};
+  for (const auto& [name, value] : step.command.args) own.push_back(value);
+  return std::ranges::find_first_of(own, names) != own.end();
 }
 
 // Renumbers written values as 1, 2, 3 and strings as "v1", "v2", in order of appearance. The
@@ -161,7 +163,7 @@ class ScenarioSimplifier {
   std::vector<Scenario> all() {
     make_shorter();
     make_cluster_smaller();
-    drop_settings();
+    reset_environment();
     make_workload_usual();
     rename(&count_values);
     rename(&count_clients);
@@ -209,13 +211,7 @@ class ScenarioSimplifier {
     }
   }
 
-  void drop_settings() {
-    for (const protocols::SettingSpec& setting : spec_.settings) {
-      add([&](Scenario& changed) {
-        return std::exchange(changed.settings[setting.name], setting.default_value) !=
-               setting.default_value;
-      });
-    }
+  void reset_environment() {
     sim::NetworkOptions usual;
     usual.fifo = scenario_.network.fifo;
     usual.in_flight = scenario_.network.in_flight;

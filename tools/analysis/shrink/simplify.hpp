@@ -15,7 +15,7 @@ namespace ordeal::tools {
 /// - one node fewer in a group, or one client fewer;
 /// - no zones and racks;
 /// - a fault that is never healed;
-/// - a setting, the network, the disk, the clocks or the workload reset to the default;
+/// - the network, the disk, the clocks or the workload reset to the default;
 /// - values renumbered 1, 2, 3, or clients renumbered in order of use.
 std::vector<Scenario> simplifications(const Scenario& scenario,
                                       const protocols::ProtocolSpec& spec);

@@ -131,6 +131,7 @@ class Draw {
         return sim::hold_fault(message_target());
       case sim::Substitute::duplicate:
         return sim::duplicate_fault(sim::Probability::per_million(1'000'000), sim::Links::all());
+      case sim::Substitute::none:
       case sim::Substitute::isolate:
         break;
     }

@@ -24,12 +24,6 @@ Result<WatchedRun> read_reference(const Invocation& call) {
                "RUN004"};
 }
 
-std::string node_of_process(const std::string& name) {
-  const std::size_t prime = name.find('\'');
-  return name.find_first_not_of("'0123456789", prime) == std::string::npos ? name.substr(0, prime)
-                                                                           : name;
-}
-
 Error missing_debugger_error() {
   return {ExitCode::not_found, std::string("cannot start gdb: ") + std::strerror(errno) +
                                    "; install it with `apt-get install gdb`"};

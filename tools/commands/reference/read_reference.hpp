@@ -20,10 +20,6 @@ struct WatchedRun : ReferencedRun {
 /// nondeterministic run is rejected, because it cannot be repeated.
 Result<WatchedRun> read_reference(const Invocation& call);
 
-/// Returns the node on which the process of a client runs: c1 for c1' or c1'4. Returns other names
-/// unchanged.
-std::string node_of_process(const std::string& name);
-
 /// Returns the error for a failure to start gdb, whose reason is in errno.
 Error missing_debugger_error();
 

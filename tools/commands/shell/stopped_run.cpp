@@ -5,6 +5,7 @@
 #include "tools/core/cli/flags.hpp"
 #include "tools/core/cli/run_flags.hpp"
 #include "tools/core/report/violation_context.hpp"
+#include "tools/core/run/operation_cells.hpp"
 #include "tools/core/run/program_events.hpp"
 #include "tools/core/session/execute_run.hpp"
 #include "tools/core/store/events_file.hpp"
@@ -86,7 +87,8 @@ Result<sim::Node*> StoppedRun::selected_node(const Invocation& call) {
   Args names;
   for (std::uint32_t id = 0; id < world().node_count(); ++id)
     names.push_back(world().node({id}).name());
-  const std::string name = node_of_process(call.value(flag::kNode).value_or(names.front()));
+  const std::string name =
+      read_process_name(call.value(flag::kNode).value_or(names.front())).client;
   ORDEAL_TRY(check_choice(flag::kNode.name, name, names));
   return world().find(name);
 }

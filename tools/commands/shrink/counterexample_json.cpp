@@ -16,6 +16,9 @@ Json counterexample_json(const CounterexampleFile& found) {
                {"candidates", result.runs}, {"nodes", result.scenario.nodes},
                {"faults", faults},          {"steps", steps},
                {"overrides", overrides},    {"run", to_json(result.record)}};
+  json["changed_settings"] = Json::object();
+  for (const auto& [name, original, value] : result.changed_settings)
+    json["changed_settings"][name] = {{"original", original}, {"value", value}};
   for (const sim::process::ThreadPause& pause : result.scenario.thread_pauses) {
     json["thread_pauses"].push_back({{"node", pause.node},
                                      {"at_ns", pause.at.count()},

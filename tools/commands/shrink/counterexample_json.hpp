@@ -8,7 +8,7 @@ namespace ordeal::tools {
 
 /// Returns the counterexample's "file", whether it is "minimal", the number of "candidates" that
 /// were tried, its "nodes", its "faults" and "steps" in the syntax of scenarios, its "overrides",
-/// and the record of its "run".
+/// its "changed_settings", and the record of its "run".
 Json counterexample_json(const CounterexampleFile& found);
 
 Json losses_json(const DiskLosses& losses);

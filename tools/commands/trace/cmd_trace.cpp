@@ -9,6 +9,7 @@
 #include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/run/node_states.hpp"
+#include "tools/core/run/operation_cells.hpp"
 #include "tools/core/scenario/fields.hpp"
 #include "tools/core/session/execute_run.hpp"
 #include "tools/core/session/referenced_run.hpp"
@@ -124,7 +125,7 @@ Status read_view_options(const Invocation& call, TraceViewOptions& requested, si
   ORDEAL_TRY(conflict_with_at(call, requested.format));
   requested.is_causal = call.has(flag::kCausal);
   for (const std::string& name : split(call.values(flag::kNode)))
-    requested.nodes.push_back(node_of_process(name));
+    requested.nodes.push_back(read_process_name(name).client);
   ORDEAL_TRY(read_kinds(call, requested));
   return read_event_numbers(call, requested);
 }

@@ -67,13 +67,14 @@ class Probe {
     failure.output = output_.take();
   }
 
-  // Appends the decisions of the slice that crashed, if the run lists its decisions.
-  void add_last_decisions(std::vector<sim::DecisionRecord>& decisions) const {
-    if (shared_->last_decisions.front() == '\0') return;
+  // Returns the decisions of the slice that crashed, if the run lists its decisions.
+  std::vector<sim::DecisionRecord> last_decisions() const {
+    std::vector<sim::DecisionRecord> decisions;
     std::istringstream lines(shared_->last_decisions.data());
     for (std::string name, value; std::getline(lines, name) && std::getline(lines, value);) {
       decisions.push_back({name, value, false});
     }
+    return decisions;
   }
 
  private:
@@ -203,6 +204,7 @@ RunResult run_until_crash(const Scenario& scenario, const protocols::ProtocolSpe
   std::uint64_t slices = 0;
   const auto begin_slice = [&](sim::Kernel& kernel, const sim::Fiber* fiber) {
     logs.begin_slice(kernel, fiber);
+    if (options.on_slice) options.on_slice(kernel);
     if (is_safe(++slices)) return true;
     if (std::optional<sim::Failure> crash = find_crash(kernel, fiber, slices)) {
       logs.add(crash->output);
@@ -236,9 +238,14 @@ RunResult run_until_crash(const Scenario& scenario, const protocols::ProtocolSpe
 
 RunResult run_unprobed(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                        RunOptions options) {
-  options.on_world = [&scenario, others = options.on_world](sim::World* world) {
+  options.on_world = [&, others = options.on_world](sim::World* world) {
     if (others) others(world);
     Watchdog::watch(world, scenario.traits().stall_seconds_min);
+    if (world == nullptr || !options.on_slice) return;
+    world->kernel().observe_slices([&, world](const sim::Fiber*) {
+      options.on_slice(world->kernel());
+      return true;
+    });
   };
   std::optional<OutputCapture> discarded;
   if (!scenario.traits().runs_processes) discarded.emplace().start();
@@ -247,6 +254,23 @@ RunResult run_unprobed(const Scenario& scenario, const protocols::ProtocolSpec& 
 
 bool is_probed(const Scenario& scenario) {
   return uses_probes && !scenario.traits().runs_processes;
+}
+
+// Accounts for the decisions of the slice that crashed, which only `probe` has executed. Listing
+// decisions is slow, so a second probe does that if an override may be among them.
+void add_last_decisions(const Probe& probe, const Scenario& scenario,
+                        const protocols::ProtocolSpec& spec, RunOptions options,
+                        RunResult& result) {
+  ChoiceResult& choices = result.choices;
+  std::vector<sim::DecisionRecord> last = probe.last_decisions();
+  choices.decisions.insert(choices.decisions.end(), last.begin(), last.end());
+  if (!options.list_decisions && !choices.unused_overrides.empty()) {
+    options.list_decisions = true;
+    Probe listing(scenario, spec, options, false);
+    if (!listing.survives(result.failure->crash_slice)) last = listing.last_decisions();
+  }
+  for (const sim::DecisionRecord& decision : last)
+    std::erase(choices.unused_overrides, decision.name);
 }
 
 RunResult with_stack(RunResult result) {
@@ -277,7 +301,7 @@ RunResult run_guarded(const Scenario& scenario, const protocols::ProtocolSpec& s
   };
   RunResult result = with_stack(run_until_crash(scenario, spec, options, is_safe, find_crash));
   if (result.failure && result.failure->crash_slice != 0)
-    probe.add_last_decisions(result.choices.decisions);
+    add_last_decisions(probe, scenario, spec, options, result);
   return result;
 }
 

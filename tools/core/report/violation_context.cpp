@@ -123,17 +123,8 @@ std::vector<const sim::FaultRecord*> faults_until(const RunResult& result, sim::
 
 }  // namespace
 
-std::string in_milliseconds(std::string text) {
-  constexpr std::size_t kDigits = 6;
-  for (std::size_t unit = 0; (unit = text.find("ns", unit + 1)) != std::string::npos;) {
-    const std::size_t digits = unit - 1 - text.find_last_not_of("0123456789", unit - 1);
-    if (digits > kDigits) text.replace(unit -= kDigits, kDigits + 1, "m");
-  }
-  return text;
-}
-
 std::string fault_description(const sim::FaultRecord& fault) {
-  const std::string text = in_milliseconds(fault.text);
+  const std::string& text = fault.report_text();
   if (!fault.ended) return text;
   return text + ", " + heal_verb_of(fault.kind) + ' ' + instant_text(*fault.ended);
 }

@@ -34,9 +34,6 @@ std::size_t attributed_faults_max(const Scenario& scenario);
 std::string faults_text(const Style& style, const RunResult& result, const Window& window,
                         const std::vector<FaultAttribution>& attributions, std::size_t lines_max);
 
-/// Truncates randomly drawn durations for readability: "0s..295612121ns" becomes "0s..295ms".
-std::string in_milliseconds(std::string text);
-
 /// Returns a description such as "leader of term 5". `role_number` is the protocol's name for the
 /// number ("term"); if it is empty, the number is omitted.
 std::string role_text(const RoleChange& change, const std::string& role_number);

@@ -1,5 +1,7 @@
 #include "tools/core/run/operation_cells.hpp"
 
+#include <charconv>
+
 #include "checkers/history/describe.hpp"
 
 namespace ordeal::tools {
@@ -26,9 +28,18 @@ OperationCells operation_headings() {
   return {"client", "invoked", "returned", "operation", "result", "served by"};
 }
 
+ClientProcess read_process_name(const std::string& name) {
+  const std::size_t prime = name.find('\'');
+  if (prime == std::string::npos ||
+      name.find_first_not_of("'0123456789", prime) != std::string::npos)
+    return {name};
+  ClientProcess process{name.substr(0, prime), static_cast<std::int64_t>(name.size() - prime)};
+  std::from_chars(name.data() + prime + 1, name.data() + name.size(), process.predecessors);
+  return process;
+}
+
 std::string client_of(const checkers::History& history, const checkers::Operation& operation) {
-  const std::string process = history.process_text(operation.process);
-  return process.substr(0, process.find('\''));
+  return read_process_name(history.process_text(operation.process)).client;
 }
 
 bool is_transaction(const checkers::Operation& operation) {

@@ -28,8 +28,17 @@ bool is_transaction(const checkers::Operation& operation);
 std::string micro_operations_text(const Style& style, const checkers::History& history,
                                   const checkers::Operation& operation);
 
-/// Returns the name of the client node that ran `operation`. The processes of the client c2 are
-/// named c2, c2', c2'' and so on; see checkers::extra_process_name().
+/// A process of a client. Those of c2 are named c2, c2', c2'' and so on.
+struct ClientProcess {
+  std::string client;
+  std::int64_t predecessors = 0;
+};
+
+/// Reads a name from a history or a command line: the inverse of checkers::extra_process_name().
+/// Any other name is that of a client's first process.
+ClientProcess read_process_name(const std::string& name);
+
+/// Returns the name of the client node that ran `operation`.
 std::string client_of(const checkers::History& history, const checkers::Operation& operation);
 
 }  // namespace ordeal::tools

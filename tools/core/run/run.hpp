@@ -85,6 +85,8 @@ struct RunOptions {
   /// Called with the world before its first event and with null after its last, e.g. for a
   /// watchdog.
   std::function<void(sim::World*)> on_world;
+  /// Called by run_guarded() before each slice; see sim::Kernel::observe_slices().
+  std::function<void(sim::Kernel&)> on_slice;
 };
 
 /// A violation, or the error that broke a run.

@@ -33,14 +33,6 @@ void read_clients(const Input& in) {
   }
 }
 
-KeySet clock_keys(Scenario::ClockSetting& clock) {
-  return {key("node", as::node(clock.node, true), "a node or client")
-              .required("{node: n1, drift: 100ppm}"),
-          key("drift", as::drift(clock.drift_ppm), "the error of the clock's rate"),
-          key("offset", as::duration(clock.wall_offset, -kDurationMax),
-              "the initial error of the wall clock")};
-}
-
 void read_clocks(const Input& in) {
   std::vector<Scenario::ClockSetting>& clocks = in.context.scenario.clocks;
   for (const Value& item : list_items(in.document, in.value, "\"clocks\" is a list",
@@ -56,6 +48,14 @@ void read_clocks(const Input& in) {
 }
 
 }  // namespace
+
+KeySet clock_keys(Scenario::ClockSetting& clock) {
+  return {key("node", as::node(clock.node, true), "a node or client")
+              .required("{node: n1, drift: 100ppm}"),
+          key("drift", as::drift(clock.drift_ppm), "the error of the clock's rate"),
+          key("offset", as::duration(clock.wall_offset, -kDurationMax),
+              "the initial error of the wall clock")};
+}
 
 KeySet clients_keys(Scenario& scenario, NodeBackend& backend) {
   KeySet keys = {key("count", as::count(scenario.clients.count, 0, kClientsMax),

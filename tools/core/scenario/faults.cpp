@@ -285,8 +285,11 @@ std::string fault_fields_text(const sim::Fault& fault, std::optional<sim::Durati
 }
 
 std::string fault_text(const sim::PlannedFault& planned) {
-  return "{id: " + planned.id + ", at: " + fault_start_text(planned) +
-         fault_fields_text(*planned.fault, planned.lasts) + "}";
+  return "{id: " + planned.id + ", " + fault_keys_text(planned) + "}";
+}
+
+std::string fault_keys_text(const sim::PlannedFault& planned) {
+  return "at: " + fault_start_text(planned) + fault_fields_text(*planned.fault, planned.lasts);
 }
 
 }  // namespace ordeal::tools

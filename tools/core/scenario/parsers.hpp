@@ -46,6 +46,8 @@ struct ParseContext {
 KeySet scenario_keys(Scenario& scenario);
 /// Returns the block under `guards.original`. REQUIRES: `regression` has that key.
 std::string original_text(const Scenario& regression);
+KeySet time_keys(Scenario& scenario);
+KeySpec shrunk_key(Shrunk& shrunk);
 
 // search_sections.cpp
 Codec branch_codec(BranchOptions& branch);
@@ -139,6 +141,7 @@ KeySpec client_timeout_key(Clients& clients);
 Codec clients_codec(Scenario& scenario);
 KeySet network_keys(Scenario& scenario);
 KeySet disk_keys(Scenario& scenario);
+KeySet clock_keys(Scenario::ClockSetting& clock);
 Codec clocks_codec(Scenario& scenario);
 Codec thread_pauses_codec(Scenario& scenario);
 

@@ -20,5 +20,7 @@ std::string yaml_quoted(std::string_view text);
 /// Formats one item of `faults:`, e.g. "{id: 2, at: 13s, crash: n5, disk: random, for: 2s}".
 /// Randomly generated faults are printed in the same form as explicit ones.
 std::string fault_text(const sim::PlannedFault& planned);
+/// Like fault_text(), without the braces and the id.
+std::string fault_keys_text(const sim::PlannedFault& planned);
 
 }  // namespace ordeal::tools

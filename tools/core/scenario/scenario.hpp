@@ -132,6 +132,10 @@ struct FuzzOptions {
   std::vector<std::string> without;  ///< Kinds of fault that the servers need not tolerate.
 };
 
+/// The key `shrunk`: how far the search came that wrote a counterexample file. `zeroed` is minimal
+/// apart from overrides that set random inputs to 0.
+enum class Shrunk : std::uint8_t { partly, minimal, zeroed };
+
 /// The default bound on the recovery phase.
 inline constexpr sim::Duration kRecoveryTimeMax = std::chrono::seconds(60);
 
@@ -189,6 +193,7 @@ struct Scenario {
   sim::Randomness randomness = sim::Randomness::drawn;
   sim::Overrides overrides;
   sim::Limits limits;
+  Shrunk shrunk = Shrunk::partly;  ///< describes the file, and is not part of `resolved`
   std::size_t stack_size = sim::StackPool::kDefaultSize;
   std::uint64_t hash = 0;  ///< hash of `resolved`; identifies the scenario
   std::string resolved;    ///< runnable YAML with defaults and --set options applied

@@ -13,27 +13,6 @@ void read_format(const Input& in) {
            "write sim: 1");
 }
 
-KeySet time_keys(Scenario& scenario) {
-  const auto validate = [&scenario](const Input& in) {
-    const sim::Duration none{};
-    if (scenario.recovery_time != none || scenario.recovery_time_max == none) return;
-    in.error(codes::kBadRange, "a range of recovery times cannot start at 0s",
-             "0s means that the faults are never healed; write for example 1s..60s");
-  };
-  Codec recovery = as::duration_range(scenario.recovery_time, scenario.recovery_time_max, {});
-  recovery.print = [&scenario] {
-    const sim::Duration longest = longest_recovery(scenario);
-    return sim::duration_text(scenario.recovery_time) +
-           (longest == scenario.recovery_time ? "" : ".." + sim::duration_text(longest));
-  };
-  return {key("run", as::duration(scenario.run_time, std::chrono::milliseconds(1)),
-              "the phase in which clients work and faults are injected"),
-          key("recover", recovery,
-              "the following phase, in which all faults are healed; within a range, it lasts until "
-              "liveness is decided")
-              .then(validate)};
-}
-
 KeySet limit_keys(Scenario& scenario) {
   const auto events = [](const char* name, std::uint64_t& limit, const char* about) -> KeySpec {
     return key(name, as::count(limit, 1, INT64_MAX), about).called("the number of events");
@@ -123,9 +102,35 @@ KeySet section_keys(Scenario& scenario) {
 
 }  // namespace
 
+KeySet time_keys(Scenario& scenario) {
+  const auto validate = [&scenario](const Input& in) {
+    const sim::Duration none{};
+    if (scenario.recovery_time != none || scenario.recovery_time_max == none) return;
+    in.error(codes::kBadRange, "a range of recovery times cannot start at 0s",
+             "0s means that the faults are never healed; write for example 1s..60s");
+  };
+  Codec recovery = as::duration_range(scenario.recovery_time, scenario.recovery_time_max, {});
+  recovery.print = [&scenario] {
+    const sim::Duration longest = longest_recovery(scenario);
+    return sim::duration_text(scenario.recovery_time) +
+           (longest == scenario.recovery_time ? "" : ".." + sim::duration_text(longest));
+  };
+  return {key("run", as::duration(scenario.run_time, std::chrono::milliseconds(1)),
+              "the phase in which clients work and faults are injected"),
+          key("recover", recovery,
+              "the following phase, in which all faults are healed; within a range, it lasts until "
+              "liveness is decided")
+              .then(validate)};
+}
+
 bool is_decision_name(const std::string& name) {
   return !name.empty() && name.front() != '/' && name.back() != '/' &&
          name.find("//") == std::string::npos && name.find('/') != std::string::npos;
+}
+
+KeySpec shrunk_key(Shrunk& shrunk) {
+  return key("shrunk", as::enumerator(shrunk, {"partly", "minimal", "zeroed"}),
+             "in a counterexample: how far `sim shrink` came; only reports use it");
 }
 
 KeySet scenario_keys(Scenario& scenario) {
@@ -146,6 +151,7 @@ KeySet scenario_keys(Scenario& scenario) {
   keys.add(key("compose", Form::text, "a compose file, whose services become node groups"));
   keys.add(key("tests", Codec(Form::section).named("tests"), "an application's own tests"));
   keys.add_all(section_keys(scenario));
+  keys.add(shrunk_key(scenario.shrunk));
   return keys;
 }
 
