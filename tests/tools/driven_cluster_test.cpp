@@ -10,8 +10,10 @@
 #include <string>
 #include <vector>
 
+#include "protocols/lib/replica.hpp"
 #include "protocols/registry.hpp"
 #include "tools/core/scenario/load.hpp"
+#include "tools/embed/event_coverage.hpp"
 #include "tools/embed/ordeal.h"
 
 namespace ordeal::tools::tests {
@@ -79,6 +81,21 @@ TEST_CASE("coverage counters distinguish runs with different event sequences") {
   another.set_coverage_counters(restless);
   another.run({});
   CHECK(pairs(restless) > pairs(quiet));
+}
+
+struct StateChanged {};
+BOOST_DESCRIBE_STRUCT(StateChanged, (), ())
+
+TEST_CASE("coverage counts a program's own event StateChanged, but not that of a replica") {
+  const auto scenario = load_scenario(kEverything, protocols::registry()).scenario;
+  std::vector<std::uint8_t> counters(1);
+  const RunOptions options;
+  OngoingRun run(*scenario, *protocols::find_protocol(protocols::registry(), "raft"), options);
+  count_event_pairs(run.world(), counters);
+  run.world().node(sim::NodeId{0}).emit(protocols::rsm::StateChanged{});
+  CHECK(counters[0] == 0);
+  run.world().node(sim::NodeId{0}).emit(StateChanged{});
+  CHECK(counters[0] == 1);
 }
 
 TEST_CASE("the C API returns the verdict, its text and scenario errors") {

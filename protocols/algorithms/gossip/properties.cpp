@@ -109,24 +109,30 @@ void GossipProperties::check_liveness() {
 // and the merge of all attempted updates.
 void GossipProperties::check_store(const sim::Node& node, const Store& store) {
   Store with_acknowledged = store;
-  expect_eventually(acknowledged_writes_survive_, !merge(with_acknowledged, acknowledged_),
-                    is_overdue_since(last_change_), [&] {
-                      return node.name() + " lacks an acknowledged change: " +
-                             describe_difference(store, with_acknowledged,
-                                                 " (a removed element is back)");
-                    });
+  if (!merge(with_acknowledged, acknowledged_)) {
+    held(acknowledged_writes_survive_);
+  } else {
+    auto [cause, text] =
+        describe_difference(store, with_acknowledged, " (a removed element is back)");
+    text.insert(0, node.name() + " lacks an acknowledged change: ");
+    if (is_overdue_since(last_change_)) {
+      violated(acknowledged_writes_survive_, {.cause = cause}, text, world_.now(),
+               world_.trace().count());
+    } else {
+      pending(acknowledged_writes_survive_, text);
+    }
+  }
   Store with_stored = attempted_;
   expect(no_spurious_updates_, !merge(with_stored, store), [&] {
     return node.name() + " has a change that no client made: " +
-           describe_difference(store, attempted_, " (an extra element)");
+           describe_difference(store, attempted_, " (an extra element)").text;
   });
 }
 
 // Describes the first key whose visible value differs, followed by `if_extra` if `stored` has an
-// element that `expected` lacks. Each kind of difference has its own wording, which shrinking
-// preserves.
-std::string GossipProperties::describe_difference(const Store& stored, const Store& expected,
-                                                  const std::string& if_extra) const {
+// element that `expected` lacks.
+GossipProperties::Difference GossipProperties::describe_difference(
+    const Store& stored, const Store& expected, const std::string& if_extra) const {
   Store all = stored;
   merge(all, expected);
   const auto members = [](const Store& store, const std::string& key) {
@@ -135,10 +141,12 @@ std::string GossipProperties::describe_difference(const Store& stored, const Sto
   for (const auto& [key, value] : all) {
     if (format_value(stored, key) == format_value(expected, key)) continue;
     const bool has_extra = !std::ranges::includes(members(expected, key), members(stored, key));
-    return key + " = " + format_value(stored, key) + ", not " + format_value(expected, key) +
-           (has_extra ? if_extra : "");
+    return {has_extra ? "extra element" : "wrong value",
+            key + " = " + format_value(stored, key) + ", not " + format_value(expected, key) +
+                (has_extra ? if_extra : "")};
   }
-  return "all values are right, but their metadata (tombstones, timestamps, counts) is not";
+  return {"metadata",
+          "all values are right, but their metadata (tombstones, timestamps, counts) is not"};
 }
 
 std::string GossipProperties::format_value(const Value& value) const {

@@ -51,8 +51,12 @@ class GossipProperties final : public WorldProperties {
   void check_insert(const Delta& delta, const sim::Node& node);
   void on_status_changed(const MemberStatusChanged& event, const sim::Node& node);
   void check_store(const sim::Node& node, const Store& store);
-  std::string describe_difference(const Store& stored, const Store& expected,
-                                  const std::string& if_extra) const;
+  struct Difference {
+    std::string cause;  // See ViolationKey.
+    std::string text;
+  };
+  Difference describe_difference(const Store& stored, const Store& expected,
+                                 const std::string& if_extra) const;
   std::string format_value(const Value& value) const;
   std::string format_value(const Store& store, const std::string& key) const;
   const Peer* peer(sim::NodeId node) const { return world_.node(node).program<Peer>(); }

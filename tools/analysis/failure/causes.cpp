@@ -101,10 +101,8 @@ std::uint64_t report_loss_runs(const RunRecord& record) {
 void reduce_reported_losses(const ValidatedScenario& validated, const ExecuteOptions& requested,
                             FinishedRun& run, std::uint64_t runs_max, DiskLosses& losses) {
   if (losses.total == 0) return;
-  RunOptions options;
-  options.seed = requested.seed;
-  options.overrides = requested.overrides;
-  reduce_disk_losses(validated.scenario, *validated.spec, options, run.record, runs_max, losses);
+  reduce_disk_losses(validated.scenario, *validated.spec, requested.overrides, run.record, runs_max,
+                     losses);
   const protocols::Diagnostic section = losses_diagnostic(losses);
   for (auto* all : {&run.result.protocol.diagnostics, &run.record.diagnostics})
     std::ranges::replace(*all, section.title, section, &protocols::Diagnostic::title);

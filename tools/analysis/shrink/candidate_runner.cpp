@@ -87,7 +87,7 @@ void CandidateRunner::each(std::uint64_t count, const Make& make,
       return true;
     const bool has_run = record.events != 0 || record.verdict != RunVerdict::pass;
     if (has_run) ++runs_;
-    events_ += record.events + (record.key.code == kStallCode ? kStallEvents : 0);
+    events_ += cost_factor_ * record.events + (record.key.code == kStallCode ? kStallEvents : 0);
     if (reproduces && !take({record.seed, record})) return false;
     return events_ < limits_.events_max && events_ < events_max && runs_ < limits_.runs_max;
   };

@@ -1,14 +1,11 @@
 #include "tools/analysis/shrink/disk_losses.hpp"
 
 #include <algorithm>
-#include <set>
 #include <tuple>
 
-#include "tools/analysis/shrink/failure_cause.hpp"
-#include "tools/core/crash/guarded_run.hpp"
+#include "tools/analysis/shrink/needed_faults.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/report/violation_context.hpp"
-#include "tools/core/run/program_events.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -37,24 +34,11 @@ bool is_among(const std::vector<DiskLoss>& losses, const DiskLoss& loss) {
   return std::ranges::count(losses, identity(loss), identity) != 0;
 }
 
-// Returns the operations of the witness that were invoked before `time`.
-std::set<std::string> witness_before(const RunRecord& record, sim::Time time) {
-  std::set<std::string> operations;
-  const auto check =
-      std::ranges::find(record.checks, record.key.code, &RunRecord::CheckSummary::code);
-  if (check == record.checks.end()) return operations;
-  for (const RunRecord::OperationSummary& each : check->witness) {
-    if (each.invoked_ns < time.time_since_epoch().count()) operations.insert(each.operation);
-  }
-  return operations;
-}
-
 class LossReducer {
  public:
-  // Repeats the run with only the given losses, and returns true if it fails in the same way.
-  // `cut_at` is the first power cut that now keeps more.
-  using Attempt =
-      std::function<bool(const std::vector<DiskLoss>&, sim::Time cut_at, DiskLosses& occurred)>;
+  // Repeats the run with only the given losses. The witness must be the same up to `cut_at`.
+  using Attempt = std::function<Recurrence(const std::vector<DiskLoss>&, sim::Time cut_at,
+                                           DiskLosses& occurred)>;
 
   LossReducer(std::vector<DiskLoss>& listed, std::uint64_t runs_max, Attempt attempt)
       : listed_(listed), runs_left_(runs_max), attempt_(std::move(attempt)) {}
@@ -75,7 +59,8 @@ class LossReducer {
     shifted_ = 0;
     for (std::ptrdiff_t i = 0; listed_.size() > 1 && i < std::ssize(listed_);)
       i = try_to_keep(i, 1) ? 0 : i + 1;
-    return shifted_ == 0 && !is_cut_short_ && Watchdog::interrupted() == 0;
+    return shifted_ == 0 && !(is_undecided_ && !listed_.empty()) && !is_cut_short_ &&
+           Watchdog::interrupted() == 0;
   }
 
  private:
@@ -101,12 +86,14 @@ class LossReducer {
     rest.erase(rest.begin() + first, rest.begin() + first + count);
     DiskLosses occurred;
     const sim::Time cut_at = listed_.begin()[first].cut_at;
-    const bool fails = attempt_(rest, cut_at, occurred);
+    const Recurrence outcome = attempt_(rest, listed_.begin()[first + count - 1].cut_at, occurred);
     const bool is_shifted = std::ranges::any_of(rest, [&](const DiskLoss& loss) {
       return loss.cut_at > cut_at && !is_among(occurred.listed, loss);
     });
     shifted_ += is_shifted;
-    if (!fails || is_shifted || Watchdog::interrupted() != 0) return false;
+    is_undecided_ |= outcome == Recurrence::undecided;
+    if (outcome != Recurrence::same_failure || is_shifted || Watchdog::interrupted() != 0)
+      return false;
     listed_ = std::move(rest);
     return true;
   }
@@ -115,6 +102,7 @@ class LossReducer {
   std::uint64_t runs_left_;
   const Attempt attempt_;
   int shifted_ = 0;  // Attempts that prove nothing, because a later power cut found other changes.
+  bool is_undecided_ = false;  // Another failure has ended an attempt.
   bool is_cut_short_ = false;
 };
 
@@ -135,23 +123,21 @@ void DiskLosses::end_at_violation(const RunResult& result) {
 }
 
 void reduce_disk_losses(const Scenario& scenario, const protocols::ProtocolSpec& spec,
-                        const RunOptions& options, const RunRecord& failure, std::uint64_t runs_max,
-                        DiskLosses& losses, const std::function<void()>& on_run) {
+                        const sim::Overrides& overrides, const RunRecord& failure,
+                        std::uint64_t runs_max, DiskLosses& losses,
+                        const std::function<void()>& on_run) {
+  const Reproducer reproducer(scenario, spec, failure, overrides);
   const auto attempt = [&](const std::vector<DiskLoss>& rest, sim::Time cut_at,
                            DiskLosses& occurred) {
-    RunOptions changed = options;
-    lose_only(rest, scenario, changed.overrides);
-    changed.on_event = std::bind_front(&DiskLosses::add, &occurred);
-    const RunResult result = run_guarded(scenario, spec, changed);
+    Variation variation{.overrides = overrides,
+                        .on_event = std::bind_front(&DiskLosses::add, &occurred)};
+    lose_only(rest, scenario, variation.overrides);
+    const auto [recurrence, record] = reproducer.run(variation);
     if (on_run) on_run();
-    const RunRecord record = record_of(scenario, result);
-
-    // Each acknowledged write that is lost violates the same check, but the report shows one. Later
-    // operations are not compared, because their timing depends on the recovery.
-    if (!rest.empty() &&
-        !std::ranges::includes(witness_before(record, cut_at), witness_before(failure, cut_at)))
-      return false;
-    return record.has(failure.key);
+    // Each acknowledged write that is lost has the same key, even if another bug loses it.
+    const bool is_other =
+        recurrence == Recurrence::same_failure && !keeps_witness(failure, record, cut_at);
+    return is_other ? Recurrence::no_failure : recurrence;
   };
   losses.has_complete_budget = runs_max >= kLossRunsMax;
   losses.is_minimal = LossReducer(losses.listed, runs_max, attempt).reduce();

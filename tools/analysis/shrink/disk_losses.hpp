@@ -34,11 +34,12 @@ struct DiskLosses {
 /// The number of runs that `sim shrink` and `sim explain` may spend on reduce_disk_losses().
 inline constexpr std::uint64_t kLossRunsMax = 256;
 
-/// Removes the losses that the violation `failure` does not need, by repeating its run with
-/// `options` at most `runs_max` times. Stops at an interrupt. Calls `on_run` after each run.
+/// Removes the losses that the violation `failure` does not need, by repeating its run, which had
+/// `overrides`, at most `runs_max` times. Stops at an interrupt. Calls `on_run` after each run.
 void reduce_disk_losses(const Scenario& scenario, const protocols::ProtocolSpec& spec,
-                        const RunOptions& options, const RunRecord& failure, std::uint64_t runs_max,
-                        DiskLosses& losses, const std::function<void()>& on_run = {});
+                        const sim::Overrides& overrides, const RunRecord& failure,
+                        std::uint64_t runs_max, DiskLosses& losses,
+                        const std::function<void()>& on_run = {});
 
 /// Describes the losses of one file at one power cut, or one lost change to a folder.
 struct LossSummary {

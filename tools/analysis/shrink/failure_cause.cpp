@@ -3,7 +3,9 @@
 #include <algorithm>
 
 #include "tools/analysis/shrink/explicit_run.hpp"
+#include "tools/analysis/shrink/small_cluster_search.hpp"
 #include "tools/core/crash/guarded_run.hpp"
+#include "tools/core/crash/watchdog.hpp"
 #include "tools/core/run/check_availability.hpp"
 #include "tools/core/run/check_cost.hpp"
 #include "tools/core/run/crash_codes.hpp"
@@ -56,7 +58,8 @@ RunResult run_first_seed(const Scenario& scenario, const protocols::ProtocolSpec
 }  // namespace
 
 FailureCause::FailureCause(Scenario run, const protocols::ProtocolSpec& spec,
-                           const RunRecord& failure, bool compares_variant)
+                           const RunRecord& failure, bool compares_variant,
+                           std::uint64_t family_runs_max)
     : original_(std::move(run)),
       spec_(spec),
       key_(failure.key),
@@ -67,7 +70,9 @@ FailureCause::FailureCause(Scenario run, const protocols::ProtocolSpec& spec,
   const auto control = [&](const Scenario& scenario) {
     return record_of(scenario, run_first_seed(scenario, spec_, stacks));
   };
-  classify(run_first_seed(original_, spec_, stacks));
+  const RunResult listing = run_first_seed(original_, spec_, stacks, true);
+  listed_ = with_effective_faults(original_, listing);
+  classify(listing);
   // The properties of unmodified servers have deadlines of their own, for which a run waits.
   const bool has_own_deadline = original_.traits().is_traced && key_.code == kPropertyCode;
   if (kind_ == Kind::liveness && key_.code != kLivenessCode && !has_own_deadline) {
@@ -81,6 +86,40 @@ FailureCause::FailureCause(Scenario run, const protocols::ProtocolSpec& spec,
                   !violates_same_check(control(fault_free_control(original_)));
   needs_variant_ = compares_variant && !failure.crash && !original_.variant.empty() &&
                    !is_shrinkable(control(without_variant(original_)));
+  restrict_faults(failure, family_runs_max, stacks);
+}
+
+void FailureCause::restrict_faults(const RunRecord& failure, std::uint64_t runs_max,
+                                   sim::StackPool& stacks) {
+  const auto without = [this](const std::set<std::string>& ids) {
+    return without_faults(listed_, [&](const auto& fault) { return ids.contains(fault.id); });
+  };
+  const Reproducer controlled([&](const Variation& variation) -> Reproduction {
+    if (Watchdog::interrupted() != 0) return {};
+    const RunRecord record = run_with_controls(without(variation.disabled_faults), stacks);
+    return {record.has(key_) ? Recurrence::same_failure : Recurrence::no_failure, record};
+  });
+  needed_ = find_needed_faults(controlled, failure, runs_max);
+  reduced_ = without(needed_.unneeded);
+  families_.emplace();
+  const auto allow = [this](const std::string& kind) { families_->insert(fault_family(kind)); };
+  for (const sim::PlannedFault& planned : reduced_.faults) allow(planned.fault->kind());
+  for (const Step& step : reduced_.steps) {
+    if (step.kind == StepKind::fault) allow(step.fault.fault->kind());
+  }
+  for (const std::string& kind : network_fault_kinds(original_)) allow(kind);
+}
+
+bool FailureCause::allows(const std::string& fault_kind) const {
+  return !families_ || families_->contains(fault_family(fault_kind));
+}
+
+Scenario FailureCause::with_needed_faults(Scenario run) const {
+  if (needed_.unneeded.empty()) return run;
+  run = without_faults(std::move(run));
+  run.faults = reduced_.faults;
+  run.steps = reduced_.steps;
+  return run;
 }
 
 void FailureCause::classify(const RunResult& result) {
@@ -145,7 +184,12 @@ RunRecord FailureCause::run_with_controls(const Scenario& candidate, sim::StackP
     return other;
   };
   constexpr sim::Duration kRounding = std::chrono::milliseconds(1);
+  const auto is_foreign = [this](const RunRecord::FaultSummary& fault) {
+    return fault.has_acted && !allows(fault.kind);
+  };
   const bool has_other_cause =
+      record.key != key_ || std::ranges::any_of(record.faults, is_foreign) ||
+      (needed_.is_masked && recurs_without_faults(record, control(without_faults(candidate)))) ||
       (kind_ == Kind::limit && longest_fault_of(record) > longest_fault_ + kRounding) ||
       (needs_variant_ && is_shrinkable(control(without_variant(completed(candidate, record))))) ||
       (needs_faults_ && violates_same_check(control(fault_free_control(candidate)))) ||

@@ -7,6 +7,7 @@
 #include <set>
 #include <string>
 
+#include "tools/analysis/shrink/needed_faults.hpp"
 #include "tools/core/run/run_record.hpp"
 
 namespace ordeal::tools {
@@ -24,17 +25,29 @@ class FailureCause {
     limit,
   };
 
-  /// Examines the first seed of `run` with up to four runs in this process. If `compares_variant`
+  /// Examines the first seed of `run` with up to four runs in this process, and with up to
+  /// `family_runs_max` more for the kinds of fault that it needs. If `compares_variant`
   /// is set and the run passes without its variant, so must every counterexample.
   /// REQUIRES: `failure` is the record of `run`, and is_shrinkable(failure). `spec` outlives this.
   FailureCause(Scenario run, const protocols::ProtocolSpec& spec, const RunRecord& failure,
-               bool compares_variant);
+               bool compares_variant, std::uint64_t family_runs_max);
 
   const protocols::ProtocolSpec& spec() const { return spec_; }
   const FailureKey& key() const { return key_; }
   Kind kind() const { return kind_; }
   /// Returns true if the clients must keep issuing requests, because the check measures them.
   bool needs_workload() const { return needs_workload_; }
+
+  /// Returns true if a counterexample may have faults of this kind: the original run needs its
+  /// fault_family(), or its network has the same effect.
+  bool allows(const std::string& fault_kind) const;
+  /// Returns `run`, a variation of the original, with the faults of the original that may be needed
+  /// in place of its own. If that is all of them, `run` is unchanged.
+  Scenario with_needed_faults(Scenario run) const;
+  /// Returns those faults, without the steps.
+  const std::vector<sim::PlannedFault>& needed_faults() const { return reduced_.faults; }
+  /// Returns the original run with the faults that occurred in place of its generators.
+  const Scenario& listed_original() const { return listed_; }
 
   /// Returns false if `candidate` lacks time, randomness or load that the original run had and
   /// that a correct protocol may need. Runs nothing.
@@ -57,6 +70,7 @@ class FailureCause {
 
  private:
   void classify(const RunResult& result);
+  void restrict_faults(const RunRecord& failure, std::uint64_t runs_max, sim::StackPool& stacks);
   Scenario with_more_time(Scenario scenario) const;
   bool violates_same_check(const RunRecord& record) const;
 
@@ -65,6 +79,10 @@ class FailureCause {
   const FailureKey key_;
   const sim::Duration simulated_;
   const sim::Duration longest_fault_;
+  Scenario listed_ = original_;
+  Scenario reduced_ = original_;
+  NeededFaults needed_;
+  std::optional<std::set<std::string>> families_;  // Unset if all are allowed.
   Kind kind_ = Kind::safety;
   bool needs_workload_ = false;
   bool needs_run_time_ = false;

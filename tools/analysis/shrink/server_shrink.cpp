@@ -274,17 +274,16 @@ class ServerRunMinimizer {
     if ((scenario().thread_pauses.empty() && best_->record.faults.empty()) ||
         Watchdog::interrupted() != 0)
       return;
-    RunOptions options;
-    options.seed = scenario().seeds.first;
-    RunOptions observed = options;
+    RunOptions observed;
+    observed.seed = best_->record.seed = scenario().seeds.first;
     observed.list_decisions = true;
     DiskLosses& losses = best_->losses;
     observed.on_event = std::bind_front(&DiskLosses::add, &losses);
     const RunResult result = run_guarded(scenario(), runner_.spec(), observed);
     losses.end_at_violation(result);
     runner_.begin_stage(100, kLossRunsMax);
-    reduce_disk_losses(scenario(), runner_.spec(), options, best_->record, kLossRunsMax, losses,
-                       [this] { runner_.count_run(); });
+    reduce_disk_losses(scenario(), runner_.spec(), result.choices.added_overrides, best_->record,
+                       kLossRunsMax, losses, [this] { runner_.count_run(); });
     for (const protocols::Diagnostic& each : result.protocol.diagnostics) {
       if (each.title == sim::process::kThreadPausesTitle) best_->pause_report = each.lines;
     }

@@ -1,6 +1,7 @@
 #include "tools/analysis/shrink/shrink.hpp"
 
 #include <algorithm>
+#include <map>
 #include <tuple>
 
 #include "tools/analysis/shrink/explicit_run.hpp"
@@ -9,7 +10,7 @@
 #include "tools/analysis/shrink/simplify.hpp"
 #include "tools/analysis/shrink/small_cluster_search.hpp"
 #include "tools/core/crash/guarded_run.hpp"
-#include "tools/core/run/programs.hpp"
+#include "tools/core/crash/watchdog.hpp"
 #include "tools/core/scenario/load_checks.hpp"
 
 namespace ordeal::tools {
@@ -45,6 +46,31 @@ Scenario small_world(const Scenario& run, const protocols::ProtocolSpec& spec) {
   return counterexample;
 }
 
+// Removes the kinds that `cause` does not allow from the faults and the generators of `run`.
+Scenario with_allowed_faults(Scenario run, const FailureCause& cause) {
+  const auto is_foreign = [&](const std::string& kind) { return !cause.allows(kind); };
+  for (sim::RandomFaults& random : run.random_faults) std::erase_if(random.kinds, is_foreign);
+  std::erase_if(run.random_faults, [&](const sim::RandomFaults& random) {
+    return random.repeated ? is_foreign(random.repeated->kind()) : random.kinds.empty();
+  });
+  if (run.each_fault) std::erase_if(run.each_fault->kinds, is_foreign);
+  if (run.each_fault && run.each_fault->kinds.empty()) run.each_fault.reset();
+  return without_faults(std::move(run),
+                        [&](const auto& planned) { return is_foreign(planned.fault->kind()); });
+}
+
+// A kind without a substitute is represented by its last faults in the original run.
+FaultPool fault_pool(Scenario run, const FailureCause& cause) {
+  constexpr int kExamplesMax = 3;
+  std::map<std::string, int> examples;
+  const std::vector<sim::PlannedFault>& needed = cause.needed_faults();
+  for (auto each = needed.rbegin(); each != needed.rend(); ++each) {
+    const std::string kind = each->fault->kind();
+    if (!has_substitute(kind) && ++examples[kind] <= kExamplesMax) run.faults.push_back(*each);
+  }
+  return faults_of(with_at_most_nodes(std::move(run), cause.spec(), kFewNodes));
+}
+
 // Returns the number of operations that remain in a counterexample without being steps.
 std::uint64_t workload_size(const ShrinkResult& result) {
   return result.scenario.workload.is_script_only() ? 0 : result.record.operations;
@@ -66,7 +92,7 @@ class Search {
     if (options_.known) minimize({*options_.known});
     if (!best_ && options_.starts_with_original) reduce_original();
     if (!is_small() && run_.steps.empty() && !runner_.is_over()) sweep_small_scenarios();
-    if (!is_locally_minimal_) shrink(run_);
+    if (!is_locally_minimal_) shrink(needed_);
     if (best_ && !is_locally_minimal_) minimize({best_->scenario});
     if (best_) best_->is_minimal = is_small() || (is_locally_minimal_ && !runner_.is_over());
     return std::move(best_);
@@ -80,14 +106,15 @@ class Search {
   }
 
   void sweep_small_scenarios() {
-    const Scenario world = small_world(run_, runner_.spec());
+    const Scenario allowed = with_allowed_faults(run_, cause_);
+    const Scenario world = small_world(allowed, runner_.spec());
     Scenario little = small_base_scenario(world);
     if (cause_.kind() != FailureCause::Kind::safety) {  // Jitter may be what breaks a symmetry.
       little.network.latency = world.network.latency;
       little.network.zone_latencies = world.network.zone_latencies;
       little.disk.sync_latency = world.disk.sync_latency;
     }
-    const FaultPool pool = faults_of(with_at_most_nodes(run_, runner_.spec(), kFewNodes));
+    const FaultPool pool = fault_pool(allowed, cause_);
     const std::vector<Step> operations = cause_.needs_workload()
                                              ? std::vector<Step>()
                                              : listed_run(with_seed(little, 1)).choices.requests;
@@ -135,7 +162,7 @@ class Search {
   }
 
   void reduce_original() {
-    auto found = runner_.first({with_effective_faults(run_, listed_run(run_))});
+    auto found = runner_.first({with_effective_faults(needed_, listed_run(needed_))});
     if (!found) return;
     offer(*found, false);
     RunMinimizer(runner_, *found).remove_unnecessary_items();
@@ -181,6 +208,7 @@ class Search {
   CandidateRunner& runner_;
   const FailureCause& cause_;
   const Scenario& run_;
+  const Scenario needed_ = cause_.with_needed_faults(run_);
   const ShrinkOptions& options_;
   std::optional<ShrinkResult> best_;
   bool is_locally_minimal_ = false;  // No single item of `best_` can be removed.
@@ -191,7 +219,8 @@ class Search {
 std::optional<ShrinkResult> shrink_open_loop(CandidateRunner& runner, const Scenario& run,
                                              const ShrinkOptions& options) {
   constexpr std::int64_t kClosedLoopPerMinute = 20 * 60;
-  std::optional<ShrinkResult> open = shrink_under_load(runner, run, options);
+  std::optional<ShrinkResult> open =
+      shrink_under_load(runner, runner.cause().with_needed_faults(run), options);
   if (open && !open->scenario.workload.arrivals) return open;  // from ShrinkOptions::known
   Scenario closed = run;
   closed.workload.arrivals.reset();
@@ -206,44 +235,95 @@ std::optional<ShrinkResult> shrink_by_kind(CandidateRunner& runner, const Scenar
                                            const ShrinkOptions& options) {
   const FailureCause& cause = runner.cause();
   if (run.traits().has_fixed_configuration && !is_load_code(cause.key().code)) {
-    return shrink_server_run(runner, run, options);
+    return shrink_server_run(runner, cause.with_needed_faults(run), options);
   }
-  if (cause.kind() == FailureCause::Kind::limit) return shrink_under_load(runner, run, options);
+  if (cause.kind() == FailureCause::Kind::limit)
+    return shrink_under_load(runner, cause.with_needed_faults(run), options);
   if (run.workload.arrivals) return shrink_open_loop(runner, run, options);
   return Search(runner, run, options).go();
 }
+
+// Returns `run` with fixed settings, and with only the leading failure of `failure` expected and in
+// focus.
+Scenario focused_on(const RunRecord& failure, const Scenario& run) {
+  const FailureKey& key = failure.key;
+  Scenario focused = with_drawn_settings(run);
+  if (failure.crash) focused.expect = {};
+  if (!focused.expect.failure.matches(key)) focused.expect.failure = {key.check};
+  focused.focus = FailurePattern::exactly(key);
+  if (!is_load_code(key.code)) {
+    std::erase_if(focused.checks, [](const Check& check) { return check.load() != nullptr; });
+  }
+  return focused;
+}
+
+// The result that an interrupt leaves. Clients complete more operations once the faults that
+// delayed them are gone, so the search passes through runs that are larger than the original.
+class Checkpoint {
+ public:
+  Checkpoint(const FailureCause& cause, const RunRecord& failure,
+             const std::optional<Scenario>& known)
+      : cause_(cause), known_(known), operations_max_(failure.operations) {}
+
+  const std::optional<ShrinkResult>& saved() const { return saved_; }
+
+  // Returns true if saved() has changed: to `result` or, if the first result has grown, to the
+  // original run.
+  bool update(const ShrinkResult& result) {
+    if (!saved_ && known_ && resolved_text(*known_) == resolved_text(result.scenario))
+      operations_max_ = std::max(operations_max_, result.record.operations);
+    if (result.record.operations <= operations_max_) {
+      if (saved_ && total_size(result) > total_size(*saved_)) return false;
+      saved_ = result;
+      return true;
+    }
+    if (saved_) return false;
+    const Scenario& original = cause_.listed_original();
+    RunOptions options;
+    options.seed = original.seeds.first;
+    const RunRecord record = record_of(original, run_guarded(original, cause_.spec(), options));
+    if (record.key == cause_.key()) saved_ = ShrinkResult{original, record};
+    return saved_.has_value();
+  }
+
+ private:
+  const FailureCause& cause_;
+  const std::optional<Scenario>& known_;
+  std::uint64_t operations_max_;
+  std::optional<ShrinkResult> saved_;
+};
 
 }  // namespace
 
 std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::ProtocolSpec& spec,
                                    const RunRecord& failure, const ShrinkOptions& options) {
-  const FailureKey& property = failure.key;
-  Scenario expecting = run;  // expects only the shrunk violation; the original run may have more
-  sim::Decisions decisions(trunk_seed(run, run.seeds.first), run.overrides, run.randomness);
-  expecting.settings = draw_settings(run, decisions);  // fixed across all seeds tried
-  expecting.randomized_settings.clear();
-  if (failure.crash) expecting.expect = {};
-  if (!expecting.expect.failure.matches(property)) expecting.expect.failure = {property.check};
-  expecting.focus = FailurePattern::exactly(failure.key);
-  if (!is_load_code(property.code)) {
-    std::erase_if(expecting.checks, [](const Check& check) { return check.load() != nullptr; });
-  }
+  const Scenario focused = focused_on(failure, run);
   CandidateRunner::Limits limits = options.limits;
   if (run.traits().has_slow_runs) limits.runs_max = std::min(limits.runs_max, slow_runs_max(run));
-  const FailureCause cause(expecting, spec, failure, options.compares_variant);
+  const FailureCause cause(focused, spec, failure, options.compares_variant,
+                           std::min(limits.runs_max, limits.events_max / (failure.events + 1)) / 4);
   CandidateRunner runner(cause, limits, options.on_progress);
   const auto completed = [&](ShrinkResult result) {
     result.scenario = cause.completed(std::move(result.scenario), result.record);
     result.scenario.focus = focus_for(result.record, failure.key);
     result.record.seed = result.scenario.seeds.first;
     result.runs = runner.runs();
+    result.changed_settings = changed_settings(focused, result.scenario);
     return result;
   };
   ShrinkOptions inner = options;
-  inner.on_smaller = [&](const ShrinkResult& smaller) {
-    if (options.on_smaller) options.on_smaller(completed(smaller));
+  if (inner.known) inner.known->focus = focused.focus;
+  Checkpoint checkpoint(cause, failure, inner.known);
+  inner.on_smaller = [&](ShrinkResult smaller) {
+    smaller.is_minimal = false;
+    if (checkpoint.update(smaller) && options.on_smaller)
+      options.on_smaller(completed(*checkpoint.saved()));
   };
-  const std::optional<ShrinkResult> result = shrink_by_kind(runner, expecting, inner);
+  std::optional<ShrinkResult> result = shrink_by_kind(runner, focused, inner);
+  if (result && Watchdog::interrupted() != 0) {
+    checkpoint.update(*result);
+    result = checkpoint.saved();
+  }
   return result ? std::optional(completed(*result)) : std::nullopt;
 }
 

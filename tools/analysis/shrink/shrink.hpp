@@ -11,7 +11,7 @@ struct ShrinkOptions {
   /// An earlier counterexample for the same failure. The result is no larger than this.
   std::optional<Scenario> known;
   /// Called with each new smallest counterexample, so that it can be saved even if the process is
-  /// killed. None of them is marked as minimal.
+  /// killed. None of them is marked as minimal, or has more operations than the run or `known`.
   std::function<void(const ShrinkResult&)> on_smaller;
   CandidateRunner::OnProgress on_progress = {};
   /// Makes a long search yield a result early: it first removes the unnecessary faults of the

@@ -161,6 +161,24 @@ Scenario small_base_scenario(const Scenario& scenario) {
   return little;
 }
 
+std::vector<std::string> network_fault_kinds(const Scenario& scenario) {
+  const sim::NetworkOptions& network = scenario.network;
+  const auto varies = [](const sim::Distribution& latency) {
+    return latency.kind != sim::Distribution::Kind::constant;
+  };
+  std::vector<std::string> kinds;
+  if (varies(network.latency) || !network.reorder.is_never() ||
+      std::ranges::any_of(network.zone_latencies, varies, &sim::ZoneLatency::latency))
+    kinds.emplace_back("hold");
+  if (!network.loss.is_never()) kinds.emplace_back("drop");
+  return kinds;
+}
+
+bool has_substitute(const std::string& kind) {
+  const sim::FaultSpec* fault = sim::find_fault(kind);
+  return fault == nullptr || fault->substitute != sim::Substitute::none;
+}
+
 FaultPool faults_of(const Scenario& scenario) {
   FaultPool pool;
   for (const sim::PlannedFault& planned : scenario.faults) pool.scripted.push_back(planned.fault);
@@ -175,9 +193,8 @@ FaultPool faults_of(const Scenario& scenario) {
     const std::vector<std::string>& kinds = scenario.each_fault->kinds;
     pool.kinds.insert(pool.kinds.end(), kinds.begin(), kinds.end());
   }
-  const bool is_late = scenario.network.latency.kind != sim::Distribution::Kind::constant;
-  if (is_late) pool.kinds.emplace_back("hold");
-  if (!scenario.network.loss.is_never()) pool.kinds.emplace_back("drop");
+  std::erase_if(pool.kinds, std::not_fn(&has_substitute));
+  std::ranges::move(network_fault_kinds(scenario), std::back_inserter(pool.kinds));
   return pool;
 }
 

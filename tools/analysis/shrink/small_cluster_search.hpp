@@ -15,9 +15,13 @@ Scenario small_base_scenario(const Scenario& scenario);
 /// The faults from which random_small_scenario() chooses.
 struct FaultPool {
   std::vector<std::shared_ptr<const sim::Fault>> scripted;
-  /// random kinds, plus `hold` if latency varies and `drop` if the network loses messages
+  /// the random kinds that have a sim::Substitute, and network_fault_kinds()
   std::vector<std::string> kinds;
 };
+/// Returns `hold` if the latency of `scenario` varies, and `drop` if its network loses messages.
+std::vector<std::string> network_fault_kinds(const Scenario& scenario);
+/// Returns true if random_small_scenario() can draw a fault in place of one of this kind.
+bool has_substitute(const std::string& kind);
 /// Collects the explicit faults and the random fault kinds of `scenario`.
 FaultPool faults_of(const Scenario& scenario);
 
