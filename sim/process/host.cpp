@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <fstream>
 
 #include "sim/net/transport.hpp"
 #include "sim/process/call_text.hpp"
@@ -72,6 +73,8 @@ std::size_t Host::unread_input(JobId job) const {
   return reader ? reader->readable_bytes() : 0;
 }
 
+int Host::last_writer() const { return system_->last_writer; }
+
 bool Host::is_syncing() const {
   return std::ranges::any_of(system_->threads(),
                              [](const Thread& thread) { return thread.wait.is_syncing; });
@@ -94,8 +97,15 @@ void Host::write_file(const std::string& path, const std::string& contents) {
   write_host_file(reopening_path(file), contents);
 }
 
-bool Host::has_file(const std::string& path) const {
-  return static_cast<bool>(system_->sandbox().open(system_->absolute_path(path), O_PATH));
+std::optional<std::string> Host::read_file(const std::string& path) const {
+  constexpr off_t kBytesMax = 64 << 20;
+  const Descriptor file = system_->sandbox().open(system_->absolute_path(path), O_PATH);
+  if (!file) return std::nullopt;
+  const struct stat status = status_of(file);
+  if (!S_ISREG(status.st_mode) || status.st_size > kBytesMax) return std::nullopt;
+  std::string contents(static_cast<std::size_t>(status.st_size), '\0');
+  std::ifstream(reopening_path(file), std::ios::binary).read(contents.data(), status.st_size);
+  return contents;
 }
 
 std::vector<ListedFile> Host::list_folder(const std::string& path) const {
@@ -117,6 +127,8 @@ void Host::clear_disk() {
   sync_disk();
   system_->sandbox().clear_volumes();
 }
+
+std::uint64_t Host::wipe_count() const { return system_->wipe_count; }
 
 void Host::sync_disk() { system_->journal().commit(system_->journal().begin_sync({})); }
 

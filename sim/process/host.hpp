@@ -50,6 +50,13 @@ struct ExitStatus {
   std::string text() const;
 };
 
+/// The end of a descendant of a program's first process.
+struct ChildExit {
+  int id = 0;
+  ExitStatus status;
+  std::set<std::uint16_t> ports;  ///< The TCP ports on which it has called listen(2).
+};
+
 /// A program to run. The callbacks run on a fiber of the node while all threads are stopped. They
 /// may call the Host, and may crash the node, but must not block for long.
 struct Command {
@@ -60,15 +67,19 @@ struct Command {
   /// Called with the bytes of each write to standard output (1) or standard error (2).
   std::function<void(int stream, std::string_view bytes)> on_output = {};
   /// Called when the program and all of its descendants have ended, with the status of the first
-  /// process, or of the last if the first succeeded. Not called after Host::kill() or a crash of
-  /// the node.
+  /// process. Not called after Host::kill() or a crash of the node.
   std::function<void(ExitStatus)> on_exit = {};
   /// Like `on_exit`, but called as soon as the first process has ended. Others may still run.
   std::function<void(ExitStatus)> on_main_exit = {};
   /// Called when the first process has replaced its program with execve(2).
   std::function<void()> on_exec = {};
-  /// Called when a descendant crashes; see ExitStatus::is_crash().
-  std::function<void(ExitStatus)> on_child_crash = {};
+  /// Called when a descendant has ended.
+  std::function<void(const ChildExit&)> on_child_exit = {};
+  /// Called with the absolute path of each file that is opened with O_CREAT or gets a new name.
+  /// Unlike the others, it runs during the system call, and must only record the path.
+  std::function<void(const std::string& path)> on_file_created = {};
+  /// If true, Host::take_crash() covers the program and its descendants.
+  bool keeps_last_stack = false;
   /// Called when a fault has made a write or a sync fail, for any program of the node.
   std::function<void()> on_disk_error = {};
   /// Called when a thread has waited in a spin for half a second of simulated time, and just before
@@ -137,7 +148,7 @@ struct Frame {
   bool has_omitted_callers = false;  ///< The stack is cut short after this frame.
 };
 
-/// The thread at which a process crashed.
+/// The thread at which a process crashed or exited.
 struct CrashedThread {
   std::string thread;        ///< Its id and its name, e.g. "5 (worker)".
   std::vector<Frame> stack;  ///< The innermost frames.
@@ -188,6 +199,8 @@ class Host {
   void close_input(JobId job);
   /// Returns the number of bytes from write_input() that the job has not read yet.
   std::size_t unread_input(JobId job) const;
+  /// Returns the id of the process that wrote the bytes of the latest Command::on_output.
+  int last_writer() const;
   /// Returns true if a thread is waiting for the disk.
   bool is_syncing() const;
   /// Returns true if no thread will run within `span` unless it gets input, a packet or a signal.
@@ -195,13 +208,16 @@ class Host {
 
   /// Creates a durable file and its folders. `path` is relative to the working folder.
   void write_file(const std::string& path, const std::string& contents);
-  bool has_file(const std::string& path) const;
+  /// Returns the contents of a regular file of at most 64 MiB. Does not affect the run.
+  std::optional<std::string> read_file(const std::string& path) const;
   /// Returns the entries of a folder, sorted by name, or none if there is no such folder. Does not
   /// affect the run.
   std::vector<ListedFile> list_folder(const std::string& path) const;
   /// Durably empties /data and the other volumes that have no source.
   /// REQUIRES: no program is running.
   void clear_disk();
+  /// Returns how often a fault has wiped the disk.
+  std::uint64_t wipe_count() const;
   /// Makes everything on the disk durable, as sync(1) does, without taking time.
   void sync_disk();
   /// Returns true if a program listens on the TCP port.
@@ -216,7 +232,8 @@ class Host {
   /// Returns the files that programs and their descendants have executed, in any incarnation.
   const std::set<Executable>& executables() const;
   PauseSummary pauses() const;
-  /// Returns and forgets the last crash of a program with Command::is_pausable, if there was one.
+  /// Returns and forgets the last crash of any process, or exit of a first process with a code
+  /// other than 0. See Command::keeps_last_stack.
   std::optional<CrashedThread> take_crash();
   /// Describes each thread that is spinning now, and each loop that has been slowed down.
   std::vector<std::string> busy_loops() const;

@@ -1,5 +1,7 @@
 #include "sim/process/inspection.hpp"
 
+#include <sys/syscall.h>
+
 #include <algorithm>
 #include <filesystem>
 
@@ -20,6 +22,13 @@ ListedProcess described(System& system, const Thread& thread) {
           std::filesystem::read_symlink(thread.tracee.proc_path("exe"), ignored),
           process.job->command.is_pausable,
           std::ranges::count(system.processes(), process.id, &Process::parent) != 0};
+}
+
+bool exits_with_error(Thread& thread) {
+  if (thread.process.id != thread.process.job->first_process) return false;
+  thread.tracee.load_registers();
+  const user_regs_struct& registers = thread.tracee.registers();
+  return registers.orig_rax == SYS_exit_group && registers.rdi != 0;
 }
 
 }  // namespace
@@ -47,7 +56,7 @@ void hold_process(const ProcessEnd& end) {
 bool on_process_end(System& system, Thread& thread, int signal) {
   Process& process = thread.process;
   if (std::exchange(process.is_ending, true)) return true;
-  if (signal != 0 && process.job->command.is_pausable)
+  if (process.job->command.keeps_last_stack && (signal != 0 || exits_with_error(thread)))
     system.last_crash = {thread_text(thread),
                          process.code.stack_of(thread.tracee, kCrashFramesMax)};
   if (!process_end_observer()) return true;

@@ -218,13 +218,12 @@ void System::report_exit(const Process& process, int wait_status) {
   ThreadLog::on_process_end(node_, process, status);
   const bool is_first = process.id == job->first_process;
   const bool is_last = std::ranges::count(processes_, job, &Process::job) == 1;
-  if (is_first || (is_last && job->status.is_success())) job->status = status;
+  if (is_first) job->status = status;
   if (is_last) job->input.reset();
-  defer([job, status, is_first, is_last] {
+  defer([job, status, is_first, is_last,
+         child = ChildExit{process.id, status, process.listened_ports}] {
     const Command& command = job->command;
-    if (!job->is_abandoned && !is_first && status.is_crash() && command.on_child_crash) {
-      command.on_child_crash(status);
-    }
+    if (!job->is_abandoned && !is_first && command.on_child_exit) command.on_child_exit(child);
     if (!job->is_abandoned && is_first && command.on_main_exit) command.on_main_exit(status);
     if (!job->is_abandoned && is_last && command.on_exit) command.on_exit(job->status);
   });

@@ -27,7 +27,9 @@ OutputFile::OutputFile(System& system, std::shared_ptr<Job> job, int stream)
 }
 
 Result OutputFile::write(std::string_view bytes) {
-  system().defer([job = job_, stream = stream_, text = std::string(bytes)] {
+  system().defer([job = job_, stream = stream_, text = std::string(bytes), &host = system(),
+                  writer = system().caller->process.id] {
+    host.last_writer = writer;
     if (!job->is_abandoned && job->command.on_output) job->command.on_output(stream, text);
   });
   return static_cast<Result>(bytes.size());

@@ -223,6 +223,7 @@ void System::crash(UnsyncedWrites rule) {
   journal_.review_mappings({});
   if (!node_.disk().is_power_cut(rule)) return;
   journal_.power_cut(rule);
+  if (rule == UnsyncedWrites::wipe) ++wipe_count;
   if (rule == UnsyncedWrites::wipe && !sandbox_.clear_volumes())
     report_unsupported("wiping an image or the project (only the other volumes were emptied)");
   sandbox_.clear_scratch_space();

@@ -201,6 +201,7 @@ struct Process {
   pid_t session = 0;  ///< 0 if only the kernel knows it.
   std::map<pid_t, EndedChild> ended_children = {};
   bool is_ending = false;  ///< See on_process_end().
+  std::set<std::uint16_t> listened_ports = {};
 };
 
 class System final : ExternalFiles {
@@ -281,6 +282,8 @@ class System final : ExternalFiles {
   void notice_signal(Process& process, const Thread* thread = nullptr);
   std::map<pid_t, ProcessTimes> ended_processes;
   std::optional<CrashedThread> last_crash;  ///< See Host::take_crash().
+  pid_t last_writer = 0;                    ///< See Host::last_writer().
+  std::uint64_t wipe_count = 0;
 
   // Snapshots
   /// Prepares a fork of the simulator for running the processes that it is about to restore.

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sim/process/inet_socket.hpp"
+#include "sim/process/system.hpp"
 #include "sim/process/tcp_info.hpp"
 
 namespace ordeal::sim::process {
@@ -51,6 +52,7 @@ class TcpSocket final : public InetSocket {
     listener_ =
         others.empty() ? transport().listen(local_.port, Interfaces::all) : others[0]->listener_;
     if (!listener_) return -EADDRINUSE;
+    system().caller->process.listened_ports.insert(local_.port);
     listener_->on_change = [&host = system(), shared = listener_.get()] {
       hand_over(host, *shared);
     };

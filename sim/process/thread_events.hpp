@@ -28,9 +28,6 @@ struct ThreadPause {
 };
 BOOST_DESCRIBE_STRUCT(ThreadPause, (), (node, at, site, hit, length, thread, function))
 
-/// The title of the diagnostic in which a run reports its pauses.
-inline constexpr const char* kThreadPausesTitle = "Thread pauses";
-
 /// Trace event: a thread does not leave a loop that makes no system call, so the run is about to
 /// fail with FailureKind::spin. With the override `decision`=`value`, the run is the same up to
 /// this event, and time then passes in that loop.

@@ -4,6 +4,8 @@
 
 #include "tools/backends/containers/variables.hpp"
 #include "tools/backends/servers/deployment.hpp"
+#include "tools/backends/supervisor/exit_cause.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 
@@ -18,10 +20,19 @@ TEST_CASE("the output of each test runner names its failed tests") {
       {" FAIL  a.test.ts > pays once", "a.test.ts > pays once"},
       {"  shop\n    1) pays once\n  1 failing", "pays once"},
       {"--- FAIL: TestPay (0.30s)\nFAIL", "TestPay"},
+      {"--- FAIL: TestPay (0.30s)\n    --- FAIL: TestPay/twice (0.1s)", "TestPay/twice"},
+      {"    not ok 1 - pays once\nnot ok 1 - shop", "pays once"},
+      {"  ✖ pays once (1ms)\n✖ shop (2ms)\n✖ failing tests:\n✖ pays once (1ms)", "pays once"},
+      {"1..1\nnot ok - issue #12 # time=3ms", "issue #12"},
+      {"    ✕ pays once (3 ms)\n  ● shop › pays once", "shop › pays once"},
+      {"rspec ./spec/a_spec.rb:1 # shop pays once", "shop pays once"},
+      {"a <b\n<testsuite><testcase name='a &amp; b'><error/></testcase></testsuite>\ndone",
+       "a & b"},
       {"test shop::pays ... FAILED", "shop::pays"}};
   for (const auto& output : outputs) {
     CAPTURE(output.first);
-    CHECK(read_test_output(output.first).failed == std::vector<std::string>{output.second});
+    CHECK(spec_names(read_test_output(output.first).failed) ==
+          std::vector<std::string>{output.second});
   }
 }
 
@@ -32,18 +43,35 @@ TEST_CASE("lines of a log are not taken for failed tests") {
 
 TEST_CASE("a runner that ran nothing is recognized, unless another part of the output ran tests") {
   for (const char* text :
-       {"# pass 0\n# fail 0", "Ran 0 tests in 0.000s", "Ran 2 tests in 0.1s\nOK (skipped=2)",
-        "Tests:       3 skipped, 3 total", "ok 1 # SKIP no database", "  0 passing (1ms)",
-        "===== 2 skipped, 1 warning in 0.01s =====", "?   \tshop\t[no test files]",
-        "ok  \tshop\t0.002s [no tests to run]", "ok  \tshop\t(cached)", "ok 1 a # skip no database",
-        "ss    [100%]", "ss\nRan 1 test in 0.1s\nOK (skipped=2)", "2 tests collected in 0.01s",
+       {"# pass 0\n# fail 0",
+        "1 example, 0 failures, 1 pending",
+        "0 examples, 0 failures",
+        "<testsuites/>",
+        "<testsuite><testcase name='a'><skipped/></testcase></testsuite>",
+        "--- PASS: TestPay (0s)\n    --- SKIP: TestPay/a (0s)\nok  \tshop\t0.002s",
+        "    ok 1 - a # SKIP\nok 1 - parent\n# pass 1",
+        "Ran 0 tests in 0.000s",
+        "Ran 2 tests in 0.1s\nOK (skipped=2)",
+        "Tests:       3 skipped, 3 total",
+        "ok 1 # SKIP no database",
+        "  0 passing (1ms)",
+        "===== 2 skipped, 1 warning in 0.01s =====",
+        "?   \tshop\t[no test files]",
+        "ok  \tshop\t0.002s [no tests to run]",
+        "ok  \tshop\t(cached)",
+        "ok 1 a # skip no database",
+        "ss    [100%]",
+        "ss\nRan 1 test in 0.1s\nOK (skipped=2)",
+        "2 tests collected in 0.01s",
         "--- SKIP: TestPay (0.00s)\nok  \tshop\t0.002s",
         "    ok 1 - a # SKIP\nok 1 - suite\n# pass 0"}) {
     CAPTURE(text);
     CHECK(read_test_output(text).has_run_nothing);
   }
   for (const char* text :
-       {"", "done", "Ran 2 tests in 0.1s\nOK (skipped=1)", "Tests: 1 skipped, 2 passed, 3 total",
+       {"", "done", "ok", "2 examples, 0 failures, 1 pending", "<testsuite><testc",
+        "--- PASS: TestPay (0s)\n    --- SKIP: TestPay/a (0s)\n    --- PASS: TestPay/b (0s)",
+        "Ran 2 tests in 0.1s\nOK (skipped=1)", "Tests: 1 skipped, 2 passed, 3 total",
         "ok 1 # SKIP\nok 2 - pays", "# pass 10", "1..0 # SKIP\n1..1\nok 1 - pays",
         "--- SKIP: TestPay (0.00s)\n5 passed in 0.1s", "s.s [ 50%]\nsss [100%]",
         "ok 1 - issue #12\nok 2 # SKIP", ".s\nRan 1 test in 0.1s\nOK (skipped=1)",
@@ -58,10 +86,48 @@ TEST_CASE("a runner that ran nothing is recognized, unless another part of the o
 TEST_CASE("the excerpt of a long output has the first failure and the summary") {
   std::string text;
   for (int i = 0; i < 1000; ++i) text += i == 300 ? "not ok 300 - middle\n" : "ok\n";
-  const std::vector<std::string> excerpt = read_test_output(text + "# fail 1").excerpt;
+  const std::vector<std::string> excerpt = read_test_output(text + "# fail 1").excerpt();
   CHECK(excerpt.size() == 62);
   CHECK(excerpt[4] == "not ok 300 - middle");
   CHECK(excerpt.back() == "# fail 1");
+}
+
+TEST_CASE("a file that `node --test` runs is a test only if it makes its own checks") {
+  const auto runs_nothing = [](const char* source) {
+    const TestFiles files{{}, [=](const std::string&) { return source; }};
+    return read_test_output("ok 1 - /project/a.test.js\n1..1\n# pass 1", files).has_run_nothing;
+  };
+  CHECK(runs_nothing(""));
+  CHECK(runs_nothing("'use strict';\n/* later */\n// test('a');"));
+  CHECK(runs_nothing("const test = require('node:test');"));
+  CHECK_FALSE(runs_nothing("require('assert').ok(pay());"));
+}
+
+TEST_CASE("a TAP stream is incomplete if it bails out or misses its plan") {
+  CHECK(read_test_output("ok 1\nBail out!").is_incomplete);
+  CHECK(read_test_output("1..2\nok 1").is_incomplete);
+  CHECK_FALSE(read_test_output("1..1\n    ok 1\n    1..1\nok 1\nok\n1..1").is_incomplete);
+}
+
+TEST_CASE("the cause of an exit has the innermost own frame of the final traceback") {
+  const std::pair<const char*, const char*> outputs[] = {
+      {"  File \"/a.py\", line 9, in <module>\n  File \"/a.py\", line 3, in load\n    x\n"
+       "  File \"/usr/lib/python3.11/json/decoder.py\", line 3, in decode\n"
+       "json.decoder.JSONDecodeError: at 17",
+       "exit 1 in load (JSONDecodeError)"},
+      {"TypeError: x\n    at read (node:fs:1:2)\n    at async Log.load (/a.js:3:4)\n\nNode.js v20",
+       "exit 1 in Log.load (TypeError)"},
+      {"Exception in thread \"main\" java.io.IOException: x\n"
+       "\tat java.base/java.io.File.open(File.java:1)\n\tat db.Log.load(Log.java:3)",
+       "exit 1 in db.Log.load (IOException)"},
+      {"panic: x\n\ngoroutine 1 [running]:\nlog.Panicf({0x1})\n\t/usr/local/go/src/log/log.go:1 "
+       "+0x1\n"
+       "main.(*Log).load(0x2)\n\t/app/log.go:3 +0x2",
+       "exit 1 in main.(*Log).load"},
+      {"a.rb:3:in `load': x (KeyError)\n\tfrom a.rb:9:in `<main>'", "exit 1 in load"},
+      {"thread 'main' panicked at src/log.rs:3:4:\nx", "exit 1 in log.rs"},
+      {"  File \"/a.py\", line 3, in handled\nKeyError: 1\na\nb\nc\nd\ne\nf", "exit 1"}};
+  for (const auto& output : outputs) CHECK(exit_cause({1}, output.first).cause == output.second);
 }
 
 TEST_CASE("an escaped text expands to itself") {

@@ -6,6 +6,7 @@
 #include "tools/analysis/failure/wait_graph.hpp"
 #include "tools/analysis/html/load_explanation.hpp"
 #include "tools/core/crash/watchdog.hpp"
+#include "tools/core/run/failure_sections.hpp"
 #include "tools/core/run/load_metrics.hpp"
 #include "tools/core/run/program_events.hpp"
 
@@ -27,12 +28,12 @@ void visit_events(const ValidatedScenario& validated, const ExecuteOptions& requ
 void add_sections(const std::vector<protocols::Diagnostic>& sections, FinishedRun& run) {
   std::vector<protocols::Diagnostic>& all = run.result.protocol.diagnostics;
   const auto shows_cause = [&](const protocols::Diagnostic& each) {
-    return is_failure_title(each.title) ||
-           (each.title.starts_with(kLoadTitlePrefix) && violated_load_check(run.result) != nullptr);
+    return shows_failure(each) ||
+           (each.kind == SectionKind::timeline && violated_load_check(run.result) != nullptr);
   };
   all.insert(std::stable_partition(all.begin(), all.end(), shows_cause), sections.begin(),
              sections.end());
-  run.record.diagnostics = all;
+  run.record.diagnostics = reported_sections(run.result);
 }
 
 // Adds the backend's account of the failure to the diagnostics of `run`. Returns false if the
@@ -132,7 +133,7 @@ void find_waits(const ValidatedScenario& validated, const ExecuteOptions& reques
   protocols::Diagnostic diagnostic = waits.diagnostic();
   if (diagnostic.lines.empty()) return;
   run.result.protocol.diagnostics.push_back(std::move(diagnostic));
-  run.record.diagnostics = run.result.protocol.diagnostics;
+  run.record.diagnostics = reported_sections(run.result);
 }
 
 }  // namespace ordeal::tools

@@ -5,6 +5,7 @@
 #include "checkers/history/describe.hpp"
 #include "sim/process/thread_events.hpp"
 #include "tools/analysis/html/abbreviation.hpp"
+#include "tools/core/run/failure_sections.hpp"
 #include "tools/core/run/program_events.hpp"
 #include "tools/core/support/markup.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -76,8 +77,8 @@ EventLabels::EventLabels(const FailedRun& run, const checkers::Report* report) :
   }
   if (report == nullptr && run.scenario.traits().has_transport_events) {
     follow_values(run.record.title, 3);
-    for (const protocols::Diagnostic& each : run.result.protocol.diagnostics) {
-      if (each.title.starts_with(kOutputTitlePrefix)) follow_values(joined(each.lines, " "), 4);
+    for (const protocols::Diagnostic& each : reported_sections(run.result)) {
+      if (each.kind == SectionKind::test_output) follow_values(joined(each.lines, " "), 4);
     }
   }
   for (const checkers::OperationId id : witness) {
@@ -100,6 +101,7 @@ void EventLabels::follow_values(const std::string& text, std::size_t length_min)
 std::string EventLabels::full_text(const sim::TraceEvent& event) const {
   if (!event.payload) return event.label;
   if (event.payload.holds<StateReport>()) return event.payload.get<StateReport>().changes;
+  if (event.payload.holds<ServerEvent>()) return event.payload.get<ServerEvent>().text;
   if (event.payload.holds<Log>()) return "log: " + without_timestamp(event.payload.get<Log>().line);
   if (event.payload.holds<sim::process::ThreadPause>()) {
     const auto& pause = event.payload.get<sim::process::ThreadPause>();

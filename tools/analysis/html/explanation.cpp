@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "tools/analysis/html/explanation_candidates.hpp"
+#include "tools/core/run/failure_sections.hpp"
 #include "tools/core/run/program_events.hpp"
 
 namespace ordeal::tools {
@@ -85,13 +86,12 @@ std::vector<protocols::Diagnostic> failure_diagnostics(const FailedRun& run) {
   const bool is_liveness =
       check->outage ||
       (check->property && check->property->kind == protocols::PropertyKind::eventually);
-  std::vector<protocols::Diagnostic> shown = result.protocol.diagnostics;
+  std::vector<protocols::Diagnostic> shown = reported_sections(result);
   std::erase_if(shown, [&](const protocols::Diagnostic& each) {
-    if (is_failure_title(each.title) || each.title.starts_with(kLogTitlePrefix)) return false;
+    if (shows_failure(each) || each.kind == SectionKind::log) return false;
     return !is_liveness || run.scenario.traits().has_transport_events;
   });
-  std::stable_partition(shown.begin(), shown.end(),
-                        [](const auto& each) { return is_failure_title(each.title); });
+  std::stable_partition(shown.begin(), shown.end(), shows_failure);
   shown.resize(std::min<std::size_t>(shown.size(), 2));
   return shown;
 }

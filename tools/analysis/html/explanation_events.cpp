@@ -177,7 +177,9 @@ class EventSearch : FailedRunEvents {
     std::map<std::pair<std::string_view, sim::NodeId>, std::vector<std::size_t>> emitted;
     for (std::size_t i = 0; i <= end_; ++i) {
       const sim::TraceEvent& each = event(i);
-      if (each.kind != Event::emit || is_client(each.node) || emits<Log>(i)) continue;
+      if (each.kind != Event::emit || is_client(each.node) || emits<Log>(i) ||
+          emits<ServerEvent>(i))
+        continue;
       if (has_trigger_ && i == end_) ranks_.add(i, kContext + 1);
       // Reported states and lost changes have rows of their own.
       if (each.time < scope_.begin || emits<StateReport>(i) || emits<sim::process::LostChange>(i))
@@ -211,7 +213,6 @@ class EventSearch : FailedRunEvents {
     for (std::size_t i = end_ + 1; i-- > 0 && event(i).time >= scope_.begin;) {
       if (!emits<Log>(i) || is_client(event(i).node)) continue;
       std::string line = lower_case(event(i).payload.get<Log>().line);
-      if (line.starts_with("[sim]")) continue;
       if (is_during_witness(event(i).time)) ranks_.add(i, kMessage + 1 + concurrent++ / 2);
       std::erase_if(line, [](char c) { return c >= '0' && c <= '9'; });
       if (!patterns.emplace(event(i).node, line).second && lines > 1) continue;

@@ -94,9 +94,9 @@ std::string save_diagram_link(const Explanation& explanation, const std::string&
 std::string diagnostic_html(const protocols::Diagnostic& diagnostic) {
   constexpr std::ptrdiff_t kLinesMax = 14;
   // A stack or a table is read from its start, and a program's output from its end.
-  const bool is_output = diagnostic.title.starts_with(kOutputTitlePrefix) ||
-                         diagnostic.title.starts_with(kLogTitlePrefix) ||
-                         diagnostic.title == kTwinDifferenceTitle;
+  const bool is_output = diagnostic.kind == SectionKind::test_output ||
+                         diagnostic.kind == SectionKind::log ||
+                         diagnostic.kind == SectionKind::commands;
   std::vector<std::string> lines = diagnostic.lines;
   if (std::ssize(lines) > kLinesMax + 1) {
     const auto gap = is_output ? lines.erase(lines.begin(), lines.end() - kLinesMax)

@@ -89,7 +89,7 @@ std::string load_explanation_html(const ChartedRun& run, const RunRecord& record
   steps += text_element("li", "", record.title + '.');
   std::string tables;
   for (const protocols::Diagnostic& each : run.result.protocol.diagnostics) {
-    if (!run.scenario.traits().runs_processes && !each.title.starts_with(kLoadTitlePrefix))
+    if (!run.scenario.traits().runs_processes && each.kind != protocols::Diagnostic::Kind::timeline)
       tables += diagnostic_html(each);
   }
   return "<div id=\"load\">\n<div>" + load_failure_charts(run, check, selection, marks) +

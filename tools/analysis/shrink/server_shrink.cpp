@@ -285,7 +285,7 @@ class ServerRunMinimizer {
     reduce_disk_losses(scenario(), runner_.spec(), result.choices.added_overrides, best_->record,
                        kLossRunsMax, losses, [this] { runner_.count_run(); });
     for (const protocols::Diagnostic& each : result.protocol.diagnostics) {
-      if (each.title == sim::process::kThreadPausesTitle) best_->pause_report = each.lines;
+      if (each.kind == protocols::Diagnostic::Kind::threads) best_->pause_report = each.lines;
     }
   }
 

@@ -192,11 +192,16 @@ bool ChildProcess::take_line(std::string& line) {
   return true;
 }
 
-std::string ChildProcess::exit_description() const {
+std::pair<int, int> ChildProcess::exit_status() const {
   const int code = WIFEXITED(status_) ? WEXITSTATUS(status_) : 0;
   const bool encodes_signal = code > 128 && code <= 128 + SIGSYS;  // shells exit with 128 + signal
-  if (WIFEXITED(status_) && !encodes_signal) return "exit code " + std::to_string(code);
-  const int signal = encodes_signal ? code - 128 : WTERMSIG(status_);
+  if (WIFEXITED(status_) && !encodes_signal) return {code, 0};
+  return {0, encodes_signal ? code - 128 : WTERMSIG(status_)};
+}
+
+std::string ChildProcess::exit_description() const {
+  const auto [code, signal] = exit_status();
+  if (signal == 0) return "exit code " + std::to_string(code);
   return "signal " + std::to_string(signal) + " (" + ::strsignal(signal) + ")";
 }
 

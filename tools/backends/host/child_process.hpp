@@ -54,6 +54,8 @@ class ChildProcess {
   bool has_ended() const { return has_ended_; }
   /// Describes how the program terminated, e.g. "exit code 1" or "signal 11 (Segmentation fault)".
   std::string exit_description() const;
+  /// Returns the exit code and the signal of that description, of which at least one is 0.
+  std::pair<int, int> exit_status() const;
   /// Closes the program's stdin, which typically makes it flush any buffered output.
   void close_input();
 

@@ -216,23 +216,28 @@ void ExecProgram::fail_init_timeout() {
   fail(NodeError::no_init_response, node_.name() + " did not answer init within 10 s", log_tail());
 }
 
-void ExecProgram::fail_ended(const std::string& exit_description,
+void ExecProgram::fail_ended(const std::string& exit_description, const ExitCause& cause,
                              const std::vector<std::string>& advice) {
   fail_with_log("ended before the run did, with " + exit_description,
-                "ended with " + exit_description, advice);
+                "ended with " + exit_description, cause, advice);
 }
 
-void ExecProgram::fail_child(const std::string& event, const std::vector<std::string>& advice) {
-  fail_with_log(event, event, advice);
+void ExecProgram::fail_child(const std::string& event, const ExitCause& cause,
+                             const std::vector<std::string>& advice) {
+  fail_with_log(event, event, cause, advice);
 }
 
 // Shows the end of the log, which then gets `event` as its last line.
 void ExecProgram::fail_with_log(const std::string& title, const std::string& event,
-                                const std::vector<std::string>& advice) {
+                                const ExitCause& cause, const std::vector<std::string>& advice) {
   std::vector<std::string> details = log_tail();
   details.insert(details.end(), advice.begin(), advice.end());
   log_.append("--- " + event + '\n');
-  fail(NodeError::ended, "the program of " + node_.name() + ' ' + title, details);
+  fail_at_exit(node_.kernel(),
+               node_error_text(NodeError::ended, "the program of " + node_.name() + ' ' + title,
+                               details, options_.command),
+               "", cause);
+  throw std::logic_error("a fiber continued after its run was aborted");
 }
 
 void ExecProgram::fail_not_reading(const std::string& observation,

@@ -22,6 +22,7 @@
 #include "tools/backends/maelstrom/program_log.hpp"
 #include "tools/backends/maelstrom/reported_state.hpp"
 #include "tools/backends/maelstrom/wire.hpp"
+#include "tools/backends/supervisor/exit_cause.hpp"
 #include "tools/backends/supervisor/launcher.hpp"
 #include "tools/backends/supervisor/supervision.hpp"
 #include "tools/core/run/node_errors.hpp"
@@ -119,10 +120,11 @@ class ExecProgram {
   /// For a silent process that waits for input: finds out why it has not answered `init`.
   [[noreturn]] void fail_silent();
   [[noreturn]] void fail_init_timeout();
-  [[noreturn]] void fail_ended(const std::string& exit_description,
+  [[noreturn]] void fail_ended(const std::string& exit_description, const ExitCause& cause,
                                const std::vector<std::string>& advice = {});
   /// `event` follows the program's name, e.g. "has a child process that died of signal SIGSEGV".
-  [[noreturn]] void fail_child(const std::string& event, const std::vector<std::string>& advice);
+  [[noreturn]] void fail_child(const std::string& event, const ExitCause& cause,
+                               const std::vector<std::string>& advice);
   [[noreturn]] void fail_not_reading(const std::string& observation,
                                      const std::vector<std::string>& advice);
 
@@ -150,7 +152,7 @@ class ExecProgram {
   [[noreturn]] void fail(NodeError error_kind, const std::string& title,
                          const std::vector<std::string>& details);
   [[noreturn]] void fail_with_log(const std::string& title, const std::string& event,
-                                  const std::vector<std::string>& advice);
+                                  const ExitCause& cause, const std::vector<std::string>& advice);
   std::vector<std::string> log_tail() const;
 
   std::vector<std::string> names_;  // names of all cluster nodes

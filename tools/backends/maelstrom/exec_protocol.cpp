@@ -109,7 +109,7 @@ class ExecProperties final : public protocols::Properties {
   const std::vector<protocols::Property>& all() const override { return selected_->all(); }
 
   std::vector<protocols::Diagnostic> diagnostics() const override {
-    protocols::Diagnostic unhandled{kUnhandledMessagesTitle, {}};
+    protocols::Diagnostic unhandled{"Unhandled messages", {}, SectionKind::unhandled_messages};
     for (const auto& [text, nodes] : ExecState::of(cluster_)->unsupported) {
       unhandled.lines.push_back(comma_list({nodes.begin(), nodes.end()}) + ": " + text);
     }

@@ -72,8 +72,8 @@ void TracedProgram::on_log(std::string_view bytes) {
 
 void TracedProgram::on_failure(const ProcessFailure& failure) {
   if (is_input_closed_) return;
-  if (failure.main_status) fail_ended(failure.main_status->text(), failure.advice);
-  fail_child(failure.description, failure.advice);
+  if (failure.main_status) fail_ended(failure.main_status->text(), failure.cause, failure.advice);
+  fail_child(failure.description, failure.cause, failure.advice);
 }
 
 void TracedProgram::fail_busy() {

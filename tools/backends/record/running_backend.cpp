@@ -2,6 +2,7 @@
 // scenario does not touch the system.
 
 #include <algorithm>
+#include <filesystem>
 #include <stdexcept>
 
 #include "tools/backends/drivers/driver.hpp"
@@ -39,6 +40,17 @@ void refuse(ParseContext& context, const Value* value, const std::string& subjec
   if (value == nullptr) return;
   context.document.error(codes::kRunningSystem, value->location,
                          subject + " needs the simulator, and this system is real", "remove it");
+}
+
+// The client runs in the working directory, but its command names files beside the scenario. As in
+// a shell, a program without a slash is the one in PATH.
+void locate_client_files(const Document& document, Strings& command) {
+  const auto folder = std::filesystem::path(document.source().name()).parent_path();
+  for (std::string& argument : command) {
+    if (&argument == &command.front() && argument.find('/') == argument.npos) continue;
+    if (std::error_code ignored; std::filesystem::is_regular_file(folder / argument, ignored))
+      argument = folder / argument;
+  }
 }
 
 // Reports the options of an item of `faults` that a signal or a command cannot provide.
@@ -105,6 +117,7 @@ class RunningBackend final : public NodeBackend {
   }
 
   void finish_environment(ParseContext& context, const Fields& fields) override {
+    locate_client_files(context.document, system.command);
     if (context.document.error_count() != 0) return;
     const Workload& workload = context.scenario.workload;
     const Value& clients = *fields.find("clients");

@@ -77,14 +77,17 @@ std::string shortened(std::string text) {
   return text.replace(end, std::string::npos, " ...");
 }
 
+// Returns e.g. "shop.py:5", or an empty string.
+std::string site_of(const Json& assertion) {
+  const Json location = assertion.value("location", Json());
+  if (!location.contains("file") || !location["file"].is_string()) return "";
+  return location["file"].get<std::string>() +
+         (location.contains("begin_line") ? ':' + compact_json(location["begin_line"]) : "");
+}
+
 // Returns e.g. ` at shop.py:5, with {"stock":-1}`. Both parts are optional.
 std::string circumstances_of(const Json& assertion) {
-  std::string text;
-  const Json location = assertion.value("location", Json());
-  if (location.contains("file") && location["file"].is_string()) {
-    text += " at " + location["file"].get<std::string>();
-    if (location.contains("begin_line")) text += ':' + compact_json(location["begin_line"]);
-  }
+  const std::string site = site_of(assertion), text = site.empty() ? "" : " at " + site;
   const Json details = assertion.value("details", Json());
   return details.empty() ? text : text + ", with " + compact_json(details);
 }
@@ -118,7 +121,7 @@ void Assertions::apply(sim::Node& node, const std::string& process, const Json& 
     if (!setup.contains("status") || setup["status"] != "complete")
       throw std::invalid_argument("the \"status\" of a set-up record must be \"complete\"");
     if (!state_.setup_record_at) state_.setup_record_at = node.kernel().now();
-    state_.log(node, "[sim] " + process + " reports that the set-up is complete");
+    state_.announce(node, process + " reports that the set-up is complete");
   } else if (record.contains("assert_type")) {
     throw std::invalid_argument("an assertion must be the value of \"antithesis_assert\"");
   } else if (!record.contains("antithesis_sdk") && !record.contains("antithesis_guidance")) {
@@ -145,10 +148,9 @@ void Assertions::evaluate(sim::Node& node, const std::string& process, const Jso
   const std::string outcome = kind.has_condition ? "false" : "reached";
   const std::string circumstances = circumstances_of(assertion);
   if (!properties_.all()[entry->second].is_violated())
-    state_.log(node, "[sim] the assertion \"" + name + "\" is " + outcome + circumstances);
-  properties_.violated(entry->second,
-                       shortened(outcome + " in " + process + " on " + node.name() + circumstances),
-                       node.kernel().now(), node.world().trace().count());
+    state_.announce(node, "the assertion \"" + name + "\" is " + outcome + circumstances);
+  properties_.report(entry->second, {"", "", site_of(assertion)},
+                     shortened(outcome + " in " + process + " on " + node.name() + circumstances));
 }
 
 void Assertions::add_warnings(std::vector<protocols::Warning>& warnings) const {

@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tools/backends/servers/deployment_parser.hpp"
-#include "tools/backends/servers/log_pattern.hpp"
+#include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/support/json.hpp"
 

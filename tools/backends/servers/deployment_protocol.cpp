@@ -2,13 +2,13 @@
 
 #include <algorithm>
 #include <list>
+#include <span>
 
 #include "sim/net/segment.hpp"
 #include "sim/net/transport.hpp"
 #include "tools/backends/servers/assertions.hpp"
 #include "tools/backends/servers/deployment_state.hpp"
 #include "tools/backends/servers/line_client.hpp"
-#include "tools/backends/servers/log_pattern.hpp"
 #include "tools/backends/servers/member_replacement.hpp"
 #include "tools/backends/servers/operator_commands.hpp"
 #include "tools/backends/servers/recovery_check.hpp"
@@ -18,6 +18,7 @@
 #include "tools/backends/servers/test_runner.hpp"
 #include "tools/backends/servers/twin_check.hpp"
 #include "tools/backends/servers/twin_client.hpp"
+#include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/backends/supervisor/thread_reports.hpp"
 #include "tools/core/scenario/backends.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -40,10 +41,16 @@ std::string listening_ports_text(sim::Node& node) {
   return text.empty() ? "no TCP port" : text;
 }
 
+std::vector<sim::NodeId> ids_of(std::span<const UnreadyNode> nodes) {
+  std::vector<sim::NodeId> ids;
+  for (const UnreadyNode& node : nodes) ids.push_back(node.id);
+  return ids;
+}
+
 class DeploymentProperties final : public PropertyRecorder {
  public:
   explicit DeploymentProperties(const protocols::Cluster& cluster)
-      : world_(cluster.world),
+      : PropertyRecorder(cluster.world),
         servers_(cluster.nodes),
         state_(DeploymentState::of(cluster)),
         supervised_(world_, state_->supervision,
@@ -67,9 +74,7 @@ class DeploymentProperties final : public PropertyRecorder {
                              std::bind_front(&DeploymentProperties::on_recovery_result, this));
     }
     serve_operator_commands(world_, *state_);
-    world_.watch<ServerFailed>([this](const ServerFailed& event, sim::Node& node) {
-      violated(no_crash_, node.name() + ' ' + event.reason, world_.now(), world_.trace().count());
-    });
+    state_->report_exit = std::bind_front(&PropertyRecorder::report, this, no_crash_);
   }
 
   protocols::SetupState advance_setup() override { return tests_->advance_setup(); }
@@ -103,8 +108,7 @@ class DeploymentProperties final : public PropertyRecorder {
   sim::Duration extend_run() override {
     sim::Duration step = tests_ && !have_tests_ended_ ? tests_->extend_run() : sim::Duration();
     have_tests_ended_ = step == sim::Duration::zero();
-    if (have_tests_ended_ && !tests_ && !state_->deployment().project.empty())
-      state_->recheck_readiness();
+    if (have_tests_ended_ && !is_comparing_) state_->recheck_readiness();
     if (have_tests_ended_ && state_->replacement) return await_replacement();
     if (have_tests_ended_) step = recovery_.advance();
     if (step != sim::Duration::zero() || !state_->has_started()) return step;
@@ -126,12 +130,9 @@ class DeploymentProperties final : public PropertyRecorder {
   }
 
   std::vector<protocols::Diagnostic> diagnostics() const override {
-    std::vector<protocols::Diagnostic> diagnostics = diagnostics_;
-    std::ranges::move(state_->start_explanation(), std::back_inserter(diagnostics));
-    if (tests_) tests_->add_diagnostics(diagnostics);
-    if (twin_) twin_->add_diagnostics(diagnostics);
-    diagnostics.insert(diagnostics.begin(), state_->first_failure.begin(),
-                       state_->first_failure.end());
+    std::vector<protocols::Diagnostic> diagnostics = failure_sections_;
+    std::ranges::copy(diagnostics_, std::back_inserter(diagnostics));
+    std::ranges::copy(state_->start_failure, std::back_inserter(diagnostics));
     supervised_.add_diagnostics(diagnostics);
     if (!state_->settings().empty()) {
       const auto text = [](const auto& each) { return each.first + ": " + each.second; };
@@ -173,9 +174,10 @@ class DeploymentProperties final : public PropertyRecorder {
       replacement_deadline_ = world_.now() + SupervisionCheck::kReadyTimeout;
     if (!supervised_.unready_nodes()) return {};
     if (world_.now() < *replacement_deadline_) return std::chrono::milliseconds(20);
-    violated(servers_ready_, pending_replacement_text(world_, *state_), world_.now(),
-             world_.trace().count());
-    state_->explain_start(world_.node(state_->replacement->node), DeploymentState::kStartLogLines);
+    const sim::NodeId node = state_->replacement->node;
+    report(servers_ready_, {state_->deployment().group_of(node.value).name, "not replaced", ""},
+           pending_replacement_text(world_, *state_),
+           state_->explain_start({node}, world_, DeploymentState::kStartLogLines));
     return {};
   }
 
@@ -218,9 +220,15 @@ class DeploymentProperties final : public PropertyRecorder {
     }
   }
 
+  bool has_unknown_exit() const {
+    return !std::ranges::all_of(all()[no_crash_].first_violations, [this](const auto& each) {
+      return state_->is_known(kNoCrashProperty, each.key);
+    });
+  }
+
   // Fails the run and returns false if a server has never been ready.
   bool check_first_starts() {
-    if (all()[no_crash_].is_violated()) return true;
+    if (state_->supervision.has_any_failed() || has_unknown_exit()) return true;
     std::vector<UnreadyNode> failed;
     for (const sim::NodeId id : servers_) {
       const Arguments& after = state_->deployment().group_of(id.value).after;
@@ -237,6 +245,7 @@ class DeploymentProperties final : public PropertyRecorder {
 
   // While faults last, a server may be waiting for its peers, which is not a violation.
   void check_restarts() {
+    state_->recheck_readiness(false);
     const std::optional<std::vector<UnreadyNode>> unready = supervised_.unready_nodes();
     if (!unready || !state_->has_started()) return;
     const auto is_up = [this](sim::NodeId id) { return world_.is_up(id); };
@@ -245,14 +254,19 @@ class DeploymentProperties final : public PropertyRecorder {
     for (const UnreadyNode& node : *unready) {
       if (node.is_overdue || node.is_late) {
         (node.is_overdue ? overdue : late).push_back(node);
+      } else if (state_->supervision.nodes.at(node.id).is_rechecked) {
+        pending(servers_ready_, node.description);
       } else if (!all()[servers_ready_].pending) {
         supervised_.warn_of(node);
       }
     }
     sort_by_suspicion(overdue);
-    for (const UnreadyNode& node : overdue)
-      violated(servers_ready_, node.description, world_.now(), world_.trace().count());
-    explain_starts(overdue);
+    for (auto node = overdue.begin(); node != overdue.end(); ++node) {
+      report(servers_ready_, {state_->deployment().group_of(node->id.value).name, node->cause, ""},
+             node->description,
+             state_->explain_start(ids_of({node, overdue.end()}), world_,
+                                   DeploymentState::kStartLogLines));
+    }
     fail_to_start(late, {"Set time.recover, so that faults heal and the run waits for it."});
   }
 
@@ -269,15 +283,6 @@ class DeploymentProperties final : public PropertyRecorder {
                              [&](const UnreadyNode& node) { return suspicions.at(node.id); });
   }
 
-  // The order is only a guess, so the next suspects are shown too.
-  void explain_starts(const std::vector<UnreadyNode>& suspects) {
-    constexpr std::size_t kSuspectsMax = 3;
-    for (std::size_t i = 0; i < std::min(suspects.size(), kSuspectsMax); ++i) {
-      state_->explain_start(world_.node(suspects[i].id), i == 0 ? DeploymentState::kStartLogLines
-                                                                : DeploymentState::kUsualLogLines);
-    }
-  }
-
   // Fails the run unless `nodes` is empty.
   void fail_to_start(std::vector<UnreadyNode> nodes, std::vector<std::string> advice) {
     if (nodes.empty()) return;
@@ -286,8 +291,8 @@ class DeploymentProperties final : public PropertyRecorder {
     for (std::size_t i = 1; i < nodes.size(); ++i)
       others.push_back(world_.node(nodes[i].id).name());
     if (!others.empty()) advice.push_back("Also not ready: " + enumerated(others));
-    state_->fail_to_start(world_.node(nodes.front().id), nodes.front().description, advice);
-    explain_starts(nodes);
+    state_->fail_to_start(world_.node(nodes.front().id), nodes.front().description, advice,
+                          ids_of(std::span(nodes).subspan(1)));
   }
 
   void explain_failed_operations() {
@@ -305,6 +310,7 @@ class DeploymentProperties final : public PropertyRecorder {
     if (state_->deployment().group_of(node.value).runs_once) return "its command has not succeeded";
     if (state == state_->supervision.nodes.end() || !state->second.is_launched)
       return "its command has not started";
+    if (state->second.lost_child) return *state->second.lost_child;
     if (!ready) return "it never ran for 100 ms";
     if (ready->port != 0 && !world_.node(node).transport().is_listening(ready->port)) {
       return "it does not listen on port " + std::to_string(ready->port) + ", but on " +
@@ -326,11 +332,9 @@ class DeploymentProperties final : public PropertyRecorder {
         std::ranges::find(all(), name, &protocols::Property::name) - all().begin());
     if (!violation && !std::ranges::all_of(replicas_, &ReplicaCheck::has_evidence)) return;
     if (!violation) return held(property);
-    violated(property, violation->description, world_.now(), world_.trace().count());
-    diagnostics_.push_back(violation->details);
+    report(property, violation->key, violation->description, {violation->details});
   }
 
-  sim::World& world_;
   std::vector<sim::NodeId> servers_;
   std::shared_ptr<DeploymentState> state_;
   const std::size_t no_crash_ = declare(kNoCrashProperty, protocols::PropertyKind::always);

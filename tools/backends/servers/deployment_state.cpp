@@ -9,8 +9,8 @@
 #include "tools/backends/servers/start_report.hpp"
 #include "tools/backends/servers/test_commands.hpp"
 #include "tools/core/cli/child_modes.hpp"
+#include "tools/core/run/early_end.hpp"
 #include "tools/core/run/node_errors.hpp"
-#include "tools/core/scenario/scenario.hpp"
 #include "tools/core/support/modules.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/text.hpp"
@@ -134,6 +134,7 @@ DeploymentState::DeploymentState(Deployment deployment, const Scenario& scenario
       deployment_(with_driver_command(with_test_runner(std::move(deployment)), workload_)),
       launcher_(command_lines(deployment_), Launcher::Files::relocated, deployment_.source_root) {
   launcher_.pause_threads(scenario);
+  known_failures_ = scenario.known_failures;
   is_open_loop = scenario.workload.arrivals.has_value();
   if (scenario.branch.at) branch_point = sim::Time{*scenario.branch.at};
 }
@@ -141,6 +142,7 @@ DeploymentState::DeploymentState(Deployment deployment, const Scenario& scenario
 sim::process::Host& DeploymentState::host(sim::Node& node) {
   return launcher_.host(node, [&](sim::process::HostOptions& options) {
     configure_host(deployment_, node.id(), shared_volumes_, options);
+    if (is_setup_wipeable(options.files)) wipeable_.insert(node.id());
     options.on_record = [this, &node](const std::string& process, const std::string& record) {
       on_record(node, process, record);
     };
@@ -158,9 +160,18 @@ std::string DeploymentState::expand(const sim::Node& node, const std::string& te
   return expand_placeholders(text, deployment_.groups, scope);
 }
 
-void DeploymentState::recheck_readiness() {
-  if (std::exchange(has_rechecked_, true)) return;
-  for (const auto& entry : readiness_checks) entry.second();
+bool DeploymentState::is_known(const std::string& check, const protocols::ViolationKey& key) const {
+  return tools::is_known(known_failures_, {kPropertyCode, check, key.subject, key.cause, key.site});
+}
+
+std::uint64_t DeploymentState::disk_generation(sim::Node& node) {
+  const std::uint64_t wipes = host(node).wipe_count();
+  return wipeable_.contains(node.id()) ? wipes : 0;
+}
+
+void DeploymentState::recheck_readiness(bool runs_commands) {
+  const bool is_first = runs_commands && !std::exchange(has_rechecked_, true);
+  for (const auto& entry : readiness_checks) entry.second(is_first);
 }
 
 Command DeploymentState::command(sim::Node& node, const Arguments& arguments,
@@ -217,11 +228,13 @@ sim::process::JobId DeploymentState::start(sim::Node& node, Command command,
 std::optional<ExitStatus> DeploymentState::run(sim::Node& node, Command command,
                                                sim::Duration timeout,
                                                const std::function<void()>& on_timeout) {
-  sim::Future<ExitStatus> ended(node);
-  command.on_exit = [&ended](ExitStatus status) { ended.set(status); };
+  sim::Future<ExitStatus> ended(node), all_ended(node);
+  command.on_main_exit = [&ended](ExitStatus status) { ended.set(status); };
+  command.on_exit = [&all_ended](ExitStatus status) { all_ended.set(status); };
   const sim::process::JobId job = start(node, std::move(command));
   const ExitStatus* status = ended.get(timeout);
   if (status == nullptr && on_timeout) on_timeout();
+  if (status != nullptr && host(node).is_running(job)) all_ended.get(std::chrono::seconds(1));
   host(node).kill(job);
   return status != nullptr ? std::optional(*status) : std::nullopt;
 }
@@ -244,17 +257,22 @@ std::shared_ptr<DeploymentState::Reading> DeploymentState::read_state(sim::Node&
     };
     reading->status = run(node, std::move(reader), timeout);
     reading->is_over = true;
-    log(node, "[sim] " + std::string(check) + ": the state command " +
-                  (reading->status ? "ended with " + reading->status->text() : "hangs") +
-                  " after printing " + std::to_string(reading->text.size()) + " bytes");
+    announce(node,
+             std::string(check) + ": the state command " +
+                 (reading->status ? "ended with " + reading->status->text() : "hangs") +
+                 " after printing " + std::to_string(reading->text.size()) + " bytes",
+             reading->is_success() ? ServerEvent::Kind::state_read : ServerEvent::Kind::note);
   });
   return reading;
 }
 
 void DeploymentState::fail_to_start(sim::Node& node, const std::string& title,
-                                    const std::vector<std::string>& advice) {
+                                    const std::vector<std::string>& advice,
+                                    std::vector<sim::NodeId> other_suspects,
+                                    const ExitCause& exit) {
   if (node.world().failure()) return;
-  explain_start(node, 0);
+  other_suspects.insert(other_suspects.begin(), node.id());
+  std::ranges::move(explain_start(other_suspects, node.world()), std::back_inserter(start_failure));
   std::vector<std::string> details = log_tail(node.id(), kStartLogLines);
   if (details.empty()) details.emplace_back("its log is empty");
   details.insert(details.end(), advice.begin(), advice.end());
@@ -262,28 +280,33 @@ void DeploymentState::fail_to_start(sim::Node& node, const std::string& title,
     for (const std::string& feature : traced->unsupported())
       details.push_back("not simulated: " + feature);
   }
-  node.kernel().fail(sim::FailureKind::program,
-                     node_error_text(NodeError::cannot_start, title, details, {}));
+  fail_at_exit(node.kernel(), node_error_text(NodeError::cannot_start, title, details, {}),
+               node.kernel().machine(node.id()).group, exit);
 }
 
-void DeploymentState::explain_start(sim::Node& node, std::size_t log_lines) {
-  if (!explained_.insert(node.id()).second) return;
-  log_unfinished_lines(node);
-  if (logs_.contains(node.id())) {
-    start_log_files_.push_back(node.name() + ".log");
-    if (log_lines != 0)
-      start_sections_.push_back({kLogTitlePrefix + node.name(), log_tail(node.id(), log_lines)});
+std::vector<protocols::Diagnostic> DeploymentState::explain_start(
+    const std::vector<sim::NodeId>& nodes, sim::World& world, std::size_t log_lines) {
+  constexpr std::size_t kSuspectsMax = 3;
+  std::vector<protocols::Diagnostic> sections;
+  protocols::Diagnostic files{"Complete logs", {}, SectionKind::log_files};
+  for (std::size_t i = 0; i < std::min(nodes.size(), kSuspectsMax);
+       ++i, log_lines = kUsualLogLines) {
+    sim::Node& node = world.node(nodes[i]);
+    log_unfinished_lines(node);
+    if (logs_.contains(node.id())) {
+      files.lines.push_back(node.name() + ".log");
+      if (log_lines != 0) sections.push_back(log_section(node, log_lines));
+    }
+    if (const auto* traced = sim::process::Host::of(node))
+      std::ranges::move(diagnosis_sections(node.name(), traced->diagnose()),
+                        std::back_inserter(sections));
   }
-  if (const auto* traced = sim::process::Host::of(node)) {
-    std::ranges::move(diagnosis_sections(node.name(), traced->diagnose()),
-                      std::back_inserter(start_sections_));
-  }
-}
-
-std::vector<protocols::Diagnostic> DeploymentState::start_explanation() const {
-  std::vector<protocols::Diagnostic> sections = start_sections_;
-  if (!start_log_files_.empty()) sections.push_back({kLogFilesTitle, start_log_files_});
+  if (!files.lines.empty()) sections.push_back(files);
   return sections;
+}
+
+protocols::Diagnostic DeploymentState::log_section(const sim::Node& node, std::size_t count) const {
+  return {"The log of " + node.name(), log_tail(node.id(), count), SectionKind::log};
 }
 
 void DeploymentState::append_to_log(sim::Node& node, const std::string& line) {
@@ -295,6 +318,12 @@ void DeploymentState::append_to_log(sim::Node& node, const std::string& line) {
 void DeploymentState::log(sim::Node& node, const std::string& line) {
   append_to_log(node, line);
   node.emit(Log{line});
+}
+
+void DeploymentState::announce(sim::Node& node, std::string text, ServerEvent::Kind kind) {
+  const ServerEvent event{std::move(text), kind};
+  append_to_log(node, event.line());
+  node.emit(event);
 }
 
 void DeploymentState::log_unfinished_lines(sim::Node& node) {

@@ -17,6 +17,7 @@
 #include "tools/backends/supervisor/launcher.hpp"
 #include "tools/backends/supervisor/supervisor.hpp"
 #include "tools/core/run/program_events.hpp"
+#include "tools/core/scenario/failure_key.hpp"
 
 namespace ordeal::tools {
 
@@ -60,6 +61,10 @@ class DeploymentState {
   const std::string& workload() const { return workload_; }
   const Variables& settings() const { return settings_; }
   const Launcher& launcher() const { return launcher_; }
+  /// Returns true if the scenario lists this violation of the property `check` as a known failure.
+  bool is_known(const std::string& check, const protocols::ViolationKey& key) const;
+  /// Returns a number that changes whenever a fault erases the results of `files` and `setup`.
+  std::uint64_t disk_generation(sim::Node& node);
   /// See Launcher::host().
   sim::process::Host& host(sim::Node& node);
   /// Returns `text` with the placeholders expanded for `node`, a server or a client.
@@ -76,8 +81,9 @@ class DeploymentState {
   /// REQUIRES: called from a fiber of `node`.
   sim::process::JobId start(sim::Node& node, sim::process::Command command,
                             Supervisor* supervisor = nullptr);
-  /// Starts `command` and blocks until it has ended. After `timeout`, calls `on_timeout` unless
-  /// that is null, kills the command and returns nothing.
+  /// Starts `command`, blocks until it has ended, and returns the status of its main process. Its
+  /// other processes get a second to end. After `timeout`, calls `on_timeout` unless that is null,
+  /// kills the command and returns nothing.
   std::optional<sim::process::ExitStatus> run(sim::Node& node, sim::process::Command command,
                                               sim::Duration timeout,
                                               const std::function<void()>& on_timeout = nullptr);
@@ -95,17 +101,21 @@ class DeploymentState {
   std::shared_ptr<Reading> read_state(sim::Node& node, const Arguments& arguments,
                                       sim::Duration timeout, const char* check);
   /// Fails the run because the programs of `node` do not work. Shows the end of its log, followed
-  /// by `advice` and by explain_start().
+  /// by `advice` and by explain_start(). `exit` is set if the server has ended.
   void fail_to_start(sim::Node& node, const std::string& title,
-                     const std::vector<std::string>& advice = {});
-  /// Adds to the report what may keep the programs of `node` from working: paths, refused calls and
-  /// waiting threads. The log is quoted first, unless `log_lines` is 0.
-  void explain_start(sim::Node& node, std::size_t log_lines);
-  /// Returns the sections that explain_start() has added, and the names of those nodes' log files.
-  std::vector<protocols::Diagnostic> start_explanation() const;
+                     const std::vector<std::string>& advice = {},
+                     std::vector<sim::NodeId> other_suspects = {}, const ExitCause& exit = {});
+  /// Returns sections on what may keep the programs of `nodes` from working: paths, refused calls,
+  /// waiting threads and logs. Quotes `log_lines` of the first node's log, and a few of the
+  /// others'.
+  std::vector<protocols::Diagnostic> explain_start(const std::vector<sim::NodeId>& nodes,
+                                                   sim::World& world, std::size_t log_lines = 0);
 
   /// Appends a line to the node's log, with the simulation time, and emits it as a Log event.
   void log(sim::Node& node, const std::string& line);
+  /// Emits a ServerEvent, and appends its line to the node's log.
+  void announce(sim::Node& node, std::string text,
+                ServerEvent::Kind kind = ServerEvent::Kind::note);
   const std::map<sim::NodeId, std::string>& logs() const { return logs_; }
   /// Appends the node's last output to its log if that lacks a line end. Emits no event.
   void log_unfinished_lines(sim::Node& node);
@@ -113,26 +123,34 @@ class DeploymentState {
   std::vector<std::string> unfinished_lines(sim::NodeId node) const;
   /// Returns the last `count` lines of the node's log; see log_excerpt().
   std::vector<std::string> log_tail(sim::NodeId node, std::size_t count = kUsualLogLines) const;
+  protocols::Diagnostic log_section(const sim::Node& node,
+                                    std::size_t count = kUsualLogLines) const;
 
   /// Returns true if all nodes of the group have been ready at some time; all groups if `group` is
   /// empty.
   bool has_started(const std::string& group = "") const;
   /// Returns true once the clients may begin: after the start, and after the tests' set-up.
   bool is_set_up() const { return has_started() && (!deployment_.tests || tests_began_at); }
-  /// Makes the servers that are ready meet their condition again. Only the first call has an
-  /// effect.
-  void recheck_readiness();
+  /// Makes the servers that are ready meet their condition again. Only the first call with
+  /// `runs_commands` runs the commands under `ready`.
+  void recheck_readiness(bool runs_commands = true);
   bool is_open_loop = false;
   /// The earliest time at which each client node restarts a program that has exited.
   std::map<sim::NodeId, sim::Time> client_restart_at;
   Supervision supervision;
-  std::map<sim::NodeId, std::function<void()>> readiness_checks;  ///< Each server adds its own.
+  /// Each server adds its own.
+  std::map<sim::NodeId, std::function<void(bool runs_command)>> readiness_checks;
+  /// The disk_generation() for which `files` and `setup` have completed.
+  std::map<sim::NodeId, std::uint64_t> prepared_disks;
   /// Receives the records of programs; see HostOptions::on_record.
   std::function<void(sim::Node&, const std::string& process, const std::string& record)> on_record;
   std::optional<sim::Time> setup_record_at;  ///< When the first set-up record arrived.
   std::optional<sim::Time> tests_began_at;   ///< When the set-up of the tests ended.
-  /// The stack of a crash, the end of the log and the advice for the first ServerFailed event.
-  std::vector<protocols::Diagnostic> first_failure;
+  /// Records a violation of kNoCrashProperty; see PropertyRecorder::report().
+  std::function<void(const protocols::ViolationKey&, std::string,
+                     std::vector<protocols::Diagnostic>)>
+      report_exit;
+  std::vector<protocols::Diagnostic> start_failure;  ///< The sections of fail_to_start().
   /// The replacement of a member that is in progress; see member_replacement.hpp.
   struct Replacement {
     enum class Stage : std::uint8_t { remove, add, start, promote };
@@ -171,9 +189,8 @@ class DeploymentState {
   SharedVolumes shared_volumes_;
   std::map<sim::NodeId, std::string> logs_;
   std::map<sim::NodeId, std::shared_ptr<LineBuffers>> last_output_;
-  std::set<sim::NodeId> explained_;
-  std::vector<protocols::Diagnostic> start_sections_;
-  std::vector<std::string> start_log_files_;
+  std::set<sim::NodeId> wipeable_;  // See is_setup_wipeable().
+  std::vector<KnownFailure> known_failures_;
 };
 
 }  // namespace ordeal::tools

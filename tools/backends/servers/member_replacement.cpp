@@ -47,7 +47,7 @@ void remove_and_wipe(sim::Node& node, DeploymentState& state) {
     if (!world.is_up(node.id()) || state.supervision.nodes.at(node.id()).is_shutting_down ||
         world.kernel().machine(node.id()).incarnation != incarnation)
       return;
-    state.log(node, "[sim] the node has been removed, and restarts with an empty disk");
+    state.announce(node, "the node has been removed, and restarts with an empty disk");
     state.replacement->stage = Stage::add;
     state.rejoin_variables[node.id()] = replacing_command(state).rejoin->environment;
     world.crash(node.id(), sim::UnsyncedWrites::wipe);
@@ -60,18 +60,18 @@ void promote_when_ready(sim::Node& node, DeploymentState& state) {
     node.sleep(std::chrono::milliseconds(10));
   state.replacement->stage = Stage::promote;
   repeat_step(node, state, replacing_command(state).rejoin->promote, " (promote)");
-  state.log(node, "[sim] the node has been replaced");
+  state.announce(node, "the node has been replaced");
   state.replacement.reset();
 }
 
 }  // namespace
 
 void begin_replacement(sim::Node& node, DeploymentState& state, const std::string& name) {
-  const std::string skipped = "[sim] the command " + name + " is skipped: ";
-  if (state.replacement) return state.log(node, skipped + "a replacement is in progress");
-  if (!state.has_started()) return state.log(node, skipped + "the cluster has not started");
+  const std::string skipped = "the command " + name + " is skipped: ";
+  if (state.replacement) return state.announce(node, skipped + "a replacement is in progress");
+  if (!state.has_started()) return state.announce(node, skipped + "the cluster has not started");
   if (state.deployment().group_of(node.id().value).nodes.size() < 2)
-    return state.log(node, skipped + "the group has no other node");
+    return state.announce(node, skipped + "the group has no other node");
   state.replacement = {node.id(), name};
   resume_replacement(node, state);
 }

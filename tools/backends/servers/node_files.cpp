@@ -95,15 +95,18 @@ void configure_host(const Deployment& deployment, sim::NodeId id, SharedVolumes&
     for (const std::string& path : image->volumes) files.volumes.push_back({path});
   }
   add_volumes(deployment, group, shared, files.volumes);
-  const auto is_wiped = [](const Volume& each) { return each.source.empty() && !each.shared; };
-  if (group.unpacked_image && (!group.setup.empty() || !group.files.empty()) &&
-      std::ranges::any_of(files.volumes, is_wiped))
-    files.volumes.push_back({kMarkerFolder});
   if (!group.working_folder.empty()) {
     files.working_folder =
         (std::filesystem::path(files.working_folder) / group.working_folder).lexically_normal();
   }
   add_names(deployment, id, is_client || group.name == kTestRunner, options);
+}
+
+bool is_setup_wipeable(const sim::process::FileLayout& files) {
+  const auto is_wiped = [](const Volume& each) { return each.source.empty() && !each.shared; };
+  if (!files.image.empty()) return std::ranges::any_of(files.volumes, is_wiped);
+  const auto disk = std::ranges::find(files.volumes, "/data", &Volume::path);
+  return disk == files.volumes.end() || is_wiped(*disk);
 }
 
 sim::process::Command image_command(const NodeGroup& group, Arguments arguments,

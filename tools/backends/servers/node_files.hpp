@@ -10,10 +10,6 @@
 
 namespace ordeal::tools {
 
-/// With an image, this folder holds the marker of a prepared disk. It is a volume if a wipe would
-/// empty another one, so that the preparation is repeated.
-inline constexpr const char* kMarkerFolder = "/.ordeal";
-
 /// The volumes of one run that several nodes mount, by name.
 using SharedVolumes = std::map<std::string, std::shared_ptr<sim::process::SharedVolume>>;
 
@@ -24,6 +20,10 @@ std::map<std::string, std::size_t> volume_users(const Deployment& deployment);
 /// Adds to `shared` as needed. REQUIRES: `deployment` is a result of with_test_runner().
 void configure_host(const Deployment& deployment, sim::NodeId id, SharedVolumes& shared,
                     sim::process::HostOptions& options);
+
+/// Returns true if `files` and `setup` must be repeated after `disk: wipe`, because it empties
+/// /data or, with an image, any volume.
+bool is_setup_wipeable(const sim::process::FileLayout& files);
 
 /// Returns the command for `arguments` in the image of `group`, with the image's user and
 /// environment. `variables` take precedence.

@@ -25,7 +25,7 @@ void run_operator_command(sim::Node& node, DeploymentState& state, const std::st
   if (node.id().value >= deployment.server_count()) return;
   const ListedMap<OperatorCommand>& commands = deployment.group_of(node.id().value).commands;
   if (!commands.contains(name))
-    return state.log(node, "[sim] the command " + name + " belongs to another group");
+    return state.announce(node, "the command " + name + " belongs to another group");
   if (commands.at(name).rejoin) return begin_replacement(node, state, name);
   if (!run_logged_command(node, state, name, commands.at(name).command, kCommandTimeout)) return;
   node.emit(sim::CommandSucceeded{name});
@@ -42,11 +42,12 @@ void run_operator_command(sim::Node& node, DeploymentState& state, const std::st
 
 bool run_logged_command(sim::Node& node, DeploymentState& state, const std::string& name,
                         const Arguments& arguments, sim::Duration timeout) {
-  const std::string subject = "[sim] the command " + name;
-  state.log(node, subject + " starts");
+  const std::string subject = "the command " + name;
+  state.announce(node, subject + " starts");
   const RunningCommand running(state);
   const auto status = state.run(node, state.command(node, arguments), timeout);
-  state.log(node, subject + (status ? " ended with " + status->text() : " hangs, and is killed"));
+  state.announce(node,
+                 subject + (status ? " ended with " + status->text() : " hangs, and is killed"));
   return status && status->is_success();
 }
 

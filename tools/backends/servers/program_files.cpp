@@ -51,8 +51,23 @@ void visit_command_lines(Deployment& deployment, const CommandLineVisitor& visit
 
 // Returns the file that a node executes for `name`, or an empty string if there is none.
 std::string program_path(const std::string& name, const std::string& path) {
-  if (is_host_file(name)) return name;
-  return find_program(name, path.empty() ? search_path().text : path);
+  const std::string found = find_program(name, path.empty() ? search_path().text : path);
+  return found.empty() && is_host_file(name) ? name : found;
+}
+
+bool is_in_search_path(const std::string& name) {
+  return !find_program(name, search_path().text).empty();
+}
+
+// As in a shell, a program without a slash is the one in PATH, even if a file has the same name.
+bool may_be_relative_file(const Arguments& line, const std::string& argument) {
+  return !argument.starts_with('/') && !(&argument == &line.front() && is_in_search_path(argument));
+}
+
+// Like relative_file(), but the result cannot be taken for a program in PATH.
+std::string file_argument(const std::filesystem::path& file, const std::filesystem::path& folder) {
+  const std::string path = relative_file(file, folder);
+  return is_in_search_path(path) ? "./" + path : path;
 }
 
 // Folds the file's contents into `hash`. If the file exceeds 256 MiB, as a disk image may, only its
@@ -201,8 +216,9 @@ void locate_program_files(Deployment& deployment, const std::filesystem::path& f
   visit_command_lines(deployment, [&](Arguments& line, const std::string&) {
     for (std::string& path : line) {
       std::error_code ignored;
-      if (!path.starts_with('/') && std::filesystem::is_regular_file(folder / path, ignored))
-        files.push_back(path = relative_file(folder / path, "."));
+      if (std::filesystem::is_regular_file(folder / path, ignored) &&
+          may_be_relative_file(line, path))
+        files.push_back(path = file_argument(folder / path, "."));
     }
   });
   if (files.empty() || !deployment.source_root.empty()) return;
@@ -226,7 +242,8 @@ void relocate_program_files(Deployment& deployment, const std::filesystem::path&
   if (!deployment.project.empty()) return;
   visit_command_lines(deployment, [&](Arguments& line, const std::string&) {
     for (std::string& path : line) {
-      if (!path.starts_with('/') && is_host_file(path)) path = relative_file(path, folder);
+      if (is_host_file(path) && may_be_relative_file(line, path))
+        path = file_argument(path, folder);
     }
   });
 }

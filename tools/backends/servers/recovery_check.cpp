@@ -58,7 +58,7 @@ void RecoveryCheck::hold_back_when_started() {
   for (const Group& group : groups_) {
     if (group.definition->recovery->hold_back.empty()) continue;
     sim::Node& node = *world_.find(group.definition->recovery->hold_back);
-    state_->log(node, "[sim] recovery check: this replica is held back");
+    state_->announce(node, "recovery check: this replica is held back");
     held_back_.push_back(node.id());
     world_.pause(node.id());
   }
@@ -70,7 +70,7 @@ sim::Duration RecoveryCheck::pause_servers() {
     world_.kill({id});
   }
   for (const sim::NodeId node : servers_) {
-    state_->log(world_.node(node), "[sim] recovery check: paused for " + wait_text(after_));
+    state_->announce(world_.node(node), "recovery check: paused for " + wait_text(after_));
     world_.pause(node);
   }
   return then(&RecoveryCheck::resume_servers, after_);
@@ -132,7 +132,7 @@ sim::Duration RecoveryCheck::conclude() {
   for (Group& group : groups_) {
     for (Replica& replica : group.replicas) {
       replica.before_restart = *std::exchange(replica.latest, std::make_shared<Reading>());
-      state_->log(*replica.node, "[sim] recovery check: restarting");
+      state_->announce(*replica.node, "recovery check: restarting");
       world_.shut_down(replica.node->id());
     }
   }
@@ -164,11 +164,12 @@ bool RecoveryCheck::has_state(const Group& group) {
   return false;
 }
 
-RecoveryCheck::Violation RecoveryCheck::unreadable(const Replica& replica,
-                                                   const std::string& when) const {
-  const std::string& name = replica.node->name();
-  return {"the state command fails on " + name + when,
-          {kLogTitlePrefix + name, state_->log_tail(replica.node->id())}};
+RecoveryCheck::Violation RecoveryCheck::unreadable(const DeploymentState& state,
+                                                   const NodeGroup& group, const sim::Node& node,
+                                                   const std::string& when) {
+  return {"the state command fails on " + node.name() + when,
+          state.log_section(node),
+          {group.name, "unreadable state", ""}};
 }
 
 std::optional<RecoveryCheck::Violation> RecoveryCheck::violation_in(const Group& group) const {
@@ -178,16 +179,22 @@ std::optional<RecoveryCheck::Violation> RecoveryCheck::violation_in(const Group&
   for (const Replica& replica : group.replicas) {
     const Reading& expected = has_restarted_ ? replica.before_restart : *first.latest;
     if (has_restarted_ && !expected.is_success()) continue;  // replicas-agree has reported that.
-    if (!replica.latest->is_success()) return unreadable(replica, when);
+    if (!replica.latest->is_success())
+      return unreadable(*state_, *group.definition, *replica.node, when);
     if (replica.latest->text == expected.text) continue;
     const std::string &name = replica.node->name(), &other = first.node->name();
+    const protocols::ViolationKey key{group.definition->name, kDifferentState, ""};
     const auto lines = state_difference(expected.text, replica.latest->text);
     if (has_restarted_) {
       return {{name + " has another state" + when,
-               {"The state of " + name + " before (-) and after (+) the restart", lines}}};
+               {"The state of " + name + " before (-) and after (+) the restart", lines,
+                SectionKind::difference},
+               key}};
     }
-    return {{other + " and " + name + " have different states" + when,
-             {"The states of " + other + " (-) and " + name + " (+)", lines}}};
+    return {
+        {other + " and " + name + " have different states" + when,
+         {"The states of " + other + " (-) and " + name + " (+)", lines, SectionKind::difference},
+         key}};
   }
   return std::nullopt;
 }

@@ -24,13 +24,19 @@ namespace ordeal::tools {
 inline constexpr const char* kReplicasAgree = "replicas-agree";
 inline constexpr const char* kSurvivesRestart = "survives-restart";
 
+inline constexpr const char* kDifferentState = "different state";  ///< A ViolationKey::cause.
+
 class RecoveryCheck {
  public:
   /// The violation of a property by one group.
   struct Violation {
     std::string description;
     protocols::Diagnostic details;
+    protocols::ViolationKey key;
   };
+  /// Returns the violation for a replica of `group` on which the state command fails.
+  static Violation unreadable(const DeploymentState& state, const NodeGroup& group,
+                              const sim::Node& node, const std::string& when);
   /// Called once for each group and property, with nothing if the property holds.
   using Report = std::function<void(const char* property, const std::optional<Violation>&)>;
 
@@ -71,7 +77,6 @@ class RecoveryCheck {
   sim::Duration start_when_down();
   bool has_state(const Group& group);
   std::optional<Violation> violation_in(const Group& group) const;
-  Violation unreadable(const Replica& replica, const std::string& when) const;
 
   sim::World& world_;
   std::vector<sim::NodeId> servers_;

@@ -104,14 +104,13 @@ std::optional<RecoveryCheck::Violation> ReplicaCheck::violation() const {
       " after " + sim::duration_text(group_.replicas->within) + " without faults or requests";
   for (std::size_t i = 0; i < readings.size(); ++i) {
     const std::string &name = group_.nodes[i], &first = group_.nodes.front();
-    if (!readings[i]->is_success()) {
-      return {{"the state command fails on " + name + when,
-               {kLogTitlePrefix + name, state_->log_tail(world_.find(name)->id())}}};
-    }
+    if (!readings[i]->is_success())
+      return RecoveryCheck::unreadable(*state_, group_, *world_.find(name), when);
     if (readings[i]->text == readings.front()->text) continue;
     return {{first + " and " + name + " have different states" + when,
-             {kStatesTitlePrefix + first + " (-) and " + name + " (+)",
-              state_difference(readings.front()->text, readings[i]->text)}}};
+             {"The states of " + first + " (-) and " + name + " (+)",
+              state_difference(readings.front()->text, readings[i]->text), SectionKind::difference},
+             {group_.name, kDifferentState, ""}}};
   }
   return std::nullopt;
 }

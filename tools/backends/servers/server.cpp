@@ -1,6 +1,8 @@
 #include "tools/backends/servers/server.hpp"
 
+#include <algorithm>
 #include <charconv>
+#include <csignal>
 
 #include "tools/backends/servers/member_replacement.hpp"
 #include "tools/backends/supervisor/thread_reports.hpp"
@@ -25,14 +27,17 @@ Server::Server(sim::Node& node, std::shared_ptr<DeploymentState> state, const st
       group_(state_->deployment().group_of(node.id().value)),
       arguments_(group_.command_line(group_.versions.contains(version) ? group_.versions.at(version)
                                                                        : group_.command)),
-      supervisor_(
-          node, state_->supervision,
-          {.start = [this] { await_readiness(launch()); },
-           .log = [this](const std::string& event) { log(event); },
-           .on_failure = [this](const ProcessFailure& failure) { on_failure(failure); },
-           .restart = group_.restart,
-           .restarts_after_success = group_.restarts_after_success,
-           .is_being_replaced = [this] { return is_between_memberships(node_, *state_); }}) {}
+      supervisor_(node, state_->supervision,
+                  {.start = [this] { await_readiness(launch()); },
+                   .log = [this](const std::string& event) { log(event); },
+                   .on_failure = [this](const ProcessFailure& failure) { on_failure(failure); },
+                   .restart = group_.restart,
+                   .restarts_after_success = group_.restarts_after_success,
+                   .is_being_replaced = [this] { return is_between_memberships(node_, *state_); },
+                   .is_known =
+                       [this](const ExitCause& exit) {
+                         return state_->is_known(kNoCrashProperty, key_of(exit));
+                       }}) {}
 
 Server::~Server() { state_->readiness_checks.erase(node_.id()); }
 
@@ -55,10 +60,7 @@ void Server::start() {
   while (state_->is_launch_deferred) node_.sleep(milliseconds(1));
   if (group_.runs_once) return run_once();
   const sim::process::JobId job = launch();
-  state_->readiness_checks[node_.id()] = [this] {
-    if (!group_.ready || !group_.ready->log.empty() || !supervisor_.revoke_readiness()) return;
-    node_.spawn("readiness", [this, job = supervisor_.job()] { await_readiness(job); });
-  };
+  state_->readiness_checks[node_.id()] = std::bind_front(&Server::recheck_readiness, this);
   for (const auto& role : group_.roles) {
     if (role.second.command.empty()) continue;
     node_.spawn("role probe", [this, &role] { poll_role(role.first, role.second); });
@@ -70,7 +72,10 @@ void Server::add_log_rules() {
   const auto add = [this](const std::string& expression, auto action) {
     if (!expression.empty()) log_rules_.emplace_back(state_->expand(node_, expression), action);
   };
-  if (group_.ready) add(group_.ready->log, [this](const std::string&) { become_ready(); });
+  add(group_.ready ? group_.ready->log : "", [this](const std::string&) {
+    announcer_ = state_->host(node_).last_writer();
+    become_ready();
+  });
   for (const auto& role : group_.roles) {
     add(role.second.log,
         [this, &role](const std::string& number) { take_role(role.first, number); });
@@ -81,12 +86,12 @@ void Server::add_log_rules() {
   }
 }
 
-// A marker file shows that the preparation has completed. It is lost only if the disk is wiped.
 void Server::prepare_disk() {
-  const std::string marker =
-      (group_.unpacked_image ? kMarkerFolder : "/data") + std::string("/.prepared");
   sim::process::Host& host = state_->host(node_);
-  if ((group_.files.empty() && group_.setup.empty()) || host.has_file(marker)) return;
+  const std::uint64_t generation = state_->disk_generation(node_);
+  const auto prepared = state_->prepared_disks.find(node_.id());
+  if (prepared != state_->prepared_disks.end() && prepared->second == generation) return;
+  if (group_.files.empty() && group_.setup.empty()) return;
   if (!group_.unpacked_image) host.clear_disk();  // The volumes of an image begin with its files.
   for (const auto& [path, contents] : group_.files) {
     host.write_file(state_->expand(node_, path), state_->expand(node_, contents));
@@ -100,7 +105,7 @@ void Server::prepare_disk() {
     if (status && !status->is_success()) fail("ended with " + status->text());
   }
   host.sync_disk();
-  host.write_file(marker, "");
+  state_->prepared_disks[node_.id()] = generation;
 }
 
 // With `restart`, a job that fails is repeated.
@@ -127,6 +132,7 @@ sim::process::JobId Server::launch() {
           if (const auto group = rule.pattern.match(line)) rule.action(*group);
         }
       });
+  command.on_child_exit = std::bind_front(&Server::on_child_exit, this);
   command.is_pausable = true;
   command.is_starting = !state_->supervision.has_been_ready(node_.id());
   // Like `setup`, an image's entry script prepares the disk durably. Few of them sync their work,
@@ -147,10 +153,16 @@ sim::process::JobId Server::launch() {
 void Server::log_start() {
   const std::string& program = arguments_.front();
   const std::size_t begin = program.starts_with('/') ? 0 : program.rfind('/') + 1;
-  state_->log(node_, "[sim] starting " + program.substr(begin));
+  state_->announce(node_, "starting " + program.substr(begin), ServerEvent::Kind::started);
 }
 
-void Server::log(const std::string& event) { state_->log(node_, "[sim] the server " + event); }
+void Server::log(const std::string& event, ServerEvent::Kind kind) {
+  state_->announce(node_, "the server " + event, kind);
+}
+
+protocols::ViolationKey Server::key_of(const ExitCause& exit) const {
+  return {group_.name, exit.cause, exit.site};
+}
 
 // A server that cannot even start without faults is misconfigured, which is not a violation.
 void Server::on_failure(ProcessFailure failure) {
@@ -160,31 +172,62 @@ void Server::on_failure(ProcessFailure failure) {
         "If it is a job, such as a migration, give it `once: true` under `nodes`.");
   state_->log_unfinished_lines(node_);
   log(failure.description);
-  std::optional<protocols::Diagnostic> stack = take_crash_stack(node_);
-  if (failure.main_status && failure.main_status->is_success()) stack.reset();
+  std::vector<protocols::Diagnostic> sections;
+  if (failure.crash) sections.push_back(crash_stack(node_, *failure.crash));
   const bool is_first_start = node_.kernel().machine(node_.id()).incarnation == 1 &&
                               !state_->supervision.has_been_ready(node_.id());
   if (is_first_start && failure.main_status) {
     std::vector<std::string> advice = failure.advice;
-    if (stack) state_->first_failure.push_back(*stack);
+    state_->start_failure = sections;
     if (failure.main_status->is_crash() && state_->host(node_).pauses().count > 0) {
       advice.emplace_back(
           "Its threads were paused. If it starts with --set thread_pauses=none, it has a race.");
     }
-    return state_->fail_to_start(
-        node_, node_.name() + ' ' + failure.description + " before it was ready", advice);
+    return state_->fail_to_start(node_,
+                                 node_.name() + ' ' + failure.description + " before it was ready",
+                                 advice, {}, failure.cause);
   }
-  if (state_->first_failure.empty()) {
-    const bool is_starting = state_->supervision.nodes.at(node_.id()).unready_since.has_value();
-    if (is_starting) state_->explain_start(node_, 0);
-    std::vector<std::string> lines =
-        state_->log_tail(node_.id(), is_starting ? DeploymentState::kStartLogLines
-                                                 : DeploymentState::kUsualLogLines);
-    lines.insert(lines.end(), failure.advice.begin(), failure.advice.end());
-    if (stack) state_->first_failure.push_back(*stack);
-    state_->first_failure.push_back({kLogTitlePrefix + node_.name() + " before that", lines});
-  }
+  const bool is_starting = state_->supervision.nodes.at(node_.id()).unready_since.has_value();
+  sections.push_back(state_->log_section(
+      node_, is_starting ? DeploymentState::kStartLogLines : DeploymentState::kUsualLogLines));
+  sections.back().title += " before that";
+  std::ranges::copy(failure.advice, std::back_inserter(sections.back().lines));
+  if (is_starting)
+    std::ranges::move(state_->explain_start({node_.id()}, node_.world()),
+                      std::back_inserter(sections));
   node_.emit(ServerFailed{failure.description});
+  state_->report_exit(key_of(failure.cause), node_.name() + ' ' + failure.description,
+                      std::move(sections));
+}
+
+// Notices the end of a server behind a wrapper, if `ready` has no port or command to test again.
+// The server is a child with two of three signs: it logged the line of `ready`, it listened on a
+// fixed port, and it failed.
+void Server::on_child_exit(const sim::process::ChildExit& child) {
+  constexpr std::uint16_t kEphemeralPortMin = 32768;
+  SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
+  if ((group_.ready && group_.ready->log.empty()) || supervised.unready_since) return;
+  const std::set<std::uint16_t> ports(child.ports.begin(),
+                                      child.ports.lower_bound(kEphemeralPortMin));
+  const bool has_failed = !child.status.is_success() && child.status.signal != SIGTERM;
+  if ((child.id == announcer_) + !ports.empty() + has_failed < 2) return;
+  lost_ports_ = ports;
+  supervised.lost_child = "the child process that served ended with " + child.status.text();
+}
+
+void Server::recheck_readiness(bool runs_command) {
+  const auto is_open = [this](std::uint16_t port) {
+    return state_->host(node_).is_listening(port);
+  };
+  if (state_->supervision.nodes.at(node_.id()).lost_child) {
+    if (std::ranges::none_of(lost_ports_, is_open)) return void(supervisor_.revoke_readiness());
+    if (state_->supervision.nodes.at(node_.id()).is_rechecked) become_ready();
+  }
+  if (!group_.ready) return;
+  const bool is_in_doubt = (group_.ready->port != 0 && !is_open(group_.ready->port)) ||
+                           (runs_command && !group_.ready->command.empty());
+  if (is_in_doubt && supervisor_.revoke_readiness())
+    node_.spawn("readiness", [this, job = supervisor_.job()] { await_readiness(job); });
 }
 
 bool Server::succeeds(const Probe& probe) {
@@ -215,9 +258,10 @@ void Server::await_readiness(sim::process::JobId job) {
 }
 
 void Server::become_ready() {
+  state_->supervision.nodes.at(node_.id()).lost_child.reset();
   if (!supervisor_.set_ready()) return;
   state_->host(node_).end_start_up();
-  log("is ready");
+  log("is ready", ServerEvent::Kind::ready);
 }
 
 void Server::poll_role(const std::string& role, const Probe& probe) {

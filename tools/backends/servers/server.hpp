@@ -9,7 +9,7 @@
 
 #include "sim/node.hpp"
 #include "tools/backends/servers/deployment_state.hpp"
-#include "tools/backends/servers/log_pattern.hpp"
+#include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/backends/supervisor/supervisor.hpp"
 
 namespace ordeal::tools {
@@ -35,7 +35,10 @@ class Server {
   void run_once();
   sim::process::JobId launch();
   void log_start();
-  void log(const std::string& event);
+  void log(const std::string& event, ServerEvent::Kind kind = ServerEvent::Kind::ended);
+  protocols::ViolationKey key_of(const ExitCause& exit) const;
+  void on_child_exit(const sim::process::ChildExit& child);
+  void recheck_readiness(bool runs_command);
   void on_failure(ProcessFailure failure);
   bool succeeds(const Probe& probe);
   void await_readiness(sim::process::JobId job);
@@ -48,6 +51,8 @@ class Server {
   const NodeGroup& group_;
   const Arguments arguments_;
   std::list<LogRule> log_rules_;
+  int announcer_ = 0;                   // The process that last logged the line of `ready`.
+  std::set<std::uint16_t> lost_ports_;  // See SupervisedNode::lost_child.
   Supervisor supervisor_;
 };
 

@@ -13,10 +13,6 @@ namespace ordeal::tools {
 namespace {
 
 constexpr const char* kFault = "fault";  // In place of a node's name.
-constexpr const char* kStateCommandSuccess = "the state command ended with exit code 0 ";
-constexpr const char* kServerStart = "[sim] starting ";
-constexpr const char* kServerEvent = "[sim] the server ";
-constexpr const char* kServerReady = "[sim] the server is ready";
 constexpr std::ptrdiff_t kBannerEntriesMax = 3;
 constexpr std::size_t kEntriesMax = 32;
 constexpr sim::Duration kMergedSpanMax = std::chrono::seconds(1);
@@ -54,22 +50,26 @@ void ServerTimeline::add(const sim::TraceEvent& event) {
     return add_entry(event, event.label);
   }
   if (!event.payload) return;
+  if (event.payload.holds<ServerEvent>())
+    return add_server_event(event, event.payload.get<ServerEvent>());
   if (event.payload.holds<Log>()) return add_log(event, event.payload.get<Log>().line);
   if (event.time < window_.begin) return;
   if (event.payload.holds<sim::Segment>() && event.node != event.peer) add_segment(event);
 }
 
+void ServerTimeline::add_server_event(const sim::TraceEvent& event, const ServerEvent& action) {
+  using enum ServerEvent::Kind;
+  const std::string& node = result_.node_names[event.node.value];
+  if (banners_.contains(node)) {
+    if (action.kind == started) banners_.at(node).is_open = true;
+    if (action.kind == ready || action.kind == ended) end_banner(node, action.kind == ready);
+  }
+  if (action.kind != state_read) add_entry(event, action.line());
+}
+
 void ServerTimeline::add_log(const sim::TraceEvent& event, const std::string& line) {
   const std::string& node = result_.node_names[event.node.value];
   const auto server = banners_.find(node);
-  if (line.starts_with("[sim]")) {
-    if (server != banners_.end()) {
-      if (line.starts_with(kServerStart)) server->second.is_open = true;
-      if (line.starts_with(kServerEvent)) end_banner(node, line == kServerReady);
-    }
-    if (line.find(kStateCommandSuccess) == std::string::npos) add_entry(event, line);
-    return;
-  }
   if (node == kTestRunner) return;  // The output of a test has a section of its own.
   if (line.find_first_not_of(" \t\r") == std::string::npos) return;
   if (server == banners_.end()) {

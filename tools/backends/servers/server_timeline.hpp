@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "tools/core/report/violation_context.hpp"
+#include "tools/core/run/program_events.hpp"
 
 namespace ordeal::tools {
 
@@ -50,6 +51,7 @@ class ServerTimeline {
   };
 
   std::vector<std::string> lines() const;
+  void add_server_event(const sim::TraceEvent& event, const ServerEvent& action);
   void add_log(const sim::TraceEvent& event, const std::string& line);
   bool skips_traceback(const std::string& client, const std::string& line);
   void end_banner(const std::string& server, bool is_ready);

@@ -103,6 +103,21 @@ std::vector<TestCommand> listed_commands(const TestPlan& plan, sim::Node* runner
   return commands;
 }
 
+// The user's own options come later, and so take precedence.
+void request_test_report(sim::process::Command& command, std::size_t number) {
+  const auto prepend = [&](const std::string& prefix, const std::string& options) {
+    for (std::string& variable : command.environment) {
+      if (variable.starts_with(prefix)) return void(variable.insert(prefix.size(), options + ' '));
+    }
+    command.environment.push_back(prefix + options);
+  };
+  const std::string line = '/' + joined(command.arguments, "\n") + '\n';
+  const auto has = [&](const char* part) { return line.find(part) != line.npos; };
+  if ((has("/pytest\n") || has("\npytest\n")) && !has("junit"))
+    prepend("PYTEST_ADDOPTS=", "--junitxml=/dev/shm/pytest" + std::to_string(number) + ".xml");
+  if (has("/go\ntest\n")) prepend("GOFLAGS=", "-v -count=1");
+}
+
 std::vector<TestCommand> draw_template(DeploymentState& state, sim::Node& runner) {
   std::string folder = state.deployment().tests->template_folder;
   if (folder.size() > 1 && folder.ends_with('/')) folder.pop_back();

@@ -35,6 +35,10 @@ struct TestCommand {
 /// Returns the commands that the scenario lists, in order. `runner` may be null.
 std::vector<TestCommand> listed_commands(const TestPlan& plan, sim::Node* runner);
 
+/// Makes a direct call of pytest or `go test` report the result of each test. `number`
+/// distinguishes the commands that may run at the same time.
+void request_test_report(sim::process::Command& command, std::size_t number);
+
 /// Returns the commands of the plan's template. If its folder holds several, or alternatives such
 /// as two `first_` commands, the seed decides. Fails the run if there is no command, or a file that
 /// is neither a command nor a helper. REQUIRES: the plan has a template, and all nodes are ready.

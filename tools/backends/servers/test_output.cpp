@@ -5,7 +5,7 @@
 #include <functional>
 #include <optional>
 
-#include "tools/backends/servers/log_pattern.hpp"
+#include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -16,55 +16,85 @@ using Lines = std::vector<std::string>;
 
 struct OutputPatterns {
   // The first group of each is the name of a test.
-  LogPattern failed_tests[11] = {
-      LogPattern("^FAILED ([^ ]+::[^ ]+)"),                           // pytest
+  LogPattern failed_tests[8] = {
+      LogPattern("^FAILED ([^ []+::[^ []+(\\[[^]]*]+)?)"),            // pytest
       LogPattern("^ERROR ([^ :]+\\.py(::[^ []+(\\[.*])?)?)( - |$)"),  // pytest
-      LogPattern("^FAIL: ([^ ]+) \\("),                               // unittest
-      LogPattern("^ERROR: (test[^ ]*) \\("),                          // unittest
-      LogPattern("^ *not ok [0-9]+ -? ?(([^#]|\\\\#)*[^# ])$"),       // TAP; # begins a directive
-      LogPattern("^ *✖ (.+) \\([0-9.]+ms\\)$"),                       // node --test
       LogPattern("^  ● (.+ › .+)$"),                                  // Jest
       LogPattern("^ *✕ (.+) \\([0-9]+ ms\\)$"),                       // Jest
       LogPattern("^ FAIL  (.+ > .+)$"),                               // Vitest
-      LogPattern("^ *--- FAIL: ([^ ]+)"),                             // go test
+      LogPattern("^rspec [^ ]+ # (.+)$"),                             // RSpec
+      LogPattern("^([A-Z][^ #]*#test_[^[]*[^ []) \\[.*]:$"),          // Minitest
       LogPattern("^test ([^ ]+) \\.\\.\\. FAILED$")};                 // cargo test
+  LogPattern unittest_failure{
+      "^(FAIL: ([^ ]+)|ERROR: (test[^ ]*|setUp[^ ]*|tearDown[^ ]*)) \\(([^)]*)"};
   // A numbered line is a failure only if Mocha's summary reports one.
   LogPattern mocha_failure{"^ {4,}[0-9]+\\) (.+)$"}, mocha_summary{"^ *[1-9][0-9]* failing$"};
-  LogPattern failure_details{"^=+ (FAILURES|ERRORS) =+$"};
+  LogPattern failure_details{
+      "^=+ (FAILURES|ERRORS) =+$|^Failures:$|^ *(not ok|✖|✕|●|(--- )?FAIL(ED)?:?|ERROR:) "
+      "|FAILED$|[0-9] failing$"};
   // A runner that has passed no test reports one of these, and nothing that `some_tests` matches.
   LogPattern no_tests{
-      "^ *--- SKIP|^(#|ℹ) pass 0$|^ *0 passing|^1\\.\\.0|^No tests found|^test result: ok\\. 0 "
-      "passed|"
+      "^ *0 passing|^No tests (found|were found|executed)|^test result: ok\\. 0 passed|^Result: "
+      "NOTESTS|"
       "^(=+ )?(no tests ran|[0-9]+ (skipped|deselected)).* in [0-9]|^ *Tests:? +[0-9]+ skipped|"
       "^s+ +\\[100%]$|tests? collected.* in [0-9]|"
       "\\[no test files]$|no tests to run]?$|^ok .*\\(cached\\)"};
   LogPattern some_tests{
-      "^ *--- PASS|^(#|ℹ) pass [1-9]|[1-9][0-9]* pass(ed|ing)|"
+      "[1-9][0-9]* pass(ed|ing)|"
       "^[.sxX]*\\.[.sxX]* +\\[ *[0-9]+%]$"};
-  // These summarize a package or a suite, and also appear if all of its tests were skipped.
-  LogPattern go_ok{"^ok +\t.*[0-9]s($|\t)"}, go_skip{"^ *--- SKIP"}, node_summary{"^# pass 0$"};
-  LogPattern tap_ok{"^ok [0-9]+( |$)"}, tap_skip{"# *[Ss][Kk][Ii][Pp]"};
+  // The first group of each counts all tests, and the last one those that were skipped.
+  LogPattern totals[3] = {
+      LogPattern("^([0-9]+) examples?, 0 failures(, ([0-9]+) pending)?"),  // RSpec
+      LogPattern("^([0-9]+) runs, .* ([0-9]+) skips"),                     // Minitest
+      LogPattern("Tests run: ([0-9]+), .* Skipped: ([0-9]+)")};            // Maven
+  // This summarizes a package, and also appears if all of its tests were skipped.
+  LogPattern go_ok{"^ok +\t.*[0-9]s($|\t)"}, go_skip{"^ *--- SKIP"};
+  // Node.js reports an empty suite like a test, but does not count it.
+  LogPattern node_none{"^(#|ℹ) pass 0$|<!-- pass 0 -->"}, node_some{"^(#|ℹ) pass [1-9]"};
+  LogPattern script_name{"\\.[cm]?[jt]s$"};
+  LogPattern script_filler{"//[^\n]*|/\\*([^*]|\\*+[^*/])*\\*+/|.use strict.|[[:space:];]"};
   LogPattern unittest_count{"^Ran ([0-9]+) tests? in "};
   LogPattern unittest_skips{"^OK \\(skipped=([0-9]+)\\)"};
   LogPattern unittest_pass{"^[.sx]*\\.[.sx]*$| \\.\\.\\. ok$"};
 };
 
+const OutputPatterns& output_patterns() {
+  static const OutputPatterns patterns;
+  return patterns;
+}
+
 bool has_match(const Lines& lines, const LogPattern& pattern) {
   return std::ranges::any_of(lines, [&](const auto& line) { return !!pattern.match(line); });
 }
 
-// Returns true if a test runner reports in `lines` that it has run no test, and none that it has.
-bool shows_no_test(const Lines& lines, const OutputPatterns& patterns) {
+// `node --test` reports a file that declares no test as one that has passed. That is right only for
+// a script that makes its own checks.
+bool is_file_without_tests(const TestCase& test, const TestFiles& files) {
+  if (!files.read || !output_patterns().script_name.match(test.name)) return false;
+  const std::optional<std::string> source = files.read(test.name);
+  return source && (source->find("node:test") != source->npos ||
+                    output_patterns().script_filler.replace_all(*source, "").empty());
+}
+
+// Returns true if a test runner reports that it has run no test, and none that it has.
+bool shows_no_test(const Lines& lines, const TestReport& report, const TestFiles& files) {
+  const OutputPatterns& patterns = output_patterns();
   const auto has = std::bind_front(&has_match, std::cref(lines));
   if (has(patterns.some_tests) || (has(patterns.go_ok) && !has(patterns.go_skip))) return false;
-  const bool is_node_empty = has(patterns.node_summary);
-  bool is_empty = has(patterns.no_tests);
+  const bool is_node_empty = has(patterns.node_none) && !has(patterns.node_some);
+  const auto is_evidence = [&](const TestCase& test) {
+    return test.result == TestCase::Result::passed && !is_file_without_tests(test, files);
+  };
+  if (!is_node_empty && std::ranges::any_of(report.cases, is_evidence)) return false;
+  bool is_empty = report.is_present || is_node_empty || has(patterns.no_tests);
   std::uint64_t count = 0;  // The number of tests that unittest has found.
   for (const std::string& line : lines) {
-    if (patterns.tap_ok.match(line)) {
-      if (!patterns.tap_skip.match(line) && !is_node_empty) return false;
-      is_empty = true;
-    } else if (const auto found = patterns.unittest_count.match(line)) {
+    for (const LogPattern& pattern : patterns.totals) {
+      const Lines counts = pattern.groups(line);
+      if (!counts.empty() && counts[1] != "0" && counts[1] != counts.back()) return false;
+      is_empty |= !counts.empty();
+    }
+    if (const auto found = patterns.unittest_count.match(line)) {
       count = std::strtoull(found->c_str(), nullptr, 10);
       is_empty |= count == 0;
     } else if (count > 0 && line.starts_with("OK")) {
@@ -103,31 +133,94 @@ Lines excerpt_of(const Lines& lines, std::size_t first_failure) {
   return excerpt;
 }
 
-}  // namespace
-
-TestOutput read_test_output(std::string_view text) {
-  static const OutputPatterns patterns;
-  TestOutput output;
+Lines visible_lines(std::string_view text) {
   Lines lines;
   for (const std::string& raw : split_at(text, '\n')) {
     std::string line = without_colors(raw);
     if (line.find_first_not_of(" \t") != std::string::npos) lines.push_back(std::move(line));
   }
+  return lines;
+}
+
+// Returns true if `name` is `part`, alone or after the name of a file or a suite.
+bool is_name_of(const std::string& name, const std::string& part) {
+  return name == part || name.ends_with("::" + part) || name.ends_with("› " + part) ||
+         name.ends_with("> " + part);
+}
+
+std::vector<TestCase> failures_in_text(const Lines& lines) {
+  const OutputPatterns& patterns = output_patterns();
   const bool is_mocha_failure = has_match(lines, patterns.mocha_summary);
-  std::optional<std::size_t> first_failure;
-  for (std::size_t index = 0; index < lines.size(); ++index) {
-    const std::string& line = lines[index];
+  std::vector<TestCase> failed;
+  for (const std::string& line : lines) {
     const auto add_failure = [&](const LogPattern& pattern) {
       const std::optional<std::string> name = pattern.match(line);
-      if (name && std::ranges::count(output.failed, *name) == 0) output.failed.push_back(*name);
+      if (!name) return;
+      // Jest names a test twice, at first without its suite.
+      std::erase_if(failed,
+                    [&](const TestCase& each) { return name->ends_with("› " + each.name); });
+      failed.push_back({*name});
     };
     std::ranges::for_each(patterns.failed_tests, add_failure);
     if (is_mocha_failure) add_failure(patterns.mocha_failure);
-    if (!first_failure && (!output.failed.empty() || patterns.failure_details.match(line)))
-      first_failure = index;
+    if (const Lines parts = patterns.unittest_failure.groups(line); !parts.empty()) {
+      const std::string name = parts[2] + parts[3], &path = parts[4];
+      failed.push_back({name, path.ends_with('.' + name) ? path.substr(0, path.rfind('.')) : path});
+    }
   }
-  output.has_run_nothing = output.failed.empty() && shows_no_test(lines, patterns);
-  output.excerpt = excerpt_of(lines, first_failure.value_or(lines.size()));
+  return failed;
+}
+
+}  // namespace
+
+Lines TestOutput::excerpt(const TestCase* test) const {
+  const auto first = std::ranges::find_if(lines, [](const std::string& line) {
+    return !!output_patterns().failure_details.match(line);
+  });
+  if (test != nullptr && !test->details.empty()) return excerpt_of(visible_lines(test->details), 0);
+  const std::string name = test != nullptr ? test->name.substr(test->name.rfind(':') + 1) : "";
+  const auto own = std::find_if(
+      first, lines.end(), [&](const std::string& line) { return line.find(name) != line.npos; });
+  return excerpt_of(lines,
+                    static_cast<std::size_t>((own != lines.end() ? own : first) - lines.begin()));
+}
+
+bool is_report_name(const std::string& path) {
+  return path.ends_with(".xml") || path.ends_with(".tap");
+}
+
+// A script may call several runners, so a report does not replace the text. A test that appears in
+// both keeps the name that the user sees.
+TestOutput read_test_output(std::string_view text, const TestFiles& files) {
+  TestOutput output;
+  output.lines = visible_lines(text);
+  TestReport report{failures_in_text(output.lines)};
+  read_tap(output.lines, report);
+  read_go_tests(output.lines, report);
+  const auto add_failures = [&] {
+    const std::vector<TestCase> printed = output.failed;
+    for (const TestCase& test : report.cases) {
+      const auto is_printed = [&](const TestCase& each) {
+        return is_name_of(each.name, test.name);
+      };
+      const auto is_same = [&](const TestCase& each) {
+        return each.name == test.name && each.suite == test.suite;
+      };
+      if (test.result == TestCase::Result::failed && std::ranges::none_of(printed, is_printed) &&
+          std::ranges::none_of(output.failed, is_same))
+        output.failed.push_back(test);
+    }
+  };
+  add_failures();
+  read_junit(std::string(text), report);
+  for (const std::string& path : files.reports) {
+    const std::string contents = files.read(path).value_or("");
+    path.ends_with(".xml") ? read_junit(contents, report)
+                           : read_tap(visible_lines(contents), report);
+  }
+  add_failures();
+  output.is_incomplete = report.is_incomplete;
+  output.has_run_nothing = output.failed.empty() && shows_no_test(output.lines, report, files);
   return output;
 }
 

@@ -1,22 +1,38 @@
 #pragma once
-// Reads the output of test runners: pytest, unittest, `node --test` and other TAP producers, Jest,
-// Vitest, Mocha, `go test` and `cargo test`. The exit status decides whether a test has failed; the
-// output only names it, and shows whether any test ran.
+// Finds the results of a test command in its reports (see test_reports.hpp), and in the text of
+// pytest, unittest, Jest, Vitest, Mocha, RSpec, Minitest and `cargo test`. The exit status decides
+// whether the command has failed; the results name the tests, and show whether any ran.
 
+#include <functional>
+#include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "tools/backends/servers/test_reports.hpp"
+
 namespace ordeal::tools {
 
 struct TestOutput {
-  std::vector<std::string> failed;  ///< The names of the failed tests, without repetitions.
-  bool has_run_nothing = false;     ///< The runner found no test, or skipped or cached all.
-  /// At most about 60 lines: those from the first failure on, and the last ones. Colors are
-  /// removed, and each omission is stated.
-  std::vector<std::string> excerpt;
+  /// Returns at most about 60 lines: those from the failure of `test` on, or from the first failure
+  /// if that is null, and the last ones. Each omission is stated.
+  std::vector<std::string> excerpt(const TestCase* test = nullptr) const;
+
+  std::vector<TestCase> failed;    ///< Without repetitions.
+  bool has_run_nothing = false;    ///< The runner found no test, or skipped or cached all.
+  bool is_incomplete = false;      ///< See TestReport.
+  std::vector<std::string> lines;  ///< Without colors and empty lines.
 };
 
-TestOutput read_test_output(std::string_view text);
+/// The files of the node on which a command has run.
+struct TestFiles {
+  std::set<std::string> reports;  ///< The files that it wrote and that satisfy is_report_name().
+  std::function<std::optional<std::string>(const std::string& path)> read;
+};
+
+bool is_report_name(const std::string& path);
+
+TestOutput read_test_output(std::string_view text, const TestFiles& files = {});
 
 }  // namespace ordeal::tools

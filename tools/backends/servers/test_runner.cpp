@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "sim/sync.hpp"
-#include "tools/backends/servers/test_output.hpp"
 #include "tools/core/run/node_errors.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/text.hpp"
@@ -20,26 +19,29 @@ constexpr sim::Duration kTestPollInterval = std::chrono::milliseconds(100);
 constexpr std::size_t kOutputBytesMax = 4 << 20;  // The older half is then dropped.
 constexpr std::size_t kDriversMax = 4;
 
-// Returns e.g. `the test "pays once" and 2 others failed (exit code 1)`.
-std::string failure_text(const TestOutput& output, const sim::process::ExitStatus& status) {
-  if (output.failed.empty()) return "it failed with " + status.text();
-  const std::size_t others = output.failed.size() - 1;
-  return "the test \"" + output.failed.front() + '"' +
-         (others == 0 ? "" : " and " + counted(others, "other")) + " failed (" + status.text() +
-         ')';
-}
-
 bool are_servers_ready(const Supervision& supervision) {
   return std::ranges::none_of(supervision.nodes, [](const auto& entry) {
     const SupervisedNode& node = entry.second;
-    return node.unready_since || node.restarts_at || node.is_shutting_down;
+    return !node.has_failed && (node.unready_since || node.restarts_at || node.is_shutting_down);
   });
 }
 
 }  // namespace
 
 TestRunner::TestRunner(sim::World& world, DeploymentState& state, PropertyRecorder& properties)
-    : world_(world), state_(state), plan_(*state.deployment().tests), properties_(properties) {
+    : world_(world),
+      state_(state),
+      plan_(*state.deployment().tests),
+      properties_(properties),
+      contacts_(world, state.deployment()) {
+  world.watch<ServerFailed>([this](const ServerFailed&, sim::Node& node) {
+    outage_ends_[node.id()] =
+        state_.supervision.nodes.at(node.id()).has_failed ? sim::kEndOfTime : world_.now();
+  });
+  world.watch<ServerEvent>([this](const ServerEvent& event, sim::Node& node) {
+    if (event.kind == ServerEvent::Kind::ready && outage_ends_.contains(node.id()))
+      outage_ends_[node.id()] = std::min(outage_ends_[node.id()], world_.now());
+  });
   add(listed_commands(plan_, world.find(kTestRunner)));
   world.watch_lifecycle([this](sim::NodeId node) { on_lifecycle(node); });
 }
@@ -52,7 +54,7 @@ void TestRunner::add(std::vector<TestCommand> commands) {
         same != tests_.end() ? same->property
                              : properties_.declare(command.name, protocols::PropertyKind::always,
                                                    protocols::RequiredIn::some_run);
-    tests_.push_back({std::move(command), property});
+    tests_.push_back({std::move(command), property, tests_.size()});
   }
 }
 
@@ -68,9 +70,15 @@ bool TestRunner::is_running(const std::function<bool(const Test&)>& selects) con
   return std::ranges::any_of(running_, [&](const auto& each) { return selects(*each->test); });
 }
 
-bool TestRunner::has_failed() const {
-  const auto is_failed = [](const auto& entry) { return entry.second.has_failed; };
-  return !failure_.empty() || std::ranges::any_of(state_.supervision.nodes, is_failed);
+// Returns true if the set-up has failed, or a server that the tests use has failed and is still
+// down.
+bool TestRunner::is_blocked() const {
+  if (phase_ <= Phase::first) return has_failed_ || state_.supervision.has_any_failed();
+  return std::ranges::any_of(state_.supervision.nodes, [this](const auto& entry) {
+    return entry.second.has_failed && std::ranges::any_of(tests_, [&](const Test& test) {
+             return contacts_.depends_on(test.node->id(), entry.first, *state_.tests_began_at);
+           });
+  });
 }
 
 bool TestRunner::has_faults_begun() const {
@@ -81,7 +89,7 @@ bool TestRunner::has_faults_begun() const {
 // Phases
 
 SetupState TestRunner::advance_setup() {
-  if (has_failed()) return SetupState::failed;
+  if (is_blocked()) return SetupState::failed;
   if (phase_ == Phase::starting) {
     sim::Time progress{};
     for (const auto& [id, node] : state_.supervision.nodes)
@@ -140,7 +148,7 @@ void TestRunner::before_healing() {
 }
 
 sim::Duration TestRunner::extend_run() {
-  if (has_failed()) return {};
+  if (is_blocked()) return {};
   if (!running_.empty() || !queue_.empty()) return kTestPollInterval;
   if (phase_ == Phase::last) return {};
   if (!idle_since_) idle_since_ = world_.now();
@@ -166,7 +174,7 @@ void TestRunner::begin_last_commands() {
 // Makes the run inconclusive unless every final command has passed, and any command has passed
 // since the set-up. The property of a command does not show that, because it covers all phases.
 void TestRunner::finish() {
-  if (has_failed()) return;
+  if (has_failed_ || has_lost_result_ || is_blocked()) return;
   const auto miss = [this](const std::string& name) {
     properties_.declare(name, protocols::PropertyKind::always, protocols::RequiredIn::every_run);
   };
@@ -184,6 +192,11 @@ void TestRunner::finish() {
     miss("a test after the set-up");
   } else if (!needs_none && !has_clients && has_faults_begun() && !has_passed_since_fault_) {
     miss("a test during or after a fault");
+  } else if (!needs_none && !has_clients && has_faults_begun() && !has_reached_fault()) {
+    miss("a test that reaches a faulted service");
+    caveats_.insert(
+        "no test exchanged anything with a service after a fault had affected it, not even through "
+        "another service; check the tests' addresses, and whether they were skipped");
   }
   const auto runs_under_faults = [](const Test& test) {
     return test.kind != Kind::first && test.kind < Kind::eventually;
@@ -204,7 +217,7 @@ void TestRunner::step_at(sim::Time time) {
 
 // Starts the commands that are due. A `once` command whose node was down starts after the healing.
 void TestRunner::step() {
-  if (has_failed()) return;
+  if (is_blocked()) return;
   if (!queue_.empty() && running_.empty() && world_.is_up(queue_.front()->node->id())) {
     start(*queue_.front());
     queue_.pop_front();
@@ -255,20 +268,27 @@ void TestRunner::execute(Execution& execution) {
   sim::Node& node = *execution.test->node;
   sim::process::Command command = state_.command(node, execution.test->arguments);
   command.on_output = [&execution, log = command.on_output](int stream, std::string_view bytes) {
-    if (execution.output.size() > kOutputBytesMax) execution.output.erase(0, kOutputBytesMax / 2);
+    if (execution.output.size() > kOutputBytesMax) {
+      execution.output.erase(0, kOutputBytesMax / 2);
+      execution.is_truncated = true;
+    }
     execution.output += bytes;
     log(stream, bytes);
   };
+  command.on_file_created = [&execution](const std::string& path) {
+    if (is_report_name(path)) execution.reports.insert(path);
+  };
+  request_test_report(command, execution.test->number);
   sim::Future<sim::process::ExitStatus> ended(node);
   command.on_main_exit = [&ended](sim::process::ExitStatus status) { ended.set(status); };
   command.is_pausable = true;
   command.is_starting = phase_ == Phase::first;
-  state_.log(node, "[sim] starting the test " + execution.test->name);
+  state_.announce(node, "starting the test " + execution.test->name);
   execution.job = state_.start(node, std::move(command));
   const sim::process::ExitStatus* status = ended.get(plan_.timeout);
   if (execution.is_over) return;
   state_.log_unfinished_lines(node);
-  if (status == nullptr && failure_.empty()) state_.explain_start(node, 0);
+  if (status == nullptr) execution.diagnosis = state_.explain_start({node.id()}, world_);
   state_.host(node).kill(execution.job);
   evaluate(execution, status != nullptr ? std::optional(*status) : std::nullopt);
   end(execution);
@@ -291,59 +311,6 @@ void TestRunner::on_lifecycle(sim::NodeId node) {
     has_killed_command_ = true;
     end(*execution);
   }
-}
-
-// Results
-
-void TestRunner::evaluate(const Execution& execution,
-                          std::optional<sim::process::ExitStatus> status) {
-  Test& test = *execution.test;
-  const TestOutput output = read_test_output(execution.output);
-  const bool is_under_faults = test.kind < Kind::eventually && has_faults_begun();
-  const bool has_passed = status && status->is_success();
-  const std::string outcome =
-      has_passed ? "it passed"
-      : status   ? failure_text(output, *status)
-               : "it did not end within " + sim::duration_text(plan_.timeout) + " (tests.timeout)";
-  state_.log(*test.node, "[sim] " + test.name + ": " + outcome);
-  if (has_passed && output.has_run_nothing) {
-    if (is_under_faults) return void(caveats_.insert(test.name + " ran no test after a fault"));
-    world_.kernel().fail(
-        sim::FailureKind::program,
-        node_error_text(NodeError::no_tests, test.name + " ran no test", output.excerpt, {}));
-  } else if (has_passed && !output.failed.empty()) {
-    caveats_.insert(test.name + " succeeded, but reports that " + output.failed[0] +
-                    " failed; it must exit with the test runner's status");
-    if (!is_under_faults || !plan_.may_fail) masking_commands_.insert(test.name);
-  } else if (has_passed) {
-    test.has_passed = true;
-    has_passed_since_fault_ |= has_faults_begun();
-    properties_.held(test.property);
-  } else if (is_under_faults && plan_.may_fail) {
-    caveats_.insert(test.name + " failed under faults, which tests.may_fail allows");
-  } else {
-    const char* phase = test.kind == Kind::first        ? ", in the set-up"
-                        : test.kind >= Kind::eventually ? ", in the final phase"
-                                                        : "";
-    properties_.violated(test.property, outcome + phase, world_.now(), world_.trace().count());
-    if (!failure_.empty()) return;
-    failure_.push_back(
-        {kOutputTitlePrefix + test.name + ", which began at " + instant_text(execution.began),
-         output.excerpt.empty() ? Arguments{"(none)"} : output.excerpt});
-    if (!status) {
-      failure_.push_back({"If its tests have ended",
-                          {"It may be watching files or holding connections. Try --watchAll=false "
-                           "and --forceExit for Jest, --run for Vitest, or --exit for Mocha."}});
-    }
-    if (!is_under_faults) return;
-    failure_.push_back({"If this test is not written to survive an outage",
-                        {"Let it retry, or set tests.may_fail to true and check the outcome under "
-                         "tests.finally."}});
-  }
-}
-
-void TestRunner::add_diagnostics(std::vector<protocols::Diagnostic>& diagnostics) const {
-  diagnostics.insert(diagnostics.begin(), failure_.begin(), failure_.end());
 }
 
 void TestRunner::add_warnings(std::vector<protocols::Warning>& warnings) const {

@@ -6,6 +6,8 @@
 // 2. Faults: the other commands start, until `time.run` has passed.
 // 3. The faults are healed, and the commands that are still running get the time that they need.
 // 4. Once all servers are ready again, the final commands run one after the other.
+//
+// Only a failure in the set-up ends the tests, so that one bug does not hide another.
 
 #include <deque>
 #include <memory>
@@ -15,8 +17,10 @@
 #include <vector>
 
 #include "sim/faults/plan.hpp"
+#include "tools/backends/servers/contact_graph.hpp"
 #include "tools/backends/servers/property_recorder.hpp"
 #include "tools/backends/servers/test_commands.hpp"
+#include "tools/backends/servers/test_output.hpp"
 
 namespace ordeal::tools {
 
@@ -33,7 +37,6 @@ class TestRunner {
   void before_healing();
   sim::Duration extend_run();
   void finish();
-  void add_diagnostics(std::vector<protocols::Diagnostic>& diagnostics) const;
   void add_warnings(std::vector<protocols::Warning>& warnings) const;
 
  private:
@@ -42,6 +45,7 @@ class TestRunner {
 
   struct Test : TestCommand {
     std::size_t property = 0;
+    std::size_t number = 0;
     sim::Time next_start = {};
     bool has_started = false;
     bool has_passed = false;
@@ -52,12 +56,17 @@ class TestRunner {
     sim::process::JobId job = 0;
     std::string output = {};
     bool is_over = false;
+    bool is_truncated = false;  // The beginning of `output` has been dropped.
+    std::set<std::string> reports = {};
+    std::vector<protocols::Diagnostic> diagnosis = {};  // Of a timeout.
   };
 
   sim::Node& runner() const { return *world_.find(kTestRunner); }
   std::vector<Test*> tests_of(Kind kind);
   bool is_running(const std::function<bool(const Test&)>& selects) const;
-  bool has_failed() const;
+  bool is_blocked() const;
+  bool follows_server_failure(const Execution& execution) const;
+  bool has_reached_fault() const;
   bool has_faults_begun() const;
   void add(std::vector<TestCommand> commands);
   void begin_first_commands();
@@ -69,12 +78,19 @@ class TestRunner {
   void execute(Execution& execution);
   void end(Execution& execution);
   void evaluate(const Execution& execution, std::optional<sim::process::ExitStatus> status);
+  bool report_failures(const Execution& execution, const TestOutput& output,
+                       std::optional<sim::process::ExitStatus> status);
+  std::string failure_text(const TestCase* test,
+                           std::optional<sim::process::ExitStatus> status) const;
   void on_lifecycle(sim::NodeId node);
 
   sim::World& world_;
   DeploymentState& state_;
   const TestPlan& plan_;
   PropertyRecorder& properties_;
+  ContactGraph contacts_;
+  // When each server that has failed was ready again, or kEndOfTime.
+  std::map<sim::NodeId, sim::Time> outage_ends_;
   const sim::FaultDriver* faults_ = nullptr;
   Phase phase_ = Phase::starting;
   std::deque<Test> tests_;
@@ -86,8 +102,9 @@ class TestRunner {
   bool has_killed_command_ = false;
   bool has_overlapped_fault_ = false;
   bool has_passed_since_fault_ = false;
-  std::set<std::string> masking_commands_;      // They have succeeded although a test failed.
-  std::vector<protocols::Diagnostic> failure_;  // The output and the advice for the first one.
+  std::set<std::string> masking_commands_;  // They have succeeded although a test failed.
+  bool has_failed_ = false;                 // A test has failed, and that is not a known failure.
+  bool has_lost_result_ = false;            // See follows_server_failure().
   std::set<std::string> caveats_;
 };
 

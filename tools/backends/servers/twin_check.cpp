@@ -123,8 +123,28 @@ std::string TwinCheck::masked_response(const protocols::Outcome& outcome) const 
   return "ok " + text;
 }
 
+// The workload varies only the numbers of a command. The key cannot use the workload's pattern,
+// because a shrunk run has none.
+void TwinCheck::report_difference(const std::string& original, const std::string& twin) {
+  static const LogPattern number("[0-9]+");
+  const std::string shape = number.replace_all(pending_->command, "N");
+  const protocols::ViolationKey key{shape, "", ""};
+  const auto at =
+      static_cast<std::size_t>(std::ranges::mismatch(original, twin).in1 - original.begin());
+  std::vector<std::string> lines = preceding_lines();
+  lines.insert(lines.end(), {timed_line(pending_->time, excerpt_around(pending_->command)),
+                             "  original:  " + excerpt_around(original, at),
+                             "  twin:      " + excerpt_around(twin, at)});
+  properties_.report(
+      property_, key,
+      "the twin and the original responded differently to `" + excerpt_around(shape) + '`',
+      {{"The first difference, after the commands and faults that led to it", lines,
+        SectionKind::commands}});
+  has_unknown_difference_ |= !state_.is_known(kTwinsAgree, key);
+}
+
 void TwinCheck::complete(const OutcomePair& outcomes) {
-  constexpr std::size_t kAgreedMax = 10'000;
+  constexpr std::size_t kExchangesMax = 10'000;
   for (std::size_t side = 0; side < outcomes.size(); ++side) {
     if (outcomes[side].type != OutcomeType::info) continue;
     abandon(std::string("has an unknown outcome on ") + kSystemNames[side] + " (" +
@@ -135,16 +155,7 @@ void TwinCheck::complete(const OutcomePair& outcomes) {
   const bool have_failed =
       outcomes[0].type == OutcomeType::fail && outcomes[1].type == OutcomeType::fail;
   if (!have_failed && original != twin) {
-    const auto at =
-        static_cast<std::size_t>(std::ranges::mismatch(original, twin).in1 - original.begin());
-    std::vector<std::string> lines = preceding_lines();
-    lines.insert(lines.end(), {timed_line(pending_->time, excerpt_around(pending_->command)),
-                               "  original:  " + excerpt_around(original, at),
-                               "  twin:      " + excerpt_around(twin, at)});
-    difference_ = {kTwinDifferenceTitle, lines};
-    // The shrinker keeps the words of this text, so it must not quote the command or a response.
-    properties_.violated(property_, "the twin and the original responded differently to a command",
-                         world_.now(), world_.trace().count());
+    report_difference(original, twin);
   } else if (!have_failed) {
     have_responses_varied_ |= successes_++ > 0 && original != last_success_.response;
     last_success_ = {pending_->time, "", original};
@@ -152,21 +163,21 @@ void TwinCheck::complete(const OutcomePair& outcomes) {
         std::max(skipped_faults_, fault_count() - std::exchange(faults_at_success_, fault_count()));
   }
   pending_->response = excerpt_around(original);
-  agreed_.push_back(*std::exchange(pending_, std::nullopt));
-  if (agreed_.size() > kAgreedMax) agreed_.pop_front();
+  exchanges_.push_back(*std::exchange(pending_, std::nullopt));
+  if (exchanges_.size() > kExchangesMax) exchanges_.pop_front();
 }
 
 // Lists the last commands, earlier ones with the same key as the pending one, and the last faults.
 std::vector<std::string> TwinCheck::preceding_lines() const {
   constexpr std::size_t kLatest = 3, kCommandsMax = 12, kFaultsMax = 4;
   std::vector<std::pair<sim::Time, std::string>> entries;
-  for (auto each = agreed_.rbegin(); each != agreed_.rend() && entries.size() < kCommandsMax;
+  for (auto each = exchanges_.rbegin(); each != exchanges_.rend() && entries.size() < kCommandsMax;
        ++each) {
-    if (entries.size() < kLatest || agreed_.size() <= kCommandsMax ||
+    if (entries.size() < kLatest || exchanges_.size() <= kCommandsMax ||
         mentions_key_of(each->command, pending_->command))
       entries.emplace_back(each->time, excerpt_around(each->command) + "  ->  " + each->response);
   }
-  const std::size_t omitted = agreed_.size() - entries.size();
+  const std::size_t omitted = exchanges_.size() - entries.size();
   for (std::size_t i = fault_count() - std::min(fault_count(), kFaultsMax); i < fault_count();
        ++i) {
     const sim::FaultRecord& fault = faults_->records()[i];
@@ -220,14 +231,10 @@ void TwinCheck::finish() {
   if (is_comparing() && !is_command_overdue() && !missing_evidence()) properties_.held(property_);
 }
 
-void TwinCheck::add_diagnostics(std::vector<protocols::Diagnostic>& diagnostics) const {
-  if (difference_) diagnostics.insert(diagnostics.begin(), *difference_);
-}
-
 void TwinCheck::add_warnings(std::vector<protocols::Warning>& warnings) const {
   constexpr std::size_t kUniformMin = 10;
   constexpr std::size_t kSkippedFaultsMin = 8;
-  if (difference_ || !state_.has_started()) return;
+  if (has_unknown_difference_ || !state_.has_started()) return;
   const auto warn = [&](const std::string& text) {
     warnings.push_back({kWeakComparisonCode, text});
   };

@@ -4,7 +4,8 @@
 // restarted, or is another version or backend. twin_client.hpp sends the commands.
 //
 // The comparison is valid only while both systems have executed the same commands. It therefore
-// ends for good at the first command whose outcome is unknown on either side.
+// ends for good at the first command whose outcome is unknown on either side. It continues after a
+// difference, so that one bug does not hide another.
 
 #include <array>
 #include <deque>
@@ -17,8 +18,8 @@
 #include "protocols/api/operation.hpp"
 #include "sim/faults/plan.hpp"
 #include "tools/backends/servers/deployment_state.hpp"
-#include "tools/backends/servers/log_pattern.hpp"
 #include "tools/backends/servers/property_recorder.hpp"
+#include "tools/backends/supervisor/log_pattern.hpp"
 
 namespace ordeal::tools {
 
@@ -45,8 +46,8 @@ class TwinCheck {
   /// Returns the time at which a server last became ready.
   sim::Time last_start() const;
 
-  /// Returns false after a difference or an unknown outcome.
-  bool is_comparing() const { return !end_reason_ && !difference_; }
+  /// Returns false after an unknown outcome.
+  bool is_comparing() const { return !end_reason_; }
   /// Records that `command` is being sent to both systems.
   void begin(const std::string& command);
   /// Compares the outcomes of that command. Two failures are equal, even with different reasons.
@@ -56,7 +57,6 @@ class TwinCheck {
 
   /// Records that the property held, unless the comparison has ended early or compared too little.
   void finish();
-  void add_diagnostics(std::vector<protocols::Diagnostic>& diagnostics) const;
   void add_warnings(std::vector<protocols::Warning>& warnings) const;
 
  private:
@@ -72,6 +72,7 @@ class TwinCheck {
 
   bool is_ready(sim::NodeId server) const;
   std::string masked_response(const protocols::Outcome& outcome) const;
+  void report_difference(const std::string& original, const std::string& twin);
   std::vector<std::string> preceding_lines() const;
   std::optional<sim::Time> first_fault() const;
   std::optional<std::string> missing_evidence() const;
@@ -87,14 +88,14 @@ class TwinCheck {
   sim::Duration faults_origin_{};
   std::map<sim::NodeId, sim::Time> down_at_;  // When each node last went down.
   std::optional<Exchange> pending_;
-  std::deque<Exchange> agreed_;  // The latest commands with equal outcomes.
-  std::size_t successes_ = 0;    // The number of commands that succeeded on both systems.
+  std::deque<Exchange> exchanges_;  // The latest commands.
+  std::size_t successes_ = 0;       // The number of commands that succeeded on both systems.
   Exchange last_success_{};
   std::size_t faults_at_success_ = 0;  // fault_count() at that time.
   std::size_t skipped_faults_ = 0;     // The most faults between two successes.
   bool have_responses_varied_ = false;
   std::optional<std::string> end_reason_;
-  std::optional<protocols::Diagnostic> difference_;
+  bool has_unknown_difference_ = false;
 };
 
 }  // namespace ordeal::tools

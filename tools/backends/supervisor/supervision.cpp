@@ -32,9 +32,8 @@ void SupervisionCheck::on_lifecycle(sim::NodeId id) {
                                      instant_text(world_.now())});
 }
 
-bool SupervisionCheck::has_any_failed() const {
-  return std::ranges::any_of(supervision_.nodes,
-                             [](const auto& entry) { return entry.second.has_failed; });
+bool Supervision::has_any_failed() const {
+  return std::ranges::any_of(nodes, [](const auto& entry) { return entry.second.has_failed; });
 }
 
 // Returns true if the program has become ready during the extension of the run.
@@ -78,7 +77,13 @@ sim::Duration SupervisionCheck::extend_run() {
   if (!waiting_since_) waiting_since_ = world_.now();
   const bool waits = std::ranges::any_of(
       supervision_.nodes, [this](const auto& entry) { return is_awaited(entry.first); });
-  return waits && !has_any_failed() ? std::chrono::milliseconds(100) : sim::Duration::zero();
+  return waits && !supervision_.has_any_failed() ? std::chrono::milliseconds(100)
+                                                 : sim::Duration::zero();
+}
+
+bool SupervisionCheck::keeps_failing(const SupervisedNode& node) const {
+  return is_in_crash_loop(node) &&
+         (node.last_ready > node.failed_exits.front() || !node.unready_since);
 }
 
 std::string SupervisionCheck::describe(sim::NodeId id) const {
@@ -86,9 +91,7 @@ std::string SupervisionCheck::describe(sim::NodeId id) const {
   const std::string& name = world_.node(id).name();
   if (node.unready_since && node.is_rechecked)
     return name + " is no longer ready: " + unmet_condition_(id);
-  const bool was_ready_lately =
-      !node.failed_exits.empty() && node.last_ready > node.failed_exits.front();
-  if (is_in_crash_loop(node) && (was_ready_lately || !node.unready_since)) {
+  if (keeps_failing(node)) {
     return name + " keeps failing: it has ended " + counted(node.failed_exits.size(), "time") +
            " in a row, last with " + node.last_failure;
   }
@@ -101,7 +104,7 @@ std::string SupervisionCheck::describe(sim::NodeId id) const {
 }
 
 std::optional<std::vector<UnreadyNode>> SupervisionCheck::unready_nodes() const {
-  if (has_any_failed()) return std::nullopt;
+  if (supervision_.has_any_failed()) return std::nullopt;
   std::vector<UnreadyNode> unready;
   for (const auto& [id, node] : supervision_.nodes) {
     const bool is_stopped = node.is_shutting_down || (node.restarts_at && !node.unready_since);
@@ -110,8 +113,11 @@ std::optional<std::vector<UnreadyNode>> SupervisionCheck::unready_nodes() const 
     const sim::Duration usual = 2 * node.first_startup + std::chrono::seconds(1);
     const bool is_late = !waiting_since_ && node.unready_since && !world_.is_paused(id) &&
                          world_.now() - *node.unready_since > usual;
+    const char* cause = node.unready_since && node.is_rechecked ? "no longer ready"
+                        : keeps_failing(node)                   ? "crash loop"
+                                                                : "never ready";
     unready.push_back(
-        {id, describe(id), is_overdue(id), is_late, is_stopped && !has_recovered(node)});
+        {id, describe(id), is_overdue(id), is_late, is_stopped && !has_recovered(node), cause});
   }
   return unready;
 }

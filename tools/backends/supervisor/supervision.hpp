@@ -28,6 +28,8 @@ struct SupervisedNode {
   bool is_shutting_down = false;         ///< This incarnation has been asked to stop.
   bool has_failed = false;               ///< It has ended without an excuse, and not started again.
   bool is_rechecked = false;  ///< `unready_since` is the time of a second check, not of a start.
+  /// Describes the end of the child process that served, while no other has taken its place.
+  std::optional<std::string> lost_child;
   /// The times of the latest exits that `restart` has excused, if they were failures and came in
   /// quick succession.
   std::vector<sim::Time> failed_exits;
@@ -42,6 +44,7 @@ struct Supervision {
   std::vector<std::string> excused_exits;  ///< One line for each, with the time and the excuse.
   std::size_t disk_error_exits = 0;        ///< How many of them followed a disk error.
 
+  bool has_any_failed() const;
   bool has_been_ready(sim::NodeId node) const {
     return nodes.contains(node) && nodes.at(node).last_ready;
   }
@@ -57,6 +60,7 @@ struct UnreadyNode {
   bool is_late = false;
   /// It is shutting down or waiting for its restart, and has yet to show that it starts again.
   bool is_start_pending = false;
+  std::string cause = {};  ///< See protocols::ViolationKey.
 };
 
 /// The part of a protocol's Properties that concerns supervised programs.
@@ -89,11 +93,11 @@ class SupervisionCheck {
 
  private:
   void on_lifecycle(sim::NodeId id);
-  bool has_any_failed() const;
   bool is_awaited(sim::NodeId id) const;
   bool is_overdue(sim::NodeId id) const;
   bool is_in_crash_loop(const SupervisedNode& node) const;
   bool has_recovered(const SupervisedNode& node) const;
+  bool keeps_failing(const SupervisedNode& node) const;
   std::string describe(sim::NodeId id) const;
 
   sim::World& world_;

@@ -15,7 +15,9 @@ using sim::process::ExitStatus;
 // The 5 s are counted in steps, so that a pause of the node, however long, uses up only one.
 constexpr sim::Duration kExcuseStep = std::chrono::milliseconds(100);
 constexpr int kExcuseSteps = 50;
-constexpr sim::Duration kRestartAfterDiskError = std::chrono::seconds(1);
+constexpr sim::Duration kDefaultRestartDelay = std::chrono::seconds(1);
+constexpr sim::Duration kTracebackAgeMax = std::chrono::seconds(1);
+constexpr int kKnownFailuresMax = 3;
 constexpr sim::Duration kStopTimeout = std::chrono::seconds(30);
 
 constexpr std::array kDaemonAdvice = {
@@ -43,7 +45,18 @@ Supervisor::~Supervisor() {
 
 sim::process::JobId Supervisor::launch(sim::process::Host& host, sim::process::Command command) {
   command.on_main_exit = [this](ExitStatus status) { on_main_exit(status); };
-  command.on_child_crash = [this](ExitStatus status) { on_child_crash(status); };
+  command.on_child_exit = [this, next = command.on_child_exit](const auto& child) {
+    if (next) next(child);
+    if (child.status.is_crash()) on_child_crash(child.status);
+  };
+  // A program that reads requests writes its responses to standard output.
+  command.on_output = [this, next = command.on_output, responds = command.has_input](
+                          int stream, std::string_view bytes) {
+    if (stream != 1 || !responds) keep_output(bytes);
+    next(stream, bytes);
+  };
+  command.keeps_last_stack = true;
+  last_output_.clear();
   command.on_disk_error = [this] { on_disk_error(); };
   host_ = &host;
   host.take_crash();  // An earlier crash must not explain this program's failure.
@@ -51,6 +64,7 @@ sim::process::JobId Supervisor::launch(sim::process::Host& host, sim::process::C
   has_had_disk_error_ = false;
   if (!state_.unready_since) state_.unready_since = launched_at_;
   state_.restarts_at.reset();
+  state_.lost_child.reset();
   const bool follows_fault =
       !state_.is_launched && node_.kernel().machine(node_.id()).incarnation > 1;
   const bool is_watched = options_.restart && (follows_fault || !state_.failed_exits.empty());
@@ -62,6 +76,7 @@ sim::process::JobId Supervisor::launch(sim::process::Host& host, sim::process::C
 
 bool Supervisor::set_ready() {
   if (!std::exchange(state_.unready_since, std::nullopt)) return false;
+  known_failures_ = 0;
   if (!state_.last_ready) state_.first_startup = node_.kernel().now() - launched_at_;
   state_.last_ready = node_.kernel().now();
   if (!state_.first_ready) state_.first_ready = state_.last_ready;
@@ -107,18 +122,21 @@ void Supervisor::on_main_exit(ExitStatus status) {
     state_.has_failed = true;
     ProcessFailure failure{event, {}, status};
     if (may_be_daemon) failure.advice.assign(kDaemonAdvice.begin(), kDaemonAdvice.end());
-    fail(std::move(failure));
+    if (fail(std::move(failure), status)) {
+      restarts = ++known_failures_ < kKnownFailuresMax;
+      state_.has_failed = !restarts;
+    }
   }
   if (state_.is_shutting_down) return finish_shutdown();
   if (!restarts) return;
-  const sim::Duration delay = options_.restart.value_or(kRestartAfterDiskError);
+  const sim::Duration delay = options_.restart.value_or(kDefaultRestartDelay);
   state_.restarts_at = node_.kernel().now() + delay;
   node_.after(delay, [this] { options_.start(); });
 }
 
 void Supervisor::on_child_crash(ExitStatus status) {
   const std::string event = "has a child process that died of " + status.text();
-  if (!is_excused_by_disk(status, true)) return fail({event});
+  if (!is_excused_by_disk(status, true)) return void(fail({event}, status));
   ++supervision_.disk_error_exits;
   excuse(event + " after a disk error");
 }
@@ -143,9 +161,23 @@ void Supervisor::excuse(const std::string& event) {
   options_.log(event);
 }
 
-void Supervisor::fail(ProcessFailure failure) {
+void Supervisor::keep_output(std::string_view bytes) {
+  constexpr std::size_t kBytesMax = 128 << 10;  // The older half is then dropped.
+  const sim::Time now = node_.kernel().now();
+  if (now - std::exchange(last_output_at_, now) > kTracebackAgeMax) last_output_.clear();
+  if (last_output_.size() > kBytesMax) last_output_.erase(0, last_output_.size() - kBytesMax / 2);
+  last_output_ += bytes;
+}
+
+// Returns true if the failure is known.
+bool Supervisor::fail(ProcessFailure failure, ExitStatus status) {
   if (has_had_disk_error_) failure.advice.emplace_back(kDiskAdvice);
+  const auto thread = host_->take_crash().value_or(sim::process::CrashedThread());
+  keep_output("");
+  failure.cause = exit_cause(status, last_output_, thread.stack);
+  if (status.is_crash() && !thread.stack.empty()) failure.crash = thread;
   options_.on_failure(failure);
+  return options_.is_known && options_.is_known(failure.cause);
 }
 
 void Supervisor::shut_down(sim::process::Host& host, int signal) {

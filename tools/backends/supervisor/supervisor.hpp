@@ -11,6 +11,7 @@
 //   | a disk error within 5 s  | yes       | no           | if it is expected | no          |
 //
 //   An abort is expected of a child, because that is how PostgreSQL's give up, and with `restart`.
+// - After a known failure, the program starts again, unless it has kept failing during its start.
 
 #include <functional>
 #include <optional>
@@ -18,6 +19,7 @@
 #include <vector>
 
 #include "sim/process/host.hpp"
+#include "tools/backends/supervisor/exit_cause.hpp"
 #include "tools/backends/supervisor/supervision.hpp"
 
 namespace ordeal::tools {
@@ -27,6 +29,8 @@ struct ProcessFailure {
   std::string description;  ///< Follows the program's name, e.g. "ended with exit code 1".
   std::vector<std::string> advice = {};  ///< Sentences about the likely cause, if one is known.
   std::optional<sim::process::ExitStatus> main_status = {};  ///< Unset if only a child has died.
+  ExitCause cause = {};
+  std::optional<sim::process::CrashedThread> crash = {};
 };
 
 class Supervisor {
@@ -43,6 +47,8 @@ class Supervisor {
     bool restarts_after_success = true;  ///< If false, `restart` does not excuse the exit code 0.
     /// If set and true, an exit is treated as with `restart`: the node is being replaced.
     std::function<bool()> is_being_replaced = {};
+    /// If set, returns true for a failure that must not end the run.
+    std::function<bool(const ExitCause&)> is_known = {};
   };
 
   /// REQUIRES: `supervision` outlives this object, which ends with the node's incarnation.
@@ -72,7 +78,8 @@ class Supervisor {
   void on_disk_error();
   bool is_excused_by_disk(sim::process::ExitStatus status, bool may_abort) const;
   void excuse(const std::string& event);
-  void fail(ProcessFailure failure);
+  void keep_output(std::string_view bytes);
+  bool fail(ProcessFailure failure, sim::process::ExitStatus status);
   void finish_shutdown();
 
   sim::Node& node_;
@@ -82,6 +89,9 @@ class Supervisor {
   sim::process::Host* host_ = nullptr;
   sim::process::JobId job_ = 0;
   sim::Time launched_at_{};
+  std::string last_output_;  // Since the program was last silent for a second.
+  sim::Time last_output_at_{};
+  int known_failures_ = 0;           // Since the program was last ready.
   bool has_had_disk_error_ = false;  // Since the last launch.
   int excuse_steps_left_ = 0;        // Until the last disk error is no excuse any more.
 };

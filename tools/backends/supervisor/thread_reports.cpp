@@ -29,14 +29,14 @@ void add_pause_lines(const sim::process::ThreadPause& pause,
 
 }  // namespace
 
-std::optional<protocols::Diagnostic> take_crash_stack(sim::Node& node) {
-  const std::optional<sim::process::CrashedThread> crash = Host::of(node)->take_crash();
-  if (!crash || crash->stack.empty()) return std::nullopt;
+protocols::Diagnostic crash_stack(const sim::Node& node, const sim::process::CrashedThread& crash) {
   protocols::Diagnostic stack{
-      kStackTitlePrefix + ("thread " + crash->thread) + " of " + node.name() + " at its crash", {}};
-  add_frames(crash->stack, stack.lines);
+      "The stack of thread " + crash.thread + " of " + node.name() + " at its crash",
+      {},
+      SectionKind::stack};
+  add_frames(crash.stack, stack.lines);
   for (std::string& line : stack.lines) line.erase(0, 2);
-  if (crash->stack.back().has_omitted_callers)
+  if (crash.stack.back().has_omitted_callers)
     stack.lines.emplace_back("(more frames are not shown; see `sim replay --gdb`)");
   return stack;
 }
@@ -53,7 +53,7 @@ void add_thread_pauses(sim::World& world, std::vector<protocols::Diagnostic>& di
         sim::duration_text(std::chrono::ceil<std::chrono::milliseconds>(summary.total)) +
         " in all");
   }
-  if (!lines.empty()) diagnostics.push_back({sim::process::kThreadPausesTitle, lines});
+  if (!lines.empty()) diagnostics.push_back({"Thread pauses", lines, SectionKind::threads});
 }
 
 void add_thread_warnings(sim::World& world, std::vector<protocols::Warning>& warnings) {

@@ -1,10 +1,10 @@
 #pragma once
 // Reports the threads of traced programs that were paused, or that wait in busy loops.
 
-#include <optional>
 #include <vector>
 
 #include "protocols/api/property.hpp"
+#include "sim/process/host.hpp"
 #include "sim/world.hpp"
 
 namespace ordeal::tools {
@@ -15,7 +15,7 @@ void add_thread_pauses(sim::World& world, std::vector<protocols::Diagnostic>& di
 /// Appends warnings about busy loops, and about pauses that could not occur.
 void add_thread_warnings(sim::World& world, std::vector<protocols::Warning>& warnings);
 
-/// Returns the stack of Host::take_crash(), if there is one. REQUIRES: the node has a host.
-std::optional<protocols::Diagnostic> take_crash_stack(sim::Node& node);
+/// Returns the section for a crash on `node`. REQUIRES: the stack is not empty.
+protocols::Diagnostic crash_stack(const sim::Node& node, const sim::process::CrashedThread& crash);
 
 }  // namespace ordeal::tools

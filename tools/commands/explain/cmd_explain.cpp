@@ -98,7 +98,7 @@ class Explainer {
     add_attributions(needed, run_.record);
     reduce_reported_losses(validated_, requested_, run_, report_loss_runs(record()), losses_);
     std::erase_if(run_.result.protocol.diagnostics,
-                  [](const auto& each) { return each.title == kLogFilesTitle; });
+                  [](const auto& each) { return each.kind == SectionKind::log_files; });
     return run_report({style, scenario_, run_.result, run_.record, needed, {}, ""});
   }
 

@@ -74,7 +74,8 @@ void FrameRecorder::add(std::uint64_t index, const sim::TraceEvent& event) {
   if (event.kind == role) add_role(event);
   if (event.kind == emit && event.payload.holds<Invoked>()) return add_operation(event);
   if (event.kind == emit && event.payload.holds<Completed>()) return end_operation(event);
-  if (event.kind == emit && event.payload.holds<Log>()) return logs_[event.node].push_back(event);
+  if (event.kind == emit && (event.payload.holds<Log>() || event.payload.holds<ServerEvent>()))
+    return logs_[event.node].push_back(event);
   if (event.kind == emit && event.payload.holds<sim::process::ThreadPause>()) return;  // too many
   if (event.kind == emit && event.payload.holds<LostChange>()) return add_loss(event);
   if (event.kind == role || event.kind == emit || event.kind == fault || event.kind == failure)
@@ -275,9 +276,11 @@ Json FrameRecorder::to_json(sim::NodeNames names) const {
   Json logs = Json::array();
   for (const auto& [node, lines] : logs_) {
     for (const sim::TraceEvent& line : lines)
-      logs.push_back({{"at", frame_time(line.time)},
-                      {"node", names.of(node)},
-                      {"text", line.payload.get<Log>().line}});
+      logs.push_back(
+          {{"at", frame_time(line.time)},
+           {"node", names.of(node)},
+           {"text", line.payload.holds<Log>() ? line.payload.get<Log>().line
+                                              : line.payload.get<ServerEvent>().line()}});
   }
   return {{"changes", std::move(changes)},
           {"messages", std::move(messages)},

@@ -9,6 +9,7 @@
 #include "tools/core/report/violation_context.hpp"
 #include "tools/core/report/witness_table.hpp"
 #include "tools/core/run/crash_codes.hpp"
+#include "tools/core/run/failure_sections.hpp"
 #include "tools/core/support/comma_list.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/text.hpp"
@@ -365,7 +366,7 @@ std::string run_report(const RunReportInput& input) {
   const std::string certificates = certificates_text(input.result);
   out += input.record.verdict == RunVerdict::pass ? certificates : part(certificates);
   const std::size_t lines_max = input.scenario.traits().diagnostic_lines_max;
-  out += part(protocol_diagnostics_text(input.result.protocol.diagnostics, lines_max));
+  out += part(protocol_diagnostics_text(reported_sections(input.result), lines_max));
   const std::string warnings = warnings_text(input.style, input.record);
   const bool is_short = input.record.verdict == RunVerdict::pass;
   out += is_short ? warnings : part(warnings);

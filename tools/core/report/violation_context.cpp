@@ -260,9 +260,9 @@ std::string protocol_diagnostics_text(const std::vector<protocols::Diagnostic>& 
   for (const protocols::Diagnostic& diagnostic : diagnostics) {
     if (!out.empty()) out += '\n';
     out += hanging("  ", diagnostic.title + ':');
-    const bool is_verbatim = diagnostic.title.starts_with(kLogTitlePrefix) ||
-                             diagnostic.title == kLogFilesTitle ||
-                             diagnostic.title.starts_with(kOutputTitlePrefix);
+    const bool is_verbatim = diagnostic.kind == SectionKind::log ||
+                             diagnostic.kind == SectionKind::log_files ||
+                             diagnostic.kind == SectionKind::test_output;
     for (std::size_t i = 0; i < std::min(diagnostic.lines.size(), lines_max); ++i) {
       const std::string& line = diagnostic.lines[i];
       const std::size_t indent = std::min(line.find_first_not_of(' '), line.size());

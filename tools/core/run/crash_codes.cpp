@@ -72,6 +72,8 @@ FailureKey failure_key(const sim::Failure& failure) {
   FailureKey key{failure.code.empty() ? std::string(crash_code(failure)) : failure.code};
   if (kind == livelock || kind == event_limit || kind == stack_overflow) {
     key.cause = sim::failure_kind_text(kind);
+  } else if (kind == program && !failure.requirement.empty()) {  // An exit; see fail_at_exit().
+    return {key.code, "", failure.function, failure.requirement, failure.location};
   } else if (kind == exception || kind == program) {  // These quote the code under test.
     key.cause = without_numbers(failure.message);
   } else {

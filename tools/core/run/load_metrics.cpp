@@ -61,8 +61,9 @@ protocols::Diagnostic load_timeline(const Scenario& scenario, const LoadCheck& c
   const sim::Duration deadline = *check.deadline;
   const sim::Duration length = load_row_length(scenario.run_time);
   protocols::Diagnostic table{
-      kLoadTitlePrefix + (" (# served within " + sim::duration_text(deadline)) + ", . not)",
-      {"    from  offered/s  goodput/s   share  p99 latency"}};
+      "Requests by time of arrival (# served within " + sim::duration_text(deadline) + ", . not)",
+      {"    from  offered/s  goodput/s   share  p99 latency"},
+      protocols::Diagnostic::Kind::timeline};
   std::vector<std::pair<std::int64_t, std::int64_t>> rates;  // offered and good
   std::vector<std::string> faults;
   for (sim::Duration from{}; from < scenario.run_time; from += length) {

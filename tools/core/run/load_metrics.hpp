@@ -12,9 +12,6 @@ namespace ordeal::tools {
 /// table of offered load, goodput and faults over time to the diagnostics.
 void explain_load(const Scenario& scenario, RunResult& result);
 
-/// Begins the title of that table.
-inline constexpr const char* kLoadTitlePrefix = "Requests by time of arrival";
-
 /// Returns the requests that `check` selects, with the latency up to which they are good.
 /// REQUIRES: it is a load check.
 LoadCheck load_selection(const Scenario& scenario, const Check& check);

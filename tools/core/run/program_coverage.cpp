@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "tools/core/run/program_events.hpp"
 #include "tools/core/scenario/parsers.hpp"
 
 namespace ordeal::tools {
@@ -27,7 +28,7 @@ bool is_constant_word(std::string_view word) {
 // and generated names. The result is empty for a line of the simulator.
 std::string log_pattern_of(std::string_view line) {
   std::string pattern;
-  if (line.find("[sim] ") != std::string_view::npos) return pattern;
+  if (line.find(ServerEvent::kLogPrefix) != std::string_view::npos) return pattern;
   auto begin = line.begin();
   for (std::size_t count = 0; count < kPatternWordsMax && begin != line.end();) {
     const auto end = std::find_if_not(begin, line.end(), is_alphanumeric);

@@ -2,7 +2,10 @@
 // Declares the trace events and diagnostics of external programs that reports treat specially.
 
 #include <boost/describe.hpp>
+#include <cstdint>
 #include <string>
+
+#include "protocols/api/property.hpp"
 
 namespace ordeal::tools {
 
@@ -15,6 +18,26 @@ struct Log {
 };
 BOOST_DESCRIBE_STRUCT(Log, (), (line))
 
+/// Trace event: the simulator acted on a server, a test or a command, or observed its outcome.
+struct ServerEvent {
+  enum class Kind : std::uint8_t {
+    note,
+    started,
+    ready,
+    ended,       ///< The server or one of its processes.
+    state_read,  ///< A state command has succeeded.
+  };
+  BOOST_DESCRIBE_NESTED_ENUM(Kind, note, started, ready, ended, state_read)
+  static constexpr const char* kLogPrefix = "[sim] ";
+
+  /// Returns the line for the node's log.
+  std::string line() const { return kLogPrefix + text; }
+
+  std::string text;
+  Kind kind = Kind::note;
+};
+BOOST_DESCRIBE_STRUCT(ServerEvent, (), (text, kind))
+
 /// Trace event: a program reported its state.
 struct StateReport {
   std::string changes;  ///< E.g. "commit = 3, log[4..] = 2 2".
@@ -24,26 +47,12 @@ BOOST_DESCRIBE_STRUCT(StateReport, (), (changes))
 /// The property that no server ends unexpectedly.
 inline constexpr const char* kNoCrashProperty = "no-crash";
 
-/// The title of the diagnostic that lists the messages for which programs had no handler.
-inline constexpr const char* kUnhandledMessagesTitle = "Unhandled messages";
-/// Begins the title of a diagnostic that quotes a node's log. Its lines are wrapped only on a
-/// screen.
-inline constexpr const char* kLogTitlePrefix = "The log of ";
-/// Likewise for the output of a test.
-inline constexpr const char* kOutputTitlePrefix = "The output of ";
-/// Begin the titles of the difference between two replicas, and of the stack at a crash.
-inline constexpr const char* kStatesTitlePrefix = "The states of ";
-inline constexpr const char* kStackTitlePrefix = "The stack of ";
-/// The title of the difference between a twin and the original.
-inline constexpr const char* kTwinDifferenceTitle =
-    "The first difference, after the commands and faults that led to it";
-/// Returns true if the diagnostic with this title shows the failure itself, and so comes first.
-inline bool is_failure_title(const std::string& title) {
-  return title.starts_with(kOutputTitlePrefix) || title.starts_with(kStackTitlePrefix) ||
-         title.starts_with(kStatesTitlePrefix) || title == kTwinDifferenceTitle;
+using SectionKind = protocols::Diagnostic::Kind;
+
+/// Returns true if the diagnostic shows the failure itself, and so comes first.
+inline bool shows_failure(const protocols::Diagnostic& section) {
+  return section.kind == SectionKind::test_output || section.kind == SectionKind::stack ||
+         section.kind == SectionKind::difference || section.kind == SectionKind::commands;
 }
-/// The title of the diagnostic whose lines name log files. The report gives their paths in the
-/// run's folder, and omits the diagnostic if the run is not saved.
-inline constexpr const char* kLogFilesTitle = "Complete logs";
 
 }  // namespace ordeal::tools

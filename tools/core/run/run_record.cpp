@@ -5,6 +5,7 @@
 
 #include "sim/trace/trace.hpp"
 #include "tools/core/run/crash_codes.hpp"
+#include "tools/core/run/failure_sections.hpp"
 #include "tools/core/run/operation_cells.hpp"
 #include "tools/core/support/numbers.hpp"
 
@@ -100,7 +101,7 @@ RunRecord record_of(const Scenario& scenario, const RunResult& result) {
   record.fault_effects = result.fault_effects;
   record.failpoints.assign(result.cluster.failpoints.begin(), result.cluster.failpoints.end());
   add_assertions(result, record);
-  record.diagnostics = result.protocol.diagnostics;
+  record.diagnostics = reported_sections(result);
   record.warnings = result.warnings;
   record.unused_overrides = result.choices.unused_overrides;
   record.bad_overrides = result.choices.bad_overrides;

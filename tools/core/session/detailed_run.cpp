@@ -21,12 +21,14 @@ namespace {
 
 constexpr std::uint64_t kKeptEventsMax = 4'000'000;  // more would fill the disk
 
-// Completes the diagnostic kLogFilesTitle. `folder` is null if the run is not saved.
+// Completes the list of log files. `folder` is null if the run is not saved.
 void locate_log_files(const RunFolder* folder, std::vector<protocols::Diagnostic>& diagnostics) {
-  const auto files = std::ranges::find(diagnostics, kLogFilesTitle, &protocols::Diagnostic::title);
-  if (files == diagnostics.end()) return;
-  if (folder == nullptr) return void(diagnostics.erase(files));
-  for (std::string& name : files->lines) name = folder->path() / name;
+  const auto lists_files = [](const auto& each) { return each.kind == SectionKind::log_files; };
+  if (folder == nullptr) std::erase_if(diagnostics, lists_files);
+  for (protocols::Diagnostic& each : diagnostics) {
+    if (!lists_files(each)) continue;
+    for (std::string& name : each.lines) name = folder->path() / name;
+  }
 }
 
 // Saves the run. `report_text` is the report without its summary line.

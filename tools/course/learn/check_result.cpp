@@ -36,7 +36,7 @@ void describe_failure(const FinishedRun& run, const std::string& file, ExerciseC
     part.details = failure->details;
   }
   for (const protocols::Diagnostic& diagnostic : run.result.protocol.diagnostics) {
-    if (diagnostic.title != kUnhandledMessagesTitle) continue;
+    if (diagnostic.kind != SectionKind::unhandled_messages) continue;
     for (const std::string& line : diagnostic.lines) {
       part.details += (part.details.empty() ? "" : "\n") + line;
     }

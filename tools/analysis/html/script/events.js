@@ -95,9 +95,9 @@ for (let i = 0; i < count; ++i) {
 run.lanes.forEach((lane, i) => changeState(i, count, run.to, {}));
 
 // Per lane, the events at which an unmodified program wrote a line to its log.
-const kLogPrefix = 'Log{line: "';
-const isLog = (i) => textOf(i).startsWith(kLogPrefix);
-const logLineOf = (i) => textOf(i).slice(kLogPrefix.length, -2);
+const kLogEvent = /^(?:Log\{line|(ServerEvent)\{text): "(.*?)(?:"(?:, kind: \w+)?\})?$/s;
+const isLog = (i) => kLogEvent.test(textOf(i));
+const logLineOf = (i) => textOf(i).replace(kLogEvent, (_, own, line) => (own ? "[sim] " : "") + line);
 const logEvents = loggedEvents.map((events) => events.filter(isLog));
 
 // Per lane, state snapshots and the event from which each applies.

@@ -1,4 +1,4 @@
-#include "tools/backends/servers/log_pattern.hpp"
+#include "tools/backends/supervisor/log_pattern.hpp"
 
 #include <algorithm>
 #include <stdexcept>
@@ -18,6 +18,15 @@ std::optional<std::string> LogPattern::match(const std::string& line) const {
   if (::regexec(&compiled_, line.c_str(), 2, groups, 0) != 0) return std::nullopt;
   if (groups[1].rm_so < 0) return "";
   return std::string(line.begin() + groups[1].rm_so, line.begin() + groups[1].rm_eo);
+}
+
+std::vector<std::string> LogPattern::groups(const std::string& line) const {
+  std::vector<regmatch_t> found(compiled_.re_nsub + 1);
+  if (::regexec(&compiled_, line.c_str(), found.size(), found.data(), 0) != 0) return {};
+  std::vector<std::string> texts;
+  for (const auto& [begin, end] : found)
+    texts.push_back(begin < 0 ? "" : std::string(line.begin() + begin, line.begin() + end));
+  return texts;
 }
 
 std::string LogPattern::replace_all(const std::string& line, const std::string& replacement) const {

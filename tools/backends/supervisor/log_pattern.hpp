@@ -6,6 +6,7 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace ordeal::tools {
 
@@ -20,6 +21,8 @@ class LogPattern {
   /// Returns nothing if no part of `line` matches. Otherwise returns the text of the first
   /// parenthesized group, which is empty if there is none.
   std::optional<std::string> match(const std::string& line) const;
+  /// Returns the matching part of `line` and then the text of each group, or else nothing.
+  std::vector<std::string> groups(const std::string& line) const;
   /// Returns `line` with `replacement` in place of each match that is not empty.
   std::string replace_all(const std::string& line, const std::string& replacement) const;
 

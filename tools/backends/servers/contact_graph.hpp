@@ -1,0 +1,42 @@
+#pragma once
+// Records which nodes of a deployment communicate, to decide whether a fault or a failed server can
+// have affected a test.
+
+#include <map>
+#include <set>
+#include <utility>
+
+#include "sim/faults/plan.hpp"
+#include "sim/world.hpp"
+#include "tools/backends/servers/deployment.hpp"
+
+namespace ordeal::tools {
+
+/// Two nodes are in contact if one has accepted a connection or received a datagram from the other,
+/// or if they share a volume.
+class ContactGraph {
+ public:
+  ContactGraph(sim::World& world, const Deployment& deployment);
+  ContactGraph(const ContactGraph&) = delete;
+  ContactGraph& operator=(const ContactGraph&) = delete;
+
+  /// Returns true if a chain of contacts leads from `origin` to a node or over a link that `fault`
+  /// affected. The first contact must have been used since the fault began.
+  bool reaches(sim::NodeId origin, const sim::FaultRecord& fault) const;
+  /// Returns true if a chain of contacts, or of attempts at one, leads from `origin` to `server`.
+  /// The first must have been used since `since`.
+  bool depends_on(sim::NodeId origin, sim::NodeId server, sim::Time since) const;
+
+ private:
+  using Link = std::pair<sim::NodeId, sim::NodeId>;
+  struct Contact {
+    sim::Time last_use{};
+    bool is_established = false;
+  };
+
+  std::set<Link> links_from(sim::NodeId origin, sim::Time since, bool counts_attempts) const;
+
+  std::map<Link, Contact> contacts_;  // In both directions.
+};
+
+}  // namespace ordeal::tools

@@ -1,0 +1,142 @@
+#include "tools/backends/servers/test_reports.hpp"
+
+#include <algorithm>
+#include <boost/property_tree/xml_parser.hpp>
+#include <cstdlib>
+#include <sstream>
+
+#include "tools/backends/supervisor/log_pattern.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+using boost::property_tree::ptree;
+using CaseResult = TestCase::Result;
+
+std::string nested_name(const std::string& outer, const std::string& inner) {
+  return outer.empty() || inner.empty() ? outer + inner : outer + " > " + inner;
+}
+
+// Node.js gives every test the class "test", and marks an expected failure as skipped too.
+TestCase junit_case(const ptree& element, const std::string& suite) {
+  const std::string owner = element.get("<xmlattr>.classname", "");
+  TestCase test{element.get("<xmlattr>.name", ""), owner.empty() || owner == "test" ? suite : owner,
+                CaseResult::passed};
+  for (const auto& [tag, child] : element) {
+    if (tag != "failure" && tag != "error") continue;
+    test.result = CaseResult::failed;
+    test.details += child.get("<xmlattr>.message", "") + '\n' + child.data() + '\n';
+  }
+  const std::string status = element.get("<xmlattr>.status", "");
+  if (element.count("skipped") != 0 || status == "notrun" || status == "disabled")
+    test.result = CaseResult::skipped;
+  return test;
+}
+
+void add_junit_cases(const ptree& element, const std::string& suite, TestReport& report) {
+  for (const auto& [tag, child] : element) {
+    if (tag == "testcase") report.cases.push_back(junit_case(child, suite));
+    if (tag == "testsuites") add_junit_cases(child, suite, report);
+    if (tag == "testsuite")
+      add_junit_cases(child, nested_name(suite, child.get("<xmlattr>.name", "")), report);
+  }
+}
+
+// In TAP, subtests precede their parent and are indented further.
+struct IndentedCase : TestCase {
+  std::size_t indent;
+};
+
+void add_indented(IndentedCase test, std::vector<IndentedCase>& cases) {
+  bool counts = true;
+  for (auto child = cases.rbegin(); child != cases.rend() && child->indent > test.indent; ++child) {
+    child->indent = test.indent;
+    child->suite = nested_name(test.name, child->suite);
+    if (test.result == CaseResult::skipped) child->result = test.result;
+    counts = counts && test.result == CaseResult::failed && child->result != CaseResult::failed;
+  }
+  if (counts) cases.push_back(std::move(test));
+}
+
+// A plan precedes or follows its tests, and an output may have several streams.
+void check_tap_plans(const std::vector<std::string>& lines, TestReport& report) {
+  static const LogPattern plan("^1\\.\\.([0-9]+) *(#|$)"), result("^(not )?ok( |$)"),
+      bail_out("^ *Bail out!");
+  std::uint64_t planned = 0, count = 0;
+  for (const std::string& line : lines) {
+    if (const auto size = plan.match(line)) planned += std::strtoull(size->c_str(), nullptr, 10);
+    count += result.match(line).has_value();
+    report.is_incomplete |= bail_out.match(line).has_value();
+  }
+  report.is_incomplete |= count < planned;
+}
+
+}  // namespace
+
+void read_junit(const std::string& text, TestReport& report) {
+  const std::size_t begin = text.find("<testsuite");
+  if (begin == text.npos) return;
+  const std::size_t last = text.rfind("</testsuite");
+  std::istringstream stream(
+      text.substr(begin, text.find('>', last == text.npos ? begin : last) + 1 - begin));
+  ptree document;
+  try {
+    boost::property_tree::read_xml(stream, document);
+  } catch (const boost::property_tree::xml_parser_error&) {
+    return;  // Another copy of the command may be writing the file.
+  }
+  report.is_present = true;
+  add_junit_cases(document, "", report);
+}
+
+void read_tap(const std::vector<std::string>& lines, TestReport& report) {
+  static const LogPattern numbered("^( *)(ok|not ok) ([0-9]+)( -)?( (.*))?$"),
+      unnumbered("^( *)(ok|not ok)()( -)?( ([^\t]*))?$"),
+      spec("^( *)(✔|✖|﹣|▶)()()( (.+)) \\([0-9.]+ms\\)( #.*)?$"),
+      directive("(^|[^\\])# *([Ss][Kk][Ii][Pp]|[Tt][Oo][Dd][Oo])"),
+      comment("(^| +)# .*| in [0-9]+ms$"), header("^(TAP version |1\\.\\.[0-9]+ *(#|$))");
+  const bool is_declared =
+      std::ranges::any_of(lines, [](auto& line) { return !!header.match(line); });
+  std::vector<IndentedCase> cases;
+  for (const std::string& line : lines) {
+    std::vector<std::string> parts = numbered.groups(line);
+    if (parts.empty()) parts = (is_declared ? unnumbered : spec).groups(line);
+    if (parts.empty()) continue;
+    const std::string name = comment.replace_all(parts[6], ""), &mark = parts[2];
+    const CaseResult result = mark == "﹣" || directive.match(line) ? CaseResult::skipped
+                              : mark == "not ok" || mark == "✖"     ? CaseResult::failed
+                                                                    : CaseResult::passed;
+    // The `spec` format repeats the failures at its end.
+    const auto is_same = [&](const TestCase& each) {
+      return each.name == name && each.result == result;
+    };
+    if (line.starts_with("✖") && std::ranges::any_of(cases, is_same)) continue;
+    add_indented({{name.empty() ? "test " + parts[3] : name, "", result}, parts[1].size()}, cases);
+  }
+  report.is_present |= is_declared || !cases.empty();
+  report.cases.insert(report.cases.end(), cases.begin(), cases.end());
+  check_tap_plans(lines, report);
+}
+
+void read_go_tests(const std::vector<std::string>& lines, TestReport& report) {
+  static const LogPattern outcome("^(\\{.*\"Output\":\")? *--- (PASS|FAIL|SKIP): ([^ ]+)");
+  std::vector<TestCase> cases;
+  for (const std::string& line : lines) {
+    const std::vector<std::string> parts = outcome.groups(line);
+    if (parts.empty()) continue;
+    cases.push_back({parts[3], "",
+                     parts[2] == "PASS"   ? CaseResult::passed
+                     : parts[2] == "FAIL" ? CaseResult::failed
+                                          : CaseResult::skipped});
+  }
+  for (const TestCase& test : cases) {
+    const auto replaces = [&, prefix = test.name + '/'](const TestCase& child) {
+      return child.name.starts_with(prefix) &&
+             (test.result != CaseResult::failed || child.result == test.result);
+    };
+    if (std::ranges::none_of(cases, replaces)) report.cases.push_back(test);
+  }
+  report.is_present |= !cases.empty();
+}
+
+}  // namespace ordeal::tools

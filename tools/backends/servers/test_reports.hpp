@@ -1,0 +1,34 @@
+#pragma once
+// Reads the formats in which test runners list the result of each test. A test with subtests counts
+// only through them, unless it has failed although none of them has.
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace ordeal::tools {
+
+struct TestCase {
+  enum class Result : std::uint8_t { passed, failed, skipped };
+
+  std::string name;
+  std::string suite = {};  ///< Its class, or the tests that contain it. May be empty.
+  Result result = Result::failed;
+  std::string details = {};  ///< The message of a failure, if only the report has it.
+};
+
+/// The functions below add to a report, and ignore text in other formats.
+struct TestReport {
+  std::vector<TestCase> cases;
+  bool is_present = false;     ///< A runner has reported its results, even if there are none.
+  bool is_incomplete = false;  ///< It has bailed out, or has run fewer tests than it planned.
+};
+
+/// Reads JUnit XML. Other text may precede and follow the document.
+void read_junit(const std::string& text, TestReport& report);
+/// Reads the Test Anything Protocol, versions 12 to 14, and the similar `spec` format of Node.js.
+void read_tap(const std::vector<std::string>& lines, TestReport& report);
+/// Reads the output of `go test`, also with -v or -json.
+void read_go_tests(const std::vector<std::string>& lines, TestReport& report);
+
+}  // namespace ordeal::tools

@@ -1,0 +1,113 @@
+// Implements the part of TestRunner that evaluates a command that has ended.
+
+#include <algorithm>
+
+#include "tools/backends/servers/test_runner.hpp"
+#include "tools/core/run/node_errors.hpp"
+#include "tools/core/support/numbers.hpp"
+
+namespace ordeal::tools {
+
+using sim::process::ExitStatus;
+
+bool TestRunner::has_reached_fault() const {
+  return std::ranges::any_of(faults_->records(), [this](const sim::FaultRecord& fault) {
+    return fault.affected_any_node && std::ranges::any_of(tests_, [&](const Test& test) {
+             return test.kind != Kind::first && test.has_started &&
+                    contacts_.reaches(test.node->id(), fault);
+           });
+  });
+}
+
+// A test that fails because a server has crashed does not show another bug.
+bool TestRunner::follows_server_failure(const Execution& execution) const {
+  return std::ranges::any_of(outage_ends_, [&](const auto& entry) {
+    return entry.second >= execution.began &&
+           contacts_.depends_on(execution.test->node->id(), entry.first, execution.began);
+  });
+}
+
+// Returns e.g. `the test "pays once" failed (exit code 1)`. `test` is null for the whole command.
+std::string TestRunner::failure_text(const TestCase* test, std::optional<ExitStatus> status) const {
+  if (test != nullptr)
+    return "the test \"" + test->name + "\" failed" + (status ? " (" + status->text() + ')' : "");
+  return status ? "it failed with " + status->text()
+                : "it did not end within " + sim::duration_text(plan_.timeout) + " (tests.timeout)";
+}
+
+void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> status) {
+  Test& test = *execution.test;
+  TestOutput output = read_test_output(
+      execution.output, {execution.reports, std::bind_front(&sim::process::Host::read_file,
+                                                            &state_.host(*test.node))});
+  output.is_incomplete &= !execution.is_truncated;
+  const TestCase* first = output.failed.empty() || !status ? nullptr : &output.failed.front();
+  const bool is_under_faults = test.kind < Kind::eventually && has_faults_begun();
+  const bool has_passed = status && status->is_success();
+  state_.announce(*test.node,
+                  test.name + ": " + (has_passed ? "it passed" : failure_text(first, status)));
+  if (has_passed && output.has_run_nothing) {
+    if (is_under_faults) return void(caveats_.insert(test.name + " ran no test after a fault"));
+    world_.kernel().fail(
+        sim::FailureKind::program,
+        node_error_text(NodeError::no_tests, test.name + " ran no test", output.excerpt(), {}));
+  } else if (has_passed && (first != nullptr || output.is_incomplete)) {
+    caveats_.insert(test.name + " succeeded, but reports that " +
+                    (first != nullptr ? first->name + " failed" : "it stopped early") +
+                    "; it must exit with the test runner's status");
+    if (!is_under_faults || !plan_.may_fail) masking_commands_.insert(test.name);
+  } else if (!has_passed && is_under_faults && plan_.may_fail) {
+    caveats_.insert(test.name + " failed under faults, which tests.may_fail allows");
+  } else if (!has_passed && follows_server_failure(execution)) {
+    has_lost_result_ = true;
+  } else if (has_passed || report_failures(execution, output, status)) {
+    test.has_passed = true;
+    has_passed_since_fault_ |= has_faults_begun();
+    if (has_passed) properties_.held(test.property);
+  } else {
+    has_failed_ = true;
+  }
+}
+
+// Reports each failed test, and the command itself unless they explain its end. Returns true if all
+// of these failures are known.
+bool TestRunner::report_failures(const Execution& execution, const TestOutput& output,
+                                 std::optional<ExitStatus> status) {
+  const Test& test = *execution.test;
+  const char* phase = test.kind == Kind::first        ? ", in the set-up"
+                      : test.kind >= Kind::eventually ? ", in the final phase"
+                                                      : "";
+  bool are_known = true;
+  const auto report = [&](const TestCase* failed, const protocols::ViolationKey& key) {
+    const Arguments excerpt = output.excerpt(failed);
+    std::vector<protocols::Diagnostic> sections = {
+        {"The output of " + test.name + ", which began at " + instant_text(execution.began),
+         excerpt.empty() ? Arguments{"(none)"} : excerpt, SectionKind::test_output}};
+    if (!status && failed == nullptr) {
+      sections.push_back({"If its tests have ended",
+                          {"It may be watching files or holding connections. Try --watchAll=false "
+                           "and --forceExit for Jest, --run for Vitest, or --exit for Mocha."}});
+    }
+    if (test.kind < Kind::eventually && has_faults_begun()) {
+      sections.push_back(
+          {"If this test is not written to survive an outage",
+           {"Let it retry, or set tests.may_fail to true and check the outcome under "
+            "tests.finally."}});
+    }
+    if (failed == nullptr) std::ranges::copy(execution.diagnosis, std::back_inserter(sections));
+    properties_.report(test.property, key, failure_text(failed, status) + phase,
+                       std::move(sections));
+    are_known = are_known && state_.is_known(test.name, key);
+  };
+  for (const TestCase& failed : output.failed)
+    report(&failed, {failed.name, failed.suite.empty() ? "" : "in " + failed.suite, ""});
+  if (!status) {
+    report(nullptr, {"", "timeout", ""});
+  } else if (output.failed.empty() || output.is_incomplete || status->signal != 0) {
+    const ExitCause exit = exit_cause(*status, execution.output);
+    report(nullptr, {"", exit.cause, exit.site});
+  }
+  return are_known;
+}
+
+}  // namespace ordeal::tools

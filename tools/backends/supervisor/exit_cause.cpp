@@ -1,0 +1,156 @@
+#include "tools/backends/supervisor/exit_cause.hpp"
+
+#include <algorithm>
+#include <csignal>
+#include <optional>
+
+#include "sim/process/call_text.hpp"
+#include "tools/backends/supervisor/log_pattern.hpp"
+#include "tools/core/support/text.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+struct SourceFrame {
+  std::string function;  // Empty if it has no name.
+  std::string location;  // A path and a line, or a binary and an address.
+};
+
+struct Traceback {
+  std::vector<SourceFrame> frames;  // The innermost is first.
+  std::string exception;
+};
+
+struct FramePatterns {
+  LogPattern python{"^[ |]+File \"(.+)\", line ([0-9]+), in (.+)$"};
+  LogPattern named_call{"^[ \t]+at (async |new )?([^ (]+)[^(]*\\((.*)\\)"};  // Java and Node.js
+  LogPattern unnamed_call{"^ +at (async )?([^ ]+:[0-9]+):[0-9]+"};
+  LogPattern ruby{"^(\tfrom )?([^ ]+:[0-9]+):in [`']([^']+)'"};
+  LogPattern go{"^\t([^ ]+\\.(go|s):[0-9]+)"};  // The function is in the preceding line.
+  LogPattern rust{"^thread .* panicked at (.* )?([^ ]+\\.rs:[0-9]+)"};
+  LogPattern go_start{"^(panic|fatal error): "};
+  LogPattern exception{
+      "^(Exception in thread \".*\" |Caused by: "
+      ")?([A-Za-z0-9_$]+\\.)*([A-Za-z0-9_$]*(Error|Exception))(:| \\[|$)"};
+  LogPattern foreign_location{
+      "^(node:|<|/rustc/|library/|index "
+      ")|/(lib/python[0-9.]*|node_modules|lib/ruby|gems|pkg/mod|\\.cargo)/|"
+      "/go[-0-9.]*/src/[a-z]+/"};
+  LogPattern foreign_binary{
+      "^(0x|ld-|(lib)?(c|m|pthread|stdc\\+\\+|c\\+\\+(abi)?|gcc_s|[a-z]*san|python|node|uv|ruby|"
+      "perl|php|lua|"
+      "java|jvm|jli|beam|coreclr|dotnet|(ba|da|z)?sh|busybox)([-.0-9][^+]*)?\\+0x)"};
+  // Matches names in lower case.
+  LogPattern foreign_function{
+      "^(<?(std|core|alloc)::|(runtime|syscall|os|log|java|jdk|sun)\\.|__(libc|gi|cxa|cxx|gnu|"
+      "pthread|run|rust|assert)|_start$)|"
+      "(^|[.:#])(die|fail|bail|check|require|g?raise|errfinish|exceptionalcondition|bugreportend)$|"
+      "(fatal|panic|abort|assert|exit)(f|ln|_?error|_?fail(ed|ure)?)?$|sig(segv|nal)_?handler$"};
+};
+
+const FramePatterns& frame_patterns() {
+  static const FramePatterns patterns;
+  return patterns;
+}
+
+// A traceback that is followed by much other output belongs to an error that was handled.
+Traceback final_traceback(std::string_view output) {
+  constexpr int kTrailingLinesMax = 5;
+  const FramePatterns& patterns = frame_patterns();
+  Traceback traceback;
+  std::string previous, exception;
+  int gap = 0;  // The number of lines without indentation since the last frame.
+  bool is_python = false;
+  const auto add = [&](SourceFrame frame, bool is_first, bool is_inner = false) {
+    if (is_first) traceback = {{}, exception};
+    traceback.frames.insert(is_inner ? traceback.frames.begin() : traceback.frames.end(),
+                            std::move(frame));
+    is_python = is_inner;
+    exception.clear();
+    gap = 0;
+  };
+  for (const std::string& line : split_at(output, '\n')) {
+    std::vector<std::string> parts;
+    const auto is = [&](const LogPattern& pattern) {
+      return !(parts = pattern.groups(line)).empty();
+    };
+    if (is(patterns.python)) {
+      add({parts[3], parts[1] + ':' + parts[2]}, gap > 0, true);
+    } else if (is(patterns.named_call)) {
+      add({parts[2], parts[3]}, gap > 0);
+    } else if (is(patterns.unnamed_call)) {
+      add({"", parts[2]}, gap > 0);
+    } else if (is(patterns.ruby)) {
+      add({parts[3], parts[2]}, parts[1].empty());
+    } else if (is(patterns.go)) {
+      add({previous.substr(0, previous.rfind('(')), parts[1]}, false);
+    } else if (is(patterns.rust)) {
+      add({"", parts[2]}, true);
+    } else if (line.find_first_not_of(" \t") == 0) {
+      if (is(patterns.exception))
+        (is_python && gap == 0 ? traceback.exception : exception) = parts[3];
+      if (++gap > kTrailingLinesMax || is(patterns.go_start)) traceback = {};
+    }
+    previous = line;
+  }
+  return traceback;
+}
+
+// Removes the parameters and the suffixes of optimizers: "f(int) [clone .cold]" and "f.part.0".
+std::string bare_function(const std::string& symbol) {
+  static const LogPattern noise(
+      "\\(anonymous "
+      "namespace\\)::|::h[0-9a-f]{16}$|\\.(cold|part|isra|constprop|lto_priv|abi0)(\\..*)?$");
+  const std::string name = noise.replace_all(symbol, "");
+  return name.find(".(") != name.npos ? name : name.substr(0, name.find('('));
+}
+
+std::optional<SourceFrame> own_frame(const std::vector<SourceFrame>& frames) {
+  for (const SourceFrame& frame : frames) {
+    if (!frame_patterns().foreign_location.match(frame.location) &&
+        !frame_patterns().foreign_function.match(lower_case(frame.function)))
+      return SourceFrame{frame.function, frame.location.substr(frame.location.rfind('/') + 1)};
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
+                     const std::vector<sim::process::Frame>& stack) {
+  constexpr std::size_t kTailBytesMax = 64 << 10;
+  std::string cause = status.signal != 0 ? sim::process::signal_name(status.signal)
+                                         : "exit " + std::to_string(status.code);
+  if (status.code == 0 && !status.is_crash()) return {cause, ""};
+  output.remove_prefix(output.size() - std::min(output.size(), kTailBytesMax));
+  const Traceback traceback =
+      final_traceback(status.code != 0 || status.signal == SIGABRT ? output : "");
+  std::optional<SourceFrame> frame = own_frame(traceback.frames);
+  if (frame && frame->function.empty())
+    frame->function = frame->location.substr(0, frame->location.find(':'));
+  if (!frame) {
+    std::vector<SourceFrame> native;
+    for (const sim::process::Frame& each : stack) {
+      if (!frame_patterns().foreign_binary.match(each.site))
+        native.push_back({bare_function(each.function), each.line.empty() ? each.site : each.line});
+    }
+    frame = own_frame(native);
+  }
+  if (frame && !frame->function.empty()) cause += " in " + frame->function;
+  if (!traceback.exception.empty()) cause += " (" + traceback.exception + ')';
+  return {cause, frame ? frame->location : ""};
+}
+
+void fail_at_exit(sim::Kernel& kernel, const sim::FailureMessage& message,
+                  const std::string& subject, const ExitCause& exit) {
+  sim::Failure failure = kernel.describe_failure(sim::FailureKind::program, message.title);
+  failure.code = message.code;
+  failure.details = message.details;
+  failure.function = subject;
+  failure.requirement = exit.cause;
+  failure.location = exit.site;
+  if (!kernel.failure()) kernel.abort(std::move(failure));
+  kernel.fail(sim::FailureKind::program, message);  // Blocks the fiber.
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,28 @@
+#pragma once
+// Distinguishes the fatal errors of a program. Many programs use one exit code for all of them, so
+// the cause includes the innermost frame of the program's own code.
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/process/host.hpp"
+
+namespace ordeal::tools {
+
+/// The fields of the same names in protocols::ViolationKey.
+struct ExitCause {
+  std::string cause;  ///< E.g. "exit 70", "SIGABRT in apply" or "exit 1 in replay (KeyError)".
+  std::string site;   ///< E.g. "server.c:12". May be empty.
+};
+
+/// Takes the frame from a traceback of Python, Node.js, Java, Go, Ruby or Rust at the end of
+/// `output`, or else from `stack`. Skips libraries, interpreters, and helpers such as `fatal`.
+ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
+                     const std::vector<sim::process::Frame>& stack = {});
+
+/// Like Kernel::fail(), for the exit of a program. The failure's key has `subject` and `exit`.
+void fail_at_exit(sim::Kernel& kernel, const sim::FailureMessage& message,
+                  const std::string& subject, const ExitCause& exit);
+
+}  // namespace ordeal::tools
