@@ -1,4 +1,5 @@
 #include <map>
+#include <numeric>
 #include <optional>
 #include <set>
 #include <utility>
@@ -139,32 +140,65 @@ CheckOutcome reference_check_bank(const History& history, const VerdictClaim& cl
   }));
 }
 
-// Returns true if `missing` is not the sum of the certain adds plus some subset of the
-// indeterminate adds. Returns false if there are too many sums to try.
-bool is_no_sum(const History& history, const VerdictClaim& claim, const Operation& read,
-               ExactSum missing) {
+namespace {
+
+// The adds of one counter that may have happened.
+struct PossibleAdds {
+  // Returns the absolute amounts of the adds that `read` may or may not include, in ascending
+  // order. REQUIRES: reads are passed in the order of their invocation.
+  std::vector<std::uint64_t> optional_for(const Operation& read, bool may_miss) {
+    for (; next < all.size() && all[next]->invoke_event < read.complete_event; ++next)
+      recent.push_back(all[next]);
+    std::erase_if(recent, [&](const Operation* add) {
+      return add->is_ok() && add->complete_event < read.invoke_event;
+    });
+    std::vector<std::uint64_t> amounts;
+    for (const Operation* add : may_miss ? all : recent) {
+      if (add->invoke_event > read.complete_event) break;
+      const ExactSum amount = amount_added(*add);
+      if (add != &read)
+        amounts.push_back(static_cast<std::uint64_t>(amount < 0 ? -amount : amount));
+    }
+    std::ranges::sort(amounts);
+    return amounts;
+  }
+
+  std::vector<const Operation*> all, recent;
+  std::size_t next = 0;
+};
+
+// Returns true if no subset of the sorted `amounts` has the sum `wanted`. Returns false if there
+// are more than `limit` different amounts, or sums to try.
+bool is_no_sum(const std::vector<std::uint64_t>& amounts, ExactSum wanted, std::size_t limit) {
+  if (std::set(amounts.begin(), amounts.end()).size() > limit) return false;
+  std::uint64_t divisor = 0;
+  for (const std::uint64_t amount : amounts) divisor = std::gcd(divisor, amount);
+  if (wanted % divisor != 0) return true;
+  ExactSum rest = wanted;  // A greedy choice usually finds a subset.
+  for (auto amount = amounts.rbegin(); amount != amounts.rend(); ++amount) {
+    if (*amount <= rest) rest -= *amount;
+  }
+  if (rest == 0) return false;
   std::set<ExactSum> sums = {0};
-  for (const Operation& add : history.operations()) {
-    const ExactSum amount = amount_added(add);
-    const bool is_in_time = add.key == read.key && add.invoke_event < read.complete_event;
-    const bool is_certain = add.is_ok() && add.complete_event < read.invoke_event;
-    if (amount == 0 || !is_in_time || !may_have_happened(add, claim)) continue;
-    if (is_certain) missing -= amount;
-    if (is_certain) continue;
+  for (const std::uint64_t amount : amounts) {
     std::set<ExactSum> more;
     for (const ExactSum sum : sums) more.insert(sum + amount);
     sums.merge(more);
-    if (sums.size() > 100'000) return false;
+    if (sums.size() > limit) return false;
   }
-  return !sums.contains(missing);
+  return !sums.contains(wanted);
 }
+
+}  // namespace
 
 // A read must return at least the sum of the adds that completed before it began, and at most the
 // sum of the adds that may have taken effect before it completed; for negative amounts the bounds
-// are swapped. In the `eventual` model, a non-final read may miss any add.
+// are swapped. It includes each add entirely or not at all. In the `eventual` model, a non-final
+// read may miss any add.
 CheckOutcome reference_check_counter(const History& history, const VerdictClaim& claim) {
   struct Counter {
     Amounts certain_up, certain_down, possible_up, possible_down;
+    PossibleAdds adds;
   };
   std::map<KeyId, Counter> counters;
   for (const Operation& operation : history.operations()) {
@@ -176,6 +210,7 @@ CheckOutcome reference_check_counter(const History& history, const VerdictClaim&
           .add(operation.complete_event, amount);
     }
     if (!may_have_happened(operation, claim)) continue;
+    if (amount != 0) counter.adds.all.push_back(&operation);
     (amount > 0 ? counter.possible_up : counter.possible_down).add(operation.invoke_event, amount);
   }
   for (auto& [key, counter] : counters) {
@@ -191,7 +226,7 @@ CheckOutcome reference_check_counter(const History& history, const VerdictClaim&
     const EventNumber known = may_miss ? 0 : read.invoke_event;
     if (!read.is_ok() || (!is_read && read.output.is_nil())) return false;
     if (read.output.is_nil() && claim.switches.nil_read == NilRead::matches_anything) return false;
-    const Counter& counter = counters.at(read.key);
+    Counter& counter = counters.at(read.key);
     const ExactSum own = amount_added(read);
     const ExactSum up = counter.certain_up.before(known) + (own > 0 ? own : 0);
     const ExactSum down = counter.certain_down.before(known) + (own > 0 ? 0 : own);
@@ -203,9 +238,9 @@ CheckOutcome reference_check_counter(const History& history, const VerdictClaim&
     if (!read.output.is_integer()) return true;
     const bool returns_previous = read.function == Function::fetch_add;
     const ExactSum number = read.output.as_integer() + (returns_previous ? own : 0);
-    const ExactSum more = number - begin;
-    return number < lowest || number > highest ||
-           (claim.model == "eventual" && final.has(read) && is_no_sum(history, claim, read, more));
+    if (number <= lowest || number >= highest) return number < lowest || number > highest;
+    const std::size_t limit = claim.model == "eventual" && !may_miss ? 100'000 : 1024;
+    return is_no_sum(counter.adds.optional_for(read, may_miss), number - lowest, limit);
   }));
 }
 

@@ -1,9 +1,11 @@
-// Checks counter reads against lower and upper bounds, in one pass over the events of each key.
+// Checks counter reads against the possible sums of adds, in one pass over the events of each key.
 
 #include "checkers/models/counter.hpp"
 
+#include <iterator>
 #include <limits>
-#include <set>
+#include <map>
+#include <numeric>
 
 #include "checkers/workloads/workload_check.hpp"
 
@@ -22,6 +24,42 @@ struct Bounds {
   WideInteger lower = 0;
   WideInteger upper = 0;
 };
+
+// The number of adds for each absolute amount.
+using AmountCounts = std::map<std::uint64_t, std::uint64_t>;
+
+std::uint64_t absolute_amount(const Operation& add) {
+  const WideInteger delta = Counter::delta_of(add);
+  return static_cast<std::uint64_t>(delta < 0 ? -delta : delta);
+}
+
+// Returns whether some of `amounts` add up to `wanted`, or nullopt if that would need a list of
+// more than `sums_max` sums. REQUIRES: 0 < wanted < the sum of all amounts.
+std::optional<bool> is_subset_sum(const AmountCounts& amounts, WideInteger wanted,
+                                  std::size_t sums_max) {
+  if (amounts.size() > sums_max) return std::nullopt;
+  std::uint64_t unit = 0;
+  for (const auto& [amount, count] : amounts) unit = std::gcd(unit, amount);
+  if (wanted % unit != 0) return false;
+  WideInteger covered = 0;  // Every multiple of the unit up to here is a sum.
+  for (const auto& [amount, count] : amounts) {
+    if (amount <= covered + unit) covered += WideInteger{amount} * count;
+  }
+  if (wanted <= covered) return true;
+  std::vector<WideInteger> sums = {0};
+  for (auto [amount, left] : amounts) {
+    // Batches of 1, 2, 4, ... equal adds can make up any number of them.
+    for (std::uint64_t batch = 1; left > 0; left -= batch, batch = std::min(2 * batch, left)) {
+      std::vector<WideInteger> shifted = sums, merged;
+      for (WideInteger& sum : shifted) sum += WideInteger{amount} * batch;
+      std::ranges::set_union(sums, shifted, std::back_inserter(merged));
+      sums = std::move(merged);
+      if (std::ranges::binary_search(sums, wanted)) return true;
+      if (sums.size() > sums_max) return std::nullopt;
+    }
+  }
+  return false;
+}
 
 constexpr std::string_view kEventual = "eventual";
 constexpr OperationId kNoOperation = std::numeric_limits<OperationId>::max();
@@ -97,17 +135,28 @@ class CounterCheck : WorkloadCheck {
 
   void follow(const Ids& ids) {
     last_exact_read_.reset();
+    begun_.clear();
+    open_.clear();
+    completed_.clear();
     Sums certain;   // adds that have completed
     Sums possible;  // adds that have begun and may have taken effect
     each_event(ids, [&](OperationId id, bool begins) {
       const Operation& op = operation(id);
+      const std::uint64_t amount = absolute_amount(op);
       if (begins) {
-        if (may_have_happened(op)) possible.add(Counter::delta_of(op));
+        if (amount != 0 && may_have_happened(op)) {
+          possible.add(Counter::delta_of(op));
+          ++begun_[amount];
+          ++open_[amount];
+        }
         certain_at_[id] = certain;
         return;
       }
       if (Counter::reveals_count(op) && has_learned(op)) evaluate(id, possible);
+      if (amount == 0) return;
       certain.add(Counter::delta_of(op));
+      if (--open_[amount] == 0) open_.erase(amount);
+      completed_.push_back(id);
     });
   }
 
@@ -129,31 +178,35 @@ class CounterCheck : WorkloadCheck {
       if (!is_zero) report(kCounterNotANumber);
     } else if (*number < bounds.lower || *number > bounds.upper) {
       report(*number < bounds.lower ? kCounterTooLow : kCounterTooHigh);
-    } else if (!is_final_.empty() && is_final_[id] && !is_sum_of_adds(id, *number)) {
+    } else if (bounds.lower < *number && *number < bounds.upper &&
+               matches_no_sum(id, *number - bounds.lower)) {
       report(kCounterNoSum);
     } else if (bounds.lower == bounds.upper) {
       last_exact_read_ = id;
     }
   }
 
-  // Returns true if `number` equals the initial value plus all certain adds plus some subset of the
-  // indeterminate adds. Also returns true if there are too many subset sums to try.
-  bool is_sum_of_adds(OperationId id, WideInteger number) const {
-    constexpr std::size_t kSumsMax = 100'000;
-    WideInteger certain =
-        Counter::number_of(options_.semantics.initial_of(history_.operation(id).key));
-    std::set<WideInteger> sums = {0};  // subset sums of the indeterminate adds
-    each_add_before(id, [&](OperationId add, bool is_certain) {
-      const WideInteger delta = Counter::delta_of(history_.operation(add));
-      if (is_certain) {
-        certain += delta;
-      } else if (sums.size() <= kSumsMax) {
-        std::set<WideInteger> more;
-        for (const WideInteger sum : sums) more.insert(sum + delta);
-        sums.merge(more);
-      }
-    });
-    return sums.size() > kSumsMax || sums.contains(number - certain);
+  // Returns true if no choice of the uncertain adds puts the result of `id`, which has just
+  // completed, at `excess` above its lower bound. To omit a negative add is to add its amount.
+  bool matches_no_sum(OperationId id, WideInteger excess) {
+    const Operation& read = operation(id);
+    const std::size_t sums_max = !is_final_.empty() && is_final_[id] ? 100'000 : 1024;
+    const AmountCounts& known = may_miss_adds(id) ? begun_ : open_;
+    std::optional<bool> is_sum;
+    if (known.size() <= sums_max + 1) {  // Otherwise the copy would be in vain.
+      AmountCounts uncertain = known;
+      for (auto add = completed_.rbegin(); !may_miss_adds(id) && add != completed_.rend() &&
+                                           operation(*add).complete_event > read.invoke_event;
+           ++add)
+        ++uncertain[absolute_amount(operation(*add))];
+      const std::uint64_t own = absolute_amount(read);
+      if (own != 0 && --uncertain[own] == 0) uncertain.erase(own);
+      is_sum = is_subset_sum(uncertain, excess, sums_max);
+    }
+    if (!is_sum)
+      note_necessary_conditions(
+          "a read with too many possible sums was compared only with its bounds");
+    return is_sum == false;
   }
 
   // Calls `visit(add, is_certain)` for each add that may have taken effect before operation `id`
@@ -259,6 +312,9 @@ class CounterCheck : WorkloadCheck {
     return loss + group_loss();
   }
 
+  AmountCounts begun_;                          // this key's adds that may have taken effect
+  AmountCounts open_;                           // those that have not succeeded yet
+  Ids completed_;                               // the others, in the order of their completion
   std::optional<OperationId> last_exact_read_;  // of this key; only one result was possible
   std::vector<Sums> certain_at_;                // by operation: the certain sums at its invocation
   std::vector<bool> is_final_;                  // by operation; empty if no read may miss an add

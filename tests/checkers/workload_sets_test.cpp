@@ -200,22 +200,29 @@ History random_counter(Splitmix& rng, std::size_t operations, std::uint64_t wron
   return interleave(rng, 3, operations, next_invocation, response);
 }
 
-std::pair<std::uint64_t, std::uint64_t> counter_oracle(const History& history) {
-  std::pair<std::uint64_t, std::uint64_t> found;  // (reads too low, reads too high)
+struct WrongCounts {
+  std::uint64_t too_low = 0, too_high = 0, no_sum = 0;
+};
+
+WrongCounts counter_oracle(const History& history) {
+  WrongCounts found;
   for (const Operation& read : history.operations()) {
     if (read.function != Function::read || !read.is_ok()) continue;
-    std::int64_t lower = 0;
-    std::int64_t upper = 0;
+    std::set<std::int64_t> sums = {0};
     for (const Operation& add : history.operations()) {
       if (add.function == Function::read || add.is_fail()) continue;
       if (add.invoke_event > read.complete_event) continue;
       const std::int64_t delta = add.input.as_integer();
       const bool is_certain = add.is_ok() && add.complete_event < read.invoke_event;
-      if (is_certain || delta < 0) lower += delta;
-      if (is_certain || delta > 0) upper += delta;
+      std::set<std::int64_t> next = is_certain ? std::set<std::int64_t>() : sums;
+      for (const std::int64_t sum : sums) next.insert(sum + delta);
+      sums = next;
     }
-    found.first += read.output.as_integer() < lower;
-    found.second += read.output.as_integer() > upper;
+    const std::int64_t seen = read.output.as_integer();
+    if (sums.contains(seen)) continue;
+    ++(seen < *sums.begin()    ? found.too_low
+       : seen > *sums.rbegin() ? found.too_high
+                               : found.no_sum);
   }
   return found;
 }
@@ -301,16 +308,17 @@ TEST_CASE("sets: a large good one is valid, and one lost element in it is found"
   }
 }
 
-TEST_CASE("counter: the bounds are those of the definition") {
+TEST_CASE("counter: the possible sums are those of the definition") {
   std::uint64_t invalid = 0;
   for (std::uint64_t seed = 0; seed < histories_wanted(30'000); ++seed) {
     Splitmix rng(seed);
     const History history = random_counter(rng, 8, 20, 1 + static_cast<std::int64_t>(seed % 5));
     const Report report = find_checker("counter")->check(history, {});
-    const auto [low, high] = counter_oracle(history);
+    const auto [low, high, no_sum] = counter_oracle(history);
     CAPTURE(seed);
     if (count_of(report, "CNT001") != low) REQUIRE(count_of(report, "CNT001") == low);
     if (count_of(report, "CNT002") != high) REQUIRE(count_of(report, "CNT002") == high);
+    if (count_of(report, "CNT004") != no_sum) REQUIRE(count_of(report, "CNT004") == no_sum);
     if (problem_with_workload(history, {}, report) != "") {
       REQUIRE(problem_with_workload(history, {}, report) == "");
     }

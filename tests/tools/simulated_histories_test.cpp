@@ -125,7 +125,7 @@ TEST_CASE("the smallest history of each anomaly is found by name in a simulated 
   using checkers::testing::Canonical;
   const auto find_all = [](std::span<const Canonical> all, History (*read)(const std::string&)) {
     for (const Canonical& canonical : all) {
-      if (canonical.code == std::string("CNT004")) continue;   // appears only in the final reads
+      if (canonical.code == std::string("CNT004")) continue;   // its example needs a final read
       if (canonical.checker == std::string("saga")) continue;  // no workload records such histories
       if (canonical.checker == std::string("lease")) continue;  // no protocol serves that workload
       find_planted(source_for(canonical.checker, canonical.model, canonical.code),
