@@ -5,6 +5,7 @@
 #include <string>
 
 #include "sim/core/described.hpp"
+#include "sim/core/time.hpp"
 
 namespace ordeal::sim {
 
@@ -19,7 +20,8 @@ BOOST_DESCRIBE_STRUCT(CommandRequested, (), (command))
 /// Trace event: such a command has succeeded. Until then, the fault has had no effect.
 struct CommandSucceeded {
   std::string command;
+  Time requested_at;  ///< Tells the requests for one command apart.
 };
-BOOST_DESCRIBE_STRUCT(CommandSucceeded, (), (command))
+BOOST_DESCRIBE_STRUCT(CommandSucceeded, (), (command, requested_at))
 
 }  // namespace ordeal::sim

@@ -41,7 +41,7 @@ TEST_CASE("a run that misses its required coverage exits 2, unless there is a vi
   const Result single = directory.sim({"run", file});
   CHECK(single.exit == 2);
   CHECK(contains(single.out, "full-shelf never came true in this run"));
-  CHECK(last_line(single.out) == "0 passed, 1 failed");
+  CHECK(last_line(single.out) == "0 passed, 0 failed, 1 inconclusive");
   CHECK(directory.sim({"run", file, "--seeds", "1..3", "-j", "1"}).exit == 2);
   CHECK(directory.sim({"run", file, directory.scenario("plain")}).exit == 2);
   CHECK(directory.sim({"run", file, directory.scenario("wrong", "wrong_claim")}).exit == 1);

@@ -167,7 +167,7 @@ TEST_CASE("--set is validated like the file and has its own source location") {
         "source_root, settings, compose, tests, clients, "
         "network, disk, clocks, workload, time, faults, thread_pauses, steps, check, expect, "
         "guards, seeds, branch, fuzz, "
-        "randomness, override, limits, shrunk\n");
+        "randomness, override, limits, evidence, shrunk\n");
   CHECK(diagnostics_of("workload.keys=many") ==
         "error[YAML204]: the number of keys must be a whole number, not \"many\"\n"
         "  --> --set workload.keys=many\n");

@@ -158,7 +158,8 @@ void account_for_omissions(const Scenario& requested, const Scenario& restricted
   const auto has_faults = [](const Scenario& scenario) {
     return !scenario.faults.empty() || !scenario.random_faults.empty();
   };
-  if (has_faults(requested) && !has_faults(restricted)) {
+  if (has_faults(requested) && !has_faults(restricted) &&
+      missing_fault_reason(requested, false, false)) {
     add_inconclusive_reason(kNoFaultCode, "none of the requested faults can act on real processes",
                             result);
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <thread>
 
+#include "tools/core/run/evidence.hpp"
 #include "tools/core/support/stop_signal.hpp"
 #include "tools/core/support/text.hpp"
 #include "tools/core/workload/line_protocol.hpp"
@@ -211,8 +212,13 @@ void Nemesis::check_disturbance() {
     all = {all.unserved + recent.unserved, std::max(all.slowest, recent.slowest)};
     const sim::Duration slow =
         std::min(std::max(2 * *usual_latency_, kNoticeable), injection.lasts / 2);
-    if (injection.is_healed && all.unserved == 0 && all.slowest <= slow) {
-      (injection.is_command ? failures : warnings)
+    const bool is_noticed = all.unserved > 0 || all.slowest > slow;
+    was_any_applied_ = true;
+    was_any_noticed_ |= is_noticed;
+    if (injection.is_healed && !is_noticed) {
+      const bool needs_witness = injection.is_command && context_.scenario.evidence.faults ==
+                                                             RequiredEvidence::Faults::noticed;
+      (needs_witness ? failures : warnings)
           .push_back("no operation failed or was delayed by fault " + injection.id +
                      ": check that it affects this system");
     }
@@ -228,9 +234,14 @@ void Nemesis::check_effects() {
     if (effect.outcome != FaultOutcome::no_traffic) continue;
     effect = {effect.id, effect.kind, FaultOutcome::took_effect, 1};
   }
+  const bool is_optional = context_.scenario.evidence.faults == RequiredEvidence::Faults::optional;
   for (const protocols::Warning& each : no_effect_warnings(context_.scenario, effects, false))
-    failures.push_back(each.text);
-  if (StopSignal::first() == 0) check_disturbance();
+    (is_optional ? warnings : failures).push_back(each.text);
+  if (StopSignal::first() != 0) return;
+  check_disturbance();
+  if (!was_any_applied_ || !failures.empty()) return;
+  if (const auto reason = missing_fault_reason(context_.scenario, true, was_any_noticed_))
+    failures.push_back(*reason + " or pass --allow-unnoticed with --fault");
 }
 
 void Nemesis::check_recovery() {

@@ -84,7 +84,9 @@ class Nemesis {
   std::list<NodeFault> restarts_;
   std::optional<sim::Duration> usual_latency_;  // the longest before the first fault
   std::string latest_writer_;
-  bool awaits_success_ = false;  // since a planned healing
+  bool was_any_applied_ = false;
+  bool was_any_noticed_ = false;  // by a client
+  bool awaits_success_ = false;   // since a planned healing
 };
 
 }  // namespace ordeal::tools

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <map>
 #include <thread>
 #include <utility>
 
@@ -10,6 +11,7 @@
 #include "tools/backends/record/real_time_loop.hpp"
 #include "tools/backends/record/stderr_capture.hpp"
 #include "tools/core/run/check_run.hpp"
+#include "tools/core/run/evidence.hpp"
 #include "tools/core/run/workload.hpp"
 #include "tools/core/scenario/values.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -43,13 +45,22 @@ RunOptions untimed_run_options(const Scenario& scenario) {
   return options;
 }
 
-void delay_window(Check& check, sim::Duration delay) {
+// By the time of each step of the plan: how far the plan was behind the real time after that step.
+using PlanDelays = std::map<sim::Duration, sim::Duration>;
+
+// Converts the times of `check` from those of the plan to real ones. A window begins after the
+// steps at its first instant, and ends before those at its last.
+void delay_window(Check& check, const PlanDelays& delays) {
   LoadCheck* load = check.load();
   if (load == nullptr) return;
-  if (load->from) *load->from += delay;
-  if (load->to) *load->to += delay;
-  auto* recovery = check.get_if<RecoveryTimeCheck>();
-  if (recovery != nullptr && recovery->after) *recovery->after += delay;
+  const auto delay = [&](std::optional<sim::Duration>& time, bool is_end) {
+    if (!time) return;
+    const auto next = is_end ? delays.lower_bound(*time) : delays.upper_bound(*time);
+    if (next != delays.begin()) *time += std::prev(next)->second;
+  };
+  delay(load->from, false);
+  delay(load->to, true);
+  if (auto* recovery = check.get_if<RecoveryTimeCheck>()) delay(recovery->after, false);
 }
 
 class Recorder {
@@ -139,7 +150,13 @@ class Recorder {
 
   // A backlog of open-loop requests could take arbitrarily long. Other operations time out.
   void work() {
-    nemesis_.run([this](sim::Duration span) { return work_for(span); });
+    sim::Duration planned{};
+    nemesis_.run([&](sim::Duration span) {
+      delays_[planned] = std::chrono::floor<std::chrono::milliseconds>(
+          clients_.poller.now().time_since_epoch() - planned);
+      planned += span;
+      return work_for(span);
+    });
     work_for(kDurationMax, [this] { return workload_.operation_count() < system_.min_operations; });
     if (!has_workload_ended()) extend_outage();
     is_working_ = false;
@@ -203,7 +220,8 @@ class Recorder {
 
   Status status() const {
     const auto error = [](const std::string& text) { return Error{ExitCode::inconclusive, text}; };
-    if (!history_.is_written()) return error("cannot write " + options_.file);
+    if (!history_.is_written())
+      return Error{ExitCode::output_lost, "cannot write " + options_.file};
     if (world_.failure()) return error(world_.failure()->full_message());
     if (nemesis_.is_history_tainted) return error(nemesis_.failures.back());
     if (workload_.ok_count() > 0) return {};
@@ -213,6 +231,7 @@ class Recorder {
 
   void collect(RunResult result) {
     result.faults = nemesis_.records();
+    recording_.missing_update = missing_update_reason(scenario_, result.clients);
     if (recording_.status.ok()) check_service(result);
     recording_.operations = result.history.operations().size();
     recording_.history.history = std::move(result.history);
@@ -249,9 +268,7 @@ class Recorder {
     if (measured.checks.empty()) return;
     if (!measured.workload.arrivals) {  // The workload went on while the plan stood still.
       measured.run_time = result.clients.recovery.workload_end.time_since_epoch();
-      const auto startup =
-          std::chrono::floor<std::chrono::milliseconds>(ready_at_.time_since_epoch());
-      for (Check& check : measured.checks) delay_window(check, startup);
+      for (Check& check : measured.checks) delay_window(check, delays_);
     }
     exclude_startup(result.clients);
     if (!has_run_as_planned_) result.ended_by = "the recorder";  // The checks become inconclusive.
@@ -307,6 +324,7 @@ class Recorder {
   bool is_working_ = true;
   bool has_run_as_planned_ = false;  // All of `time.run` has passed, and all faults were healed.
   sim::Time ready_at_{};             // the start of `time.run`
+  PlanDelays delays_;
   sim::Time next_housekeeping_{};
   std::optional<sim::Time> latest_success_;
   Recording recording_;

@@ -35,6 +35,7 @@ struct Recording {
   std::vector<std::string> fault_failures;  ///< Nemesis::failures, and unusable overrides.
   bool is_server_lost = false;              ///< A server did not come back after a fault.
   bool lacks_final_reads = false;
+  std::optional<std::string> missing_update;  ///< See missing_update_reason().
   std::uint64_t operations = 0;
   std::uint64_t retried = 0;  ///< Operations that were sent more than once.
   std::vector<std::string> warnings;

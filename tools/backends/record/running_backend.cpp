@@ -185,6 +185,9 @@ class RunningBackend final : public NodeBackend {
       context.document.error(codes::kNothingToCheck, fields.location_of("workload"),
                              "the default checker does not fit this workload", "add a `check`");
     }
+    fields.read(context, "evidence");
+    if (!scenario.evidence.needs_operations)
+      refuse(context, fields.find("evidence"), "`operations: optional`");
     fields.read(context, "seeds");
     if (seed_count(scenario.seeds) > 1) {
       context.document.error(codes::kRunningSystem, fields.location_of("seeds"),

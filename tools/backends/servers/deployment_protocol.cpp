@@ -20,6 +20,7 @@
 #include "tools/backends/servers/twin_client.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/backends/supervisor/thread_reports.hpp"
+#include "tools/core/run/evidence.hpp"
 #include "tools/core/scenario/backends.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/text.hpp"
@@ -151,7 +152,8 @@ class DeploymentProperties final : public PropertyRecorder {
     add_thread_warnings(world_, warnings);
     std::ranges::move(supervised_.warnings(), std::back_inserter(warnings));
     for (const auto& [name, error] : state_->command_errors) {
-      if (error) warnings.push_back({"EVD027", "no " + name + " command succeeded: " + *error});
+      if (error)
+        warnings.push_back({kFailingCommandCode, "no " + name + " command succeeded: " + *error});
     }
     assertions_.add_warnings(warnings);
     if (tests_) tests_->add_warnings(warnings);

@@ -157,6 +157,7 @@ class DeploymentState {
 
     sim::NodeId node;
     std::string command;  ///< Its name under `commands`.
+    sim::Time requested_at;
     Stage stage = Stage::remove;
   };
   std::optional<Replacement> replacement;

@@ -39,7 +39,7 @@ void repeat_step(sim::Node& node, DeploymentState& state, const Arguments& step,
 
 void remove_and_wipe(sim::Node& node, DeploymentState& state) {
   repeat_step(node, state, replacing_command(state).command, "");
-  node.emit(sim::CommandSucceeded{state.replacement->command});
+  node.emit(sim::CommandSucceeded{state.replacement->command, state.replacement->requested_at});
   sim::World& world = node.world();
   const std::uint32_t incarnation = world.kernel().machine(node.id()).incarnation;
   world.kernel().at(world.now(), [&world, &state, &node, incarnation] {
@@ -66,13 +66,14 @@ void promote_when_ready(sim::Node& node, DeploymentState& state) {
 
 }  // namespace
 
-void begin_replacement(sim::Node& node, DeploymentState& state, const std::string& name) {
+void begin_replacement(sim::Node& node, DeploymentState& state, const std::string& name,
+                       sim::Time requested_at) {
   const std::string skipped = "the command " + name + " is skipped: ";
   if (state.replacement) return state.announce(node, skipped + "a replacement is in progress");
   if (!state.has_started()) return state.announce(node, skipped + "the cluster has not started");
   if (state.deployment().group_of(node.id().value).nodes.size() < 2)
     return state.announce(node, skipped + "the group has no other node");
-  state.replacement = {node.id(), name};
+  state.replacement = {node.id(), name, requested_at};
   resume_replacement(node, state);
 }
 

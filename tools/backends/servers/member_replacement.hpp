@@ -16,7 +16,8 @@ namespace ordeal::tools {
 
 /// Begins to replace `node` by its group's command `name`. Only logs the reason if another
 /// replacement is in progress, or if the group has no other node.
-void begin_replacement(sim::Node& node, DeploymentState& state, const std::string& name);
+void begin_replacement(sim::Node& node, DeploymentState& state, const std::string& name,
+                       sim::Time requested_at);
 
 /// Continues the replacement of `node`, if there is one, in a new incarnation. Blocks until the
 /// server may start. REQUIRES: called from a fiber of `node`, whose disk is prepared.

@@ -20,15 +20,16 @@ class RunningCommand {
   DeploymentState& state_;
 };
 
-void run_operator_command(sim::Node& node, DeploymentState& state, const std::string& name) {
+void run_operator_command(sim::Node& node, DeploymentState& state, const std::string& name,
+                          sim::Time requested_at) {
   const Deployment& deployment = state.deployment();
   if (node.id().value >= deployment.server_count()) return;
   const ListedMap<OperatorCommand>& commands = deployment.group_of(node.id().value).commands;
   if (!commands.contains(name))
     return state.announce(node, "the command " + name + " belongs to another group");
-  if (commands.at(name).rejoin) return begin_replacement(node, state, name);
+  if (commands.at(name).rejoin) return begin_replacement(node, state, name, requested_at);
   if (!run_logged_command(node, state, name, commands.at(name).command, kCommandTimeout)) return;
-  node.emit(sim::CommandSucceeded{name});
+  node.emit(sim::CommandSucceeded{name, requested_at});
   if (!commands.at(name).restarts) return;
   sim::World& world = node.world();
   world.kernel().at(world.now(), [&world, id = node.id()] {
@@ -56,7 +57,9 @@ void serve_operator_commands(sim::World& world, DeploymentState& state) {
   world.watch<sim::CommandRequested>([&](const sim::CommandRequested& request, sim::Node& node) {
     world.kernel().at(world.now(), [&world, &state, &node, name = request.command] {
       if (!world.is_up(node.id())) return;
-      node.spawn("operator", [&state, &node, name] { run_operator_command(node, state, name); });
+      node.spawn("operator", [&state, &node, name, now = world.now()] {
+        run_operator_command(node, state, name, now);
+      });
     });
   });
 }

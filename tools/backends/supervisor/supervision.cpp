@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "tools/core/run/evidence.hpp"
 #include "tools/core/support/numbers.hpp"
 
 namespace ordeal::tools {
@@ -27,9 +28,9 @@ void SupervisionCheck::on_lifecycle(sim::NodeId id) {
   const std::optional<sim::Time>& since = found->second.unready_since;
   if (world_.is_up(id) || found->second.has_failed) return;
   if (!since || world_.now() - *since < kReadyTimeout) return;
-  warnings_.push_back({"EVD029", world_.node(id).name() + " was not ready from " +
-                                     instant_text(*since) + " until it went down at " +
-                                     instant_text(world_.now())});
+  warnings_.push_back({kUnreadyProgramCode, world_.node(id).name() + " was not ready from " +
+                                                instant_text(*since) + " until it went down at " +
+                                                instant_text(world_.now())});
 }
 
 bool Supervision::has_any_failed() const {
@@ -122,9 +123,13 @@ std::optional<std::vector<UnreadyNode>> SupervisionCheck::unready_nodes() const 
   return unready;
 }
 
+// A program that exits regularly has shown that it starts again, even if it is down at the very
+// end.
 void SupervisionCheck::warn_of(const UnreadyNode& node) {
+  const SupervisedNode& state = supervision_.nodes.at(node.id);
+  if (has_recovered(state) && !state.is_rechecked && !is_in_crash_loop(state)) return;
   warnings_.push_back(
-      {"EVD029",
+      {kUnreadyProgramCode,
        node.description + "; the run ended too soon to decide, so increase time.recover"});
 }
 

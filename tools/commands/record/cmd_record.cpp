@@ -51,8 +51,8 @@ std::string recheck_command(const std::string& file, const CheckRequest& check) 
   return sim_command(command);
 }
 
-// Makes a verdict unknown if the recording does not support it: a pass needs the fault and all
-// final reads, and the loss of an element needs the final reads.
+// Makes a verdict unknown if the recording does not support it: a pass needs the fault, an update
+// and all final reads, and the loss of an element needs the final reads.
 checkers::Report supported_report(const Recording& recording, const Check& check,
                                   checkers::Report report) {
   const bool is_invalid = report.verdict == checkers::Verdict::invalid;
@@ -61,6 +61,9 @@ checkers::Report supported_report(const Recording& recording, const Check& check
     unknown.refusal = "no anomaly was found, but " + recording.fault_failures.front();
   } else if ((!is_invalid || needs_end_of_run(check, report)) && recording.lacks_final_reads) {
     unknown.refusal = "the final reads did not complete, so lost data would not be known";
+  } else if (report.verdict == checkers::Verdict::valid && check.is<HistoryCheck>() &&
+             recording.missing_update) {
+    unknown.refusal = *recording.missing_update;
   } else {
     return report;
   }
@@ -106,8 +109,9 @@ class RecordSession {
     if (call_.has(flag::kFor) && call_.has(flag::kFault))
       warn("--for is deprecated with --fault, where it counts from the healing: use --after-heal");
     ExitCode exit = request_.recordings.size() == 1 ? record_once() : record_each();
-    const bool has_no_violation = exit == ExitCode::ok || exit == ExitCode::inconclusive;
-    if (has_no_violation && latest_.signal != 0) exit = interrupted_by(latest_.signal);
+    if (!latest_.status.ok() && exit != ExitCode::violation)
+      exit = worse(exit, latest_.status.error().exit);
+    exit = exit_after_signal(exit, latest_.signal);
     if (!is_json_) return exit;
     env_.out << json_document("sim-record", {{"recordings", recordings_},
                                              {"errors", errors_},

@@ -129,7 +129,7 @@ Result<FaultFlags> read_fault_flags(const Invocation& call) {
                    call.value(flag::kHold)};
   if (!flags.fault) {
     if (flags.heal) return usage_error("CLI008", "--heal requires --fault");
-    for (const Flag* flag : {&flag::kAt, &flag::kHold, &flag::kAfterHeal}) {
+    for (const Flag* flag : {&flag::kAt, &flag::kHold, &flag::kAfterHeal, &flag::kAllowUnnoticed}) {
       if (!call.has(*flag)) continue;
       return usage_error("CLI008", std::string(flag->name) + " has no effect without --fault");
     }
@@ -274,6 +274,7 @@ Result<std::vector<PlannedRecording>> recordings_of_flags(const Invocation& call
   const std::string fault = ORDEAL_TRY(add_nodes(flags, common));
   ORDEAL_TRY(add_clients(call, common));
   add_workload_and_checks(call, common);
+  if (call.has(flag::kAllowUnnoticed)) common.emplace_back("", "evidence: {faults: applied}");
   const Args holds = split_at_commas(flags.hold.value_or(""));
   if (std::set(holds.begin(), holds.end()).size() != holds.size()) {
     return usage_error("CLI006",

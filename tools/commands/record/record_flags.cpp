@@ -23,10 +23,11 @@ std::string default_folder() {
 }
 
 Result<PlannedRecording> recording_of_file(const Invocation& call) {
-  for (const Flag* flag : {&flag::kWorkload, &flag::kIsolation, &flag::kClients, &flag::kClientRate,
-                           &flag::kFor, &flag::kMinOperations, &flag::kTimeout, &flag::kRetries,
-                           &flag::kSettle, &flag::kFault, &flag::kAt, &flag::kHold, &flag::kHeal,
-                           &flag::kAfterHeal, &flag::kChecker, &flag::kModel}) {
+  for (const Flag* flag :
+       {&flag::kWorkload, &flag::kIsolation, &flag::kClients, &flag::kClientRate, &flag::kFor,
+        &flag::kMinOperations, &flag::kTimeout, &flag::kRetries, &flag::kSettle, &flag::kFault,
+        &flag::kAt, &flag::kHold, &flag::kHeal, &flag::kAfterHeal, &flag::kAllowUnnoticed,
+        &flag::kChecker, &flag::kModel}) {
     if (!call.has(*flag)) continue;
     return usage_error("CLI007", std::string(flag->name) +
                                      " does not apply to a scenario file: edit it, or use --set");

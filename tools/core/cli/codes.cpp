@@ -57,6 +57,7 @@ constexpr CodeText kRunAndCommandCodes[] = {
     {"EVD030", "a regression does not replay, although its programs have not changed"},
     {"EVD031", "a violation ended the run early, so checks that need its end were skipped"},
     {"EVD032", "a long history was checked during the run and not kept"},
+    {"EVD033", "no update succeeded or was read, so a checker had nothing to check"},
     {"EVD040", "the search budget ran out before refused cas operations were checked"},
     {"EVD041", "a run did not reach or satisfy an assertion that a sweep requires"},
     {"EVD042", "a test's failure under faults was excused, or the test showed less than it seems"},

@@ -229,6 +229,8 @@ inline constexpr Flag kHold{
     "how long the fault lasts, with one recording for each; default: 1s,3s,6s,12s"};
 inline constexpr Flag kAfterHeal{
     "--after-heal", "TIME", "how long the clients work after the fault is healed; default: 10s"};
+inline constexpr Flag kAllowUnnoticed{"--allow-unnoticed", "",
+                                      "pass even if the fault fails or delays no operation"};
 inline constexpr Flag kHeal{"--heal", "COMMAND",
                             "ends the fault; runs even if the recording is interrupted"};
 

@@ -92,6 +92,7 @@ constexpr FlagUse kRecordFlags[] = {
     flag::kHold,
     flag::kHeal,
     flag::kAfterHeal,
+    flag::kAllowUnnoticed,
     FlagUse(flag::kChecker, "see `list checkers`; default: the workload's; repeatable"),
     flag::kModel,
     flag::kMissing,

@@ -165,12 +165,23 @@ std::vector<ClientWait> waits_split_at_final_reads(const RunResult& result) {
   return waits;
 }
 
+// Ends the waits, and any outage, at `held_from`; see RecoveryService.
+std::vector<ClientWait> without_hold(std::vector<ClientWait> waits, sim::Time held_from) {
+  if (held_from == sim::kEndOfTime) return waits;
+  for (ClientWait& wait : waits) {
+    if (wait.began < held_from && held_from < wait.ended) wait = {wait.began, held_from, false};
+  }
+  waits.push_back({held_from, held_from, true});
+  return waits;
+}
+
 void check_liveness(const Scenario& scenario, sim::Duration within, const RunResult& result,
                     CheckResult& outcome) {
   const ClusterSize machines{scenario.nodes.size(), result.node_names.size()};
   const sim::Time end = sim::Time{} + result.simulated;
-  const Availability found =
-      availability_of(waits_split_at_final_reads(result), end, within, result.clients.ready_at);
+  const Availability found = availability_of(
+      without_hold(waits_split_at_final_reads(result), result.clients.recovery.held_from), end,
+      within, result.clients.ready_at);
   std::vector<std::string> requirements;
   for (const NodesNeeded& group : result.cluster.nodes_needed) {
     requirements.push_back(

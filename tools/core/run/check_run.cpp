@@ -30,7 +30,6 @@ namespace {
 
 constexpr const char* kEndedEarlyCode = "EVD031";
 constexpr const char* kNoHistoryCode = "EVD032";
-constexpr const char* kUncheckedRefusalsCode = "EVD040";
 
 RunVerdict run_verdict(checkers::Verdict verdict) {
   if (verdict == checkers::Verdict::unknown) return RunVerdict::inconclusive;
@@ -96,7 +95,7 @@ CheckResult not_checked(const Check& check, const std::string& name) {
 
 // Returns an inconclusive result if `report` depends on a final state that the run did not read.
 std::optional<CheckResult> without_final_state(const Check& check, const checkers::Report& report,
-                                               const Scenario& scenario, RunResult& result) {
+                                               const Scenario& scenario, const RunResult& result) {
   if (!result.ended_by.empty() && needs_end_of_run(check, report))
     return not_checked(check, check.name);
   if (!relies_on_final_reads(check) || !lacks_final_state(scenario, result)) return std::nullopt;
@@ -104,10 +103,7 @@ std::optional<CheckResult> without_final_state(const Check& check, const checker
   if (finds_only_missing_updates(report)) return unknown;
   const bool is_valid_so_far = report.verdict == checkers::Verdict::valid && !result.failure;
   if (!is_valid_so_far || result.clients.recovery.has_final_reads) return std::nullopt;
-  if (result.clients.recovery.final_readers > 0) return unknown;
-  // Without a recovery phase, the last reads of the workload are all that the scenario asks for.
-  result.warnings.push_back({unknown.code, unknown.title});
-  return std::nullopt;
+  return unknown;
 }
 
 // Returns the number of keys that the checker looked at. A checker of transactions or logs reports

@@ -6,6 +6,7 @@ void collect_workload(WorkloadDriver& workload, RunResult& result) {
   result.clients.operations = workload.operation_count();
   result.clients.operations_ok = workload.ok_count();
   result.clients.has_requests = workload.has_requests();
+  result.clients.updates = workload.updates();
   result.clients.recovery = workload.recovery();
   result.clients.waits = workload.waits();
   result.choices.requests = workload.requests();

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "checkers/core/codes.hpp"
 #include "tools/core/run/check_availability.hpp"
 #include "tools/core/support/numbers.hpp"
 
@@ -30,6 +31,36 @@ std::string nothing_succeeded_text(std::uint64_t operations) {
   return reason + ": the run is inconclusive";
 }
 
+// Withdraws the pass of each checker that saw no update. If the scenario allows it, a checker that
+// lacks operations is merely not evaluated.
+void require_operations(const Scenario& scenario, RunResult& result) {
+  const std::optional<std::string> reason = missing_update_reason(scenario, result.clients);
+  for (CheckResult& check : result.checks) {
+    if (!check.check.is<HistoryCheck>() || !check.report) continue;
+    if (reason && check.verdict == RunVerdict::pass)
+      set_verdict(check, RunVerdict::inconclusive, kNoUpdateCode, *reason);
+    const bool lacks_operations =
+        check.code == kNoUpdateCode || check.code == checkers::kTooLittleEvidence;
+    if (!lacks_operations || scenario.evidence.needs_operations) continue;
+    set_verdict(check, RunVerdict::pass, "", "");
+    check.evidence = 0;
+  }
+}
+
+// Turns the warnings that leave a check undecided into reasons.
+void require_decided_checks(const Scenario& scenario, RunResult& result) {
+  const bool needs_commands =
+      scenario.evidence.needs_operations && !scenario.workload.is_script_only();
+  const auto is_reason = [&](const protocols::Warning& warning) {
+    return warning.code == kUnreadyProgramCode || warning.code == kUncheckedRefusalsCode ||
+           (warning.code == kFailingCommandCode && needs_commands);
+  };
+  for (const protocols::Warning& warning : result.warnings) {
+    if (is_reason(warning)) add_inconclusive_reason(warning.code, warning.text, result);
+  }
+  std::erase_if(result.warnings, is_reason);
+}
+
 // `invariants` selects properties that need not apply to every run, so only a property that the
 // scenario names must be evaluated. The steps of a script are checks too.
 void require_evaluated_checks(const Scenario& scenario, RunResult& result) {
@@ -38,6 +69,7 @@ void require_evaluated_checks(const Scenario& scenario, RunResult& result) {
     const bool is_required =
         check.property && check.property->required_in == protocols::RequiredIn::every_run;
     if (check.check.is<AllPropertiesCheck>() && !is_required) continue;
+    if (check.check.is<HistoryCheck>() && !scenario.evidence.needs_operations) continue;
     set_verdict(check, RunVerdict::inconclusive, kNotEvaluatedCode,
                 "nothing in this run could have violated it");
   }
@@ -123,11 +155,12 @@ void require_fault_effect(const Scenario& scenario, RunResult& result) {
   const auto is_requested = [](FaultOutcome outcome) { return outcome != FaultOutcome::disabled; };
   const std::vector<FaultEffect>& effects = result.fault_effects;
   if (std::ranges::none_of(effects, is_requested, &FaultEffect::outcome)) return;
-  if (std::ranges::any_of(effects, tested_the_protocol, &FaultEffect::outcome))
-    return report_spared_nodes(scenario, result);
-  add_inconclusive_reason(
-      kNoFaultCode, "no requested fault took effect, so the run says nothing about fault tolerance",
-      result);
+  const FaultOutcome best = std::ranges::max_element(effects, {}, &FaultEffect::outcome)->outcome;
+  const auto reason = missing_fault_reason(scenario, best >= FaultOutcome::no_sync,
+                                           best == FaultOutcome::took_effect);
+  if (reason) return add_inconclusive_reason(kNoFaultCode, *reason, result);
+  if (scenario.evidence.faults != RequiredEvidence::Faults::optional)
+    report_spared_nodes(scenario, result);
 }
 
 }  // namespace
@@ -156,6 +189,34 @@ void add_inconclusive_reason(const std::string& code, std::string title, RunResu
   result.verdict = std::max(result.verdict, reason.verdict);
 }
 
+// A script may test that an update fails, and so may a regression once its bug is fixed.
+std::optional<std::string> missing_update_reason(const Scenario& scenario,
+                                                 const ClientResult& clients) {
+  const std::uint64_t invoked = clients.updates.invoked;
+  const bool is_scripted = scenario.workload.is_script_only() && invoked > 0;
+  if (clients.updates.has_taken_effect || is_scripted || scenario.guards) return std::nullopt;
+  if (invoked == 0)
+    return "nothing was written, so there is nothing to check; add updates to the workload";
+  return "none of " + counted(invoked, "update") +
+         " succeeded or was read: there is nothing to check";
+}
+
+// The fix of a regression's bug may be to ignore the clock or the file.
+std::optional<std::string> missing_fault_reason(const Scenario& scenario, bool was_applied,
+                                                bool was_noticed) {
+  using Faults = RequiredEvidence::Faults;
+  if (was_noticed || scenario.evidence.faults == Faults::optional) return std::nullopt;
+  if (!was_applied)
+    return "no requested fault took effect, so the run says nothing about fault tolerance";
+  if (scenario.evidence.faults == Faults::applied || scenario.guards) return std::nullopt;
+  return "no requested fault was noticed; if that is intended, set `evidence: {faults: applied}`";
+}
+
+bool depends_on_seed(const CheckResult& check) {
+  return check.code == kNoFaultCode || check.code == kNoUpdateCode ||
+         check.code == kUnreadyProgramCode || check.code == kUncheckedRefusalsCode;
+}
+
 void require_evidence(const Scenario& scenario, RunResult& result) {
   if (has_nothing_succeeded(scenario, result)) {
     return add_inconclusive_reason(kNoEvidenceCode,
@@ -164,10 +225,12 @@ void require_evidence(const Scenario& scenario, RunResult& result) {
   const bool has_failed = result.failure || std::ranges::count(result.checks, RunVerdict::violation,
                                                                &CheckResult::verdict) != 0;
   if (has_failed) return;
+  require_operations(scenario, result);
   require_evaluated_checks(scenario, result);
   require_final_reads(result);
   require_service_under_loss(scenario, result);
   require_fault_effect(scenario, result);
+  require_decided_checks(scenario, result);
 }
 
 }  // namespace ordeal::tools

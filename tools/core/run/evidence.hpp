@@ -1,11 +1,13 @@
 #pragma once
 // Decides whether a run that violated nothing gave enough evidence to pass. `sim run`, `sim fuzz`,
-// `sim cluster` and the grader all use these rules. A run is inconclusive if:
-// - a check that the scenario names was not evaluated, or none of its checks was;
-// - no operation succeeded, or the final reads failed;
+// `sim cluster`, `sim record` and the grader all use these rules. A run is inconclusive if:
+// - a check that the scenario names was not evaluated or not decided, or none of its checks was;
+// - no operation succeeded, a checker saw no update, or the final reads failed;
 // - none of the requested faults acted, or none could reach the protocol's main nodes.
+// Only the scenario can ask for less; see RequiredEvidence.
 
 #include <cstdint>
+#include <optional>
 #include <string>
 
 #include "tools/core/run/run.hpp"
@@ -16,6 +18,11 @@ inline constexpr const char* kNotEvaluatedCode = "EVD002";  ///< a named check h
 inline constexpr const char* kNoFaultCode = "EVD010";       ///< no requested fault acted
 inline constexpr const char* kNoFinalStateCode = "EVD012";  ///< the final reads are missing
 inline constexpr const char* kUndecidedCode = "EVD016";     ///< recovery ended too early
+inline constexpr const char* kNoUpdateCode = "EVD033";      ///< no update took effect
+// A warning with one of the next three codes makes a run inconclusive, unless it has failed.
+inline constexpr const char* kFailingCommandCode = "EVD027";     ///< a command never succeeded
+inline constexpr const char* kUnreadyProgramCode = "EVD029";     ///< a restart was not seen to work
+inline constexpr const char* kUncheckedRefusalsCode = "EVD040";  ///< the search budget ran out
 /// Ends the title of a result that more time would decide.
 inline constexpr const char* kLongerRecoveryAdvice = "; raise time.recover, or remove it";
 
@@ -29,6 +36,20 @@ void set_verdict(CheckResult& result, RunVerdict verdict, std::string_view code,
 /// a whole is.
 /// REQUIRES: `result.checks` has the results of the scenario's checks.
 void require_evidence(const Scenario& scenario, RunResult& result);
+
+/// Returns the reason why a valid history of these clients proves nothing, or nullopt if an update
+/// took effect or none had to.
+std::optional<std::string> missing_update_reason(const Scenario& scenario,
+                                                 const ClientResult& clients);
+
+/// Returns the reason why the run says nothing about the requested faults, or nullopt if the
+/// scenario is satisfied. The flags tell whether any fault was applied, and any was noticed.
+std::optional<std::string> missing_fault_reason(const Scenario& scenario, bool was_applied,
+                                                bool was_noticed);
+
+/// Returns true if a correct system that serves its clients can get this inconclusive result with
+/// an unlucky seed.
+bool depends_on_seed(const CheckResult& check);
 
 /// Adds a reason why the run as a whole is inconclusive, and updates `result.verdict`.
 void add_inconclusive_reason(const std::string& code, std::string title, RunResult& result);

@@ -167,8 +167,6 @@ std::string request_text(const Scenario& scenario, const std::string& id,
 
 std::string_view outcome_name(FaultOutcome outcome) { return spec_of(outcome).name; }
 
-bool tested_the_protocol(FaultOutcome outcome) { return outcome >= FaultOutcome::no_sync; }
-
 std::vector<FaultEffect> fault_effects(const Scenario& scenario, const sim::FaultDriver& driver,
                                        std::span<const sim::SkippedFault> skipped,
                                        sim::Time ended) {

@@ -36,7 +36,7 @@ enum class FaultOutcome : std::uint8_t {
   no_work,
   no_misbehavior,
   command_failed,
-  no_sync,
+  no_sync,  ///< From here on, the fault was applied, even if nothing noticed it.
   file_not_read,
   clock_not_read,
   took_effect,
@@ -44,11 +44,6 @@ enum class FaultOutcome : std::uint8_t {
 
 /// Returns the enumerator's name, as used in JSON.
 std::string_view outcome_name(FaultOutcome outcome);
-
-/// Returns true if the fault tested the protocol: it took effect, or it was applied to the disk or
-/// the clock of a node that did not use them. A scenario may exist to show exactly that, for
-/// example that leases do not depend on the wall clock.
-bool tested_the_protocol(FaultOutcome outcome);
 
 /// The result of one requested fault. A generator has one for each kind in its list.
 struct FaultEffect {

@@ -14,9 +14,20 @@
 
 namespace ordeal::tools {
 
+/// The operations of a workload that would store data.
+struct UpdateCounts {
+  std::uint64_t invoked = 0;
+  std::uint64_t failed = 0;
+  /// An update succeeded, or a read returned data while an update had an unknown outcome.
+  bool has_taken_effect = false;
+};
+
 /// The service that the clients have received since the faults were healed.
 struct RecoveryService {
   sim::Time workload_end = sim::kEndOfTime;  ///< When the clients stopped issuing new operations.
+  /// From this time, a prolonged workload kept idle clients waiting for the pending operations of
+  /// others. The rest of those operations is no outage, because their requests may have been lost.
+  sim::Time held_from = sim::kEndOfTime;
   /// True if `network.loss` was ended for the final reads before any operation had succeeded.
   bool has_loss_ended_unserved = false;
   /// The number of operations served among the final reads and the updates of the check `progress`.

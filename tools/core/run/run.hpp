@@ -179,6 +179,7 @@ struct ClientResult {
   std::uint64_t operations_ok = 0;
   std::uint64_t operations_as_scripted = 0;  ///< ended with the result stated in the script
   bool has_requests = false;                 ///< true if any client issued a request
+  UpdateCounts updates;
   RecoveryService recovery;
   std::vector<ClientWait> waits;
   RequestLog request_log;  ///< only with open-loop load, a load check or `cost`

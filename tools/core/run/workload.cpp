@@ -226,6 +226,7 @@ Outcome WorkloadDriver::perform(Process& process, Operation requested) {
   process.waits_since = world_.now();
   record_request(process, operation);
   record_invocation(process, operation);
+  count_invocation(operation);
   Outcome outcome = process.client->perform(operation);
   // The set-up is not in the history, and a store with stale reads may show a new session the state
   // before it. The same result later in a session, or from a final read, means that data was lost.

@@ -72,6 +72,7 @@ class WorkloadDriver {
   /// Returns true if the faults let no update succeed, so that the history would say nothing, and a
   /// longer workload has not yet made up for that.
   bool needs_more_updates() const;
+  const UpdateCounts& updates() const { return updates_; }
   /// From now on, a process doubles its timeout after each indeterminate operation.
   void start_backoff() {
     if (!std::exchange(is_backing_off_, true)) healed_at_ = world_.now();
@@ -176,9 +177,10 @@ class WorkloadDriver {
   void note_recovery(Process& process, const protocols::Outcome& outcome, bool is_served);
   bool double_timeout(Process& process);
   void replace_after_timeout(Process& process);
+  void count_invocation(const protocols::Operation& operation);
   void count_outcome(const Process& process, const protocols::Operation& operation,
                      const protocols::Outcome& outcome);
-  bool must_hold_new_operations() const;
+  bool must_hold_new_operations();
   bool must_preserve_data() const;
   void pace(Process& process);
   void record_invocation(Process& process, const protocols::Operation& operation);
@@ -210,6 +212,7 @@ class WorkloadDriver {
   std::uint64_t operations_ = 0;
   std::uint64_t operations_ok_ = 0;
   std::uint64_t updates_ok_ = 0;
+  UpdateCounts updates_;
   std::vector<ClientWait> waits_;
   int setup_attempts_ = 0;
   bool is_set_up_ = false;

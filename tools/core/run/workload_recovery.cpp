@@ -20,6 +20,12 @@ bool returns_data(const Outcome& outcome) {
          std::ranges::any_of(outcome.parts, [](const auto& part) { return !part.empty(); });
 }
 
+// Deleting and dequeuing succeed even if nothing was ever stored.
+bool stores_data(const Operation& operation) {
+  return !is_read_only(operation) && operation.function != protocols::Function::remove &&
+         operation.function != protocols::Function::dequeue;
+}
+
 // A pinned client calls only its own node, which need not be the one that serves.
 // After a failure, it therefore tries the nodes in turn.
 Operation with_node_after(std::size_t failures, const Scenario& scenario, Operation operation) {
@@ -46,11 +52,20 @@ RecoveryService WorkloadDriver::recovery() const {
   return service;
 }
 
+void WorkloadDriver::count_invocation(const Operation& operation) {
+  updates_.invoked += stores_data(operation);
+}
+
 void WorkloadDriver::count_outcome(const Process& process, const Operation& operation,
                                    const Outcome& outcome) {
   const bool is_update = !is_read_only(operation);
   has_tried_update_ |= is_update;
+  updates_.failed += outcome.type == OutcomeType::fail && stores_data(operation);
   if (outcome.type != OutcomeType::ok) return;
+  if (!updates_.has_taken_effect && updates_.invoked > updates_.failed) {
+    updates_.has_taken_effect = stores_data(operation) ||
+                                (returns_data(outcome) && !generator_->shows_setup_state(outcome));
+  }
   ++operations_ok_;
   updates_ok_ += is_update;
   if (process.began_before_healing) has_data_at_risk_ |= is_update || returns_data(outcome);
@@ -64,16 +79,17 @@ bool WorkloadDriver::must_preserve_data() const {
 }
 
 // An acknowledgment may be in flight when the faults are healed, so a prolonged workload first
-// waits for the pending operations. A wait for a lost request would count as an outage, so the time
-// is bounded.
-bool WorkloadDriver::must_hold_new_operations() const {
-  constexpr sim::Duration kHoldMax = std::chrono::milliseconds(500);
+// waits until the pending operations have completed or timed out.
+bool WorkloadDriver::must_hold_new_operations() {
+  constexpr sim::Duration kCountedAsOutage = std::chrono::milliseconds(500);
   if (!is_backing_off_ || is_stopping_) return false;
   if (must_preserve_data()) return true;
-  const sim::Duration since_healing = world_.now() - healed_at_;
-  return since_healing < kHoldMax && std::ranges::any_of(processes_, [](const Process& process) {
-           return process.busy && process.began_before_healing;
-         });
+  const bool is_any_pending = std::ranges::any_of(processes_, [](const Process& process) {
+    return process.busy && process.began_before_healing;
+  });
+  if (is_any_pending && world_.now() - healed_at_ >= kCountedAsOutage)
+    recovery_.held_from = std::min(recovery_.held_from, world_.now());
+  return is_any_pending;
 }
 
 bool WorkloadDriver::needs_more_updates() const {

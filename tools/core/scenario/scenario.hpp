@@ -139,6 +139,17 @@ enum class Shrunk : std::uint8_t { partly, minimal, zeroed };
 /// The default bound on the recovery phase.
 inline constexpr sim::Duration kRecoveryTimeMax = std::chrono::seconds(60);
 
+/// The evidence that a scenario requires of a passing run; see tools/core/run/evidence.hpp.
+struct RequiredEvidence {
+  /// Some requested fault must be noticed by the system, or only be applied to it, or neither.
+  enum class Faults : std::uint8_t { noticed, applied, optional };
+  Faults faults = Faults::noticed;
+  /// If false, a checker that lacks a successful update or read is merely not evaluated.
+  bool needs_operations = true;
+
+  bool operator==(const RequiredEvidence&) const = default;
+};
+
 /// A complete description of a simulation: cluster, environment, workload, faults and checks.
 struct Scenario {
   std::string name;
@@ -193,6 +204,7 @@ struct Scenario {
   sim::Randomness randomness = sim::Randomness::drawn;
   sim::Overrides overrides;
   sim::Limits limits;
+  RequiredEvidence evidence;
   Shrunk shrunk = Shrunk::partly;  ///< describes the file, and is not part of `resolved`
   std::size_t stack_size = sim::StackPool::kDefaultSize;
   std::uint64_t hash = 0;  ///< hash of `resolved`; identifies the scenario

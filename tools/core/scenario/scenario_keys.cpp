@@ -50,6 +50,15 @@ void read_overrides(const Input& in) {
   }
 }
 
+KeySet evidence_keys(RequiredEvidence& evidence) {
+  return {
+      key("faults", as::enumerator(evidence.faults, {"noticed", "applied", "optional"}),
+          "whether some requested fault must be noticed by the system, or only be applied to it"),
+      key("operations", as::flag(evidence.needs_operations, "required", "optional"),
+          "whether each checker needs a successful update and read, and each of the workload's "
+          "`commands` a success")};
+}
+
 KeySet header_keys(Scenario& scenario) {
   return {
       key("sim", as::choice({}, {"1"}).with(read_format, [] { return "1"; }),
@@ -97,7 +106,10 @@ KeySet section_keys(Scenario& scenario) {
           .printed_if(scenario.randomness == sim::Randomness::none),
       key("override", as::texts_by_name(scenario.overrides, read_overrides),
           "fixed values of decisions, such as {faults/2/happens: false}"),
-      key("limits", as::map(scenario, limit_keys), "the limits at which a run is stopped")};
+      key("limits", as::map(scenario, limit_keys), "the limits at which a run is stopped"),
+      key("evidence", as::map(scenario.evidence, evidence_keys),
+          "the evidence without which a run is inconclusive")
+          .printed_if(scenario.evidence != RequiredEvidence{})};
 }
 
 }  // namespace

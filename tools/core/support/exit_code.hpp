@@ -50,4 +50,10 @@ constexpr ExitCode interrupted_by(int signal) {
   return signal == SIGINT ? ExitCode::interrupted : ExitCode::terminated;
 }
 
+/// Returns the exit code of a command that had reached `exit` when `signal`, unless it is 0,
+/// stopped it.
+constexpr ExitCode exit_after_signal(ExitCode exit, int signal) {
+  return signal != 0 && worse(exit, ExitCode::violation) != exit ? interrupted_by(signal) : exit;
+}
+
 }  // namespace ordeal::tools

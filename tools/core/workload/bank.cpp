@@ -56,6 +56,11 @@ class Bank final : public Generator {
            std::ranges::all_of(outcome.parts, [](const auto& seen) { return seen.empty(); });
   }
 
+  bool shows_setup_state(const protocols::Outcome& outcome) const override {
+    return std::ranges::all_of(outcome.parts,
+                               [this](const auto& seen) { return seen == std::vector{balance_}; });
+  }
+
   Operation next(const RequestContext& context) override {
     const auto percent = static_cast<int>(context.machine.draw_below("function", 100));
     if (percent < read_percent_) return over_all_accounts(MicroFunction::read, 0);

@@ -91,6 +91,8 @@ class Generator {
   virtual bool is_read_before_setup(const protocols::Operation&, const protocols::Outcome&) const {
     return false;
   }
+  /// Returns true if the outcome of a read has just the data that the setup operation wrote.
+  virtual bool shows_setup_state(const protocols::Outcome&) const { return false; }
   /// Returns the next operation for `context`.
   virtual protocols::Operation next(const RequestContext& context) = 0;
   /// Returns `operation` completed with the state of the process. For example, a script says "write

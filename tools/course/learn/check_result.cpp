@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "checkers/core/codes.hpp"
 #include "sim/core/failure.hpp"
 #include "tools/analysis/html/violation_summary.hpp"
 #include "tools/core/crash/watchdog.hpp"
@@ -45,20 +44,6 @@ void describe_failure(const FinishedRun& run, const std::string& file, ExerciseC
   part.details = without_folder(part.details, file);
 }
 
-// Returns true if the run followed its script, some operation succeeded, and the run is
-// inconclusive only because a checker had too few observations or no fault acted. A script states
-// the results that it requires, so a solution may refuse the other reads, and it need not send a
-// message for a fault to act on.
-bool is_allowed_by_script(const Scenario& scenario, const FinishedRun& run) {
-  const auto is_excused = [](const CheckResult& check) {
-    return check.verdict != RunVerdict::inconclusive || check.code == kNoFaultCode ||
-           check.code == checkers::kTooLittleEvidence;
-  };
-  return scenario.workload.is_script_only() && run.record.verdict == RunVerdict::inconclusive &&
-         !run.result.failure && run.result.clients.operations_ok > 0 &&
-         std::ranges::all_of(run.result.checks, is_excused);
-}
-
 }  // namespace
 
 // A run may lack evidence by chance, for example if no fault happens to act. It is replaced by a
@@ -75,10 +60,10 @@ ExerciseCheckResult run_check(const ValidatedScenario& ready, const ExerciseChec
     const OrphanReaper reaper;
     const FinishedRun run = execute_run(ready.for_seed(seed), {seed, {}, false, false}, stacks);
     if (Watchdog::interrupted()) return part;
-    const bool has_passed = run.record.expected || is_allowed_by_script(ready.scenario, run);
+    const bool has_passed = run.record.expected;
     const bool may_be_chance = !has_passed && run.record.verdict == RunVerdict::inconclusive &&
                                !run.result.failure &&
-                               (ready.fuzzer || run.record.key.code == kNoFaultCode);
+                               (ready.fuzzer || depends_on_seed(*run.result.leading_check()));
     inconclusive += may_be_chance;
     if (may_be_chance &&
         !are_too_many_inconclusive(inconclusive, std::max(count + inconclusive, kSampleMin)))

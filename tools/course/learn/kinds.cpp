@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <sstream>
 #include <stdexcept>
 
 #include "tools/analysis/fuzz/fuzz_target.hpp"
@@ -38,20 +39,32 @@ ValidatedScenario read_check(const Exercise& exercise, const ExerciseCheck& chec
   RunFlags flags;
   flags.files = {(exercise.folder / check.file).string()};
   flags.sets = sets;
+  // Without the tracer, the caller expects some scenarios to be invalid.
+  std::ostringstream unshown;
+  const Environment& outer = course_context.env;
+  Environment env{outer.in,
+                  outer.out,
+                  course_context.is_traced ? outer.err : unshown,
+                  outer.out_is_terminal,
+                  outer.err_is_terminal,
+                  outer.variable,
+                  outer.shared,
+                  outer.terminal,
+                  outer.no_exec};
   const auto required = [&](auto loaded) {
     if (loaded.ok()) return *std::move(loaded);
-    course_context.env.err << error_text(loaded.error(), Style{});
+    env.err << error_text(loaded.error(), Style{});
     throw std::logic_error("the exercise " + exercise.name());
   };
   const auto plain = [&] {
-    return required(read_scenarios(flags.files, all, course_context.specs, course_context.env,
-                                   "auto", "it is ours"))
+    return required(read_scenarios(flags.files, all, course_context.specs, env, "auto",
+                                   "the exercise is at fault, not the submission"))
         .front();
   };
   ValidatedScenario scenario =
-      check.fuzz_seeds == 0 ? plain()
-                            : required(read_fuzz_target(flags, check.fault_kinds,
-                                                        course_context.specs, course_context.env));
+      check.fuzz_seeds == 0
+          ? plain()
+          : required(read_fuzz_target(flags, check.fault_kinds, course_context.specs, env));
   if (check.fuzz_seeds != 0) {
     // A plain load parses the range of `--seeds`, which `sim fuzz` does not accept as a key.
     scenario.scenario.seeds =

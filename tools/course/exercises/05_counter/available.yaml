@@ -17,3 +17,4 @@ steps:
   - {perform: read x, client: c2, through: n2, result: 5}
 check:
   - available: {at_least: 0%}
+evidence: {faults: optional}  # A correct solution need not gossip during the cut.

@@ -13,3 +13,4 @@ steps:
   - {perform: read x, client: c2, through: n3, result: any}
 check:
   - linearizable
+evidence: {operations: optional}  # A correct solution may refuse the reads.

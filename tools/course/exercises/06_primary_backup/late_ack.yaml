@@ -22,3 +22,4 @@ steps:
   - {perform: read y, client: c2, through: n2, result: any}
 check:
   - linearizable
+evidence: {operations: optional}  # A correct solution may refuse the reads.

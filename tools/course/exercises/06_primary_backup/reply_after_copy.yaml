@@ -15,3 +15,4 @@ steps:
   - {perform: read x, client: c2, through: n2, result: any}
 check:
   - linearizable
+evidence: {operations: optional}  # A correct solution may refuse the reads.

@@ -37,3 +37,4 @@ check:
   - linearizable
 limits: {events: 100000}
 seeds: 1..4
+evidence: {operations: optional}  # A correct solution may refuse the reads.

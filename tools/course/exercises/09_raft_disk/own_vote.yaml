@@ -23,3 +23,4 @@ steps:
 check:
   - linearizable
 seeds: 1..2
+evidence: {operations: optional}  # A correct solution may refuse the reads.

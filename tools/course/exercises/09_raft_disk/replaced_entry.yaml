@@ -32,3 +32,4 @@ check:
   - linearizable
 limits: {events: 100000}
 seeds: 1..2
+evidence: {operations: optional}  # A correct solution may refuse the reads.

@@ -14,3 +14,4 @@ steps:
   - {perform: [read y, read z], client: c2, through: n2, result: any}
 check:
   - strict-serializable
+evidence: {operations: optional}  # A correct solution may refuse the reads.

@@ -13,3 +13,4 @@ steps:
   - {end: detour}
 check:
   - strict-serializable
+evidence: {operations: optional}  # A correct solution may refuse the reads.

@@ -13,3 +13,4 @@ steps:
   - {await: c1}
   - {perform: read x, client: c1, through: n1, result: any}
 check: [linearizable]
+evidence: {operations: optional}  # A correct solution may refuse the reads.

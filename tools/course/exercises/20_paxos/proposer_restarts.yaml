@@ -31,3 +31,4 @@ steps:
   - {perform: read x, client: c1, through: n2, result: any}
 check: [linearizable, invariants]
 seeds: 1..1
+evidence: {operations: optional}  # A correct solution may refuse the reads.
