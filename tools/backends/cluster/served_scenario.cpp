@@ -176,4 +176,10 @@ void account_for_omissions(const Scenario& requested, const Scenario& restricted
   }
 }
 
+bool cannot_pass(const Scenario& requested, const Scenario& restricted) {
+  RunResult result;
+  account_for_omissions(requested, restricted, result);
+  return result.verdict != RunVerdict::pass;
+}
+
 }  // namespace ordeal::tools

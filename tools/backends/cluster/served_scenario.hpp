@@ -30,4 +30,7 @@ std::vector<protocols::Warning> restrict_to_real_processes(Scenario& scenario);
 void account_for_omissions(const Scenario& requested, const Scenario& restricted,
                            RunResult& result);
 
+/// Returns true if those omissions make every run without a violation inconclusive.
+bool cannot_pass(const Scenario& requested, const Scenario& restricted);
+
 }  // namespace ordeal::tools

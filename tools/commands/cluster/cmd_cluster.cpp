@@ -118,25 +118,18 @@ std::optional<RunRecord> run_cluster_seed(const ValidatedScenario& validated,
   return record;
 }
 
-ExitCode exit_code_of(const SweepSummary& summary) {
-  if (summary.has_broken()) return ExitCode::broken;
-  if (summary.has_violation()) return ExitCode::violation;
-  return summary.has_inconclusive() ? ExitCode::inconclusive : ExitCode::ok;
-}
-
 // Returns the reason why a sweep did not pass, unless the report of its last run gives it.
-std::string sweep_failure_text(const SweepSummary& summary) {
-  const bool has_failed_run =
-      summary.is_search() ? summary.reported_seed().has_value() : summary.failed() != 0;
-  const std::vector<SweepSummary::Kind> failures = summary.failures();
-  if (has_failed_run || failures.empty()) return "";
-  const SweepSummary::Kind& kind = failures.back();
-  return hanging(kind.key.code.empty() ? "" : "inconclusive[" + kind.key.code + "]: ", kind.title);
+std::string sweep_failure_text(const SweepSummary& summary, const Style& style) {
+  if (summary.is_search())
+    return summary.reported_seed() ? "" : hanging("", summary.failures().back().title);
+  const std::string reason = summary.failed() == 0 ? summary.evidence_text(style) : "";
+  return reason.empty() ? "" : summary.kinds_table(style) + reason;
 }
 
-// Runs the seeds up to the first failure. With --json, appends each run to `records`.
+// Runs the seeds up to the first failure, or only one if none can pass. With --json, fills in
+// `json`.
 ExitCode run_cluster_seeds(const ValidatedScenario& validated, const ClusterFlags& flags,
-                           const Invocation& call, Json& records) {
+                           const Invocation& call, Json& json) {
   Environment& env = call.env;
   Scenario scenario = validated.scenario;
   cluster_config_of(scenario);  // rejects external programs first
@@ -144,6 +137,8 @@ ExitCode run_cluster_seeds(const ValidatedScenario& validated, const ClusterFlag
   const std::optional<SeedChoice>& chosen = flags.run.seeds;
   SeedRange seeds = chosen ? chosen->range : scenario.seeds;
   if (!chosen && !scenario.expect.violation) seeds.last = seeds.first;
+  const bool is_futile = !scenario.expect.violation && !scenario.expect.inconclusive &&
+                         cannot_pass(validated.scenario, scenario);
   SweepSummary summary(scenario, seeds.first, seeds.last);
   for (std::uint64_t seed = seeds.first;; ++seed) {
     int signal = 0;
@@ -153,15 +148,17 @@ ExitCode run_cluster_seeds(const ValidatedScenario& validated, const ClusterFlag
       env.err << "interrupted; all processes have been stopped\n";
       return interrupted_by(signal);
     }
-    if (flags.run.format == Format::json) records.push_back(to_json(*record));
+    if (flags.run.format == Format::json) json["runs"].push_back(to_json(*record));
     summary.add(*record);
-    if (summary.is_settled() || summary.failed() != 0 || seed == seeds.last) break;
+    if (summary.is_settled() || summary.failed() != 0 || is_futile || seed == seeds.last) break;
   }
   if (flags.run.format == Format::human) {
-    env.out << for_terminal(call.out_style(), sweep_failure_text(summary));
-    env.out << counts_line(summary.passed(), summary.failed(), 0, 0, summary.set_aside());
+    env.out << for_terminal(call.out_style(), sweep_failure_text(summary, call.out_style()));
+    env.out << counts_line(summary.passed(), summary.failed(), is_futile ? summary.skipped() : 0, 0,
+                           summary.inconclusive(), summary.known());
   }
-  return exit_code_of(summary);
+  summary.add_evidence(json);
+  return summary.exit_code();
 }
 
 }  // namespace
@@ -170,12 +167,10 @@ Result<ExitCode> cmd_cluster(const Invocation& call) {
   ClusterFlags flags;
   ORDEAL_TRY(read_cluster_flags(call, flags));
   return with_real_scenario(call, [&](const ValidatedScenario& validated) {
-    Json records = Json::array();
-    const ExitCode exit = run_cluster_seeds(validated, flags, call, records);
-    if (flags.run.format == Format::json) {
-      call.env.out << json_document("sim-cluster",
-                                    {{"runs", records}, {"exit", static_cast<int>(exit)}});
-    }
+    Json json = {{"runs", Json::array()}};
+    const ExitCode exit = run_cluster_seeds(validated, flags, call, json);
+    json["exit"] = static_cast<int>(exit);
+    if (flags.run.format == Format::json) call.env.out << json_document("sim-cluster", json);
     return exit;
   });
 }

@@ -190,8 +190,13 @@ std::uint64_t SweepSummary::passed() const {
   return found_ && !unexpected_ && !has_broken() ? 1 : 0;
 }
 
+std::uint64_t SweepSummary::inconclusive() const {
+  if (is_sweep_) return set_aside_;
+  return expectations_met_ + stale_ == 0 ? with(RunVerdict::inconclusive) : 0;
+}
+
 std::uint64_t SweepSummary::failed() const {
-  if (!is_search_) return run_ - expectations_met_ - stale_ - set_aside_;
+  if (!is_search_) return run_ - expectations_met_ - stale_ - inconclusive();
   if (passed() == 1) return 0;
   return is_settled() || has_broken() || run_ == planned() ? 1 : 0;
 }
@@ -216,6 +221,12 @@ bool SweepSummary::has_inconclusive() const {
   return !scenario_.expect.inconclusive && with(RunVerdict::inconclusive) > set_aside_;
 }
 
+ExitCode SweepSummary::exit_code() const {
+  if (has_violation()) return ExitCode::violation;
+  if (has_broken()) return ExitCode::broken;
+  return has_inconclusive() ? ExitCode::inconclusive : ExitCode::ok;
+}
+
 std::vector<SweepSummary::Kind> SweepSummary::failures() const {
   std::vector<Kind> failures;
   for (const Kind& kind : kinds()) {
@@ -231,7 +242,7 @@ std::vector<SweepSummary::Kind> SweepSummary::failures() const {
 }
 
 std::string SweepSummary::headline(const Style& style, std::int64_t wall_ns) const {
-  const bool good = failed() + skipped() == 0 && !lacks_evidence();
+  const bool good = failed() + skipped() == 0 && !has_inconclusive();
   const Tint tint = good ? Tint::good : failed() != 0 ? Tint::bad : Tint::doubt;
   const std::string sign = good ? style.tick() : failed() != 0 ? style.cross() : "?";
   const bool has_gaps =
@@ -305,9 +316,14 @@ std::string SweepSummary::warnings_summary(const Style& style) const {
     if (tally.evaluation() == Evaluation::not_evaluated) unevaluated.push_back(name);
   }
   if (!is_search_ && failed() == 0) out += not_evaluated_line(style, unevaluated);
-  if (!lacks_evidence()) return out;
+  return out + evidence_text(style);
+}
+
+std::string SweepSummary::evidence_text(const Style& style) const {
+  if (!lacks_evidence()) return "";
   const Kind kind = little_evidence();
-  return out + hanging(lead("inconclusive[" + kind.key.code + "]:") + ' ', kind.title);
+  return hanging("  " + style.painted(Tint::doubt, "inconclusive[" + kind.key.code + "]:") + ' ',
+                 kind.title);
 }
 
 std::string SweepSummary::text(const Style& style, std::int64_t wall_ns, bool interrupted) const {
@@ -360,6 +376,19 @@ std::string SweepSummary::confidence_text(const std::vector<std::string>& failpo
   return missing.empty() ? bound : bound + hanging("  ", "never reached: " + missing);
 }
 
+void SweepSummary::add_evidence(Json& json) const {
+  for (const Kind& kind : kinds()) {
+    if (!sets_aside(kind.verdict, kind.key.code)) continue;
+    json["inconclusive_runs"].push_back({{"code", kind.key.code},
+                                         {"title", kind.title},
+                                         {"seeds", kind.seeds},
+                                         {"first_seed", kind.first_seed}});
+  }
+  if (lacks_evidence()) {
+    json["inconclusive"] = {{"code", kLittleEvidenceCode}, {"title", little_evidence().title}};
+  }
+}
+
 void SweepSummary::add_confidence(const std::vector<std::string>& failpoints, Json& json) const {
   if (const std::uint64_t needed = clean_seeds_needed()) json["clean_seeds_needed"] = needed;
   if (const auto& effects = totals_.fault_effects; !effects.empty() && run_ > 1) {
@@ -378,16 +407,7 @@ void SweepSummary::add_confidence(const std::vector<std::string>& failpoints, Js
     if (kind.expected) group[kind.is_known ? "known" : "expected"] = true;
     json["failures"].push_back(std::move(group));
   }
-  for (const Kind& kind : kinds()) {
-    if (!sets_aside(kind.verdict, kind.key.code)) continue;
-    json["inconclusive_runs"].push_back({{"code", kind.key.code},
-                                         {"title", kind.title},
-                                         {"seeds", kind.seeds},
-                                         {"first_seed", kind.first_seed}});
-  }
-  if (lacks_evidence()) {
-    json["inconclusive"] = {{"code", kLittleEvidenceCode}, {"title", little_evidence().title}};
-  }
+  add_evidence(json);
   if (!is_clean()) return;
   json["failure_bound"] = failure_bound(run_ - set_aside_);
   json["never_reached"] = never_reached(failpoints);

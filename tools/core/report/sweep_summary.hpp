@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "tools/core/run/run_record.hpp"
+#include "tools/core/support/exit_code.hpp"
 #include "tools/core/support/style.hpp"
 #include "tools/core/sweep/failure_groups.hpp"
 
@@ -35,8 +36,8 @@ class SweepSummary {
   /// Returns true if add() counts `record` neither as passed nor as failed. Among many seeds, some
   /// are bound to give no evidence. The sweep is inconclusive if a third of them do.
   bool sets_aside(const RunRecord& record) const;
-  /// Returns the number of such records.
-  std::uint64_t set_aside() const { return set_aside_; }
+  /// Returns the number of such records, or 1 for a single run that is unexpectedly inconclusive.
+  std::uint64_t inconclusive() const;
   /// Returns the merged coverage of the runs. REQUIRES: expect_fuzzing() was called.
   const Coverage& fuzz_coverage() const { return totals_.coverage; }
 
@@ -81,6 +82,7 @@ class SweepSummary {
   bool has_violation() const;
   bool has_broken() const { return with(RunVerdict::broken) != 0; }
   bool has_inconclusive() const;
+  ExitCode exit_code() const;
 
   /// Returns a hash over (seed, digest) of all runs in order. Sweeps with equal hashes produced
   /// identical traces.
@@ -100,6 +102,12 @@ class SweepSummary {
   /// any seed, the faults that took effect in no seed, the checks that no seed evaluated, and
   /// whether the sweep lacks evidence.
   std::string warnings_summary(const Style& style) const;
+  /// Returns the line that says why the sweep is inconclusive, or an empty string if it is not.
+  std::string evidence_text(const Style& style) const;
+  /// Adds that reason, and those of the inconclusive runs, to `json`.
+  void add_evidence(Json& json) const;
+  /// Returns the table of the groups.
+  std::string kinds_table(const Style& style) const;
   /// Returns the statistical note printed below the summary. If all seeds passed, it gives an upper
   /// bound on the failure rate and the gaps in coverage. If some failed, it gives the number of
   /// passing seeds needed to confirm a fix. `failpoints` lists the protocol's failpoints. Returns
@@ -131,7 +139,6 @@ class SweepSummary {
   std::vector<std::string> never_reached(std::vector<std::string> failpoints) const;
   std::string headline(const Style& style, std::int64_t wall_ns) const;
   std::string search_text() const;
-  std::string kinds_table(const Style& style) const;
 
   const Scenario& scenario_;
   std::uint64_t first_;

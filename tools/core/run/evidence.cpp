@@ -36,7 +36,7 @@ std::string nothing_succeeded_text(std::uint64_t operations) {
 void require_operations(const Scenario& scenario, RunResult& result) {
   const std::optional<std::string> reason = missing_update_reason(scenario, result.clients);
   for (CheckResult& check : result.checks) {
-    if (!check.check.is<HistoryCheck>() || !check.report) continue;
+    if (!check.check.is<HistoryCheck>() || !check.report || check.is_known) continue;
     if (reason && check.verdict == RunVerdict::pass)
       set_verdict(check, RunVerdict::inconclusive, kNoUpdateCode, *reason);
     const bool lacks_operations =

@@ -242,10 +242,8 @@ void RunSession::close(const ValidatedScenario& validated, const SweepSummary& s
   failed_ += summary.failed();
   skipped_ += std::min(summary.skipped(), UINT64_MAX - skipped_);
   stale_ += summary.stale();
-  inconclusive_ += summary.set_aside();
-  if (summary.has_violation()) end_with(ExitCode::violation);
-  if (summary.has_broken()) end_with(ExitCode::broken);
-  if (summary.has_inconclusive()) end_with(ExitCode::inconclusive);
+  inconclusive_ += summary.inconclusive();
+  end_with(summary.exit_code());
   if (flags_.format != Format::json) return;
   Json json = {{"scenario", validated.scenario.name},
                {"file", validated.file},
@@ -302,8 +300,7 @@ ExitCode RunSession::finish() {
     warn("no run was shown, so there is no diagram; --seed N shows one");
   }
   database_.reset();  // close the database so that SQLite removes its side files
-  const bool is_lesser = worse(exit_, ExitCode::violation) != exit_;
-  const ExitCode exit = is_interrupted() && is_lesser ? interrupted_by(interrupted_by_) : exit_;
+  const ExitCode exit = exit_after_signal(exit_, interrupted_by_);
   if (is_human()) {
     env_.out << counts_line(passed_, failed_, skipped_, stale_, inconclusive_, known_,
                             not_reproduced_)
