@@ -99,8 +99,7 @@ namespace ordeal::checkers {
   CODE(kCounterTooLow, "CNT001", "counter too low", "a read is below the minimum possible sum")    \
   CODE(kCounterTooHigh, "CNT002", "counter too high", "a read is above the maximum possible sum")  \
   CODE(kCounterNotANumber, "CNT003", "no number", "a counter read is not a number")                \
-  CODE(kCounterNoSum, "CNT004", "no sum",                                                          \
-       "a final read is not the sum of any possible set of adds")                                  \
+  CODE(kCounterNoSum, "CNT004", "no sum", "a read is not the sum of any possible set of adds")     \
   CODE(kQueueLostElement, "QUE001", "lost element", "an enqueued element was never dequeued")      \
   CODE(kQueueUnexpectedElement, "QUE002", "unexpected element",                                    \
        "a dequeued element was never enqueued")                                                    \

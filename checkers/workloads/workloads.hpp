@@ -37,7 +37,7 @@ bool fits_set(const History& history);
 
 /// Checks a counter. A read must return at least the sum of the adds that completed before it
 /// began, and at most the sum of the adds that began before it completed; for negative amounts the
-/// bounds are swapped.
+/// bounds are swapped. It must include each add entirely or not at all.
 ///
 /// In the `eventual` model, only final reads must meet both bounds; other reads may miss any add.
 /// Final reads are those marked in the history (Maelstrom's `:final? true`), or else the last read

@@ -13,7 +13,7 @@ ActiveFault request_command(World& world, const std::vector<NodeId>& nodes,
                             const std::string& command) {
   const auto has_succeeded = std::make_shared<bool>(false);
   world.watch<CommandSucceeded>([=, now = world.now()](const CommandSucceeded& event, Node& node) {
-    *has_succeeded |= event.command == command && event.requested_at == now &&
+    *has_succeeded |= event.command == command && event.requested_at == now.time_since_epoch() &&
                       std::ranges::count(nodes, node.id()) != 0;
   });
   for (const NodeId node : nodes) world.node(node).emit(CommandRequested{command});

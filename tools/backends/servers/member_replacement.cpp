@@ -39,7 +39,8 @@ void repeat_step(sim::Node& node, DeploymentState& state, const Arguments& step,
 
 void remove_and_wipe(sim::Node& node, DeploymentState& state) {
   repeat_step(node, state, replacing_command(state).command, "");
-  node.emit(sim::CommandSucceeded{state.replacement->command, state.replacement->requested_at});
+  node.emit(sim::CommandSucceeded{state.replacement->command,
+                                  state.replacement->requested_at.time_since_epoch()});
   sim::World& world = node.world();
   const std::uint32_t incarnation = world.kernel().machine(node.id()).incarnation;
   world.kernel().at(world.now(), [&world, &state, &node, incarnation] {

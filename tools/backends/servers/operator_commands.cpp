@@ -29,7 +29,7 @@ void run_operator_command(sim::Node& node, DeploymentState& state, const std::st
     return state.announce(node, "the command " + name + " belongs to another group");
   if (commands.at(name).rejoin) return begin_replacement(node, state, name, requested_at);
   if (!run_logged_command(node, state, name, commands.at(name).command, kCommandTimeout)) return;
-  node.emit(sim::CommandSucceeded{name, requested_at});
+  node.emit(sim::CommandSucceeded{name, requested_at.time_since_epoch()});
   if (!commands.at(name).restarts) return;
   sim::World& world = node.world();
   world.kernel().at(world.now(), [&world, id = node.id()] {
