@@ -23,8 +23,8 @@ CheckOutcome reference_check_echo(const History& history, const VerdictClaim& cl
 CheckOutcome reference_check_write_skew(const History& history, const VerdictClaim& claim);
 CheckOutcome reference_check_atomic_commit(const History& history, const VerdictClaim& claim);
 CheckOutcome reference_check_long_fork(const History& history, const VerdictClaim& claim);
-/// These are defined in reference_rows.cpp, reference_amounts.cpp, reference_collections.cpp and
-/// reference_queues.cpp.
+/// These are defined in reference_rows.cpp, reference_bank.cpp, reference_amounts.cpp,
+/// reference_collections.cpp and reference_queues.cpp.
 CheckOutcome reference_check_causal_reverse(const History& history, const VerdictClaim& claim);
 CheckOutcome reference_check_sequential_inserts(const History& history, const VerdictClaim& claim);
 CheckOutcome reference_check_bank(const History& history, const VerdictClaim& claim);

@@ -14,11 +14,12 @@
 
 namespace ordeal::tools {
 
-inline constexpr const char* kNotEvaluatedCode = "EVD002";  ///< a named check had no evidence
-inline constexpr const char* kNoFaultCode = "EVD010";       ///< no requested fault acted
-inline constexpr const char* kNoFinalStateCode = "EVD012";  ///< the final reads are missing
-inline constexpr const char* kUndecidedCode = "EVD016";     ///< recovery ended too early
-inline constexpr const char* kNoUpdateCode = "EVD033";      ///< no update took effect
+inline constexpr const char* kNotEvaluatedCode = "EVD002";    ///< a named check had no evidence
+inline constexpr const char* kNoFaultCode = "EVD010";         ///< no requested fault acted
+inline constexpr const char* kNoFinalStateCode = "EVD012";    ///< the final reads are missing
+inline constexpr const char* kLittleEvidenceCode = "EVD015";  ///< a sweep is inconclusive
+inline constexpr const char* kUndecidedCode = "EVD016";       ///< recovery ended too early
+inline constexpr const char* kNoUpdateCode = "EVD033";        ///< no update took effect
 // A warning with one of the next three codes makes a run inconclusive, unless it has failed.
 inline constexpr const char* kFailingCommandCode = "EVD027";     ///< a command never succeeded
 inline constexpr const char* kUnreadyProgramCode = "EVD029";     ///< a restart was not seen to work
