@@ -103,6 +103,7 @@ nav:
       - design/architecture.md
       - design/modules.md
       - design/determinism.md
+      - design/failures.md
       - design/crashes.md
       - design/composition.md
       - design/backends.md

@@ -40,7 +40,7 @@ std::string needed_text(const RunRecord& record) {
   std::vector<std::string> needed;
   std::size_t tried = 0;
   for (const RunRecord::FaultSummary& fault : record.faults) {
-    tried += fault.needed ? 1 : 0;
+    tried += fault.needed || fault.is_alternative ? 1 : 0;
     if (fault.needed.value_or(false)) needed.push_back(fault.text);
   }
   if (tried == 0) return "";

@@ -19,6 +19,7 @@
 #include "tools/core/run/check_load.hpp"
 #include "tools/core/run/early_end.hpp"
 #include "tools/core/run/evidence.hpp"
+#include "tools/core/run/further_anomalies.hpp"
 #include "tools/core/run/load_metrics.hpp"
 #include "tools/core/run/refused_cas.hpp"
 #include "tools/core/run/verdict.hpp"
@@ -194,28 +195,6 @@ CheckResult run_checker(const Check& check, const Scenario& scenario, RunResult&
   return outcome;
 }
 
-// Returns `outcome` with `anomaly` in the place of the anomaly that the checker has chosen.
-CheckResult with_anomaly(CheckResult outcome, const checkers::AnomalyReport& anomaly) {
-  checkers::Report& report = *outcome.report;
-  if (report.code == anomaly.code) return outcome;
-  outcome.code = report.code = anomaly.code;
-  outcome.title = report.title = anomaly.title;
-  outcome.certificate.clear();
-  const std::set<checkers::OperationId> members(anomaly.operations.begin(),
-                                                anomaly.operations.end());
-  report.witness.assign(members.begin(), members.end());
-  report.witness_is_minimal = false;
-  report.culprit = members.empty() ? std::nullopt
-                                   : std::optional(report.named.empty() ? anomaly.operations.front()
-                                                                        : report.witness.back());
-  if (!report.named.empty()) report.named = anomaly.operations;
-  report.reasons = anomaly.reasons;
-  report.steps = anomaly.steps;
-  report.key.clear();
-  report.mentions.clear();
-  return outcome;
-}
-
 // Adds the result of a checker, or one for each kind of anomaly that it has found.
 void check_history(const Check& check, const Scenario& scenario, RunResult& result) {
   CheckResult outcome = run_checker(check, scenario, result);
@@ -232,6 +211,7 @@ void check_history(const Check& check, const Scenario& scenario, RunResult& resu
     if ((!is_unfinished || !is_missing_update(anomaly)) && codes.insert(anomaly.code).second)
       result.checks.push_back(with_anomaly(outcome, anomaly));
   }
+  if (check.name == "linearizable" && anomalies.empty()) add_later_anomalies(scenario, result);
 }
 
 CheckResult check_property(const Check& check, const protocols::Property& property,
@@ -335,6 +315,9 @@ void check_run(const Scenario& scenario, RunResult& result) {
   explain_load(scenario, result);
   note_long_run(result);
   settle_verdict(scenario, result);
+  if (scenario.focus && !result.has(*scenario.focus) && result.verdict >= RunVerdict::broken)
+    result.warnings.push_back(
+        {"", "this is another failure than the focus, " + scenario.focus->text()});
 }
 
 void classify_histories(const Scenario& scenario, RunResult& result) {
