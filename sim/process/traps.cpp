@@ -81,6 +81,7 @@ System::Trap System::run_to_stop(Thread& thread, Tracee::Stop& stop) {
       return Trap::turn_over;
     }
     const bool is_interrupted = stop.kind == Tracee::Stop::Kind::interrupt;
+    if (is_interrupted && node_.kernel().stopped()) return Trap::turn_over;  // As for Ctrl-C.
     trap = is_interrupted && busy_loops_.on_interrupt(thread, computed, stop)
                ? Trap::turn_over
                : handle_trap(thread, stop);

@@ -4,7 +4,12 @@
 For each program SIM, prints the median of three measurements of the processor time per seed, of the share
 that the parent process and the merge of shards add to it, and of the size of a passing seed's result.
 The time of a sweep of two seeds is subtracted, as the fixed cost of the command.
+
+sweeps.py --fuzz SEEDS OLD NEW: compares the fuzz seeds per second of processor time of two programs, for four protocols.
+
+The programs take turns for five rounds, and the best time of each counts, without the fixed cost. Fails if their digests differ.
 """
+import json
 import os
 import statistics
 import subprocess
@@ -39,11 +44,33 @@ def measure(sim, scenario, seeds):
         return 1e3 * total / seeds, 100 * (own - fixed) / work, 100 * (merge - fixed) / work, results.stat().st_size / seeds
 
 
+def compare_fuzzing(seeds, programs):
+    for protocol in 'raft', 'two_phase_commit', 'chandy_lamport', 'lww_quorum':
+        def seconds(sim, count, *flags, output=subprocess.DEVNULL):
+            with tempfile.TemporaryDirectory() as folder:
+                return processor_seconds([sim, 'fuzz', protocol, '--seeds', str(count), '-j', '1', *flags], folder, output)[1]
+
+        def digest(sim):
+            with tempfile.TemporaryFile() as output:
+                seconds(sim, seeds, '--json', output=output)
+                output.seek(0)
+                return json.load(output)['digest_of_digests']
+
+        if len(set(map(digest, programs))) > 1:
+            sys.exit(f'the runs of {protocol} differ')
+        rounds = [[seconds(sim, count) for sim in programs for count in (2, seeds)] for _ in range(5)]
+        best = list(map(min, zip(*rounds)))
+        old, new = ((seeds - 2) / (total - fixed) for fixed, total in zip(best[::2], best[1::2]))
+        print(f'{protocol}: {old:.0f} and {new:.0f} seeds a second, ratio {new / old:.2f}', flush=True)
+
+
 def main():
     if len(sys.argv) < 4:
         sys.exit(__doc__)
     scenario, seeds = os.path.abspath(sys.argv[1]), int(sys.argv[2])
     programs = [os.path.abspath(sim) for sim in sys.argv[3:]]
+    if sys.argv[1] == '--fuzz':
+        return compare_fuzzing(seeds, programs)
     rounds = [[measure(sim, scenario, seeds) for sim in programs] for _ in range(3)]
     for sim, results in zip(programs, zip(*rounds)):
         ms, parent, merge, size = map(statistics.median, zip(*results))

@@ -106,9 +106,9 @@ std::vector<sim::Time> instants(std::initializer_list<sim::Duration> since) {
   return instants;
 }
 
-std::vector<int> numbers(const std::vector<FailureRate>& shares) {
+std::vector<int> numbers(const std::vector<ContinuationRate>& shares) {
   std::vector<int> numbers;
-  for (const FailureRate& share : shares) {
+  for (const ContinuationRate& share : shares) {
     numbers.insert(numbers.end(), {share.continued, share.failed, share.broken});
   }
   return numbers;
@@ -121,7 +121,7 @@ TEST_CASE("the share of continuations that fail rises with each coin, and then a
       measure_failure_rates(scenario_of(), coins(), options_of_failure(), kHeadsTwice,
                             instants({0s, 999ms, 1s, 1999ms, 2s, 2999ms, 3s, 10s}), {100, 1});
   REQUIRE(shares.size() == 8);
-  for (const FailureRate& share : shares) {
+  for (const ContinuationRate& share : shares) {
     const int coins_left = share.from < sim::Time{} + 1s   ? 2
                            : share.from < sim::Time{} + 2s ? 1
                                                            : 0;
@@ -175,8 +175,8 @@ TEST_CASE("confidence intervals are those of Clopper and Pearson, rounded outwar
 
 TEST_CASE("a rise of the failure rate is reported only if the samples support it") {
   const auto says = [](int tries, int failed_before, const std::string& words) {
-    const FailureRate before{sim::Time{}, tries, failed_before};
-    const FailureRate after{sim::Time{} + 1s, tries, tries};
+    const ContinuationRate before{sim::Time{}, tries, failed_before};
+    const ContinuationRate after{sim::Time{} + 1s, tries, tries};
     const FailureProbability probability{{before, after}, before, after};
     return failure_probability_text({}, probability, RunResult()).find(words) != std::string::npos;
   };

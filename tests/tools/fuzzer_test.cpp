@@ -10,6 +10,7 @@
 #include "tests/tools/fuzz_fixtures.hpp"
 #include "tools/core/run/run.hpp"
 #include "tools/core/scenario/load.hpp"
+#include "tools/core/scenario/print.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -19,8 +20,8 @@ void check_drawn_scenarios_load(const protocols::ProtocolSpec& spec, std::uint64
   CHECK(!find_mismatch(fuzzer.fuzz_spec(), spec));
   for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
     const Scenario drawn = fuzzer.draw(seed).scenario;
-    INFO(drawn.resolved);
-    const LoadedScenario loaded = load_scenario_text("drawn.yaml", drawn.resolved, {spec});
+    INFO(resolved_text(drawn));
+    const LoadedScenario loaded = load_scenario_text("drawn.yaml", resolved_text(drawn), {spec});
     for (const Diagnostic& diagnostic : loaded.diagnostics) FAIL_CHECK(diagnostic.message);
     if (!loaded.scenario || seed > 2) continue;
     RunOptions options;
@@ -46,7 +47,7 @@ TEST_CASE("every draw checks progress, and the history if its responses carry da
     const Fuzzer fuzzer(fuzz_template_for(spec));
     for (std::uint64_t seed = 1; seed <= 60 && spec.client; ++seed) {
       const Scenario drawn = fuzzer.draw(seed).scenario;
-      INFO(drawn.resolved);
+      INFO(resolved_text(drawn));
       const bool fills_disk = drawn.settings.contains("log_max") &&
                               drawn.settings.at("log_max") == "61" &&
                               (!drawn.settings.contains("checkpoint_interval") ||
@@ -65,7 +66,7 @@ TEST_CASE("a damaged node restarts, and clients that never resend are not timed 
   int lossy = 0;
   for (std::uint64_t seed = 1; seed <= 200; ++seed) {
     const Scenario drawn = fuzzer.draw(seed).scenario;
-    INFO(drawn.resolved);
+    INFO(resolved_text(drawn));
     for (const sim::PlannedFault& fault : drawn.faults) {
       if (fault.fault->kind() != "bit_flip") continue;
       ++damaged;
@@ -81,9 +82,10 @@ TEST_CASE("a damaged node restarts, and clients that never resend are not timed 
 
 TEST_CASE("the draw does not depend on the variant") {
   for (const protocols::ProtocolSpec& spec : protocols::registry()) {
-    const std::string correct = Fuzzer(fuzz_template_for(spec)).draw(7).scenario.resolved;
+    const std::string correct = resolved_text(Fuzzer(fuzz_template_for(spec)).draw(7).scenario);
     for (const protocols::VariantSpec& variant : spec.variants) {
-      std::string text = Fuzzer(fuzz_template_for(spec, variant.name)).draw(7).scenario.resolved;
+      std::string text =
+          resolved_text(Fuzzer(fuzz_template_for(spec, variant.name)).draw(7).scenario);
       const std::size_t begin = text.rfind('\n', text.find("variant: " + variant.name + '\n'));
       CHECK(text.erase(begin, text.find('\n', begin + 1) - begin) == correct);
     }

@@ -75,6 +75,7 @@ bool wait_for_builder(pid_t builder, bool was_pending) {
   int status = -1;
   while (::waitpid(builder, &status, WNOHANG) == 0) {
     if (!was_pending && tools::Watchdog::interrupted() != 0) return false;
+    tools::Watchdog::postpone_time_limit();
     ::usleep(5'000);
   }
   return status == 0;

@@ -262,12 +262,10 @@ bool work_together(const Task& task) {
 
 }  // namespace
 
-std::vector<FailureRate> measure_failure_rates(const Scenario& scenario,
-                                               const protocols::ProtocolSpec& spec,
-                                               const RunOptions& options,
-                                               const FailurePattern& failure,
-                                               const std::vector<sim::Time>& instants,
-                                               const ContinuationOptions& continuation_options) {
+std::vector<ContinuationRate> measure_failure_rates(
+    const Scenario& scenario, const protocols::ProtocolSpec& spec, const RunOptions& options,
+    const FailurePattern& failure, const std::vector<sim::Time>& instants,
+    const ContinuationOptions& continuation_options) {
   const auto tries = static_cast<std::size_t>(continuation_options.tries);
   const boost::interprocess::mapped_region memory =
       boost::interprocess::anonymous_shared_memory(instants.size() * tries);
@@ -281,7 +279,7 @@ std::vector<FailureRate> measure_failure_rates(const Scenario& scenario,
         std::exchange(left, std::ranges::count(outcomes, ContinuationOutcome::untried));
     if (left == before) break;
   }
-  std::vector<FailureRate> shares;
+  std::vector<ContinuationRate> shares;
   for (std::size_t i = 0; i < instants.size(); ++i) {
     const auto count = [&](ContinuationOutcome outcome) {
       return static_cast<int>(std::ranges::count(outcomes.subspan(i * tries, tries), outcome));

@@ -17,7 +17,7 @@
 namespace ordeal::tools {
 
 /// The results of the continuations from the instant `from`.
-struct FailureRate {
+struct ContinuationRate {
   sim::Time from{};
   /// The number of continuations started. It is lower than requested after a timeout or an
   /// interrupt.
@@ -40,11 +40,9 @@ struct ContinuationOptions {
 /// test) is discarded. Throws std::system_error if no process can be created.
 /// A continuation counts as failed if it has a failure that matches `failure`.
 /// REQUIRES: `instants` is sorted, and the run does not crash at or before the last of them.
-std::vector<FailureRate> measure_failure_rates(const Scenario& scenario,
-                                               const protocols::ProtocolSpec& spec,
-                                               const RunOptions& options,
-                                               const FailurePattern& failure,
-                                               const std::vector<sim::Time>& instants,
-                                               const ContinuationOptions& continuation_options);
+std::vector<ContinuationRate> measure_failure_rates(
+    const Scenario& scenario, const protocols::ProtocolSpec& spec, const RunOptions& options,
+    const FailurePattern& failure, const std::vector<sim::Time>& instants,
+    const ContinuationOptions& continuation_options);
 
 }  // namespace ordeal::tools

@@ -22,9 +22,9 @@ Resolution resolution_of(const Scenario& scenario, sim::Time violated_at) {
   return {4, 2, violated_at.time_since_epoch() / 15};
 }
 
-bool fails_always(const FailureRate& sample) { return sample.failed == sample.continued; }
+bool fails_always(const ContinuationRate& sample) { return sample.failed == sample.continued; }
 
-bool is_uncertain(const FailureRate& sample) {
+bool is_uncertain(const ContinuationRate& sample) {
   return sample.failed * 4 <= sample.continued * 3 &&
          is_significantly_lower(sample, {sample.from, sample.continued, sample.continued});
 }
@@ -54,7 +54,7 @@ void part(sim::Time begin, sim::Time end, int parts, std::vector<sim::Time>& ins
 
 // The indices of the `uncertain` and `inevitable` samples (see FailureProbability).
 struct KeyPoints {
-  explicit KeyPoints(const std::vector<FailureRate>& samples) : inevitable(samples.size()) {
+  explicit KeyPoints(const std::vector<ContinuationRate>& samples) : inevitable(samples.size()) {
     while (inevitable > 0 && fails_always(samples[inevitable - 1])) --inevitable;
     uncertain = inevitable;
     while (uncertain > 0 && !is_uncertain(samples[uncertain - 1])) --uncertain;
@@ -66,7 +66,7 @@ struct KeyPoints {
 
 // Returns the instants to sample next. Empty once the intervals after `uncertain` and before
 // `inevitable` are small enough.
-std::vector<sim::Time> instants_between(const std::vector<FailureRate>& samples,
+std::vector<sim::Time> instants_between(const std::vector<ContinuationRate>& samples,
                                         const Resolution& resolution) {
   const KeyPoints key_points(samples);
   std::vector<sim::Time> instants;
@@ -83,12 +83,12 @@ std::vector<sim::Time> instants_between(const std::vector<FailureRate>& samples,
 
 }  // namespace
 
-RateInterval confidence_interval(const FailureRate& sample) {
+RateInterval confidence_interval(const ContinuationRate& sample) {
   return {100 - upper_bound_percent(sample.continued - sample.failed, sample.continued),
           upper_bound_percent(sample.failed, sample.continued)};
 }
 
-bool is_significantly_lower(const FailureRate& a, const FailureRate& b) {
+bool is_significantly_lower(const ContinuationRate& a, const ContinuationRate& b) {
   return confidence_interval(a).high_percent <= confidence_interval(b).low_percent;
 }
 
@@ -96,9 +96,9 @@ std::optional<FailureProbability> find_failure_probability(
     const Scenario& scenario, const protocols::ProtocolSpec& spec, const RunOptions& options,
     const FailurePattern& failure, sim::Time violated_at,
     const ContinuationOptions& continuation_options,
-    const std::function<void(const FailureRate&)>& on_sample) {
+    const std::function<void(const ContinuationRate&)>& on_sample) {
   const Resolution resolution = resolution_of(scenario, violated_at);
-  std::vector<FailureRate> samples;
+  std::vector<ContinuationRate> samples;
   std::vector<sim::Time> instants = {sim::Time{}};
   part(sim::Time{}, violated_at, resolution.first_parts, instants);
   instants.push_back(violated_at);
@@ -106,7 +106,7 @@ std::optional<FailureProbability> find_failure_probability(
     // Instants share work only if the run can continue after a snapshot.
     const auto end =
         scenario.traits().rewinding == Rewinding::replay ? instants.begin() + 1 : instants.end();
-    for (const FailureRate& sample : measure_failure_rates(
+    for (const ContinuationRate& sample : measure_failure_rates(
              scenario, spec, options, failure, {instants.begin(), end}, continuation_options)) {
       if (sample.continued < continuation_options.tries) return std::nullopt;
       samples.push_back(sample);
@@ -114,14 +114,14 @@ std::optional<FailureProbability> find_failure_probability(
     }
     instants.erase(instants.begin(), end);
     if (!instants.empty()) continue;
-    std::ranges::sort(samples, {}, &FailureRate::from);
+    std::ranges::sort(samples, {}, &ContinuationRate::from);
     if (!fails_always(samples.back())) return std::nullopt;
     instants = instants_between(samples, resolution);
   }
   const KeyPoints key_points(samples);
-  const FailureRate uncertain = samples[key_points.uncertain];
+  const ContinuationRate uncertain = samples[key_points.uncertain];
   // If all continuations fail from the start, ignore an occasional pass at a later instant.
-  const FailureRate inevitable =
+  const ContinuationRate inevitable =
       fails_always(uncertain) ? uncertain : samples[key_points.inevitable];
   return FailureProbability{std::move(samples), uncertain, inevitable};
 }

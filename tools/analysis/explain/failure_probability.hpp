@@ -17,18 +17,19 @@ struct RateInterval {
 
 /// Returns the exact two-sided 95% confidence interval of the rate at which continuations fail
 /// (C. Clopper and E. Pearson 1934). It is computed with integers, and is the same on any machine.
-RateInterval confidence_interval(const FailureRate& sample);
+RateInterval confidence_interval(const ContinuationRate& sample);
 
 /// Returns true if the confidence interval of `a` lies below that of `b`.
-bool is_significantly_lower(const FailureRate& a, const FailureRate& b);
+bool is_significantly_lower(const ContinuationRate& a, const ContinuationRate& b);
 
 /// The failure rate as a function of the time at which the run is reseeded, and its two key points.
 struct FailureProbability {
-  std::vector<FailureRate> samples;  ///< all samples in time order; the last always fails
+  std::vector<ContinuationRate> samples;  ///< all samples in time order; the last always fails
   /// the last sample at which at least 25% pass and whose rate is significantly lower than that of
   /// `inevitable`; if there is none, the first sample
-  FailureRate uncertain;
-  FailureRate inevitable;  ///< the first sample from which all continuations that were tried fail
+  ContinuationRate uncertain;
+  ContinuationRate
+      inevitable;  ///< the first sample from which all continuations that were tried fail
 };
 
 /// Samples the failure rate at instants up to `violated_at`, by which the run had violated
@@ -40,6 +41,6 @@ std::optional<FailureProbability> find_failure_probability(
     const Scenario& scenario, const protocols::ProtocolSpec& spec, const RunOptions& options,
     const FailurePattern& failure, sim::Time violated_at,
     const ContinuationOptions& continuation_options,
-    const std::function<void(const FailureRate&)>& on_sample = {});
+    const std::function<void(const ContinuationRate&)>& on_sample = {});
 
 }  // namespace ordeal::tools

@@ -23,7 +23,7 @@ std::string percent_column(int percent) {
   return std::string(4 - text.size(), ' ') + text;
 }
 
-std::string bar_line(const Style& style, const FailureRate& sample) {
+std::string bar_line(const Style& style, const ContinuationRate& sample) {
   const auto failed = static_cast<std::size_t>(sample.failed);
   const auto all = static_cast<std::size_t>(std::max(sample.continued, 1));
   const RateInterval interval = confidence_interval(sample);
@@ -36,8 +36,8 @@ std::string bar_line(const Style& style, const FailureRate& sample) {
 
 // Selects the bars to print: both ends of the decisive interval, plus an evenly spaced sample of
 // about `kBarsMax` points.
-std::vector<FailureRate> displayed_samples(const FailureProbability& probability) {
-  std::vector<FailureRate> samples;
+std::vector<ContinuationRate> displayed_samples(const FailureProbability& probability) {
+  std::vector<ContinuationRate> samples;
   const std::size_t step = (probability.samples.size() + kBarsMax - 1) / kBarsMax;
   for (std::size_t i = 0; i < probability.samples.size(); ++i) {
     const sim::Time from = probability.samples[i].from;
@@ -71,20 +71,20 @@ std::string between(const RunResult& result, sim::Time begin, sim::Time end) {
 
 }  // namespace
 
-std::string failure_rates_text(const Style& style, const std::vector<FailureRate>& samples,
+std::string failure_rates_text(const Style& style, const std::vector<ContinuationRate>& samples,
                                std::uint64_t seed) {
   std::string out = hanging("  ", "Failure rate and its 95% confidence interval when seed " +
                                       std::to_string(seed) + " is resumed with " +
                                       std::to_string(samples.front().continued) + " new seeds:");
-  for (const FailureRate& sample : samples) out += bar_line(style, sample);
+  for (const ContinuationRate& sample : samples) out += bar_line(style, sample);
   return out;
 }
 
 std::string failure_probability_text(const Style& style, const FailureProbability& probability,
                                      const RunResult& result) {
   const std::string tries = std::to_string(probability.uncertain.continued);
-  const FailureRate& before = probability.uncertain;
-  const FailureRate& after = probability.inevitable;
+  const ContinuationRate& before = probability.uncertain;
+  const ContinuationRate& after = probability.inevitable;
   const int low_percent = confidence_interval(after).low_percent;
   const std::string at_least = "at least " + std::to_string(low_percent) + "%";
   if (before.from == after.from) {

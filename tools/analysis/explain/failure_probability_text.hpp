@@ -17,7 +17,7 @@ std::string failure_probability_text(const Style& style, const FailureProbabilit
                                      const RunResult& result);
 
 /// Returns only the bar chart, for the run with `seed`. REQUIRES: `samples` is not empty.
-std::string failure_rates_text(const Style& style, const std::vector<FailureRate>& samples,
+std::string failure_rates_text(const Style& style, const std::vector<ContinuationRate>& samples,
                                std::uint64_t seed);
 
 }  // namespace ordeal::tools

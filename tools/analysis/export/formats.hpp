@@ -17,7 +17,7 @@ struct ExportedRun {
   const Scenario& scenario;
   const RunResult& result;  ///< Need not contain the events.
   /// Replays the run and passes every event to the callback, so that a run of any length can be
-  /// exported with little memory.
+  /// exported with little memory. A capture gets only the packets and the faults.
   std::function<void(const OnEvent&)> replay_events;
 };
 

@@ -15,6 +15,7 @@
 #include "tools/core/scenario/find_scenario.hpp"
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/scenario/parsers.hpp"
+#include "tools/core/scenario/print.hpp"
 #include "tools/core/scenario/settings.hpp"
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/support/suggest.hpp"
@@ -48,7 +49,7 @@ class FuzzTargetReader {
     }
     for (const std::string& note : prepare_for_fuzzing(base, stated_keys())) warn(note);
     ORDEAL_TRY(check_workload(base.scenario));
-    base.observed = observe_vocabulary(base, flags_.stall_limit(base.scenario));
+    base.observed = ORDEAL_TRY(observe_vocabulary(base, flags_));
     warn_of_power_cuts(base);
     const auto fuzzer = std::make_shared<Fuzzer>(std::move(base), take_fuzz_overrides());
     ORDEAL_TRY(check_flag_effects(*fuzzer));
@@ -218,7 +219,7 @@ class FuzzTargetReader {
     const FuzzOptions& offers = fuzzer.base().scenario.fuzz;
     if (offers.counts.empty() && offers.workloads.empty()) return {};
     for (std::uint64_t seed = 1; seed < kTrunks * kSeedsPerTrunk; seed += kSeedsPerTrunk) {
-      const std::string text = fuzzer.draw(seed).scenario.resolved;
+      const std::string text = resolved_text(fuzzer.draw(seed).scenario);
       for (const Diagnostic& found :
            load_scenario_text("-", text, specs_, {}, load_options(env_)).diagnostics) {
         if (found.severity != Severity::error) continue;

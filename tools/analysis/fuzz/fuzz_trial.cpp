@@ -15,7 +15,6 @@ namespace {
 
 constexpr std::uint64_t kTrialRuns = 16;  // enough to turn on every optional feature
 
-// The simulated time of the record is that of the start-up.
 RunRecord trial_run(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                     std::uint64_t seed) {
   std::set<std::string, std::less<>> types;
@@ -38,28 +37,27 @@ RunRecord trial_run(const Scenario& scenario, const protocols::ProtocolSpec& spe
   RunRecord record;
   record.seed = seed;
   record.verdict = result.failure ? RunVerdict::broken : RunVerdict::pass;
-  record.simulated_ns = result.branch_time.count();
-  if (writes_files) record.coverage["disk"]["unsynced"] = true;
+  record.trial = RunRecord::Trial{{}, {}, result.branch_time.count(), writes_files};
   // The components may differ from run to run, and an unqualified name matches all of them.
   const auto plain = [&](const std::string& name) {
     return spec.vocabulary.components ? std::string(sim::unqualified(name)) : name;
   };
   for (const std::string& name : result.cluster.failpoints)
     record.failpoints.push_back(plain(name));
-  for (const std::string& type : types) record.coverage["messages"][plain(type)] = true;
+  for (const std::string& type : types) record.trial->messages.push_back(plain(type));
   for (const RoleChange& change : result.cluster.roles)
-    record.coverage["roles"][plain(change.role)] = true;
+    record.trial->roles.push_back(plain(change.role));
   return record;
 }
 
 // Returns the names in `seen` that a scenario can contain without quotation marks.
-std::vector<std::string> plain_names(const std::map<std::string, bool>& seen) {
+std::vector<std::string> plain_names(const std::set<std::string>& seen) {
   const auto is_letter = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); };
   const auto is_allowed = [&](char c) {
     return is_letter(c) || (c >= '0' && c <= '9') || c == '_' || c == '-';
   };
   std::vector<std::string> names;
-  for (const auto& [name, is_reached] : seen) {
+  for (const std::string& name : seen) {
     if (name.empty() || !is_letter(name.front()) || !std::ranges::all_of(name, is_allowed))
       continue;
     if (!is_implicit_boolean(name) && name != "null") names.push_back(name);
@@ -69,9 +67,9 @@ std::vector<std::string> plain_names(const std::map<std::string, bool>& seen) {
 
 }  // namespace
 
-Vocabulary observe_vocabulary(FuzzTemplate base, int stall_seconds) {
+Result<Vocabulary> observe_vocabulary(FuzzTemplate base, const RunFlags& flags) {
   const protocols::ProtocolSpec& spec = *base.spec;
-  if (spec.fuzz != nullptr && !spec.vocabulary.messages.empty()) return {};
+  if (spec.fuzz != nullptr && !spec.vocabulary.messages.empty()) return Vocabulary{};
   base.scenario.variant.clear();
   // External programs are slow and have no drawn features, so one short, quiet run is enough.
   const bool is_external = base.scenario.traits().runs_processes;
@@ -81,12 +79,12 @@ Vocabulary observe_vocabulary(FuzzTemplate base, int stall_seconds) {
   quiet.run_time /= 2;
   quiet.recovery_time = {};
   const Fuzzer fuzzer(base);
-  RunRecord total;
+  Vocabulary seen;
+  std::set<std::string> messages, roles, failpoints;
   int broken = 0;
-  sim::Duration start_up_time{};
   SweepOptions trial;
   trial.last = is_external ? 1 : kTrialRuns;
-  trial.stall_seconds = stall_seconds;
+  trial.stall_seconds = flags.stall_limit(base.scenario);
   trial.run = [&](std::uint64_t seed) {
     return trial_run(is_external ? quiet : fuzzer.draw(seed).scenario, spec, seed);
   };
@@ -94,24 +92,34 @@ Vocabulary observe_vocabulary(FuzzTemplate base, int stall_seconds) {
     return record_of_crash(base.scenario, seed, message, message);
   };
   trial.take = [&](const RunRecord& record) {
-    add_coverage(record, total);
-    start_up_time = sim::Duration(record.simulated_ns);
+    const RunRecord::Trial own = record.trial.value_or(RunRecord::Trial{});
+    messages.insert(own.messages.begin(), own.messages.end());
+    roles.insert(own.roles.begin(), own.roles.end());
+    failpoints.insert(record.failpoints.begin(), record.failpoints.end());
+    seen.start_up_time = sim::Duration(own.start_up_ns);
+    seen.writes_files |= own.writes_files;
     broken += record.verdict == RunVerdict::broken;
     return broken < 2;  // Each stall costs seconds, and the sweep will report it anyway.
   };
   trial.tick = [](std::uint64_t) { return Watchdog::interrupted() == 0; };
-  run_sweep(trial);
+  Watchdog::limit_time(flags.hard_time_limit());
+  // A partial vocabulary would change the scenario of each seed.
+  if (run_sweep(trial) == SweepEnd::interrupted && Watchdog::interrupted() == Watchdog::kTimeIsUp) {
+    return Error{
+        ExitCode::inconclusive,
+        "the trial run before the search did not end within the time of --for, so no seed was "
+        "run. Look for an endless loop, or allow more time",
+        std::string(kRunawayCode)};
+  }
   // A triggered fault would interrupt a command, which ends the comparison with a twin.
-  if (base.scenario.traits().has_twin) return {{}, {}, {}, start_up_time};
-  std::set<std::string> failpoints(total.failpoints.begin(), total.failpoints.end());
+  if (base.scenario.traits().has_twin) return Vocabulary{{}, {}, {}, seen.start_up_time};
   const DeclaredNames declared = base.scenario.backend->declared_names();
-  for (const std::string& role : declared.roles) total.coverage["roles"][role] = true;
+  roles.insert(declared.roles.begin(), declared.roles.end());
   failpoints.insert(declared.failpoints.begin(), declared.failpoints.end());
-  return {plain_names(total.coverage["messages"]),
-          {failpoints.begin(), failpoints.end()},
-          plain_names(total.coverage["roles"]),
-          start_up_time,
-          total.coverage.contains("disk")};
+  seen.messages = plain_names(messages);
+  seen.failpoints = {failpoints.begin(), failpoints.end()};
+  seen.roles = plain_names(roles);
+  return seen;
 }
 
 }  // namespace ordeal::tools

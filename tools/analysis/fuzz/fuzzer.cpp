@@ -347,6 +347,7 @@ Fuzzer::Fuzzer(FuzzTemplate base, sim::Overrides overrides)
       fuzz_(fuzz_spec_of(base_)),
       overrides_(std::move(overrides)),
       varied_settings_(base_.scenario.randomized_settings) {
+  base_.scenario.resolved.clear();
   for (const protocols::FuzzSetting& setting : fuzz_.settings) {
     if (base_.is_fixed("nodes.settings." + setting.name)) continue;
     add_missing(setting.values, varied_settings_[setting.name]);
@@ -374,8 +375,6 @@ FuzzDraw Fuzzer::draw(std::uint64_t seed, bool lists_decisions) const {
     }
     if (draws_episodes(base_)) drawn.scenario.branch.from = trunk;
     drawn.scenario.seeds = {seed, seed};
-    drawn.scenario.resolved = resolved_text(drawn.scenario);
-    drawn.scenario.hash = sim::hash_bytes(drawn.scenario.resolved);
     return drawn;
   }
 }

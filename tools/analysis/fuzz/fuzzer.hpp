@@ -32,7 +32,8 @@ class Fuzzer {
   explicit Fuzzer(FuzzTemplate base, sim::Overrides overrides = {});
 
   /// Returns the scenario for `seed`, which is meant to be run with the same seed. Loading its
-  /// `resolved` text yields an equivalent scenario.
+  /// resolved_text() yields an equivalent scenario. Printing is slow, so `resolved` and `hash` are
+  /// not set.
   FuzzDraw draw(std::uint64_t seed, bool lists_decisions = false) const;
 
   const FuzzTemplate& base() const { return base_; }

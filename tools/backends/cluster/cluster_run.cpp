@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <csignal>
 
+#include "checkers/core/stop.hpp"
 #include "sim/real/gateway.hpp"
 #include "tools/backends/cluster/served_scenario.hpp"
 #include "tools/backends/cluster/server_process.hpp"
@@ -69,6 +70,10 @@ class LocalCluster {
       for (const ServerProcess* server : servers()) server->update_cuts();
     }
     await_servers();  // A restart must succeed even if the workload ended first.
+    // A signal that has ended the workload still leaves its history to be checked.
+    const checkers::StopWhen stop([earlier = StopSignal::first()] {
+      return StopSignal::first() != earlier || StopSignal::is_urgent();
+    });
     RunResult result = loop.finish();
     loop.account_for_stall(result);
     return result;

@@ -44,7 +44,7 @@ void reap_killed_clients() {
   std::erase_if(killed_programs(), [](pid_t pid) { return ::waitpid(pid, nullptr, WNOHANG) != 0; });
 }
 
-Status ClientProcess::start(std::vector<std::string> command, std::size_t number) {
+Status ProgramDriver::start(std::vector<std::string> command, std::size_t number) {
   constexpr std::string_view kPlaceholder = "{client}";
   for (std::string& argument : command) {
     for (std::size_t at = 0; (at = argument.find(kPlaceholder, at)) != std::string::npos;) {
@@ -65,14 +65,14 @@ Status ClientProcess::start(std::vector<std::string> command, std::size_t number
   return {};
 }
 
-ClientProcess::~ClientProcess() {
+ProgramDriver::~ProgramDriver() {
   if (pid_ > 0) {
     ::kill(-pid_, SIGKILL);
     killed_programs().push_back(pid_);
   }
 }
 
-protocols::Outcome ClientProcess::run(const protocols::Operation& operation,
+protocols::Outcome ProgramDriver::run(const protocols::Operation& operation,
                                       const std::string& id) {
   using protocols::Outcome;
   constexpr std::uint64_t kRequestsPerPool = 1 << 10;
@@ -103,7 +103,7 @@ protocols::Outcome ClientProcess::run(const protocols::Operation& operation,
 }
 
 // Returns nullopt instead of blocking.
-std::optional<std::string> ClientProcess::read_line() {
+std::optional<std::string> ProgramDriver::read_line() {
   std::array<char, 65536> buffer;  // NOLINT: filled by read()
   while (true) {
     const ssize_t size = ::read(from_.number(), buffer.data(), buffer.size());

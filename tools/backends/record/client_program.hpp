@@ -26,12 +26,12 @@ struct ClientProgramContext {
 };
 
 /// A program in its own process group, connected by pipes.
-class ClientProcess final : public Driver {
+class ProgramDriver final : public Driver {
  public:
-  ClientProcess(ClientProgramContext& context, SocketWait& waiting)
+  ProgramDriver(ClientProgramContext& context, SocketWait& waiting)
       : context_(context), waiting_(waiting) {}
   /// Kills the process group without waiting; `reap_killed_clients()` reaps the process later.
-  ~ClientProcess() override;
+  ~ProgramDriver() override;
 
   /// Starts `command`, in which `{client}` stands for `number`. Call this first, once.
   Status start(std::vector<std::string> command, std::size_t number);

@@ -77,7 +77,7 @@ class RealClient final : public protocols::Client, SocketWait {
     if (connection_) return;
     is_connection_new_ = true;
     if (shared_.system.command.empty()) return connect_driver();
-    auto program = std::make_unique<ClientProcess>(shared_.programs, waiting_);
+    auto program = std::make_unique<ProgramDriver>(shared_.programs, waiting_);
     const std::size_t number = (index_ + shared_.rotation) % shared_.slots.size() + 1;
     const Status started = program->start(shared_.system.command, number);
     if (!started.ok()) machine_.kernel().fail(sim::FailureKind::program, started.error().message);
@@ -174,7 +174,7 @@ class RealClient final : public protocols::Client, SocketWait {
   RealClients::Slot& slot_ = shared_.slots[index_];
   SocketWait& waiting_ = *this;
   std::unique_ptr<Driver> connection_;
-  ClientProcess* program_ = nullptr;  // the connection, if it is a program
+  ProgramDriver* program_ = nullptr;  // the connection, if it is a program
   bool is_connection_new_ = true;     // it has had no definite response
   sim::Time deadline_{};
   sim::Time responded_at_{};

@@ -69,7 +69,7 @@ bool has_match(const Lines& lines, const LogPattern& pattern) {
 
 // `node --test` reports a file that declares no test as one that has passed. That is right only for
 // a script that makes its own checks.
-bool is_file_without_tests(const TestCase& test, const TestFiles& files) {
+bool is_file_without_tests(const ReportedTest& test, const TestFiles& files) {
   if (!files.read || !output_patterns().script_name.match(test.name)) return false;
   const std::optional<std::string> source = files.read(test.name);
   return source && (source->find("node:test") != source->npos ||
@@ -82,8 +82,8 @@ bool shows_no_test(const Lines& lines, const TestReport& report, const TestFiles
   const auto has = std::bind_front(&has_match, std::cref(lines));
   if (has(patterns.some_tests) || (has(patterns.go_ok) && !has(patterns.go_skip))) return false;
   const bool is_node_empty = has(patterns.node_none) && !has(patterns.node_some);
-  const auto is_evidence = [&](const TestCase& test) {
-    return test.result == TestCase::Result::passed && !is_file_without_tests(test, files);
+  const auto is_evidence = [&](const ReportedTest& test) {
+    return test.result == ReportedTest::Result::passed && !is_file_without_tests(test, files);
   };
   if (!is_node_empty && std::ranges::any_of(report.cases, is_evidence)) return false;
   bool is_empty = report.is_present || is_node_empty || has(patterns.no_tests);
@@ -148,17 +148,17 @@ bool is_name_of(const std::string& name, const std::string& part) {
          name.ends_with("> " + part);
 }
 
-std::vector<TestCase> failures_in_text(const Lines& lines) {
+std::vector<ReportedTest> failures_in_text(const Lines& lines) {
   const OutputPatterns& patterns = output_patterns();
   const bool is_mocha_failure = has_match(lines, patterns.mocha_summary);
-  std::vector<TestCase> failed;
+  std::vector<ReportedTest> failed;
   for (const std::string& line : lines) {
     const auto add_failure = [&](const LogPattern& pattern) {
       const std::optional<std::string> name = pattern.match(line);
       if (!name) return;
       // Jest names a test twice, at first without its suite.
       std::erase_if(failed,
-                    [&](const TestCase& each) { return name->ends_with("› " + each.name); });
+                    [&](const ReportedTest& each) { return name->ends_with("› " + each.name); });
       failed.push_back({*name});
     };
     std::ranges::for_each(patterns.failed_tests, add_failure);
@@ -173,7 +173,7 @@ std::vector<TestCase> failures_in_text(const Lines& lines) {
 
 }  // namespace
 
-Lines TestOutput::excerpt(const TestCase* test) const {
+Lines TestOutput::excerpt(const ReportedTest* test) const {
   const auto first = std::ranges::find_if(lines, [](const std::string& line) {
     return !!output_patterns().failure_details.match(line);
   });
@@ -198,16 +198,16 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
   read_tap(output.lines, report);
   read_go_tests(output.lines, report);
   const auto add_failures = [&] {
-    const std::vector<TestCase> printed = output.failed;
-    for (const TestCase& test : report.cases) {
-      const auto is_printed = [&](const TestCase& each) {
+    const std::vector<ReportedTest> printed = output.failed;
+    for (const ReportedTest& test : report.cases) {
+      const auto is_printed = [&](const ReportedTest& each) {
         return is_name_of(each.name, test.name);
       };
-      const auto is_same = [&](const TestCase& each) {
+      const auto is_same = [&](const ReportedTest& each) {
         return each.name == test.name && each.suite == test.suite;
       };
-      if (test.result == TestCase::Result::failed && std::ranges::none_of(printed, is_printed) &&
-          std::ranges::none_of(output.failed, is_same))
+      if (test.result == ReportedTest::Result::failed &&
+          std::ranges::none_of(printed, is_printed) && std::ranges::none_of(output.failed, is_same))
         output.failed.push_back(test);
     }
   };

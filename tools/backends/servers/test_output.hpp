@@ -17,12 +17,12 @@ namespace ordeal::tools {
 struct TestOutput {
   /// Returns at most about 60 lines: those from the failure of `test` on, or from the first failure
   /// if that is null, and the last ones. Each omission is stated.
-  std::vector<std::string> excerpt(const TestCase* test = nullptr) const;
+  std::vector<std::string> excerpt(const ReportedTest* test = nullptr) const;
 
-  std::vector<TestCase> failed;    ///< Without repetitions.
-  bool has_run_nothing = false;    ///< The runner found no test, or skipped or cached all.
-  bool is_incomplete = false;      ///< See TestReport.
-  std::vector<std::string> lines;  ///< Without colors and empty lines.
+  std::vector<ReportedTest> failed;  ///< Without repetitions.
+  bool has_run_nothing = false;      ///< The runner found no test, or skipped or cached all.
+  bool is_incomplete = false;        ///< See TestReport.
+  std::vector<std::string> lines;    ///< Without colors and empty lines.
 };
 
 /// The files of the node on which a command has run.

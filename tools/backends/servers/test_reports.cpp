@@ -11,17 +11,17 @@ namespace ordeal::tools {
 namespace {
 
 using boost::property_tree::ptree;
-using CaseResult = TestCase::Result;
+using CaseResult = ReportedTest::Result;
 
 std::string nested_name(const std::string& outer, const std::string& inner) {
   return outer.empty() || inner.empty() ? outer + inner : outer + " > " + inner;
 }
 
 // Node.js gives every test the class "test", and marks an expected failure as skipped too.
-TestCase junit_case(const ptree& element, const std::string& suite) {
+ReportedTest junit_case(const ptree& element, const std::string& suite) {
   const std::string owner = element.get("<xmlattr>.classname", "");
-  TestCase test{element.get("<xmlattr>.name", ""), owner.empty() || owner == "test" ? suite : owner,
-                CaseResult::passed};
+  ReportedTest test{element.get("<xmlattr>.name", ""),
+                    owner.empty() || owner == "test" ? suite : owner, CaseResult::passed};
   for (const auto& [tag, child] : element) {
     if (tag != "failure" && tag != "error") continue;
     test.result = CaseResult::failed;
@@ -43,7 +43,7 @@ void add_junit_cases(const ptree& element, const std::string& suite, TestReport&
 }
 
 // In TAP, subtests precede their parent and are indented further.
-struct IndentedCase : TestCase {
+struct IndentedCase : ReportedTest {
   std::size_t indent;
 };
 
@@ -107,7 +107,7 @@ void read_tap(const std::vector<std::string>& lines, TestReport& report) {
                               : mark == "not ok" || mark == "✖"     ? CaseResult::failed
                                                                     : CaseResult::passed;
     // The `spec` format repeats the failures at its end.
-    const auto is_same = [&](const TestCase& each) {
+    const auto is_same = [&](const ReportedTest& each) {
       return each.name == name && each.result == result;
     };
     if (line.starts_with("✖") && std::ranges::any_of(cases, is_same)) continue;
@@ -120,7 +120,7 @@ void read_tap(const std::vector<std::string>& lines, TestReport& report) {
 
 void read_go_tests(const std::vector<std::string>& lines, TestReport& report) {
   static const LogPattern outcome("^(\\{.*\"Output\":\")? *--- (PASS|FAIL|SKIP): ([^ ]+)");
-  std::vector<TestCase> cases;
+  std::vector<ReportedTest> cases;
   for (const std::string& line : lines) {
     const std::vector<std::string> parts = outcome.groups(line);
     if (parts.empty()) continue;
@@ -129,8 +129,8 @@ void read_go_tests(const std::vector<std::string>& lines, TestReport& report) {
                      : parts[2] == "FAIL" ? CaseResult::failed
                                           : CaseResult::skipped});
   }
-  for (const TestCase& test : cases) {
-    const auto replaces = [&, prefix = test.name + '/'](const TestCase& child) {
+  for (const ReportedTest& test : cases) {
+    const auto replaces = [&, prefix = test.name + '/'](const ReportedTest& child) {
       return child.name.starts_with(prefix) &&
              (test.result != CaseResult::failed || child.result == test.result);
     };

@@ -8,7 +8,7 @@
 
 namespace ordeal::tools {
 
-struct TestCase {
+struct ReportedTest {
   enum class Result : std::uint8_t { passed, failed, skipped };
 
   std::string name;
@@ -19,7 +19,7 @@ struct TestCase {
 
 /// The functions below add to a report, and ignore text in other formats.
 struct TestReport {
-  std::vector<TestCase> cases;
+  std::vector<ReportedTest> cases;
   bool is_present = false;     ///< A runner has reported its results, even if there are none.
   bool is_incomplete = false;  ///< It has bailed out, or has run fewer tests than it planned.
 };

@@ -80,7 +80,7 @@ class TestRunner {
   void evaluate(const Execution& execution, std::optional<sim::process::ExitStatus> status);
   bool report_failures(const Execution& execution, const TestOutput& output,
                        std::optional<sim::process::ExitStatus> status);
-  std::string failure_text(const TestCase* test,
+  std::string failure_text(const ReportedTest* test,
                            std::optional<sim::process::ExitStatus> status) const;
   void on_lifecycle(sim::NodeId node);
 

@@ -28,7 +28,8 @@ bool TestRunner::follows_server_failure(const Execution& execution) const {
 }
 
 // Returns e.g. `the test "pays once" failed (exit code 1)`. `test` is null for the whole command.
-std::string TestRunner::failure_text(const TestCase* test, std::optional<ExitStatus> status) const {
+std::string TestRunner::failure_text(const ReportedTest* test,
+                                     std::optional<ExitStatus> status) const {
   if (test != nullptr)
     return "the test \"" + test->name + "\" failed" + (status ? " (" + status->text() + ')' : "");
   return status ? "it failed with " + status->text()
@@ -41,7 +42,7 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
       execution.output, {execution.reports, std::bind_front(&sim::process::Host::read_file,
                                                             &state_.host(*test.node))});
   output.is_incomplete &= !execution.is_truncated;
-  const TestCase* first = output.failed.empty() || !status ? nullptr : &output.failed.front();
+  const ReportedTest* first = output.failed.empty() || !status ? nullptr : &output.failed.front();
   const bool is_under_faults = test.kind < Kind::eventually && has_faults_begun();
   const bool has_passed = status && status->is_success();
   state_.announce(*test.node,
@@ -78,7 +79,7 @@ bool TestRunner::report_failures(const Execution& execution, const TestOutput& o
                       : test.kind >= Kind::eventually ? ", in the final phase"
                                                       : "";
   bool are_known = true;
-  const auto report = [&](const TestCase* failed, const protocols::ViolationKey& key) {
+  const auto report = [&](const ReportedTest* failed, const protocols::ViolationKey& key) {
     const Arguments excerpt = output.excerpt(failed);
     std::vector<protocols::Diagnostic> sections = {
         {"The output of " + test.name + ", which began at " + instant_text(execution.began),
@@ -99,7 +100,7 @@ bool TestRunner::report_failures(const Execution& execution, const TestOutput& o
                        std::move(sections));
     are_known = are_known && state_.is_known(test.name, key);
   };
-  for (const TestCase& failed : output.failed)
+  for (const ReportedTest& failed : output.failed)
     report(&failed, {failed.name, failed.suite.empty() ? "" : "in " + failed.suite, ""});
   if (!status) {
     report(nullptr, {"", "timeout", ""});

@@ -60,7 +60,7 @@ class TimeLimit {
   timer_t timer_{};
 };
 
-Json failure_rate_json(const FailureRate& rate) {
+Json failure_rate_json(const ContinuationRate& rate) {
   const RateInterval interval = confidence_interval(rate);
   return {{"from_ns", rate.from.time_since_epoch().count()},
           {"continued", rate.continued},
@@ -104,7 +104,7 @@ class Explainer {
 
   // Finds when the failure became likely, and returns that section.
   std::string find_rates(const Style& style, int jobs,
-                         const std::function<void(const FailureRate&)>& on_sample) {
+                         const std::function<void(const ContinuationRate&)>& on_sample) {
     if (Watchdog::interrupted()) return "";
     if (const char* obstacle = obstacle_to_resuming())
       return hanging("  ", std::string("The run is not resumed with other seeds: ") + obstacle);
@@ -116,8 +116,8 @@ class Explainer {
     probability_ = find_failure_probability(
         scenario, *validated_.spec, options_, *scenario.focus, broken_at(result),
         continuation_options(jobs),
-        [&](const FailureRate& sample) { on_sample(samples_.emplace_back(sample)); });
-    std::ranges::sort(samples_, {}, &FailureRate::from);
+        [&](const ContinuationRate& sample) { on_sample(samples_.emplace_back(sample)); });
+    std::ranges::sort(samples_, {}, &ContinuationRate::from);
     if (probability_) return failure_probability_text(style, *probability_, result);
     const std::string chart =
         samples_.empty() ? "" : failure_rates_text(style, samples_, result.seed);
@@ -137,7 +137,7 @@ class Explainer {
                                {"event", sim::Trace::text(event, {&run_.result.node_names})}});
     }
     if (losses_.total != 0) out["disk_losses"] = losses_json(losses_);
-    for (const FailureRate& rate : samples_)
+    for (const ContinuationRate& rate : samples_)
       out["failure_rates"].push_back(failure_rate_json(rate));
     if (!probability_) return out;
     out["uncertain"] = failure_rate_json(probability_->uncertain);
@@ -169,11 +169,12 @@ class Explainer {
   RunOptions options_;
   FinishedRun run_;
   DiskLosses losses_;
-  std::vector<FailureRate> samples_;
+  std::vector<ContinuationRate> samples_;
   std::optional<FailureProbability> probability_;
 };
 
-void print_sample(const FailureRate& sample, ProgressMode mode, bool is_slow, Environment& env) {
+void print_sample(const ContinuationRate& sample, ProgressMode mode, bool is_slow,
+                  Environment& env) {
   if (mode == ProgressMode::json) {
     Json line = {{"event", "progress"}};
     line.update(failure_rate_json(sample));
@@ -215,7 +216,7 @@ Result<ExitCode> cmd_explain(const Invocation& call) {
     if (!call.has(flag::kJson)) call.env.out << for_terminal(style, text) << std::flush;
   };
   print(explainer.find_conditions(style) + '\n');
-  print(explainer.find_rates(style, flags.jobs, [&](const FailureRate& sample) {
+  print(explainer.find_rates(style, flags.jobs, [&](const ContinuationRate& sample) {
     print_sample(sample, flags.progress, run.scenario.scenario.traits().has_slow_runs, call.env);
   }));
   if (Watchdog::interrupted())

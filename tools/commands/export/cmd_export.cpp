@@ -62,10 +62,15 @@ Result<ExitCode> cmd_export(const Invocation& call) {
   const WatchedRun run = ORDEAL_TRY(read_reference(call));
   const ValidatedScenario& validated = run.scenario;
   sim::StackPool stacks(validated.scenario.stack_size);
-  const ExecuteOptions requested{run.seed, {}, false, false};
+  const ExecuteOptions requested{
+      .seed = run.seed, .overrides = {}, .caches_events = !format->is_capture};
   bool has_packets = false;
-  const auto observe = [&](auto, const auto& event, auto) {
-    has_packets |= segment_of(event) != nullptr;
+  std::vector<std::pair<std::uint64_t, sim::TraceEvent>> captured;
+  const auto observe = [&](std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames) {
+    const bool is_packet = segment_of(event) != nullptr;
+    has_packets |= is_packet;
+    if (format->is_capture && (is_packet || event.kind == sim::EventKind::fault))
+      captured.emplace_back(index, event);
   };
   // A run whose events are observed keeps its history, however long it is.
   const RunResult result = execute_run(validated, requested, stacks, observe).result;
@@ -80,7 +85,13 @@ Result<ExitCode> cmd_export(const Invocation& call) {
   warn_if_digest_differs(run, result.trace.digest, env);
   const auto write = [&](std::ostream& out) -> Status {
     const auto replay_events = [&](const OnEvent& on_event) {
-      retrace(validated, requested, result, on_event, stacks);
+      if (format->is_capture) {
+        for (const auto& [index, event] : captured) on_event(index, event, {&result.node_names});
+      } else if (!result.trace.events.empty()) {
+        replay_stored_events(result, on_event);
+      } else {
+        retrace(validated, {run.seed, {}}, result, on_event, stacks);
+      }
     };
     format->write({validated.scenario, result, replay_events}, out);
     if (const int signal = Watchdog::interrupted()) return Error{interrupted_by(signal)};

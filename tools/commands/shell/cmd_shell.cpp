@@ -102,6 +102,7 @@ class ShellSession {
 // failure, because the helpers of a server exit all the time.
 Result<std::unique_ptr<StoppedRun>> stop_for_shell(const WatchedRun& run, const Invocation& call) {
   constexpr sim::Duration kExitNoticeDelayMax = std::chrono::milliseconds(1);
+  ORDEAL_TRY(check_node_name(run.scenario.scenario, call));
   const StopPoint point = ORDEAL_TRY(selected_stop_point(run, call));
   if (!point.precedes_server_end) return StoppedRun::create(run, call, point.instant);
   const sim::Time failure = point.instant + sim::Duration(1);

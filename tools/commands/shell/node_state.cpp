@@ -8,8 +8,6 @@
 #include "tools/commands/shell/end_observer.hpp"
 #include "tools/commands/shell/stopped_run.hpp"
 #include "tools/core/cli/commands.hpp"
-#include "tools/core/report/violation_context.hpp"
-#include "tools/core/session/execute_run.hpp"
 #include "tools/core/support/comma_list.hpp"
 #include "tools/core/support/folder_draft.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -26,60 +24,15 @@ using sim::process::ProcessEnd;
 // A core file, and the run whose sandbox has the files that it refers to.
 struct Dump {
   std::unique_ptr<StoppedRun> stopped;
-  sim::Node* node = nullptr;
+  std::string node = {};
+  sim::Time time = {};
   ListedProcess process = {};
   std::string description = {};
-};
-
-struct RecordedEnd {
-  sim::Time time;
-  sim::NodeId node;
-  ListedProcess process;
-  int signal;
 };
 
 bool is_shell(const ListedProcess& process) {
   const fs::path name = fs::path(process.program).filename();
   return name == "sh" || name == "dash" || name == "bash" || name == "busybox";
-}
-
-// The failure is noticed when the server's first process ends, which may be a script. Returns the
-// first crash just before that, or else the last exit of a program other than a shell.
-const RecordedEnd* fatal_end(const std::vector<RecordedEnd>& ends, const RunResult& result) {
-  const CheckResult* check = result.leading_check();
-  if (!result.failure && (result.verdict != RunVerdict::violation || !check->property))
-    return nullptr;
-  const sim::Time failure = instant_before_failure(result) + sim::Duration(1);
-  const RecordedEnd* found = nullptr;
-  for (const RecordedEnd& end : ends) {
-    if (end.time > failure || end.time < failure - kEndNoticeDelayMax) continue;
-    if (end.signal != 0) return &end;
-    if (found == nullptr || !is_shell(end.process)) found = &end;
-  }
-  return found;
-}
-
-Result<Dump> dump_at_end(const WatchedRun& run, const Invocation& call, const RecordedEnd& fatal,
-                         const std::string& core) {
-  std::string problem = "the process did not end again, so the run is not deterministic";
-  const EndObserver observer([&](const ProcessEnd& end) {
-    if (end.node.id() != fatal.node || end.process.id != fatal.process.id ||
-        end.node.kernel().now() != fatal.time)
-      return;
-    Watchdog::watch(nullptr);
-    try {
-      write_core_file(*Host::of(end.node), end.process, core);
-      problem.clear();
-    } catch (const std::system_error& error) {
-      problem = error.what();
-    }
-  });
-  Dump dump{ORDEAL_TRY(StoppedRun::create(run, call, fatal.time))};
-  if (!problem.empty()) return Error{ExitCode::broken, problem};
-  dump.node = &dump.stopped->world().node(fatal.node);
-  dump.process = fatal.process;
-  dump.description = process_end_text(fatal.signal);
-  return dump;
 }
 
 // The default is the oldest program under test, other than a script that waits for a child.
@@ -105,37 +58,54 @@ Result<ListedProcess> selected_process(sim::Node& node, const Invocation& call,
   return *found;
 }
 
-Result<Dump> dump_process(const WatchedRun& run, const Invocation& call, const std::string& core) {
-  std::optional<sim::Time> instant;
-  if (!call.has(flag::kAt)) {
-    std::vector<RecordedEnd> ends;
-    sim::StackPool stacks(run.scenario.scenario.stack_size);
-    const RunResult result = [&] {
-      const EndObserver observer([&](const ProcessEnd& end) {
-        if (call.value(flag::kNode).value_or(end.node.name()) == end.node.name())
-          ends.push_back({end.node.kernel().now(), end.node.id(), end.process, end.signal});
-      });
-      return execute_run(run.scenario, {run.seed, {}, false, false}, stacks).result;
-    }();
-    const RecordedEnd* fatal = call.has(flag::kProcess) ? nullptr : fatal_end(ends, result);
-    if (fatal != nullptr) return dump_at_end(run, call, *fatal, core);
-    instant = instant_before_failure(result);
-  }
-  Dump dump{ORDEAL_TRY(StoppedRun::create(run, call, instant))};
-  dump.node = ORDEAL_TRY(dump.stopped->selected_node(call));
-  dump.process = ORDEAL_TRY(selected_process(*dump.node, call, dump.description));
+Status write_dump(sim::Node& node, Dump& dump, const std::string& core) {
+  dump.node = node.name();
+  dump.time = node.kernel().now();
   try {
-    write_core_file(*Host::of(*dump.node), dump.process, core);
+    write_core_file(*Host::of(node), dump.process, core);
+    return {};
   } catch (const std::system_error& error) {
     return Error{ExitCode::output_lost, error.what()};
   }
+}
+
+Status dump_selected_process(Dump& dump, const Invocation& call, const std::string& core) {
+  sim::Node& node = *ORDEAL_TRY(dump.stopped->selected_node(call));
+  dump.process = ORDEAL_TRY(selected_process(node, call, dump.description));
+  return write_dump(node, dump, core);
+}
+
+// The failure is noticed when the server's first process ends, which may be a script. The core file
+// is of the first crash just before that, or else of the last exit of a program other than a shell,
+// or else of a running process. Each better candidate replaces the file, so that one run suffices.
+Result<Dump> dump_process(const WatchedRun& run, const Invocation& call, const std::string& core) {
+  const StopPoint point = ORDEAL_TRY(selected_stop_point(run, call));
+  const bool watches_ends = point.precedes_failing_event && !call.has(flag::kProcess);
+  if (!watches_ends) ORDEAL_TRY(check_node_name(run.scenario.scenario, call));
+  const sim::Time failure = point.instant + sim::Duration(1);
+  Dump dump;
+  Status written;
+  std::optional<int> signal;  // of the end that has been dumped
+  const EndObserver observer([&](const ProcessEnd& end) {
+    if (!watches_ends || end.node.kernel().now() < failure - kEndNoticeDelayMax) return;
+    if (call.value(flag::kNode).value_or(end.node.name()) != end.node.name()) return;
+    if (signal && (*signal != 0 || (end.signal == 0 && is_shell(end.process)))) return;
+    Watchdog::watch(nullptr);
+    signal = end.signal;
+    dump.process = end.process;
+    dump.description = process_end_text(end.signal);
+    written = write_dump(end.node, dump, core);
+  });
+  dump.stopped = ORDEAL_TRY(StoppedRun::create(run, call, point.instant));
+  if (!signal) written = dump_selected_process(dump, call, core);
+  if (watches_ends) dump.stopped->run().advance_to(failure);
+  ORDEAL_TRY(written);
   return dump;
 }
 
 void describe(const Dump& dump, Environment& env) {
-  env.err << hanging("", "Process " + process_text(dump.process) + " of " + dump.node->name() +
-                             " at " + instant_text(dump.node->kernel().now()) + dump.description +
-                             '.')
+  env.err << hanging("", "Process " + process_text(dump.process) + " of " + dump.node + " at " +
+                             instant_text(dump.time) + dump.description + '.')
           << std::flush;
 }
 
@@ -176,6 +146,7 @@ Result<ExitCode> export_files(const Invocation& call) {
     return usage_error("CLI006", "--output must name a new folder, but " + output + " exists");
   if (run.scenario.scenario.traits().runs_processes)
     ORDEAL_TRY(require_traced_programs(run, "--format files"));
+  ORDEAL_TRY(check_node_name(run.scenario.scenario, call));
   const std::unique_ptr<StoppedRun> stopped = ORDEAL_TRY(StoppedRun::create(run, call));
   sim::Node& node = *ORDEAL_TRY(stopped->selected_node(call));
   FolderDraft draft(folder);
@@ -211,7 +182,7 @@ Result<ExitCode> debug_traced_programs(const Invocation& call, WatchedRun& run) 
   ORDEAL_TRY(scratch.status());
   const Dump dump = ORDEAL_TRY(dump_process(run, call, scratch.file("core")));
   describe(dump, call.env);
-  const std::string root = root_folder(*Host::of(*dump.node));
+  const std::string root = root_folder(*Host::of(*dump.stopped->world().find(dump.node)));
   run.watchdog.reset();
   ::signal(SIGINT, SIG_IGN);  // Ctrl-C is meant for gdb, which needs the sandbox.
   const pid_t debugger =

@@ -5,6 +5,7 @@
 #include "tools/core/cli/flags.hpp"
 #include "tools/core/cli/run_flags.hpp"
 #include "tools/core/report/violation_context.hpp"
+#include "tools/core/run/early_end.hpp"
 #include "tools/core/run/operation_cells.hpp"
 #include "tools/core/run/program_events.hpp"
 #include "tools/core/session/execute_run.hpp"
@@ -15,11 +16,6 @@
 namespace ordeal::tools {
 namespace {
 
-Status check_node_name(const Scenario& scenario, const Invocation& call) {
-  if (call.has(flag::kNode) || scenario.nodes.size() == 1) return {};
-  return usage_error("CLI008", "--node is missing: the servers are " + comma_list(scenario.nodes));
-}
-
 bool is_saved_unchanged(const WatchedRun& run) {
   const Scenario& scenario = run.scenario.scenario;
   return run.stored &&
@@ -29,17 +25,24 @@ bool is_saved_unchanged(const WatchedRun& run) {
 
 }  // namespace
 
+Status check_node_name(const Scenario& scenario, const Invocation& call) {
+  if (call.has(flag::kNode) || scenario.nodes.size() == 1) return {};
+  return usage_error("CLI008", "--node is missing: the servers are " + comma_list(scenario.nodes));
+}
+
 Result<StopPoint> selected_stop_point(const WatchedRun& run, const Invocation& call) {
-  ORDEAL_TRY(check_node_name(run.scenario.scenario, call));
   sim::Time instant{};
   ORDEAL_TRY(read_instant(call, flag::kAt, instant));
   if (call.has(flag::kAt)) return StopPoint{instant};
   if (is_saved_unchanged(run) && run.stored->before_failure)
-    return StopPoint{*run.stored->before_failure, run.stored->violated == kNoCrashProperty};
+    return StopPoint{*run.stored->before_failure, run.stored->violated == kNoCrashProperty,
+                     run.stored->code == kPropertyCode ||
+                         run.stored->verdict == run_verdict_text(RunVerdict::broken)};
   sim::StackPool stacks(run.scenario.scenario.stack_size);
   const FinishedRun finished = execute_run(run.scenario, {run.seed, {}, false, false}, stacks);
-  return StopPoint{instant_before_failure(finished.result),
-                   finished.record.key.check == kNoCrashProperty};
+  return StopPoint{
+      instant_before_failure(finished.result), finished.record.key.check == kNoCrashProperty,
+      finished.record.key.code == kPropertyCode || finished.record.verdict == RunVerdict::broken};
 }
 
 Result<std::unique_ptr<StoppedRun>> StoppedRun::create(const WatchedRun& run,

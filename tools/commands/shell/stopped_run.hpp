@@ -14,7 +14,12 @@ namespace ordeal::tools {
 struct StopPoint {
   sim::Time instant;
   bool precedes_server_end = false;  ///< The failure is the crash or the exit of a server.
+  /// The failure is a violated property or an error, which the end of any process may have caused.
+  bool precedes_failing_event = false;
 };
+
+/// Fails if there are several servers, and `--node` names none.
+Status check_node_name(const Scenario& scenario, const Invocation& call);
 
 /// Returns the time of `--at`, or else instant_before_failure(). Finding that takes a run, unless
 /// the run is saved and its scenario and its programs are unchanged.

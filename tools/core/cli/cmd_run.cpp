@@ -10,6 +10,7 @@
 #include "tools/core/session/progress_line.hpp"
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/session/run_seeds.hpp"
+#include "tools/core/store/run_folder.hpp"
 #include "tools/core/support/log.hpp"
 
 namespace ordeal::tools {
@@ -85,6 +86,7 @@ class TimeShares {
     const Clock::time_point end = begin_ + *time_;
     return is_search(validated) ? end : Clock::now() + (end - Clock::now()) / others;
   }
+  sim::Duration used() const { return Clock::now() - begin_; }
 
  private:
   static bool is_search(const ValidatedScenario& validated) {
@@ -110,7 +112,15 @@ void run_share(RunSession& session, const ValidatedScenario& validated, const Se
   std::optional<SeedChoice> share = session.flags().shard_seeds(validated.scenario);
   if (!share) return;
   share->until = all.until;
+  share->is_daily = all.is_daily;
   run_all_seeds(session, validated, *share);
+}
+
+// A drawn scenario has no hash yet.
+ValidatedScenario single_run_of(const ValidatedScenario& validated, std::uint64_t seed) {
+  ValidatedScenario own = validated.for_seed(seed);
+  if (own.fuzzer) own.scenario = single_run_scenario(own.scenario, seed, {});
+  return own;
 }
 
 Status read_checker_flags(const Invocation& call, RunFlags& flags) {
@@ -159,16 +169,18 @@ Result<ExitCode> run_scenarios(const Invocation& call, const RunFlags& flags,
     }
     if (is_logged(LogLevel::info)) report_settings(flags, validated, seeds, env);
     const ProgressLine live(env, flags.progress, is_one ? &validated.scenario : nullptr);
+    Watchdog::limit_time(flags.hard_time_limit(shares.used()));
     if (flags.shard) {
       run_share(session, validated, seeds);
     } else if (flags.replays(validated.scenario)) {
       run_regression(session, validated);
     } else if (is_one) {
-      run_one_seed(session, validated.for_seed(seeds.range.first), seeds.range.first);
+      run_one_seed(session, single_run_of(validated, seeds.range.first), seeds.range.first);
     } else {
       run_all_seeds(session, validated, seeds);
     }
   }
+  Watchdog::limit_time({});
   crash_context() = {};
   return session.finish();
 }

@@ -162,6 +162,7 @@ Status read_run_flags(const Invocation& call, RunFlags& flags) {
   flags.diagram = call.value(flag::kDiagram);
   flags.quiet = call.has(flag::kQuiet);
   flags.keep = read_keep(call);
+  flags.continues_campaigns = flags.keep != Keep::none && !call.has(flag::kResults);
   ORDEAL_TRY(read_seeds(call, call.value(flag::kSeed), flags));
   ORDEAL_TRY(read_time(call, flags));
   ORDEAL_TRY(read_shard(call, flags));

@@ -10,7 +10,7 @@ constexpr CommandExample kRunExamples[] = {
     {"run regressions", "all scenarios below a folder"},
     {"run FILE --seed 17", "another seed"},
     {"run FILE --seeds 1..200 -j 2", "200 seeds in two processes"},
-    {"run FILE... --for 2m", "for two minutes, with new seeds each day"},
+    {"run FILE... --for 2m", "for two minutes, with new seeds each time"},
     {"run FILE --seeds 9000 --shard 2/3 >results/2.jsonl", "a third, on one of three machines"},
     {"run FILE --seeds 9000 --results results", "merge the results of all three"},
     {"run FILE --set network.loss=5%", "with one key of the scenario changed"},
@@ -55,7 +55,7 @@ constexpr Subcommand kRunCommand{
     .flags = kRunFlags};
 
 constexpr CommandExample kFuzzExamples[] = {
-    {"fuzz raft", "for one minute, with new seeds each day"},
+    {"fuzz raft", "for one minute, with new seeds each time"},
     {"fuzz FILE --for 10m --junit fuzz.xml", "a nightly job for your own scenario"},
     {"fuzz raft --set nodes.settings.leases=on", "with one key fixed"},
     {"fuzz FILE --faults partition,pause", "with only these kinds of fault"},

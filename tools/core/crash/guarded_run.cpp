@@ -15,6 +15,7 @@
 #include <sstream>
 #include <system_error>
 
+#include "checkers/core/stop.hpp"
 #include "tools/core/crash/fatal_error.hpp"
 #include "tools/core/crash/output_capture.hpp"
 #include "tools/core/crash/symbolizer.hpp"
@@ -287,6 +288,7 @@ void use_probes(bool enabled) {
 
 RunResult run_guarded(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                       const RunOptions& options, bool wants_sanitizer_report) {
+  const checkers::StopWhen stop(&Watchdog::interrupted);
   if (!is_probed(scenario)) return with_stack(run_unprobed(scenario, spec, options));
   Probe probe(scenario, spec, options, wants_sanitizer_report);
   const auto is_safe = [&](std::uint64_t slice) { return probe.survives(slice); };

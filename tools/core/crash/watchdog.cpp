@@ -1,5 +1,6 @@
 #include "tools/core/crash/watchdog.hpp"
 
+#include <sys/mman.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
 #include <ucontext.h>
@@ -7,6 +8,7 @@
 
 #include <algorithm>
 #include <array>
+#include <atomic>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
@@ -42,6 +44,9 @@ std::terminate_handler terminate_before = nullptr;
 volatile std::uint64_t seen_count = 0;
 std::int64_t seen_processor_ms = 0;
 int stall_limit = Watchdog::kStallSeconds;
+volatile std::int64_t seconds_left = 0;         // until the time limit; 0 if there is none
+std::atomic<bool>* is_second_exempt = nullptr;  // shared with forked processes
+pid_t parent_of_worker = 0;
 
 void write_error(std::string_view text) {
   [[maybe_unused]] const auto written =
@@ -138,7 +143,27 @@ FatalError stall_error(const ucontext_t& context, int seconds, std::int64_t proc
   return error_here(FailureKind::livelock, message.data());
 }
 
+bool is_interrupted_by_user() {
+  return interrupt_signal != 0 && interrupt_signal != Watchdog::kTimeIsUp;
+}
+
+void request_stop(int signal, siginfo_t* = nullptr, void* = nullptr) {
+  if (!is_interrupted_by_user()) interrupt_signal = signal;
+  sim::World* world = live_world;
+  if (world != nullptr) world->kernel().stop();
+}
+
+void count_second() {
+  static int seconds_as_orphan = 0;  // A worker may be about to finish saving a run.
+  if (parent_of_worker != 0 && ::getppid() != parent_of_worker && ++seconds_as_orphan == 3)
+    ::_exit(Watchdog::kExitBroken);
+  if (seconds_left == 0 || is_second_exempt->exchange(false)) return;
+  seconds_left = seconds_left - 1;
+  if (seconds_left == 0) request_stop(Watchdog::kTimeIsUp);
+}
+
 void on_alarm(int, siginfo_t*, void* context) {
+  count_second();
   if (is_ending != 0) {
     static int alarms = 0;  // Reading debug information may take a few seconds.
     if (++alarms < 5) return;
@@ -228,23 +253,16 @@ void on_sanitizer_error(const SanitizerError& report) {
   ::setitimer(ITIMER_REAL, &never, nullptr);
 }
 
-// Handles SIGPIPE: the reader of our output has exited, as with `| head`.
-void on_reader_left(int signal, siginfo_t*, void*) {
-  if (interrupt_signal == 0) interrupt_signal = signal;
-  sim::World* world = live_world;
-  if (world != nullptr) world->kernel().stop();
-}
-
 void on_interrupt(int signal, siginfo_t*, void*) {
   const std::int64_t now = clock_ms(CLOCK_MONOTONIC) / 1000;
   if (interrupted_at != 0 && now - interrupted_at <= 2) return;
   interrupted_at = now;
-  if (interrupt_signal != 0) {
+  if (is_interrupted_by_user()) {
     ::signal(signal, SIG_DFL);
     ::raise(signal);
     return;
   }
-  on_reader_left(signal, nullptr, nullptr);
+  request_stop(signal);
 }
 
 // Installs an alternate signal stack, because handlers must not run on a fiber's small stack.
@@ -294,12 +312,14 @@ Watchdog::Watchdog(FatalCallback on_end, ProgressCallback on_second, int stall_s
   stall_limit = stall_seconds;
   is_ending = 0;
   interrupted_at = 0;
+  seconds_left = 0;
+  parent_of_worker = 0;
   provide_signal_stack();
   install_handler(SIGALRM, &on_alarm, SA_NODEFER);
   install_handler(SIGINT, &on_interrupt);
   install_handler(SIGTERM, &on_interrupt);
   if (!is_ignored(SIGHUP)) install_handler(SIGHUP, &on_interrupt);  // nohup ignores it
-  install_handler(SIGPIPE, &on_reader_left);
+  install_handler(SIGPIPE, &request_stop);  // The reader has exited, as with `| head`.
   install_handler(SIGXFSZ, [](int, siginfo_t*, void*) {});  // The write fails, as on a full disk.
   for (const int signal : {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGABRT, SIGTRAP}) {
     install_handler(signal, &on_fatal_signal, SA_NODEFER);
@@ -332,6 +352,7 @@ Watchdog::~Watchdog() {
 void Watchdog::enter_worker(std::optional<int> stall_seconds) {
   watch_child_process(stall_seconds.value_or(stall_limit));
   is_worker = true;
+  parent_of_worker = ::getppid();
   prints_sanitizer_report = false;
 }
 
@@ -353,6 +374,21 @@ void Watchdog::watch(sim::World* world, int stall_seconds_min) {
 void Watchdog::exit_quietly(bool quiet) { is_quiet = quiet; }
 
 void Watchdog::keep_alive() { seen_count = UINT64_MAX; }
+
+void Watchdog::limit_time(std::optional<sim::Duration> time) {
+  if (time && is_second_exempt == nullptr) {
+    void* const page =
+        ::mmap(nullptr, 1, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    if (page == MAP_FAILED) throw std::bad_alloc();
+    is_second_exempt = new (page) std::atomic<bool>;
+  }
+  seconds_left = time ? std::chrono::ceil<std::chrono::seconds>(*time).count() + 1 : 0;
+  if (interrupt_signal == kTimeIsUp) clear_interrupt();
+}
+
+void Watchdog::postpone_time_limit() {
+  if (is_second_exempt != nullptr) *is_second_exempt = true;
+}
 
 int Watchdog::interrupted() { return interrupt_signal; }
 

@@ -1,6 +1,6 @@
 #pragma once
 // Provides a signal-based watchdog for the runs of this process:
-// - SIGINT, SIGTERM and SIGHUP stop a run at its next event.
+// - SIGINT, SIGTERM and SIGHUP stop a run at its next event, and so does a time limit.
 // - Code under test that spins or blocks in the operating system is detected with a wall-clock
 // timer.
 // - Code under test that would kill the process is described before the process ends. Usually that
@@ -32,6 +32,7 @@ class Watchdog {
 
   static constexpr int kStallSeconds = 10;
   static constexpr int kExitBroken = 3;
+  static constexpr int kTimeIsUp = SIGALRM;  ///< See limit_time().
 
   explicit Watchdog(FatalCallback on_end, ProgressCallback on_second = nullptr,
                     int stall_seconds = kStallSeconds);
@@ -42,7 +43,8 @@ class Watchdog {
 
   /// The two functions install a watchdog for the rest of a forked process, which leaves interrupts
   /// to its parent and exits with kExitBroken at a fatal error. A worker prints one line before
-  /// that; `stall_seconds` defaults to the parent's limit.
+  /// that; `stall_seconds` defaults to the parent's limit. It outlives its parent by at most three
+  /// seconds.
   static void enter_worker(std::optional<int> stall_seconds);
   /// A probe calls `on_error` instead, possibly in a signal handler. If `wants_sanitizer_report` is
   /// set, and the parent is not a worker, the sanitizer then prints its report, which is slow.
@@ -55,6 +57,12 @@ class Watchdog {
   static void watch(sim::World* world, int stall_seconds_min = 0);
   /// Restarts the stall timer. For a process that waits for a legitimate reason during a run.
   static void keep_alive();
+
+  /// Interrupts this process with kTimeIsUp after `time`, or up to two seconds later. Replaces the
+  /// previous limit, and marks its interrupt as handled.
+  static void limit_time(std::optional<sim::Duration> time);
+  /// Exempts the current second from the time limit of this process or of its ancestor.
+  static void postpone_time_limit();
 
   /// Returns the signal that requested termination, or 0 if there was none. Signals within two
   /// seconds of the first count as the same request, because a terminal or an impatient user may

@@ -9,10 +9,11 @@
 
 namespace ordeal::tools {
 
-// An inconclusive run whose thread spins is a finding.
+// An inconclusive run whose thread spins, or that does not end, is a finding.
 bool SweepSummary::sets_aside(RunVerdict verdict, const std::string& code) const {
   const bool expects_passes = !scenario_.expect.violation && !scenario_.expect.inconclusive;
-  return expects_passes && is_sweep_ && verdict == RunVerdict::inconclusive && code != "EVD023";
+  return expects_passes && is_sweep_ && verdict == RunVerdict::inconclusive && code != "EVD023" &&
+         code != kRunawayCode;
 }
 
 bool SweepSummary::sets_aside(const RunRecord& record) const {

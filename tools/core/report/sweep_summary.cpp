@@ -82,7 +82,7 @@ std::uint64_t SweepSummary::add_to_groups(const RunRecord& record) {
 
 std::uint64_t SweepSummary::add(const RunRecord& record) {
   ++run_;
-  last_run_ = record.seed;
+  last_run_ = std::max(last_run_, record.seed);
   ++counts_[static_cast<std::size_t>(record.verdict)];
   digests_ = sim::fold(sim::fold(digests_, record.seed), record.digest);
   simulated_ns_ += record.simulated_ns;
@@ -279,8 +279,12 @@ std::string SweepSummary::text(const Style& style, std::int64_t wall_ns, bool in
   facts.push_back("digest of digests " + sim::digest_text(digests_));
   out += facts_line(facts, 2);
   if (is_search_) out += hanging("  ", search_text());
+  if (omitted_ != 0) {
+    out += "  " + counted(omitted_, "seed") +
+           " omitted, because the trunk had failed before the branch point\n";
+  }
   if (interrupted && run_ < planned()) {
-    out += "  interrupted; resume with --seeds " + std::to_string(first_ + run_) + ".." +
+    out += "  interrupted; resume with --seeds " + std::to_string(first_ + run_ + omitted_) + ".." +
            std::to_string(last_) + '\n';
   }
   out += warnings_summary(style);
@@ -322,6 +326,7 @@ void SweepSummary::add_confidence(const std::vector<std::string>& failpoints, Js
     json["fault_warnings"] = describe_ineffective(scenario_, effects);
   }
   if (is_fuzzed_ || !totals_.coverage.empty()) json["coverage"] = totals_.coverage;
+  if (omitted_ != 0) json["omitted"] = omitted_;
   json["checks"] = tallies_json(checks());
   for (const Kind& kind : kinds()) {
     if (kind.verdict < RunVerdict::broken) continue;

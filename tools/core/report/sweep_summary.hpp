@@ -48,6 +48,8 @@ class SweepSummary {
   /// Returns the number of seeds so far that are of the same kind as `record`.
   std::uint64_t seeds_like(const RunRecord& record) const;
 
+  /// Removes the next seed from the plan, because it branches from a trunk that has failed.
+  void omit() { ++omitted_; }
   /// Replaces the planned range. REQUIRES: no record has been added.
   void replan(SeedRange seeds);
   /// Shrinks the planned range to the seeds already run, for use when time runs out. Has no effect
@@ -64,7 +66,8 @@ class SweepSummary {
   SeedRange range() const { return {first_, last_}; }
   /// Returns the number of seeds run so far.
   std::uint64_t run() const { return run_; }
-  std::uint64_t planned() const { return is_stopped_ ? run_ : seed_count(range()); }
+  std::uint64_t planned() const { return is_stopped_ ? run_ : seed_count(range()) - omitted_; }
+  std::uint64_t last_seed_run() const { return last_run_; }
   /// Totals for the summary. A search counts as one test; otherwise each seed counts as one.
   std::uint64_t passed() const;
   std::uint64_t failed() const;
@@ -148,6 +151,7 @@ class SweepSummary {
   bool is_stopped_ = false;
   std::uint64_t last_run_;  // the seed of the last record
   std::uint64_t run_ = 0;
+  std::uint64_t omitted_ = 0;
   std::uint64_t counts_[4] = {};
   std::uint64_t expectations_met_ = 0;
   std::uint64_t stale_ = 0;

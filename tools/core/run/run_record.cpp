@@ -131,6 +131,14 @@ RunRecord record_of_crash(const Scenario& scenario, std::uint64_t seed, const st
   return record;
 }
 
+RunRecord record_without_verdict(const Scenario& scenario, std::uint64_t seed,
+                                 const std::string& title, std::string_view code) {
+  RunRecord record = record_of_crash(scenario, seed, "", title, code);
+  record.verdict = RunVerdict::inconclusive;
+  record.failures.clear();
+  return record;
+}
+
 bool RunRecord::has(const FailureKey& wanted) const {
   return std::ranges::count(failures, wanted, &RunFailure::key) != 0;
 }

@@ -21,6 +21,8 @@ namespace ordeal::tools {
 inline constexpr std::string_view kNondeterministicCode = "EVD011";
 /// The code of a run that fails in a sweep and passes alone.
 inline constexpr std::string_view kSurvivingStateCode = "EVD014";
+/// The code of a run that was ended from outside, because it took far too long.
+inline constexpr std::string_view kRunawayCode = "EVD051";
 
 /// The code of the warning that a run did not satisfy an assertion that a sweep requires.
 inline constexpr std::string_view kUnmetAssertionCode = "EVD041";
@@ -106,6 +108,13 @@ struct RunRecord {
     bool ends_process = false;  ///< False for an exception, which the simulator catches.
   };
 
+  /// The observations of a trial run, which tell the fuzzer what its faults can refer to.
+  struct Trial {
+    std::vector<std::string> messages, roles;
+    std::int64_t start_up_ns = 0;
+    bool writes_files = false;
+  };
+
   std::string scenario;
   std::uint64_t seed = 0;
   RunVerdict verdict = RunVerdict::pass;
@@ -139,6 +148,7 @@ struct RunRecord {
   std::vector<protocols::Warning> warnings;
   std::vector<std::string> unused_overrides;
   std::vector<sim::BadOverride> bad_overrides;
+  std::optional<Trial> trial;  ///< Not in JSON.
 
   /// Returns true if `failures` has such a failure.
   bool has(const FailureKey& wanted) const;
@@ -159,6 +169,10 @@ RunRecord record_of(const Scenario& scenario, const RunResult& result);
 /// fiber. The verdict is `broken`.
 RunRecord record_of_crash(const Scenario& scenario, std::uint64_t seed, const std::string& cause,
                           const std::string& title, std::string_view code = {});
+
+/// Returns the inconclusive record of a run that was not completed.
+RunRecord record_without_verdict(const Scenario& scenario, std::uint64_t seed,
+                                 const std::string& title, std::string_view code = {});
 
 /// Returns the Scenario::focus with which the run of `record` leads with the failure `key`, or
 /// nothing if it does so without one. The pattern has a site only if the run requires that.

@@ -44,6 +44,10 @@ void write_folder(RunSession& session, RunFolder& folder, const ValidatedScenari
                    before_failure},
                   is_newest);
   session.warn_if_failed(kept);
+  if (folder.displaced() && record.key.code != kNondeterministicCode) {
+    session.warn("this run differs from the failure that was saved for its seed, which is now in " +
+                 folder.displaced()->string());
+  }
   if (kept.ok() && folder.path() != announced) {
     session.warn("the run is kept in " + folder.path().string() + ": another run now occupies " +
                  announced.string());
@@ -296,6 +300,7 @@ bool is_saved(const RunSession& session, const ValidatedScenario& validated,
 void save_record(RunSession& session, const ValidatedScenario& validated, const RunRecord& record,
                  const std::string& report_text) {
   if (session.flags().keep == Keep::none) return;
+  if (!record.died && is_saved(session, validated, record)) return;
   RunFolder folder(session.flags().runs_dir, validated.scenario, record.seed,
                    session.flags().overrides);
   write_folder(session, folder, validated, record, nullptr, report_text, record.died);

@@ -7,6 +7,7 @@
 #include <fstream>
 #include <functional>
 
+#include "checkers/core/stop.hpp"
 #include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/run/check_run.hpp"
@@ -213,6 +214,7 @@ void mark_nondeterministic(const ValidatedScenario& validated, const ExecuteOpti
 }
 
 void classify_histories(const ValidatedScenario& validated, FinishedRun& run) {
+  const checkers::StopWhen stop(&Watchdog::interrupted);
   classify_histories(validated.scenario, run.result);
   add_model_bounds(run.result, run.record);
 }

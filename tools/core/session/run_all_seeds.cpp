@@ -4,11 +4,13 @@
 #include <set>
 
 #include "tools/core/crash/watchdog.hpp"
+#include "tools/core/report/combinations.hpp"
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/run/program_coverage.hpp"
-#include "tools/core/scenario/fields.hpp"
+#include "tools/core/session/campaign_state.hpp"
 #include "tools/core/session/crash_handler.hpp"
 #include "tools/core/session/detailed_run.hpp"
+#include "tools/core/session/failed_trunks.hpp"
 #include "tools/core/session/fuzzing.hpp"
 #include "tools/core/session/progress.hpp"
 #include "tools/core/session/run_seeds.hpp"
@@ -34,10 +36,11 @@ class SweepRunner {
       : session_(session),
         validated_(validated),
         seeds_(seeds),
+        campaign_(session, validated, seeds_),
         origin_(session.origin_of(validated.scenario)),
         stacks_(validated.scenario.stack_size),
         branches_(validated.fuzzer != nullptr),
-        summary_(validated.scenario, seeds.range.first, seeds.range.last),
+        summary_(validated.scenario, seeds_.range.first, seeds_.range.last),
         progress_(session.env(), session.flags().progress, session.style().color,
                   validated.scenario.name, summary_.planned(), seeds.until) {
     for (const auto& [name, value] : session.flags().overrides) unused_.push_back(name);
@@ -51,9 +54,14 @@ class SweepRunner {
   void go() {
     crash_context() = {&session_, &validated_, &summary_};
     sweep_ = sweep_options();
+    omit_branches_of_failed_trunks(validated_, sweep_, [this](const RunRecord& placeholder) {
+      campaign_.add(placeholder);
+      session_.flags().shard ? session_.add_run(validated_, placeholder) : summary_.omit();
+    });
     const std::vector<std::uint64_t> merged = session_.merged_seeds(validated_.scenario);
     const SweepEnd end = merged.empty() ? run_sweep(sweep_) : merge(merged);
     if (end == SweepEnd::interrupted) session_.interrupt(Watchdog::interrupted());
+    Watchdog::limit_time({});
     progress_.finish();
     if (session_.flags().shard) return session_.commit();
     if (!refused_) conclude(end == SweepEnd::interrupted);
@@ -64,6 +72,7 @@ class SweepRunner {
     SweepOptions many;
     many.first = seeds_.range.first;
     many.last = seeds_.range.last;
+    many.earlier = campaign_.failed_seeds();
     many.stride = seeds_.stride;
     many.block_size = seeds_.block_size;
     if (uses_snapshots()) many.group_size = kSeedsPerTrunk;
@@ -78,7 +87,8 @@ class SweepRunner {
     many.repeated = [this](RunRecord& record, const WorkerDeath& death) {
       if (record.verdict > RunVerdict::inconclusive) return;
       const std::string text = "the process that ran it " + death.text;
-      if (!death.was_killed) return mark_unrepeatable(record, record, "it crashed");
+      if (!death.was_killed)
+        return mark_unrepeatable(validated_.scenario, sweep_, record, record, "it crashed");
       session_.warn("seed " + std::to_string(record.seed) + " was repeated, because " + text);
     };
     many.died = [this](std::uint64_t seed, const std::string& message) {
@@ -89,10 +99,19 @@ class SweepRunner {
       return take(needs_verification(record) ? verified(record) : std::move(record));
     };
     many.tick = [this](std::uint64_t finished) { return tick(finished); };
+    if (!seeds_.until || summary_.is_search()) return many;
+    many.runaway = [this](std::uint64_t seed, sim::Duration time) {
+      return record_without_verdict(validated_.scenario, seed,
+                                    "the run or its check was ended after " +
+                                        wall_text(time.count()) +
+                                        "; look for an endless loop, or allow more time with --for",
+                                    kRunawayCode);
+    };
     return many;
   }
 
   SweepEnd merge(const std::vector<std::uint64_t>& seeds) {
+    Watchdog::limit_time({});
     seeds_.range = {seeds.front(), seeds.back()};
     seeds_.until = std::chrono::steady_clock::now();
     summary_.replan(seeds_.range);
@@ -216,26 +235,9 @@ class SweepRunner {
   RunRecord verified(RunRecord record) {
     const std::optional<RunRecord> alone = run_alone(sweep_, record.seed);
     if (alone && (alone->verdict != record.verdict || !alone->has(record.key))) {
-      mark_unrepeatable(record, *alone, record.title);
+      mark_unrepeatable(validated_.scenario, sweep_, record, *alone, record.title);
     }
     return record;
-  }
-
-  // Replaces `record`, which failed with `title` in the sweep, because the seed gave `alone` in a
-  // new process. A second new process distinguishes surviving state from nondeterminism.
-  void mark_unrepeatable(RunRecord& record, const RunRecord& alone, const std::string& title) {
-    const std::optional<RunRecord> again = run_alone(sweep_, record.seed);
-    const bool is_state = !again || again->digest == alone.digest;
-    const std::string text =
-        "seed " + std::to_string(record.seed) + " fails in the sweep and " +
-        (alone.verdict == RunVerdict::pass ? "passes" : "ends differently") + " alone: " +
-        (is_state ? "state survives between runs. Look for static and global variables, including "
-                    "the state of rand()."
-                  : "the code under test is nondeterministic. Look for real clocks and "
-                    "uninitialized memory.") +
-        " In the sweep: " + title;
-    record = record_of_crash(validated_.scenario, record.seed, "unrepeatable", text,
-                             is_state ? kSurvivingStateCode : kNondeterministicCode);
   }
 
   bool take(RunRecord record) {
@@ -247,6 +249,7 @@ class SweepRunner {
     }
     if (is_failure(record) && !session_.flags().shard && session_.flags().failures_max > 1)
       classify_failures(classifier_, validated_, session_.flags(), sweep_, record);
+    campaign_.add(record);
     session_.add_run(validated_, record);
     is_unreliable_ =
         !validated_.scenario.traits().runs_processes &&
@@ -260,8 +263,9 @@ class SweepRunner {
              std::find(record.unused_overrides.begin(), record.unused_overrides.end(), name) ==
                  record.unused_overrides.end();
     });
-    const bool goes_on =
-        !summary_.is_settled() && summary_.failed() < session_.flags().failures_max;
+    if (record.seed < seeds_.range.first) failed_earlier_ = summary_.failed();
+    const bool goes_on = !summary_.is_settled() &&
+                         summary_.failed() - failed_earlier_ < session_.flags().failures_max;
     if (!is_failure(record)) return goes_on;
     if (saves_in_workers() && !record.died) {
       if (of_its_kind == 1) failures_.emplace(record.seed, record);  // It also gets a diagram.
@@ -297,10 +301,11 @@ class SweepRunner {
     session_.commit();
     if (seeds_.until || summary_.failed() >= session_.flags().failures_max) summary_.stop();
     session_.report([&](const Style& style) {
-      const std::string confidence = validated_.fuzzer ? fuzz_text()
-                                     : validated_.scenario.each_fault
-                                         ? covered_text()
-                                         : summary_.confidence_text(validated_.failpoints());
+      const std::string confidence =
+          validated_.fuzzer ? fuzz_text()
+          : validated_.scenario.each_fault
+              ? combinations_text(*validated_.scenario.each_fault, covered_)
+              : summary_.confidence_text(validated_.failpoints());
       return summary_.text(style, wall_ns, interrupted) +
              (is_unreliable_ ? "  stopped, because further results would be unreliable\n"
                              : confidence) +
@@ -327,27 +332,10 @@ class SweepRunner {
            coverage_text(*validated_.fuzzer, summary_.fuzz_coverage(), last_discovery_);
   }
 
-  // Returns true if every fault of the seed's combination was injected. A fault is not injected if
-  // its failpoint is reached too few times.
-  static bool was_injected(const sim::FaultEnumeration& each, const RunRecord& record) {
-    const auto affected_nodes = std::ranges::count_if(
-        record.faults, [&](const auto& fault) { return fault.id.starts_with(each.id + '/'); });
-    return affected_nodes == std::ssize(sim::combination(each, record.seed));
-  }
-  std::string covered_text() const {
-    const sim::FaultEnumeration& each = *validated_.scenario.each_fault;
-    return hanging("  covered  ", grouped(covered_) + " combinations occurred, of " +
-                                      grouped(each.combinations()) + ": " + comma_list(each.kinds) +
-                                      " of " + counted(each.nodes.size(), "node") + ", the first " +
-                                      counted(each.times, "time") + " at each of " +
-                                      counted(each.failpoints.size(), "failpoint") +
-                                      (each.pairs ? ", alone and in pairs" : ""));
-  }
-
   // Returns the command that repeats a failed time-limited sweep, since the user did not type its
   // seed range.
   std::string rerun_text() const {
-    if (!seeds_.until || summary_.failed() == 0) return {};
+    if (!seeds_.until || summary_.failed() == failed_earlier_) return {};
     return command_lines("  again    ", session_.rerun_command(validated_, summary_.range()));
   }
 
@@ -355,7 +343,7 @@ class SweepRunner {
   // order.
   void point_at_last_run() {
     if (summary_.run() == 0) return;
-    const std::uint64_t seed = seeds_.range.first + summary_.run() - 1;
+    const std::uint64_t seed = summary_.last_seed_run();
     const std::string& runs = session_.flags().runs_dir;
     const Scenario run =
         single_run_scenario(scenario_of(seed).scenario, seed, session_.flags().overrides);
@@ -402,8 +390,10 @@ class SweepRunner {
   const ValidatedScenario& validated_;
   std::optional<ValidatedScenario> drawn_;  // see scenario_of()
   SeedChoice seeds_;
+  CampaignState campaign_;
   const RunOrigin origin_;
   std::uint64_t covered_ = 0;         // `each_fault` combinations that occurred
+  std::uint64_t failed_earlier_ = 0;  // of the seeds that the campaign repeats
   std::uint64_t unchecked_ = 0;       // runs of untraced programs that were not repeated
   std::uint64_t last_discovery_ = 0;  // the number of the last run with new coverage of a program
   sim::StackPool stacks_;

@@ -1,9 +1,17 @@
 #include "tools/core/session/run_config.hpp"
 
+#include <algorithm>
+
 namespace ordeal::tools {
 
 int RunFlags::stall_limit(const Scenario& scenario) const {
   return scenario.traits().runs_processes ? 10 * stall_seconds : stall_seconds;
+}
+
+std::optional<sim::Duration> RunFlags::hard_time_limit(sim::Duration used) const {
+  constexpr sim::Duration kGraceMin = std::chrono::seconds(5);
+  if (!time) return std::nullopt;
+  return *time - std::min(used, *time) + std::max(kGraceMin, *time / 10);
 }
 
 bool RunFlags::replays(const Scenario& scenario) const {
@@ -16,7 +24,7 @@ SeedChoice RunFlags::seeds_for(const Scenario& scenario) const {
   // Two kinds of scenario keep their own seeds. One that expects a violation specifies the seeds
   // that expose it, and one without randomness behaves the same for every seed.
   const bool has_own = scenario.expect.violation || scenario.randomness == sim::Randomness::none;
-  if (time && !has_own) return {daily_seeds, "new each day"};
+  if (time && !has_own) return {.range = daily_seeds, .source = "new each day", .is_daily = true};
   const bool is_default = scenario.seeds.first == 1 && scenario.seeds.last == 1;
   return {scenario.seeds, is_default ? "default" : "the scenario"};
 }

@@ -26,6 +26,7 @@ struct SeedChoice {
   std::optional<std::chrono::steady_clock::time_point> until = {};
   std::uint64_t stride = 1;      ///< See SweepOptions.
   std::uint64_t block_size = 1;  ///< Likewise.
+  bool is_daily = false;         ///< Neither the user nor the scenario has chosen these seeds.
 };
 
 /// Selects one of `count` equal parts of a scenario's seeds. `number` starts at 1.
@@ -39,8 +40,9 @@ struct RunFlags {
   std::vector<std::string> files;
   std::optional<SeedChoice> seeds;    ///< if unset, each scenario uses its own
   std::optional<sim::Duration> time;  ///< wall-clock limit for all scenarios together
-  SeedRange daily_seeds;       ///< With `time`: the seeds for scenarios that are expected to pass.
-  std::optional<Shard> shard;  ///< the part of the seeds to run here
+  SeedRange daily_seeds;  ///< With `time`: the seeds for scenarios that are expected to pass.
+  bool continues_campaigns = true;          ///< See campaign_state.hpp.
+  std::optional<Shard> shard;               ///< the part of the seeds to run here
   std::vector<std::string> results;         ///< paths of results from other machines
   std::uint64_t failures_max = UINT64_MAX;  ///< a sweep stops after this many failing seeds
   std::vector<std::string> sets;
@@ -66,6 +68,9 @@ struct RunFlags {
   /// Returns how many wall-clock seconds a run may go without an event. External programs get ten
   /// times as long, because they may start slowly and have their own limit.
   int stall_limit(const Scenario& scenario) const;
+  /// Returns the time after which runs in progress are ended, when `used` of `time` has passed. It
+  /// includes a grace period. Returns nothing without `time`.
+  std::optional<sim::Duration> hard_time_limit(sim::Duration used = {}) const;
   /// Returns true if `scenario` is replayed as a regression. That is the case for a regression
   /// scenario unless a flag specifies seeds.
   bool replays(const Scenario& scenario) const;

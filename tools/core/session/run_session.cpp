@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "sim/trace/trace.hpp"
+#include "tools/core/crash/watchdog.hpp"
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/run/verdict.hpp"
 #include "tools/core/session/fuzzing.hpp"
@@ -179,6 +180,7 @@ Json RunSession::report_unmatched_known_failures() {
 void RunSession::add_run(const ValidatedScenario& validated, const RunRecord& record,
                          const Json& decisions) {
   count_known_failures(validated.scenario, record);
+  if (record.key.code == kRunawayCode && !flags_.shard) end_with(ExitCode::inconclusive);
   if (database_) add_to_database(validated, record);
   if (is_human()) return;
   if (flags_.shard) {
@@ -211,7 +213,15 @@ TestCase& RunSession::add_case(const ValidatedScenario& validated, TestCase::Sta
   return test;
 }
 
+void RunSession::interrupt(int signal) {
+  if (signal != Watchdog::kTimeIsUp) interrupted_by_ = signal;
+}
+
 void RunSession::skip(const ValidatedScenario& validated, std::uint64_t runs) {
+  if (Watchdog::interrupted() == Watchdog::kTimeIsUp) {
+    warn(validated.scenario.name + " did not end within the time of --for, so it has no verdict");
+    end_with(ExitCode::inconclusive);
+  }
   skipped_ += std::min(runs, UINT64_MAX - skipped_);
   add_case(validated, TestCase::Status::skipped);
 }

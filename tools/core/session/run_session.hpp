@@ -80,12 +80,14 @@ class RunSession {
   void close(const ValidatedScenario& validated, const SweepSummary& summary);
   /// Reports a directory that contains no scenario. This counts as inconclusive, not as a pass.
   void report_empty(const std::string& folder);
-  /// Counts a scenario as skipped, with `runs` runs that were not executed.
+  /// Counts a scenario as skipped, with `runs` runs that were not executed. If the time limit has
+  /// ended it, the session is inconclusive.
   void skip(const ValidatedScenario& validated, std::uint64_t runs);
   /// Raises the exit code to `exit` if that is more severe.
   void end_with(ExitCode exit) { exit_ = worse(exit_, exit); }
   /// Records that `signal` requested an early exit. Completed runs are still reported.
-  void interrupt(int signal) { interrupted_by_ = signal; }
+  /// Ignores Watchdog::kTimeIsUp, which ends only the current scenario.
+  void interrupt(int signal);
   bool is_interrupted() const { return interrupted_by_ != 0; }
   /// Writes pending results to the campaign database or, in a shard, to the output.
   /// An error only produces a warning.

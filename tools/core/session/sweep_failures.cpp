@@ -65,4 +65,20 @@ void report_each_failure(RunSession& session, const ValidatedScenario& validated
   if (!flags.quiet) session.report([&](const Style&) { return text; });
 }
 
+void mark_unrepeatable(const Scenario& scenario, const SweepOptions& sweep, RunRecord& record,
+                       const RunRecord& alone, const std::string& title) {
+  const std::optional<RunRecord> again = run_alone(sweep, record.seed);
+  const bool is_state = !again || again->digest == alone.digest;
+  const std::string text =
+      "seed " + std::to_string(record.seed) + " fails in the sweep and " +
+      (alone.verdict == RunVerdict::pass ? "passes" : "ends differently") + " alone: " +
+      (is_state ? "state survives between runs. Look for static and global variables, including "
+                  "the state of rand()."
+                : "the code under test is nondeterministic. Look for real clocks and "
+                  "uninitialized memory.") +
+      " In the sweep: " + title;
+  record = record_of_crash(scenario, record.seed, "unrepeatable", text,
+                           is_state ? kSurvivingStateCode : kNondeterministicCode);
+}
+
 }  // namespace ordeal::tools

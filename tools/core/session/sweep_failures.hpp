@@ -17,4 +17,9 @@ void classify_failures(FailureClassifier& classifier, const ValidatedScenario& v
 void report_each_failure(RunSession& session, const ValidatedScenario& validated,
                          const SweepSummary& summary, sim::StackPool& stacks);
 
+/// Replaces `record`, which failed with `title` in the sweep, because the seed gave `alone` in a
+/// new process. A second new process distinguishes surviving state from nondeterminism.
+void mark_unrepeatable(const Scenario& scenario, const SweepOptions& sweep, RunRecord& record,
+                       const RunRecord& alone, const std::string& title);
+
 }  // namespace ordeal::tools

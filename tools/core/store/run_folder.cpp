@@ -89,7 +89,8 @@ Scenario single_run_scenario(const Scenario& scenario, std::uint64_t seed,
 fs::path scenario_folder(const fs::path& runs, const std::string& name) {
   const std::string lower = lower_case(name);  // some file systems ignore case
   // SQLite keeps campaign.sqlite-wal and other files beside the database.
-  const bool is_reserved = lower == kLatestLink || lower.starts_with(kDatabaseFile);
+  const bool is_reserved =
+      lower == kLatestLink || lower == kCampaignsFolder || lower.starts_with(kDatabaseFile);
   return runs / (folder_name(name) + (is_reserved ? "+" : ""));
 }
 
@@ -130,6 +131,20 @@ bool RunFolder::finish_events(std::uint64_t digest, bool was_cut_short) {
   return false;
 }
 
+// The code that produced the saved failure is gone, so its files cannot be generated again.
+Status RunFolder::displace_other_failure(const RunRecord& record) {
+  const Result<StoredRun> old = read_run(path());
+  if (!old.ok() || old->verdict == run_verdict_text(RunVerdict::pass)) return {};
+  if (old->digest == record.digest && old->verdict == run_verdict_text(record.verdict)) return {};
+  const fs::path aside = path().string() + '.' + short_digest(old->digest);
+  std::error_code error;
+  if (!fs::exists(aside, error)) fs::rename(path(), aside, error);
+  if (error && error != std::errc::no_such_file_or_directory)
+    return Error{ExitCode::output_lost, "cannot move " + path().string() + ": " + error.message()};
+  displaced_ = aside;
+  return {};
+}
+
 Status RunFolder::keep(const RunToSave& run, bool is_newest) {
   Scenario stored = scenario_;
   if (stored.traits().has_link_safe_paths) relocate(stored, path());
@@ -144,7 +159,10 @@ Status RunFolder::keep(const RunToSave& run, bool is_newest) {
     // The destination is occupied, either by this same run or by one that another process has
     // stored since the name was chosen.
     const fs::path free = run_folder(runs_, scenario_);
-    if (free == path()) is_published = ORDEAL_TRY(draft_.try_replace());
+    if (free == path()) {
+      ORDEAL_TRY(displace_other_failure(run.record));
+      is_published = ORDEAL_TRY(draft_.try_replace());
+    }
     if (is_published) break;
     draft_.move_to(free);
   }
@@ -170,6 +188,7 @@ Result<StoredRun> read_run(const fs::path& folder) {
     stored.events = json.at("events");
     stored.sim = json.at("sim");
     stored.verdict = json.at("verdict");
+    stored.code = json.value("code", std::string());
     stored.violated = json.value("violated", std::string());
     if (const auto time = json.find("before_failure_ns"); time != json.end())
       stored.before_failure = sim::Time{sim::Duration(time->get<std::int64_t>())};

@@ -13,7 +13,8 @@
 //
 // runs/latest is a symbolic link to the newest run. Directories are created atomically. A run never
 // overwrites a run with different arguments; it is stored as runs/<scenario>/<seed>-<hash prefix>
-// instead.
+// instead. If the same arguments give another run, because the code has changed, a saved failure
+// moves to <seed>.<digest prefix>.
 
 #include <filesystem>
 #include <fstream>
@@ -37,6 +38,7 @@ inline constexpr const char* kCounterexampleFile = "minimal.yaml";
 /// Entries of runs/ that are not the folder of a scenario.
 inline constexpr const char* kLatestLink = "latest";
 inline constexpr const char* kDatabaseFile = "campaign.sqlite";
+inline constexpr const char* kCampaignsFolder = "campaigns";
 
 /// Returns a self-contained scenario for one run, with `seed` set and `overrides` merged in. Two
 /// runs have the same hash exactly when their inputs are the same, regardless of which file and
@@ -84,13 +86,18 @@ class RunFolder {
   /// before, its minimal.yaml and any files that the user added are preserved.
   Status keep(const RunToSave& run, bool is_newest);
 
+  /// Returns the folder to which keep() has moved an earlier failure, if any.
+  const std::optional<std::filesystem::path>& displaced() const { return displaced_; }
   /// Returns the first error in writing the draft.
   const Status& status() const { return draft_.status(); }
 
  private:
+  Status displace_other_failure(const RunRecord& record);
+
   const std::filesystem::path runs_;
   const Scenario scenario_;  // the result of single_run_scenario()
   FolderDraft draft_;
+  std::optional<std::filesystem::path> displaced_;
   std::ofstream events_file_;
   std::optional<EventsWriter> events_;
 };
@@ -121,6 +128,7 @@ struct StoredRun {
   std::uint64_t events = 0;
   std::string sim;  ///< the version of `sim` that produced the run
   std::string verdict;
+  std::string code;                         ///< The code of RunRecord::key.
   std::string violated;                     ///< The check of RunRecord::key.
   std::optional<sim::Time> before_failure;  ///< See RunToSave.
   bool is_nondeterministic = false;         ///< true if the same arguments do not reproduce the run

@@ -8,6 +8,7 @@
 #include <set>
 #include <system_error>
 #include <thread>
+#include <utility>
 #include <vector>
 
 #include "tools/core/crash/symbolizer.hpp"
@@ -25,6 +26,7 @@ constexpr std::uint64_t kSeedsAhead = 16'384;  // maximum lead over the next see
 // runs, it therefore sleeps for this long, and gives each worker enough seeds to stay busy.
 constexpr std::chrono::milliseconds kBatchTime(20);
 constexpr std::int64_t kBatchSeedsMax = 32;
+constexpr sim::Duration kRunawayTimeMin = std::chrono::seconds(4);
 constexpr int kTickMilliseconds = 100;
 
 // Returns the number of workers whose descriptors fit in the limit on open files; at least 1.
@@ -40,7 +42,8 @@ std::uint64_t workers_max() {
 // Returns the number of seeds to run, minus one.
 std::uint64_t last_index_of(const SweepOptions& seeds) {
   const std::uint64_t span = seeds.last - seeds.first, period = seeds.stride * seeds.block_size;
-  return span / period * seeds.block_size + std::min(span % period, seeds.block_size - 1);
+  return seeds.earlier.size() + span / period * seeds.block_size +
+         std::min(span % period, seeds.block_size - 1);
 }
 
 // The worker pool. Assigns seeds to workers and buffers the records that arrive out of order.
@@ -67,7 +70,9 @@ class WorkerPool {
       const bool goes_on = seeds_.tick(finished_);
       if (!deliver_records()) return SweepEnd::enough;
       if (all_given_ && taken_ == given_) return SweepEnd::all;
-      if (!goes_on) return SweepEnd::interrupted;
+      if (goes_on) continue;
+      if (seeds_.runaway) give_up_running_seeds();
+      return SweepEnd::interrupted;
     }
   }
 
@@ -79,6 +84,8 @@ class WorkerPool {
   };
 
   std::uint64_t seed_at(std::uint64_t index) const {
+    if (index < seeds_.earlier.size()) return seeds_.earlier[index];
+    index -= seeds_.earlier.size();
     const std::uint64_t offset = index % seeds_.block_size;
     return seeds_.first + (index - offset) * seeds_.stride + offset;
   }
@@ -107,13 +114,14 @@ class WorkerPool {
 
   // Returns the worker's next seed that must be run, if it may be started now.
   std::optional<std::uint64_t> next_seed(Claim& claim) {
-    if (seeds_.until && Clock::now() >= *seeds_.until && given_ != 0) {
+    if (seeds_.until && Clock::now() >= *seeds_.until && has_begun_) {
       all_given_ = true;
       while (claim.next != claim.end) skipped_.insert(claim.next++);
     }
     while (claim.next != claim.end || (!all_given_ && given_ - taken_ < kSeedsAhead)) {
       if (claim.next == claim.end) extend(claim);
       const std::uint64_t seed = seed_at(claim.next++);
+      has_begun_ |= seed >= seeds_.first;
       std::optional<RunRecord> record = seeds_.known ? seeds_.known(seed) : std::nullopt;
       if (!record) return seed;
       keep(*std::move(record));
@@ -158,7 +166,9 @@ class WorkerPool {
       Worker& worker = workers_[i];
       if (descriptors[2 * i + 1].revents != 0) worker.forward_stderr();
       if (descriptors[2 * i].revents == 0) continue;
+      sim::Duration time = worker.running_time();
       for (RunRecord& record : worker.receive()) {
+        working_time_ += std::exchange(time, {});
         ++received_;
         keep(std::move(record));
       }
@@ -188,6 +198,28 @@ class WorkerPool {
     early_.emplace(seed, std::move(record));
   }
 
+  // Without a finished seed to compare with, only the time limit shows that a seed takes too long.
+  void give_up_running_seeds() {
+    bool delivers = Watchdog::interrupted() == Watchdog::kTimeIsUp;
+    if (received_ == 0 && !delivers) return;
+    const sim::Duration limit = received_ == 0
+                                    ? sim::Duration{}
+                                    : std::max(kRunawayTimeMin, working_time_ / received_ * 10);
+    for (const Worker& worker : workers_) {
+      // A seed that is being repeated has crashed or stalled already.
+      const auto death =
+          worker.pending().empty() ? deaths_.end() : deaths_.find(worker.pending()[0]);
+      if (death != deaths_.end()) {
+        keep(seeds_.died(death->first, death->second.text));
+        deaths_.erase(death);
+      } else if (worker.running_time() > limit) {
+        keep(seeds_.runaway(worker.pending()[0], worker.running_time()));
+        delivers = true;
+      }
+    }
+    while (delivers && deliver_records() && !early_.empty()) ++taken_;
+  }
+
   bool deliver_records() {
     while (true) {
       while (skipped_.erase(taken_) != 0) ++taken_;
@@ -211,7 +243,9 @@ class WorkerPool {
   std::uint64_t taken_ = 0;
   std::uint64_t finished_ = 0;
   bool all_given_ = false;
-  std::int64_t received_ = 0;  // records from the workers
+  bool has_begun_ = false;        // with a seed other than the earlier ones
+  sim::Duration working_time_{};  // for the records from the workers
+  std::int64_t received_ = 0;     // records from the workers
   const Clock::time_point begin_ = Clock::now();
 };
 

@@ -8,6 +8,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "tools/core/run/run_record.hpp"
 
@@ -22,7 +23,8 @@ struct WorkerDeath {
 /// The seed range and callbacks of a sweep.
 struct SweepOptions {
   std::uint64_t first = 1;
-  std::uint64_t last = 1;  ///< inclusive; at least `first`
+  std::uint64_t last = 1;              ///< inclusive; at least `first`
+  std::vector<std::uint64_t> earlier;  ///< Further seeds below `first`, in ascending order.
   /// The seeds from `first` on form blocks of `block_size`, of which one in `stride` is run.
   std::uint64_t stride = 1;
   std::uint64_t block_size = 1;
@@ -30,7 +32,7 @@ struct SweepOptions {
   /// deadline may then leave gaps between the seeds that have run.
   std::uint64_t group_size = 1;
   int processes = 1;  ///< number of worker processes to fork
-  /// After this deadline no seed is started, except the first. Seeds in progress are finished.
+  /// After this deadline no seed is started, except up to `first`. Seeds in progress are finished.
   std::optional<std::chrono::steady_clock::time_point> until = {};
   std::optional<int> stall_seconds = {};  ///< for the workers' Watchdog; default: this process's
   bool probes = false;                    ///< Run every seed with a probe, as if it had crashed.
@@ -43,10 +45,14 @@ struct SweepOptions {
   std::function<void(RunRecord& record, const WorkerDeath& death)> repeated;
   /// Returns the record for a seed that killed its worker despite a probe. `message` is the cause.
   std::function<RunRecord(std::uint64_t seed, const std::string& message)> died;
+  /// Optional. If `tick` stops the sweep, returns the record for a runaway seed: one that has run
+  /// for seconds, and for ten times as long as the average seed. All finished seeds are then
+  /// delivered, even if that leaves gaps, as they are at the Watchdog's time limit.
+  std::function<RunRecord(std::uint64_t seed, sim::Duration time)> runaway;
   /// Receives the records in seed order. Returns false to stop the sweep.
   std::function<bool(RunRecord&& record)> take;
   /// Called at least ten times per second with the number of finished seeds. Returns false to stop
-  /// because the user interrupted.
+  /// because of an interrupt.
   std::function<bool(std::uint64_t finished)> tick;
 };
 

@@ -91,7 +91,12 @@ void Worker::terminate() {
   process_.wait();
 }
 
+sim::Duration Worker::running_time() const {
+  return pending_.empty() ? sim::Duration{} : std::chrono::steady_clock::now() - running_since_;
+}
+
 void Worker::assign(std::uint64_t seed) {
+  if (pending_.empty()) running_since_ = std::chrono::steady_clock::now();
   pending_.push_back(seed);
   send_all(socket(), &seed, sizeof seed);  // A dead worker is detected in receive().
 }
@@ -129,6 +134,7 @@ std::vector<RunRecord> Worker::receive() {
     received_.erase(0, sizeof size + size);
     pending_.erase(pending_.begin());
   }
+  if (!records.empty()) running_since_ = std::chrono::steady_clock::now();
   return records;
 }
 

@@ -33,6 +33,8 @@ class Worker {
 
   /// Returns the seeds sent but not yet answered, starting with the one that is running.
   const std::vector<std::uint64_t>& pending() const { return pending_; }
+  /// Returns the time since the running seed began, or zero if there is none.
+  sim::Duration running_time() const;
   /// Returns true if the worker has closed its socket, i.e. it has exited or is exiting.
   bool has_ended() const { return ended_; }
   /// Waits for the process and describes its end.
@@ -49,6 +51,7 @@ class Worker {
   Descriptor errors_;
   std::string stderr_tail_;  // tail of the worker's stderr, which is also forwarded
   std::vector<std::uint64_t> pending_;
+  std::chrono::steady_clock::time_point running_since_;
   std::string received_;
   bool ended_ = false;
 };
