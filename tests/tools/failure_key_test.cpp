@@ -49,6 +49,8 @@ TEST_CASE("a pattern matches whole parts of a key, with * for any text") {
   CHECK(!FailurePattern{.subject = "test_x*"}.matches(test));
   CHECK(!FailurePattern{.cause = "exit 7"}.matches(kExit));
   CHECK(!FailurePattern{.subject = "db*b"}.matches(kExit));
+  CHECK(!FailurePattern::of({.subject = "d*"}).matches(kExit));
+  CHECK(FailurePattern::of({.subject = "d*"}).matches({.subject = "d*"}));
   CHECK(!FailurePattern{"broken"}.matches(kExit));
 }
 

@@ -161,11 +161,14 @@ void ServerProcess::on_exit() {
     in_world([](sim::Node& node) { node.world().kill(node.id()); });
     return;
   }
-  node_.kernel().fail(
-      sim::FailureKind::program,
-      sim::FailureMessage{
-          kServerExitedCode,
-          node_.name() + ' ' + exit_text(status) + "; its log ends with:", last_log_lines(log_)});
+  sim::Kernel& kernel = node_.kernel();
+  if (kernel.failure()) return;
+  sim::Failure failure = kernel.describe_failure(
+      sim::FailureKind::program, node_.name() + ' ' + exit_text(status) + "; its log ends with:");
+  failure.code = kServerExitedCode;
+  failure.details = last_log_lines(log_);
+  failure.requirement = exit_text(status);  // the cause in its key
+  kernel.abort(std::move(failure));
 }
 
 }  // namespace ordeal::tools

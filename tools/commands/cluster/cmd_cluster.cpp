@@ -157,6 +157,13 @@ ExitCode run_cluster_seeds(const ValidatedScenario& validated, const ClusterFlag
     env.out << counts_line(summary.passed(), summary.failed(), is_futile ? summary.skipped() : 0, 0,
                            summary.inconclusive(), summary.known());
   }
+  for (const KnownFailure& known : scenario.known_failures) {
+    const auto matches = [&](const FailureGroup& group) {
+      return known.pattern.matches(group.key);
+    };
+    if (std::ranges::none_of(summary.kinds(), matches))
+      env.err << list_item_line("warning: ", unmatched_text(known, summary.run()));
+  }
   summary.add_evidence(json);
   return summary.exit_code();
 }

@@ -27,13 +27,15 @@ std::optional<MeasuredSeeds> measure_seeds(const ValidatedScenario& validated, S
   Progress progress(env, flags.progress, style.color, validated.scenario.name,
                     measured.summary.planned(), {});
   sim::StackPool stacks(validated.scenario.stack_size);
+  ValidatedScenario strict = validated;  // A comparison counts every violation.
+  strict.scenario.known_failures.clear();
   SweepOptions many;
   many.first = seeds.first;
   many.last = seeds.last;
   many.processes = flags.jobs;
   many.run = [&](std::uint64_t seed) {
-    if (counts_events) return measure(validated, seed, stacks).run.record;
-    return execute_run(validated, {seed, {}, false, false}, stacks).record;
+    if (counts_events) return measure(strict, seed, stacks).run.record;
+    return execute_run(strict, {seed, {}, false, false}, stacks).record;
   };
   many.stall_seconds = flags.stall_limit(validated.scenario);
   many.died = [&](std::uint64_t seed, const std::string& message) {

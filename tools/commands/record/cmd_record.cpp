@@ -15,6 +15,7 @@
 #include "tools/commands/check/check_files.hpp"
 #include "tools/commands/check/check_session.hpp"
 #include "tools/commands/check/stream_observer.hpp"
+#include "tools/commands/record/known_anomalies.hpp"
 #include "tools/commands/record/record_flags.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/run/check_run.hpp"
@@ -76,7 +77,7 @@ checkers::Report supported_report(const Recording& recording, const Check& check
 checkers::Report report_of(const CheckResult& check) {
   checkers::Report report;
   report.checker = check.name;
-  if (check.verdict == RunVerdict::violation) {
+  if (check.evaluation() == Evaluation::violated) {
     report.verdict = checkers::Verdict::invalid;
     report.code = check.code;
     report.title = check.title;
@@ -212,6 +213,7 @@ class RecordSession {
     all.name = path_of(planned);
     all.format = latest_.history.format;
     all.faults = latest_.history.faults;
+    KnownAnomalies known(planned.scenario);
     for (const Check& check : planned.scenario.checks) {
       if (!check.is<HistoryCheck>()) continue;
       CheckRequest request = request_for(check);
@@ -220,12 +222,29 @@ class RecordSession {
       CheckedFile checked =
           check_read_file({.name = all.name}, request, std::move(latest_.history));
       latest_.history = {std::move(checked.history), {}, all.format, {}, ""};
-      all.reports.push_back(supported_report(latest_, check, std::move(checked.reports.front())));
+      checkers::Report& report = checked.reports.front();
+      if (report.verdict == checkers::Verdict::invalid &&
+          !planned.scenario.known_failures.empty()) {
+        const auto recheck = [&](const checkers::History& relaxed) {
+          return check_read_file({.name = all.name}, request_for(check),
+                                 {relaxed, {}, all.format, {}, ""})
+              .reports.front();
+        };
+        report = known.set_aside(
+            check.name,
+            list_anomalies(planned.scenario, check, *latest_.history.history, report, recheck));
+      }
+      all.reports.push_back(supported_report(latest_, check, std::move(report)));
       if (diagram_) all.orders.push_back(std::move(checked.orders.front()));
     }
     all.history = std::move(latest_.history.history);
-    for (const CheckResult& check : latest_.service_checks)
-      all.reports.push_back(supported_report(latest_, check.check, report_of(check)));
+    for (const CheckResult& check : latest_.service_checks) {
+      const checkers::Report report = check.is_known
+                                          ? known.set_aside(check.name, {{report_of(check)}, true})
+                                          : report_of(check);
+      all.reports.push_back(supported_report(latest_, check.check, report));
+    }
+    for (const std::string& text : known.warnings()) warn(text);
     if (is_json_) recordings_.push_back(recording_json(planned, all));
     return all;
   }

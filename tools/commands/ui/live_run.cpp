@@ -180,6 +180,8 @@ checkers::History LiveRun::history_at(sim::Time now) const {
 
 Json LiveRun::checks_at(sim::Time now) const {
   Scenario checked = scenario_;
+  checked.known_failures.clear();
+  checked.expect.violation = true;  // The first anomaly suffices.
   std::erase_if(checked.checks, [](const Check& check) { return !check.is<HistoryCheck>(); });
   RunResult result;
   result.history = history_at(now);
@@ -194,7 +196,7 @@ Json LiveRun::checks_at(sim::Time now) const {
                       {"violation", violation}});
   };
   for (const CheckResult& check : result.checks) {
-    if (check.is_about_run) continue;
+    if (check.is_about_run || (!checks.empty() && checks.back()["name"] == check.name)) continue;
     add(check.name, "", check.code == kNoFinalStateCode ? "final" : "history",
         check.report && check.report->verdict != checkers::Verdict::unknown,
         check.verdict == RunVerdict::violation ? check.title : "");

@@ -68,6 +68,7 @@ constexpr CodeText kRunAndCommandCodes[] = {
     {"EVD048", "a clock fault turned off the check that leases last for their TTL"},
     {"EVD050", "the checker tests only necessary conditions, and can miss violations"},
     {"EVD051", "a run or its check was still going on when the search ended"},
+    {"EVD052", "a known failure kept the run from showing whether it has another one"},
     {"EVD060", "a regression's failure did not recur, but the search does not show a fix"},
     {"EVD061", "a regression has another failure than the one that it guards against"},
     {"RUN001", "no such run is saved, or its folder cannot be read"},

@@ -20,6 +20,7 @@
 #include "tools/core/crash/output_capture.hpp"
 #include "tools/core/crash/symbolizer.hpp"
 #include "tools/core/crash/watchdog.hpp"
+#include "tools/core/run/verdict.hpp"
 #include "tools/core/support/forked_task.hpp"
 #include "tools/core/support/numbers.hpp"
 
@@ -274,8 +275,12 @@ void add_last_decisions(const Probe& probe, const Scenario& scenario,
     std::erase(choices.unused_overrides, decision.name);
 }
 
-RunResult with_stack(RunResult result) {
-  if (result.failure && result.failure->stack.empty()) symbolize(*result.failure);
+// The stack completes the key of an exception, which patterns may depend on.
+RunResult with_stack(const Scenario& scenario, RunResult result) {
+  if (!result.failure || !result.failure->stack.empty()) return result;
+  symbolize(*result.failure);
+  mark_known_failures(scenario, result);
+  settle_verdict(scenario, result);
   return result;
 }
 
@@ -289,7 +294,7 @@ void use_probes(bool enabled) {
 RunResult run_guarded(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                       const RunOptions& options, bool wants_sanitizer_report) {
   const checkers::StopWhen stop(&Watchdog::interrupted);
-  if (!is_probed(scenario)) return with_stack(run_unprobed(scenario, spec, options));
+  if (!is_probed(scenario)) return with_stack(scenario, run_unprobed(scenario, spec, options));
   Probe probe(scenario, spec, options, wants_sanitizer_report);
   const auto is_safe = [&](std::uint64_t slice) { return probe.survives(slice); };
   const auto find_crash = [&](const sim::Kernel& kernel, const sim::Fiber* fiber,
@@ -301,7 +306,8 @@ RunResult run_guarded(const Scenario& scenario, const protocols::ProtocolSpec& s
     probe.describe_death(kernel, failure);
     return failure;
   };
-  RunResult result = with_stack(run_until_crash(scenario, spec, options, is_safe, find_crash));
+  RunResult result =
+      with_stack(scenario, run_until_crash(scenario, spec, options, is_safe, find_crash));
   if (result.failure && result.failure->crash_slice != 0)
     add_last_decisions(probe, scenario, spec, options, result);
   return result;

@@ -46,6 +46,9 @@ std::string warnings_text(const Style& style, const RunRecord& record);
 /// Describes an expectation, such as "expected violation LIN001" or "expected a violation".
 std::string expectation_text(const Expectation& expectation);
 
+/// Returns the warning that `known` has matched no failure of `runs` runs.
+std::string unmatched_text(const KnownFailure& known, std::uint64_t runs);
+
 /// Returns "known (REASON): " and `description`, for a failure that `scenario` lists as known.
 std::string known_failure_text(const Scenario& scenario, const FailureKey& key,
                                const std::string& description);

@@ -47,19 +47,19 @@ void certify_verdict(checkers::HistoryChecker& history_checker, const checkers::
 }
 
 // Returns true for an anomaly that a later read might have resolved.
-bool is_missing_update(const checkers::AnomalyReport& anomaly) {
+bool is_missing_update(const std::string& code) {
   constexpr std::array<std::string_view, 8> kCodes = {
       checkers::kSetLostElement,       checkers::kQueueLostElement, checkers::kDiverged,
       checkers::kCounterTooLow,        checkers::kCounterNoSum,     checkers::kAllUpdatesLost,
       checkers::kOverwrittenValueWins, checkers::kKafkaUnseen};
-  return std::ranges::count(kCodes, anomaly.code) != 0;
+  return std::ranges::count(kCodes, code) != 0;
 }
 
 // Returns true if the history is invalid only because of missing updates.
 bool finds_only_missing_updates(const checkers::Report& report) {
   if (report.verdict != checkers::Verdict::invalid) return false;
   return std::ranges::all_of(report.anomalies, [&](const checkers::AnomalyReport& anomaly) {
-    return !anomaly.is_forbidden || is_missing_update(anomaly);
+    return !anomaly.is_forbidden || is_missing_update(anomaly.code);
   });
 }
 
@@ -195,23 +195,39 @@ CheckResult run_checker(const Check& check, const Scenario& scenario, RunResult&
   return outcome;
 }
 
+// Checks a variation of the history as run_checker() checks the history itself.
+checkers::Report recheck(const Scenario& scenario, const Check& check,
+                         const checkers::History& history) {
+  const checkers::CheckerSpec& checker = *checkers::find_checker(check.name);
+  checkers::Report report =
+      checkers::HistoryChecker(history, check_options_of(check, scenario.workload)).check(checker);
+  if (report.verdict == checkers::Verdict::invalid || report.exhausted) return report;
+  const auto refusals = with_refusals_as_evidence(scenario, check, history);
+  if (!refusals) return report;
+  report = checkers::HistoryChecker(refusals->history, refusals->options).check(checker);
+  if (report.verdict == checkers::Verdict::invalid) explain_wrong_refusal(report);
+  return report;
+}
+
 // Adds the result of a checker, or one for each kind of anomaly that it has found.
 void check_history(const Check& check, const Scenario& scenario, RunResult& result) {
   CheckResult outcome = run_checker(check, scenario, result);
   if (outcome.verdict != RunVerdict::violation) return result.checks.push_back(std::move(outcome));
   const bool is_unfinished = relies_on_final_reads(check) &&
                              (!result.ended_by.empty() || lacks_final_state(scenario, result));
-  std::vector<checkers::AnomalyReport> anomalies = outcome.report->anomalies;
-  std::erase_if(anomalies, [](const auto& anomaly) { return !anomaly.is_forbidden; });
-  const auto is_chosen = [&](const auto& anomaly) { return anomaly.code == outcome.code; };
-  if (std::ranges::none_of(anomalies, is_chosen)) result.checks.push_back(outcome);
-  std::stable_partition(anomalies.begin(), anomalies.end(), is_chosen);
-  std::set<std::string> codes;
-  for (const checkers::AnomalyReport& anomaly : anomalies) {
-    if ((!is_unfinished || !is_missing_update(anomaly)) && codes.insert(anomaly.code).second)
-      result.checks.push_back(with_anomaly(outcome, anomaly));
+  const AnomalyList list = list_anomalies(
+      scenario, check, result.history, *outcome.report,
+      [&](const checkers::History& relaxed) { return recheck(scenario, check, relaxed); });
+  bool are_known = true;
+  for (const checkers::Report& report : list.reports) {
+    outcome.report = report;
+    set_verdict(outcome, RunVerdict::violation, report.code, title_of(report));
+    if (!is_unfinished || !is_missing_update(report.code)) result.checks.push_back(outcome);
+    are_known = are_known && is_known(scenario.known_failures, outcome.key());
+    outcome.certificate.clear();  // It proves the first anomaly.
   }
-  if (check.name == "linearizable" && anomalies.empty()) add_later_anomalies(scenario, result);
+  if (are_known && (!list.is_complete || result.clients.streamed_report))
+    add_inconclusive_reason(kPartlyCheckedCode, kPartlyCheckedText, result);
 }
 
 CheckResult check_property(const Check& check, const protocols::Property& property,
@@ -315,9 +331,6 @@ void check_run(const Scenario& scenario, RunResult& result) {
   explain_load(scenario, result);
   note_long_run(result);
   settle_verdict(scenario, result);
-  if (scenario.focus && !result.has(*scenario.focus) && result.verdict >= RunVerdict::broken)
-    result.warnings.push_back(
-        {"", "this is another failure than the focus, " + scenario.focus->text()});
 }
 
 void classify_histories(const Scenario& scenario, RunResult& result) {

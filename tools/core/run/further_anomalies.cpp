@@ -1,66 +1,75 @@
 #include "tools/core/run/further_anomalies.hpp"
 
+#include <algorithm>
 #include <set>
 
-#include "checkers/registry/history_checker.hpp"
-#include "checkers/registry/registry.hpp"
-#include "tools/core/run/evidence.hpp"
-#include "tools/core/scenario/sample.hpp"
-
 namespace ordeal::tools {
+namespace {
 
-CheckResult with_anomaly(CheckResult outcome, const checkers::AnomalyReport& anomaly) {
-  checkers::Report& report = *outcome.report;
-  if (report.code == anomaly.code) return outcome;
-  outcome.code = report.code = anomaly.code;
-  outcome.title = report.title = anomaly.title;
-  outcome.certificate.clear();
+// Returns `report` with `anomaly` in the place of the one that the checker has chosen.
+checkers::Report with_anomaly(checkers::Report report, const checkers::AnomalyReport& anomaly) {
+  report.code = anomaly.code;
+  report.title = anomaly.title;
   const std::set<checkers::OperationId> members(anomaly.operations.begin(),
                                                 anomaly.operations.end());
   report.witness.assign(members.begin(), members.end());
   report.witness_is_minimal = false;
-  report.culprit = members.empty() ? std::nullopt
-                                   : std::optional(report.named.empty() ? anomaly.operations.front()
-                                                                        : report.witness.back());
+  report.culprit.reset();
+  if (!members.empty())
+    report.culprit = report.named.empty() ? anomaly.operations.front() : report.witness.back();
   if (!report.named.empty()) report.named = anomaly.operations;
   report.reasons = anomaly.reasons;
   report.steps = anomaly.steps;
   report.key.clear();
   report.mentions.clear();
-  return outcome;
+  report.proof.reset();
+  return report;
 }
 
-void add_later_anomalies(const Scenario& scenario, RunResult& result) {
-  constexpr std::uint64_t kStepsMax = 1'000'000;
-  CheckResult last = result.checks.back();
-  // The budget counts checked operations. It is larger if the run would otherwise be accepted.
-  const bool may_be_accepted = is_known(scenario.known_failures, last.key());
-  if (scenario.expect.violation && !may_be_accepted) return;
-  std::vector operations(result.history.operations().begin(), result.history.operations().end());
-  const std::size_t rounds = (may_be_accepted ? 2'000'000 : 50'000) / operations.size() + 1;
-  checkers::CheckOptions options = check_options_of(last.check, scenario.workload);
-  options.steps_max = kStepsMax;
-  std::set<std::string> codes = {last.code};
-  for (std::size_t round = 0; round < rounds && last.report->culprit; ++round) {
-    if (scenario.focus && scenario.focus->matches(last.key())) return;
-    checkers::Operation& culprit = operations[*last.report->culprit];
-    if (!culprit.is_ok()) break;
-    const bool is_read = culprit.function == checkers::Function::read;
-    culprit.completion = is_read ? checkers::Completion::fail : checkers::Completion::info;
-    culprit.output = checkers::Value::nil();
-    const checkers::History relaxed = result.history.with_operations(operations);
-    last.report =
-        checkers::HistoryChecker(relaxed, options).check(*checkers::find_checker(last.name));
-    if (last.report->exhausted) break;
-    if (last.report->verdict != checkers::Verdict::invalid) return;
-    set_verdict(last, RunVerdict::violation, last.report->code, last.report->title);
-    last.certificate.clear();
-    if (codes.insert(last.code).second) result.checks.push_back(last);
+// Returns false if `operation` has no result to forget.
+bool forget_result(checkers::Operation& operation) {
+  if (operation.is_fail() && operation.function == checkers::Function::cas) {
+    operation.function = checkers::Function::write;  // A failed write observes nothing.
+    operation.expected = checkers::Value::nil();
+    return true;
   }
-  if (!may_be_accepted) return;
-  result.warnings.push_back(
-      {"",
-       "the history has so many known anomalies that its rest was not checked; shorten time.run"});
+  if (!operation.is_ok()) return false;
+  const bool is_read = operation.function == checkers::Function::read;
+  operation.completion = is_read ? checkers::Completion::fail : checkers::Completion::info;
+  operation.output = checkers::Value::nil();
+  return true;
+}
+
+}  // namespace
+
+AnomalyList list_anomalies(
+    const Scenario& scenario, const Check& check, const checkers::History& history,
+    const checkers::Report& report,
+    const std::function<checkers::Report(const checkers::History&)>& recheck) {
+  AnomalyList list{{report}, !report.anomalies.empty()};
+  const auto is_new = [&](const std::string& code) {
+    return std::ranges::count(list.reports, code, &checkers::Report::code) == 0;
+  };
+  for (const checkers::AnomalyReport& anomaly : report.anomalies) {
+    if (anomaly.is_forbidden && is_new(anomaly.code))
+      list.reports.push_back(with_anomaly(report, anomaly));
+  }
+  const bool may_be_accepted = is_known(scenario.known_failures, {report.code, check.name});
+  if (list.is_complete || (scenario.expect.violation && !may_be_accepted)) return list;
+  std::vector operations(history.operations().begin(), history.operations().end());
+  // The budget counts checked operations. It is larger if the run would otherwise be accepted.
+  std::size_t rounds = (may_be_accepted ? 5'000'000 : 20'000) / (operations.size() + 1);
+  for (checkers::Report last = report; rounds-- > 0 && last.culprit;) {
+    if (scenario.focus && scenario.focus->matches({last.code, check.name})) break;
+    if (!forget_result(operations[*last.culprit])) break;
+    last = recheck(history.with_operations(operations));
+    if (last.verdict != checkers::Verdict::invalid) {
+      list.is_complete = !last.exhausted && last.refusal.empty();
+      break;
+    }
+    if (is_new(last.code)) list.reports.push_back(last);
+  }
+  return list;
 }
 
 }  // namespace ordeal::tools

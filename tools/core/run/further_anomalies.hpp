@@ -2,17 +2,32 @@
 // Finds the anomalies of a history beyond the one that its checker reports, so that a frequent bug
 // does not hide a rare one.
 
+#include <functional>
+#include <vector>
+
 #include "tools/core/run/run.hpp"
 
 namespace ordeal::tools {
 
-/// Returns `outcome`, the result of a checker, with `anomaly` in the place of the reported one.
-CheckResult with_anomaly(CheckResult outcome, const checkers::AnomalyReport& anomaly);
+/// The code and the reason of the verdict if only known anomalies were found, in a part of a
+/// history.
+inline constexpr const char* kPartlyCheckedCode = "EVD052";
+inline constexpr const char* kPartlyCheckedText =
+    "a part of the history was not checked, because it follows too many known anomalies; shorten "
+    "time.run";
 
-/// The linearizability checker stops at the first impossible operation. This function forgets the
-/// result of that operation and checks again, a bounded number of times, and adds a result for each
-/// new code. Forgetting a result only permits more orders, so each is an anomaly of the real
-/// history. REQUIRES: the last of `result.checks` is a violation of `linearizable`.
-void add_later_anomalies(const Scenario& scenario, RunResult& result);
+struct AnomalyList {
+  std::vector<checkers::Report> reports;  ///< One for each code, beginning with the reported one.
+  bool is_complete = false;
+};
+
+/// Returns the anomalies of `history`, given the `report` of `check` that it is invalid. Some
+/// checkers stop at the first impossible operation. Its result is then forgotten, and `recheck` is
+/// called, a bounded number of times. That only permits more orders, so each further anomaly is
+/// one of the real history.
+AnomalyList list_anomalies(
+    const Scenario& scenario, const Check& check, const checkers::History& history,
+    const checkers::Report& report,
+    const std::function<checkers::Report(const checkers::History&)>& recheck);
 
 }  // namespace ordeal::tools

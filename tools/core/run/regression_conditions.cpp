@@ -45,7 +45,8 @@ std::string describe_unmet_fault(const FailureCondition& condition, const RunRes
 
 bool is_guarded_check(const Scenario& scenario, const CheckResult& check) {
   const FailurePattern& breaks = scenario.guards->breaks;
-  return check.name == breaks.name || check.name == breaks.check;
+  return check.name == breaks.name ||
+         (!breaks.check.empty() && FailurePattern{.check = breaks.check}.matches(check.key()));
 }
 
 std::string describe_unmet(const FailureCondition& condition, const RunResult& result) {

@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "tools/core/run/crash_codes.hpp"
+#include "tools/core/run/evidence.hpp"
+#include "tools/core/run/further_anomalies.hpp"
 #include "tools/core/run/program_events.hpp"
 
 namespace ordeal::tools {
@@ -19,13 +21,22 @@ bool has_known_outage(const RunResult& result) {
          });
 }
 
+// Returns true if an outage can be the reason why `check` is inconclusive.
+bool may_follow_outage(const CheckResult& check, const RunResult& result) {
+  const bool is_required =
+      check.property && check.property->required_in == protocols::RequiredIn::every_run;
+  return check.code != kNoFaultCode && check.code != kPartlyCheckedCode && !is_required &&
+         !(check.report && check.report->exhausted) &&
+         (result.clients.operations_ok > 0 || !result.clients.has_requests);
+}
+
 }  // namespace
 
 std::vector<const KnownFailure*> matching_known_failures(const Scenario& scenario,
                                                          const FailureKey& key,
                                                          const std::set<std::string>& fault_kinds) {
-  const FailurePattern& expected = scenario.expect.failure;
-  if (!expected.empty() && expected.matches(key)) return {};
+  if (scenario.expect.violation && !key.check.empty() && scenario.expect.failure.matches(key))
+    return {};
   if (scenario.focus && scenario.focus->matches(key)) return {};
   std::vector<const KnownFailure*> entries;
   for (const KnownFailure& known : scenario.known_failures) {
@@ -52,6 +63,13 @@ void mark_known_failures(const Scenario& scenario, RunResult& result) {
   };
   if (result.failure) mark(failure_key(*result.failure));
   for (const RunFailure& failure : result.failures()) mark(failure.key);
+  const auto says_anything = [](const CheckResult& check) {
+    return check.evidence > 0 || check.code == kPartlyCheckedCode;
+  };
+  if (result.is_failure_known && result.clients.operations_ok == 0 &&
+      std::ranges::none_of(result.checks, says_anything))
+    add_inconclusive_reason(kPartlyCheckedCode,
+                            "a known failure ended the run before anything was checked", result);
 }
 
 void settle_verdict(const Scenario& scenario, RunResult& result) {
@@ -59,10 +77,12 @@ void settle_verdict(const Scenario& scenario, RunResult& result) {
       scenario.focus.value_or(scenario.guards ? scenario.guards->breaks : FailurePattern());
   // A part of a run cannot pass.
   result.verdict = result.ended_by.empty() ? RunVerdict::pass : RunVerdict::inconclusive;
-  for (const CheckResult& check : result.checks)
+  const bool has_outage = has_known_outage(result);
+  for (const CheckResult& check : result.checks) {
+    if (has_outage && check.verdict == RunVerdict::inconclusive && may_follow_outage(check, result))
+      continue;
     result.verdict = std::max(result.verdict, check.verdict);
-  if (result.verdict == RunVerdict::inconclusive && has_known_outage(result))
-    result.verdict = RunVerdict::pass;
+  }
   if (!result.failure || result.is_failure_known) return;
   const bool spins = result.failure->kind == sim::FailureKind::spin;
   result.verdict = std::max(result.verdict, spins ? RunVerdict::inconclusive : RunVerdict::broken);

@@ -7,17 +7,29 @@ namespace {
 
 // Names of tests contain the other special characters of fnmatch(3).
 bool matches_wildcards(std::string_view pattern, std::string_view text) {
-  std::size_t star = pattern.find('*');
-  if (star == std::string_view::npos) return pattern.empty() || pattern == text;
-  if (!text.starts_with(pattern.substr(0, star))) return false;
-  while (star != std::string_view::npos) {
-    const std::size_t found = text.find(pattern.substr(0, star));
-    if (found == std::string_view::npos) return false;
-    text.remove_prefix(found + star);
-    pattern.remove_prefix(star + 1);
-    star = pattern.find('*');
+  std::vector<std::string> parts(1);  // between the wildcards
+  for (std::size_t i = 0; i < pattern.size(); ++i) {
+    if (pattern[i] == '*') {
+      parts.emplace_back();
+    } else {
+      i += pattern.substr(i).starts_with("\\*");
+      parts.back() += pattern[i];
+    }
   }
-  return text.ends_with(pattern);
+  if (parts.size() == 1) return pattern.empty() || parts.front() == text;
+  if (!text.starts_with(parts.front())) return false;
+  for (std::size_t i = 0; i + 1 < parts.size(); ++i) {
+    const std::size_t found = text.find(parts[i]);
+    if (found == std::string_view::npos) return false;
+    text.remove_prefix(found + parts[i].size());
+  }
+  return text.ends_with(parts.back());
+}
+
+std::string without_wildcards(const std::string& text) {
+  std::string pattern;
+  for (const char c : text) pattern += c == '*' ? "\\*" : std::string(1, c);
+  return pattern;
 }
 
 }  // namespace
@@ -35,11 +47,14 @@ std::string FailureKey::located_name() const {
 }
 
 FailurePattern FailurePattern::of(const FailureKey& key) {
-  return {"", key.code, key.check, key.subject, key.cause};
+  return {"", key.code, without_wildcards(key.check), without_wildcards(key.subject),
+          without_wildcards(key.cause)};
 }
 
 FailurePattern FailurePattern::exactly(const FailureKey& key) {
-  return {"", key.code, key.check, key.subject, key.cause, key.site};
+  FailurePattern pattern = of(key);
+  pattern.site = key.site;
+  return pattern;
 }
 
 bool FailurePattern::matches(const FailureKey& key) const {

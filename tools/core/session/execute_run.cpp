@@ -98,6 +98,9 @@ FinishedRun finished(const ValidatedScenario& validated, const ExecuteOptions& r
                      RunResult result, std::chrono::steady_clock::time_point begin) {
   const auto wall = std::chrono::steady_clock::now() - begin;
   confirm_known_failures(validated.scenario, *validated.spec, requested.overrides, result);
+  const std::optional<FailurePattern>& focus = validated.scenario.focus;
+  if (focus && result.verdict >= RunVerdict::broken && !result.has(*focus))
+    result.warnings.push_back({"", "this is another failure than the focus, " + focus->text()});
   FinishedRun run{std::move(result), {}};
   if (validated.fuzzer) describe_draw(validated, requested.decisions, run.result);
   run.record = record_of(validated.scenario, run.result);

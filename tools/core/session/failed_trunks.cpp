@@ -4,6 +4,8 @@
 #include <map>
 #include <memory>
 
+#include "tools/core/run/program_events.hpp"
+
 namespace ordeal::tools {
 namespace {
 
@@ -17,8 +19,11 @@ class FailedTrunks {
     if (record.died || record.key.code == kNondeterministicCode) return;  // These have no time.
     if (record.verdict == RunVerdict::pass && record.failures.empty()) return;
     std::int64_t failed_ns = record.simulated_ns;
-    for (const RunFailure& failure : record.failures)
-      failed_ns = std::min(failed_ns, failure.at_ns);
+    for (const RunFailure& failure : record.failures) {
+      // A known assertion in every start-up would leave one run per trunk, and so hide other bugs.
+      if (!failure.is_known || failure.key.check == kNoCrashProperty)
+        failed_ns = std::min(failed_ns, failure.at_ns);
+    }
     const BranchOptions branch = validated_.for_seed(record.seed).scenario.branch;
     if (branch.from && branch.at && failed_ns < branch.at->count())
       first_branches_.emplace(*branch.from, record.seed);

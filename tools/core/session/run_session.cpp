@@ -165,9 +165,7 @@ Json RunSession::report_unmatched_known_failures() {
   for (const auto& [name, use] : known_failures_) {
     if (use.has_matched || flags_.shard) continue;
     const KnownFailure& known = use.entry;
-    const std::string text = known.location.text() + ": the known failure " + known.pattern.text() +
-                             " (" + known.reason + ") did not occur in " +
-                             counted(use.runs, "run") + "; remove it if it is fixed";
+    const std::string text = unmatched_text(known, use.runs);
     warn(text);
     if (use.test_case < cases_.size())
       cases_[use.test_case].warnings += "  warning: " + text + '\n';

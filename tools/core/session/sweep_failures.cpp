@@ -21,9 +21,7 @@ void classify_failures(FailureClassifier& classifier, const ValidatedScenario& v
           std::min(scenario.run_time, sim::Duration(record.simulated_ns) + kLongRun);
       return Reproducer(scenario, *validated.spec, record, flags.overrides).run(variation).record;
     };
-    const bool is_late =
-        sweep.until && flags.results.empty() && std::chrono::steady_clock::now() > *sweep.until;
-    if (is_late || Watchdog::interrupted()) return Reproduction();
+    if (Watchdog::interrupted()) return Reproduction();
     return Reproduction{.record = run_alone(single, record.seed).value_or(RunRecord())};
   });
   classifier.classify(record, in_new_process, validated.scenario.known_failures);

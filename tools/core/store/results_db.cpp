@@ -98,11 +98,12 @@ void ResultsDatabase::add_failures(const RunRecord& record, const ScenarioText& 
 
 void ResultsDatabase::add(const RunRecord& record, const ScenarioText& yaml) {
   runs_.push_back({record.scenario, sim::digest_text(origin_->scenario_hash), record.seed,
-                   origin_->overrides, run_verdict_text(record.verdict), record.key.code,
-                   sim::digest_text(record.digest), record.events, record.operations, record.ok,
-                   record.simulated_ns / 1'000'000,
+                   origin_->overrides,
+                   record.is_known_failure() ? "known" : run_verdict_text(record.verdict),
+                   record.key.code, sim::digest_text(record.digest), record.events,
+                   record.operations, record.ok, record.simulated_ns / 1'000'000,
                    static_cast<double>(record.wall_ns / 1000) / 1000.0, sim_version()});
-  ++totals_.verdicts[record.verdict];
+  ++totals_.verdicts[record.is_known_failure() ? record.failures.front().verdict : record.verdict];
   merge_coverage(record.coverage, totals_.coverage);
   for (const std::string& name : record.failpoints) totals_.coverage["failpoints"][name] = true;
   for (const RunRecord::FaultSummary& fault : record.faults)

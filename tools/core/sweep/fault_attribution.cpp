@@ -4,6 +4,8 @@
 #include <map>
 
 #include "tools/core/run/crash_codes.hpp"
+#include "tools/core/run/evidence.hpp"
+#include "tools/core/run/further_anomalies.hpp"
 #include "tools/core/run/verdict.hpp"
 #include "tools/core/support/comma_list.hpp"
 
@@ -140,13 +142,19 @@ void confirm_known_failures(const Scenario& scenario, const protocols::ProtocolS
     const RunRecord record = record_of(scenario, result);
     Variation variation{.overrides = result.choices.added_overrides};
     const Reproducer reproducer(scenario, spec, record, overrides, failure.key);
-    if (run_without_kinds(reproducer, record, kinds, variation) != Recurrence::same_failure)
-      continue;
+    const std::string names = comma_list({kinds.begin(), kinds.end()});
+    const Recurrence outcome = run_without_kinds(reproducer, record, kinds, variation);
+    if (outcome == Recurrence::undecided) {
+      add_inconclusive_reason(kPartlyCheckedCode,
+                              failure.key.name() + " may not be the known failure: without " +
+                                  names + ", another one ends the run first",
+                              result);
+    }
+    if (outcome != Recurrence::same_failure) continue;
     set_known(failure.key, false, result);
     settle_verdict(scenario, result);
     result.warnings.push_back(
-        {"", failure.key.name() + " is not the known failure: it also occurs without " +
-                 comma_list(std::vector<std::string>(kinds.begin(), kinds.end()))});
+        {"", failure.key.name() + " is not the known failure: it also occurs without " + names});
   }
 }
 
