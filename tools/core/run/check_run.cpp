@@ -96,7 +96,7 @@ CheckResult not_checked(const Check& check, const std::string& name) {
 
 // Returns an inconclusive result if `report` depends on a final state that the run did not read.
 std::optional<CheckResult> without_final_state(const Check& check, const checkers::Report& report,
-                                               const Scenario& scenario, const RunResult& result) {
+                                               const Scenario& scenario, RunResult& result) {
   if (!result.ended_by.empty() && needs_end_of_run(check, report))
     return not_checked(check, check.name);
   if (!relies_on_final_reads(check) || !lacks_final_state(scenario, result)) return std::nullopt;
@@ -104,7 +104,11 @@ std::optional<CheckResult> without_final_state(const Check& check, const checker
   if (finds_only_missing_updates(report)) return unknown;
   const bool is_valid_so_far = report.verdict == checkers::Verdict::valid && !result.failure;
   if (!is_valid_so_far || result.clients.recovery.has_final_reads) return std::nullopt;
-  return unknown;
+  if (result.clients.recovery.final_readers > 0) return unknown;
+  // There was no recovery phase. The checker has ruled out the anomalies that need none, such as
+  // the one that a regression guards against, but the run cannot pass.
+  if (!scenario.guards) add_inconclusive_reason(unknown.code, unknown.title, result);
+  return std::nullopt;
 }
 
 // Returns the number of keys that the checker looked at. A checker of transactions or logs reports

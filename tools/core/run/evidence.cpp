@@ -189,12 +189,12 @@ void add_inconclusive_reason(const std::string& code, std::string title, RunResu
   result.verdict = std::max(result.verdict, reason.verdict);
 }
 
-// A script may test that an update fails, and so may a regression once its bug is fixed.
+// A script may test that an update fails. That of a regression has shown that it can fail.
 std::optional<std::string> missing_update_reason(const Scenario& scenario,
                                                  const ClientResult& clients) {
   const std::uint64_t invoked = clients.updates.invoked;
-  const bool is_scripted = scenario.workload.is_script_only() && invoked > 0;
-  if (clients.updates.has_taken_effect || is_scripted || scenario.guards) return std::nullopt;
+  const bool is_scripted = scenario.workload.is_script_only() && (invoked > 0 || scenario.guards);
+  if (clients.updates.has_taken_effect || is_scripted) return std::nullopt;
   if (invoked == 0)
     return "nothing was written, so there is nothing to check; add updates to the workload";
   return "none of " + counted(invoked, "update") +
