@@ -11,6 +11,7 @@ namespace ordeal::sim {
 namespace {
 
 constexpr NamePart kHappens = "happens";
+constexpr std::string_view kAllNames = "all";
 constexpr Probability kAlways{std::uint64_t{1} << 32};
 
 // Faults have their own event type instead of using Kernel::at(). Those tasks are numbered in
@@ -21,6 +22,12 @@ const EventType kFaultDue = {
       reinterpret_cast<FaultDriver*>(static_cast<std::uintptr_t>(event.words[0]))->act_on_due();
     },
     [](Event&) {}, [](Kernel&, const Event&) { return std::uint64_t{0}; }};
+
+// Dozens of faults may wait for every message. Most names differ in their last letter.
+bool trigger_selects(std::string_view pattern, std::string_view name) {
+  if (pattern.size() == kAllNames.size() && pattern == kAllNames) return true;
+  return (pattern.empty() || name.ends_with(pattern.back())) && matches_name(pattern, name);
+}
 
 }  // namespace
 
@@ -134,14 +141,13 @@ bool FaultDriver::watches_node(const Trigger& trigger, NodeId node) const {
 
 void FaultDriver::on_trigger(Trigger::Kind kind, std::string_view name, NodeId node) {
   std::vector<Position> fired;
-  std::erase_if(awaiting_, [&](Awaiting& awaiting) {
-    const Trigger& trigger = *awaiting.trigger;
-    if (trigger.kind != kind) return false;
-    if (!matches_name(trigger.name, name) && trigger.name != "all") return false;
-    if (!watches_node(trigger, node) || ++awaiting.seen < trigger.count) return false;
-    fired.push_back(awaiting.planned);
-    return true;
-  });
+  for (auto awaiting = awaiting_.begin(); awaiting != awaiting_.end();) {
+    const Trigger& trigger = *awaiting->trigger;
+    const bool fires = trigger.kind == kind && trigger_selects(trigger.name, name) &&
+                       watches_node(trigger, node) && ++awaiting->seen >= trigger.count;
+    if (fires) fired.push_back(awaiting->planned);
+    awaiting = fires ? awaiting_.erase(awaiting) : awaiting + 1;
+  }
   for (const Position& planned : fired) {
     if (kind == Trigger::Kind::failpoint) {
       begin(planned, true, 0, node);

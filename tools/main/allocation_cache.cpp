@@ -26,7 +26,7 @@ struct List {
   Free* first;
   std::size_t size;  // total bytes in the list
 };
-thread_local constinit List lists[kLists] = {};
+[[gnu::tls_model("initial-exec")]] thread_local constinit List lists[kLists] = {};
 
 constexpr std::size_t list_for(std::size_t size) {
   return size <= kStep + kHead ? 1 : (size + kStep - 1 - kHead) / kStep;
@@ -70,6 +70,7 @@ void* operator new(std::size_t size) {
   Free* const block = list.first;
   if (block == nullptr) return fresh_block(number * kStep + kHead);
   list.first = block->next;
+  __builtin_prefetch(list.first, 1);
   list.size -= number * kStep;
   return block;
 }

@@ -12,10 +12,12 @@ constexpr const char* kNoQuorum = "too few replicas answered";
 
 // Reconciles siblings by taking the union of their elements, as the shopping cart does.
 std::vector<std::int64_t> merged_elements(const Siblings& siblings) {
-  std::set<std::int64_t> all;
+  std::vector<std::int64_t> all;
   for (const Version& version : siblings)
-    all.insert(version.elements.begin(), version.elements.end());
-  return {all.begin(), all.end()};
+    all.insert(all.end(), version.elements.begin(), version.elements.end());
+  if (!std::is_sorted(all.begin(), all.end())) std::stable_sort(all.begin(), all.end());
+  all.erase(std::unique(all.begin(), all.end()), all.end());
+  return all;
 }
 
 }  // namespace

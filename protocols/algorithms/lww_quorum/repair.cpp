@@ -118,6 +118,7 @@ std::optional<std::vector<std::uint64_t>> Peer::differing_ranges(sim::NodeId oth
 Hashes Peer::on(const AskHashes& request, sim::NodeId from) {
   const MerkleTree& mine = tree_with(from);
   Hashes hashes;
+  hashes.hashes.reserve(request.indices.size());
   for (const std::uint64_t index : request.indices) {
     hashes.hashes.push_back(mine.hash(request.depth, index));
   }
@@ -141,7 +142,7 @@ const MerkleTree& Peer::tree_with(sim::NodeId other) {
   changes = store_.changes();
   tree = MerkleTree();
   for (const auto& [key, siblings] : store_.all()) {
-    if (ring_.is_replica(other, key)) tree.add(key, sim::hash_of(Fetched{siblings}));
+    if (ring_.is_replica(other, key)) tree.add(key, sim::hash_of(siblings));
   }
   tree.finish();
   return tree;

@@ -14,10 +14,13 @@ Ring::Ring(const std::vector<sim::NodeId>& nodes, std::uint64_t tokens, std::uin
   }
   std::sort(positions_.begin(), positions_.end());
   const std::size_t count = std::min<std::size_t>(replicas, nodes.size());
+  replicas_.reserve(positions_.size());
   for (std::size_t first = 0; first < positions_.size(); ++first) {
     std::vector<sim::NodeId>& found = replicas_.emplace_back();
+    found.reserve(count);
     for (std::size_t position = first; found.size() < count; ++position) {
-      const sim::NodeId node = positions_[position % positions_.size()].second;
+      if (position == positions_.size()) position = 0;
+      const sim::NodeId node = positions_[position].second;
       if (std::find(found.begin(), found.end(), node) == found.end()) found.push_back(node);
     }
   }

@@ -35,6 +35,11 @@ const Siblings& Store::at(const std::string& key) const {
 void Store::merge(const std::string& key, const Siblings& incoming) {
   if (incoming.empty()) return;
   Siblings& mine = keys_[key];
+  const auto is_in = [&](const Siblings& siblings, const Version& version) {
+    return std::ranges::any_of(
+        siblings, [&](const Version& other) { return precedence_.are_same(version, other); });
+  };
+  if (std::ranges::all_of(incoming, [&](const Version& each) { return is_in(mine, each); })) return;
   const Siblings before = mine;
   const bool changed =
       precedence_.merge(mine, incoming, [&](const Version& by, const Version& loser) {
@@ -42,8 +47,7 @@ void Store::merge(const std::string& key, const Siblings& incoming) {
       });
   if (!changed) return;
   for (const Version& version : mine) {
-    const auto is_same = [&](const Version& other) { return precedence_.are_same(version, other); };
-    if (std::none_of(before.begin(), before.end(), is_same)) node_.emit(VersionAdded{key, version});
+    if (!is_in(before, version)) node_.emit(VersionAdded{key, version});
   }
   write(key, mine);
 }

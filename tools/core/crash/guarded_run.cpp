@@ -250,7 +250,7 @@ RunResult run_unprobed(const Scenario& scenario, const protocols::ProtocolSpec& 
     });
   };
   std::optional<OutputCapture> discarded;
-  if (!scenario.traits().runs_processes) discarded.emplace().start();
+  if (!scenario.traits().runs_processes) discarded.emplace(OutputCapture::Discard{}).start();
   return run_scenario(scenario, spec, options);
 }
 

@@ -35,9 +35,14 @@ OutputCapture::OutputCapture()
   first_byte_ = static_cast<char*>(mapping);
 }
 
+OutputCapture::OutputCapture(Discard)
+    : file_(duplicate(Descriptor(::open("/dev/null", O_WRONLY)).number())) {
+  if (!file_) throw std::system_error(errno, std::generic_category(), "/dev/null");
+}
+
 OutputCapture::~OutputCapture() {
   stop();
-  ::munmap(const_cast<char*>(first_byte_), 1);
+  if (first_byte_ != nullptr) ::munmap(const_cast<char*>(first_byte_), 1);
 }
 
 void OutputCapture::redirect() {

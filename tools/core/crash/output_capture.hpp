@@ -19,6 +19,9 @@ class OutputCapture {
  public:
   /// Throws std::system_error if the file cannot be created.
   OutputCapture();
+  /// Discards the output instead, which is cheaper. has_output() must not be called.
+  struct Discard {};
+  explicit OutputCapture(Discard);
   OutputCapture(const OutputCapture&) = delete;
   OutputCapture& operator=(const OutputCapture&) = delete;
   ~OutputCapture();

@@ -219,7 +219,7 @@ std::vector<std::string> describe_ineffective(const Scenario& scenario,
     if (reason.empty() || !described.emplace(effect.id, effect.outcome).second) continue;
     std::vector<std::string> kinds;
     for (const FaultEffect& other : effects) {
-      if (other.id == effect.id && other.outcome == effect.outcome) kinds.push_back(other.kind);
+      if (other.outcome == effect.outcome && other.id == effect.id) kinds.push_back(other.kind);
     }
     sentences.push_back(request_text(scenario, effect.id, kinds) +
                         " had no effect: " + std::string(reason));

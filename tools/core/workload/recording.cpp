@@ -55,7 +55,8 @@ checkers::Value recorded_parts(checkers::HistoryBuilder& history, const Operatio
 std::string elements_text(const std::vector<std::int64_t>& numbers) {
   std::string text = "[";
   for (const std::int64_t number : numbers) {
-    text += (text.size() > 1 ? ", " : "") + std::to_string(number);
+    if (text.size() > 1) text += ", ";
+    text += std::to_string(number);
   }
   return text + "]";
 }
