@@ -7,7 +7,8 @@ The time of a sweep of two seeds is subtracted, as the fixed cost of the command
 
 sweeps.py --fuzz SEEDS OLD NEW: compares the fuzz seeds per second of processor time of two programs, for four protocols.
 
-The programs take turns for five rounds, and the best time of each counts, without the fixed cost. Fails if their digests differ.
+The programs share one processor, so that other load slows both alike. The median of three rounds counts, without the fixed cost.
+Fails if their digests differ.
 """
 import json
 import os
@@ -15,6 +16,7 @@ import statistics
 import subprocess
 import sys
 import tempfile
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 
@@ -45,10 +47,14 @@ def measure(sim, scenario, seeds):
 
 
 def compare_fuzzing(seeds, programs):
+    os.sched_setaffinity(0, [min(os.sched_getaffinity(0))])
     for protocol in 'raft', 'two_phase_commit', 'chandy_lamport', 'lww_quorum':
         def seconds(sim, count, *flags, output=subprocess.DEVNULL):
             with tempfile.TemporaryDirectory() as folder:
                 return processor_seconds([sim, 'fuzz', protocol, '--seeds', str(count), '-j', '1', *flags], folder, output)[1]
+
+        def speed(sim):
+            return (seeds - 2) / (seconds(sim, seeds) - seconds(sim, 2))
 
         def digest(sim):
             with tempfile.TemporaryFile() as output:
@@ -58,9 +64,9 @@ def compare_fuzzing(seeds, programs):
 
         if len(set(map(digest, programs))) > 1:
             sys.exit(f'the runs of {protocol} differ')
-        rounds = [[seconds(sim, count) for sim in programs for count in (2, seeds)] for _ in range(5)]
-        best = list(map(min, zip(*rounds)))
-        old, new = ((seeds - 2) / (total - fixed) for fixed, total in zip(best[::2], best[1::2]))
+        with ThreadPoolExecutor(2) as pool:
+            rounds = [list(pool.map(speed, programs)) for _ in range(3)]
+        old, new = sorted(rounds, key=lambda pair: pair[1] / pair[0])[1]
         print(f'{protocol}: {old:.0f} and {new:.0f} seeds a second, ratio {new / old:.2f}', flush=True)
 
 

@@ -14,7 +14,7 @@ TEST_CASE("the output of each test runner names its failed tests") {
       {"FAILED tests/a.py::test_pay[1] - assert 1 == 2", "tests/a.py::test_pay[1]"},
       {"ERROR a.py::test_pay[a b] - OSError", "a.py::test_pay[a b]"},
       {"FAIL: test_pay (a.Shop.test_pay)", "test_pay"},
-      {"ok 1 - a\n    not ok 2 - pays once\nnot ok 3 - later # todo", "pays once"},
+      {"ok 1 - a\nnot ok 2 - later # todo\n    not ok 1 - pays once", "pays once"},
       {"\x1b[31m✖ pays once (1.5ms)\x1b[39m\n✖ pays once (1.5ms)", "pays once"},
       {"  ● shop › pays once", "shop › pays once"},
       {" FAIL  a.test.ts > pays once", "a.test.ts > pays once"},

@@ -72,12 +72,12 @@ std::optional<ExecutionStatus> Site::work(Attempt& attempt, std::size_t index, s
   request.exclusive = writes && options_.deadlocks == Deadlocks::ordered;
   while (true) {
     request.branch = attempt.branches[owner];
-    const auto response = node_.call(owner, request, options_.rpc_timeout);
+    auto response = node_.call(owner, request, options_.rpc_timeout);
     if (!response) return ExecutionStatus::timeout;
     if (response->progress == WorkStatus::overdrawn) return ExecutionStatus::overdrawn;
     if (response->progress == WorkStatus::refused) return ExecutionStatus::refused;
     attempt.branches[owner] = response->branch;
-    attempt.read_results[index] = response->read_results;
+    attempt.read_results[index] = std::move(response->read_results);
     if (response->progress == WorkStatus::done) return std::nullopt;
   }
 }

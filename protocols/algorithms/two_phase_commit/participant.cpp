@@ -89,7 +89,7 @@ Worked Site::on(const Work& work, sim::NodeId) {
     current.last_step = work.step;
     current.last_reply = perform(work);
   }
-  const Worked response = current.last_reply;
+  Worked response = current.last_reply;
   if (response.progress != WorkStatus::done)
     resolve(work.transaction, false, OutcomeSource::unilateral);
   return response;
@@ -146,9 +146,10 @@ Worked Site::perform(const Work& work) {
   Value value = written != branch.writes.end() ? written->second
                 : stored != store_.end()       ? stored->second
                                                : Value{};
-  if (work.part.function == MicroFunction::read) return {WorkStatus::done, branch.number, value};
+  if (work.part.function == MicroFunction::read)
+    return {WorkStatus::done, branch.number, std::move(value)};
   const bool can_be_done = apply_micro_operation(work.part, value);
-  branch.writes[key] = value;
+  branch.writes[key] = std::move(value);
   return {can_be_done ? WorkStatus::done : WorkStatus::overdrawn, branch.number, {}};
 }
 

@@ -33,6 +33,7 @@ struct TestFiles {
 
 bool is_report_name(const std::string& path);
 
+/// REQUIRES: not called from a fiber, whose stack is too small for the XML parser.
 TestOutput read_test_output(std::string_view text, const TestFiles& files = {});
 
 }  // namespace ordeal::tools

@@ -38,9 +38,10 @@ std::string TestRunner::failure_text(const ReportedTest* test,
 
 void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> status) {
   Test& test = *execution.test;
-  TestOutput output = read_test_output(
-      execution.output, {execution.reports, std::bind_front(&sim::process::Host::read_file,
-                                                            &state_.host(*test.node))});
+  const TestFiles files{execution.reports,
+                        std::bind_front(&sim::process::Host::read_file, &state_.host(*test.node))};
+  TestOutput output;
+  world_.kernel().in_hub([&] { output = read_test_output(execution.output, files); });
   output.is_incomplete &= !execution.is_truncated;
   const ReportedTest* first = output.failed.empty() || !status ? nullptr : &output.failed.front();
   const bool is_under_faults = test.kind < Kind::eventually && has_faults_begun();

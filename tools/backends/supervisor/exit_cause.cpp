@@ -42,7 +42,7 @@ struct FramePatterns {
       "java|jvm|jli|beam|coreclr|dotnet|(ba|da|z)?sh|busybox)([-.0-9][^+]*)?\\+0x)"};
   // Matches names in lower case.
   LogPattern foreign_function{
-      "^(<?(std|core|alloc)::|(runtime|syscall|os|log|java|jdk|sun)\\.|__(libc|gi|cxa|cxx|gnu|"
+      "^(<?(std|core|alloc)::|(runtime|syscall|os|java|jdk|sun)\\.|__(libc|gi|cxa|cxx|gnu|"
       "pthread|run|rust|assert)|_start$)|"
       "(^|[.:#])(die|fail|bail|check|require|g?raise|errfinish|exceptionalcondition|bugreportend)$|"
       "(fatal|panic|abort|assert|exit)(f|ln|_?error|_?fail(ed|ure)?)?$|sig(segv|nal)_?handler$"};

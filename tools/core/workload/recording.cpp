@@ -136,8 +136,8 @@ std::string format_request(const Operation& operation) {
   std::string text = "txn [";
   for (const MicroOperation& part : operation.parts) {
     if (&part != &operation.parts.front()) text += ", ";
-    text += std::string(micro_function_name(part.function)) + " " + part.key;
-    if (part.function != MicroFunction::read) text += " " + std::to_string(part.value);
+    text.append(micro_function_name(part.function)).append(" ").append(part.key);
+    if (part.function != MicroFunction::read) text.append(" ").append(std::to_string(part.value));
   }
   return text + "]";
 }
@@ -149,7 +149,7 @@ std::string outcome_text(const Outcome& outcome) {
   if (!outcome.parts.empty()) {
     std::string text;
     for (const std::vector<std::int64_t>& seen : outcome.parts) {
-      text += (text.empty() ? "" : ", ") + elements_text(seen);
+      text.append(text.empty() ? "" : ", ").append(elements_text(seen));
     }
     return "ok -> [" + text + "]";
   }
