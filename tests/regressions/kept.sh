@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# kept.sh: checks that every regression in kept/ fails with its broken variant and is fixed without it, and
-# that a regression whose check is never evaluated is stale.
+# kept.sh: checks that every regression in kept/ fails with its broken variant and is fixed without it, even if
+# the fix blocks its operations for as long as the faults last. Version 0.1 wrote these files.
 set -euo pipefail
 kept=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)/kept
 total=$(find "$kept" -name '*.yaml' | wc -l)
@@ -15,9 +15,6 @@ expect() {
 
 expect "$total" ' FAILS' -q "$kept"
 expect "$total" ' FIXED' -q "$kept" --set nodes.variant=none
-expect 1 'failure: linearizable was never evaluated' "$kept/abd_stale_read_2.yaml" --set nodes.variant=none \
+expect 2 ' FIXED' "$kept"/{abd_stale_read_2,two_phase_commit_agreement_7}.yaml --set nodes.variant=none \
   --set time.recover=0s
-expect 1 'failure: no check was evaluated' "$kept/abd_stale_read_2.yaml" --set nodes.variant=none \
-  --set time.recover=0s --set guards.breaks=LIN001
-expect 1 'failure: agreement was never evaluated' "$kept/two_phase_commit_agreement_7.yaml" \
-  --set nodes.variant=none --set time.recover=0s
+expect 1 ' STALE' "$kept/abd_stale_read_2.yaml" --set nodes.variant=none --set network.latency=1h --set guards.budget=5

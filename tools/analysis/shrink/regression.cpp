@@ -19,6 +19,8 @@ namespace {
 std::string missing_evidence(const Scenario& scenario, const RunResult& result) {
   if (std::string unmet = describe_unmet_conditions(scenario, result); !unmet.empty()) return unmet;
   for (const CheckResult& check : result.checks) {
+    if (check.is_known && check.report && is_guarded_check(scenario, check))
+      return "a known failure of " + check.name + " hides its other anomalies";
     if (check.is_about_run && (scenario.steps.empty() || check.code == kNoFaultCode))
       return check.title;
   }
@@ -26,8 +28,10 @@ std::string missing_evidence(const Scenario& scenario, const RunResult& result) 
 }
 
 // Returns true if the system worked without ever taking the action that the guarded property
-// checks. A correct fix may have removed that action.
-bool lacks_only_evaluation(const Scenario& scenario, const RunResult& result) {
+// checks. A correct fix may have removed that action. A known failure also excuses a lack of
+// evidence.
+bool may_lack_evidence(const Scenario& scenario, const RunResult& result) {
+  if (std::ranges::any_of(result.failures(), &RunFailure::is_known)) return true;
   const auto is_idle = [&](const CheckResult& check) {
     return check.property && check.evidence == 0 && is_guarded_check(scenario, check);
   };
@@ -50,10 +54,10 @@ RunRecord record_of_member(const Scenario& scenario, const RunResult& result, st
   record.events = events + (has_stalled ? kStallEvents : 0);
   record.title = missing_evidence(scenario, result);
   using enum RegressionStatus;
-  record.regression_status = fails_regression(scenario, result)        ? fails
-                             : record.title.empty()                    ? fixed
-                             : lacks_only_evaluation(scenario, result) ? not_reproduced
-                                                                       : stale;
+  record.regression_status = fails_regression(scenario, result)    ? fails
+                             : record.title.empty()                ? fixed
+                             : may_lack_evidence(scenario, result) ? not_reproduced
+                                                                   : stale;
   return record;
 }
 
@@ -80,7 +84,11 @@ RunRecord try_member(Scenario& scenario, std::uint64_t k, sim::StackPool* stacks
     if (const auto moved = move_faults_to_events(scenario, run, k)) try_instead(*moved, true);
   }
   const auto has_evidence = [](const CheckResult& check) { return check.evidence > 0; };
-  if (!fails_regression(scenario, result) && scenario.recovery_time == sim::Duration::zero() &&
+  const ClientResult& clients = result.clients;
+  const bool may_be_blocked =
+      clients.operations_ok < std::max<std::uint64_t>(clients.operations, 1);
+  if (!fails_regression(scenario, result) && may_be_blocked &&
+      scenario.recovery_time == sim::Duration::zero() &&
       std::ranges::none_of(result.checks, has_evidence)) {
     Scenario healed = scenario;  // A fix may block the operations for as long as the faults last.
     healed.recovery_time = std::chrono::seconds(2);

@@ -25,7 +25,7 @@ bool has_guarded_failure(const Scenario& regression, const RunResult& result);
 struct SearchTally {
   std::uint64_t seeds = 0;
   std::uint64_t passed = 0;       ///< The seeds that could have shown the failure, and did not.
-  std::uint64_t unevaluated = 0;  ///< Those that lacked only an evaluation of the guarded property.
+  std::uint64_t unevaluated = 0;  ///< Those that may rightly lack evidence after a fix.
   std::uint64_t recurrences = 0;
   std::uint64_t other_failures = 0;
   std::uint64_t events = 0;

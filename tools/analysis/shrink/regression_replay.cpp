@@ -12,6 +12,14 @@
 namespace ordeal::tools {
 namespace {
 
+// Returns true if a quarter of the budget is spent, and the rest will not suffice to show a fix.
+bool is_out_of_reach(std::uint64_t needed, const SearchTally& tally, SearchBudget budget) {
+  const auto falls_short = [&](std::uint64_t spent, std::uint64_t limit) {
+    return 4 * spent >= limit && tally.passed * limit / spent < needed;
+  };
+  return falls_short(tally.seeds, budget.seeds) || falls_short(tally.events, budget.events);
+}
+
 class RegressionReplay {
  public:
   RegressionReplay(const Scenario& regression, ReplayOptions options)
@@ -81,7 +89,8 @@ class RegressionReplay {
     };
     // The search that can show a fix gets the whole budget.
     SearchBudget near = search_budget(regression_, guards_.original ? 10 : 1);
-    SearchBudget wide = search_budget(regression_, guards_.original ? 1 : 4);
+    SearchBudget wide = search_budget(
+        regression_, guards_.original || regression_.traits().runs_processes ? 1 : 50);
     if (guards_.original) {
       near.seeds = std::min(near.seeds, near_needed());
     } else {
@@ -90,8 +99,12 @@ class RegressionReplay {
     near_ =
         search_family(regression_, near_saved_run, 1, near, options_.jobs, until(near_needed()));
     if (near_.recurrences > 0) return;
-    wide_ = search_family(regression_, wide_family(), 0, wide, options_.jobs,
-                          until(wide_needed().value_or(UINT64_MAX)));
+    const std::uint64_t needed = wide_needed().value_or(UINT64_MAX);
+    wide_ = search_family(
+        regression_, wide_family(), 0, wide, options_.jobs, [&](const SearchTally& tally) {
+          return until(needed)(tally) ||
+                 (guards_.original && !guards_.budget && is_out_of_reach(needed, tally, wide));
+        });
   }
 
   void report_failure(bool is_guarded) {
@@ -176,7 +189,7 @@ class RegressionReplay {
     const SearchTally& tally = decisive();
     const std::optional<std::uint64_t> needed = guards_.original ? wide_needed() : near_needed();
     outcome_.regression_status = RegressionStatus::fixed;
-    if (needed && tally.passed >= *needed) return;
+    if (needed && wide_.passed + (guards_.original ? 0 : near_.passed) >= *needed) return;
     outcome_.regression_status = RegressionStatus::not_reproduced;
     outcome_.longer_budget =
         needed && tally.passed > 0 ? 2 * *needed * tally.seeds / tally.passed : 10 * tally.seeds;
