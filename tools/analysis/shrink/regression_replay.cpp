@@ -90,7 +90,7 @@ class RegressionReplay {
     // The search that can show a fix gets the whole budget.
     SearchBudget near = search_budget(regression_, guards_.original ? 10 : 1);
     SearchBudget wide = search_budget(
-        regression_, guards_.original || regression_.traits().runs_processes ? 1 : 50);
+        regression_, guards_.original || regression_.traits().runs_processes ? 1 : 20);
     if (guards_.original) {
       near.seeds = std::min(near.seeds, near_needed());
     } else {

@@ -148,6 +148,8 @@ Scenario in_rebuilt_original(const Scenario& regression, std::uint64_t k) {
   Scenario rebuilt = near;
   rebuilt.steps.clear();
   rebuilt.workload.operations_max.reset();
+  // Shrinking has dropped the rate, and clients without pauses would exhaust the budget.
+  if (rebuilt.workload.operations_per_minute == 0) rebuilt.workload.operations_per_minute = 30 * 60;
   if (!rebuilt.traits().runs_processes) repeat_faults(rebuilt, 3);
   return reloaded(std::move(rebuilt), k).value_or(near);
 }
