@@ -18,5 +18,6 @@ override: {n1/random/shard1.leader_timeout/1: 100ms}
 check:
   - strict-serializable
   - invariants
+evidence: {operations: optional}  # The script tests that the reads are served.
 expect: pass
 seeds: 1..10
