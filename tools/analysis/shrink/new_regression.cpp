@@ -119,8 +119,10 @@ std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original
       check->property->required_in != protocols::RequiredIn::no_run)
     guards.reached.push_back({FailureCondition::Kind::property, check->property->name, "", ""});
   guards.original = original_of(regression, original, key);
+  guards.breaks = FailurePattern::exactly(key);  // Other rules of its property do not count.
   guards.runs = near_runs_for(regression, jobs);
   guards.rate = measure_rate(regression, in_original, search_budget(regression, 2), jobs);
+  guards.breaks = FailurePattern::of(key);
   return regression;
 }
 

@@ -4,11 +4,14 @@
 #include <cmath>
 
 #include "tools/analysis/shrink/fault_events.hpp"
+#include "tools/analysis/shrink/needed_faults.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/run/crash_codes.hpp"
 #include "tools/core/run/evidence.hpp"
+#include "tools/core/run/further_anomalies.hpp"
 #include "tools/core/run/regression_conditions.hpp"
 #include "tools/core/run/verdict.hpp"
+#include "tools/core/sweep/fault_attribution.hpp"
 #include "tools/core/sweep/sweep.hpp"
 
 namespace ordeal::tools {
@@ -19,8 +22,7 @@ namespace {
 std::string missing_evidence(const Scenario& scenario, const RunResult& result) {
   if (std::string unmet = describe_unmet_conditions(scenario, result); !unmet.empty()) return unmet;
   for (const CheckResult& check : result.checks) {
-    if (check.is_known && check.report && is_guarded_check(scenario, check))
-      return "a known failure of " + check.name + " hides its other anomalies";
+    if (check.code == kPartlyCheckedCode) return check.title;
     if (check.is_about_run && (scenario.steps.empty() || check.code == kNoFaultCode))
       return check.title;
   }
@@ -98,6 +100,26 @@ RunRecord try_member(Scenario& scenario, std::uint64_t k, sim::StackPool* stacks
   return record_of_member(scenario, result, k, events);
 }
 
+// Returns true if the guarded failure of `member` occurs with other kinds of fault than the saved
+// run has, and without those. A frequent bug with the same key would otherwise inflate the rate.
+// Only the shrinking of external programs keeps the kinds as they are.
+bool has_other_cause(const Scenario& regression, const Scenario& member, RunRecord record) {
+  if (!regression.traits().runs_processes || regression.faults.empty() || !is_shrinkable(record) ||
+      !regression.guards->breaks.matches(record.key))
+    return false;
+  std::set<std::string> own = effective_kinds(record.faults);
+  const auto is_foreign = [&](const std::string& kind) {
+    return std::ranges::none_of(regression.faults, [&](const sim::PlannedFault& saved) {
+      return fault_family(saved.fault->kind()) == fault_family(kind);
+    });
+  };
+  if (std::erase_if(own, is_foreign) == 0) return false;
+  record.seed = member.seeds.first;
+  Variation variation;
+  return own.empty() || run_without_kinds({member, member.backend->spec(), record, {}}, record, own,
+                                          variation) == Recurrence::same_failure;
+}
+
 void add_to_tally(const RunRecord& record, const FailurePattern& guarded, SearchTally& tally) {
   ++tally.seeds;
   tally.events += record.events;
@@ -153,7 +175,9 @@ SearchTally search_family(const Scenario& regression, RunFamily family, std::uin
   sweep.run = [&](std::uint64_t k) {
     Scenario member = family(regression, k);
     if (!stacks) stacks.emplace(member.stack_size);
-    return try_member(member, k, &*stacks);
+    RunRecord record = try_member(member, k, &*stacks);
+    if (has_other_cause(regression, member, record)) record.failures.clear();
+    return record;
   };
   sweep.died = [](std::uint64_t k, const std::string&) {
     RunRecord record;
