@@ -129,6 +129,10 @@ void SweepSummary::stop() {
 std::optional<std::uint64_t> SweepSummary::reported_seed() const {
   if (unexpected_) return unexpected_;
   if (found_) return found_;
+  // A runaway run has nothing to show, so any other failure comes first.
+  const std::vector<Kind> all = failures();
+  if (all.size() > 1 && all[0].key.code == kRunawayCode && all[1].verdict >= RunVerdict::broken)
+    return all[1].first_seed;
   return first_failed_ || !lacks_evidence() ? first_failed_ : first_set_aside_;
 }
 
