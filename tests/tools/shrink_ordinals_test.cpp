@@ -4,7 +4,6 @@
 
 #include <cstdlib>
 #include <map>
-#include <nlohmann/json.hpp>
 
 #include "protocols/api/simple_protocol.hpp"
 #include "protocols/lib/record_file.hpp"
@@ -12,19 +11,25 @@
 
 namespace ordeal::tools::shrink_ordinals_test {
 
-struct Stored {
+struct Value {
   std::optional<std::int64_t> value;
 };
-BOOST_DESCRIBE_STRUCT(Stored, (), (value))
+BOOST_DESCRIBE_STRUCT(Value, (), (value))
+
+// Never sent, but part of the reported input: random triggers select among the message types.
+struct Hello {
+  using Reply = Value;
+};
+BOOST_DESCRIBE_STRUCT(Hello, (), ())
 
 struct Get {
-  using Reply = Stored;
+  using Reply = Value;
   std::string key;
 };
 BOOST_DESCRIBE_STRUCT(Get, (), (key))
 
 struct Put {
-  using Reply = Stored;
+  using Reply = Value;
   std::string key;
   std::int64_t value = 0;
 };
@@ -33,18 +38,19 @@ BOOST_DESCRIBE_STRUCT(Put, (), (key, value))
 // The tutorial's second bug: writes are applied as their syncs end, but recovered in log order.
 class Mailbox {
  public:
-  using Handles = sim::Handles<Get, Put>;
+  using Handles = sim::Handles<Hello, Get, Put>;
   explicit Mailbox(sim::Node& node) : node_(node), file_(node, "values") {
     file_.recover([this](const Put& put) { values_[put.key] = put.value; });
   }
 
-  Stored on(const Get& get, sim::NodeId) {
+  Value on(const Hello&, sim::NodeId) { return {}; }
+  Value on(const Get& get, sim::NodeId) {
     if (get.key == "fatal" && node_.draw_below("fate", 2) == 1) std::abort();
-    const Stored seen{values_[get.key]};
+    const Value seen{values_[get.key]};
     file_.sync();
     return seen;
   }
-  Stored on(const Put& put, sim::NodeId) {
+  Value on(const Put& put, sim::NodeId) {
     file_.append(put);
     file_.sync();
     return {values_[put.key] = put.value};
@@ -67,45 +73,62 @@ static protocols::Outcome perform(const protocols::Request& request) {
                                                            : Outcome::in_doubt("timeout");
 }
 
-// Runs `sim COMMAND FILE --json` for a scenario of the mailbox with the further `keys`.
-static std::string output_of(const std::string& command, const std::string& keys) {
+static protocols::ProtocolSpec mailbox() {
   auto spec = protocols::simple_protocol<Mailbox>("mailbox", "a register", {"register"}, &perform);
   spec.clients.unsupported_functions = {"cas", "delete"};
   spec.vocabulary.messages = protocols::handled_messages<Mailbox>();
-  const cli_test::TestDirectory directory({spec});
-  directory.write(
-      "m.yaml",
-      "sim: 1\nnodes: {count: 1, run: mailbox}\nclients: {count: 3, timeout: 100ms}\n" + keys);
-  return directory.sim_in_subprocess({command, "m.yaml", "--json", "-j", "1", "--progress", "none"})
-      .out;
+  return spec;
 }
 
-// Returns the operations that remain of a script with 20 irrelevant writes and 4 needed operations.
+const std::string kCluster =
+    "sim: 1\nnodes: {count: 1, run: mailbox}\nclients: {count: 3, timeout: 100ms}\n";
+
+// Returns the number of operations in the counterexample that `sim run` saves for these further
+// keys.
 static std::size_t operations_left(const std::string& keys) {
-  std::string script =
-      "randomness: none\ndisk: {sync: 1ms..9ms}\ntime: {run: 3s, recover: 0s}\nsteps:\n";
-  for (int i = 1; i <= 20; ++i)
-    script +=
-        "  - {at: " + std::to_string(30 * i) + "ms, begin: write y = " + std::to_string(i) + "}\n";
-  script +=
-      "  - {at: 1s, begin: write x = 1}\n  - {at: 1001ms, begin: write x = 2, client: c2}\n"
-      "  - {at: 1100ms, begin: read x}\n  - {at: 2s, begin: read x}\n";
-  return nlohmann::json::parse(output_of("shrink", script + keys)).at("steps").size();
+  const cli_test::TestDirectory directory({mailbox()});
+  directory.write("m.yaml", kCluster + keys);
+  directory.sim_in_subprocess({"run", "m.yaml", "-j", "1"});
+  return cli_test::count_of(directory.read("runs/latest/minimal.yaml"), "begin: ");
 }
 
-TEST_CASE("the ordinal of a sync does not pin earlier operations") {
-  CHECK(operations_left("override: {n1/disk/sync/21/delay: 9ms}\n"
-                        "faults: [{at: 1500ms, crash: n1, for: 100ms}]\n") == 4);
+// Returns a script that performs `operation` 20 times within its first second.
+static std::string repeated(const std::string& operation) {
+  std::string script = "randomness: none\ntime: {run: 3s, recover: 0s}\nsteps:\n";
+  for (int i = 1; i <= 20; ++i)
+    script += "  - {at: " + std::to_string(30 * i) + "ms, begin: " + operation + "}\n";
+  return script;
+}
+
+TEST_CASE("the ordinal of a decision does not pin earlier operations") {
+  CHECK(operations_left(repeated("read fatal") + "override: {n1/random/fate/20: 1}\n") == 1);
 }
 
 TEST_CASE("the count of a trigger does not pin earlier operations") {
-  CHECK(operations_left("override: {n1/disk/sync/21/delay: 9ms}\n"
-                        "faults: [{at: {sent: Stored, count: 23}, crash: n1, for: 100ms}]\n") == 4);
+  CHECK(operations_left(repeated("read y") + R"(
+  - {at: 1s, begin: write x = 1}
+  - {at: 1001ms, begin: write x = 2, client: c2}
+  - {at: 1100ms, begin: read x}
+  - {at: 2s, begin: read x}
+override: {n1/disk/sync/21/delay: 9ms}
+faults: [{at: {sent: Value, count: 23}, crash: n1, for: 100ms}]
+)") == 4);
+}
+
+TEST_CASE("the report of writes that are applied out of order has four operations") {
+  CHECK(operations_left(R"(
+workload: {kind: register, rate: 50/s, keys: 2}
+time: {run: 10s, recover: 1s}
+faults: [{every: 200ms..1s, random: [crash], for: 50ms..500ms, max_down: all, timing: triggers}]
+seeds: 23..23
+)") == 4);
 }
 
 TEST_CASE("an override of the step that crashes has matched a decision") {
-  const std::string output =
-      output_of("run", "steps: [{begin: read fatal}]\noverride: {n1/random/fate/1: 1}\n");
+  const cli_test::TestDirectory directory({mailbox()});
+  directory.write("m.yaml",
+                  kCluster + "steps: [{begin: read fatal}]\noverride: {n1/random/fate/1: 1}\n");
+  const std::string output = directory.sim_in_subprocess({"run", "m.yaml", "--json"}).out;
   CHECK(cli_test::contains(output, "CRS002"));
   CHECK_FALSE(cli_test::contains(output, "matched no decision"));
   CHECK_FALSE(cli_test::contains(output, "unused_overrides"));
