@@ -89,7 +89,6 @@ struct Diagnostic {
     stack,
     difference,
     timeline,
-    start_up,
     commands,
     threads,
     unhandled_messages
@@ -98,7 +97,7 @@ struct Diagnostic {
   std::string title;               ///< E.g. "Blocked while in doubt".
   std::vector<std::string> lines;  ///< E.g. "n2 holds x and y for n1.4, in doubt since 1.2 s".
   Kind kind = Kind::note;
-  /// The check and the ViolationKey::subject of the failure that this explains; empty for any.
+  /// The check and the encoded ViolationKey of the failure that this explains; empty for any.
   std::string check = {};
   std::string subject = {};
 };

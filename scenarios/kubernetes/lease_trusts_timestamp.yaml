@@ -12,3 +12,4 @@ steps:
 check: [invariants]
 expect: {violation: leader-lease-is-honored}
 seeds: 1..5
+evidence: {faults: applied}  # A correct standby never reads its wall clock.

@@ -47,9 +47,10 @@ struct Failure {
   std::string code;  ///< This and the next two are the parts of a FailureMessage.
   std::string message;
   std::string details;
-  std::string requirement;  ///< Of a failed require(): the message without its source location.
-  std::string node;         ///< E.g. "n3", or "the world" if no node was running.
-  std::string fiber;        ///< E.g. "append_entries #17", or "-" if no fiber was running.
+  /// The message of a failed require() without its source location, or the cause of an exit.
+  std::string requirement;
+  std::string node;   ///< E.g. "n3", or "the world" if no node was running.
+  std::string fiber;  ///< E.g. "append_entries #17", or "-" if no fiber was running.
   std::uint64_t event = 0;
   std::uint64_t seed = 0;
   Time time{};

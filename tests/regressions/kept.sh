@@ -14,7 +14,8 @@ expect() {
 }
 
 expect "$total" ' FAILS' -q "$kept"
-expect "$total" ' FIXED' -q "$kept" --set nodes.variant=none
+# Without its variant, quorums_intersect rarely meets its conditions.
+expect 1 "$((total - 1)) passed, 0 failed, 1 not reproduced" -q "$kept" --set nodes.variant=none
 expect 2 ' FIXED' "$kept"/{abd_stale_read_2,two_phase_commit_agreement_7}.yaml --set nodes.variant=none \
   --set time.recover=0s
 expect 1 ' STALE' "$kept/abd_stale_read_2.yaml" --set nodes.variant=none --set network.latency=1h --set guards.budget=5

@@ -97,7 +97,7 @@ TestCase failed_case(const std::string& title) {
   test.seeds = 5;
   test.status = TestCase::Status::failed;
   test.failures.push_back(
-      {{RunVerdict::violation, false, "LIN001", "linearizable", 7, title, 2, 3}, "again"});
+      {{RunVerdict::violation, {"LIN001", "linearizable"}, title, 2, 3, 7}, "again"});
   test.report_text = "<b>\x01\xff]]>&\n";
   return test;
 }

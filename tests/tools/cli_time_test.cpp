@@ -76,8 +76,10 @@ TEST_CASE("every scenario runs at least one seed, and nothing is reported as mis
 
 TEST_CASE("a scenario without randomness runs once, regardless of the time limit") {
   TestDirectory directory;
-  const Result result =
-      directory.sim({"run", directory.scenario("plain", "", "randomness: none\n"), "--for", "1h"});
+  const Result result = directory.sim(
+      {"run",
+       directory.scenario("plain", "", "randomness: none\nsteps: [{perform: write x = 1}]\n"),
+       "--for", "1h"});
   CHECK(result.exit == 0);
   CHECK(last_line(result.out) == "1 passed, 0 failed");
 }

@@ -47,7 +47,7 @@ TEST_CASE("every command with a result has --json, and every parallel search has
     if (has(cli::flag::kJobs)) with_jobs += std::string(command->name) + ' ';
   }
   CHECK(without_json == "shell export ui serve init new schema completion ");
-  CHECK(with_jobs == "run fuzz maelstrom shrink explain open compare check teach ");
+  CHECK(with_jobs == "run fuzz maelstrom shrink explain open compare keep check teach ");
 }
 
 TEST_CASE("reading a flag that the command does not declare is a bug") {

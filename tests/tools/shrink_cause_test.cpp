@@ -193,7 +193,7 @@ TEST_CASE("a search that its budget ends returns a counterexample that is not ca
       shrink(failing.scenario, protocol_of(failing.scenario), failing.record, options);
   REQUIRE(best.has_value());
   CHECK_FALSE(best->is_minimal);
-  CHECK(first_seed_record(best->scenario, protocol_of(failing.scenario)).code ==
+  CHECK(first_seed_record(best->scenario, protocol_of(failing.scenario)).key.code ==
         failing.record.key.code);
 }
 

@@ -42,7 +42,7 @@ Json read_failures(Sqlite& database, const std::string& scenario) {
       "  SELECT scenario, code, cause, sum(runs) AS runs, count(*) AS sweeps, max(sweep) AS sweep,"
       "   min(first_ms) AS first_seen_ms, max(last_ms) AS last_seen_ms"
       "  FROM failures JOIN sweeps ON id = sweep WHERE ?1 IN ('', scenario) GROUP BY 1, 2, 3"
-      " ) AS totals USING (sweep, code, cause) ORDER BY sweep DESC, first_ms, code, cause LIMIT "
+      " ) AS totals USING (sweep, code, cause) ORDER BY sweep DESC, failures.rowid LIMIT "
       "500",
       {scenario});
   for (Json& failure : failures) {

@@ -73,17 +73,21 @@ class CandidateSearch : FailedRunEvents {
     out_.faults = faults.size();
     std::map<std::string, std::size_t> later;  // The number of later faults, by kind.
     for (const sim::FaultRecord* fault : faults) ++later[fault->kind];
-    const auto is_needed = [&](const sim::FaultRecord& fault) {
-      return run_.record.faults[static_cast<std::size_t>(&fault - result_.faults.data())].needed;
+    const auto summary_of = [&](const sim::FaultRecord& fault) -> const RunRecord::FaultSummary& {
+      return run_.record.faults[static_cast<std::size_t>(&fault - result_.faults.data())];
     };
     const auto is_cause = [&](const sim::FaultRecord* fault) {
-      return is_needed(*fault) == true || causes_needed_loss(*fault);
+      return summary_of(*fault).needed == true || causes_needed_loss(*fault);
     };
-    // If two faults each suffice, neither is needed, although one of them caused this violation.
-    const bool is_ambiguous = faults.size() > 1 && std::ranges::none_of(faults, is_cause);
+    // A lost write shows which of the alternatives has caused this violation.
+    const bool is_resolved = std::ranges::any_of(faults, [&](const sim::FaultRecord* fault) {
+      return summary_of(*fault).is_alternative && is_cause(fault);
+    });
     for (std::size_t i = 0; i < faults.size(); ++i) {
       const sim::FaultRecord& fault = *faults[i];
-      const bool is_spare = is_needed(fault) == false && !is_cause(&fault) && !is_ambiguous;
+      const bool is_spare =
+          !is_cause(&fault) &&
+          (summary_of(fault).needed == false || (summary_of(fault).is_alternative && is_resolved));
       // Unless it is needed, a fault ranks lower if its kind recurs or it precedes the witness.
       const bool is_early =
           fault.ended && *fault.ended > fault.began && *fault.ended < scope_.witness_begin;

@@ -114,13 +114,14 @@ std::string counterexample_text(const ShrinkResult& counterexample) {
 
 std::string changed_settings_text(const std::vector<ChangedSetting>& changes,
                                   const std::string& margin) {
-  constexpr std::size_t kLineColumns = 100;
+  // A comment in a file does not depend on the terminal.
+  const std::size_t columns = margin.starts_with('#') ? 100 : terminal().columns;
   if (changes.empty()) return "";
   std::string out, line = margin + "Changed by shrinking:";
   for (const ChangedSetting& each : changes) {
     const std::string item = ' ' + each.name + ": " + each.value + " (was " + each.original +
                              (&each == &changes.back() ? ")" : "),");
-    if (line.size() + item.size() > kLineColumns) out += std::exchange(line, margin + "   ") + '\n';
+    if (line.size() + item.size() > columns) out += std::exchange(line, margin + "   ") + '\n';
     line += item;
   }
   return out + line + '\n';

@@ -239,7 +239,9 @@ Scenario FailureCause::completed(Scenario counterexample, const RunRecord& recor
   std::vector<Check> kept;
   for (const Check& check : counterexample.checks) {
     if (check.is<AvailabilityCheck>() || liveness_checks_.contains(check.name)) continue;
-    if (!check.is<AllPropertiesCheck>() || !has_liveness_property_) {
+    // A scenario cannot name an assertion or a test as a check.
+    if (!check.is<AllPropertiesCheck>() || !has_liveness_property_ ||
+        counterexample.traits().has_dynamic_properties) {
       kept.push_back(check);
       continue;
     }

@@ -105,14 +105,6 @@ class FamilySearch {
 
 }  // namespace
 
-std::string fault_family(const std::string& kind) {
-  const auto& table = sim::fault_table();
-  const auto spec = std::ranges::find_if(
-      table, [&](const sim::FaultSpec& each) { return each.kind == kind || each.alias == kind; });
-  if (spec == table.end() || spec->substitute == sim::Substitute::none) return kind;
-  return std::string(std::ranges::find(table, spec->substitute, &sim::FaultSpec::substitute)->kind);
-}
-
 bool keeps_witness(const RunRecord& original, const RunRecord& other, sim::Time time) {
   using Summary = RunRecord::OperationSummary;
   return std::ranges::all_of(witness_for(original.key, original), [&](const Summary& each) {

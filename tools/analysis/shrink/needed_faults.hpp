@@ -5,13 +5,10 @@
 #include <set>
 #include <string>
 
+#include "tools/core/sweep/fault_family.hpp"
 #include "tools/core/sweep/reproducer.hpp"
 
 namespace ordeal::tools {
-
-/// Returns a name that is common to the kinds of fault with the same sim::Substitute, such as
-/// `loss` and `drop`. `kind` may be an alias.
-std::string fault_family(const std::string& kind);
 
 /// Returns true if the witness of `other` has all operations of the witness of `original` that were
 /// invoked before `time`. Up to that time the runs must be equal; the later timing may differ.

@@ -219,9 +219,19 @@ void check_history(const Check& check, const Scenario& scenario, RunResult& resu
   if (outcome.verdict != RunVerdict::violation) return result.checks.push_back(std::move(outcome));
   const bool is_unfinished = relies_on_final_reads(check) &&
                              (!result.ended_by.empty() || lacks_final_state(scenario, result));
-  const AnomalyList list = list_anomalies(
-      scenario, check, result.history, *outcome.report,
-      [&](const checkers::History& relaxed) { return recheck(scenario, check, relaxed); });
+  // A violated rule of the protocol has many consequences, which are not worth a search.
+  const auto is_new_rule = [&](const Violation& each) {
+    return !each.key.site.empty() && !is_known(scenario.known_failures, each.key);
+  };
+  const bool has_cause =
+      !scenario.focus && !scenario.traits().runs_processes && outcome.report->anomalies.empty() &&
+      std::ranges::any_of(violated_invariants(scenario, result.protocol.properties), is_new_rule);
+  const auto again = [&](const checkers::History& relaxed) {
+    return recheck(scenario, check, relaxed);
+  };
+  const AnomalyList list =
+      has_cause ? AnomalyList{{*outcome.report}}
+                : list_anomalies(scenario, check, result.history, *outcome.report, again);
   bool are_known = true;
   for (const checkers::Report& report : list.reports) {
     outcome.report = report;

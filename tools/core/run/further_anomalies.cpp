@@ -55,7 +55,10 @@ AnomalyList list_anomalies(
       list.reports.push_back(with_anomaly(report, anomaly));
   }
   const bool may_be_accepted = is_known(scenario.known_failures, {report.code, check.name});
-  if (list.is_complete || (scenario.expect.violation && !may_be_accepted)) return list;
+  const bool seeks_other =
+      scenario.focus && !scenario.focus->check.empty() && scenario.focus->check != check.name;
+  if (list.is_complete || ((scenario.expect.violation || seeks_other) && !may_be_accepted))
+    return list;
   std::vector operations(history.operations().begin(), history.operations().end());
   // The budget counts checked operations. It is larger if the run would otherwise be accepted.
   std::size_t rounds = (may_be_accepted ? 5'000'000 : 20'000) / (operations.size() + 1);

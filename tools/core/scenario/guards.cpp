@@ -112,10 +112,9 @@ KeySet guard_keys(Scenario& scenario) {
           key("binaries", as::texts_by_name(guards.binaries, read_binaries),
               "for unmodified servers: the hash of each program"),
           key("original",
-              as::dictionary(Form::any).with(check_original,
-                                             [&scenario] { return original_text(scenario); }),
-              "the scenario in which the failure was found")
-              .printed_if(guards.original != nullptr)};
+              as::dictionary(Form::any).with(
+                  check_original, [&] { return guards.original ? original_text(scenario) : ""; }),
+              "the scenario in which the failure was found")};
 }
 
 void read_guards(const Input& in) {

@@ -1,5 +1,6 @@
 #include "tools/core/session/sweep_failures.hpp"
 
+#include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/run/crash_codes.hpp"
 #include "tools/core/run/streamed_check.hpp"
@@ -15,6 +16,7 @@ void classify_failures(FailureClassifier& classifier, const ValidatedScenario& v
   const Reproducer in_new_process([&](const Variation& variation) {
     SweepOptions single = sweep;
     single.run = [&](std::uint64_t seed) {
+      use_probes(record.has(FailurePattern{std::string(kBrokenRun)}));
       Scenario scenario = validated.for_seed(seed).scenario;
       // A run that has ended at its failure might otherwise go on for a day.
       scenario.run_time =

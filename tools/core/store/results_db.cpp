@@ -135,7 +135,7 @@ void ResultsDatabase::write_sweep() {
     const GroupRow& row = totals_.rows[i];
     database_->execute("INSERT OR REPLACE INTO failures VALUES(?,?,?,?,?,?,?,?,?,?)",
                        {totals_.id, group.key.code, row.cause, run_verdict_text(group.verdict),
-                        std::int64_t{group.expected}, group.title, group.seeds,
+                        std::int64_t{group.expected}, group.title + group.needs_text(), group.seeds,
                         std::to_string(group.first_seed), row.first_ms, row.last_ms});
   }
   for (Row& example : examples_) {

@@ -6,6 +6,7 @@
 #include "tools/core/run/verdict.hpp"
 #include "tools/core/support/text.hpp"
 #include "tools/core/sweep/fault_attribution.hpp"
+#include "tools/core/sweep/fault_family.hpp"
 
 namespace ordeal::tools {
 
@@ -62,31 +63,31 @@ std::vector<std::size_t> FailureGroups::add(const RunRecord& record) {
 
 void FailureClassifier::classify(RunRecord& record, const Reproducer& reproducer,
                                  const std::vector<KnownFailure>& known) {
-  std::map<std::set<std::string>, RunRecord> runs;  // The failures of one seed share them.
-  for (RunFailure& failure : record.failures) {
-    if (failure.is_known) continue;
-    if (classes_.size() >= FailureGroups::kGroupsMax && !classes_.contains(failure.key)) continue;
-    bool is_decided = true;
-    const Reproducer shared([&](const Variation& variation) {
-      const auto [run, is_new] = runs.try_emplace(variation.disabled_faults);
-      if (is_new) run->second = reproducer.run(variation).record;
-      is_decided &= run->second.events != 0;
-      return Reproduction{
-          run->second.has(failure.key) ? Recurrence::same_failure : Recurrence::no_failure,
-          run->second};
-    });
-    Kinds of_known;
-    for (const KnownFailure& each : known) {
-      if (each.pattern.matches(failure.key)) of_known.insert(each.needs);
-    }
-    const Kinds needs = needs_of(failure, record, shared, of_known);
-    std::vector<Kinds>& classes = classes_[failure.key].needs;
-    if (std::ranges::count(classes, needs) == 0) {
-      if (!is_decided) continue;
-      classes.push_back(needs);
-    }
-    failure.needs.emplace(needs.begin(), needs.end());
+  // The other failures are mostly consequences of the leading one, and would multiply its groups.
+  const auto failure = std::ranges::find(record.failures, record.key, &RunFailure::key);
+  if (failure == record.failures.end()) return;
+  if (classes_.size() >= FailureGroups::kGroupsMax && !classes_.contains(record.key)) return;
+  std::map<std::set<std::string>, RunRecord> runs;
+  bool is_decided = true;
+  const Reproducer cached([&](const Variation& variation) {
+    const auto [run, is_new] = runs.try_emplace(variation.disabled_faults);
+    if (is_new) run->second = reproducer.run(variation).record;
+    is_decided &= run->second.events != 0;
+    return Reproduction{
+        run->second.has(record.key) ? Recurrence::same_failure : Recurrence::no_failure,
+        run->second};
+  });
+  Kinds of_known;
+  for (const KnownFailure& each : known) {
+    if (each.pattern.matches(record.key) && !each.needs.empty()) of_known.insert(each.needs);
   }
+  const Kinds needs = needs_of(*failure, record, cached, of_known);
+  std::vector<Kinds>& classes = classes_[record.key].needs;
+  if (std::ranges::count(classes, needs) == 0) {
+    if (!is_decided) return;
+    classes.push_back(needs);
+  }
+  failure->needs.emplace(needs.begin(), needs.end());
 }
 
 FailureClassifier::Kinds FailureClassifier::needs_of(RunFailure& failure, const RunRecord& record,
@@ -97,11 +98,16 @@ FailureClassifier::Kinds FailureClassifier::needs_of(RunFailure& failure, const 
   const bool is_tested = ++classes.failures <= kFirstTested || classes.failures % kTestedEvery == 0;
   Kinds left = effective_kinds(record.faults);
   Kinds removed;
-  const auto has_any = [&](const Kinds& kinds) {
-    return std::ranges::find_first_of(left, kinds) != left.end();
+  // Returns the remaining kinds that have the family of one of `kinds`.
+  const auto like = [&](const Kinds& kinds) {
+    Kinds found = left;
+    std::erase_if(found, [&](const std::string& kind) {
+      return std::ranges::count(kinds, fault_family(kind), fault_family) == 0;
+    });
+    return found;
   };
   const auto try_removing = [&](Kinds kinds) {
-    if (!has_any(kinds)) return true;
+    if (kinds.empty()) return true;
     kinds.insert(removed.begin(), removed.end());
     Variation variation;
     if (run_without_kinds(reproducer, record, kinds, variation) != Recurrence::same_failure)
@@ -113,7 +119,7 @@ FailureClassifier::Kinds FailureClassifier::needs_of(RunFailure& failure, const 
   };
   if (!is_tested) {
     for (const Kinds& needs : classes.needs) {
-      if (needs.empty() || has_any(needs)) return needs;
+      if (needs.empty() || !like(needs).empty()) return needs;
     }
   }
   const bool may_need_none =
@@ -121,7 +127,7 @@ FailureClassifier::Kinds FailureClassifier::needs_of(RunFailure& failure, const 
   if (may_need_none && try_removing(left)) return {};
   try_removing(known);
   for (const Kinds& needs : classes.needs) {
-    if (!try_removing(needs)) return needs;
+    if (!try_removing(like(needs))) return needs;
   }
   for (const std::string& kind : Kinds(left)) try_removing({kind});
   return left;

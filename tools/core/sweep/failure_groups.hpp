@@ -53,8 +53,8 @@ class FailureGroups {
 /// Separates failures that have one key but need different kinds of fault.
 class FailureClassifier {
  public:
-  /// Sets RunFailure::needs for each new failure of `record`. The first failure with a key gets a
-  /// minimal set of kinds. A later one gets the same set if it vanishes without those kinds, or
+  /// Sets RunFailure::needs for the leading failure of `record`. The first failure with a key gets
+  /// a minimal set of kinds. A later one gets the same set if it vanishes without those kinds, or
   /// else a set of its own. That takes a run of `reproducer`, so after the first 32 only one in 16
   /// is tested, and each that lacks those kinds. `known` are the scenario's known failures.
   void classify(RunRecord& record, const Reproducer& reproducer,
