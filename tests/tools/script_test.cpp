@@ -171,6 +171,7 @@ TEST_CASE("an operator command runs immediately or when awaited") {
   const RunResult result =
       run("  - {operator: say, what: a}\n"
           "  - {operator: say, what: b, await: false}\n"
+          "  - {perform: write x = 1}\n"
           "  - {perform: read x, client: c1}\n"
           "  - {await: operator}\n"
           "  - {wait: 1s}\n");
@@ -303,7 +304,7 @@ TEST_CASE("a step waits until the workload's operation of its client is over") {
 TEST_CASE("a hold or drop that matches no message is reported with its position") {
   using Warnings = std::vector<protocols::Warning>;
   const RunResult idle =
-      run("  - {perform: read x}\n"
+      run("  - {perform: write x = 1}\n"
           "  - {hold: Done, to: c2, id: ended}\n"
           "  - {hold: Do, from: c2}\n"
           "  - {drop: Done, to: c1, nth: 2}\n"

@@ -110,7 +110,8 @@ TEST_CASE("the count of a trigger does not pin earlier operations") {
   - {at: 1001ms, begin: write x = 2, client: c2}
   - {at: 1100ms, begin: read x}
   - {at: 2s, begin: read x}
-override: {n1/disk/sync/21/delay: 9ms}
+disk: {sync: 1ms..9ms}
+override: {n1/disk/sync/1/delay: 9ms}
 faults: [{at: {sent: Value, count: 23}, crash: n1, for: 100ms}]
 )") == 4);
 }

@@ -146,7 +146,7 @@ void Oracle::Snapshot::release_states() {
 
 SnapshotVerdict Oracle::evaluate(const Snapshot& snapshot) const {
   SnapshotVerdict verdict;
-  verdict.inconsistent = inconsistency(snapshot);
+  check_consistency(snapshot, verdict);
   verdict.inconsistent_clocks = inconsistency_of_clocks(snapshot);
   verdict.wrong_channel = wrong_channel(snapshot);
   verdict.held_messages = !snapshot.channels.empty();
@@ -157,16 +157,18 @@ SnapshotVerdict Oracle::evaluate(const Snapshot& snapshot) const {
 // Checks that the cut is consistent: if f is in the cut and e happened before f, then e is in the
 // cut. This holds trivially within a process, so only messages need checking. A message received
 // before the snapshot began was also sent before it, and can be skipped.
-std::string Oracle::inconsistency(const Snapshot& snapshot) const {
+void Oracle::check_consistency(const Snapshot& snapshot, SnapshotVerdict& verdict) const {
   for (std::size_t i = snapshot.first_step; i < steps_.size(); ++i) {
     const Step& step = steps_[i];
     if (step.kind != Step::Kind::receive || !is_before(snapshot, step)) continue;
     const SentMessage& sent = messages_[step.received];
     if (sent.sender_step <= *snapshot.cut[sent.channel_id.first - 1]) continue;
-    return text(step.at) + " had received " + sent.message.text({}) + " when it recorded, and " +
-           text(sent.channel_id.first) + " had not sent it when it recorded";
+    verdict.unsent_type = sent.message.type().name;
+    verdict.inconsistent = text(step.at) + " had received " + sent.message.text({}) +
+                           " when it recorded, and " + text(sent.channel_id.first) +
+                           " had not sent it when it recorded";
+    return;
   }
-  return "";
 }
 
 // Checks consistency with vector clocks: when a process records, its clock must not include a step

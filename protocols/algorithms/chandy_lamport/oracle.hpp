@@ -22,6 +22,7 @@ namespace ordeal::protocols::chandy_lamport {
 /// none.
 struct SnapshotVerdict {
   std::string inconsistent;         ///< the cut contains a receive without its send
+  std::string unsent_type;          ///< the type of that message
   std::string inconsistent_clocks;  ///< the same check, using vector clocks
   std::string wrong_channel;        ///< a recorded channel state is wrong
   std::string not_reachable;        ///< the recorded state is unreachable from the starting state
@@ -107,7 +108,7 @@ class Oracle {
     return step.number <= *snapshot.cut[step.at - 1];
   }
   SnapshotVerdict evaluate(const Snapshot& snapshot) const;
-  std::string inconsistency(const Snapshot& snapshot) const;
+  void check_consistency(const Snapshot& snapshot, SnapshotVerdict& verdict) const;
   std::string inconsistency_of_clocks(const Snapshot& snapshot) const;
   InFlight in_flight_at_cut(const Snapshot& snapshot) const;
   std::string wrong_channel(const Snapshot& snapshot) const;

@@ -75,7 +75,12 @@ void SnapshotProperties::on_recorded(const Recorded& event, sim::Node& node) {
 void SnapshotProperties::on_finished(const Finished& event, sim::Node& node) {
   const auto verdict = oracle_.on_finished(options_.process_of(node.id()), event);
   if (!verdict) return;
-  expect(cut_is_consistent_, verdict->inconsistent);
+  if (verdict->inconsistent.empty()) {
+    held(cut_is_consistent_);
+  } else {  // With the type in the key, shrinking keeps the message that shows the harm.
+    violated(cut_is_consistent_, {.subject = verdict->unsent_type}, verdict->inconsistent,
+             world_.now(), world_.trace().count());
+  }
   const bool agree = verdict->inconsistent.empty() == verdict->inconsistent_clocks.empty();
   expect(cut_checks_agree_, agree ? ""
                                   : "by the messages: \"" + verdict->inconsistent +

@@ -9,4 +9,3 @@ faults:
   - {at: {failpoint: savd}, crash: trigger_node}
   - {at: {sent: Date}, crash: trigger_node}
   - {every: 1s, random: [kill], among: [dv]}
-guards: {breaks: no-crash, binaries: [server]}
