@@ -176,12 +176,9 @@ if(NOT ORDEAL_SANITIZE)
   endforeach()
   ordeal_optional_test(servers servers/races/go unit ${races} go 10)
   set(applications ${CMAKE_CURRENT_SOURCE_DIR}/applications)
-  foreach(example payments jobs settings)
+  foreach(example payments jobs settings)  # In CI, the guide covers the first.
     ordeal_optional_test(servers applications/${example}/seeds nightly
       ${applications}/with_images ${applications}/check ${example} 100)
-  endforeach()
-  foreach(example jobs settings)  # The guide covers the third.
-    ordeal_optional_test(servers applications/${example} unit ${applications}/with_images ${applications}/check ${example} 2)
   endforeach()
   file(GLOB real_scenarios CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/real/*.yaml)
   foreach(scenario IN LISTS real_scenarios)
