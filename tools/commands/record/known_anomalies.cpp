@@ -18,7 +18,12 @@ checkers::Report KnownAnomalies::set_aside(const std::string& check, const Anoma
     if (!entries.empty()) occurred_.push_back(known_failure_text(scenario_, key, report.title));
     if (entries.empty() && !first_new) first_new = report;
   }
-  if (first_new) return *first_new;
+  if (first_new) {  // Only the new anomalies decide whether the verdict needs the final reads.
+    std::erase_if(first_new->anomalies, [&](const checkers::AnomalyReport& anomaly) {
+      return !matching_known_failures(scenario_, {anomaly.code, check}, kinds).empty();
+    });
+    return *first_new;
+  }
   checkers::Report rest;
   rest.checker = check + " apart from known failures";
   if (anomalies.is_complete) return rest;
