@@ -125,8 +125,8 @@ def fuzz(name, options):
             verdicts[run['verdict']] += 1
             coverage.update({kind: len(run.get('coverage', {}).get(kind, ())) for kind in ('functions', 'log patterns')})
             for warning in run.get('warnings', []):
-                if warning.startswith(('EVD044', 'EVD045')):
-                    others[warning[:120]].append(run['seed'])
+                if warning['code'] in ('EVD044', 'EVD045'):
+                    others[f"{warning['code']}: {warning['text']}"[:120]].append(run['seed'])
             matches = [bug for bug in release.bugs if has_symptom(run, BUGS[bug])]
             for bug in sorted(set(matches) & set(missing)):
                 missing.remove(bug)

@@ -1,0 +1,4 @@
+#!/bin/sh
+set -e
+cd "$(dirname "$0")"
+for source in *.c; do cc -g -o "${source%.c}" "$source"; done
