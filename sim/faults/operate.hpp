@@ -20,7 +20,7 @@ BOOST_DESCRIBE_STRUCT(CommandRequested, (), (command))
 /// Trace event: such a command has succeeded. Until then, the fault has had no effect.
 struct CommandSucceeded {
   std::string command;
-  Duration requested_at{};  ///< Since the start of the run; tells requests apart.
+  Duration requested_at{};  ///< Since the start of the run; identifies the request.
 };
 BOOST_DESCRIBE_STRUCT(CommandSucceeded, (), (command, requested_at))
 

@@ -77,7 +77,7 @@ TEST_CASE("a run that another failure ends early decides nothing") {
   CHECK(recurrence_of(result, kExit, sim::Time{sim::Duration(40)}) == Recurrence::no_failure);
 }
 
-TEST_CASE("failures with one key are apart if they need other faults, whatever their wording") {
+TEST_CASE("failures with the same key are grouped by required faults, not by message") {
   const Present all = {"crash", "pause", "slow"};
   FailureClassifier classifier;
   FailureGroups groups;

@@ -1,5 +1,5 @@
 #pragma once
-// Finds the kinds of fault that a failure needs. They tell two bugs with one key apart; see "Two
+// Finds the kinds of fault that a failure needs. They distinguish bugs with equal keys; see "Two
 // bugs with one key" in docs/design/shrinking.md.
 
 #include <set>
@@ -15,7 +15,7 @@ namespace ordeal::tools {
 bool keeps_witness(const RunRecord& original, const RunRecord& other, sim::Time time);
 
 /// Returns true if `other`, a repetition of `original` without faults, has the same failure with
-/// the same witness, as far as keeps_witness() can tell.
+/// the same witness, according to keeps_witness().
 bool recurs_without_faults(const RunRecord& original, const RunRecord& other);
 
 struct NeededFaults {

@@ -86,7 +86,7 @@ std::string site_of(const Json& assertion) {
 }
 
 // Returns e.g. ` at shop.py:5, with {"stock":-1}`. Both parts are optional.
-std::string circumstances_of(const Json& assertion) {
+std::string format_context(const Json& assertion) {
   const std::string site = site_of(assertion), text = site.empty() ? "" : " at " + site;
   const Json details = assertion.value("details", Json());
   return details.empty() ? text : text + ", with " + compact_json(details);
@@ -146,11 +146,11 @@ void Assertions::evaluate(sim::Node& node, const std::string& process, const Jso
     return properties_.held(entry->second);
   if (!is_invariant) return;
   const std::string outcome = kind.has_condition ? "false" : "reached";
-  const std::string circumstances = circumstances_of(assertion);
+  const std::string context = format_context(assertion);
   if (!properties_.all()[entry->second].is_violated())
-    state_.announce(node, "the assertion \"" + name + "\" is " + outcome + circumstances);
+    state_.announce(node, "the assertion \"" + name + "\" is " + outcome + context);
   properties_.report(entry->second, {"", "", site_of(assertion)},
-                     shortened(outcome + " in " + process + " on " + node.name() + circumstances));
+                     shortened(outcome + " in " + process + " on " + node.name() + context));
 }
 
 void Assertions::add_warnings(std::vector<protocols::Warning>& warnings) const {

@@ -58,7 +58,7 @@ class TestRunner {
     bool is_over = false;
     bool is_truncated = false;  // The beginning of `output` has been dropped.
     std::set<std::string> reports = {};
-    std::vector<protocols::Diagnostic> diagnosis = {};  // Of a timeout.
+    std::vector<protocols::Diagnostic> diagnosis = {};  // Set if the test timed out.
   };
 
   sim::Node& runner() const { return *world_.find(kTestRunner); }

@@ -20,7 +20,7 @@ std::string without_numbers(const std::string& text) {
   return out;
 }
 
-bool has_telling_location(const sim::Failure& failure) {
+bool has_stable_location(const sim::Failure& failure) {
   return !failure.location.empty() && failure.kind != sim::FailureKind::stack_overflow &&
          failure.kind != sim::FailureKind::livelock;
 }
@@ -61,7 +61,7 @@ std::string failure_title(const sim::Failure& failure) {
   if (failure.kind == program || failure.kind == script) return failure.message;
   if (failure.kind != spin && crash_code(failure).empty()) return failure.text();
   // The message of a failed require() has its own location.
-  const bool is_located = has_telling_location(failure) && failure.kind != contract;
+  const bool is_located = has_stable_location(failure) && failure.kind != contract;
   return failure.reason() + (is_located ? ", at " + failure.location : "");
 }
 
@@ -79,7 +79,7 @@ FailureKey failure_key(const sim::Failure& failure) {
   } else {
     key.cause = failure.requirement.empty() ? failure.message : failure.requirement;
   }
-  if (!has_telling_location(failure)) return key;
+  if (!has_stable_location(failure)) return key;
   // The function depends on inlining, so it is used only if the message does not name a rule.
   if (kind != assertion && kind != contract && kind != exception) key.subject = failure.function;
   if (failure.location != key.subject) key.site = failure.location;

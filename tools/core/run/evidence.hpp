@@ -44,7 +44,7 @@ std::optional<std::string> missing_update_reason(const Scenario& scenario,
                                                  const ClientResult& clients);
 
 /// Returns the reason why the run says nothing about the requested faults, or nullopt if the
-/// scenario is satisfied. The flags tell whether any fault was applied, and any was noticed.
+/// scenario is satisfied. The flags indicate whether any fault was applied or noticed.
 std::optional<std::string> missing_fault_reason(const Scenario& scenario, bool was_applied,
                                                 bool was_noticed);
 

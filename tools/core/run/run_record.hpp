@@ -108,7 +108,7 @@ struct RunRecord {
     bool ends_process = false;  ///< False for an exception, which the simulator catches.
   };
 
-  /// The observations of a trial run, which tell the fuzzer what its faults can refer to.
+  /// The observations of a trial run, from which the fuzzer selects fault targets.
   struct Trial {
     std::vector<std::string> messages, roles;
     std::int64_t start_up_ns = 0;

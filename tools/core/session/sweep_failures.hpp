@@ -1,5 +1,5 @@
 #pragma once
-// Tells the failures of a sweep apart, and saves a run for each.
+// Groups the failures of a sweep and saves a run for each group.
 
 #include "tools/core/session/run_session.hpp"
 #include "tools/core/sweep/failure_groups.hpp"

@@ -1,5 +1,5 @@
 #pragma once
-// Runs a failure again with variations, and tells whether it recurs.
+// Runs a failure again with variations, and reports whether it recurs.
 
 #include <functional>
 #include <optional>
