@@ -17,7 +17,7 @@
 #include "tools/backends/supervisor/launcher.hpp"
 #include "tools/backends/supervisor/supervisor.hpp"
 #include "tools/core/run/program_events.hpp"
-#include "tools/core/scenario/failure_key.hpp"
+#include "tools/core/scenario/scenario.hpp"
 
 namespace ordeal::tools {
 

@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "sim/core/failure.hpp"
-#include "tools/core/scenario/failure_key.hpp"
+#include "tools/core/scenario/scenario.hpp"
 
 namespace ordeal::tools {
 

@@ -1,6 +1,6 @@
-#include "tools/core/scenario/failure_key.hpp"
-
 #include <algorithm>
+
+#include "tools/core/scenario/scenario.hpp"
 
 namespace ordeal::tools {
 namespace {
