@@ -119,6 +119,7 @@ TEST_CASE("every diagnostic code has an example file and is in the table") {
   shown.insert("YAML112");
   shown.insert({"SEM340", "SEM341", "SEM440", "SEM441"});  // See compose_test.cpp.
   shown.insert("SEM342");                                  // See applications/errors.md.
+  shown.insert("SEM415");                                  // See regressions/search.md.
   CHECK(shown == known);
 }
 
