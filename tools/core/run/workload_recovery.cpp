@@ -15,8 +15,10 @@ using protocols::OutcomeType;
 
 constexpr sim::Duration kRetryDelay = std::chrono::milliseconds(100);
 
+// A client program's single number is also in `values`, and an untouched counter reads as 0.
 bool returns_data(const Outcome& outcome) {
-  return outcome.value.value_or(0) != 0 || !outcome.values.empty() || !outcome.result.is_nil() ||
+  return outcome.value.value_or(0) != 0 || outcome.values.size() > (outcome.value ? 1U : 0U) ||
+         !outcome.result.is_nil() ||
          std::ranges::any_of(outcome.parts, [](const auto& part) { return !part.empty(); });
 }
 

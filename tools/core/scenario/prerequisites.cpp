@@ -93,9 +93,8 @@ void check_program(ParseContext& context, const Value& program) {
 }
 
 // A workload without its prerequisite would give false alarms, so that is an error.
-void check_workload(ParseContext& context, const Value& nodes) {
-  if (context.scenario.workload.is_script_only()) return;  // a script chooses its own operations
-  const std::string name = "workload " + context.scenario.workload.kind;
+void check_workload(ParseContext& context, const Value& nodes, const std::string& kind) {
+  const std::string name = "workload " + kind;
   for (const protocols::Prerequisite& prerequisite : prerequisites_of(*context.spec, name)) {
     if (is_met(context, prerequisite)) continue;
     context.document.error(codes::kUnsupportedOperation, nodes.location,
@@ -103,6 +102,22 @@ void check_workload(ParseContext& context, const Value& nodes) {
                                condition_text(prerequisite),
                            "change nodes.settings or workload.kind");
   }
+}
+
+// A script chooses its own operations, but a checker reads them as those of some workload.
+void check_scripted_workload(ParseContext& context, const Value& nodes, const Check& check) {
+  const protocols::ProtocolSpec& spec = *context.spec;
+  std::optional<std::string> unserved;
+  for (const std::string& kind : spec.clients.workloads) {
+    const auto* workload = find_workload(kind);
+    if (workload == nullptr ||
+        (std::ranges::count(workload->checkers, check.name) == 0 &&
+         default_checker(context.scenario, spec, kind).checker != check.name))
+      continue;
+    if (are_prerequisites_met(context.scenario, spec, "workload " + kind)) return;
+    unserved = kind;
+  }
+  if (unserved) check_workload(context, nodes, *unserved);
 }
 
 // Returns true if a fault or step below `value` restarts a node with the named version.
@@ -172,7 +187,12 @@ protocols::DefaultChecker default_checker(const Scenario& scenario,
 
 void check_prerequisites(ParseContext& context, const Value& nodes) {
   check_program(context, nodes);
-  check_workload(context, nodes);
+  if (context.scenario.workload.is_script_only()) {
+    for (const Check& check : context.scenario.checks)
+      check_scripted_workload(context, nodes, check);
+  } else {
+    check_workload(context, nodes, context.scenario.workload.kind);
+  }
   check_versions_are_used(context, nodes);
   check_outage_bounds(context);
 }
