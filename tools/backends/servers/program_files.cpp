@@ -149,25 +149,32 @@ void relocate_container(NodeGroup& group, const std::filesystem::path& folder) {
 
 }  // namespace
 
-BinaryHashes hash_program_files(Deployment deployment) {
+BinaryHashes hash_program_files(Deployment deployment, ProjectFiles files) {
   std::set<std::string> seen;
   std::map<std::string, std::uint64_t> hashes;
-  const auto add = [&](const std::string& path) {
-    if (!deployment.project.empty() && !path.starts_with('/')) return;
+  const auto add = [&](std::string path) {
+    if (!deployment.project.empty() && !path.starts_with('/')) {
+      if (files == ProjectFiles::all) return;
+      path.insert(0, deployment.project + '/');
+    }
     if (!is_host_file(path) || !seen.insert(path).second) return;
     std::uint64_t& hash = hashes[std::filesystem::path(path).filename()];
     hash = fold_file(hash, path);
   };
   visit_command_lines(deployment, [&](const Arguments& arguments, const std::string& path) {
-    add(program_path(arguments.front(), path));
+    const auto add_program = [&](const std::string& name) {
+      const bool is_path = files == ProjectFiles::named && name.find('/') != name.npos;
+      add(is_path ? name : program_path(name, path));
+    };
+    add_program(arguments.front());
     for (std::size_t i = 1; i < arguments.size(); ++i) {
       add(arguments[i]);
       if (arguments[i - 1] != "-c" || !arguments.front().ends_with("sh")) continue;
       std::istringstream script(arguments[i]);
-      for (std::string word; script >> word;) add(program_path(word, path));
+      for (std::string word; script >> word;) add_program(word);
     }
   });
-  if (!deployment.project.empty()) {
+  if (!deployment.project.empty() && files == ProjectFiles::all) {
     const std::filesystem::path project = deployment.project;
     std::set<std::filesystem::path> hidden;
     for (const std::string& path : hidden_paths(project)) hidden.insert(project / path);

@@ -9,11 +9,13 @@
 
 namespace ordeal::tools {
 
+enum class ProjectFiles : std::uint8_t { all, named };
+
 /// Returns the hashes of the programs and files that the command lines name, including programs in
 /// the text after `sh -c`. Libraries and imported modules are not covered. Files of the same name
-/// share one hash. A project is hashed as a whole, without its installed dependencies, and an image
-/// by its digest.
-BinaryHashes hash_program_files(Deployment deployment);
+/// share one hash. By default, a project is hashed as a whole, without its installed dependencies,
+/// and an image by its digest.
+BinaryHashes hash_program_files(Deployment deployment, ProjectFiles files = ProjectFiles::all);
 
 /// See NodeBackend::hashes_of_run(). The further files are named by their paths from the project or
 /// the source root, such as "./lib/store.py".

@@ -217,6 +217,9 @@ class ServerBackend final : public NodeBackend {
   }
 
   BinaryHashes binary_hashes() const override { return hash_program_files(deployment_); }
+  BinaryHashes named_file_hashes() const override {
+    return hash_program_files(deployment_, ProjectFiles::named);
+  }
   BinaryHashes hashes_of_run(const std::function<void()>& run,
                              const BinaryHashes& earlier) const override {
     return hash_files_of_run(deployment_, run, earlier);

@@ -158,11 +158,11 @@ ExitCode run_cluster_seeds(const ValidatedScenario& validated, const ClusterFlag
                            summary.inconclusive(), summary.known());
   }
   for (const KnownFailure& known : scenario.known_failures) {
-    const auto matches = [&](const FailureGroup& group) {
-      return known.pattern.matches(group.key);
-    };
-    if (std::ranges::none_of(summary.kinds(), matches))
-      env.err << list_item_line("warning: ", unmatched_text(known, summary.run()));
+    const auto matches = [&](const FailureGroup& group) { return known.matches(group.key); };
+    const bool has_matched = std::ranges::any_of(summary.kinds(), matches);
+    if (has_matched && known.needs.empty()) continue;
+    env.err << list_item_line(
+        "warning: ", has_matched ? unconfirmed_text(known) : unmatched_text(known, summary.run()));
   }
   summary.add_evidence(json);
   return summary.exit_code();

@@ -36,6 +36,7 @@ std::vector<std::string> KnownAnomalies::warnings() const {
   std::vector<std::string> lines = occurred_;
   for (const KnownFailure& known : scenario_.known_failures) {
     if (!matched_.contains(&known)) lines.push_back(unmatched_text(known, 1));
+    if (matched_.contains(&known) && !known.needs.empty()) lines.push_back(unconfirmed_text(known));
   }
   return lines;
 }

@@ -154,6 +154,7 @@ Result<ExitCode> run_scenarios(const Invocation& call, const RunFlags& flags,
   session.set_suite(scenarios.size() > 1);
   for (const std::string& folder : empty_folders) session.report_empty(folder);
   for (const std::string& results : flags.results) ORDEAL_TRY(session.shard_results().add(results));
+  session.check_results(scenarios);
   Watchdog::clear_interrupt();
   const Watchdog watch(&report_fatal_run, &show_progress_line, stall_timeout_for(flags, scenarios));
   TimeShares shares(flags, scenarios);

@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "sim/core/failure.hpp"
-#include "tools/core/scenario/scenario.hpp"
+#include "tools/core/scenario/failure_key.hpp"
 
 namespace ordeal::tools {
 

@@ -40,7 +40,7 @@ std::vector<const KnownFailure*> matching_known_failures(const Scenario& scenari
   if (scenario.focus && scenario.focus->matches(key)) return {};
   std::vector<const KnownFailure*> entries;
   for (const KnownFailure& known : scenario.known_failures) {
-    if (known.pattern.matches(key) && (known.needs.empty() || fault_kinds.contains(known.needs)))
+    if (known.matches(key) && (known.needs.empty() || fault_kinds.contains(known.needs)))
       entries.push_back(&known);
   }
   return entries;

@@ -1,6 +1,6 @@
-#include <algorithm>
+#include "tools/core/scenario/failure_key.hpp"
 
-#include "tools/core/scenario/scenario.hpp"
+#include <algorithm>
 
 namespace ordeal::tools {
 namespace {
@@ -65,9 +65,18 @@ bool FailurePattern::matches(const FailureKey& key) const {
          matches_wildcards(site, key.site);
 }
 
+std::set<std::string> known_needs(const std::vector<KnownFailure>& known_failures,
+                                  const FailureKey& key) {
+  std::set<std::string> kinds;
+  for (const KnownFailure& known : known_failures) {
+    if (known.matches(key) && !known.needs.empty()) kinds.insert(known.needs);
+  }
+  return kinds;
+}
+
 bool is_known(const std::vector<KnownFailure>& known_failures, const FailureKey& key) {
   return std::ranges::any_of(known_failures,
-                             [&](const KnownFailure& known) { return known.pattern.matches(key); });
+                             [&](const KnownFailure& known) { return known.matches(key); });
 }
 
 }  // namespace ordeal::tools

@@ -2,11 +2,12 @@
 // Defines the identity of a failure, and patterns over it. See docs/design/failures.md.
 
 #include <compare>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "tools/core/scenario/diagnostic.hpp"
+#include "tools/core/scenario/step.hpp"
 
 namespace ordeal::tools {
 
@@ -58,12 +59,21 @@ struct KnownFailure {
   std::string needs;   ///< A kind of fault without which the failure must vanish. May be empty.
   std::string reason;  ///< An explanation or a link.
   SourceLocation location;
+  FailurePattern except = {};  ///< Failures that the entry does not cover. May be empty.
+
+  bool matches(const FailureKey& key) const {
+    return pattern.matches(key) && (except.empty() || !except.matches(key));
+  }
 };
 
 /// The file that lists the known failures of all scenarios in its folder.
 inline constexpr const char* kKnownFailuresFile = "known_failures.yaml";
 
-/// Returns true if the pattern of any entry matches `key`. Such a failure must not end a run.
+/// Returns the `needs` of the entries that match `key`.
+std::set<std::string> known_needs(const std::vector<KnownFailure>& known_failures,
+                                  const FailureKey& key);
+
+/// Returns true if any entry matches `key`. Such a failure must not end a run.
 bool is_known(const std::vector<KnownFailure>& known_failures, const FailureKey& key);
 
 }  // namespace ordeal::tools

@@ -36,12 +36,23 @@ void read_pattern_map(const Input& in, const KeySet& keys, const FailurePattern&
            "give at least one of code, check, subject, cause and site");
 }
 
+Codec pattern_map_codec(FailurePattern& pattern) {
+  const auto read = [&pattern](const Input& in) {
+    read_pattern_map(in, pattern_keys(pattern), pattern);
+  };
+  return as::map(pattern, pattern_keys).with(read, [&pattern] {
+    return pattern.empty() ? std::string() : pattern.text();
+  });
+}
+
 KeySet known_failure_keys(KnownFailure& known) {
   Strings kinds;
   for (const sim::FaultSpec& spec : sim::fault_table()) kinds.emplace_back(spec.kind);
   KeySet keys = pattern_keys(known.pattern);
   keys.add(key("needs", as::choice(known.needs, kinds),
                "a kind of fault; the failure is known only if it vanishes without such faults"));
+  keys.add(
+      key("except", pattern_map_codec(known.except), "a pattern of failures that are not known"));
   keys.add(key("reason", as::quoted(as::text(known.reason)), "an explanation, or a link to the bug")
                .required(kKnownExample));
   return keys;
@@ -98,12 +109,8 @@ std::string FailurePattern::text() const {
 }
 
 Codec failure_pattern_codec(FailurePattern& pattern) {
-  const auto read_map = [&pattern](const Input& in) {
-    read_pattern_map(in, pattern_keys(pattern), pattern);
-  };
-  return as::scalar_or_map(
-      as::check_name(pattern.name, read_failure_name),
-      as::map(pattern, pattern_keys).with(read_map, [&pattern] { return pattern.text(); }));
+  return as::scalar_or_map(as::check_name(pattern.name, read_failure_name),
+                           pattern_map_codec(pattern));
 }
 
 Codec known_failures_codec(Scenario& scenario) {

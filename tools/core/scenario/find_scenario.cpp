@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <system_error>
 
-#include "tools/core/scenario/scenario.hpp"
+#include "tools/core/scenario/failure_key.hpp"
 #include "tools/core/support/suggest.hpp"
 
 namespace ordeal::tools {

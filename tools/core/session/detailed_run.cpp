@@ -36,12 +36,14 @@ void write_folder(RunSession& session, RunFolder& folder, const ValidatedScenari
                   const RunRecord& record, const checkers::History* history,
                   const std::string& report_text, bool is_newest,
                   std::optional<sim::Time> before_failure = {}) {
-  const std::uint64_t passed = record.expected ? 1 : 0;
+  const bool is_known =
+      record.expected && record.verdict == RunVerdict::pass && !record.failures.empty();
+  const std::string counts =
+      counts_line(record.expected && !is_known, !record.expected, 0, 0, 0, is_known);
   const std::filesystem::path announced = folder.path();
   const Status kept =
       folder.keep({record, history, session.arguments(), validated.file,
-                   for_terminal(session.style(), report_text) + counts_line(passed, 1 - passed, 0),
-                   before_failure},
+                   for_terminal(session.style(), report_text) + counts, before_failure},
                   is_newest);
   session.warn_if_failed(kept);
   if (folder.displaced() && record.key.code != kNondeterministicCode) {

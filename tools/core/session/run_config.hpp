@@ -9,6 +9,7 @@
 
 #include "sim/core/decision.hpp"
 #include "tools/core/scenario/scenario.hpp"
+#include "tools/core/store/shard_results.hpp"
 #include "tools/core/support/environment.hpp"
 
 namespace ordeal::tools {
@@ -27,12 +28,6 @@ struct SeedChoice {
   std::uint64_t stride = 1;      ///< See SweepOptions.
   std::uint64_t block_size = 1;  ///< Likewise.
   bool is_daily = false;         ///< Neither the user nor the scenario has chosen these seeds.
-};
-
-/// Selects one of `count` equal parts of a scenario's seeds. `number` starts at 1.
-struct Shard {
-  std::uint64_t number = 1;
-  std::uint64_t count = 1;
 };
 
 /// The validated options of `sim run`.

@@ -15,6 +15,7 @@
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/shell_quote.hpp"
+#include "tools/core/support/text.hpp"
 #include "tools/core/support/version.hpp"
 
 namespace ordeal::tools {
@@ -36,7 +37,7 @@ RunSession::RunSession(const RunFlags& flags, std::vector<std::string> arguments
       arguments_(std::move(arguments)),
       env_(env),
       style_(style_for(env, flags.color, env.out_is_terminal)),
-      shard_writer_(env.out, flags.time.has_value()) {
+      shard_writer_(env.out) {
   if (flags.keep == Keep::none) return;
   database_ =
       std::make_unique<ResultsDatabase>(std::filesystem::path(flags.runs_dir) / kDatabaseFile);
@@ -88,7 +89,7 @@ std::string RunSession::overrides_text() const {
 
 // The seeds of the day are not those of any shard with `--seeds`, so its results count too.
 std::vector<std::uint64_t> RunSession::merged_seeds(const Scenario& scenario) {
-  if (flags_.seeds) return {};
+  if (flags_.seeds || flags_.results.empty()) return {};
   std::vector<std::uint64_t> seeds = shard_results_.seeds(origin_of(scenario), true);
   if (!seeds.empty() || !flags_.time ||
       flags_.seeds_for(scenario).range.first != flags_.daily_seeds.first)
@@ -99,8 +100,38 @@ std::vector<std::uint64_t> RunSession::merged_seeds(const Scenario& scenario) {
   return seeds;
 }
 
-RunOrigin RunSession::origin_of(const Scenario& scenario) const {
-  return {sim::digest_text(scenario.hash), overrides_text(), sim_version()};
+const RunOrigin& RunSession::origin_of(const Scenario& scenario) {
+  const auto [entry, is_new] = origins_.try_emplace(scenario.hash);
+  if (!is_new) return entry->second;
+  std::string programs;
+  if (flags_.shard || !flags_.results.empty() || flags_.format == Format::jsonl) {
+    for (const auto& [name, hash] : scenario.backend->named_file_hashes()) programs += hash;
+  }
+  return entry->second = {sim::digest_text(scenario.hash), overrides_text(), sim_version(),
+                          programs.empty() ? "" : sim::digest_text(sim::hash_bytes(programs))};
+}
+
+void RunSession::check_results(const std::vector<ValidatedScenario>& scenarios) {
+  if (flags_.seeds) return;  // The command runs the missing seeds itself.
+  for (const auto& [origin, source] : shard_results_.sources()) {
+    const ValidatedScenario* namesake = nullptr;
+    bool is_used = false;
+    for (const ValidatedScenario& each : scenarios) {
+      if (each.scenario.name == source.scenario) namesake = &each;
+      is_used |= origin_of(each.scenario) == origin;
+    }
+    if (namesake == nullptr || source.timed_shards.empty()) continue;
+    if (is_used && !source.missing_shards().empty()) {
+      report_unchecked(namesake->file, "--results has no run of " + source.scenario +
+                                           " from shard " + joined(source.missing_shards(), ", "));
+    } else if (!is_used && source.failures > 0) {
+      report_unchecked(namesake->file,
+                       source.first_file.string() + " has results of " + source.scenario +
+                           " with other flags, programs or another scenario, including " +
+                           counted(source.failures, "failure") +
+                           "; merge them separately, or remove them");
+    }
+  }
 }
 
 std::string RunSession::rerun_command(const ValidatedScenario& validated, SeedRange seeds) const {
@@ -148,13 +179,14 @@ void RunSession::count_known_failures(const Scenario& scenario, const RunRecord&
   for (const KnownFailure& known : scenario.known_failures) {
     KnownFailureUse& use =
         known_failures_[known.location.text() + known.pattern.text() + known.needs];
-    if (use.runs++ == 0) use.entry = known;
+    // Only one run of a regression is seen here, and it is about another bug.
+    if (!scenario.guards && use.runs++ == 0) use.entry = known;
     use.test_case = cases_.size();
     for (const RunFailure& failure : record.failures) {
       const bool has_cause =
           known.needs.empty() ||
           (failure.is_known && effective_kinds(record.faults).contains(known.needs));
-      use.has_matched |= has_cause && known.pattern.matches(failure.key);
+      use.has_matched |= has_cause && known.matches(failure.key);
     }
   }
 }
@@ -163,7 +195,7 @@ void RunSession::count_known_failures(const Scenario& scenario, const RunRecord&
 Json RunSession::report_unmatched_known_failures() {
   Json unmatched = Json::array();
   for (const auto& [name, use] : known_failures_) {
-    if (use.has_matched || flags_.shard) continue;
+    if (use.has_matched || use.runs == 0 || flags_.shard) continue;
     const KnownFailure& known = use.entry;
     const std::string text = unmatched_text(known, use.runs);
     warn(text);
@@ -182,6 +214,9 @@ void RunSession::add_run(const ValidatedScenario& validated, const RunRecord& re
   if (database_) add_to_database(validated, record);
   if (is_human()) return;
   if (flags_.shard) {
+    const std::uint64_t seeds = seed_count(flags_.seeds_for(validated.scenario).range);
+    if (flags_.time)
+      shard_writer_.set_timed({flags_.shard->number, std::min(flags_.shard->count, seeds)});
     return shard_writer_.add(origin_of(validated.scenario), record,
                              validated.scenario.each_fault.has_value());
   }
@@ -265,16 +300,20 @@ void RunSession::close(const ValidatedScenario& validated, const SweepSummary& s
 }
 
 void RunSession::report_empty(const std::string& folder) {
-  const std::string text = empty_folder_text(folder);
+  empty_folders_.push_back(folder);
+  report_unchecked(folder, empty_folder_text(folder));
+}
+
+// Makes the command inconclusive, and adds a test case that gives the reason.
+void RunSession::report_unchecked(const std::string& path, const std::string& text) {
   warn(text);
   end_with(ExitCode::inconclusive);
-  empty_folders_.push_back(folder);
   TestCase& test = cases_.emplace_back();
-  test.folder = test.name = test.file = folder;
+  test.folder = test.name = test.file = path;
   test.status = TestCase::Status::error;
   test.report_text = text;
   const SweepSummary::Kind kind = {RunVerdict::inconclusive, {}, text};
-  test.failures.push_back({kind, sim_command("run " + shell_quote(folder))});
+  test.failures.push_back({kind, sim_command("run " + shell_quote(path))});
 }
 
 void RunSession::commit() {

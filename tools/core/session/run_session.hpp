@@ -69,7 +69,11 @@ class RunSession {
   std::vector<std::uint64_t> merged_seeds(const Scenario& scenario);
   /// Returns the scenario hash, overrides and sim version that identify this session's runs of
   /// `scenario`.
-  RunOrigin origin_of(const Scenario& scenario) const;
+  const RunOrigin& origin_of(const Scenario& scenario);
+  /// Reports the shards of `scenarios` that are missing from `--results`, and failures there that
+  /// come from another version of them. A sweep with `--for` cannot be repeated, so both make the
+  /// command inconclusive.
+  void check_results(const std::vector<ValidatedScenario>& scenarios);
 
   // Totals
   /// Adds a finished run to the campaign database and the JSON output. `decisions` is null unless
@@ -102,6 +106,7 @@ class RunSession {
   void add_to_database(const ValidatedScenario& validated, const RunRecord& record);
   TestCase& add_case(const ValidatedScenario& validated, TestCase::Status status);
   void report_cases();
+  void report_unchecked(const std::string& path, const std::string& text);
   void count_known_failures(const Scenario& scenario, const RunRecord& record);
   Json report_unmatched_known_failures();
 
@@ -112,6 +117,7 @@ class RunSession {
   std::unique_ptr<ResultsDatabase> database_;
   ShardResults shard_results_;
   ShardWriter shard_writer_;
+  std::map<std::uint64_t, RunOrigin> origins_;  // By the hash of the scenario.
   std::set<std::string> warned_;
   bool last_was_long_ = false;
   bool is_suite_ = false;

@@ -56,7 +56,12 @@ void report_each_failure(RunSession& session, const ValidatedScenario& validated
     }
     const auto folder =
         run_folder(flags.runs_dir, single_run_scenario(own.scenario, seed, flags.overrides));
-    text += "    " + FailurePattern::of(group.key).text() + group.needs_text() + '\n' +
+    // Without the site, an entry of `known_failures` would cover the other failure too.
+    const bool needs_site = std::ranges::any_of(groups, [&](const FailureGroup& other) {
+      return other.key != group.key && FailurePattern::of(group.key).matches(other.key);
+    });
+    text += "    " + (needs_site ? FailurePattern::exactly : FailurePattern::of)(group.key).text() +
+            group.needs_text() + '\n' +
             command_lines("      ", is_saved ? session.saved_run_command(
                                                    "run", own.scenario.name + '@' +
                                                               folder.filename().string())

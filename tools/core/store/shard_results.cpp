@@ -15,7 +15,8 @@ namespace {
 namespace fs = std::filesystem;
 
 RunOrigin origin_of(const Json& line) {
-  return {line.at("scenario_hash"), line.value("overrides", std::string()), line.at("sim")};
+  return {line.at("scenario_hash"), line.value("overrides", std::string()), line.at("sim"),
+          line.value("programs", std::string())};
 }
 
 constexpr std::size_t kBlockRunsMax = 256;
@@ -73,11 +74,12 @@ void add_origin(const RunOrigin& origin, Json& line) {
   line["scenario_hash"] = origin.scenario_hash;
   if (!origin.overrides.empty()) line["overrides"] = origin.overrides;
   line["sim"] = origin.version;
+  if (!origin.programs.empty()) line["programs"] = origin.programs;
 }
 
 void ShardWriter::write(const RunOrigin& origin, Json line) {
   add_origin(origin, line);
-  if (is_timed_) line["timed"] = true;
+  if (timed_) line.update({{"timed", true}, {"shard", timed_->number}, {"shards", timed_->count}});
   out_ << compact_json(line) << '\n' << std::flush;
 }
 
@@ -98,6 +100,19 @@ void ShardWriter::add(const RunOrigin& origin, const RunRecord& record, bool nee
 void ShardWriter::flush() {
   if (!block_.empty()) write(origin_, block_json(block_));
   block_.clear();
+}
+
+std::vector<std::string> ShardResults::Source::missing_shards() const {
+  constexpr std::size_t kNamedMax = 20;
+  std::vector<std::string> missing;
+  for (const auto& [count, numbers] : timed_shards) {
+    if (numbers.size() >= count) return {};
+    for (std::uint64_t number = 1; number <= count && missing.size() < kNamedMax; ++number) {
+      if (!numbers.contains(number))
+        missing.push_back(std::to_string(number) + '/' + std::to_string(count));
+    }
+  }
+  return missing;
 }
 
 Status ShardResults::add(const fs::path& place) {
@@ -137,6 +152,11 @@ void ShardResults::add_line(const Json& json, Line line) {
   std::vector<std::uint64_t> seeds;
   if (!json.contains("runs")) seeds.push_back(json.at("seed"));
   for (const Json& run : json.value("runs", Json::array())) seeds.push_back(run.at(0));
+  Source& source = sources_.try_emplace(origin_of(json), Source{json.at("scenario"), files_.back()})
+                       .first->second;
+  if (json.contains("shard"))
+    source.timed_shards[json.at("shards")].insert(json.at("shard").get<std::uint64_t>());
+  source.failures += json.contains("failures") && !json.value("expected", false);
   auto& known = runs_[origin_of(json)];
   const auto is_known = [&](std::uint64_t seed) { return known.contains(seed); };
   if (seeds.empty() || std::ranges::any_of(seeds, is_known)) return;

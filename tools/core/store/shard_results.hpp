@@ -12,6 +12,7 @@
 #include <map>
 #include <optional>
 #include <ostream>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -20,11 +21,18 @@
 
 namespace ordeal::tools {
 
+/// Selects one of `count` equal parts of a scenario's seeds. `number` starts at 1.
+struct Shard {
+  std::uint64_t number = 1;
+  std::uint64_t count = 1;
+};
+
 /// The inputs of a run other than its seed. Runs with the same origin and seed are identical.
 struct RunOrigin {
   std::string scenario_hash;
-  std::string overrides;  ///< from the command line: "a=1 b=2"
-  std::string version;    ///< version of `sim`
+  std::string overrides;      ///< from the command line: "a=1 b=2"
+  std::string version;        ///< version of `sim`
+  std::string programs = {};  ///< a hash of the external programs, if any
 
   auto operator<=>(const RunOrigin&) const = default;
 };
@@ -35,8 +43,10 @@ void add_origin(const RunOrigin& origin, Json& line);
 /// Writes the results of one shard.
 class ShardWriter {
  public:
-  /// `is_timed` marks the results as those of a sweep with `--for`.
-  ShardWriter(std::ostream& out, bool is_timed) : out_(out), is_timed_(is_timed) {}
+  explicit ShardWriter(std::ostream& out) : out_(out) {}
+
+  /// Marks the following results as those of `shard` in a sweep with `--for`.
+  void set_timed(Shard shard) { timed_ = shard; }
 
   /// Writes `record`, or adds it to the current block unless `needs_details` is set.
   void add(const RunOrigin& origin, const RunRecord& record, bool needs_details);
@@ -47,7 +57,7 @@ class ShardWriter {
   void write(const RunOrigin& origin, Json line);
 
   std::ostream& out_;
-  const bool is_timed_;
+  std::optional<Shard> timed_;
   RunOrigin origin_;  // of the current block
   std::vector<RunRecord> block_;
 };
@@ -55,10 +65,23 @@ class ShardWriter {
 /// An index of the results of shards. The records stay in their files.
 class ShardResults {
  public:
+  /// A summary of the results with one origin.
+  struct Source {
+    std::string scenario;
+    std::filesystem::path first_file;
+    std::map<std::uint64_t, std::set<std::uint64_t>> timed_shards = {};  ///< Numbers by count.
+    std::uint64_t failures = 0;
+
+    /// Returns the shards with `--for` that have no results, e.g. "2/3". A campaign may have been
+    /// continued with another count, so one complete set suffices.
+    std::vector<std::string> missing_shards() const;
+  };
+
   /// Indexes a file of results, or all *.jsonl files under a directory. A truncated last line is
   /// ignored.
   Status add(const std::filesystem::path& file_or_folder);
 
+  const std::map<RunOrigin, Source>& sources() const { return sources_; }
   /// Returns true if any indexed run has this origin.
   bool has(const RunOrigin& origin) const { return runs_.contains(origin); }
   /// Returns the seeds in ascending order: all, or only those that were run with `--for`.
@@ -81,6 +104,7 @@ class ShardResults {
 
   std::vector<std::filesystem::path> files_;
   std::vector<Line> lines_;
+  std::map<RunOrigin, Source> sources_;
   std::map<RunOrigin, std::map<std::uint64_t, std::size_t>> runs_;  // seed to index into lines_
   // The records of the lines that were read, by line and seed, until find() has returned them.
   std::map<std::pair<std::size_t, std::uint64_t>, RunRecord> unclaimed_;

@@ -77,11 +77,7 @@ void FailureClassifier::classify(RunRecord& record, const Reproducer& reproducer
         run->second.has(record.key) ? Recurrence::same_failure : Recurrence::no_failure,
         run->second};
   });
-  Kinds of_known;
-  for (const KnownFailure& each : known) {
-    if (each.pattern.matches(record.key) && !each.needs.empty()) of_known.insert(each.needs);
-  }
-  const Kinds needs = needs_of(*failure, record, cached, of_known);
+  const Kinds needs = needs_of(*failure, record, cached, known_needs(known, record.key));
   std::vector<Kinds>& classes = classes_[record.key].needs;
   if (std::ranges::count(classes, needs) == 0) {
     if (!is_decided) return;
