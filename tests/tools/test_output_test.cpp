@@ -2,6 +2,8 @@
 
 #include <doctest/doctest.h>
 
+#include <csignal>
+
 #include "tools/backends/containers/variables.hpp"
 #include "tools/backends/servers/deployment.hpp"
 #include "tools/backends/supervisor/exit_cause.hpp"
@@ -106,7 +108,45 @@ TEST_CASE("a file that `node --test` runs is a test only if it makes its own che
 TEST_CASE("a TAP stream is incomplete if it bails out or misses its plan") {
   CHECK(read_test_output("ok 1\nBail out!").is_incomplete);
   CHECK(read_test_output("1..2\nok 1").is_incomplete);
+  CHECK(read_test_output("TAP version 13\nok 1").is_incomplete);
   CHECK_FALSE(read_test_output("1..1\n    ok 1\n    1..1\nok 1\nok\n1..1").is_incomplete);
+}
+
+TEST_CASE("a failure counts outside a test case, and in a truncated report") {
+  CHECK(read_test_output("<testsuite><testcase name='a'/><error/></testsuite>").failed.size() == 1);
+  CHECK(read_test_output("<testsuite><testcase name='a'><failure>x").is_incomplete);
+}
+
+TEST_CASE("a test that is not listed has passed only if nothing was skipped") {
+  CHECK(read_test_output("..\nRan 2 tests in 0.1s\nOK").has_passed({"test_pay"}));
+  CHECK_FALSE(read_test_output(".s\nRan 2 tests in 0.1s\nOK (skipped=1)").has_passed({"test_pay"}));
+  CHECK(read_test_output("test_pay (a.T) ... ok\nOK (skipped=1)").has_passed({"test_pay"}));
+  CHECK(read_test_output("  ✓ pays (3 ms)\n1 skipped").has_passed({"shop › pays"}));
+  CHECK_FALSE(read_test_output("  ✓ pays twice\n  ○ skipped pays").has_passed({"pays"}));
+  const TestOutput two =
+      read_test_output("test_pay (a.T) ... ok\ntest_pay (a.U) ... skipped\nOK (skipped=1)");
+  CHECK(two.has_passed({"test_pay", "a.T"}));
+  CHECK_FALSE(two.has_passed({"test_pay", "a.U"}));
+  CHECK(read_test_output(" ✓ pay.test.ts (3 tests) 5ms").has_passed({"pay.test.ts > pays"}));
+  const TestOutput other = read_test_output(".F\nFAIL: test_banner (a.T)\nRan 2 tests in 0.1s");
+  CHECK(other.has_passed({"test_pay"}, true));
+  CHECK_FALSE(other.has_passed({"test_pay"}));
+  CHECK_FALSE(read_test_output("not ok 1 pays").has_passed({"pays"}));
+  CHECK_FALSE(read_test_output("test_payroll (a.T) ... ok\nOK").has_passed({"test_pay"}));
+}
+
+TEST_CASE("failed assertions and last messages distinguish exits") {
+  CHECK(exit_cause({0, SIGABRT}, "db: a.c:3: f: Assertion `n > 0' failed.\n").cause ==
+        "SIGABRT (n > 0)");
+  CHECK(exit_message_pattern("up\n12:00:01 fatal: KeyError('apple') in /data/x id=ab\n") ==
+        "KeyError in id");
+  CHECK(exit_message_pattern("corrupt record for key apple") == "corrupt record for key");
+  sim::process::Frame frame;
+  frame.function = "main";
+  frame.site = "db+0x10";
+  CHECK(exit_cause({1}, "fatal: stale lock", {frame}, true).cause == "exit 1 in main (stale lock)");
+  CHECK(exit_message_pattern("Mon Jan 01 00:00 UTC fatal: missing key pear") == "missing key");
+  CHECK(exit_message_pattern("INFO served a request").empty());
 }
 
 TEST_CASE("the cause of an exit has the innermost own frame of the final traceback") {
@@ -115,6 +155,10 @@ TEST_CASE("the cause of an exit has the innermost own frame of the final traceba
        "  File \"/usr/lib/python3.11/json/decoder.py\", line 3, in decode\n"
        "json.decoder.JSONDecodeError: at 17",
        "exit 1 in load (JSONDecodeError)"},
+      {"  File \"/a.py\", line 3, in push\nKeyError: 1\n\n"
+       "The above exception was the direct cause of the following exception:\n\n"
+       "Traceback (most recent call last):\n  File \"/a.py\", line 9, in serve\nOSError: x",
+       "exit 1 in serve (OSError from KeyError in push)"},
       {"TypeError: x\n    at read (node:fs:1:2)\n    at async Log.load (/a.js:3:4)\n\nNode.js v20",
        "exit 1 in Log.load (TypeError)"},
       {"Exception in thread \"main\" java.io.IOException: x\n"

@@ -23,10 +23,11 @@ ContactGraph::ContactGraph(sim::World& world, const Deployment& deployment) {
     using enum sim::SegmentKind;
     const auto kind = static_cast<sim::SegmentKind>(std::ranges::find(names, type) - names.begin());
     if (from == to || kind == ack || kind == fin || kind == reset) return;
-    Contact& contact = contacts_[{from, to}];
-    contact.last_use = std::max(contact.last_use, world.now());
-    contact.is_established |= kind != syn && phase == sim::MessagePhase::delivered;
-    contacts_[{to, from}] = contact;
+    Contact &sender = contacts_[{from, to}], &receiver = contacts_[{to, from}];
+    sender.last_use = receiver.last_use = std::max(sender.last_use, world.now());
+    if (phase != sim::MessagePhase::delivered) return;
+    receiver.is_established |= kind == bytes || kind == datagram;
+    sender.is_established |= kind == bytes;
   });
 }
 
@@ -37,8 +38,10 @@ std::set<ContactGraph::Link> ContactGraph::links_from(sim::NodeId origin, sim::T
   for (std::size_t next = 0; next < nodes.size(); ++next) {
     for (const auto& [link, contact] : contacts_) {
       if (link.first != nodes[next] || link.second == origin) continue;
-      if ((next == 0 && contact.last_use < since) || !(contact.is_established || counts_attempts))
-        continue;
+      const bool is_established =
+          contact.is_established ||
+          (next > 0 && contacts_.at({link.second, link.first}).is_established);
+      if ((next == 0 && contact.last_use < since) || !(is_established || counts_attempts)) continue;
       links.insert(link);
       if (std::ranges::count(nodes, link.second) == 0) nodes.push_back(link.second);
     }

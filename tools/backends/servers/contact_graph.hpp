@@ -12,8 +12,8 @@
 
 namespace ordeal::tools {
 
-/// Two nodes are in contact if one has accepted a connection or received a datagram from the other,
-/// or if they share a volume.
+/// Two nodes are in contact if one has received data from the other, or if they share a volume. A
+/// datagram may go to a closed port, so a chain of contacts cannot begin by merely sending one.
 class ContactGraph {
  public:
   ContactGraph(sim::World& world, const Deployment& deployment);

@@ -33,8 +33,7 @@ constexpr const char* kUnusedSetupCode = "EVD043";
 // Returns e.g. "TCP port 2379, 2380 (only on loopback)" or "no TCP port".
 std::string listening_ports_text(sim::Node& node) {
   std::string text;
-  for (std::uint16_t port = 1; port != 0; ++port) {
-    if (!node.transport().is_listening(port)) continue;
+  for (const std::uint16_t port : listening_ports(node)) {
     text += (text.empty() ? "TCP port " : ", ") + std::to_string(port);
     if (!node.transport().is_listening(port, sim::Interfaces::external))
       text += " (only on loopback)";
@@ -174,7 +173,7 @@ class DeploymentProperties final : public PropertyRecorder {
   sim::Duration await_replacement() {
     if (!replacement_deadline_)
       replacement_deadline_ = world_.now() + SupervisionCheck::kReadyTimeout;
-    if (!supervised_.unready_nodes()) return {};
+    if (state_->supervision.has_any_failed()) return {};
     if (world_.now() < *replacement_deadline_) return std::chrono::milliseconds(20);
     const sim::NodeId node = state_->replacement->node;
     report(servers_ready_, {state_->deployment().group_of(node.value).name, "not replaced", ""},
@@ -183,12 +182,15 @@ class DeploymentProperties final : public PropertyRecorder {
     return {};
   }
 
+  bool are_all_ready() const {
+    return !state_->supervision.has_any_failed() && supervised_.unready_nodes()->empty();
+  }
+
   // A server that has failed or is not ready violates another property.
   sim::Duration compare_replicas() {
     if (replicas_.empty()) return {};
     if (!is_comparing_ && state_->running_commands > 0) return std::chrono::milliseconds(20);
-    const auto unready = supervised_.unready_nodes();
-    is_comparing_ = is_comparing_ || (unready && unready->empty());
+    is_comparing_ = is_comparing_ || are_all_ready();
     for (ReplicaCheck& check : replicas_) {
       const sim::Duration step = is_comparing_ ? check.advance() : sim::Duration();
       if (step != sim::Duration::zero()) return step;
@@ -251,7 +253,7 @@ class DeploymentProperties final : public PropertyRecorder {
     const std::optional<std::vector<UnreadyNode>> unready = supervised_.unready_nodes();
     if (!unready || !state_->has_started()) return;
     const auto is_up = [this](sim::NodeId id) { return world_.is_up(id); };
-    if (unready->empty() && std::ranges::all_of(servers_, is_up)) held(servers_ready_);
+    if (are_all_ready() && std::ranges::all_of(servers_, is_up)) held(servers_ready_);
     std::vector<UnreadyNode> overdue, late;
     for (const UnreadyNode& node : *unready) {
       if (node.is_overdue || node.is_late) {

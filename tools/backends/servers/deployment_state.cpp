@@ -135,6 +135,7 @@ DeploymentState::DeploymentState(Deployment deployment, const Scenario& scenario
       launcher_(command_lines(deployment_), Launcher::Files::relocated, deployment_.source_root) {
   launcher_.pause_threads(scenario);
   known_failures_ = scenario.known_failures;
+  if (scenario.guards) guarded_failure = scenario.guards->breaks;
   is_open_loop = scenario.workload.arrivals.has_value();
   if (scenario.branch.at) branch_point = sim::Time{*scenario.branch.at};
 }

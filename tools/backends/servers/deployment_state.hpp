@@ -17,7 +17,7 @@
 #include "tools/backends/supervisor/launcher.hpp"
 #include "tools/backends/supervisor/supervisor.hpp"
 #include "tools/core/run/program_events.hpp"
-#include "tools/core/scenario/scenario.hpp"
+#include "tools/core/scenario/failure_key.hpp"
 
 namespace ordeal::tools {
 
@@ -135,6 +135,7 @@ class DeploymentState {
   /// `runs_commands` runs the commands under `ready`.
   void recheck_readiness(bool runs_commands = true);
   bool is_open_loop = false;
+  FailurePattern guarded_failure;  ///< Empty unless the scenario is a regression.
   /// The earliest time at which each client node restarts a program that has exited.
   std::map<sim::NodeId, sim::Time> client_restart_at;
   Supervision supervision;

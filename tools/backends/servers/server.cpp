@@ -4,6 +4,7 @@
 #include <charconv>
 #include <csignal>
 
+#include "sim/net/transport.hpp"
 #include "tools/backends/servers/member_replacement.hpp"
 #include "tools/backends/supervisor/thread_reports.hpp"
 
@@ -68,12 +69,24 @@ void Server::start() {
   await_readiness(job);
 }
 
+std::set<std::uint16_t> listening_ports(sim::Node& node) {
+  std::set<std::uint16_t> ports;
+  const auto& transport = node.transport();
+  for (std::uint16_t port = 1; port != 0; ++port) {
+    if (transport.is_listening(port)) ports.insert(port);
+  }
+  return ports;
+}
+
 void Server::add_log_rules() {
   const auto add = [this](const std::string& expression, auto action) {
     if (!expression.empty()) log_rules_.emplace_back(state_->expand(node_, expression), action);
   };
   add(group_.ready ? group_.ready->log : "", [this](const std::string&) {
     announcer_ = state_->host(node_).last_writer();
+    const SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
+    if (supervised.unready_since || supervised.lost_child)
+      announced_ports_ = listening_ports(node_);
     become_ready();
   });
   for (const auto& role : group_.roles) {
@@ -200,19 +213,44 @@ void Server::on_failure(ProcessFailure failure) {
                       std::move(sections));
 }
 
-// Notices the end of a server behind a wrapper, if `ready` has no port or command to test again.
-// The server is a child with two of three signs: it logged the line of `ready`, it listened on a
-// fixed port, and it failed.
+// Notices the end of a server behind a wrapper. The server is a
+// child with two of three signs: `ready` was about it, it listened on a fixed port, and
+// it failed. The line of `ready` may have come through `tee` or `tail`.
 void Server::on_child_exit(const sim::process::ChildExit& child) {
   constexpr std::uint16_t kEphemeralPortMin = 32768;
   SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
-  if ((group_.ready && group_.ready->log.empty()) || supervised.unready_since) return;
+  if (supervised.unready_since) return;
   const std::set<std::uint16_t> ports(child.ports.begin(),
                                       child.ports.lower_bound(kEphemeralPortMin));
-  const bool has_failed = !child.status.is_success() && child.status.signal != SIGTERM;
-  if ((child.id == announcer_) + !ports.empty() + has_failed < 2) return;
-  lost_ports_ = ports;
-  supervised.lost_child = "the child process that served ended with " + child.status.text();
+  // If a probe vouches for the server, it may well have killed a helper.
+  const bool has_probe = group_.ready && group_.ready->log.empty();
+  const bool has_failed =
+      (child.status.code != 0 && child.status.code != 128 + SIGTERM) ||
+      (!has_probe && child.status.signal != 0 && child.status.signal != SIGTERM);
+  const bool had_all_ports =
+      !announced_ports_.empty() && std::ranges::includes(child.ports, announced_ports_);
+  const bool is_probed = group_.ready && child.ports.contains(group_.ready->port);
+  if ((child.id == announcer_ || had_all_ports || is_probed) + !ports.empty() + has_failed < 2)
+    return;
+  const std::string text = "the child process that served ended with " + child.status.text();
+  if (has_failed && !supervised.is_shutting_down && !child.ports.empty())
+    node_.spawn("wrapper", [this, text, closed = child.ports] { await_successor(closed, text); });
+  if (is_probed) return;
+  lost_ports_ = ports.empty() ? child.ports : ports;
+  supervised.lost_child = text;
+}
+
+// Maintains SupervisedNode::unreplaced_child. If the wrapper ends too, the supervisor takes over.
+void Server::await_successor(const std::set<std::uint16_t>& ports, const std::string& text) {
+  SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
+  sim::process::Host& host = state_->host(node_);
+  const sim::process::JobId job = supervisor_.job();
+  const auto is_open = [&](std::uint16_t port) { return host.is_listening(port); };
+  supervised.unreplaced_child = text;
+  while (supervised.unreplaced_child && host.is_running(job) &&
+         std::ranges::none_of(ports, is_open))
+    node_.sleep(kPollInterval);
+  supervised.unreplaced_child.reset();
 }
 
 void Server::recheck_readiness(bool runs_command) {
@@ -259,6 +297,7 @@ void Server::await_readiness(sim::process::JobId job) {
 
 void Server::become_ready() {
   state_->supervision.nodes.at(node_.id()).lost_child.reset();
+  state_->supervision.nodes.at(node_.id()).unreplaced_child.reset();
   if (!supervisor_.set_ready()) return;
   state_->host(node_).end_start_up();
   log("is ready", ServerEvent::Kind::ready);

@@ -38,6 +38,7 @@ class Server {
   void log(const std::string& event, ServerEvent::Kind kind = ServerEvent::Kind::ended);
   protocols::ViolationKey key_of(const ExitCause& exit) const;
   void on_child_exit(const sim::process::ChildExit& child);
+  void await_successor(const std::set<std::uint16_t>& ports, const std::string& text);
   void recheck_readiness(bool runs_command);
   void on_failure(ProcessFailure failure);
   bool succeeds(const Probe& probe);
@@ -51,9 +52,13 @@ class Server {
   const NodeGroup& group_;
   const Arguments arguments_;
   std::list<LogRule> log_rules_;
-  int announcer_ = 0;                   // The process that last logged the line of `ready`.
-  std::set<std::uint16_t> lost_ports_;  // See SupervisedNode::lost_child.
+  int announcer_ = 0;                        // The process that last logged the line of `ready`.
+  std::set<std::uint16_t> announced_ports_;  // Those that were open at that line.
+  std::set<std::uint16_t> lost_ports_;       // See SupervisedNode::lost_child.
   Supervisor supervisor_;
 };
+
+/// Returns the TCP ports on which `node` listens.
+std::set<std::uint16_t> listening_ports(sim::Node& node);
 
 }  // namespace ordeal::tools

@@ -53,6 +53,19 @@ struct OutputPatterns {
   LogPattern node_none{"^(#|ℹ) pass 0$|<!-- pass 0 -->"}, node_some{"^(#|ℹ) pass [1-9]"};
   LogPattern script_name{"\\.[cm]?[jt]s$"};
   LogPattern script_filler{"//[^\n]*|/\\*([^*]|\\*+[^*/])*\\*+/|.use strict.|[[:space:];]"};
+  LogPattern fail_fast{"^!+ .*(stopping after [0-9]+ failure|[0-9]+ errors? during collection)"};
+  LogPattern uncaught_exception{"^[A-Za-z0-9_.]+(Error|Exception)(:|$)"};
+  LogPattern skips{
+      "[1-9][0-9]* (skipped|skips|pending|ignored|deselected|xfailed)|[Ss]kipped(=|: "
+      ")[1-9]|[sx]\\.* +\\[ *[0-9]+%]$"};
+  LogPattern passed_tests[5] = {LogPattern("^([^ ]+) \\(.*\\.\\.\\. ok$"),  // unittest
+                                LogPattern("^test ([^ ]+) \\.\\.\\. ok$"),  // cargo test
+                                LogPattern("^(.+::.+) PASSED"),             // pytest
+                                LogPattern("^ *✓ (.+)$"),                   // Jest and Vitest
+                                LogPattern("^ *✔ (.+)$")};                  // Mocha
+  LogPattern duration{" \\(?[0-9]+ ?ms\\)?$"};
+  LogPattern passed_file{"✓ .*\\([0-9]+ tests?[ )]"};  // Vitest
+  LogPattern fixture_name{"^(setUp|tearDown|the suite$)|\\.py$"};
   LogPattern unittest_count{"^Ran ([0-9]+) tests? in "};
   LogPattern unittest_skips{"^OK \\(skipped=([0-9]+)\\)"};
   LogPattern unittest_pass{"^[.sx]*\\.[.sx]*$| \\.\\.\\. ok$"};
@@ -185,6 +198,52 @@ Lines TestOutput::excerpt(const ReportedTest* test) const {
                     static_cast<std::size_t>((own != lines.end() ? own : first) - lines.begin()));
 }
 
+// Mocha and Test::More exit with the number of failures; make, CTest, Catch2, nextest, Cargo and
+// xargs have codes of their own.
+bool TestOutput::explains_exit(int code) const {
+  constexpr int kUsualCodes[] = {1, 2, 8, 42, 100, 101, 123};
+  const bool is_usual =
+      std::ranges::count(kUsualCodes, code) != 0 ||
+      code <= std::ranges::count(cases, ReportedTest::Result::failed, &ReportedTest::result);
+  const bool ends_with_exception = !lines.empty() &&
+                                   output_patterns().uncaught_exception.match(lines.back()) &&
+                                   !lines.back().starts_with("subprocess.");
+  return !failed.empty() && !is_incomplete && is_usual && !ends_with_exception;
+}
+
+bool TestOutput::has_passed(const ReportedTest& wanted, bool runs_all) const {
+  const std::string &name = wanted.name, &suite = wanted.suite;
+  const OutputPatterns& patterns = output_patterns();
+  std::set<ReportedTest::Result> results;
+  for (const ReportedTest& test : cases) {
+    const bool is_namesake = !suite.empty() && !test.suite.empty() && suite != test.suite;
+    if ((is_name_of(name, test.name) && !is_namesake) || name == test.suite)
+      results.insert(test.result);
+  }
+  if (!results.empty()) return results == std::set{ReportedTest::Result::passed};
+  if (patterns.fixture_name.match(name)) return failed.empty();  // It is listed only if it fails.
+  const auto is_plain_failure = [&](const ReportedTest& test) {
+    return runs_all && test.result == ReportedTest::Result::failed && test.name.starts_with("test");
+  };
+  bool lists_tests = !std::ranges::all_of(cases, is_plain_failure);
+  for (const std::string& line : lines) {
+    if (patterns.passed_file.match(line)) continue;
+    // The test's own output may separate the name from the result in unittest.
+    const bool is_own_line = line.starts_with(name + " (" + suite);
+    if (is_own_line && lines.back() == "OK") return true;
+    for (const LogPattern& pattern : patterns.passed_tests) {
+      const std::optional<std::string> passed =
+          pattern.match(patterns.duration.replace_all(line, ""));
+      if (passed && (suite.empty() || is_own_line) &&
+          (is_name_of(name, *passed) || is_name_of(*passed, name)))
+        return true;
+      lists_tests |= passed.has_value();
+    }
+  }
+  return !lists_tests && !is_incomplete && !has_match(lines, patterns.skips) &&
+         !has_match(lines, patterns.go_ok);
+}
+
 bool is_report_name(const std::string& path) {
   return path.ends_with(".xml") || path.ends_with(".tap");
 }
@@ -220,6 +279,8 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
   }
   add_failures();
   output.is_incomplete = report.is_incomplete;
+  output.has_failed_fast = has_match(output.lines, output_patterns().fail_fast);
+  output.cases = report.cases;
   output.has_run_nothing = output.failed.empty() && shows_no_test(output.lines, report, files);
   return output;
 }

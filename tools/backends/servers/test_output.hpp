@@ -19,9 +19,19 @@ struct TestOutput {
   /// if that is null, and the last ones. Each omission is stated.
   std::vector<std::string> excerpt(const ReportedTest* test = nullptr) const;
 
+  /// Returns true if the failed tests account for the exit code and the end of the output.
+  /// Otherwise, the runner has died or a later step of a script has failed.
+  bool explains_exit(int code) const;
+  /// Returns true if the test `wanted`, as `failed` would give it, has passed. If the runner
+  /// does not list its tests, none may have been skipped, and none have failed unless `runs_all` is
+  /// set.
+  bool has_passed(const ReportedTest& wanted, bool runs_all = false) const;
+
+  std::vector<ReportedTest> cases;   ///< All results that are listed.
   std::vector<ReportedTest> failed;  ///< Without repetitions.
   bool has_run_nothing = false;      ///< The runner found no test, or skipped or cached all.
   bool is_incomplete = false;        ///< See TestReport.
+  bool has_failed_fast = false;      ///< The runner has stopped at a failure, as with `pytest -x`.
   std::vector<std::string> lines;    ///< Without colors and empty lines.
 };
 

@@ -36,6 +36,9 @@ ReportedTest junit_case(const ptree& element, const std::string& suite) {
 void add_junit_cases(const ptree& element, const std::string& suite, TestReport& report) {
   for (const auto& [tag, child] : element) {
     if (tag == "testcase") report.cases.push_back(junit_case(child, suite));
+    if (tag == "error" || tag == "failure")  // In the set-up or tear-down of the suite.
+      report.cases.push_back({suite.empty() ? "the suite" : suite, "", CaseResult::failed,
+                              junit_case(element, "").details});
     if (tag == "testsuites") add_junit_cases(child, suite, report);
     if (tag == "testsuite")
       add_junit_cases(child, nested_name(suite, child.get("<xmlattr>.name", "")), report);
@@ -68,7 +71,9 @@ void check_tap_plans(const std::vector<std::string>& lines, TestReport& report) 
     count += result.match(line).has_value();
     report.is_incomplete |= bail_out.match(line).has_value();
   }
-  report.is_incomplete |= count < planned;
+  const auto is_header = [](const std::string& line) { return line.starts_with("TAP version "); };
+  report.is_incomplete |=
+      count < planned || (planned == 0 && count > 0 && std::ranges::any_of(lines, is_header));
 }
 
 }  // namespace
@@ -83,7 +88,10 @@ void read_junit(const std::string& text, TestReport& report) {
   try {
     boost::property_tree::read_xml(stream, document);
   } catch (const boost::property_tree::xml_parser_error&) {
-    return;  // Another copy of the command may be writing the file.
+    // Another copy of the command may be writing the file, so only a failure in it counts.
+    report.is_incomplete |=
+        text.find("<failure", begin) != text.npos || text.find("<error", begin) != text.npos;
+    return;
   }
   report.is_present = true;
   add_junit_cases(document, "", report);

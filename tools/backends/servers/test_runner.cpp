@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/sync.hpp"
+#include "tools/core/run/evidence.hpp"
 #include "tools/core/run/node_errors.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/text.hpp"
@@ -171,6 +172,17 @@ void TestRunner::begin_last_commands() {
   step_at(world_.now());
 }
 
+// Without a final command, one that passes says nothing about another that has only failed.
+bool TestRunner::has_evidence_since_fault() const {
+  const auto has_only_failed = [](const Test& test) {
+    return test.has_excused_failure && !test.has_passed_since_fault;
+  };
+  return std::ranges::any_of(tests_, [&](const Test& test) {
+    return test.has_passed_since_fault &&
+           (test.kind >= Kind::eventually || std::ranges::none_of(tests_, has_only_failed));
+  });
+}
+
 // Makes the run inconclusive unless every final command has passed, and any command has passed
 // since the set-up. The property of a command does not show that, because it covers all phases.
 void TestRunner::finish() {
@@ -181,7 +193,7 @@ void TestRunner::finish() {
   for (const Test* test : tests_of(Kind::finally)) {
     if (!test->is_from_template && !test->has_passed) miss("finally: " + test->name);
   }
-  for (const std::string& name : masking_commands_) miss(name + ", without a failed test");
+  std::ranges::for_each(unmet_, miss);
   const auto is_evidence = [](const Test& test) {
     return test.kind != Kind::first && test.has_passed;
   };
@@ -190,7 +202,7 @@ void TestRunner::finish() {
   const bool needs_none = tests_.empty() || (is_only_setup && (has_clients || !has_faults_begun()));
   if (!needs_none && std::ranges::none_of(tests_, is_evidence)) {
     miss("a test after the set-up");
-  } else if (!needs_none && !has_clients && has_faults_begun() && !has_passed_since_fault_) {
+  } else if (!needs_none && !has_clients && has_faults_begun() && !has_evidence_since_fault()) {
     miss("a test during or after a fault");
   } else if (!needs_none && !has_clients && has_faults_begun() && !has_reached_fault()) {
     miss("a test that reaches a faulted service");
@@ -315,6 +327,13 @@ void TestRunner::on_lifecycle(sim::NodeId node) {
 
 void TestRunner::add_warnings(std::vector<protocols::Warning>& warnings) const {
   for (const std::string& caveat : caveats_) warnings.push_back({kTestCaveatCode, caveat});
+  if (!has_guarded_test_passed_ && !has_failed_ &&
+      std::ranges::any_of(tests_, std::bind_front(&TestRunner::is_guarded, this))) {
+    warnings.push_back(
+        {kUnrunTestCode,
+         "the results do not show that the test \"" + guarded_test().name +
+             "\" has passed; if it has, let the runner list its tests or write JUnit XML"});
+  }
 }
 
 }  // namespace ordeal::tools

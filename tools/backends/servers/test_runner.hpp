@@ -49,6 +49,8 @@ class TestRunner {
     sim::Time next_start = {};
     bool has_started = false;
     bool has_passed = false;
+    bool has_passed_since_fault = false;
+    bool has_excused_failure = false;  // See TestPlan::may_fail.
   };
   struct Execution {
     Test* test;
@@ -68,6 +70,9 @@ class TestRunner {
   bool follows_server_failure(const Execution& execution) const;
   bool has_reached_fault() const;
   bool has_faults_begun() const;
+  bool has_evidence_since_fault() const;
+  bool is_guarded(const Test& test) const;
+  ReportedTest guarded_test() const;
   void add(std::vector<TestCommand> commands);
   void begin_first_commands();
   void begin_last_commands();
@@ -101,10 +106,10 @@ class TestRunner {
   std::optional<sim::Time> idle_since_;  // When the last command under faults had ended.
   bool has_killed_command_ = false;
   bool has_overlapped_fault_ = false;
-  bool has_passed_since_fault_ = false;
-  std::set<std::string> masking_commands_;  // They have succeeded although a test failed.
-  bool has_failed_ = false;                 // A test has failed, and that is not a known failure.
-  bool has_lost_result_ = false;            // See follows_server_failure().
+  bool has_guarded_test_passed_ = false;  // In the latest execution of its command.
+  std::set<std::string> unmet_;   // Names the evidence that single executions have failed to give.
+  bool has_failed_ = false;       // A test has failed, and that is not a known failure.
+  bool has_lost_result_ = false;  // See follows_server_failure().
   std::set<std::string> caveats_;
 };
 

@@ -1,14 +1,31 @@
 // Implements the part of TestRunner that evaluates a command that has ended.
 
 #include <algorithm>
+#include <cstring>
 
 #include "tools/backends/servers/test_runner.hpp"
+#include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/run/node_errors.hpp"
 #include "tools/core/support/numbers.hpp"
 
 namespace ordeal::tools {
 
 using sim::process::ExitStatus;
+
+namespace {
+
+constexpr const char* kSuitePrefix = "in ";  // Of the cause of a failed test.
+
+// Returns true for a direct call of unittest that is known to go on after a failure.
+bool runs_all_tests(const Arguments& line) {
+  const auto runner = std::ranges::find(line, "unittest");
+  return runner != line.end() && std::none_of(runner, line.end(), [](const std::string& argument) {
+           return argument.starts_with('-') && argument != "-s" && argument != "-q" &&
+                  argument != "-b";
+         });
+}
+
+}  // namespace
 
 bool TestRunner::has_reached_fault() const {
   return std::ranges::any_of(faults_->records(), [this](const sim::FaultRecord& fault) {
@@ -17,6 +34,23 @@ bool TestRunner::has_reached_fault() const {
                     contacts_.reaches(test.node->id(), fault);
            });
   });
+}
+
+// Returns true if the scenario is a regression of one of this command's tests.
+bool TestRunner::is_guarded(const Test& test) const {
+  const FailurePattern& guarded = state_.guarded_failure;
+  return !guarded.subject.empty() &&
+         guarded.check == FailurePattern::of({.check = test.name}).check;
+}
+
+// Returns the test for which report_failures() builds the guarded key.
+ReportedTest TestRunner::guarded_test() const {
+  static const LogPattern escaped_star("\\\\\\*");
+  const FailurePattern& guarded = state_.guarded_failure;
+  const std::string suite = guarded.cause.starts_with(kSuitePrefix)
+                                ? guarded.cause.substr(std::strlen(kSuitePrefix))
+                                : "";
+  return {escaped_star.replace_all(guarded.subject, "*"), escaped_star.replace_all(suite, "*")};
 }
 
 // A test that fails because a server has crashed does not show another bug.
@@ -46,6 +80,9 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
   const ReportedTest* first = output.failed.empty() || !status ? nullptr : &output.failed.front();
   const bool is_under_faults = test.kind < Kind::eventually && has_faults_begun();
   const bool has_passed = status && status->is_success();
+  if (is_guarded(test))
+    has_guarded_test_passed_ = output.has_passed(guarded_test(), runs_all_tests(test.arguments)) &&
+                               (has_passed || !output.cases.empty());
   state_.announce(*test.node,
                   test.name + ": " + (has_passed ? "it passed" : failure_text(first, status)));
   if (has_passed && output.has_run_nothing) {
@@ -57,14 +94,20 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
     caveats_.insert(test.name + " succeeded, but reports that " +
                     (first != nullptr ? first->name + " failed" : "it stopped early") +
                     "; it must exit with the test runner's status");
-    if (!is_under_faults || !plan_.may_fail) masking_commands_.insert(test.name);
+    if (!is_under_faults || !plan_.may_fail) unmet_.insert(test.name + ", without a failed test");
   } else if (!has_passed && is_under_faults && plan_.may_fail) {
     caveats_.insert(test.name + " failed under faults, which tests.may_fail allows");
+    test.has_excused_failure = true;
   } else if (!has_passed && follows_server_failure(execution)) {
     has_lost_result_ = true;
   } else if (has_passed || report_failures(execution, output, status)) {
     test.has_passed = true;
-    has_passed_since_fault_ |= has_faults_begun();
+    test.has_passed_since_fault |= has_faults_begun();
+
+    if (!has_passed && output.has_failed_fast) {
+      unmet_.insert(test.name + ", past its known failure");
+      caveats_.insert(test.name + " stopped at a known failure; let it run the other tests");
+    }
     if (has_passed) properties_.held(test.property);
   } else {
     has_failed_ = true;
@@ -102,10 +145,10 @@ bool TestRunner::report_failures(const Execution& execution, const TestOutput& o
     are_known = are_known && state_.is_known(test.name, key);
   };
   for (const ReportedTest& failed : output.failed)
-    report(&failed, {failed.name, failed.suite.empty() ? "" : "in " + failed.suite, ""});
+    report(&failed, {failed.name, failed.suite.empty() ? "" : kSuitePrefix + failed.suite, ""});
   if (!status) {
     report(nullptr, {"", "timeout", ""});
-  } else if (output.failed.empty() || output.is_incomplete || status->signal != 0) {
+  } else if (!output.explains_exit(status->code) || status->signal != 0) {
     const ExitCause exit = exit_cause(*status, execution.output);
     report(nullptr, {"", exit.cause, exit.site});
   }

@@ -114,10 +114,26 @@ std::optional<SourceFrame> own_frame(const std::vector<SourceFrame>& frames) {
   return std::nullopt;
 }
 
+// Returns e.g. " from KeyError in push" if Python's last exception was raised `from` another one.
+std::string chained_exception(std::string_view output) {
+  output = output.substr(0, output.rfind("\n\nTraceback (most recent call last)"));
+  if (!output.ends_with("the following exception:")) return "";
+  const Traceback wrapped = final_traceback(output);
+  const std::optional<SourceFrame> frame = own_frame(wrapped.frames);
+  return frame ? " from " + wrapped.exception + " in " + frame->function : "";
+}
+
+// Returns the expression of the last failed assert(3), or an empty string.
+std::string failed_assertion(std::string_view output) {
+  static const LogPattern message(": Assertion `([^\n]*)' failed\\.");
+  const std::size_t last = std::min(output.rfind(": Assertion `"), output.size());
+  return message.match(std::string(output.substr(last))).value_or("");
+}
+
 }  // namespace
 
 ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
-                     const std::vector<sim::process::Frame>& stack) {
+                     const std::vector<sim::process::Frame>& stack, bool ends_with_message) {
   constexpr std::size_t kTailBytesMax = 64 << 10;
   std::string cause = status.signal != 0 ? sim::process::signal_name(status.signal)
                                          : "exit " + std::to_string(status.code);
@@ -137,8 +153,34 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
     frame = own_frame(native);
   }
   if (frame && !frame->function.empty()) cause += " in " + frame->function;
-  if (!traceback.exception.empty()) cause += " (" + traceback.exception + ')';
+  std::string detail = traceback.exception;
+  if (!detail.empty()) detail += chained_exception(output);
+  if (detail.empty() && status.signal == SIGABRT) detail = failed_assertion(output);
+  if (traceback.frames.empty() && status.code != 0 && ends_with_message)
+    detail = exit_message_pattern(output);
+  if (!detail.empty()) cause += " (" + detail + ')';
   return {cause, frame ? frame->location : ""};
+}
+
+std::string exit_message_pattern(std::string_view output) {
+  constexpr std::size_t kWordsMax = 4;
+  // Several words in double quotes may be the message of a structured log.
+  static const LogPattern values("[ :]\"[^\" ]*\"|[ (]'[^']*'|=[^ \"]+|[^ \"]*[0-9/][^ \"]*"),
+      separators("[^A-Za-z_]+"), routine("INFO|DEBUG|level.{1,4}(info|debug)| HTTP/1"),
+      filler(
+          "^(.?|fatal|error|critical|root|level|time|msg|message|utc|gmt|mon|tue|wed|thu|fri|sat|"
+          "sun|jan|feb|mar|apr|jun|jul|aug|sep|oct|nov|dec)$");
+  output = output.substr(0, output.find_last_not_of(" \r\n") + 1);
+  const std::string line(output.substr(output.rfind('\n') + 1, 500));
+  if (routine.match(line)) return "";
+  std::vector<std::string> words =
+      split_at(separators.replace_all(values.replace_all(line, " "), " "), ' ');
+  std::erase_if(words,
+                [](const std::string& word) { return filler.match(lower_case(word)).has_value(); });
+  words.resize(std::min(words.size(), kWordsMax));
+  static const LogPattern precedes_name("^(key|user|table|topic|queue|account|item)$");
+  if (words.size() > 1 && precedes_name.match(words[words.size() - 2])) words.pop_back();
+  return joined(words, " ");
 }
 
 void fail_at_exit(sim::Kernel& kernel, const sim::FailureMessage& message,

@@ -18,8 +18,14 @@ struct ExitCause {
 
 /// Takes the frame from a traceback of Python, Node.js, Java, Go, Ruby or Rust at the end of
 /// `output`, or else from `stack`. Skips libraries, interpreters, and helpers such as `fatal`.
+/// If `ends_with_message` is set and there is no traceback, adds exit_message_pattern().
 ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
-                     const std::vector<sim::process::Frame>& stack = {});
+                     const std::vector<sim::process::Frame>& stack = {},
+                     bool ends_with_message = false);
+
+/// Returns the first constant words of the last line of `output`. They distinguish the fatal
+/// errors of one function, or of a script without a stack.
+std::string exit_message_pattern(std::string_view output);
 
 /// Like Kernel::fail(), for the exit of a program. The failure's key has `subject` and `exit`.
 void fail_at_exit(sim::Kernel& kernel, const sim::FailureMessage& message,

@@ -27,6 +27,12 @@ void SupervisionCheck::on_lifecycle(sim::NodeId id) {
   calm_since_ = world_.now();
   const std::optional<sim::Time>& since = found->second.unready_since;
   if (world_.is_up(id) || found->second.has_failed) return;
+  if (const auto& child = found->second.unreplaced_child) {
+    warnings_.push_back(
+        {kUnreadyProgramCode, world_.node(id).name() +
+                                  " was dead behind its wrapper when it went down at " +
+                                  instant_text(world_.now()) + ": " + *child});
+  }
   if (!since || world_.now() - *since < kReadyTimeout) return;
   warnings_.push_back({kUnreadyProgramCode, world_.node(id).name() + " was not ready from " +
                                                 instant_text(*since) + " until it went down at " +
@@ -35,6 +41,12 @@ void SupervisionCheck::on_lifecycle(sim::NodeId id) {
 
 bool Supervision::has_any_failed() const {
   return std::ranges::any_of(nodes, [](const auto& entry) { return entry.second.has_failed; });
+}
+
+bool Supervision::has_unknown_failure() const {
+  return std::ranges::any_of(nodes, [](const auto& entry) {
+    return entry.second.has_failed && !entry.second.is_failure_known;
+  });
 }
 
 // Returns true if the program has become ready during the extension of the run.
@@ -46,7 +58,7 @@ bool SupervisionCheck::has_recovered(const SupervisedNode& node) const {
 bool SupervisionCheck::is_awaited(sim::NodeId id) const {
   const SupervisedNode& node = supervision_.nodes.at(id);
   const sim::Time last_start = *waiting_since_ + kReadyTimeout;
-  if (!world_.is_up(id)) return false;
+  if (!world_.is_up(id) || node.has_failed) return false;
   if (node.is_shutting_down) return world_.now() <= last_start;
   if (node.unready_since)
     return !is_overdue(id) && (*node.unready_since <= last_start || !has_recovered(node));
@@ -78,8 +90,8 @@ sim::Duration SupervisionCheck::extend_run() {
   if (!waiting_since_) waiting_since_ = world_.now();
   const bool waits = std::ranges::any_of(
       supervision_.nodes, [this](const auto& entry) { return is_awaited(entry.first); });
-  return waits && !supervision_.has_any_failed() ? std::chrono::milliseconds(100)
-                                                 : sim::Duration::zero();
+  return waits && !supervision_.has_unknown_failure() ? std::chrono::milliseconds(100)
+                                                      : sim::Duration::zero();
 }
 
 bool SupervisionCheck::keeps_failing(const SupervisedNode& node) const {
@@ -105,11 +117,13 @@ std::string SupervisionCheck::describe(sim::NodeId id) const {
 }
 
 std::optional<std::vector<UnreadyNode>> SupervisionCheck::unready_nodes() const {
-  if (supervision_.has_any_failed()) return std::nullopt;
+  if (supervision_.has_unknown_failure()) return std::nullopt;
+  const std::string context = supervision_.has_any_failed() ? " while another server is down" : "";
   std::vector<UnreadyNode> unready;
   for (const auto& [id, node] : supervision_.nodes) {
     const bool is_stopped = node.is_shutting_down || (node.restarts_at && !node.unready_since);
-    if (!world_.is_up(id) || (!is_stopped && !node.unready_since && !is_in_crash_loop(node)))
+    if (!world_.is_up(id) || node.has_failed ||
+        (!is_stopped && !node.unready_since && !is_in_crash_loop(node)))
       continue;
     const sim::Duration usual = 2 * node.first_startup + std::chrono::seconds(1);
     const bool is_late = !waiting_since_ && node.unready_since && !world_.is_paused(id) &&
@@ -117,8 +131,8 @@ std::optional<std::vector<UnreadyNode>> SupervisionCheck::unready_nodes() const 
     const char* cause = node.unready_since && node.is_rechecked ? "no longer ready"
                         : keeps_failing(node)                   ? "crash loop"
                                                                 : "never ready";
-    unready.push_back(
-        {id, describe(id), is_overdue(id), is_late, is_stopped && !has_recovered(node), cause});
+    unready.push_back({id, describe(id), is_overdue(id), is_late,
+                       is_stopped && !has_recovered(node), cause + context});
   }
   return unready;
 }

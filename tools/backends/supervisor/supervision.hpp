@@ -27,9 +27,12 @@ struct SupervisedNode {
   bool is_launched = false;              ///< False until this incarnation has started a process.
   bool is_shutting_down = false;         ///< This incarnation has been asked to stop.
   bool has_failed = false;               ///< It has ended without an excuse, and not started again.
+  bool is_failure_known = false;         ///< The scenario lists that end under `known_failures`.
   bool is_rechecked = false;  ///< `unready_since` is the time of a second check, not of a start.
   /// Describes the end of the child process that served, while no other has taken its place.
   std::optional<std::string> lost_child;
+  /// Describes the failure of a child process for as long as its ports stay closed.
+  std::optional<std::string> unreplaced_child;
   /// The times of the latest exits that `restart` has excused, if they were failures and came in
   /// quick succession.
   std::vector<sim::Time> failed_exits;
@@ -45,6 +48,8 @@ struct Supervision {
   std::size_t disk_error_exits = 0;        ///< How many of them followed a disk error.
 
   bool has_any_failed() const;
+  /// Like has_any_failed(), without the known failures.
+  bool has_unknown_failure() const;
   bool has_been_ready(sim::NodeId node) const {
     return nodes.contains(node) && nodes.at(node).last_ready;
   }
@@ -80,8 +85,9 @@ class SupervisionCheck {
   /// shutdowns, and for the restarts that are due within kReadyTimeout of the first call.
   /// REQUIRES: all faults have been healed.
   sim::Duration extend_run();
-  /// Returns the nodes that are up but not ready. Returns nothing if a program has failed, because
-  /// the others may be waiting for it.
+  /// Returns the nodes that are up but not ready. Returns nothing if the end of a program has
+  /// failed the run, because
+  /// the others may be waiting for it. After a known failure, their `cause` states that.
   std::optional<std::vector<UnreadyNode>> unready_nodes() const;
   /// Adds a warning that the run ended before the readiness of `node` was decided.
   void warn_of(const UnreadyNode& node);

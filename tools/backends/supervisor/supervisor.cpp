@@ -17,6 +17,7 @@ constexpr sim::Duration kExcuseStep = std::chrono::milliseconds(100);
 constexpr int kExcuseSteps = 50;
 constexpr sim::Duration kDefaultRestartDelay = std::chrono::seconds(1);
 constexpr sim::Duration kTracebackAgeMax = std::chrono::seconds(1);
+constexpr sim::Duration kExitMessageAgeMax = std::chrono::milliseconds(10);
 constexpr int kKnownFailuresMax = 3;
 constexpr sim::Duration kStopTimeout = std::chrono::seconds(30);
 
@@ -53,6 +54,7 @@ sim::process::JobId Supervisor::launch(sim::process::Host& host, sim::process::C
   command.on_output = [this, next = command.on_output, responds = command.has_input](
                           int stream, std::string_view bytes) {
     if (stream != 1 || !responds) keep_output(bytes);
+    is_last_output_error_ = stream == 2;
     next(stream, bytes);
   };
   command.keeps_last_stack = true;
@@ -65,6 +67,7 @@ sim::process::JobId Supervisor::launch(sim::process::Host& host, sim::process::C
   if (!state_.unready_since) state_.unready_since = launched_at_;
   state_.restarts_at.reset();
   state_.lost_child.reset();
+  state_.unreplaced_child.reset();
   const bool follows_fault =
       !state_.is_launched && node_.kernel().machine(node_.id()).incarnation > 1;
   const bool is_watched = options_.restart && (follows_fault || !state_.failed_exits.empty());
@@ -122,7 +125,8 @@ void Supervisor::on_main_exit(ExitStatus status) {
     state_.has_failed = true;
     ProcessFailure failure{event, {}, status};
     if (may_be_daemon) failure.advice.assign(kDaemonAdvice.begin(), kDaemonAdvice.end());
-    if (fail(std::move(failure), status)) {
+    state_.is_failure_known = fail(std::move(failure), status);
+    if (state_.is_failure_known) {
       restarts = ++known_failures_ < kKnownFailuresMax;
       state_.has_failed = !restarts;
     }
@@ -173,8 +177,10 @@ void Supervisor::keep_output(std::string_view bytes) {
 bool Supervisor::fail(ProcessFailure failure, ExitStatus status) {
   if (has_had_disk_error_) failure.advice.emplace_back(kDiskAdvice);
   const auto thread = host_->take_crash().value_or(sim::process::CrashedThread());
+  const bool has_message =
+      is_last_output_error_ && node_.kernel().now() - last_output_at_ <= kExitMessageAgeMax;
   keep_output("");
-  failure.cause = exit_cause(status, last_output_, thread.stack);
+  failure.cause = exit_cause(status, last_output_, thread.stack, has_message);
   if (status.is_crash() && !thread.stack.empty()) failure.crash = thread;
   options_.on_failure(failure);
   return options_.is_known && options_.is_known(failure.cause);

@@ -91,9 +91,10 @@ class Supervisor {
   sim::Time launched_at_{};
   std::string last_output_;  // Since the program was last silent for a second.
   sim::Time last_output_at_{};
-  int known_failures_ = 0;           // Since the program was last ready.
-  bool has_had_disk_error_ = false;  // Since the last launch.
-  int excuse_steps_left_ = 0;        // Until the last disk error is no excuse any more.
+  bool is_last_output_error_ = false;  // It went to standard error.
+  int known_failures_ = 0;             // Since the program was last ready.
+  bool has_had_disk_error_ = false;    // Since the last launch.
+  int excuse_steps_left_ = 0;          // Until the last disk error is no excuse any more.
 };
 
 }  // namespace ordeal::tools
