@@ -144,7 +144,7 @@ ordeal_test(detect nightly ${CMAKE_CURRENT_SOURCE_DIR}/bench/detect --check)
 ordeal_test(mutants nightly ${CMAKE_CURRENT_SOURCE_DIR}/mutants/run --count 10
   abd atomic_commit chandy_lamport gossip isolation lww_quorum paxos raft two_phase_commit zookeeper)
 ordeal_test(regressions/kept unit ${CMAKE_CURRENT_SOURCE_DIR}/regressions/kept.sh)
-ordeal_test(regressions nightly ${CMAKE_CURRENT_SOURCE_DIR}/regressions/run)
+ordeal_test(regressions nightly tests/regressions/run tests/regressions tests/regressions/independent)
 if(NOT ORDEAL_SANITIZE)
   add_subdirectory(documents)  # the tests of each command cover the same code
   ordeal_test(sanitized nightly env -u ORDEAL_TEST_SCALE ${PROJECT_SOURCE_DIR}/dev test long dev)
@@ -207,6 +207,9 @@ ordeal_optional_test(slurm tools/slurm unit ${CMAKE_CURRENT_SOURCE_DIR}/tools/sl
 ordeal_optional_test(actionlint workflows/lint house ${CMAKE_CURRENT_SOURCE_DIR}/workflows/lint.sh)
 if(ORDEAL_MODULES)
   ordeal_test(modules unit ${CMAKE_CURRENT_SOURCE_DIR}/modules.sh ${PROJECT_BINARY_DIR})
+  # A replica that has become slower makes a script miss its bug.
+  ordeal_test(regressions/slower_node unit tests/regressions/run tests/regressions/independent
+    --build ${PROJECT_BINARY_DIR} --no-build --parts edits --bugs "abd_stale_read$" --edits admission_delays)
 endif()
 ordeal_test(test_setup unit ${CMAKE_CURRENT_SOURCE_DIR}/test_setup.sh)
 ordeal_test(installed_program unit

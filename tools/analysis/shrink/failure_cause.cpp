@@ -101,6 +101,8 @@ void FailureCause::restrict_faults(const RunRecord& failure, std::uint64_t runs_
   });
   needed_ = find_needed_faults(controlled, failure, runs_max);
   reduced_ = without(needed_.unneeded);
+  known_kinds_ = known_needs(original_.known_failures, key_);
+  for (const RunRecord::FaultSummary& fault : failure.faults) known_kinds_.erase(fault.kind);
   families_.emplace();
   const auto allow = [this](const std::string& kind) { families_->insert(fault_family(kind)); };
   for (const sim::PlannedFault& planned : reduced_.faults) allow(planned.fault->kind());
@@ -111,6 +113,7 @@ void FailureCause::restrict_faults(const RunRecord& failure, std::uint64_t runs_
 }
 
 bool FailureCause::allows(const std::string& fault_kind) const {
+  if (known_kinds_.contains(fault_kind)) return false;
   return !families_ || families_->contains(fault_family(fault_kind));
 }
 

@@ -83,6 +83,7 @@ class FailureCause {
   Scenario reduced_ = original_;
   NeededFaults needed_;
   std::optional<std::set<std::string>> families_;  // Unset if all are allowed.
+  std::set<std::string> known_kinds_;  // Those of a known bug with this key, which the run lacks.
   Kind kind_ = Kind::safety;
   bool needs_workload_ = false;
   bool needs_run_time_ = false;

@@ -44,6 +44,23 @@ std::string name_of(const std::string& protocol, const std::string& violation) {
   return name;
 }
 
+// A copy of the bug's own entry would outlive the fix, and excuse a recurrence. A broader entry
+// must still cover its other failures.
+void exclude_from_known(const FailureKey& key, const std::set<std::string>& fault_kinds,
+                        std::vector<KnownFailure>& entries) {
+  const FailurePattern own =
+      FailurePattern::of({key.code, key.check, key.subject});  // A cause may be renamed.
+  const auto covers_key = [&](const KnownFailure& known) {
+    return known.matches(key) && (known.needs.empty() || fault_kinds.contains(known.needs));
+  };
+  for (KnownFailure& known : entries) {
+    if (covers_key(known) && known.except.empty() && known.pattern.cause.empty() &&
+        known.pattern != own)
+      known.except = own;
+  }
+  std::erase_if(entries, covers_key);
+}
+
 // Returns `run` as a regression whose only check is the violated one. Expected results are removed
 // from the script, because they describe the faulty behavior.
 Scenario guard_against(const RunResult& failure, const Scenario& run) {
@@ -54,11 +71,7 @@ Scenario guard_against(const RunResult& failure, const Scenario& run) {
   const FailureKey key = record_of(run, failure).key;
   out.guards.emplace().breaks = FailurePattern::of(key);
   out.focus.reset();
-  // A copy of the bug's own entry would outlive the fix, and excuse a recurrence.
-  std::erase_if(out.known_failures, [&](const KnownFailure& known) {
-    return known.pattern.matches(key) &&
-           (known.needs.empty() || effective_kinds(failure.faults).contains(known.needs));
-  });
+  exclude_from_known(key, effective_kinds(failure.faults), out.known_failures);
   ExpectedResult any;
   any.is_any = true;
   for (Step& step : out.steps) step.result = any;
@@ -122,6 +135,13 @@ std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original
   guards.breaks = FailurePattern::exactly(key);  // Other rules of its property do not count.
   guards.runs = near_runs_for(regression, jobs);
   guards.rate = measure_rate(regression, in_original, search_budget(regression, 2), jobs);
+  // A refresh may have found a more frequent bug with the same key, which must not shorten the
+  // search.
+  if (original.guards && original.guards->original == guards.original) {
+    const FailureRate former = original.guards->rate;
+    if (former.failed > 0 && former.failed * guards.rate.seeds < guards.rate.failed * former.seeds)
+      guards.rate = former;
+  }
   guards.breaks = FailurePattern::of(key);
   return regression;
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/analysis/shrink/fault_events.hpp"
 #include "tools/analysis/shrink/needed_faults.hpp"
 #include "tools/core/crash/watchdog.hpp"
@@ -17,9 +18,16 @@
 namespace ordeal::tools {
 namespace {
 
+const protocols::Warning* unrun_test(const RunResult& result) {
+  const auto found = std::ranges::find(result.warnings, kUnrunTestCode, &protocols::Warning::code);
+  return found == result.warnings.end() ? nullptr : &*found;
+}
+
 // Returns why a run that did not fail says nothing about the bug, or an empty string. After a fix,
 // all operations of a script may rightly fail.
 std::string missing_evidence(const Scenario& scenario, const RunResult& result) {
+  if (const protocols::Warning* warning = unrun_test(result)) return warning->text;
+
   if (std::string unmet = describe_unmet_conditions(scenario, result); !unmet.empty()) return unmet;
   for (const CheckResult& check : result.checks) {
     if (check.code == kPartlyCheckedCode) return check.title;
@@ -34,6 +42,7 @@ std::string missing_evidence(const Scenario& scenario, const RunResult& result) 
 // evidence.
 bool may_lack_evidence(const Scenario& scenario, const RunResult& result) {
   if (std::ranges::any_of(result.failures(), &RunFailure::is_known)) return true;
+  if (unrun_test(result) != nullptr && result.verdict == RunVerdict::pass) return true;
   const auto is_idle = [&](const CheckResult& check) {
     return check.property && check.evidence == 0 && is_guarded_check(scenario, check);
   };
@@ -42,13 +51,13 @@ bool may_lack_evidence(const Scenario& scenario, const RunResult& result) {
          std::ranges::any_of(result.protocol.properties, &protocols::Property::checks);
 }
 
-bool fails_regression(const Scenario& scenario, const RunResult& result) {
-  return has_failed(result) || has_guarded_failure(scenario, result);
+bool fails_regression(const Scenario& regression, const RunResult& result) {
+  return has_failed(result) || has_guarded_failure(regression, result);
 }
 
 // Returns a record with the status that this seed alone supports.
-RunRecord record_of_member(const Scenario& scenario, const RunResult& result, std::uint64_t k,
-                           std::uint64_t events) {
+RunRecord record_of_member(const Scenario& regression, const Scenario& scenario,
+                           const RunResult& result, std::uint64_t k, std::uint64_t events) {
   RunRecord record = record_of(scenario, result);
   const bool has_stalled = result.failure && (crash_code(*result.failure) == kStallCode ||
                                               result.failure->kind == sim::FailureKind::spin);
@@ -56,15 +65,36 @@ RunRecord record_of_member(const Scenario& scenario, const RunResult& result, st
   record.events = events + (has_stalled ? kStallEvents : 0);
   record.title = missing_evidence(scenario, result);
   using enum RegressionStatus;
-  record.regression_status = fails_regression(scenario, result)    ? fails
+  record.regression_status = fails_regression(regression, result)  ? fails
                              : record.title.empty()                ? fixed
                              : may_lack_evidence(scenario, result) ? not_reproduced
                                                                    : stale;
   return record;
 }
 
-// Tries one member of a family, in up to three runs. If one fails, `scenario` becomes that run.
-RunRecord try_member(Scenario& scenario, std::uint64_t k, sim::StackPool* stacks) {
+// An edit may have made the start-up so slow that it takes up much of the run. Returns `scenario`
+// with its faults and its end postponed by that time, or nullopt if the service began early.
+std::optional<Scenario> after_slow_start(const Scenario& scenario, const RunResult& result) {
+  if (!scenario.traits().runs_processes) return std::nullopt;
+  const auto& operations = result.history.operations();
+  const auto served = std::ranges::find_if(operations, &checkers::Operation::is_ok);
+  if (served == operations.end() || scenario.workload.is_script_only()) return std::nullopt;
+  const sim::Duration delay = sim::Duration(served->completed_ns) - result.setup_time;
+  if (3 * delay < scenario.run_time) return std::nullopt;
+  Scenario later = scenario.random_faults.empty() && !scenario.each_fault
+                       ? scenario
+                       : with_effective_faults(scenario, result);
+  later.run_time += delay;
+  for (sim::PlannedFault& fault : later.faults) {
+    if (fault.at) *fault.at += delay;
+  }
+
+  return later;
+}
+
+// Tries one member of a family, in up to four runs. If one fails, `scenario` becomes that run.
+RunRecord try_member(const Scenario& regression, Scenario& scenario, std::uint64_t k,
+                     sim::StackPool* stacks) {
   // Observing events slows a C++ protocol down, which pays only if its bug is rare.
   constexpr std::uint64_t kPlainSeeds = 100;
   RunOptions options;
@@ -75,21 +105,25 @@ RunRecord try_member(Scenario& scenario, std::uint64_t k, sim::StackPool* stacks
                                  : ObservedRun{run_first_seed(scenario, options), {}};
   RunResult& result = run.result;
   std::uint64_t events = result.trace.event_count;
+
   const auto try_instead = [&](const Scenario& other, bool only_if_failing) {
     RunResult outcome = run_first_seed(other, options);
     events += outcome.trace.event_count;
-    if (only_if_failing && !fails_regression(scenario, outcome)) return;
+    if (only_if_failing && !fails_regression(regression, outcome)) return;
     scenario = other;
     result = std::move(outcome);
   };
-  if (moves_faults && !fails_regression(scenario, result) && !result.failure) {
+  if (moves_faults && !fails_regression(regression, result) && !result.failure) {
     if (const auto moved = move_faults_to_events(scenario, run, k)) try_instead(*moved, true);
+  }
+  if (moves_faults && !fails_regression(regression, result) && !result.failure) {
+    if (const auto later = after_slow_start(scenario, result)) try_instead(*later, true);
   }
   const auto has_evidence = [](const CheckResult& check) { return check.evidence > 0; };
   const ClientResult& clients = result.clients;
   const bool may_be_blocked =
       clients.operations_ok < std::max<std::uint64_t>(clients.operations, 1);
-  if (!fails_regression(scenario, result) && may_be_blocked &&
+  if (!fails_regression(regression, result) && may_be_blocked &&
       scenario.recovery_time == sim::Duration::zero() &&
       std::ranges::none_of(result.checks, has_evidence)) {
     Scenario healed = scenario;  // A fix may block the operations for as long as the faults last.
@@ -97,32 +131,36 @@ RunRecord try_member(Scenario& scenario, std::uint64_t k, sim::StackPool* stacks
     healed.recovery_time_max = kRecoveryTimeMax;
     try_instead(healed, false);
   }
-  return record_of_member(scenario, result, k, events);
+  return record_of_member(regression, scenario, result, k, events);
 }
 
-// Returns true if the guarded failure of `member` occurs with other kinds of fault than the saved
-// run has, and without those. A frequent bug with the same key would otherwise inflate the rate.
-// Only the shrinking of external programs keeps the kinds as they are.
+// Returns true if the guarded failure of `member` needs other kinds of fault than the saved run
+// has, and occurs without those. A frequent bug with the same key would otherwise inflate the rate.
 bool has_other_cause(const Scenario& regression, const Scenario& member, RunRecord record) {
   if (!regression.traits().runs_processes || regression.faults.empty() || !is_shrinkable(record) ||
       !regression.guards->breaks.matches(record.key))
     return false;
-  std::set<std::string> own = effective_kinds(record.faults);
-  const auto is_foreign = [&](const std::string& kind) {
-    return std::ranges::none_of(regression.faults, [&](const sim::PlannedFault& saved) {
+  std::set<std::string> own, foreign;
+  for (const std::string& kind : effective_kinds(record.faults)) {
+    const auto is_alike = [&](const sim::PlannedFault& saved) {
       return fault_family(saved.fault->kind()) == fault_family(kind);
-    });
-  };
-  if (std::erase_if(own, is_foreign) == 0) return false;
+    };
+    (std::ranges::any_of(regression.faults, is_alike) ? own : foreign).insert(kind);
+  }
+  if (foreign.empty()) return false;
   record.seed = member.seeds.first;
-  Variation variation;
-  return own.empty() || run_without_kinds({member, member.backend->spec(), record, {}}, record, own,
-                                          variation) == Recurrence::same_failure;
+  const auto recurs_without = [&](const std::set<std::string>& kinds) {
+    Variation variation;
+    return run_without_kinds({member, member.backend->spec(), record, {}}, record, kinds,
+                             variation) == Recurrence::same_failure;
+  };
+  return own.empty() || (recurs_without(own) && !recurs_without(foreign));
 }
 
 void add_to_tally(const RunRecord& record, const FailurePattern& guarded, SearchTally& tally) {
   ++tally.seeds;
   tally.events += record.events;
+  for (const RunRecord::FaultSummary& fault : record.faults) tally.begun_faults.insert(fault.id);
   tally.is_served = tally.is_served || record.ok > 0;
   if (record.regression_status == RegressionStatus::fixed) {
     ++tally.passed;
@@ -145,13 +183,31 @@ bool has_failed(const RunResult& result) {
          result.failure->kind != sim::FailureKind::script;
 }
 
+bool has_fault_like(const Scenario& regression, const std::string& kind) {
+  std::vector<std::string> saved;
+  for (const sim::PlannedFault& planned : regression.faults)
+    saved.emplace_back(planned.fault->kind());
+  for (const Step& step : regression.steps) {
+    if (step.kind == StepKind::fault) saved.emplace_back(step.fault.fault->kind());
+  }
+  for (const sim::RandomFaults& random : regression.random_faults)
+    saved.insert(saved.end(), random.kinds.begin(), random.kinds.end());
+  return regression.traits().runs_processes
+             ? std::ranges::count(saved, kind) != 0
+             : std::ranges::count(saved, fault_family(kind), fault_family) != 0;
+}
+
 bool has_guarded_failure(const Scenario& regression, const RunResult& result) {
   const bool has_left_script = result.failure && result.failure->kind == sim::FailureKind::script;
+  // An entry that needs a kind of fault that the saved run lacks describes another bug.
+  const auto is_own = [&](const KnownFailure* known) {
+    return known->needs.empty() || has_fault_like(regression, known->needs);
+  };
   return !has_left_script && std::ranges::any_of(result.failures(), [&](const RunFailure& failure) {
-    // An entry with `needs` describes another bug with the same key.
-    const bool is_other_bug =
-        failure.is_known && matching_known_failures(regression, failure.key, {}).empty();
-    return regression.guards->breaks.matches(failure.key) && !is_other_bug;
+    const auto entries =
+        matching_known_failures(regression, failure.key, effective_kinds(result.faults));
+    return regression.guards->breaks.matches(failure.key) &&
+           (!failure.is_known || entries.empty() || std::ranges::any_of(entries, is_own));
   });
 }
 
@@ -175,7 +231,7 @@ SearchTally search_family(const Scenario& regression, RunFamily family, std::uin
   sweep.run = [&](std::uint64_t k) {
     Scenario member = family(regression, k);
     if (!stacks) stacks.emplace(member.stack_size);
-    RunRecord record = try_member(member, k, &*stacks);
+    RunRecord record = try_member(regression, member, k, &*stacks);
     if (has_other_cause(regression, member, record)) record.failures.clear();
     return record;
   };
@@ -197,7 +253,7 @@ SearchTally search_family(const Scenario& regression, RunFamily family, std::uin
 
 Scenario failing_run_of(const Scenario& regression, RunFamily family, std::uint64_t k) {
   Scenario member = family(regression, k);
-  try_member(member, k, nullptr);
+  try_member(regression, member, k, nullptr);
   return member;
 }
 

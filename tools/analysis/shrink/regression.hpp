@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "tools/analysis/shrink/regression_variations.hpp"
@@ -21,6 +22,10 @@ bool has_failed(const RunResult& result);
 /// Returns true if `result` has the failure that `regression` guards against, even as a known one.
 bool has_guarded_failure(const Scenario& regression, const RunResult& result);
 
+/// Returns true if the saved run of `regression` has a fault of this kind. For C++ protocols, whose
+/// faults shrinking may replace, a similar kind counts too.
+bool has_fault_like(const Scenario& regression, const std::string& kind);
+
 /// The outcome of a search in one RunFamily.
 struct SearchTally {
   std::uint64_t seeds = 0;
@@ -30,6 +35,7 @@ struct SearchTally {
   std::uint64_t other_failures = 0;
   std::uint64_t events = 0;
   std::optional<std::uint64_t> failing;  ///< The k of the first recurrence, or else other failure.
+  std::set<std::string> begun_faults;    ///< Their ids.
   bool is_served = false;                ///< An operation of a client has succeeded.
   std::string missing;                   ///< Why the first seed without evidence gave none.
 };

@@ -2,10 +2,12 @@
 #include "tools/core/sweep/regression_replay.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/analysis/shrink/fault_events.hpp"
 #include "tools/analysis/shrink/regression.hpp"
+#include "tools/core/run/program_events.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -35,7 +37,12 @@ class RegressionReplay {
       report_failure(has_guarded_failure(regression_, saved));
       return outcome_;
     }
+    is_preempted_ = std::ranges::any_of(saved.failures(), [](const RunFailure& known) {
+      return known.key.check == kNoCrashProperty || (known.is_known && known.key.check.empty());
+    });
     search();
+    if (guards_.original && !near_.failing && !wide_.failing && lacks_trigger(wide_))
+      search_at_drawn_times();
     if (near_.failing || wide_.failing) {
       report_search_failure();
     } else if (const std::string reason = reason_for_staleness(); !reason.empty()) {
@@ -60,8 +67,6 @@ class RegressionReplay {
                        "; if that is intended, remove guards.binaries");
   }
 
-  RunFamily wide_family() const { return guards_.original ? in_original : in_rebuilt_original; }
-
   // Only one guess at the new names may be right, so each guess needs its share of the seeds.
   std::uint64_t near_needed() const { return guards_.runs * regression_.renamings; }
 
@@ -75,6 +80,14 @@ class RegressionReplay {
       return std::min(needed.value_or(UINT64_MAX), original.each_fault->combinations());
     if (needed) *needed *= original.renamings;
     return needed;
+  }
+
+  // A bug that nearly every seed has shown needs few seeds, but a larger buffer can make it rare.
+  // The search therefore goes on for as long as that is cheap.
+  std::uint64_t seeds_min(const SearchTally& tally) const {
+    constexpr std::uint64_t kSeedsMin = 60, kCheapEvents = 50'000;
+    const bool is_sampled = guards_.original && !guards_.original->each_fault;
+    return is_sampled && tally.passed > 0 && tally.events < kCheapEvents ? kSeedsMin : 0;
   }
 
   // Another failure does not end the search, because it would hide a recurrence.
@@ -101,10 +114,35 @@ class RegressionReplay {
     if (near_.recurrences > 0) return;
     const std::uint64_t needed = wide_needed().value_or(UINT64_MAX);
     wide_ = search_family(
-        regression_, wide_family(), 0, wide, options_.jobs, [&](const SearchTally& tally) {
-          return until(needed)(tally) ||
+        regression_, wide_family_, 0, wide, options_.jobs, [&](const SearchTally& tally) {
+          return until(std::max(needed, seeds_min(tally)))(tally) ||
                  (guards_.original && !guards_.budget && is_out_of_reach(needed, tally, wide));
         });
+  }
+
+  // Returns true if a fault that the bug may need has waited for its event in every seed.
+  bool lacks_trigger(const SearchTally& tally) const {
+    return std::ranges::any_of(guards_.original->faults, [&](const sim::PlannedFault& planned) {
+      return planned.trigger && !tally.begun_faults.contains(planned.id) &&
+             has_fault_like(regression_, planned.fault->kind());
+    });
+  }
+
+  // An edit may have removed the event that the faults wait for, such as a line of the log. The
+  // rate does not apply to other times, so they can show a recurrence but no fix.
+  void search_at_drawn_times() {
+    if (!has_performance_limit(regression_)) {
+      const SearchTally tally = search_family(
+          regression_, at_drawn_times, 1, search_budget(regression_, guards_.budget ? 1 : 10),
+          options_.jobs, [this](const SearchTally& found) {
+            return found.recurrences > 0 || lacks_trigger(found);
+          });
+      if (tally.recurrences > 0 || !lacks_trigger(tally)) wide_ = tally;
+    }
+    if (wide_.recurrences == 0) wide_.failing.reset();
+    wide_.unevaluated += std::exchange(wide_.passed, 0);
+    wide_.missing = "the event that begins one of its faults no longer occurs";
+    wide_family_ = at_drawn_times;
   }
 
   void report_failure(bool is_guarded) {
@@ -120,7 +158,7 @@ class RegressionReplay {
     const bool is_near = near_.failing && wide_.recurrences == 0;
     const SearchTally& tally = is_near ? near_ : wide_;
     Scenario& run = outcome_.scenario;
-    run = failing_run_of(regression_, is_near ? near_saved_run : wide_family(), *tally.failing);
+    run = failing_run_of(regression_, is_near ? near_saved_run : wide_family_, *tally.failing);
     run.guards->reached.clear();  // They name faults that shrinking may remove.
     outcome_.is_variation = true;
     if (is_unchanged_) {
@@ -189,13 +227,16 @@ class RegressionReplay {
     const SearchTally& tally = decisive();
     const std::optional<std::uint64_t> needed = guards_.original ? wide_needed() : near_needed();
     outcome_.regression_status = RegressionStatus::fixed;
-    if (needed && wide_.passed + (guards_.original ? 0 : near_.passed) >= *needed) return;
+    if (!is_preempted_ && needed && wide_.passed + (guards_.original ? 0 : near_.passed) >= *needed)
+      return;
     outcome_.regression_status = RegressionStatus::not_reproduced;
     outcome_.longer_budget =
         needed && tally.passed > 0 ? 2 * *needed * tally.seeds / tally.passed : 10 * tally.seeds;
-    const std::string reason = tally.passed == 0 ? tally.missing
-                               : needed          ? "that takes " + counted(*needed, "passing seed")
-                                                 : rate + " either";
+    const std::string reason =
+        is_preempted_       ? "the saved run has a known crash, which may come before the bug"
+        : tally.passed == 0 ? tally.missing
+        : needed            ? "that takes " + counted(*needed, "passing seed")
+                            : rate + " either";
     warn("EVD060", "the failure did not recur in " + counted(tally.seeds, "seed") +
                        ", which does not show a fix: " + reason);
   }
@@ -204,8 +245,10 @@ class RegressionReplay {
   const RegressionGuard& guards_;
   const ReplayOptions options_;
   bool is_unchanged_ = false;  // The programs are known to be those that failed.
-  SearchTally near_;           // Around the saved run.
-  SearchTally wide_;           // In the original scenario, or in its stand-in.
+  bool is_preempted_ = false;  // The saved run has a known crash.
+  RunFamily wide_family_ = guards_.original ? in_original : in_rebuilt_original;
+  SearchTally near_;  // Around the saved run.
+  SearchTally wide_;  // In the original scenario, or in its stand-in.
   RegressionResult outcome_;
 };
 

@@ -1,6 +1,7 @@
 #include "tools/analysis/shrink/regression_variations.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/core/hash.hpp"
 #include "tools/core/scenario/load.hpp"
@@ -54,6 +55,26 @@ void delay_faults(Scenario& scenario, std::uint64_t random) {
   scenario.run_time += delay.value_or(sim::Duration{});
 }
 
+// Pauses the script for 1 ms to 1 s before most of its steps, so that a node that has become slower
+// still handles one step before the next begins. A pause beside `until` would miss the event.
+void pause_between_steps(Scenario& scenario, std::uint64_t k) {
+  Step pause;
+  pause.duration = std::chrono::milliseconds(1 << 2 * ((k + 2) % 6));
+  const auto is_timed = [](const Step& step) {
+    return step.at || step.kind == StepKind::until || step.kind == StepKind::wait;
+  };
+  std::vector<Step> steps;
+  for (const Step& step : scenario.steps) {
+    if (!steps.empty() && !is_timed(steps.back()) && !is_timed(step) &&
+        sim::mix(sim::mix(k) + steps.size()) % 4 != 0) {
+      steps.push_back(pause);
+      scenario.run_time += pause.duration;
+    }
+    steps.push_back(step);
+  }
+  scenario.steps = std::move(steps);
+}
+
 // Returns `scenario` as loading it gives it, with the k-th guess for the names that no longer
 // exist.
 std::optional<Scenario> reloaded(Scenario scenario, std::uint64_t k) {
@@ -93,6 +114,7 @@ Scenario varied(Scenario scenario, std::uint64_t k) {
   }
   const bool is_fixed = scenario.traits().has_fixed_configuration;
   if (k % (is_fixed ? 2 : 4) == 1) delay_faults(scenario, sim::mix(k));
+  if (k % 2 == 0) pause_between_steps(scenario, k / 2);
   if (is_fixed) return scenario;
   if (k % 3 == 1) scenario = at_pace(std::move(scenario), 2, 1);
   if (k % 3 == 2) scenario = at_pace(std::move(scenario), 1, 2);
@@ -134,10 +156,31 @@ Scenario in_original(const Scenario& regression, std::uint64_t k) {
     return condition.kind == FailureCondition::Kind::fault;  // of the saved run
   });
   if (k == 0) return original;
+  // A sweep disables the random faults of another bug, which have these names only in that seed.
+  for (const sim::RandomFaults& random : original.random_faults) {
+    std::erase_if(original.overrides, [&](const auto& entry) {
+      return entry.first.starts_with("faults/" + random.id + '/') &&
+             entry.first.ends_with("/happens");
+    });
+  }
   original = reseeded(std::move(original), k);
-  const bool is_scripted =
-      original.random_faults.empty() && !original.each_fault && !fault_ids(original).empty();
+  const bool is_scripted = original.random_faults.empty() && !original.each_fault &&
+                           !(fault_ids(original).empty() && original.steps.empty());
   return is_scripted && k % 2 == 0 ? varied(std::move(original), k / 2) : original;
+}
+
+Scenario at_drawn_times(const Scenario& regression, std::uint64_t k) {
+  const Scenario original = in_original(regression, k);
+  Scenario timed = original;
+  for (sim::PlannedFault& fault : timed.faults) {
+    if (!std::exchange(fault.trigger, std::nullopt)) continue;
+    const sim::Time armed = fault.at.value_or(sim::Time{});
+    k = sim::mix(k + 1);
+    fault.at = armed + (sim::Time{timed.run_time} - armed) / 1'024 * static_cast<int>(k % 1'024);
+  }
+  std::ranges::stable_sort(timed.faults, {}, &sim::PlannedFault::at);
+  // The loader rejects a target that depends on the event.
+  return reloaded(std::move(timed), 0).value_or(original);
 }
 
 Scenario in_rebuilt_original(const Scenario& regression, std::uint64_t k) {

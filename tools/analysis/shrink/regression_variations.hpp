@@ -13,14 +13,17 @@ namespace ordeal::tools {
 using RunFamily = Scenario (*)(const Scenario& regression, std::uint64_t k);
 
 /// The saved run for k = 0. The others have another seed, and may have later faults, half or double
-/// speed, extra clients, and random thread pauses instead of the listed ones. This compensates for
-/// edits that change timeouts, sizes, or the server that a client contacts.
+/// speed, pauses between steps, extra clients, and random thread pauses instead of the listed ones.
+/// This compensates for edits that change timeouts, sizes, or the server that a client contacts.
 Scenario near_saved_run(const Scenario& regression, std::uint64_t k);
 
 /// The original scenario: with the seed that failed for k = 0, and otherwise with another one. If
 /// its faults are not random, every other run is varied as by near_saved_run().
 /// REQUIRES: `guards->original` is set.
 Scenario in_original(const Scenario& regression, std::uint64_t k);
+
+/// Like in_original(), but each fault that waits for an event begins at a drawn time instead.
+Scenario at_drawn_times(const Scenario& regression, std::uint64_t k);
 
 /// Stands in for the original scenario of a file that lacks it: the operations that shrinking has
 /// listed are drawn again, and the faults repeat.

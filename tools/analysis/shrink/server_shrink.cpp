@@ -370,8 +370,12 @@ class ServerRunMinimizer {
         Scenario changed = scenario();
         sim::PlannedFault& rounded_fault = changed.faults[i];
         if (fault.at) rounded_fault.at = sim::Time{} + nearest(fault.at->time_since_epoch());
-        if (fault.lasts) rounded_fault.lasts = std::max(unit, nearest(*fault.lasts));
-        if (rounded_fault.at == fault.at && rounded_fault.lasts == fault.lasts) break;
+        if (fault.lasts) {  // A short outage must not become a long one.
+          sim::Duration step = unit;
+          while (step > 2 * *fault.lasts && step > std::chrono::milliseconds(1)) step /= 10;
+          rounded_fault.lasts = std::max(step, (*fault.lasts + step / 2) / step * step);
+        }
+        if (rounded_fault.at == fault.at && rounded_fault.lasts == fault.lasts) continue;
         if (is_in_order(changed)) candidates.push_back(std::move(changed));
       }
       is_rounder = accept(candidates) || is_rounder;

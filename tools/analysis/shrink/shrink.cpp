@@ -12,6 +12,7 @@
 #include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/scenario/load_checks.hpp"
+#include "tools/core/sweep/fault_attribution.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -257,6 +258,22 @@ Scenario focused_on(const RunRecord& failure, const Scenario& run) {
   return focused;
 }
 
+// A run may have both a known bug and a new one with the same key. Disables the faults of the known
+// one in `run` if the failure remains, and returns the record of `run`.
+RunRecord remove_known_cause(Scenario& run, const protocols::ProtocolSpec& spec,
+                             const RunRecord& failure) {
+  const std::set<std::string> kinds = known_needs(run.known_failures, failure.key);
+  if (kinds.empty()) return failure;
+  const Reproducer reproducer(run, spec, failure, {});
+  Variation variation;
+  if (run_without_kinds(reproducer, failure, kinds, variation) != Recurrence::same_failure)
+    return failure;
+  const Reproduction reduced = reproducer.run(variation);
+  if (reduced.recurrence != Recurrence::same_failure) return failure;  // It was interrupted.
+  for (const auto& [name, value] : variation.all_overrides()) run.overrides[name] = value;
+  return reduced.record;
+}
+
 // The result that an interrupt leaves. Clients complete more operations once the faults that
 // delayed them are gone, so the search passes through runs that are larger than the original.
 class Checkpoint {
@@ -296,8 +313,9 @@ class Checkpoint {
 }  // namespace
 
 std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::ProtocolSpec& spec,
-                                   const RunRecord& failure, const ShrinkOptions& options) {
-  const Scenario focused = focused_on(failure, run);
+                                   const RunRecord& reported, const ShrinkOptions& options) {
+  Scenario focused = focused_on(reported, run);
+  const RunRecord failure = remove_known_cause(focused, spec, reported);
   CandidateRunner::Limits limits = options.limits;
   if (run.traits().has_slow_runs) limits.runs_max = std::min(limits.runs_max, slow_runs_max(run));
   const FailureCause cause(focused, spec, failure, options.compares_variant,

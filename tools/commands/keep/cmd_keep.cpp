@@ -9,6 +9,7 @@
 #include "tools/commands/reference/read_reference.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/run_flags.hpp"
+#include "tools/core/run/verdict.hpp"
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/support/json.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -34,8 +35,7 @@ Result<ValidatedScenario> smallest_of(const ReferencedRun& run, const Invocation
   return read.front();
 }
 
-// Shrinks the run that is to replace a regression, which would otherwise grow with each refresh.
-Status prepare_refresh(const ReferencedRun& run, const RunFlags& flags, const Invocation& call) {
+Status check_refresh(const ReferencedRun& run, const Invocation& call) {
   if (call.has(flag::kOutput))
     return usage_error("CLI007", "--refresh and --output exclude each other");
   const Scenario& scenario = run.scenario.scenario;
@@ -46,12 +46,19 @@ Status prepare_refresh(const ReferencedRun& run, const RunFlags& flags, const In
                        "--refresh needs a saved run in which the failure of a regression has "
                        "recurred; keep any other run without the flag");
   }
-  // If nothing smaller is found, the run is kept as it is.
-  std::ignore = shrink_to_file(run, call.positionals[0], counterexample_path(run), flags, call.env);
   return {};
 }
 
-ExitCode print_outcome(const SavedRegression& kept, const Scenario& regression,
+// A run with several kinds of fault may have two bugs with one key. Only shrinking shows which
+// kinds the regression is about.
+bool has_unclear_cause(const ReferencedRun& run) {
+  std::error_code ignored;
+  if (!run.stored || std::filesystem::exists(counterexample_path(run), ignored)) return false;
+  const RunResult result = run_first_seed(single_run_scenario(run.scenario.scenario, run.seed, {}));
+  return effective_kinds(result.faults).size() > 1;
+}
+
+ExitCode print_outcome(const SavedRegression& kept, const Scenario& regression, bool is_shrunk,
                        const Invocation& call) {
   Environment& env = call.env;
   const Style style = call.out_style();
@@ -71,6 +78,9 @@ ExitCode print_outcome(const SavedRegression& kept, const Scenario& regression,
       "  " + padded("rate", 9),
       grouped(rate.failed) + " of " + counted(rate.seeds, "seed") + " of the original scenario");
   page += command_lines("  " + padded("replay", 9), sim_command("run " + shell_quote(kept.file)));
+  if (!is_shrunk)
+    page +=
+        "  This run has not been shrunk; `sim shrink` before `sim keep` gives a smaller file.\n";
   env.out << for_terminal(style, page) << std::flush;
   return ExitCode::ok;
 }
@@ -81,7 +91,12 @@ Result<ExitCode> cmd_keep(const Invocation& call) {
   const WatchedRun run = ORDEAL_TRY(read_reference(call));
   RunFlags flags;
   ORDEAL_TRY(read_jobs(call, flags));
-  if (call.has(flag::kRefresh)) ORDEAL_TRY(prepare_refresh(run, flags, call));
+  if (call.has(flag::kRefresh)) ORDEAL_TRY(check_refresh(run, call));
+  // A regression must not grow with each refresh. If nothing smaller is found, the run is kept as
+  // it is.
+  if (call.has(flag::kRefresh) || has_unclear_cause(run))
+    std::ignore =
+        shrink_to_file(run, call.positionals[0], counterexample_path(run), flags, call.env);
   const ValidatedScenario validated = ORDEAL_TRY(smallest_of(run, call));
   std::optional<Scenario> regression = new_regression(
       validated.scenario, single_run_scenario(run.scenario.scenario, run.seed, {}), flags.jobs);
@@ -99,7 +114,7 @@ Result<ExitCode> cmd_keep(const Invocation& call) {
       call.has(flag::kRefresh)
           ? write_regression(run.stored->scenario_file, *regression, since, *validated.spec)
           : save_regression(folder, *regression, since, *validated.spec));
-  return print_outcome(kept, *regression, call);
+  return print_outcome(kept, *regression, !run.stored || validated.file != run.scenario.file, call);
 }
 
 }  // namespace ordeal::tools

@@ -1,5 +1,6 @@
 #include "tools/commands/keep/regressions.hpp"
 
+#include <algorithm>
 #include <system_error>
 #include <utility>
 
@@ -38,6 +39,21 @@ std::string free_name(const fs::path& folder, const std::string& name) {
   }
 }
 
+// Removes the entries that the scenario in `file` also gets from a shared file, because a copy
+// would outlive their removal there. Returns true if there were any.
+bool drop_shared_known_failures(const fs::path& file, const protocols::ProtocolSpec& spec,
+                                std::vector<KnownFailure>& entries) {
+  const std::optional<Scenario> loaded =
+      entries.empty() ? std::nullopt : reload_scenario(file, spec);
+  return loaded &&
+         0 != std::erase_if(entries, [&](const KnownFailure& copy) {
+           return std::ranges::any_of(loaded->known_failures, [&](const KnownFailure& known) {
+             return known.location.file != loaded->location.file && known.pattern == copy.pattern &&
+                    known.needs == copy.needs;
+           });
+         });
+}
+
 std::string comment(const std::string& text) {
   constexpr std::size_t kColumns = 98;
   std::string out;
@@ -69,7 +85,11 @@ Result<SavedRegression> write_regression(const fs::path& file, Scenario regressi
   relocate(regression, file.parent_path());
   const std::string head = comment(std::exchange(regression.about, "")) + comment(since) +
                            comment("Run it: " + sim_command("run " + shell_quote(file)));
-  ORDEAL_TRY(write_file_atomically(file, head + brief_text(regression, spec)));
+  const auto write = [&] {
+    return write_file_atomically(file, head + brief_text(regression, spec));
+  };
+  ORDEAL_TRY(write());
+  if (drop_shared_known_failures(file, spec, regression.known_failures)) ORDEAL_TRY(write());
   return SavedRegression{file};
 }
 
