@@ -125,6 +125,8 @@ TEST_CASE("a test that is not listed has passed only if nothing was skipped") {
   CHECK_FALSE(read_test_output("  ✓ pays twice\n  ○ skipped pays").has_passed({"pays"}));
   const TestOutput two =
       read_test_output("test_pay (a.T) ... ok\ntest_pay (a.U) ... skipped\nOK (skipped=1)");
+  CHECK_FALSE(two.has_passed({"setUpClass", "a.U"}));
+  CHECK_FALSE(read_test_output("test_pay (a.TT) ... ok\nOK").has_passed({"test_pay", "a.T"}));
   CHECK(two.has_passed({"test_pay", "a.T"}));
   CHECK_FALSE(two.has_passed({"test_pay", "a.U"}));
   CHECK(read_test_output(" ✓ pay.test.ts (3 tests) 5ms").has_passed({"pay.test.ts > pays"}));

@@ -129,7 +129,9 @@ class RegressionReplay {
   }
 
   // An edit may have removed the event that the faults wait for, such as a line of the log. The
-  // rate does not apply to other times, so they can show a recurrence but no fix.
+  // rate does not apply to other times, so they can show a recurrence but no fix. Other failures do
+  // not count,
+  // because the scenario does not require the system to tolerate faults at those times.
   void search_at_drawn_times() {
     if (!has_performance_limit(regression_)) {
       const SearchTally tally = search_family(

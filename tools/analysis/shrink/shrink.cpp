@@ -12,6 +12,7 @@
 #include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/scenario/load_checks.hpp"
+#include "tools/core/scenario/print.hpp"
 #include "tools/core/sweep/fault_attribution.hpp"
 
 namespace ordeal::tools {

@@ -221,7 +221,8 @@ bool TestOutput::has_passed(const ReportedTest& wanted, bool runs_all) const {
       results.insert(test.result);
   }
   if (!results.empty()) return results == std::set{ReportedTest::Result::passed};
-  if (patterns.fixture_name.match(name)) return failed.empty();  // It is listed only if it fails.
+  if (patterns.fixture_name.match(name))  // It is listed only if it fails.
+    return failed.empty() && !has_match(lines, patterns.skips);
   const auto is_plain_failure = [&](const ReportedTest& test) {
     return runs_all && test.result == ReportedTest::Result::failed && test.name.starts_with("test");
   };
@@ -229,7 +230,8 @@ bool TestOutput::has_passed(const ReportedTest& wanted, bool runs_all) const {
   for (const std::string& line : lines) {
     if (patterns.passed_file.match(line)) continue;
     // The test's own output may separate the name from the result in unittest.
-    const bool is_own_line = line.starts_with(name + " (" + suite);
+    const std::string head = name + " (" + suite;
+    const bool is_own_line = line.starts_with(head + '.') || line.starts_with(head + ')');
     if (is_own_line && lines.back() == "OK") return true;
     for (const LogPattern& pattern : patterns.passed_tests) {
       const std::optional<std::string> passed =
