@@ -17,7 +17,6 @@ constexpr sim::Duration kExcuseStep = std::chrono::milliseconds(100);
 constexpr int kExcuseSteps = 50;
 constexpr sim::Duration kDefaultRestartDelay = std::chrono::seconds(1);
 constexpr sim::Duration kTracebackAgeMax = std::chrono::seconds(1);
-constexpr sim::Duration kExitMessageAgeMax = std::chrono::milliseconds(10);
 constexpr int kKnownFailuresMax = 3;
 constexpr sim::Duration kStopTimeout = std::chrono::seconds(30);
 
@@ -177,10 +176,8 @@ void Supervisor::keep_output(std::string_view bytes) {
 bool Supervisor::fail(ProcessFailure failure, ExitStatus status) {
   if (has_had_disk_error_) failure.advice.emplace_back(kDiskAdvice);
   const auto thread = host_->take_crash().value_or(sim::process::CrashedThread());
-  const bool has_message =
-      is_last_output_error_ && node_.kernel().now() - last_output_at_ <= kExitMessageAgeMax;
   keep_output("");
-  failure.cause = exit_cause(status, last_output_, thread.stack, has_message);
+  failure.cause = exit_cause(status, last_output_, thread.stack, is_last_output_error_);
   if (status.is_crash() && !thread.stack.empty()) failure.crash = thread;
   options_.on_failure(failure);
   return options_.is_known && options_.is_known(failure.cause);
