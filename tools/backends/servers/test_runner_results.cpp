@@ -14,7 +14,7 @@ using sim::process::ExitStatus;
 
 namespace {
 
-constexpr const char* kSuitePrefix = "in ";  // Of the cause of a failed test.
+constexpr const char* kSuitePrefix = "in ";  // Precedes the suite name in FailureKey::cause.
 
 // Returns true for a direct call of unittest that is known to go on after a failure.
 bool runs_all_tests(const Arguments& line) {
