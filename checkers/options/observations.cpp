@@ -100,7 +100,8 @@ bool Observations::observes(const Operation& operation) const {
 void Observations::withdraw_unsupported_verdict(Report& report) const {
   if (report.verdict != Verdict::valid) return;
   const auto unread = std::ranges::count_if(final_reads_, [](auto key) { return !key.second; });
-  constexpr std::uint64_t kUpdatesMin = 10;
+  // Shorter histories are examples, such as a failed write that must not be read.
+  constexpr std::uint64_t kUpdatesMin = 3;
   const bool has_stayed_empty = !has_data_ && updates_ >= kUpdatesMin;
   if (succeeded_ > 0 && unread == 0 && !is_empty() && !has_stayed_empty) return;
   std::string reason;

@@ -59,7 +59,7 @@ Result open_for_writing(Call& call, PathArgument path, int flags, mode_t mode) {
     system.journal().after_folder_change(absolute, {});
   if (creates) note_creation(system, folder_entry_at(system, absolute));
   if (const auto& notify = call.process.job->command.on_file_created; notify && !absolute.empty())
-    notify(absolute);
+    notify(absolute, call.process.id);
   const bool truncates = (flags & O_TRUNC) != 0 && !creates;
   if ((flags & O_ACCMODE) == O_RDONLY) {
     if (truncates) system.report_unsupported("O_TRUNC with O_RDONLY (ignored)");

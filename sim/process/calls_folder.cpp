@@ -159,7 +159,8 @@ Result sys_renameat2(Call& call, Fd old_folder, Path old_path, Fd new_folder, Pa
   if (changes_disk)
     system.journal().after_folder_change(target, std::move(before), source, exchanges);
   exchanges ? note_exchange(system, from, to) : note_rename(system, from, to);
-  if (const auto& notify = call.process.job->command.on_file_created) notify(target);
+  if (const auto& notify = call.process.job->command.on_file_created)
+    notify(target, call.process.id);
   return 0;
 }
 

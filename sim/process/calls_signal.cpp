@@ -67,6 +67,9 @@ Result sys_kill(Call& call, pid_t target, int signal) {
                              : process.group == (target == 0 ? call.process.group : -target);
     if (matches) receivers.push_back(&process);
   }
+  if (signal == SIGINT || signal == SIGTERM || signal == SIGKILL) {
+    for (Process* receiver : receivers) receiver->was_terminated |= receiver != &call.process;
+  }
   const Result result = signal_processes(call, receivers, signal);
   if (result != kNative || !call.system.is_restored()) return result;
   const auto has_zombie = [&](const Process& each) { return each.ended_children.contains(target); };

@@ -73,6 +73,8 @@ std::size_t Host::unread_input(JobId job) const {
   return reader ? reader->readable_bytes() : 0;
 }
 
+void Host::mask_exit_code(int child) { system_->masked_exits.insert(child); }
+
 int Host::last_writer() const { return system_->last_writer; }
 
 bool Host::is_syncing() const {

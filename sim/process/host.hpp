@@ -50,11 +50,23 @@ struct ExitStatus {
   std::string text() const;
 };
 
+/// What a process has last executed.
+struct ExecutedProgram {
+  std::string name;  ///< The file name of the executable, or of a script's interpreter.
+  std::vector<std::string> arguments = {};
+  bool has_redirected_input = false;  ///< E.g. from a pipe.
+};
+
 /// The end of a descendant of a program's first process.
 struct ChildExit {
   int id = 0;
   ExitStatus status;
-  std::set<std::uint16_t> ports;  ///< The TCP ports on which it has called listen(2).
+  std::set<std::uint16_t> ports = {};  ///< The TCP ports on which it has called listen(2).
+  ExecutedProgram program = {};
+  int parent = 0;
+  Duration started = {};  ///< On the node's monotonic clock, as is `ended`.
+  Duration ended = {};
+  bool was_terminated = false;  ///< Another process has sent it SIGINT, SIGTERM or SIGKILL.
 };
 
 /// A program to run. The callbacks run on a fiber of the node while all threads are stopped. They
@@ -77,7 +89,7 @@ struct Command {
   std::function<void(const ChildExit&)> on_child_exit = {};
   /// Called with the absolute path of each file that is opened with O_CREAT or gets a new name.
   /// Unlike the others, it runs during the system call, and must only record the path.
-  std::function<void(const std::string& path)> on_file_created = {};
+  std::function<void(const std::string& path, int process)> on_file_created = {};
   /// If true, Host::take_crash() covers the program and its descendants.
   bool keeps_last_stack = false;
   /// Called when a fault has made a write or a sync fail, for any program of the node.
@@ -190,6 +202,8 @@ class Host {
   void send_signal(JobId job, int signal);
   /// Kills all processes of the job.
   void kill(JobId job);
+  /// Makes wait(2) return the exit code 0 for `child`. Call it from Command::on_child_exit.
+  void mask_exit_code(int child);
 
   /// See Command::is_starting. Applies to all jobs.
   void end_start_up();
@@ -237,8 +251,12 @@ class Host {
   std::optional<CrashedThread> take_crash();
   /// Describes each thread that is spinning now, and each loop that has been slowed down.
   std::vector<std::string> busy_loops() const;
+  /// Returns the number of system calls that were simulated, a deterministic measure of cost.
+  std::uint64_t system_calls() const { return system_calls_; }
 
  private:
+  friend class System;
+  std::uint64_t system_calls_ = 0;
   std::unique_ptr<System> system_;
 };
 

@@ -11,6 +11,7 @@
 #include <csignal>
 #include <cstdio>
 #include <filesystem>
+#include <fstream>
 #include <tuple>
 
 #include "sim/process/call.hpp"
@@ -120,8 +121,15 @@ void System::prepare_program(Thread& thread) {
   require(thread.id == process.id && thread.tracee.id() == process.host_id,
           "a new program runs in the first thread of its process");
   std::error_code ignored;
-  executables_.insert({rewrite_auxiliary_vector(thread.tracee, random_bytes(16)),
-                       std::filesystem::read_symlink(thread.tracee.proc_path("exe"), ignored)});
+  const auto binary = std::filesystem::read_symlink(thread.tracee.proc_path("exe"), ignored);
+  executables_.insert({rewrite_auxiliary_vector(thread.tracee, random_bytes(16)), binary});
+  process.program = {
+      binary.filename(),
+      {},
+      process.files.contains(0) && process.files.at(0) != process.job->input_reader.lock()};
+  std::ifstream command_line(thread.tracee.proc_path("cmdline"));
+  for (std::string argument; std::getline(command_line, argument, '\0');)
+    process.program.arguments.push_back(argument);
   map_clock(thread.tracee);
   process.code = {};
   process.alone_since = monotonic();
@@ -150,6 +158,8 @@ Thread& System::adopt(Thread& parent, pid_t id, std::uint64_t flags) {
     process->started = monotonic();
     if (flags & CLONE_VFORK) process->vfork_waiter = parent.id;
     process->code = parent.process.code;
+    process->program = parent.process.program;
+    masked_exits.erase(id);
     process->session = parent.process.session;
     process->credentials = parent.process.credentials;
     process->pread_descriptors = parent.process.pread_descriptors;
@@ -221,7 +231,8 @@ void System::report_exit(const Process& process, int wait_status) {
   if (is_first) job->status = status;
   if (is_last) job->input.reset();
   defer([job, status, is_first, is_last,
-         child = ChildExit{process.id, status, process.listened_ports}] {
+         child = ChildExit{process.id, status, process.listened_ports, process.program,
+                           process.parent, process.started, monotonic(), process.was_terminated}] {
     const Command& command = job->command;
     if (!job->is_abandoned && !is_first && command.on_child_exit) command.on_child_exit(child);
     if (!job->is_abandoned && is_first && command.on_main_exit) command.on_main_exit(status);

@@ -128,6 +128,7 @@ void System::run_turn(Thread& thread) {
 // Returns true if the thread goes on at once.
 bool System::handle_call(Thread& thread) {
   const std::uint64_t earlier_changes = journal_.change_count();
+  ++Host::of(node_)->system_calls_;
   Result result = dispatch(*this, thread);
   report_disk_errors();
   if (options_.reaches_disk_changes && journal_.change_count() != earlier_changes)

@@ -200,8 +200,10 @@ struct Process {
   bool is_restored = false;
   pid_t session = 0;  ///< 0 if only the kernel knows it.
   std::map<pid_t, EndedChild> ended_children = {};
-  bool is_ending = false;  ///< See on_process_end().
-  std::set<std::uint16_t> listened_ports = {};
+  bool is_ending = false;                       ///< See on_process_end().
+  std::set<std::uint16_t> listened_ports = {};  ///< See ChildExit, also for the next two.
+  ExecutedProgram program = {};
+  bool was_terminated = false;
 };
 
 class System final : ExternalFiles {
@@ -283,6 +285,7 @@ class System final : ExternalFiles {
   std::map<pid_t, ProcessTimes> ended_processes;
   std::optional<CrashedThread> last_crash;  ///< See Host::take_crash().
   pid_t last_writer = 0;                    ///< See Host::last_writer().
+  std::set<pid_t> masked_exits;             ///< See Host::mask_exit_code().
   std::uint64_t wipe_count = 0;
 
   // Snapshots

@@ -6,6 +6,7 @@
 
 #include "tools/backends/containers/variables.hpp"
 #include "tools/backends/servers/deployment.hpp"
+#include "tools/backends/servers/test_steps.hpp"
 #include "tools/backends/supervisor/exit_cause.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -133,8 +134,30 @@ TEST_CASE("a test that is not listed has passed only if nothing was skipped") {
   const TestOutput other = read_test_output(".F\nFAIL: test_banner (a.T)\nRan 2 tests in 0.1s");
   CHECK(other.has_passed({"test_pay"}, true));
   CHECK_FALSE(other.has_passed({"test_pay"}));
+  for (const char* summary :
+       {"OK (expected failures=1)", "FAILED (unexpected successes=1)", "1 xpassed in 0.1s"})
+    CHECK_FALSE(read_test_output(summary).has_passed({"test_pay"}));
   CHECK_FALSE(read_test_output("not ok 1 pays").has_passed({"pays"}));
   CHECK_FALSE(read_test_output("test_payroll (a.T) ... ok\nOK").has_passed({"test_pay"}));
+}
+
+TEST_CASE("a known test does not hide the death of a process of node --test") {
+  const auto cause_after = [](sim::process::ExitStatus status, bool was_terminated) {
+    TestSteps steps(
+        {"node", "--test"}, [](std::string_view text, auto&) { return read_test_output(text); },
+        [](const ReportedTest&) { return true; });
+    const std::string output = "not ok 1 - banner\n1..1\n# duration_ms 4\n";
+    CHECK_FALSE(steps.on_exit({.id = 3,
+                               .status = status,
+                               .program = {"node"},
+                               .parent = 2,
+                               .was_terminated = was_terminated}));
+    steps.on_output(2, output);
+    return steps.other_failure({1}, read_test_output(output)).value_or(ExitCause()).cause;
+  };
+  CHECK(cause_after({0, SIGKILL}, false) == "SIGKILL of a test process");
+  CHECK(cause_after({0, SIGKILL}, true).empty());
+  CHECK(cause_after({1}, false).empty());
 }
 
 TEST_CASE("failed assertions and last messages distinguish exits") {

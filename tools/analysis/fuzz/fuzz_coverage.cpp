@@ -122,7 +122,7 @@ Coverage reached_in(const Fuzzer& fuzzer, const Scenario& scenario, const RunRes
   for (const auto& [name, values] : fuzzer.varied_settings()) {
     coverage[kSettingsCategory][name + '=' + scenario.settings.at(name)] = true;
   }
-  if (scenario.traits().runs_processes) add_log_patterns(scenario, result, coverage);
+  add_log_patterns(result, coverage);
   for (const sim::FaultRecord& fault : result.faults) {
     if (fault.has_acted) coverage[kFaultsCategory][fault.kind] = true;
     if (fault.kind != sim::kOperateKind) continue;

@@ -9,6 +9,7 @@
 #include "checkers/history/describe.hpp"
 #include "sim/net/segment.hpp"
 #include "tools/core/run/operation_cells.hpp"
+#include "tools/core/run/program_events.hpp"
 #include "tools/core/run/run_record.hpp"
 #include "tools/core/support/markup.hpp"
 #include "tools/core/support/printable.hpp"
@@ -76,6 +77,8 @@ class Columns {
     cause_.push_back(cause);
     text_.push_back(number_of(text_of(event, is_damaged)));
     if (is_damaged) damaged_.push_back(text_.size() - 1);
+    if (const auto line = log_line_of(event))
+      logs_.emplace_back(text_.size() - 1, number_of(*line));
   }
 
   /// Interns `text` and returns its 1-based index, or 0 if it is empty.
@@ -95,10 +98,18 @@ class Columns {
     out["cause"] = std::move(cause_);
     out["text"] = std::move(text_);
     out["damaged"] = std::move(damaged_);
+    out["logs"] = std::move(logs_);
     out["texts"] = std::move(texts_);
   }
 
  private:
+  static std::optional<std::string> log_line_of(const sim::TraceEvent& event) {
+    if (!event.payload) return std::nullopt;
+    if (event.payload.holds<Log>()) return event.payload.get<Log>().line;
+    if (event.payload.holds<ServerEvent>()) return event.payload.get<ServerEvent>().line();
+    return std::nullopt;
+  }
+
   static std::int64_t lane_of(sim::NodeId node) {
     return node == sim::kNoNode ? -1 : static_cast<std::int64_t>(node.value);
   }
@@ -132,6 +143,7 @@ class Columns {
   std::vector<std::int64_t> at_, node_, peer_;
   std::vector<int> kind_;
   std::vector<std::size_t> cause_, text_, damaged_;
+  std::vector<std::pair<std::size_t, std::size_t>> logs_;  // An event and the number of its line.
   std::vector<std::string> texts_;
   std::unordered_map<std::string, std::size_t> known_;
 };

@@ -54,9 +54,9 @@ void exclude_from_known(const FailureKey& key, const std::set<std::string>& faul
     return known.matches(key) && (known.needs.empty() || fault_kinds.contains(known.needs));
   };
   for (KnownFailure& known : entries) {
-    if (covers_key(known) && known.except.empty() && known.pattern.cause.empty() &&
-        known.pattern != own)
-      known.except = own;
+    const bool is_own = known.pattern.check == own.check && known.pattern.subject == own.subject &&
+                        (known.pattern.code == own.code || !own.subject.empty());
+    if (covers_key(known) && !is_own) known.except.push_back(own);
   }
   std::erase_if(entries, covers_key);
 }

@@ -105,10 +105,12 @@ RunRecord try_member(const Scenario& regression, Scenario& scenario, std::uint64
                                  : ObservedRun{run_first_seed(scenario, options), {}};
   RunResult& result = run.result;
   std::uint64_t events = result.trace.event_count;
+  std::uint64_t system_calls = result.cluster.system_calls;
 
   const auto try_instead = [&](const Scenario& other, bool only_if_failing) {
     RunResult outcome = run_first_seed(other, options);
     events += outcome.trace.event_count;
+    system_calls += outcome.cluster.system_calls;
     if (only_if_failing && !fails_regression(regression, outcome)) return;
     scenario = other;
     result = std::move(outcome);
@@ -131,11 +133,13 @@ RunRecord try_member(const Scenario& regression, Scenario& scenario, std::uint64
     healed.recovery_time_max = kRecoveryTimeMax;
     try_instead(healed, false);
   }
-  return record_of_member(regression, scenario, result, k, events);
+  RunRecord record = record_of_member(regression, scenario, result, k, events);
+  record.system_calls = system_calls;
+  return record;
 }
 
 // Returns true if the guarded failure of `member` needs other kinds of fault than the saved run
-// has, and occurs without those. A frequent bug with the same key would otherwise inflate the rate.
+// has. A frequent bug with the same key would otherwise inflate the rate.
 bool has_other_cause(const Scenario& regression, const Scenario& member, RunRecord record) {
   if (!regression.traits().runs_processes || regression.faults.empty() || !is_shrinkable(record) ||
       !regression.guards->breaks.matches(record.key))
@@ -149,17 +153,15 @@ bool has_other_cause(const Scenario& regression, const Scenario& member, RunReco
   }
   if (foreign.empty()) return false;
   record.seed = member.seeds.first;
-  const auto recurs_without = [&](const std::set<std::string>& kinds) {
-    Variation variation;
-    return run_without_kinds({member, member.backend->spec(), record, {}}, record, kinds,
-                             variation) == Recurrence::same_failure;
-  };
-  return own.empty() || (recurs_without(own) && !recurs_without(foreign));
+  Variation variation;
+  return own.empty() || run_without_kinds({member, member.backend->spec(), record, {}}, record,
+                                          foreign, variation) == Recurrence::no_failure;
 }
 
 void add_to_tally(const RunRecord& record, const FailurePattern& guarded, SearchTally& tally) {
   ++tally.seeds;
   tally.events += record.events;
+  tally.system_calls += record.system_calls;
   for (const RunRecord::FaultSummary& fault : record.faults) tally.begun_faults.insert(fault.id);
   tally.is_served = tally.is_served || record.ok > 0;
   if (record.regression_status == RegressionStatus::fixed) {
@@ -209,6 +211,12 @@ bool has_guarded_failure(const Scenario& regression, const RunResult& result) {
     return regression.guards->breaks.matches(failure.key) &&
            (!failure.is_known || entries.empty() || std::ranges::any_of(entries, is_own));
   });
+}
+
+bool is_recurrence(const Scenario& regression, const Scenario& run) {
+  const RunResult result = run_first_seed(run);
+  return has_guarded_failure(regression, result) &&
+         !has_other_cause(regression, run, record_of(run, result));
 }
 
 SearchBudget search_budget(const Scenario& regression, std::uint64_t divisor) {

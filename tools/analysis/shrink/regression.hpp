@@ -22,6 +22,10 @@ bool has_failed(const RunResult& result);
 /// Returns true if `result` has the failure that `regression` guards against, even as a known one.
 bool has_guarded_failure(const Scenario& regression, const RunResult& result);
 
+/// Returns true if the first seed of `run` has the guarded failure, and not another bug with that
+/// key that needs other kinds of fault.
+bool is_recurrence(const Scenario& regression, const Scenario& run);
+
 /// Returns true if the saved run of `regression` has a fault of this kind. For C++ protocols, whose
 /// faults shrinking may replace, a similar kind counts too.
 bool has_fault_like(const Scenario& regression, const std::string& kind);
@@ -34,6 +38,7 @@ struct SearchTally {
   std::uint64_t recurrences = 0;
   std::uint64_t other_failures = 0;
   std::uint64_t events = 0;
+  std::uint64_t system_calls = 0;
   std::optional<std::uint64_t> failing;  ///< The k of the first recurrence, or else other failure.
   std::set<std::string> begun_faults;    ///< Their ids.
   bool is_served = false;                ///< An operation of a client has succeeded.

@@ -43,6 +43,7 @@ class RegressionReplay {
     search();
     if (guards_.original && !near_.failing && !wide_.failing && lacks_trigger(wide_))
       search_at_drawn_times();
+    if (near_.recurrences + wide_.recurrences == 0) search_longer_episodes();
     if (near_.failing || wide_.failing) {
       report_search_failure();
     } else if (const std::string reason = reason_for_staleness(); !reason.empty()) {
@@ -85,9 +86,12 @@ class RegressionReplay {
   // A bug that nearly every seed has shown needs few seeds, but a larger buffer can make it rare.
   // The search therefore goes on for as long as that is cheap.
   std::uint64_t seeds_min(const SearchTally& tally) const {
-    constexpr std::uint64_t kSeedsMin = 60, kCheapEvents = 50'000;
-    const bool is_sampled = guards_.original && !guards_.original->each_fault;
-    return is_sampled && tally.passed > 0 && tally.events < kCheapEvents ? kSeedsMin : 0;
+    constexpr std::uint64_t kSeedsMin = 60, kCheapSeeds = 300;
+    constexpr std::uint64_t kCheapEvents = 50'000, kCheapSystemCalls = 200'000;
+    if (!guards_.original || guards_.original->each_fault || tally.passed == 0) return 0;
+    if (tally.system_calls > 0 && tally.system_calls < kCheapSystemCalls) return kCheapSeeds;
+    if (tally.events >= kCheapEvents) return 0;
+    return regression_.traits().runs_processes ? kSeedsMin : kCheapSeeds;
   }
 
   // Another failure does not end the search, because it would hide a recurrence.
@@ -130,8 +134,7 @@ class RegressionReplay {
 
   // An edit may have removed the event that the faults wait for, such as a line of the log. The
   // rate does not apply to other times, so they can show a recurrence but no fix. Other failures do
-  // not count,
-  // because the scenario does not require the system to tolerate faults at those times.
+  // not count, because the scenario does not require the system to tolerate faults at those times.
   void search_at_drawn_times() {
     if (!has_performance_limit(regression_)) {
       const SearchTally tally = search_family(
@@ -145,6 +148,21 @@ class RegressionReplay {
     wide_.unevaluated += std::exchange(wide_.passed, 0);
     wide_.missing = "the event that begins one of its faults no longer occurs";
     wide_family_ = at_drawn_times;
+  }
+
+  // As at drawn times, only a recurrence counts. Each run costs about six of the original.
+  void search_longer_episodes() {
+    const Scenario* original = guards_.original.get();
+    if (original == nullptr || !original->branch.from || !original->branch.at ||
+        has_performance_limit(*original))
+      return;
+    const std::uint64_t needed = wide_.seeds / 4;
+    const SearchTally tally = search_family(
+        regression_, in_longer_episodes, 1, search_budget(regression_, 2), options_.jobs,
+        [&](const SearchTally& found) { return found.recurrences > 0 || found.seeds >= needed; });
+    if (tally.recurrences == 0) return;
+    wide_ = tally;
+    wide_family_ = in_longer_episodes;
   }
 
   void report_failure(bool is_guarded) {
@@ -167,7 +185,8 @@ class RegressionReplay {
       warn_of_no_replay(tally.recurrences > 0 ? "found the same failure" : "found another failure");
     } else {
       warn("", std::string("the saved run passes after an edit, but this ") +
-                   (is_near || !guards_.original ? "similar run" : "run of the original scenario") +
+                   (is_near || wide_family_ != in_original ? "similar run"
+                                                           : "run of the original scenario") +
                    " fails");
     }
     report_failure(tally.recurrences > 0);

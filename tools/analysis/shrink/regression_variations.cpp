@@ -183,6 +183,17 @@ Scenario at_drawn_times(const Scenario& regression, std::uint64_t k) {
   return reloaded(std::move(timed), 0).value_or(original);
 }
 
+Scenario in_longer_episodes(const Scenario& regression, std::uint64_t k) {
+  const Scenario original = in_original(regression, 2 * k + 1);
+  Scenario longer =
+      k % 2 == 0 ? original : at_pace(original, 11 + static_cast<int>(sim::mix(k) % 10), 10);
+  const sim::Duration delay = longer.run_time / 256 * static_cast<int>(sim::mix(k + 1) % 1'024);
+  repeat_faults(longer, 3);
+  for (sim::PlannedFault& fault : longer.faults) fault.at = fault.at.value_or(sim::Time{}) + delay;
+  longer.run_time += delay;
+  return reloaded(std::move(longer), 0).value_or(original);
+}
+
 Scenario in_rebuilt_original(const Scenario& regression, std::uint64_t k) {
   constexpr std::uint64_t kFirstSeed = 1'000'000;  // beyond those of near_saved_run()
   const Scenario near = near_saved_run(regression, kFirstSeed + k);

@@ -25,6 +25,11 @@ Scenario in_original(const Scenario& regression, std::uint64_t k);
 /// Like in_original(), but each fault that waits for an event begins at a drawn time instead.
 Scenario at_drawn_times(const Scenario& regression, std::uint64_t k);
 
+/// Like in_original(), for the short episode of faults that `sim fuzz` draws for servers. It begins
+/// later and repeats, and its faults last up to twice as long. This compensates for larger
+/// thresholds and timeouts, which other draws would reach.
+Scenario in_longer_episodes(const Scenario& regression, std::uint64_t k);
+
 /// Stands in for the original scenario of a file that lacks it: the operations that shrinking has
 /// listed are drawn again, and the faults repeat.
 Scenario in_rebuilt_original(const Scenario& regression, std::uint64_t k);

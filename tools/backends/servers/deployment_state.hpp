@@ -63,6 +63,7 @@ class DeploymentState {
   const Launcher& launcher() const { return launcher_; }
   /// Returns true if the scenario lists this violation of the property `check` as a known failure.
   bool is_known(const std::string& check, const protocols::ViolationKey& key) const;
+  bool has_known_failures() const { return !known_failures_.empty(); }
   /// Returns a number that changes whenever a fault erases the results of `files` and `setup`.
   std::uint64_t disk_generation(sim::Node& node);
   /// See Launcher::host().

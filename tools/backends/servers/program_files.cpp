@@ -1,6 +1,7 @@
 #include "tools/backends/servers/program_files.hpp"
 
 #include <algorithm>
+#include <climits>
 #include <fstream>
 #include <functional>
 #include <set>
@@ -88,9 +89,11 @@ std::uint64_t fold_file(std::uint64_t hash, const std::string& path) {
 }
 
 // Folds the names and the contents of a project's files into `hash`, apart from caches and
-// installed dependencies. Lock files stand for the latter.
+// installed dependencies. Lock files stand for the latter. If there are `extensions`, only files
+// with one of them count.
 std::uint64_t fold_project(std::uint64_t hash, const std::filesystem::path& folder,
-                           const std::set<std::filesystem::path>& hidden) {
+                           const std::set<std::filesystem::path>& hidden,
+                           const std::set<std::string>& extensions = {}, int depth = INT_MAX) {
   std::set<std::filesystem::directory_entry> entries;
   std::error_code ignored;
   for (const auto& entry : std::filesystem::directory_iterator(folder, ignored))
@@ -100,11 +103,26 @@ std::uint64_t fold_project(std::uint64_t hash, const std::filesystem::path& fold
     const bool is_folder = entry.is_directory(ignored) && !entry.is_symlink(ignored);
     const bool is_generated = name.starts_with('.') || name == "node_modules" || name == "venv" ||
                               name == "__pycache__" || hidden.contains(entry.path());
-    if (is_folder ? is_generated : !is_host_file(entry.path())) continue;
-    hash = sim::fold(hash, sim::hash_bytes(name));
-    hash = is_folder ? fold_project(hash, entry, hidden) : fold_file(hash, entry.path());
+    if (is_folder ? is_generated || depth == 0 : !is_host_file(entry.path())) continue;
+    const bool counts = extensions.empty() || extensions.contains(entry.path().extension());
+    if (counts) hash = sim::fold(hash, sim::hash_bytes(name));
+    if (is_folder) hash = fold_project(hash, entry, hidden, extensions, depth - 1);
+    if (!is_folder && counts) hash = fold_file(hash, entry.path());
   }
   return hash;
+}
+
+// Hashes the code that the programs may load. Other files do not count, because results and logs
+// appear among them while a campaign runs. A source root may be any folder, so only three levels of
+// it are searched.
+std::uint64_t hash_sources(const Deployment& deployment) {
+  static const std::set<std::string> kExtensions = {
+      ".py", ".js", ".mjs", ".cjs",  ".ts",   ".rb",    ".pl",  ".pm",  ".php", ".lua", ".sh",
+      ".go", ".ex", ".exs", ".beam", ".java", ".class", ".jar", ".dll", ".so",  ".sql"};
+  const bool is_project = !deployment.project.empty();
+  const std::filesystem::path root = is_project ? deployment.project : deployment.source_root;
+  return fold_project(0, root, {root / "runs", root / "htmlcov", root / "coverage"}, kExtensions,
+                      is_project ? INT_MAX : 3);
 }
 
 // Returns true for caches and installed dependencies.
@@ -163,7 +181,7 @@ BinaryHashes hash_program_files(Deployment deployment, ProjectFiles files) {
   };
   visit_command_lines(deployment, [&](const Arguments& arguments, const std::string& path) {
     const auto add_program = [&](const std::string& name) {
-      const bool is_path = files == ProjectFiles::named && name.find('/') != name.npos;
+      const bool is_path = files == ProjectFiles::code && name.find('/') != name.npos;
       add(is_path ? name : program_path(name, path));
     };
     add_program(arguments.front());
@@ -180,6 +198,7 @@ BinaryHashes hash_program_files(Deployment deployment, ProjectFiles files) {
     for (const std::string& path : hidden_paths(project)) hidden.insert(project / path);
     hashes["project"] = fold_project(0, project, hidden);
   }
+  if (files == ProjectFiles::code) hashes["sources"] = hash_sources(deployment);
   for (std::size_t i = 0; i < deployment.service_overrides.size(); ++i) {
     const NodeGroup& group = deployment.groups[i];
     Arguments texts = group.command_line(group.command);

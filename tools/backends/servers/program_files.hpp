@@ -9,10 +9,11 @@
 
 namespace ordeal::tools {
 
-enum class ProjectFiles : std::uint8_t { all, named };
+/// `code` selects the named files, and the source files of the project or the source root.
+enum class ProjectFiles : std::uint8_t { all, code };
 
 /// Returns the hashes of the programs and files that the command lines name, including programs in
-/// the text after `sh -c`. Libraries and imported modules are not covered. Files of the same name
+/// the text after `sh -c`. Installed libraries are not covered. Files of the same name
 /// share one hash. By default, a project is hashed as a whole, without its installed dependencies,
 /// and an image by its digest.
 BinaryHashes hash_program_files(Deployment deployment, ProjectFiles files = ProjectFiles::all);

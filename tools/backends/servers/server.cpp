@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <charconv>
-#include <csignal>
 
 #include "sim/net/transport.hpp"
 #include "tools/backends/servers/member_replacement.hpp"
@@ -146,6 +145,8 @@ sim::process::JobId Server::launch() {
         }
       });
   command.on_child_exit = std::bind_front(&Server::on_child_exit, this);
+  failed_program_.reset();
+  lost_helpers_.clear();
   command.is_pausable = true;
   command.is_starting = !state_->supervision.has_been_ready(node_.id());
   // Like `setup`, an image's entry script prepares the disk durably. Few of them sync their work,
@@ -211,61 +212,6 @@ void Server::on_failure(ProcessFailure failure) {
   node_.emit(ServerFailed{failure.description});
   state_->report_exit(key_of(failure.cause), node_.name() + ' ' + failure.description,
                       std::move(sections));
-}
-
-// Notices the end of a server behind a wrapper. The server is a
-// child with two of three signs: `ready` was about it, it listened on a fixed port, and
-// it failed. The line of `ready` may have come through `tee` or `tail`.
-void Server::on_child_exit(const sim::process::ChildExit& child) {
-  constexpr std::uint16_t kEphemeralPortMin = 32768;
-  SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
-  if (supervised.unready_since) return;
-  const std::set<std::uint16_t> ports(child.ports.begin(),
-                                      child.ports.lower_bound(kEphemeralPortMin));
-  // If a probe vouches for the server, it may well have killed a helper.
-  const bool has_probe = group_.ready && group_.ready->log.empty();
-  const bool has_failed =
-      (child.status.code != 0 && child.status.code != 128 + SIGTERM) ||
-      (!has_probe && child.status.signal != 0 && child.status.signal != SIGTERM);
-  const bool had_all_ports =
-      !announced_ports_.empty() && std::ranges::includes(child.ports, announced_ports_);
-  const bool is_probed = group_.ready && child.ports.contains(group_.ready->port);
-  if ((child.id == announcer_ || had_all_ports || is_probed) + !ports.empty() + has_failed < 2)
-    return;
-  const std::string text = "the child process that served ended with " + child.status.text();
-  if (has_failed && !supervised.is_shutting_down && !child.ports.empty())
-    node_.spawn("wrapper", [this, text, closed = child.ports] { await_successor(closed, text); });
-  if (is_probed) return;
-  lost_ports_ = ports.empty() ? child.ports : ports;
-  supervised.lost_child = text;
-}
-
-// Maintains SupervisedNode::unreplaced_child. If the wrapper ends too, the supervisor takes over.
-void Server::await_successor(const std::set<std::uint16_t>& ports, const std::string& text) {
-  SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
-  sim::process::Host& host = state_->host(node_);
-  const sim::process::JobId job = supervisor_.job();
-  const auto is_open = [&](std::uint16_t port) { return host.is_listening(port); };
-  supervised.unreplaced_child = text;
-  while (supervised.unreplaced_child && host.is_running(job) &&
-         std::ranges::none_of(ports, is_open))
-    node_.sleep(kPollInterval);
-  supervised.unreplaced_child.reset();
-}
-
-void Server::recheck_readiness(bool runs_command) {
-  const auto is_open = [this](std::uint16_t port) {
-    return state_->host(node_).is_listening(port);
-  };
-  if (state_->supervision.nodes.at(node_.id()).lost_child) {
-    if (std::ranges::none_of(lost_ports_, is_open)) return void(supervisor_.revoke_readiness());
-    if (state_->supervision.nodes.at(node_.id()).is_rechecked) become_ready();
-  }
-  if (!group_.ready) return;
-  const bool is_in_doubt = (group_.ready->port != 0 && !is_open(group_.ready->port)) ||
-                           (runs_command && !group_.ready->command.empty());
-  if (is_in_doubt && supervisor_.revoke_readiness())
-    node_.spawn("readiness", [this, job = supervisor_.job()] { await_readiness(job); });
 }
 
 bool Server::succeeds(const Probe& probe) {

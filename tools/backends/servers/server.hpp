@@ -39,6 +39,10 @@ class Server {
   protocols::ViolationKey key_of(const ExitCause& exit) const;
   void on_child_exit(const sim::process::ChildExit& child);
   void await_successor(const std::set<std::uint16_t>& ports, const std::string& text);
+  void note_last_program(const sim::process::ChildExit& child);
+  bool is_any_open(const std::set<std::uint16_t>& ports);
+  bool lacks_child();
+  bool lacks_helper();
   void recheck_readiness(bool runs_command);
   void on_failure(ProcessFailure failure);
   bool succeeds(const Probe& probe);
@@ -55,6 +59,8 @@ class Server {
   int announcer_ = 0;                        // The process that last logged the line of `ready`.
   std::set<std::uint16_t> announced_ports_;  // Those that were open at that line.
   std::set<std::uint16_t> lost_ports_;       // See SupervisedNode::lost_child.
+  std::map<std::uint16_t, sim::process::ExitStatus> lost_helpers_;  // By port.
+  std::optional<std::string> failed_program_;                       // See note_last_program().
   Supervisor supervisor_;
 };
 

@@ -217,8 +217,8 @@ class ServerBackend final : public NodeBackend {
   }
 
   BinaryHashes binary_hashes() const override { return hash_program_files(deployment_); }
-  BinaryHashes named_file_hashes() const override {
-    return hash_program_files(deployment_, ProjectFiles::named);
+  BinaryHashes code_hashes() const override {
+    return hash_program_files(deployment_, ProjectFiles::code);
   }
   BinaryHashes hashes_of_run(const std::function<void()>& run,
                              const BinaryHashes& earlier) const override {

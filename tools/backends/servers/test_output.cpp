@@ -56,8 +56,11 @@ struct OutputPatterns {
   LogPattern fail_fast{"^!+ .*(stopping after [0-9]+ failure|[0-9]+ errors? during collection)"};
   LogPattern uncaught_exception{"^[A-Za-z0-9_.]+(Error|Exception)(:|$)"};
   LogPattern skips{
-      "[1-9][0-9]* (skipped|skips|pending|ignored|deselected|xfailed)|[Ss]kipped(=|: "
+      "[1-9][0-9]* (skipped|skips|pending|ignored|deselected|xfailed)|expected failures=|"
+      "[Ss]kipped(=|: "
       ")[1-9]|[sx]\\.* +\\[ *[0-9]+%]$"};
+  // A test that is marked as an expected failure cannot show its bug, even if it passes now.
+  LogPattern unexpected_pass{"[1-9][0-9]* xpassed|unexpected successes=[1-9]"};
   LogPattern passed_tests[5] = {LogPattern("^([^ ]+) \\(.*\\.\\.\\. ok$"),  // unittest
                                 LogPattern("^test ([^ ]+) \\.\\.\\. ok$"),  // cargo test
                                 LogPattern("^(.+::.+) PASSED"),             // pytest
@@ -214,6 +217,7 @@ bool TestOutput::explains_exit(int code) const {
 bool TestOutput::has_passed(const ReportedTest& wanted, bool runs_all) const {
   const std::string &name = wanted.name, &suite = wanted.suite;
   const OutputPatterns& patterns = output_patterns();
+  if (has_match(lines, patterns.unexpected_pass)) return false;
   std::set<ReportedTest::Result> results;
   for (const ReportedTest& test : cases) {
     const bool is_namesake = !suite.empty() && !test.suite.empty() && suite != test.suite;

@@ -287,9 +287,12 @@ void TestRunner::execute(Execution& execution) {
     execution.output += bytes;
     log(stream, bytes);
   };
-  command.on_file_created = [&execution](const std::string& path) {
-    if (is_report_name(path)) execution.reports.insert(path);
+  command.on_file_created = [&execution](const std::string& path, int process) {
+    if (!is_report_name(path)) return;
+    execution.reports.insert(path);
+    if (execution.steps) execution.steps->on_report(process, path);
   };
+  if (state_.has_known_failures()) follow_steps(execution, command);
   request_test_report(command, execution.test->number);
   sim::Future<sim::process::ExitStatus> ended(node);
   command.on_main_exit = [&ended](sim::process::ExitStatus status) { ended.set(status); };

@@ -21,6 +21,7 @@
 #include "tools/backends/servers/property_recorder.hpp"
 #include "tools/backends/servers/test_commands.hpp"
 #include "tools/backends/servers/test_output.hpp"
+#include "tools/backends/servers/test_steps.hpp"
 
 namespace ordeal::tools {
 
@@ -61,6 +62,7 @@ class TestRunner {
     bool is_truncated = false;  // The beginning of `output` has been dropped.
     std::set<std::string> reports = {};
     std::vector<protocols::Diagnostic> diagnosis = {};  // Set if the test timed out.
+    std::optional<TestSteps> steps = {};                // Set if the scenario has known failures.
   };
 
   sim::Node& runner() const { return *world_.find(kTestRunner); }
@@ -82,9 +84,13 @@ class TestRunner {
   void start(Test& test);
   void execute(Execution& execution);
   void end(Execution& execution);
+  void follow_steps(Execution& execution, sim::process::Command& command);
+  TestOutput read_output(const Test& test, std::string_view text,
+                         const std::set<std::string>& reports) const;
   void evaluate(const Execution& execution, std::optional<sim::process::ExitStatus> status);
   bool report_failures(const Execution& execution, const TestOutput& output,
-                       std::optional<sim::process::ExitStatus> status);
+                       std::optional<sim::process::ExitStatus> status,
+                       const std::optional<ExitCause>& other_failure);
   std::string failure_text(const ReportedTest* test,
                            std::optional<sim::process::ExitStatus> status) const;
   void on_lifecycle(sim::NodeId node);

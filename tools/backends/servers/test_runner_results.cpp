@@ -16,6 +16,10 @@ namespace {
 
 constexpr const char* kSuitePrefix = "in ";  // Precedes the suite name in FailureKey::cause.
 
+protocols::ViolationKey key_of_test(const ReportedTest& test) {
+  return {test.name, test.suite.empty() ? "" : kSuitePrefix + test.suite, ""};
+}
+
 // Returns true for a direct call of unittest that is known to go on after a failure.
 bool runs_all_tests(const Arguments& line) {
   const auto runner = std::ranges::find(line, "unittest");
@@ -70,12 +74,44 @@ std::string TestRunner::failure_text(const ReportedTest* test,
                 : "it did not end within " + sim::duration_text(plan_.timeout) + " (tests.timeout)";
 }
 
-void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> status) {
-  Test& test = *execution.test;
-  const TestFiles files{execution.reports,
+TestOutput TestRunner::read_output(const Test& test, std::string_view text,
+                                   const std::set<std::string>& reports) const {
+  const TestFiles files{reports,
                         std::bind_front(&sim::process::Host::read_file, &state_.host(*test.node))};
   TestOutput output;
-  world_.kernel().in_hub([&] { output = read_test_output(execution.output, files); });
+  world_.kernel().in_hub([&] { output = read_test_output(text, files); });
+  return output;
+}
+
+void TestRunner::follow_steps(Execution& execution, sim::process::Command& command) {
+  const Test& test = *execution.test;
+  sim::process::Host& host = state_.host(*test.node);
+  TestSteps& steps = execution.steps.emplace(
+      test.arguments, std::bind_front(&TestRunner::read_output, this, std::cref(test)),
+      [this, &test](const ReportedTest& failed) {
+        return state_.is_known(test.name, key_of_test(failed));
+      });
+  command.on_output = [&, next = command.on_output](int stream, std::string_view bytes) {
+    steps.on_output(host.last_writer(), bytes);
+    next(stream, bytes);
+  };
+  command.on_child_exit = [&](const sim::process::ChildExit& child) {
+    if (!steps.on_exit(child)) return;
+    host.mask_exit_code(child.id);
+    state_.announce(*test.node, child.program.name +
+                                    " has only known failures, so its parent sees exit code 0");
+  };
+}
+
+void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> status) {
+  Test& test = *execution.test;
+  TestOutput output = read_output(test, execution.output, execution.reports);
+  std::optional<ExitCause> other_failure;
+  if (execution.steps && status) {
+    execution.steps->complete(output);
+    other_failure = execution.steps->other_failure(*status, output);
+    if (status->is_success()) status = execution.steps->masked_status().value_or(*status);
+  }
   output.is_incomplete &= !execution.is_truncated;
   const ReportedTest* first = output.failed.empty() || !status ? nullptr : &output.failed.front();
   const bool is_under_faults = test.kind < Kind::eventually && has_faults_begun();
@@ -100,7 +136,7 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
     test.has_excused_failure = true;
   } else if (!has_passed && follows_server_failure(execution)) {
     has_lost_result_ = true;
-  } else if (has_passed || report_failures(execution, output, status)) {
+  } else if (has_passed || report_failures(execution, output, status, other_failure)) {
     test.has_passed = true;
     test.has_passed_since_fault |= has_faults_begun();
 
@@ -117,7 +153,8 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
 // Reports each failed test, and the command itself unless they explain its end. Returns true if all
 // of these failures are known.
 bool TestRunner::report_failures(const Execution& execution, const TestOutput& output,
-                                 std::optional<ExitStatus> status) {
+                                 std::optional<ExitStatus> status,
+                                 const std::optional<ExitCause>& other_failure) {
   const Test& test = *execution.test;
   const char* phase = test.kind == Kind::first        ? ", in the set-up"
                       : test.kind >= Kind::eventually ? ", in the final phase"
@@ -140,16 +177,17 @@ bool TestRunner::report_failures(const Execution& execution, const TestOutput& o
             "tests.finally."}});
     }
     if (failed == nullptr) std::ranges::copy(execution.diagnosis, std::back_inserter(sections));
-    properties_.report(test.property, key, failure_text(failed, status) + phase,
+    const std::string beyond =
+        failed == nullptr && other_failure ? ", beyond its known failures: " + key.cause : "";
+    properties_.report(test.property, key, failure_text(failed, status) + phase + beyond,
                        std::move(sections));
     are_known = are_known && state_.is_known(test.name, key);
   };
-  for (const ReportedTest& failed : output.failed)
-    report(&failed, {failed.name, failed.suite.empty() ? "" : kSuitePrefix + failed.suite, ""});
+  for (const ReportedTest& failed : output.failed) report(&failed, key_of_test(failed));
   if (!status) {
     report(nullptr, {"", "timeout", ""});
-  } else if (!output.explains_exit(status->code) || status->signal != 0) {
-    const ExitCause exit = exit_cause(*status, execution.output);
+  } else if (other_failure || !output.explains_exit(status->code) || status->signal != 0) {
+    const ExitCause exit = other_failure.value_or(exit_cause(*status, execution.output));
     report(nullptr, {"", exit.cause, exit.site});
   }
   return are_known;

@@ -102,7 +102,7 @@ bool SupervisionCheck::keeps_failing(const SupervisedNode& node) const {
 std::string SupervisionCheck::describe(sim::NodeId id) const {
   const SupervisedNode& node = supervision_.nodes.at(id);
   const std::string& name = world_.node(id).name();
-  if (node.unready_since && node.is_rechecked)
+  if (node.unready_since && node.is_rechecked && !keeps_failing(node))
     return name + " is no longer ready: " + unmet_condition_(id);
   if (keeps_failing(node)) {
     return name + " keeps failing: it has ended " + counted(node.failed_exits.size(), "time") +
@@ -128,9 +128,9 @@ std::optional<std::vector<UnreadyNode>> SupervisionCheck::unready_nodes() const 
     const sim::Duration usual = 2 * node.first_startup + std::chrono::seconds(1);
     const bool is_late = !waiting_since_ && node.unready_since && !world_.is_paused(id) &&
                          world_.now() - *node.unready_since > usual;
-    const char* cause = node.unready_since && node.is_rechecked ? "no longer ready"
-                        : keeps_failing(node)                   ? "crash loop"
-                                                                : "never ready";
+    const char* cause = keeps_failing(node)                       ? "crash loop"
+                        : node.unready_since && node.is_rechecked ? "no longer ready"
+                                                                  : "never ready";
     unready.push_back({id, describe(id), is_overdue(id), is_late,
                        is_stopped && !has_recovered(node), cause + context});
   }

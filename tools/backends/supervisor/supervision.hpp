@@ -5,6 +5,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -33,6 +34,8 @@ struct SupervisedNode {
   std::optional<std::string> lost_child;
   /// Describes the failure of a child process for as long as its ports stay closed.
   std::optional<std::string> unreplaced_child;
+  /// The command lines of the child processes that have done their work and exited with 0.
+  std::set<std::vector<std::string>> completed_commands;
   /// The times of the latest exits that `restart` has excused, if they were failures and came in
   /// quick succession.
   std::vector<sim::Time> failed_exits;
@@ -86,8 +89,8 @@ class SupervisionCheck {
   /// REQUIRES: all faults have been healed.
   sim::Duration extend_run();
   /// Returns the nodes that are up but not ready. Returns nothing if the end of a program has
-  /// failed the run, because
-  /// the others may be waiting for it. After a known failure, their `cause` states that.
+  /// failed the run, because the others may be waiting for it. After a known failure, their `cause`
+  /// states that.
   std::optional<std::vector<UnreadyNode>> unready_nodes() const;
   /// Adds a warning that the run ended before the readiness of `node` was decided.
   void warn_of(const UnreadyNode& node);

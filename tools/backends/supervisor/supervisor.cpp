@@ -17,6 +17,7 @@ constexpr sim::Duration kExcuseStep = std::chrono::milliseconds(100);
 constexpr int kExcuseSteps = 50;
 constexpr sim::Duration kDefaultRestartDelay = std::chrono::seconds(1);
 constexpr sim::Duration kTracebackAgeMax = std::chrono::seconds(1);
+constexpr sim::Duration kExitMessageAgeMax = std::chrono::milliseconds(30);
 constexpr int kKnownFailuresMax = 3;
 constexpr sim::Duration kStopTimeout = std::chrono::seconds(30);
 
@@ -53,7 +54,7 @@ sim::process::JobId Supervisor::launch(sim::process::Host& host, sim::process::C
   command.on_output = [this, next = command.on_output, responds = command.has_input](
                           int stream, std::string_view bytes) {
     if (stream != 1 || !responds) keep_output(bytes);
-    is_last_output_error_ = stream == 2;
+    message_at_ = stream == 2 ? std::optional(time_without_pauses()) : std::nullopt;
     next(stream, bytes);
   };
   command.keeps_last_stack = true;
@@ -93,9 +94,14 @@ bool Supervisor::revoke_readiness() {
   return state_.is_rechecked = true;
 }
 
-void Supervisor::count_exit(ExitStatus status) {
-  if (status.is_success() || node_.kernel().now() - launched_at_ >= kStableUptime)
-    state_.failed_exits.clear();
+void Supervisor::count_child_failure(const sim::process::ChildExit& child) {
+  count_exit(child.status, child.ended - child.started);
+  child_failed_at_ = node_.kernel().now();
+  state_.stable_at = *child_failed_at_ + kStableUptime;
+}
+
+void Supervisor::count_exit(ExitStatus status, sim::Duration uptime) {
+  if (status.is_success() || uptime >= kStableUptime) state_.failed_exits.clear();
   if (status.is_success()) return;
   state_.failed_exits.push_back(node_.kernel().now());
   state_.last_failure = status.text();
@@ -114,7 +120,9 @@ void Supervisor::on_main_exit(ExitStatus status) {
     excuse(event + " after a disk error");
     restarts = true;
   } else if (restarts && !status.is_crash() && !(may_be_daemon && state_.unready_since)) {
-    count_exit(status);
+    const sim::Time now = node_.kernel().now();
+    const bool follows_child = child_failed_at_ > std::max(launched_at_, now - kExcuseStep);
+    if (!follows_child) count_exit(status, now - launched_at_);
     excuse(event + ", which \"restart\" allows" +
            (has_orphans ? "; its other processes were killed" : ""));
   } else if (options_.is_being_replaced && options_.is_being_replaced() && !status.is_crash()) {
@@ -172,12 +180,17 @@ void Supervisor::keep_output(std::string_view bytes) {
   last_output_ += bytes;
 }
 
+sim::Time Supervisor::time_without_pauses() const {
+  return node_.kernel().now() - host_->pauses().total;
+}
+
 // Returns true if the failure is known.
 bool Supervisor::fail(ProcessFailure failure, ExitStatus status) {
   if (has_had_disk_error_) failure.advice.emplace_back(kDiskAdvice);
   const auto thread = host_->take_crash().value_or(sim::process::CrashedThread());
   keep_output("");
-  failure.cause = exit_cause(status, last_output_, thread.stack, is_last_output_error_);
+  failure.cause = exit_cause(status, last_output_, thread.stack,
+                             message_at_ >= time_without_pauses() - kExitMessageAgeMax);
   if (status.is_crash() && !thread.stack.empty()) failure.crash = thread;
   options_.on_failure(failure);
   return options_.is_known && options_.is_known(failure.cause);

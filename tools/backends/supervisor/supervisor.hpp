@@ -67,13 +67,15 @@ class Supervisor {
   /// Requires set_ready() to be called again. Returns false, and does nothing, unless the program
   /// is running and ready.
   bool revoke_readiness();
+  /// Counts the failure of a server behind a wrapper toward a crash loop, as with `restart`.
+  void count_child_failure(const sim::process::ChildExit& child);
   /// Sends `signal` to the main process, and kills the node when that has ended, or after 30 s.
   /// Blocks. `host` is the node's.
   void shut_down(sim::process::Host& host, int signal);
 
  private:
   void on_main_exit(sim::process::ExitStatus status);
-  void count_exit(sim::process::ExitStatus status);
+  void count_exit(sim::process::ExitStatus status, sim::Duration uptime);
   void on_child_crash(sim::process::ExitStatus status);
   void on_disk_error();
   bool is_excused_by_disk(sim::process::ExitStatus status, bool may_abort) const;
@@ -81,6 +83,7 @@ class Supervisor {
   void keep_output(std::string_view bytes);
   bool fail(ProcessFailure failure, sim::process::ExitStatus status);
   void finish_shutdown();
+  sim::Time time_without_pauses() const;
 
   sim::Node& node_;
   Supervision& supervision_;
@@ -91,10 +94,11 @@ class Supervisor {
   sim::Time launched_at_{};
   std::string last_output_;  // Since the program was last silent for a second.
   sim::Time last_output_at_{};
-  bool is_last_output_error_ = false;  // It went to standard error.
-  int known_failures_ = 0;             // Since the program was last ready.
-  bool has_had_disk_error_ = false;    // Since the last launch.
-  int excuse_steps_left_ = 0;          // Until the last disk error is no excuse any more.
+  std::optional<sim::Time> message_at_;  // Of the last output, if it went to standard error.
+  std::optional<sim::Time> child_failed_at_;
+  int known_failures_ = 0;           // Since the program was last ready.
+  bool has_had_disk_error_ = false;  // Since the last launch.
+  int excuse_steps_left_ = 0;        // Until the last disk error is no excuse any more.
 };
 
 }  // namespace ordeal::tools

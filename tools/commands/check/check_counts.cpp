@@ -16,14 +16,16 @@ void CheckCounts::add(const CheckedFile& file) {
     ++rejected_;
   } else if (file.verdict() == checkers::Verdict::valid) {
     ++valid_;
+    known_ += file.has_known_failure;
   } else {
     ++(file.verdict() == checkers::Verdict::invalid ? invalid_ : unknown_);
   }
 }
 
 std::string CheckCounts::line() const {
-  std::string text = grouped(valid_) + " valid, " + grouped(invalid_) + " invalid, " +
+  std::string text = grouped(valid_ - known_) + " valid, " + grouped(invalid_) + " invalid, " +
                      grouped(unknown_) + " unknown";
+  if (known_ > 0) text += ", " + grouped(known_) + " with known failures";
   if (rejected_ > 0) text += ", " + counted(rejected_, "certificate") + " refused";
   if (has_unread()) text += ", " + grouped(unreadable_ + absent_) + " unreadable";
   if (skipped_ > 0) {

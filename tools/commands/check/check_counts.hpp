@@ -24,6 +24,7 @@ class CheckCounts {
 
  private:
   std::uint64_t valid_ = 0;
+  std::uint64_t known_ = 0;  // files that are valid apart from known failures
   std::uint64_t invalid_ = 0;
   std::uint64_t unknown_ = 0;
   std::uint64_t rejected_ = 0;  // files with a rejected certificate; the verdict may be wrong

@@ -57,7 +57,8 @@ struct CheckedFile {
   std::vector<checkers::Report> reports;        ///< one per checker; nonempty if checked
   std::set<std::string> renamed_functions;      ///< the names of --function that the file has
   HistoryExtent extent;
-  int signal = 0;  ///< the signal that ended --follow, or 0
+  int signal = 0;                  ///< the signal that ended --follow, or 0
+  bool has_known_failure = false;  ///< `reports` omit it
 
   std::vector<checkers::Certification> certifications;  ///< one per report, with `--verify`
   /// One entry per report if a diagram was requested. An entry is set if the diagram needs an order

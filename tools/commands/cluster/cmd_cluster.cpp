@@ -11,6 +11,9 @@
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/report/sweep_summary.hpp"
 #include "tools/core/run/check_run.hpp"
+#include "tools/core/run/evidence.hpp"
+#include "tools/core/run/further_anomalies.hpp"
+#include "tools/core/run/verdict.hpp"
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/session/run_session.hpp"
 #include "tools/core/support/atomic_file.hpp"
@@ -77,6 +80,35 @@ std::vector<NextCommand> keep_cluster_run(const std::filesystem::path& folder,
           {"files", folder.string()}};
 }
 
+// Confirms the `needs` of each known failure of `run` by a control run without those faults.
+void confirm_on_cluster(Scenario scenario, const protocols::ProtocolSpec& spec,
+                        ClusterRunOptions options, ClusterRun& run) {
+  RunResult& result = run.result;
+  scenario.seeds = {options.seed, options.seed};
+  const std::filesystem::path folder = options.folder;
+  std::map<std::set<std::string>, std::vector<FailureKey>> keys_by_kinds;
+  for (const RunFailure& failure : result.failures()) {
+    const auto kinds = kinds_to_confirm(scenario, failure.key, effective_kinds(result.faults));
+    if (!kinds.empty()) keys_by_kinds[kinds].push_back(failure.key);
+  }
+  for (const auto& [kinds, keys] : keys_by_kinds) {
+    if (run.stop_signal != 0) return;
+    options.folder = make_cluster_folder(folder, scenario);
+    const ClusterRun control = run_cluster(without_fault_kinds(scenario, kinds), spec, options);
+    keep_cluster_run(options.folder, control.result);
+    run.stop_signal = control.stop_signal;
+    for (const FailureKey& key : keys) {
+      if (control.result.has(key)) {
+        set_known(key, false, result);
+        settle_verdict(scenario, result);
+        result.warnings.push_back({"", refuted_text(key, kinds)});
+      } else if (control.result.verdict != RunVerdict::pass) {
+        add_inconclusive_reason(kPartlyCheckedCode, unconfirmed_text(key, kinds), result);
+      }
+    }
+  }
+}
+
 // Runs and reports one seed. Returns its record, or nullopt if it was interrupted without a result.
 std::optional<RunRecord> run_cluster_seed(const ValidatedScenario& validated,
                                           const Scenario& scenario,
@@ -93,6 +125,7 @@ std::optional<RunRecord> run_cluster_seed(const ValidatedScenario& validated,
       flags.start_timeout, &env.err};
   ClusterRun run = run_cluster(scenario, spec, options);
   RunResult& result = run.result;
+  confirm_on_cluster(scenario, spec, options, run);
   account_for_omissions(validated.scenario, scenario, result);
   signal = run.stop_signal;
   const bool has_result = signal == 0 || result.verdict == RunVerdict::violation;
@@ -159,10 +192,8 @@ ExitCode run_cluster_seeds(const ValidatedScenario& validated, const ClusterFlag
   }
   for (const KnownFailure& known : scenario.known_failures) {
     const auto matches = [&](const FailureGroup& group) { return known.matches(group.key); };
-    const bool has_matched = std::ranges::any_of(summary.kinds(), matches);
-    if (has_matched && known.needs.empty()) continue;
-    env.err << list_item_line(
-        "warning: ", has_matched ? unconfirmed_text(known) : unmatched_text(known, summary.run()));
+    if (std::ranges::none_of(summary.kinds(), matches))
+      env.err << list_item_line("warning: ", unmatched_text(known, summary.run()));
   }
   summary.add_evidence(json);
   return summary.exit_code();

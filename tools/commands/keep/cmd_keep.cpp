@@ -41,7 +41,7 @@ Status check_refresh(const ReferencedRun& run, const Invocation& call) {
   const Scenario& scenario = run.scenario.scenario;
   const std::optional<Scenario> kept =
       run.stored ? reload_scenario(run.stored->scenario_file, *run.scenario.spec) : std::nullopt;
-  if (!kept || !kept->guards || !has_guarded_failure(*kept, run_first_seed(scenario))) {
+  if (!kept || !kept->guards || !is_recurrence(*kept, scenario)) {
     return usage_error("CLI007",
                        "--refresh needs a saved run in which the failure of a regression has "
                        "recurred; keep any other run without the flag");

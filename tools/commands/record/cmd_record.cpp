@@ -19,12 +19,15 @@
 #include "tools/commands/record/record_flags.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/run/check_run.hpp"
+#include "tools/core/run/verdict.hpp"
 #include "tools/core/scenario/load_checks.hpp"
+#include "tools/core/scenario/print.hpp"
 #include "tools/core/support/descriptor.hpp"
 #include "tools/core/support/json.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/printable.hpp"
 #include "tools/core/support/shell_quote.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -207,13 +210,46 @@ class RecordSession {
     return request;
   }
 
-  // Checks the latest recording, which is that of `planned`.
+  // Makes at most one control recording for each set of kinds; see KnownAnomalies::Control.
+  Recurrence recurs_without(const Scenario& scenario, const FailureKey& key,
+                            const std::set<std::string>& kinds) {
+    const auto [entry, is_new] = controls_.try_emplace(kinds);
+    ControlResult& result = entry->second;
+    if (is_new && latest_.signal == 0 && !latest_.is_server_lost) {
+      env_.err << "recording again without " << joined(kinds, ", ")
+               << " to confirm a known failure\n";
+      PlannedRecording control{without_fault_kinds(scenario, kinds), "", "", joined(kinds, "-")};
+      control.text = resolved_text(control.scenario);
+      Recording original = std::move(latest_);
+      KnownAnomalies anomalies(control.scenario);
+      result.has_passed = make(control) &&
+                          check_latest(control, anomalies).verdict() == checkers::Verdict::valid &&
+                          latest_.signal == 0;
+      result.keys = anomalies.keys();
+      original.signal = latest_.signal;
+      latest_ = std::move(original);
+    }
+    return result.keys.contains(key) ? Recurrence::same_failure
+           : result.has_passed       ? Recurrence::no_failure
+                                     : Recurrence::undecided;
+  }
+
+  // Checks and reports the latest recording, which is that of `planned`.
   CheckedFile evaluate(const PlannedRecording& planned) {
+    KnownAnomalies known(planned.scenario, std::bind_front(&RecordSession::recurs_without, this,
+                                                           std::cref(planned.scenario)));
+    CheckedFile file = check_latest(planned, known);
+    file.has_known_failure = known.has_known();
+    for (const std::string& text : known.warnings()) warn(text);
+    if (is_json_) recordings_.push_back(recording_json(planned, file));
+    return file;
+  }
+
+  CheckedFile check_latest(const PlannedRecording& planned, KnownAnomalies& known) {
     CheckedFile all;
     all.name = path_of(planned);
     all.format = latest_.history.format;
     all.faults = latest_.history.faults;
-    KnownAnomalies known(planned.scenario);
     for (const Check& check : planned.scenario.checks) {
       if (!check.is<HistoryCheck>()) continue;
       CheckRequest request = request_for(check);
@@ -238,14 +274,12 @@ class RecordSession {
       if (diagram_) all.orders.push_back(std::move(checked.orders.front()));
     }
     all.history = std::move(latest_.history.history);
-    for (const CheckResult& check : latest_.service_checks) {
-      const checkers::Report report = check.is_known
+    for (const CheckResult& check : std::vector(latest_.service_checks)) {
+      const checkers::Report report = check.evaluation() == Evaluation::violated
                                           ? known.set_aside(check.name, {{report_of(check)}, true})
                                           : report_of(check);
       all.reports.push_back(supported_report(latest_, check.check, report));
     }
-    for (const std::string& text : known.warnings()) warn(text);
-    if (is_json_) recordings_.push_back(recording_json(planned, all));
     return all;
   }
 
@@ -353,6 +387,11 @@ class RecordSession {
   RecordRequest request_;
   Proxies proxies_;
   Recording latest_;
+  struct ControlResult {
+    std::set<FailureKey> keys;
+    bool has_passed = false;
+  };
+  std::map<std::set<std::string>, ControlResult> controls_;  // By the omitted kinds of fault.
   // For --json
   Json recordings_ = Json::array();
   Args errors_, warnings_;

@@ -11,11 +11,15 @@ namespace ordeal::tools {
 
 struct PlannedRecording {
   Scenario scenario;
-  std::string text;  ///< The scenario file that is saved with the history.
-  std::string hold;  ///< The value of --hold as typed, such as "3s". May be empty.
+  std::string text;          ///< The scenario file that is saved with the history.
+  std::string hold;          ///< The value of --hold as typed, such as "3s". May be empty.
+  std::string omitted = {};  ///< The kinds of fault that a control recording lacks.
 
   /// Returns the name of its files, without the extension.
-  std::string name() const { return hold.empty() ? "history" : "held-" + hold; }
+  std::string name() const {
+    if (!omitted.empty()) return "without-" + omitted;
+    return hold.empty() ? "history" : "held-" + hold;
+  }
 };
 
 /// Returns one recording for each duration of the fault, or a single one.

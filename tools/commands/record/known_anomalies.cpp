@@ -8,27 +8,41 @@ namespace ordeal::tools {
 checkers::Report KnownAnomalies::set_aside(const std::string& check, const AnomalyList& anomalies) {
   std::set<std::string> kinds;
   for (const sim::PlannedFault& planned : scenario_.faults) kinds.insert(planned.fault->kind());
-  for (const sim::RandomFaults& random : scenario_.random_faults)
+  for (const sim::RandomFaults& random : scenario_.random_faults) {
     kinds.insert(random.kinds.begin(), random.kinds.end());
+    if (random.repeated) kinds.insert(random.repeated->kind());
+  }
   std::optional<checkers::Report> first_new;
+  std::set<std::string> known_codes;
+  std::string doubt = anomalies.is_complete ? "" : kPartlyCheckedText;
   for (const checkers::Report& report : anomalies.reports) {
     const FailureKey key{report.code, check};
+    keys_.insert(key);
     const auto entries = matching_known_failures(scenario_, key, kinds);
+    const auto needs = kinds_to_confirm(scenario_, key, kinds);
+    const Recurrence outcome =
+        control_ && !needs.empty() ? control_(key, needs) : Recurrence::no_failure;
+    if (outcome == Recurrence::undecided) doubt = unconfirmed_text(key, needs);
+    if (outcome == Recurrence::same_failure) occurred_.push_back(refuted_text(key, needs));
+    if (entries.empty() || outcome == Recurrence::same_failure) {
+      if (!first_new) first_new = report;
+      continue;
+    }
     matched_.insert(entries.begin(), entries.end());
-    if (!entries.empty()) occurred_.push_back(known_failure_text(scenario_, key, report.title));
-    if (entries.empty() && !first_new) first_new = report;
+    known_codes.insert(report.code);
+    occurred_.push_back(known_failure_text(scenario_, key, report.title));
   }
   if (first_new) {  // Only the new anomalies decide whether the verdict needs the final reads.
     std::erase_if(first_new->anomalies, [&](const checkers::AnomalyReport& anomaly) {
-      return !matching_known_failures(scenario_, {anomaly.code, check}, kinds).empty();
+      return known_codes.contains(anomaly.code);
     });
     return *first_new;
   }
   checkers::Report rest;
   rest.checker = check + " apart from known failures";
-  if (anomalies.is_complete) return rest;
+  if (doubt.empty()) return rest;
   rest.verdict = checkers::Verdict::unknown;
-  rest.refusal = kPartlyCheckedText;
+  rest.refusal = doubt;
   return rest;
 }
 
@@ -36,7 +50,6 @@ std::vector<std::string> KnownAnomalies::warnings() const {
   std::vector<std::string> lines = occurred_;
   for (const KnownFailure& known : scenario_.known_failures) {
     if (!matched_.contains(&known)) lines.push_back(unmatched_text(known, 1));
-    if (matched_.contains(&known) && !known.needs.empty()) lines.push_back(unconfirmed_text(known));
   }
   return lines;
 }

@@ -328,11 +328,6 @@ std::string unmatched_text(const KnownFailure& known, std::uint64_t runs) {
          known.reason + ") did not occur in " + counted(runs, "run") + "; remove it if it is fixed";
 }
 
-std::string unconfirmed_text(const KnownFailure& known) {
-  return known.location.text() + ": a real run cannot be repeated, so `needs: " + known.needs +
-         "` covers every such failure in a run with that fault";
-}
-
 std::string known_failure_text(const Scenario& scenario, const FailureKey& key,
                                const std::string& description) {
   std::vector<std::string> reasons;

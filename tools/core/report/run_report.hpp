@@ -48,8 +48,6 @@ std::string expectation_text(const Expectation& expectation);
 
 /// Returns the warning that `known` has matched no failure of `runs` runs.
 std::string unmatched_text(const KnownFailure& known, std::uint64_t runs);
-/// Returns the warning for an entry with `needs` that has matched in a run of real processes.
-std::string unconfirmed_text(const KnownFailure& known);
 
 /// Returns "known (REASON): " and `description`, for a failure that `scenario` lists as known.
 std::string known_failure_text(const Scenario& scenario, const FailureKey& key,

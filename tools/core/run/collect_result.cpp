@@ -1,5 +1,7 @@
 #include "tools/core/run/collect_result.hpp"
 
+#include "sim/process/host.hpp"
+
 namespace ordeal::tools {
 
 void collect_workload(WorkloadDriver& workload, RunResult& result) {
@@ -40,6 +42,14 @@ void warn_of_damage(const sim::World& world, RunResult& result) {
     result.warnings.push_back(
         {"EVD008", result.node_names[node.value] + " refused to start, because " + file.text()});
   }
+}
+
+std::uint64_t count_system_calls(sim::World& world) {
+  std::uint64_t count = 0;
+  for (std::uint32_t id = 0; id < world.node_count(); ++id) {
+    if (const auto* host = sim::process::Host::of(world.node({id}))) count += host->system_calls();
+  }
+  return count;
 }
 
 }  // namespace ordeal::tools

@@ -21,4 +21,7 @@ void warn_of_unhandled(const sim::World& world, RunResult& result);
 /// REQUIRES: `result.node_names` is set.
 void warn_of_damage(const sim::World& world, RunResult& result);
 
+/// Returns the number of system calls of all traced programs so far.
+std::uint64_t count_system_calls(sim::World& world);
+
 }  // namespace ordeal::tools

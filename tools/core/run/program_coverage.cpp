@@ -2,9 +2,6 @@
 
 #include <algorithm>
 
-#include "tools/core/run/program_events.hpp"
-#include "tools/core/scenario/parsers.hpp"
-
 namespace ordeal::tools {
 namespace {
 
@@ -24,11 +21,10 @@ bool is_constant_word(std::string_view word) {
           std::ranges::all_of(word.substr(1), is_lower_case));
 }
 
-// Returns the first words of a log line without those that vary, such as times, numbers, addresses
-// and generated names. The result is empty for a line of the simulator.
+}  // namespace
+
 std::string log_pattern_of(std::string_view line) {
   std::string pattern;
-  if (line.find(ServerEvent::kLogPrefix) != std::string_view::npos) return pattern;
   auto begin = line.begin();
   for (std::size_t count = 0; count < kPatternWordsMax && begin != line.end();) {
     const auto end = std::find_if_not(begin, line.end(), is_alphanumeric);
@@ -39,17 +35,9 @@ std::string log_pattern_of(std::string_view line) {
   return pattern;
 }
 
-}  // namespace
-
-void add_log_patterns(const Scenario& scenario, const RunResult& result, Coverage& coverage) {
-  for (const protocols::NodeLog& log : result.protocol.logs) {
-    if (!contains(scenario.nodes, log.node)) continue;
-    for (std::string_view rest = log.text; !rest.empty();) {
-      const std::string_view line = rest.substr(0, rest.find('\n'));
-      rest.remove_prefix(std::min(line.size() + 1, rest.size()));
-      if (std::string pattern = log_pattern_of(line); !pattern.empty())
-        coverage[kLogPatternsCategory][std::move(pattern)] = true;
-    }
+void add_log_patterns(const RunResult& result, Coverage& coverage) {
+  for (const std::string& pattern : result.cluster.log_patterns) {
+    if (!pattern.empty()) coverage[kLogPatternsCategory][pattern] = true;
   }
 }
 

@@ -10,8 +10,12 @@ namespace ordeal::tools {
 inline constexpr const char* kFunctionsCategory = "functions";
 inline constexpr const char* kLogPatternsCategory = "log patterns";
 
+/// Returns the first words of a log line without those that vary, such as times, numbers, addresses
+/// and generated names.
+std::string log_pattern_of(std::string_view line);
+
 /// Adds the patterns of the servers' logs to `coverage`.
-void add_log_patterns(const Scenario& scenario, const RunResult& result, Coverage& coverage);
+void add_log_patterns(const RunResult& result, Coverage& coverage);
 
 /// Removes from `coverage` the functions and log patterns that are in `known`. Returns true if any
 /// remain.

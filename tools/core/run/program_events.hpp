@@ -28,10 +28,9 @@ struct ServerEvent {
     state_read,  ///< A state command has succeeded.
   };
   BOOST_DESCRIBE_NESTED_ENUM(Kind, note, started, ready, ended, state_read)
-  static constexpr const char* kLogPrefix = "[sim] ";
 
   /// Returns the line for the node's log.
-  std::string line() const { return kLogPrefix + text; }
+  std::string line() const { return "[sim] " + text; }
 
   std::string text;
   Kind kind = Kind::note;

@@ -199,6 +199,8 @@ struct ClusterResult {
   std::vector<std::uint64_t> message_counts;  ///< for each `amplification` check, at its index
   std::vector<NodesNeeded> nodes_needed;      ///< one entry for each kind of machine
   protocols::LeaderCondition leader_condition;
+  std::set<std::string> log_patterns;  ///< of the servers' lines; see log_pattern_of()
+  std::uint64_t system_calls = 0;      ///< of traced programs
 };
 
 /// The results of the protocol's own protocols::Properties.

@@ -148,7 +148,8 @@ struct RunRecord {
   std::vector<protocols::Warning> warnings;
   std::vector<std::string> unused_overrides;
   std::vector<sim::BadOverride> bad_overrides;
-  std::optional<Trial> trial;  ///< Not in JSON.
+  std::optional<Trial> trial;      ///< Not in JSON.
+  std::uint64_t system_calls = 0;  ///< Set only in the search of a regression. Not in JSON.
 
   /// Returns true if `failures` has such a failure.
   bool has(const FailureKey& wanted) const;

@@ -6,6 +6,7 @@
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/run/further_anomalies.hpp"
 #include "tools/core/run/program_events.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -44,6 +45,36 @@ std::vector<const KnownFailure*> matching_known_failures(const Scenario& scenari
       entries.push_back(&known);
   }
   return entries;
+}
+
+std::set<std::string> kinds_to_confirm(const Scenario& scenario, const FailureKey& key,
+                                       const std::set<std::string>& fault_kinds) {
+  std::set<std::string> kinds;
+  for (const KnownFailure* known : matching_known_failures(scenario, key, fault_kinds))
+    kinds.insert(known->needs);
+  if (kinds.contains("")) kinds.clear();
+  return kinds;
+}
+
+Scenario without_fault_kinds(Scenario scenario, const std::set<std::string>& kinds) {
+  sim::Decisions decisions(scenario.seeds.first, scenario.overrides, scenario.randomness);
+  std::ranges::move(
+      sim::draw_faults(decisions, scenario.nodes, scenario.random_faults, scenario.run_time),
+      std::back_inserter(scenario.faults));
+  scenario.random_faults.clear();
+  std::erase_if(scenario.faults,
+                [&](const auto& each) { return kinds.contains(each.fault->kind()); });
+  std::ranges::stable_sort(scenario.faults, {}, &sim::PlannedFault::at);
+  return scenario;
+}
+
+std::string refuted_text(const FailureKey& key, const std::set<std::string>& kinds) {
+  return key.name() + " is not the known failure: it also occurs without " + joined(kinds, ", ");
+}
+
+std::string unconfirmed_text(const FailureKey& key, const std::set<std::string>& kinds) {
+  return key.name() + " may not be the known failure: the run without " + joined(kinds, ", ") +
+         " did not pass either";
 }
 
 void set_known(const FailureKey& key, bool is_known, RunResult& result) {

@@ -26,6 +26,21 @@ std::set<std::string> effective_kinds(const auto& faults) {
 /// this only requires that such a fault took effect; confirm_known_failures() decides.
 void mark_known_failures(const Scenario& scenario, RunResult& result);
 
+/// Returns the kinds of fault without which `key` must vanish to be a known failure. Returns none
+/// if no entry matches, or if one matches regardless of faults.
+std::set<std::string> kinds_to_confirm(const Scenario& scenario, const FailureKey& key,
+                                       const std::set<std::string>& fault_kinds);
+
+/// Returns `scenario` with the faults of its first seed, apart from these kinds. On a real system,
+/// which cannot repeat a run, this control confirms a known failure.
+Scenario without_fault_kinds(Scenario scenario, const std::set<std::string>& kinds);
+
+/// Returns the warning that `key` has recurred in a run without faults of these kinds.
+std::string refuted_text(const FailureKey& key, const std::set<std::string>& kinds);
+
+/// Returns the reason why a run with `key` is inconclusive if its control run has decided nothing.
+std::string unconfirmed_text(const FailureKey& key, const std::set<std::string>& kinds);
+
 /// Marks the failure with `key` as known or not. Leaves the verdict of the run to settle_verdict().
 void set_known(const FailureKey& key, bool is_known, RunResult& result);
 

@@ -65,6 +65,12 @@ bool FailurePattern::matches(const FailureKey& key) const {
          matches_wildcards(site, key.site);
 }
 
+bool KnownFailure::matches(const FailureKey& key) const {
+  return pattern.matches(key) && std::ranges::none_of(except, [&](const FailurePattern& each) {
+           return each.matches(key);
+         });
+}
+
 std::set<std::string> known_needs(const std::vector<KnownFailure>& known_failures,
                                   const FailureKey& key) {
   std::set<std::string> kinds;

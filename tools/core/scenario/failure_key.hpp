@@ -59,11 +59,9 @@ struct KnownFailure {
   std::string needs;   ///< A kind of fault without which the failure must vanish. May be empty.
   std::string reason;  ///< An explanation or a link.
   SourceLocation location;
-  FailurePattern except = {};  ///< Failures that the entry does not cover. May be empty.
+  std::vector<FailurePattern> except = {};  ///< Failures that the entry does not cover.
 
-  bool matches(const FailureKey& key) const {
-    return pattern.matches(key) && (except.empty() || !except.matches(key));
-  }
+  bool matches(const FailureKey& key) const;
 };
 
 /// The file that lists the known failures of all scenarios in its folder.

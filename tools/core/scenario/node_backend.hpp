@@ -197,9 +197,9 @@ class NodeBackend {
   }
   /// Returns the current hashes of the programs and files that the nodes run.
   virtual BinaryHashes binary_hashes() const { return {}; }
-  /// Like binary_hashes(), but of a project only the files that the commands name. Results and logs
-  /// that are written into the project do not change these.
-  virtual BinaryHashes named_file_hashes() const { return {}; }
+  /// Like binary_hashes(), but of a project only the files that the commands name, and the source
+  /// files. Results and logs that are written into the project do not change these.
+  virtual BinaryHashes code_hashes() const { return {}; }
   /// Calls `run`, and returns binary_hashes() together with the hashes of the project's files that
   /// the programs have read meanwhile, or that the `earlier` result of this function lists.
   virtual BinaryHashes hashes_of_run(const std::function<void()>& run,

@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "tools/core/run/program_events.hpp"
 #include "tools/core/session/fuzzing.hpp"
 #include "tools/core/store/run_folder.hpp"
 #include "tools/core/support/atomic_file.hpp"
@@ -102,6 +103,12 @@ void CampaignState::update_failures(const RunRecord& record) {
     if (stored_keys_.emplace(failure.key, failure.needs).second)
       kept[lasting_identity(failure)] = failure.description;
   }
+  // A run that another failure or a lack of evidence has cut short says nothing about the others.
+  const auto is_crash = [](const RunFailure& failure) {
+    return failure.key.check.empty() || failure.key.check == kNoCrashProperty;
+  };
+  if (record.verdict != RunVerdict::pass || std::ranges::any_of(record.failures, is_crash))
+    kept.merge(lost);
   for (const auto& [identity, description] : lost) {
     note("seed " + std::to_string(record.seed) +
          " no longer has this failure, which does not prove a fix: " + description);

@@ -105,7 +105,7 @@ const RunOrigin& RunSession::origin_of(const Scenario& scenario) {
   if (!is_new) return entry->second;
   std::string programs;
   if (flags_.shard || !flags_.results.empty() || flags_.format == Format::jsonl) {
-    for (const auto& [name, hash] : scenario.backend->named_file_hashes()) programs += hash;
+    for (const auto& [name, hash] : scenario.backend->code_hashes()) programs += hash;
   }
   return entry->second = {sim::digest_text(scenario.hash), overrides_text(), sim_version(),
                           programs.empty() ? "" : sim::digest_text(sim::hash_bytes(programs))};
@@ -279,7 +279,8 @@ void RunSession::close(const ValidatedScenario& validated, const SweepSummary& s
     kind.title = known_failure_text(validated.scenario, kind.key, kind.title);
     test.known_failures.push_back(with_command(kind));
   }
-  known_ += summary.known();
+  // The outcome of a regression concerns its own bug, whatever else is known.
+  known_ += summary.known() - std::min(summary.known(), summary.not_reproduced());
   not_reproduced_ += summary.not_reproduced();
   passed_ += summary.passed() - std::min(summary.passed(), summary.not_reproduced());
   failed_ += summary.failed();

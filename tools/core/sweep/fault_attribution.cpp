@@ -134,27 +134,19 @@ void confirm_known_failures(const Scenario& scenario, const protocols::ProtocolS
                             const sim::Overrides& overrides, RunResult& result) {
   if (scenario.known_failures.empty()) return;
   for (const RunFailure& failure : result.failures()) {
-    std::set<std::string> kinds;
-    for (const KnownFailure* known :
-         matching_known_failures(scenario, failure.key, effective_kinds(result.faults)))
-      kinds.insert(known->needs);
-    if (kinds.empty() || kinds.contains("")) continue;
+    const auto kinds = kinds_to_confirm(scenario, failure.key, effective_kinds(result.faults));
+    if (kinds.empty()) continue;
     const RunRecord record = record_of(scenario, result);
     Variation variation{.overrides = result.choices.added_overrides};
     const Reproducer reproducer(scenario, spec, record, overrides, failure.key);
-    const std::string names = comma_list({kinds.begin(), kinds.end()});
     const Recurrence outcome = run_without_kinds(reproducer, record, kinds, variation);
     if (outcome == Recurrence::undecided) {
-      add_inconclusive_reason(kPartlyCheckedCode,
-                              failure.key.name() + " may not be the known failure: without " +
-                                  names + ", another one ends the run first",
-                              result);
+      add_inconclusive_reason(kPartlyCheckedCode, unconfirmed_text(failure.key, kinds), result);
     }
     if (outcome != Recurrence::same_failure) continue;
     set_known(failure.key, false, result);
     settle_verdict(scenario, result);
-    result.warnings.push_back(
-        {"", failure.key.name() + " is not the known failure: it also occurs without " + names});
+    result.warnings.push_back({"", refuted_text(failure.key, kinds)});
   }
 }
 

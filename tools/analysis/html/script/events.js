@@ -95,9 +95,9 @@ for (let i = 0; i < count; ++i) {
 run.lanes.forEach((lane, i) => changeState(i, count, run.to, {}));
 
 // Per lane, the events at which an unmodified program wrote a line to its log.
-const kLogEvent = /^(?:Log\{line|(ServerEvent)\{text): "(.*?)(?:"(?:, kind: \w+)?\})?$/s;
-const isLog = (i) => kLogEvent.test(textOf(i));
-const logLineOf = (i) => textOf(i).replace(kLogEvent, (_, own, line) => (own ? "[sim] " : "") + line);
+const logTexts = new Map(run.logs);
+const isLog = (i) => logTexts.has(i);
+const logLineOf = (i) => run.texts[logTexts.get(i) - 1] ?? "";
 const logEvents = loggedEvents.map((events) => events.filter(isLog));
 
 // Per lane, state snapshots and the event from which each applies.

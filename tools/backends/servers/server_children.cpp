@@ -1,0 +1,146 @@
+// Implements the part of Server that notices the end of a server behind a wrapper that lives on.
+
+#include <algorithm>
+#include <csignal>
+#include <filesystem>
+
+#include "sim/process/inspection.hpp"
+#include "tools/backends/servers/server.hpp"
+#include "tools/backends/servers/shell_utilities.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// How long after the faults a wrapper may take to replace a process beside the probed server.
+constexpr sim::Duration kHelperTimeout = std::chrono::seconds(30);
+
+// If a probe vouches for the server, it may well have killed a helper.
+bool is_child_failure(const sim::process::ChildExit& child, bool has_probe) {
+  const auto [code, signal] = child.status;
+  if (has_probe && (child.was_terminated || signal != 0)) return false;
+  return (code != 0 && code != 128 + SIGTERM) || (signal != 0 && signal != SIGTERM);
+}
+
+bool runs_only_utilities(sim::process::Host& host) {
+  return std::ranges::all_of(list_processes(host), [](const auto& process) {
+    return !process.is_under_test ||
+           is_shell_utility(std::filesystem::path(process.program).filename().native());
+  });
+}
+
+}  // namespace
+
+// Without `ready`, a server need not have a port. It is dead if the wrapper's last program has
+// failed or could not be executed, and nothing else runs. A crash is reported by itself. A command
+// that has once run to completion is a job, such as a request with `curl`, and no server.
+void Server::note_last_program(const sim::process::ChildExit& child) {
+  const bool is_missing = child.status.code == 126 || child.status.code == 127;
+  if (group_.ready || (is_shell_utility(child.program.name) && !is_missing)) return;
+  auto& completed = state_->supervision.nodes.at(node_.id()).completed_commands;
+  if (completed.contains(child.program.arguments)) return;
+  if (child.status.is_success() && child.ports.empty() && !child.was_terminated &&
+      runs_only_utilities(state_->host(node_)))
+    completed.insert(child.program.arguments);
+  failed_program_.reset();
+  if (!is_child_failure(child, false) || child.status.is_crash()) return;
+  failed_program_ =
+      "only its wrapper is left, whose last program ended with " + child.status.text();
+  if (child.ports.empty() && runs_only_utilities(state_->host(node_)))
+    supervisor_.count_child_failure(child);
+}
+
+// The server is a child with two of three signs: `ready` was about it, it listened on a fixed port,
+// and it failed. The line of `ready` may have come through `tee` or `tail`.
+void Server::on_child_exit(const sim::process::ChildExit& child) {
+  constexpr std::uint16_t kEphemeralPortMin = 32768;
+  SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
+  note_last_program(child);
+  if (supervised.unready_since && !supervised.is_rechecked) return;
+  const std::set<std::uint16_t> ports(child.ports.begin(),
+                                      child.ports.lower_bound(kEphemeralPortMin));
+  const bool has_failed = is_child_failure(child, group_.ready && group_.ready->log.empty());
+  const bool had_all_ports =
+      !announced_ports_.empty() && std::ranges::includes(child.ports, announced_ports_);
+  const bool is_probed = group_.ready && child.ports.contains(group_.ready->port);
+  if ((child.id == announcer_ || had_all_ports || is_probed) + !ports.empty() + has_failed < 2)
+    return;
+  const std::string text = "the child process that served ended with " + child.status.text();
+  if (has_failed && !supervised.is_shutting_down && !child.ports.empty()) {
+    node_.spawn("wrapper", [this, text, closed = child.ports] { await_successor(closed, text); });
+    if (!is_any_open(child.ports)) supervisor_.count_child_failure(child);
+  }
+  if (is_probed) return;
+  if (group_.ready && group_.ready->port != 0 && group_.ready->log.empty())
+    return void(lost_helpers_[*child.ports.begin()] = child.status);
+  lost_ports_ = ports.empty() ? child.ports : ports;
+  supervised.lost_child = text;
+}
+
+// Maintains SupervisedNode::unreplaced_child. If the wrapper ends too, the supervisor takes over.
+void Server::await_successor(const std::set<std::uint16_t>& ports, const std::string& text) {
+  SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
+  sim::process::Host& host = state_->host(node_);
+  const sim::process::JobId job = supervisor_.job();
+  supervised.unreplaced_child = text;
+  while (supervised.unreplaced_child && host.is_running(job) && !is_any_open(ports))
+    node_.sleep(std::chrono::milliseconds(10));
+  supervised.unreplaced_child.reset();
+}
+
+bool Server::is_any_open(const std::set<std::uint16_t>& ports) {
+  return std::ranges::any_of(ports,
+                             [this](auto port) { return state_->host(node_).is_listening(port); });
+}
+
+// Returns true if the loss of a child process keeps the node from being ready.
+bool Server::lacks_child() {
+  SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
+  const bool is_idle = failed_program_ && state_->host(node_).is_running(supervisor_.job()) &&
+                       runs_only_utilities(state_->host(node_)) &&
+                       (supervised.lost_child || listening_ports(node_).empty());
+  if (is_idle && !supervised.lost_child) {
+    supervised.lost_child = failed_program_;
+    lost_ports_.clear();
+    return true;
+  }
+  if (!supervised.lost_child) return false;
+  const bool is_lost = lost_ports_.empty() && !group_.ready ? is_idle : !is_any_open(lost_ports_);
+  if (!is_lost && supervised.is_rechecked) become_ready();
+  return is_lost;
+}
+
+// Like lacks_child(), if `ready` names the port of the server, and so other processes are helpers.
+// Once the wait for their successors is over, each has a failure key of its own.
+bool Server::lacks_helper() {
+  SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
+  std::erase_if(lost_helpers_, [this](const auto& each) { return is_any_open({each.first}); });
+  const bool is_awaited =
+      supervised.lost_child && supervised.unready_since && supervised.is_rechecked;
+  const bool is_overdue =
+      is_awaited && node_.kernel().now() - *supervised.unready_since >= kHelperTimeout;
+  for (const auto& [port, status] : lost_helpers_) {
+    const std::string process = "the process on port " + std::to_string(port);
+    supervised.lost_child = process + " ended with " + status.text();
+    if (!is_overdue) return true;
+    state_->report_exit(key_of({exit_cause(status, "").cause + " of " + process, ""}),
+                        node_.name() + " has lost a helper: " + *supervised.lost_child,
+                        {state_->log_section(node_, DeploymentState::kUsualLogLines)});
+  }
+  lost_helpers_.clear();
+  supervised.lost_child.reset();
+  if (is_awaited)
+    node_.spawn("readiness", [this, job = supervisor_.job()] { await_readiness(job); });
+  return false;
+}
+
+void Server::recheck_readiness(bool runs_command) {
+  if (lost_helpers_.empty() ? lacks_child() : lacks_helper())
+    return void(supervisor_.revoke_readiness());
+  if (!group_.ready) return;
+  const bool is_in_doubt = (group_.ready->port != 0 && !is_any_open({group_.ready->port})) ||
+                           (runs_command && !group_.ready->command.empty());
+  if (is_in_doubt && supervisor_.revoke_readiness())
+    node_.spawn("readiness", [this, job = supervisor_.job()] { await_readiness(job); });
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,24 @@
+#pragma once
+// Distinguishes the plumbing of a script from the programs that it runs.
+
+#include <algorithm>
+#include <string_view>
+
+namespace ordeal::tools {
+
+/// Returns true if the executable with this file name is a shell, an init process or a standard
+/// utility. It serves nobody, and scripts use its exit code as a condition.
+inline bool is_shell_utility(std::string_view name) {
+  constexpr std::string_view kNames[] = {
+      "[",         "ash",       "awk",   "bash",    "busybox", "cat",   "chmod",    "chown",
+      "cmp",       "coreutils", "cp",    "cut",     "dash",    "date",  "dd",       "diff",
+      "dumb-init", "expr",      "false", "find",    "flock",   "gawk",  "getent",   "grep",
+      "head",      "id",        "kill",  "ln",      "logger",  "ls",    "mawk",     "mkdir",
+      "mv",        "od",        "pgrep", "pidof",   "printf",  "ps",    "readlink", "rm",
+      "rmdir",     "sed",       "seq",   "sh",      "sleep",   "sort",  "stat",     "sync",
+      "tail",      "tee",       "test",  "timeout", "tini",    "touch", "tr",       "true",
+      "wc",        "which",     "xargs", "zsh"};
+  return std::ranges::count(kNames, name) != 0;
+}
+
+}  // namespace ordeal::tools
