@@ -75,6 +75,8 @@ std::size_t Host::unread_input(JobId job) const {
 
 void Host::mask_exit_code(int child) { system_->masked_exits.insert(child); }
 
+const std::set<std::uint16_t>& Host::listened_ports() const { return system_->listened_ports; }
+
 int Host::last_writer() const { return system_->last_writer; }
 
 bool Host::is_syncing() const {

@@ -66,7 +66,8 @@ struct ChildExit {
   int parent = 0;
   Duration started = {};  ///< On the node's monotonic clock, as is `ended`.
   Duration ended = {};
-  bool was_terminated = false;  ///< Another process has sent it SIGINT, SIGTERM or SIGKILL.
+  bool was_terminated = false;   ///< Another process has sent it SIGINT, SIGTERM or SIGKILL.
+  std::string parent_name = {};  ///< See ExecutedProgram::name.
 };
 
 /// A program to run. The callbacks run on a fiber of the node while all threads are stopped. They
@@ -90,6 +91,8 @@ struct Command {
   /// Called with the absolute path of each file that is opened with O_CREAT or gets a new name.
   /// Unlike the others, it runs during the system call, and must only record the path.
   std::function<void(const std::string& path, int process)> on_file_created = {};
+  /// Likewise, for each write to a pipe that is the standard output or error of `process`.
+  std::function<void(std::string_view bytes, int process)> on_piped_output = {};
   /// If true, Host::take_crash() covers the program and its descendants.
   bool keeps_last_stack = false;
   /// Called when a fault has made a write or a sync fail, for any program of the node.
@@ -236,6 +239,8 @@ class Host {
   void sync_disk();
   /// Returns true if a program listens on the TCP port.
   bool is_listening(std::uint16_t port) const;
+  /// Returns the TCP ports on which programs have listened, in any incarnation.
+  const std::set<std::uint16_t>& listened_ports() const;
 
   /// Describes each system call, flag or option that a program used and that is not simulated, e.g.
   /// "system call fanotify_init (refused)". These may affect the verdict.

@@ -230,9 +230,11 @@ void System::report_exit(const Process& process, int wait_status) {
   const bool is_last = std::ranges::count(processes_, job, &Process::job) == 1;
   if (is_first) job->status = status;
   if (is_last) job->input.reset();
+  const Process* parent = find_process(process.parent);
   defer([job, status, is_first, is_last,
          child = ChildExit{process.id, status, process.listened_ports, process.program,
-                           process.parent, process.started, monotonic(), process.was_terminated}] {
+                           process.parent, process.started, monotonic(), process.was_terminated,
+                           parent != nullptr ? parent->program.name : ""}] {
     const Command& command = job->command;
     if (!job->is_abandoned && !is_first && command.on_child_exit) command.on_child_exit(child);
     if (!job->is_abandoned && is_first && command.on_main_exit) command.on_main_exit(status);

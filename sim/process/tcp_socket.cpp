@@ -53,6 +53,7 @@ class TcpSocket final : public InetSocket {
         others.empty() ? transport().listen(local_.port, Interfaces::all) : others[0]->listener_;
     if (!listener_) return -EADDRINUSE;
     system().caller->process.listened_ports.insert(local_.port);
+    system().listened_ports.insert(local_.port);
     listener_->on_change = [&host = system(), shared = listener_.get()] {
       hand_over(host, *shared);
     };

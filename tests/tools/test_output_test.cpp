@@ -141,6 +141,24 @@ TEST_CASE("a test that is not listed has passed only if nothing was skipped") {
   CHECK_FALSE(read_test_output("test_payroll (a.T) ... ok\nOK").has_passed({"test_pay"}));
 }
 
+TEST_CASE("one failed test does not account for the other failures of a runner") {
+  const std::string subtest = "    not ok 1 - a\nnot ok 1 - shop\n  ---\n  failureType: ";
+  CHECK(read_test_output(subtest + "'subtestsFailed'").failed.size() == 1);
+  CHECK(read_test_output(subtest + "'hookFailed'").failed.size() == 2);
+  const std::string failed = "FAILED a.py::test_a\n";
+  CHECK(read_test_output("= FAILURES =\n__ T.test_a __\n" + failed).failed.size() == 1);
+  CHECK(read_test_output("= ERRORS =\n__ ERROR at setup of test_b __\n" + failed).failed.size() ==
+        2);
+  CHECK(read_test_output("= ERRORS =\n__ ERROR at teardown of test_a __\n" + failed +
+                         "ERROR a.py::test_a")
+            .failed.back()
+            .name == "a.py::test_a (teardown)");
+  CHECK(read_test_output("= PASSES =\n__ test_a __").failed.empty());
+  for (const char* rest : {"1 failed, 1 passed, 1 error in 0.2s", "!! _pytest.outcomes.Exit: x !!",
+                           "FAILED (failures=1, unexpected successes=1)"})
+    CHECK_FALSE(read_test_output(failed + rest).explains_exit(1));
+}
+
 TEST_CASE("a known test does not hide the death of a process of node --test") {
   const auto cause_after = [](sim::process::ExitStatus status, bool was_terminated) {
     TestSteps steps(

@@ -56,7 +56,10 @@ void exclude_from_known(const FailureKey& key, const std::set<std::string>& faul
   for (KnownFailure& known : entries) {
     const bool is_own = known.pattern.check == own.check && known.pattern.subject == own.subject &&
                         (known.pattern.code == own.code || !own.subject.empty());
-    if (covers_key(known) && !is_own) known.except.push_back(own);
+    if (!covers_key(known) || is_own) continue;
+    known.except.push_back(own);
+    if (!known.pattern.cause.empty() && !key.cause.empty())
+      known.except.push_back(FailurePattern::of({.cause = key.cause}));
   }
   std::erase_if(entries, covers_key);
 }

@@ -78,8 +78,11 @@ std::optional<Scenario> after_slow_start(const Scenario& scenario, const RunResu
   if (!scenario.traits().runs_processes) return std::nullopt;
   const auto& operations = result.history.operations();
   const auto served = std::ranges::find_if(operations, &checkers::Operation::is_ok);
-  if (served == operations.end() || scenario.workload.is_script_only()) return std::nullopt;
-  const sim::Duration delay = sim::Duration(served->completed_ns) - result.setup_time;
+  if (scenario.clients.count == 0 || scenario.workload.is_script_only()) return std::nullopt;
+  const sim::Duration delay =
+      (served != operations.end() ? sim::Duration(served->completed_ns) : result.simulated) -
+      result.setup_time;
+  if (delay >= kRecoveryTimeMax) return std::nullopt;
   if (3 * delay < scenario.run_time) return std::nullopt;
   Scenario later = scenario.random_faults.empty() && !scenario.each_fault
                        ? scenario
@@ -90,6 +93,14 @@ std::optional<Scenario> after_slow_start(const Scenario& scenario, const RunResu
   }
 
   return later;
+}
+
+// Returns true if nothing was checked, operations have failed, and the faults were never healed.
+bool may_be_blocked(const Scenario& scenario, const RunResult& result) {
+  const auto has_evidence = [](const CheckResult& check) { return check.evidence > 0; };
+  return result.clients.operations_ok < std::max<std::uint64_t>(result.clients.operations, 1) &&
+         scenario.recovery_time == sim::Duration::zero() &&
+         std::ranges::none_of(result.checks, has_evidence);
 }
 
 // Tries one member of a family, in up to four runs. If one fails, `scenario` becomes that run.
@@ -119,15 +130,10 @@ RunRecord try_member(const Scenario& regression, Scenario& scenario, std::uint64
     if (const auto moved = move_faults_to_events(scenario, run, k)) try_instead(*moved, true);
   }
   if (moves_faults && !fails_regression(regression, result) && !result.failure) {
-    if (const auto later = after_slow_start(scenario, result)) try_instead(*later, true);
+    if (const auto later = after_slow_start(scenario, result))
+      try_instead(*later, missing_evidence(scenario, result).empty());
   }
-  const auto has_evidence = [](const CheckResult& check) { return check.evidence > 0; };
-  const ClientResult& clients = result.clients;
-  const bool may_be_blocked =
-      clients.operations_ok < std::max<std::uint64_t>(clients.operations, 1);
-  if (!fails_regression(regression, result) && may_be_blocked &&
-      scenario.recovery_time == sim::Duration::zero() &&
-      std::ranges::none_of(result.checks, has_evidence)) {
+  if (!fails_regression(regression, result) && may_be_blocked(scenario, result)) {
     Scenario healed = scenario;  // A fix may block the operations for as long as the faults last.
     healed.recovery_time = std::chrono::seconds(2);
     healed.recovery_time_max = kRecoveryTimeMax;
@@ -240,7 +246,10 @@ SearchTally search_family(const Scenario& regression, RunFamily family, std::uin
     Scenario member = family(regression, k);
     if (!stacks) stacks.emplace(member.stack_size);
     RunRecord record = try_member(regression, member, k, &*stacks);
-    if (has_other_cause(regression, member, record)) record.failures.clear();
+    // These families ignore other failures, and removing any fault can make a true recurrence
+    // vanish.
+    const bool counts_by_key = family == at_drawn_times || family == in_longer_episodes;
+    if (!counts_by_key && has_other_cause(regression, member, record)) record.failures.clear();
     return record;
   };
   sweep.died = [](std::uint64_t k, const std::string&) {

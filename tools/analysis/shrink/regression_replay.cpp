@@ -90,6 +90,10 @@ class RegressionReplay {
     constexpr std::uint64_t kCheapEvents = 50'000, kCheapSystemCalls = 200'000;
     if (!guards_.original || guards_.original->each_fault || tally.passed == 0) return 0;
     if (tally.system_calls > 0 && tally.system_calls < kCheapSystemCalls) return kCheapSeeds;
+    // A test runner takes much longer for each system call than a server does.
+    if (tally.system_calls > 0 && tally.system_calls < 4 * kCheapSystemCalls &&
+        !regression_.traits().is_application)
+      return 2 * kSeedsMin;
     if (tally.events >= kCheapEvents) return 0;
     return regression_.traits().runs_processes ? kSeedsMin : kCheapSeeds;
   }

@@ -30,17 +30,6 @@ namespace {
 
 constexpr const char* kUnusedSetupCode = "EVD043";
 
-// Returns e.g. "TCP port 2379, 2380 (only on loopback)" or "no TCP port".
-std::string listening_ports_text(sim::Node& node) {
-  std::string text;
-  for (const std::uint16_t port : listening_ports(node)) {
-    text += (text.empty() ? "TCP port " : ", ") + std::to_string(port);
-    if (!node.transport().is_listening(port, sim::Interfaces::external))
-      text += " (only on loopback)";
-  }
-  return text.empty() ? "no TCP port" : text;
-}
-
 std::vector<sim::NodeId> ids_of(std::span<const UnreadyNode> nodes) {
   std::vector<sim::NodeId> ids;
   for (const UnreadyNode& node : nodes) ids.push_back(node.id);
@@ -111,7 +100,8 @@ class DeploymentProperties final : public PropertyRecorder {
     if (have_tests_ended_ && !is_comparing_) state_->recheck_readiness();
     if (have_tests_ended_ && state_->replacement) return await_replacement();
     if (have_tests_ended_) step = recovery_.advance();
-    if (step != sim::Duration::zero() || !state_->has_started()) return step;
+    if (step != sim::Duration::zero()) return step;
+    if (!state_->has_started()) return await_first_start();
     if (!is_comparing_) step = supervised_.extend_run();
     return step != sim::Duration::zero() ? step : compare_replicas();
   }
@@ -169,6 +159,16 @@ class DeploymentProperties final : public PropertyRecorder {
   }
 
  private:
+  // Shrinking has fitted the run of a regression to the former start-up time.
+  sim::Duration await_first_start() const {
+    const bool waits =
+        !state_->guarded_failure.check.empty() ||
+        (!state_->guarded_failure.name.empty() && state_->guarded_failure.name != kBrokenRun);
+    const bool is_over = state_->supervision.has_any_failed() ||
+                         world_.now() >= sim::Time{SupervisionCheck::kReadyTimeout};
+    return std::chrono::milliseconds(waits && !is_over ? 100 : 0);
+  }
+
   // A failed server violates another property, and may be the reason.
   sim::Duration await_replacement() {
     if (!replacement_deadline_)

@@ -77,6 +77,16 @@ std::set<std::uint16_t> listening_ports(sim::Node& node) {
   return ports;
 }
 
+std::string listening_ports_text(sim::Node& node) {
+  std::string text;
+  for (const std::uint16_t port : listening_ports(node)) {
+    text += (text.empty() ? "TCP port " : ", ") + std::to_string(port);
+    if (!node.transport().is_listening(port, sim::Interfaces::external))
+      text += " (only on loopback)";
+  }
+  return text.empty() ? "no TCP port" : text;
+}
+
 void Server::add_log_rules() {
   const auto add = [this](const std::string& expression, auto action) {
     if (!expression.empty()) log_rules_.emplace_back(state_->expand(node_, expression), action);

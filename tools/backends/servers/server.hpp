@@ -66,5 +66,7 @@ class Server {
 
 /// Returns the TCP ports on which `node` listens.
 std::set<std::uint16_t> listening_ports(sim::Node& node);
+/// Returns e.g. "TCP port 2379, 2380 (only on loopback)" or "no TCP port".
+std::string listening_ports_text(sim::Node& node);
 
 }  // namespace ordeal::tools

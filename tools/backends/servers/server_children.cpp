@@ -11,6 +11,7 @@
 namespace ordeal::tools {
 namespace {
 
+constexpr std::uint16_t kEphemeralPortMin = 32768;
 // How long after the faults a wrapper may take to replace a process beside the probed server.
 constexpr sim::Duration kHelperTimeout = std::chrono::seconds(30);
 
@@ -36,8 +37,11 @@ bool runs_only_utilities(sim::process::Host& host) {
 void Server::note_last_program(const sim::process::ChildExit& child) {
   const bool is_missing = child.status.code == 126 || child.status.code == 127;
   if (group_.ready || (is_shell_utility(child.program.name) && !is_missing)) return;
-  auto& completed = state_->supervision.nodes.at(node_.id()).completed_commands;
-  if (completed.contains(child.program.arguments)) return;
+  SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
+  auto& completed = supervised.completed_commands;
+  if (!child.status.is_success() && completed.contains(child.program.arguments)) return;
+  if (child.status.is_success() && failed_program_ && lost_ports_.empty())
+    supervised.failed_exits.clear();  // It was a fallback.
   if (child.status.is_success() && child.ports.empty() && !child.was_terminated &&
       runs_only_utilities(state_->host(node_)))
     completed.insert(child.program.arguments);
@@ -52,7 +56,6 @@ void Server::note_last_program(const sim::process::ChildExit& child) {
 // The server is a child with two of three signs: `ready` was about it, it listened on a fixed port,
 // and it failed. The line of `ready` may have come through `tee` or `tail`.
 void Server::on_child_exit(const sim::process::ChildExit& child) {
-  constexpr std::uint16_t kEphemeralPortMin = 32768;
   SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
   note_last_program(child);
   if (supervised.unready_since && !supervised.is_rechecked) return;
@@ -64,14 +67,15 @@ void Server::on_child_exit(const sim::process::ChildExit& child) {
   const bool is_probed = group_.ready && child.ports.contains(group_.ready->port);
   if ((child.id == announcer_ || had_all_ports || is_probed) + !ports.empty() + has_failed < 2)
     return;
+  const bool is_helper =
+      !is_probed && group_.ready && group_.ready->port != 0 && group_.ready->log.empty();
   const std::string text = "the child process that served ended with " + child.status.text();
   if (has_failed && !supervised.is_shutting_down && !child.ports.empty()) {
     node_.spawn("wrapper", [this, text, closed = child.ports] { await_successor(closed, text); });
-    if (!is_any_open(child.ports)) supervisor_.count_child_failure(child);
+    if (!is_helper && !is_any_open(child.ports)) supervisor_.count_child_failure(child);
   }
   if (is_probed) return;
-  if (group_.ready && group_.ready->port != 0 && group_.ready->log.empty())
-    return void(lost_helpers_[*child.ports.begin()] = child.status);
+  if (is_helper) return void(lost_helpers_[*child.ports.begin()] = child.status);
   lost_ports_ = ports.empty() ? child.ports : ports;
   supervised.lost_child = text;
 }
@@ -95,11 +99,18 @@ bool Server::is_any_open(const std::set<std::uint16_t>& ports) {
 // Returns true if the loss of a child process keeps the node from being ready.
 bool Server::lacks_child() {
   SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
-  const bool is_idle = failed_program_ && state_->host(node_).is_running(supervisor_.job()) &&
+  const auto& tests = state_->deployment().tests;
+  const bool may_run_tests = tests && !tests->template_folder.empty();  // They may listen too.
+  const auto& ports = state_->host(node_).listened_ports();
+  const bool has_had_server =
+      failed_program_ ||
+      (!group_.ready && !may_run_tests && !ports.empty() && *ports.begin() < kEphemeralPortMin);
+  const bool is_idle = has_had_server && state_->host(node_).is_running(supervisor_.job()) &&
                        runs_only_utilities(state_->host(node_)) &&
                        (supervised.lost_child || listening_ports(node_).empty());
   if (is_idle && !supervised.lost_child) {
-    supervised.lost_child = failed_program_;
+    supervised.lost_child =
+        failed_program_.value_or("only its wrapper is left, and no port is open");
     lost_ports_.clear();
     return true;
   }

@@ -16,15 +16,23 @@ using Lines = std::vector<std::string>;
 
 struct OutputPatterns {
   // The first group of each is the name of a test.
-  LogPattern failed_tests[8] = {
-      LogPattern("^FAILED ([^ []+::[^ []+(\\[[^]]*]+)?)"),            // pytest
-      LogPattern("^ERROR ([^ :]+\\.py(::[^ []+(\\[.*])?)?)( - |$)"),  // pytest
-      LogPattern("^  ● (.+ › .+)$"),                                  // Jest
-      LogPattern("^ *✕ (.+) \\([0-9]+ ms\\)$"),                       // Jest
-      LogPattern("^ FAIL  (.+ > .+)$"),                               // Vitest
-      LogPattern("^rspec [^ ]+ # (.+)$"),                             // RSpec
-      LogPattern("^([A-Z][^ #]*#test_[^[]*[^ []) \\[.*]:$"),          // Minitest
-      LogPattern("^test ([^ ]+) \\.\\.\\. FAILED$")};                 // cargo test
+  LogPattern failed_tests[9] = {
+      LogPattern("^[^ ]+ Error: Test \"([^\"]+)\" .*asynchronous activity"),  // Node.js
+      LogPattern("^FAILED ([^ []+::[^ []+(\\[[^]]*]+)?)"),                    // pytest
+      LogPattern("^ERROR ([^ :]+\\.py(::[^ []+(\\[.*])?)?)( - |$)"),          // pytest
+      LogPattern("^  ● (.+ › .+)$"),                                          // Jest
+      LogPattern("^ *✕ (.+) \\([0-9]+ ms\\)$"),                               // Jest
+      LogPattern("^ FAIL  (.+ > .+)$"),                                       // Vitest
+      LogPattern("^rspec [^ ]+ # (.+)$"),                                     // RSpec
+      LogPattern("^([A-Z][^ #]*#test_[^[]*[^ []) \\[.*]:$"),                  // Minitest
+      LogPattern("^test ([^ ]+) \\.\\.\\. FAILED$")};                         // cargo test
+  LogPattern pytest_heading{
+      "^_+ (ERROR at (setup|teardown) of )?([A-Za-z0-9_.]*\\.)?(test[^ []*(\\[[^]]*]+)?)"
+      "(.*])? _+$"};
+  LogPattern pytest_section{"^=+ (.*) =+$"};
+  LogPattern pytest_totals{"^(=+ )?([0-9]+) failed.*, ([0-9]+) errors? in [0-9]"};
+  LogPattern unlisted_failure{
+      "^!+ _pytest.outcomes.Exit|^INTERNALERROR>|^FAILED .*unexpected successes="};
   LogPattern unittest_failure{
       "^(FAIL: ([^ ]+)|ERROR: (test[^ ]*|setUp[^ ]*|tearDown[^ ]*)) \\(([^)]*)"};
   // A numbered line is a failure only if Mocha's summary reports one.
@@ -53,7 +61,8 @@ struct OutputPatterns {
   LogPattern node_none{"^(#|ℹ) pass 0$|<!-- pass 0 -->"}, node_some{"^(#|ℹ) pass [1-9]"};
   LogPattern script_name{"\\.[cm]?[jt]s$"};
   LogPattern script_filler{"//[^\n]*|/\\*([^*]|\\*+[^*/])*\\*+/|.use strict.|[[:space:];]"};
-  LogPattern fail_fast{"^!+ .*(stopping after [0-9]+ failure|[0-9]+ errors? during collection)"};
+  LogPattern fail_fast{
+      "^!+ .*(Interrupt|stopping after [0-9]+ failure|[0-9]+ errors? during collection)"};
   LogPattern uncaught_exception{"^[A-Za-z0-9_.]+(Error|Exception)(:|$)"};
   LogPattern skips{
       "[1-9][0-9]* (skipped|skips|pending|ignored|deselected|xfailed)|expected failures=|"
@@ -68,7 +77,7 @@ struct OutputPatterns {
                                 LogPattern("^ *✔ (.+)$")};                  // Mocha
   LogPattern duration{" \\(?[0-9]+ ?ms\\)?$"};
   LogPattern passed_file{"✓ .*\\([0-9]+ tests?[ )]"};  // Vitest
-  LogPattern fixture_name{"^(setUp|tearDown|the suite$)|\\.py$"};
+  LogPattern fixture_name{"^(setUp|tearDown|the suite$)|\\.py$|\\(teardown\\)$"};
   LogPattern unittest_count{"^Ran ([0-9]+) tests? in "};
   LogPattern unittest_skips{"^OK \\(skipped=([0-9]+)\\)"};
   LogPattern unittest_pass{"^[.sx]*\\.[.sx]*$| \\.\\.\\. ok$"};
@@ -164,6 +173,26 @@ bool is_name_of(const std::string& name, const std::string& part) {
          name.ends_with("> " + part);
 }
 
+// The summary of pytest may omit failures (-r), and does not distinguish a tear-down from its test.
+void add_pytest_headings(const Lines& lines, std::vector<ReportedTest>& failed) {
+  std::string section;
+  for (const std::string& line : lines) {
+    section = output_patterns().pytest_section.match(line).value_or(section);
+    if (section != "FAILURES" && section != "ERRORS") continue;
+    const Lines parts = output_patterns().pytest_heading.groups(line);
+    if (parts.empty()) continue;
+    const std::string suffix = parts[2] == "teardown" ? kTeardownSuffix : "";
+    const auto listed = std::find_if(failed.rbegin(), failed.rend(), [&](const ReportedTest& test) {
+      return is_name_of(test.name, parts[4]);
+    });
+    if (listed != failed.rend()) {
+      listed->name += suffix;
+    } else {
+      failed.push_back({parts[4] + suffix});
+    }
+  }
+}
+
 std::vector<ReportedTest> failures_in_text(const Lines& lines) {
   const OutputPatterns& patterns = output_patterns();
   const bool is_mocha_failure = has_match(lines, patterns.mocha_summary);
@@ -184,6 +213,7 @@ std::vector<ReportedTest> failures_in_text(const Lines& lines) {
       failed.push_back({name, path.ends_with('.' + name) ? path.substr(0, path.rfind('.')) : path});
     }
   }
+  add_pytest_headings(lines, failed);
   return failed;
 }
 
@@ -211,7 +241,14 @@ bool TestOutput::explains_exit(int code) const {
   const bool ends_with_exception = !lines.empty() &&
                                    output_patterns().uncaught_exception.match(lines.back()) &&
                                    !lines.back().starts_with("subprocess.");
-  return !failed.empty() && !is_incomplete && is_usual && !ends_with_exception;
+  const auto shows_more = [this](const std::string& line) {
+    const Lines counts = output_patterns().pytest_totals.groups(line);
+    return output_patterns().unlisted_failure.match(line) ||
+           (!counts.empty() &&
+            std::atol(counts[2].c_str()) + std::atol(counts[3].c_str()) > std::ssize(failed));
+  };
+  return !failed.empty() && !is_incomplete && std::ranges::none_of(lines, shows_more) && is_usual &&
+         !ends_with_exception;
 }
 
 bool TestOutput::has_passed(const ReportedTest& wanted, bool runs_all) const {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/property_tree/xml_parser.hpp>
 #include <cstdlib>
+#include <span>
 #include <sstream>
 
 #include "tools/backends/supervisor/log_pattern.hpp"
@@ -25,6 +26,8 @@ ReportedTest junit_case(const ptree& element, const std::string& suite) {
   for (const auto& [tag, child] : element) {
     if (tag != "failure" && tag != "error") continue;
     test.result = CaseResult::failed;
+    if (child.get("<xmlattr>.message", "").starts_with("failed on teardown"))
+      test.name += kTeardownSuffix;
     test.details += child.get("<xmlattr>.message", "") + '\n' + child.data() + '\n';
   }
   const std::string status = element.get("<xmlattr>.status", "");
@@ -48,6 +51,7 @@ void add_junit_cases(const ptree& element, const std::string& suite, TestReport&
 // In TAP, subtests precede their parent and are indented further.
 struct IndentedCase : ReportedTest {
   std::size_t indent;
+  bool has_own_error = false;
 };
 
 void add_indented(IndentedCase test, std::vector<IndentedCase>& cases) {
@@ -58,7 +62,18 @@ void add_indented(IndentedCase test, std::vector<IndentedCase>& cases) {
     if (test.result == CaseResult::skipped) child->result = test.result;
     counts = counts && test.result == CaseResult::failed && child->result != CaseResult::failed;
   }
-  if (counts) cases.push_back(std::move(test));
+  if (counts || (test.has_own_error && test.result == CaseResult::failed))
+    cases.push_back(std::move(test));
+}
+
+// Node.js states in the YAML block after a test whether only its subtests have failed.
+bool has_own_error(std::span<const std::string> following) {
+  if (following.empty() || !following.front().ends_with(" ---")) return false;
+  for (const std::string& line : following) {
+    if (line.ends_with(" ...")) break;
+    if (line.find(" failureType: ") != line.npos) return !line.ends_with("'subtestsFailed'");
+  }
+  return false;
 }
 
 // A plan precedes or follows its tests, and an output may have several streams.
@@ -119,7 +134,10 @@ void read_tap(const std::vector<std::string>& lines, TestReport& report) {
       return each.name == name && each.result == result;
     };
     if (line.starts_with("✖") && std::ranges::any_of(cases, is_same)) continue;
-    add_indented({{name.empty() ? "test " + parts[3] : name, "", result}, parts[1].size()}, cases);
+    add_indented({{name.empty() ? "test " + parts[3] : name, "", result},
+                  parts[1].size(),
+                  has_own_error({&line + 1, lines.data() + lines.size()})},
+                 cases);
   }
   report.is_present |= is_declared || !cases.empty();
   report.cases.insert(report.cases.end(), cases.begin(), cases.end());

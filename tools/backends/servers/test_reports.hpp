@@ -8,6 +8,10 @@
 
 namespace ordeal::tools {
 
+/// Follows the name of the test that pytest blames for the tear-down of a fixture, which it may
+/// share.
+inline constexpr const char* kTeardownSuffix = " (teardown)";
+
 struct ReportedTest {
   enum class Result : std::uint8_t { passed, failed, skipped };
 

@@ -20,6 +20,14 @@ protocols::ViolationKey key_of_test(const ReportedTest& test) {
   return {test.name, test.suite.empty() ? "" : kSuitePrefix + test.suite, ""};
 }
 
+// The output of unittest does not show this setting.
+bool has_fail_fast_script(const sim::process::Host& host, const std::set<std::string>& scripts) {
+  static const LogPattern setting("[(,][ \n]*failfast *= *True");
+  return std::ranges::any_of(scripts, [&](const std::string& path) {
+    return setting.match(host.read_file(path).value_or("")).has_value();
+  });
+}
+
 // Returns true for a direct call of unittest that is known to go on after a failure.
 bool runs_all_tests(const Arguments& line) {
   const auto runner = std::ranges::find(line, "unittest");
@@ -87,13 +95,16 @@ void TestRunner::follow_steps(Execution& execution, sim::process::Command& comma
   const Test& test = *execution.test;
   sim::process::Host& host = state_.host(*test.node);
   TestSteps& steps = execution.steps.emplace(
-      test.arguments, std::bind_front(&TestRunner::read_output, this, std::cref(test)),
+      command.arguments, std::bind_front(&TestRunner::read_output, this, std::cref(test)),
       [this, &test](const ReportedTest& failed) {
         return state_.is_known(test.name, key_of_test(failed));
       });
   command.on_output = [&, next = command.on_output](int stream, std::string_view bytes) {
     steps.on_output(host.last_writer(), bytes);
     next(stream, bytes);
+  };
+  command.on_piped_output = [&](std::string_view bytes, int process) {
+    steps.on_piped_output(process, bytes);
   };
   command.on_child_exit = [&](const sim::process::ChildExit& child) {
     if (!steps.on_exit(child)) return;
@@ -109,6 +120,8 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
   std::optional<ExitCause> other_failure;
   if (execution.steps && status) {
     execution.steps->complete(output);
+    output.has_failed_fast |=
+        has_fail_fast_script(state_.host(*test.node), execution.steps->scripts());
     other_failure = execution.steps->other_failure(*status, output);
     if (status->is_success()) status = execution.steps->masked_status().value_or(*status);
   }

@@ -13,6 +13,18 @@ using sim::process::ExitStatus;
 
 namespace {
 
+void append_output(std::string& output, std::string_view bytes) {
+  constexpr std::size_t kBytesMax = 16 << 20;  // The older half is then dropped.
+  if (output.size() > kBytesMax) output.erase(0, kBytesMax / 2);
+  output += bytes;
+}
+
+template <class T>
+T take_entry(std::map<int, T>& entries, int process) {
+  auto entry = entries.extract(process);
+  return entry ? std::move(entry.mapped()) : T();
+}
+
 bool has_test(const std::vector<ReportedTest>& tests, const ReportedTest& wanted) {
   return std::ranges::any_of(tests, [&](const ReportedTest& test) {
     return test.name == wanted.name && test.suite == wanted.suite;
@@ -30,10 +42,15 @@ TestSteps::TestSteps(const std::vector<std::string>& arguments, Reader read,
 // Few runners report that they have stopped early.
 void TestSteps::note_options(const std::vector<std::string>& arguments) {
   static const LogPattern fail_fast(
-      " --?(fail-?fast|bail|stop-on-failure|gtest_fail_fast)(=true|=[1-9][0-9]*)? |"
-      "(unittest|test[^ /]*\\.py) ([^;&|\n]* )?-[bcqv]*f[bcqv]* |(mocha|jest) ([^;&|\n]* )?-b ");
+      " -(-?fail-?fast|-bail|-stop-on-failure|-gtest_fail_fast)(=true|=[1-9][0-9]*)? |"
+      "test[^ /]*\\.py ([^;&|\n]* )?-[bcqv]*f[bcqv]* ([-A-Z]|$)|"
+      "unittest ([^;&|\n]* )?-[bcqv]*f[bcqv]* |(mocha|jest) ([^;&|\n]* )?-b ");
   const std::string line = joined(arguments, " ") + ' ';
   stops_at_failure_ |= fail_fast.match(line).has_value();
+  for (const std::string& argument : arguments) {
+    if (argument == "-m" || argument.ends_with("pytest")) break;
+    if (argument.ends_with(".py")) scripts_.insert(argument);
+  }
   runs_node_tests_ |= line.find(" --test ") != line.npos;
 }
 
@@ -46,11 +63,12 @@ void TestSteps::complete(TestOutput& output) const {
   }
 }
 
+void TestSteps::on_piped_output(int process, std::string_view bytes) {
+  append_output(piped_outputs_[process], bytes);
+}
+
 void TestSteps::on_output(int process, std::string_view bytes) {
-  constexpr std::size_t kBytesMax = 16 << 20;  // The older half is then dropped.
-  std::string& output = outputs_[process];
-  if (output.size() > kBytesMax) output.erase(0, kBytesMax / 2);
-  output += bytes;
+  append_output(outputs_[process], bytes);
   last_writer_ = process;
   youngest_writer_ = std::max(youngest_writer_, process);
   failed_step_.reset();
@@ -59,11 +77,36 @@ void TestSteps::on_output(int process, std::string_view bytes) {
   if (is_summary && dead_workers_.contains(process)) lost_worker_ = dead_workers_.at(process);
 }
 
+// Returns true for a step that fails the script because it has found the known tests in the
+// results.
+bool TestSteps::is_gate(const sim::process::ChildExit& child) const {
+  static const LogPattern failure_mark("^[<^]?(FAIL|failed|failure|not ok)");
+  const std::string line = joined(child.program.arguments, " ");
+  // A formatter in the runner's pipeline.
+  if (child.program.has_redirected_input && child.started < masked_at_ &&
+      child.parent == masked_parent_ && !child.status.is_success())
+    return true;
+  if (child.program.name == "grep")
+    return masked_status_ && child.status.is_success() &&
+           std::ranges::any_of(child.program.arguments,
+                               [](auto& each) { return !!failure_mark.match(each); });
+  return !child.status.is_success() && child.started >= masked_at_ &&
+         std::ranges::any_of(masked_reports_, [&](const std::string& path) {
+           return line.find(path.substr(path.rfind('/') + 1)) != line.npos;
+         });
+}
+
 bool TestSteps::on_exit(const sim::process::ChildExit& child) {
-  const std::string text = std::move(outputs_[child.id]);
-  outputs_.erase(child.id);
-  const std::set<std::string> reports = std::move(reports_[child.id]);
-  reports_.erase(child.id);
+  std::string text = take_entry(outputs_, child.id);
+  const std::string piped = take_entry(piped_outputs_, child.id);
+  if (is_shell_utility(child.parent_name) || child.parent_name == "make")
+    text += piped;  // Another parent evaluates it itself.
+  const std::set<std::string> reports = take_entry(reports_, child.id);
+  if (reports.empty() && is_gate(child)) {
+    gate_ = child.id;
+  } else if (gate_ && child.id > *gate_ && !child.status.is_success()) {
+    gate_.reset();  // A later step has failed.
+  }
   if (child.status.is_success()) return false;
   note_options(child.program.arguments);
   if (child.program.name == "node" && child.status.code != 1 && !child.was_terminated)
@@ -82,6 +125,10 @@ bool TestSteps::on_exit(const sim::process::ChildExit& child) {
       !std::ranges::all_of(own.failed, is_known_))
     return false;
   masked_status_ = child.status;
+  masked_at_ = child.ended;
+  masked_parent_ = child.parent;
+  last_failure_of_child_.erase(child.parent);
+  masked_reports_.insert(reports.begin(), reports.end());
   masked_tests_.insert(masked_tests_.end(), own.failed.begin(), own.failed.end());
   return true;
 }
@@ -92,7 +139,7 @@ std::optional<ExitCause> TestSteps::other_failure(ExitStatus status,
   const auto is_file = [](const ReportedTest& test) { return test.name.ends_with("js"); };
   if (lost_worker_ && runs_node_tests_ && std::ranges::none_of(output.failed, is_file))
     return ExitCause{exit_cause(*lost_worker_, "").cause + " of a test process", ""};
-  if (status.is_success()) return std::nullopt;
+  if (status.is_success() || gate_) return std::nullopt;
   const auto is_masked = [this](const ReportedTest& test) { return has_test(masked_tests_, test); };
   // If a test is only in a JUnit report, which gives it `details`, the step may be its runner.
   const auto is_printed = [](const ReportedTest& test) { return test.details.empty(); };

@@ -29,6 +29,7 @@ class TestSteps {
             std::function<bool(const ReportedTest&)> is_known);
 
   void on_output(int process, std::string_view bytes);
+  void on_piped_output(int process, std::string_view bytes);
   void on_report(int process, const std::string& path) { reports_[process].insert(path); }
   /// Returns true if the parent of `child` must see the exit code 0.
   bool on_exit(const sim::process::ChildExit& child);
@@ -36,6 +37,8 @@ class TestSteps {
   /// Adds what the output of the whole command may lack: the tests of reports that a later step has
   /// replaced, and that a runner was told to stop at its first failure.
   void complete(TestOutput& output) const;
+  /// Returns the Python scripts that the command, or a step that has failed, has run directly.
+  const std::set<std::string>& scripts() const { return scripts_; }
   /// Returns the status of the last runner whose exit code was masked.
   std::optional<sim::process::ExitStatus> masked_status() const { return masked_status_; }
   /// Returns the cause of a failure that the tests of `output` do not account for, if there is one.
@@ -49,19 +52,26 @@ class TestSteps {
     std::string output;
   };
 
+  bool is_gate(const sim::process::ChildExit& child) const;
   void note_options(const std::vector<std::string>& arguments);
 
   Reader read_;
   std::function<bool(const ReportedTest&)> is_known_;
   std::map<int, std::string> outputs_;  // Of the running processes.
+  std::map<int, std::string> piped_outputs_;
+  sim::Duration masked_at_{};
   int youngest_writer_ = 0;
   int last_writer_ = 0;
   std::map<int, std::set<std::string>> reports_;  // By the process that has created them.
   bool stops_at_failure_ = false;
+  std::set<std::string> scripts_;
   bool runs_node_tests_ = false;
   std::map<int, sim::Duration> last_failure_of_child_;  // By parent.
   std::optional<sim::process::ExitStatus> masked_status_;
   std::vector<ReportedTest> masked_tests_;
+  std::set<std::string> masked_reports_;
+  int masked_parent_ = 0;
+  std::optional<int> gate_;          // The process; see is_gate().
   std::optional<Step> failed_step_;  // The last program, if it has failed and reported no test.
   std::map<int, sim::process::ExitStatus> dead_workers_;  // Of Node.js, by parent.
   std::optional<sim::process::ExitStatus> lost_worker_;

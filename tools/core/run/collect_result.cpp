@@ -1,6 +1,8 @@
 #include "tools/core/run/collect_result.hpp"
 
 #include "sim/process/host.hpp"
+#include "tools/core/run/program_coverage.hpp"
+#include "tools/core/run/program_events.hpp"
 
 namespace ordeal::tools {
 
@@ -42,6 +44,18 @@ void warn_of_damage(const sim::World& world, RunResult& result) {
     result.warnings.push_back(
         {"EVD008", result.node_names[node.value] + " refused to start, because " + file.text()});
   }
+}
+
+void watch_cluster(sim::World& world, const Scenario& scenario, ClusterResult& observed) {
+  world.watch_roles([&](sim::Node& node) {
+    observed.roles.push_back(
+        {world.now(), node.name(), node.role(), node.role_number(), world.trace().count()});
+  });
+  if (!scenario.traits().runs_processes) return;
+  world.watch<Log>([&](const Log& log, sim::Node& node) {
+    if (node.id().value < scenario.nodes.size())
+      observed.log_patterns.insert(log_pattern_of(log.line));
+  });
 }
 
 std::uint64_t count_system_calls(sim::World& world) {

@@ -21,6 +21,10 @@ void warn_of_unhandled(const sim::World& world, RunResult& result);
 /// REQUIRES: `result.node_names` is set.
 void warn_of_damage(const sim::World& world, RunResult& result);
 
+/// Adds the roles and the log patterns of the nodes to `observed` as they occur.
+/// REQUIRES: the arguments outlive the run.
+void watch_cluster(sim::World& world, const Scenario& scenario, ClusterResult& observed);
+
 /// Returns the number of system calls of all traced programs so far.
 std::uint64_t count_system_calls(sim::World& world);
 

@@ -16,8 +16,6 @@
 #include "tools/core/run/event_reader.hpp"
 #include "tools/core/run/fault_schedule.hpp"
 #include "tools/core/run/healthy_nodes.hpp"
-#include "tools/core/run/program_coverage.hpp"
-#include "tools/core/run/program_events.hpp"
 #include "tools/core/run/programs.hpp"
 #include "tools/core/run/script.hpp"
 #include "tools/core/run/storm_detector.hpp"
@@ -74,16 +72,7 @@ class OngoingRun::Run {
       world_.watch<sim::process::ThreadPause>(
           [this](const auto& pause, sim::Node&) { thread_pauses_.push_back(pause); });
     }
-    if (scenario.traits().runs_processes) {
-      world_.watch<Log>([this](const Log& log, sim::Node& node) {
-        if (node.id().value < scenario_.nodes.size())
-          log_patterns_.insert(log_pattern_of(log.line));
-      });
-    }
-    world_.watch_roles([this](sim::Node& node) {
-      roles_.push_back(
-          {world_.now(), node.name(), node.role(), node.role_number(), world_.trace().count()});
-    });
+    watch_cluster(world_, scenario, observed_);
   }
 
   Run(const Run&) = delete;
@@ -146,9 +135,9 @@ class OngoingRun::Run {
     if (script_) result.clients.operations_as_scripted = script_->stated_count();
     result.fault_effects = faults_->effects(world_.now() - setup_time_);
     result.faults = faults_->driver().records();
-    result.cluster.roles = std::move(roles_);
+    result.cluster.roles = std::move(observed_.roles);
     result.cluster.failpoints.insert(world_.failpoints().begin(), world_.failpoints().end());
-    result.cluster.log_patterns = std::move(log_patterns_);
+    result.cluster.log_patterns = std::move(observed_.log_patterns);
     result.cluster.system_calls = count_system_calls(world_);
     result.cluster.role_number = role_number_;
     result.cluster.nodes_needed = nodes_needed_;
@@ -361,8 +350,7 @@ class OngoingRun::Run {
   sim::Duration setup_time_{};
   sim::Time checkpoint_ = sim::kEndOfTime;  // the next one, once the fault phase has begun
   std::string ended_by_;
-  std::vector<RoleChange> roles_;
-  std::set<std::string> log_patterns_;
+  ClusterResult observed_;
   std::vector<std::uint64_t> message_counts_;
   std::optional<std::uint64_t> prefix_digest_;
   NextPhase next_phase_ = prefix_phase();

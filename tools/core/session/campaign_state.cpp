@@ -107,8 +107,12 @@ void CampaignState::update_failures(const RunRecord& record) {
   const auto is_crash = [](const RunFailure& failure) {
     return failure.key.check.empty() || failure.key.check == kNoCrashProperty;
   };
-  if (record.verdict != RunVerdict::pass || std::ranges::any_of(record.failures, is_crash))
+  if (!lost.empty() &&
+      (record.verdict != RunVerdict::pass || std::ranges::any_of(record.failures, is_crash))) {
+    note("seed " + std::to_string(record.seed) +
+         " may not have reached its earlier failure, and will be repeated again");
     kept.merge(lost);
+  }
   for (const auto& [identity, description] : lost) {
     note("seed " + std::to_string(record.seed) +
          " no longer has this failure, which does not prove a fix: " + description);

@@ -283,10 +283,14 @@ void RunSession::close(const ValidatedScenario& validated, const SweepSummary& s
   known_ += summary.known() - std::min(summary.known(), summary.not_reproduced());
   not_reproduced_ += summary.not_reproduced();
   passed_ += summary.passed() - std::min(summary.passed(), summary.not_reproduced());
-  failed_ += summary.failed();
+  std::uint64_t runaways = 0;
+  for (const FailureGroup& kind : summary.failures()) {
+    if (kind.key.code == kRunawayCode) runaways = std::min(kind.seeds, summary.failed());
+  }
+  failed_ += summary.failed() - runaways;
   skipped_ += std::min(summary.skipped(), UINT64_MAX - skipped_);
   stale_ += summary.stale();
-  inconclusive_ += summary.inconclusive();
+  inconclusive_ += summary.inconclusive() + runaways;
   end_with(summary.exit_code());
   if (flags_.format != Format::json) return;
   Json json = {{"scenario", validated.scenario.name},
