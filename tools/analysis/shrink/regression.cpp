@@ -73,7 +73,8 @@ RunRecord record_of_member(const Scenario& regression, const Scenario& scenario,
 }
 
 // An edit may have made the start-up so slow that it takes up much of the run. Returns `scenario`
-// with its faults and its end postponed by that time, or nullopt if the service began early.
+// with its faults and its end postponed by that time, or nullopt if the service began early or
+// not within a minute. If no operation succeeded, the start-up has taken the whole run.
 std::optional<Scenario> after_slow_start(const Scenario& scenario, const RunResult& result) {
   if (!scenario.traits().runs_processes) return std::nullopt;
   const auto& operations = result.history.operations();

@@ -159,7 +159,8 @@ class DeploymentProperties final : public PropertyRecorder {
   }
 
  private:
-  // Shrinking has fitted the run of a regression to the former start-up time.
+  // Returns the time by which to extend a regression whose servers have not started yet, or zero.
+  // Shrinking has fitted its run to the former start-up time.
   sim::Duration await_first_start() const {
     const bool waits =
         !state_->guarded_failure.check.empty() ||

@@ -61,6 +61,7 @@ class Server {
   std::set<std::uint16_t> lost_ports_;       // See SupervisedNode::lost_child.
   std::map<std::uint16_t, sim::process::ExitStatus> lost_helpers_;  // By port.
   std::optional<std::string> failed_program_;                       // See note_last_program().
+  std::set<Arguments> preparations_;                                // Likewise.
   Supervisor supervisor_;
 };
 

@@ -174,7 +174,10 @@ bool is_name_of(const std::string& name, const std::string& part) {
 }
 
 // The summary of pytest may omit failures (-r), and does not distinguish a tear-down from its test.
-void add_pytest_headings(const Lines& lines, std::vector<ReportedTest>& failed) {
+// Adds the suffix to the tear-downs in `failed`, and returns the failures that it lacks.
+std::vector<ReportedTest> read_pytest_headings(const Lines& lines,
+                                               std::vector<ReportedTest>& failed) {
+  std::vector<ReportedTest> unlisted;
   std::string section;
   for (const std::string& line : lines) {
     section = output_patterns().pytest_section.match(line).value_or(section);
@@ -182,15 +185,19 @@ void add_pytest_headings(const Lines& lines, std::vector<ReportedTest>& failed) 
     const Lines parts = output_patterns().pytest_heading.groups(line);
     if (parts.empty()) continue;
     const std::string suffix = parts[2] == "teardown" ? kTeardownSuffix : "";
+    const std::string path = parts[3].substr(0, parts[3].size() - !parts[3].empty());
+    const std::string owner = path.substr(path.rfind('.') + 1);
     const auto listed = std::find_if(failed.rbegin(), failed.rend(), [&](const ReportedTest& test) {
-      return is_name_of(test.name, parts[4]);
+      return test.suite.empty() &&
+             is_name_of(test.name, owner.empty() ? parts[4] : owner + "::" + parts[4]);
     });
     if (listed != failed.rend()) {
       listed->name += suffix;
     } else {
-      failed.push_back({parts[4] + suffix});
+      unlisted.push_back({parts[4] + suffix, owner});
     }
   }
+  return unlisted;
 }
 
 std::vector<ReportedTest> failures_in_text(const Lines& lines) {
@@ -213,7 +220,6 @@ std::vector<ReportedTest> failures_in_text(const Lines& lines) {
       failed.push_back({name, path.ends_with('.' + name) ? path.substr(0, path.rfind('.')) : path});
     }
   }
-  add_pytest_headings(lines, failed);
   return failed;
 }
 
@@ -297,6 +303,7 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
   TestOutput output;
   output.lines = visible_lines(text);
   TestReport report{failures_in_text(output.lines)};
+  const std::vector<ReportedTest> unlisted = read_pytest_headings(output.lines, report.cases);
   read_tap(output.lines, report);
   read_go_tests(output.lines, report);
   const auto add_failures = [&] {
@@ -319,6 +326,12 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
     const std::string contents = files.read(path).value_or("");
     path.ends_with(".xml") ? read_junit(contents, report)
                            : read_tap(visible_lines(contents), report);
+  }
+  for (const ReportedTest& test : unlisted) {
+    const auto is_reported = [&](const ReportedTest& each) {
+      return each.name == test.name && each.suite.ends_with(test.suite);
+    };
+    if (std::ranges::none_of(report.cases, is_reported)) report.cases.push_back(test);
   }
   add_failures();
   output.is_incomplete = report.is_incomplete;

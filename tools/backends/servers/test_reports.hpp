@@ -8,8 +8,8 @@
 
 namespace ordeal::tools {
 
-/// Follows the name of the test that pytest blames for the tear-down of a fixture, which it may
-/// share.
+/// Appended to a test's name for an error in a fixture's tear-down. pytest blames the last test
+/// that used the fixture.
 inline constexpr const char* kTeardownSuffix = " (teardown)";
 
 struct ReportedTest {

@@ -80,16 +80,19 @@ void TestSteps::on_output(int process, std::string_view bytes) {
 // Returns true for a step that fails the script because it has found the known tests in the
 // results.
 bool TestSteps::is_gate(const sim::process::ChildExit& child) const {
-  static const LogPattern failure_mark("^[<^]?(FAIL|failed|failure|not ok)");
+  static const LogPattern failure_mark("^[^A-Za-z]*(FAIL|failed|failure|not ok)"),
+      success_mark("^[^A-Za-z]*(OK|PASS|passed)");
   const std::string line = joined(child.program.arguments, " ");
   // A formatter in the runner's pipeline.
   if (child.program.has_redirected_input && child.started < masked_at_ &&
       child.parent == masked_parent_ && !child.status.is_success())
     return true;
-  if (child.program.name == "grep")
-    return masked_status_ && child.status.is_success() &&
-           std::ranges::any_of(child.program.arguments,
-                               [](auto& each) { return !!failure_mark.match(each); });
+  if (child.program.name == "grep") {
+    const LogPattern& mark = child.status.is_success() ? failure_mark : success_mark;
+    return masked_status_ && std::ranges::any_of(child.program.arguments, [&](const auto& each) {
+             return !!mark.match(each);
+           });
+  }
   return !child.status.is_success() && child.started >= masked_at_ &&
          std::ranges::any_of(masked_reports_, [&](const std::string& path) {
            return line.find(path.substr(path.rfind('/') + 1)) != line.npos;
@@ -99,8 +102,8 @@ bool TestSteps::is_gate(const sim::process::ChildExit& child) const {
 bool TestSteps::on_exit(const sim::process::ChildExit& child) {
   std::string text = take_entry(outputs_, child.id);
   const std::string piped = take_entry(piped_outputs_, child.id);
-  if (is_shell_utility(child.parent_name) || child.parent_name == "make")
-    text += piped;  // Another parent evaluates it itself.
+  // Any other parent, such as a test runner, interprets its child's output itself.
+  if (is_shell_utility(child.parent_name) || child.parent_name == "make") text += piped;
   const std::set<std::string> reports = take_entry(reports_, child.id);
   if (reports.empty() && is_gate(child)) {
     gate_ = child.id;
