@@ -156,6 +156,8 @@ TEST_CASE("one failed test does not account for the other failures of a runner")
   CHECK(read_test_output("= FAILURES =\n__ A.test_a __\n__ B.test_a __").failed.size() == 2);
   CHECK(read_test_output("= FAILURES =\n__ A.test_a __\nFAILED a.py::A::test_a").failed.size() ==
         1);
+  CHECK(read_test_output("= FAILURES =\n__ B.test_a __\n__ test_a __\nFAILED a.py::A::test_a")
+            .failed.size() == 3);
   CHECK(read_test_output("= PASSES =\n__ test_a __").failed.empty());
   for (const char* rest : {"1 failed, 1 passed, 1 error in 0.2s", "!! _pytest.outcomes.Exit: x !!",
                            "FAILED (failures=1, unexpected successes=1)"})

@@ -40,7 +40,8 @@ void Server::note_last_program(const sim::process::ChildExit& child) {
   SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
   auto& completed = supervised.completed_commands;
   if (!child.status.is_success() && completed.contains(child.program.arguments)) return;
-  // A command that succeeds before any failure prepares the server's start, and is no fallback.
+  // A command that succeeds without following a failure prepares the server's start, and is no
+  // fallback.
   if (child.status.is_success() && !failed_program_) preparations_.insert(child.program.arguments);
   if (child.status.is_success() && !preparations_.contains(child.program.arguments) &&
       lost_ports_.empty())

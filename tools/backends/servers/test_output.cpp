@@ -189,12 +189,12 @@ std::vector<ReportedTest> read_pytest_headings(const Lines& lines,
     const std::string owner = path.substr(path.rfind('.') + 1);
     const auto listed = std::find_if(failed.rbegin(), failed.rend(), [&](const ReportedTest& test) {
       return test.suite.empty() &&
-             is_name_of(test.name, owner.empty() ? parts[4] : owner + "::" + parts[4]);
+             test.name.ends_with((owner.empty() ? ".py" : "::" + owner) + "::" + parts[4]);
     });
     if (listed != failed.rend()) {
       listed->name += suffix;
     } else {
-      unlisted.push_back({parts[4] + suffix, owner});
+      unlisted.push_back({(owner.empty() ? "" : owner + "::") + parts[4] + suffix});
     }
   }
   return unlisted;
@@ -327,13 +327,17 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
     path.ends_with(".xml") ? read_junit(contents, report)
                            : read_tap(visible_lines(contents), report);
   }
-  for (const ReportedTest& test : unlisted) {
-    const auto is_reported = [&](const ReportedTest& each) {
-      return each.name == test.name && each.suite.ends_with(test.suite);
-    };
-    if (std::ranges::none_of(report.cases, is_reported)) report.cases.push_back(test);
-  }
   add_failures();
+  const std::vector<ReportedTest> reported = output.failed;
+  for (const ReportedTest& test : unlisted) {
+    const auto is_same = [&](const ReportedTest& each) {
+      return each.name == test.name ||
+             ('.' + each.suite + "::" + each.name).ends_with('.' + test.name);
+    };
+    if (std::ranges::any_of(reported, is_same)) continue;
+    output.failed.push_back(test);
+    report.cases.push_back(test);
+  }
   output.is_incomplete = report.is_incomplete;
   output.has_failed_fast = has_match(output.lines, output_patterns().fail_fast);
   output.cases = report.cases;

@@ -81,13 +81,15 @@ void TestSteps::on_output(int process, std::string_view bytes) {
 // results.
 bool TestSteps::is_gate(const sim::process::ChildExit& child) const {
   static const LogPattern failure_mark("^[^A-Za-z]*(FAIL|failed|failure|not ok)"),
-      success_mark("^[^A-Za-z]*(OK|PASS|passed)");
+      success_mark("^[ ^]*(OK|PASS|PASSED|passed)[ $]?$");
   const std::string line = joined(child.program.arguments, " ");
   // A formatter in the runner's pipeline.
   if (child.program.has_redirected_input && child.started < masked_at_ &&
       child.parent == masked_parent_ && !child.status.is_success())
     return true;
   if (child.program.name == "grep") {
+    if (!child.status.is_success() && child.program.has_redirected_input)
+      return false;  // E.g. from curl.
     const LogPattern& mark = child.status.is_success() ? failure_mark : success_mark;
     return masked_status_ && std::ranges::any_of(child.program.arguments, [&](const auto& each) {
              return !!mark.match(each);
