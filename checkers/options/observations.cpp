@@ -19,6 +19,7 @@ void Observations::add_completion(const Operation& operation) {
   const bool is_observation = observes(operation);
   succeeded_ += operation.is_ok();
   observed_ += is_observation;
+  if (!has_data_) failed_updates_ += operation.is_fail() && is_update(operation) && !is_observation;
   if (!has_data_) has_data_ = operation.is_ok() && (!is_model_known_ || shows_data(operation));
   if (operation.is_final) final_reads_[operation.key] |= is_observation;
 }
@@ -101,8 +102,9 @@ void Observations::withdraw_unsupported_verdict(Report& report) const {
   if (report.verdict != Verdict::valid) return;
   const auto unread = std::ranges::count_if(final_reads_, [](auto key) { return !key.second; });
   // Shorter histories are examples, such as a failed write that must not be read.
-  constexpr std::uint64_t kUpdatesMin = 3;
-  const bool has_stayed_empty = !has_data_ && updates_ >= kUpdatesMin;
+  constexpr std::uint64_t kUpdatesMin = 10, kFailedUpdatesMin = 3;
+  const bool has_stayed_empty =
+      !has_data_ && (updates_ >= kUpdatesMin || failed_updates_ >= kFailedUpdatesMin);
   if (succeeded_ > 0 && unread == 0 && !is_empty() && !has_stayed_empty) return;
   std::string reason;
   if (succeeded_ > 0 && is_empty()) {

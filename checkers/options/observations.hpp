@@ -30,8 +30,8 @@ class Observations {
   bool is_empty() const { return observed_ == 0; }
 
   /// Makes a valid report unknown if nothing was observed, if all final reads of some key failed,
-  /// or if ten or more updates were attempted and the state stayed empty. (A shorter history may be
-  /// a test of a failed update.) The reason becomes the first warning (EVD001).
+  /// or if ten updates were attempted, or three have failed, and the state stayed empty. (A shorter
+  /// history may be a test of a failed update.) The reason becomes the first warning (EVD001).
   void withdraw_unsupported_verdict(Report& report) const;
 
  private:
@@ -45,7 +45,8 @@ class Observations {
   bool is_model_known_;
   std::uint64_t succeeded_ = 0;
   std::uint64_t observed_ = 0;
-  std::uint64_t updates_ = 0;          // with any outcome
+  std::uint64_t updates_ = 0;  // with any outcome
+  std::uint64_t failed_updates_ = 0;
   bool has_data_ = false;              // an update succeeded, or a read saw a changed state
   std::map<KeyId, bool> final_reads_;  // by key that has any: whether one succeeded
 };
