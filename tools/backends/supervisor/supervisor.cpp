@@ -17,7 +17,6 @@ constexpr sim::Duration kExcuseStep = std::chrono::milliseconds(100);
 constexpr int kExcuseSteps = 50;
 constexpr sim::Duration kDefaultRestartDelay = std::chrono::seconds(1);
 constexpr sim::Duration kTracebackAgeMax = std::chrono::seconds(1);
-constexpr sim::Duration kExitMessageAgeMax = std::chrono::milliseconds(30);
 constexpr int kKnownFailuresMax = 3;
 constexpr sim::Duration kStopTimeout = std::chrono::seconds(30);
 
@@ -54,7 +53,7 @@ sim::process::JobId Supervisor::launch(sim::process::Host& host, sim::process::C
   command.on_output = [this, next = command.on_output, responds = command.has_input](
                           int stream, std::string_view bytes) {
     if (stream != 1 || !responds) keep_output(bytes);
-    message_at_ = stream == 2 ? std::optional(time_without_pauses()) : std::nullopt;
+    is_last_output_error_ = stream == 2;
     next(stream, bytes);
   };
   command.keeps_last_stack = true;
@@ -180,17 +179,12 @@ void Supervisor::keep_output(std::string_view bytes) {
   last_output_ += bytes;
 }
 
-sim::Time Supervisor::time_without_pauses() const {
-  return node_.kernel().now() - host_->pauses().total;
-}
-
 // Returns true if the failure is known.
 bool Supervisor::fail(ProcessFailure failure, ExitStatus status) {
   if (has_had_disk_error_) failure.advice.emplace_back(kDiskAdvice);
   const auto thread = host_->take_crash().value_or(sim::process::CrashedThread());
   keep_output("");
-  failure.cause = exit_cause(status, last_output_, thread.stack,
-                             message_at_ >= time_without_pauses() - kExitMessageAgeMax);
+  failure.cause = exit_cause(status, last_output_, thread.stack, is_last_output_error_);
   if (status.is_crash() && !thread.stack.empty()) failure.crash = thread;
   options_.on_failure(failure);
   return options_.is_known && options_.is_known(failure.cause);

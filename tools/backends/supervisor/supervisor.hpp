@@ -83,7 +83,6 @@ class Supervisor {
   void keep_output(std::string_view bytes);
   bool fail(ProcessFailure failure, sim::process::ExitStatus status);
   void finish_shutdown();
-  sim::Time time_without_pauses() const;
 
   sim::Node& node_;
   Supervision& supervision_;
@@ -94,7 +93,7 @@ class Supervisor {
   sim::Time launched_at_{};
   std::string last_output_;  // Since the program was last silent for a second.
   sim::Time last_output_at_{};
-  std::optional<sim::Time> message_at_;  // Of the last output, if it went to standard error.
+  bool is_last_output_error_ = false;  // It went to standard error.
   std::optional<sim::Time> child_failed_at_;
   int known_failures_ = 0;           // Since the program was last ready.
   bool has_had_disk_error_ = false;  // Since the last launch.
