@@ -50,7 +50,7 @@ struct ExitStatus {
   std::string text() const;
 };
 
-/// What a process has last executed.
+/// The program of a process's most recent execve(2).
 struct ExecutedProgram {
   std::string name;  ///< The file name of the executable, or of a script's interpreter.
   std::vector<std::string> arguments = {};

@@ -7,7 +7,7 @@
 namespace ordeal::tools {
 
 /// Returns true if the executable with this file name is a shell, an init process or a standard
-/// utility. It serves nobody, and scripts use its exit code as a condition.
+/// utility. Such a program is not a server, and scripts use its exit code as a condition.
 inline bool is_shell_utility(std::string_view name) {
   constexpr std::string_view kNames[] = {
       "[",         "ash",       "awk",   "bash",    "busybox", "cat",   "chmod",    "chown",

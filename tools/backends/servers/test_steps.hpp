@@ -34,8 +34,8 @@ class TestSteps {
   /// Returns true if the parent of `child` must see the exit code 0.
   bool on_exit(const sim::process::ChildExit& child);
 
-  /// Adds what the output of the whole command may lack: the tests of reports that a later step has
-  /// replaced, and that a runner was told to stop at its first failure.
+  /// Adds the masked tests to `output`, in case a later step has replaced their report. Sets
+  /// `has_failed_fast` if a runner had a fail-fast option.
   void complete(TestOutput& output) const;
   /// Returns the Python scripts that the command, or a step that has failed, has run directly.
   const std::set<std::string>& scripts() const { return scripts_; }
@@ -57,7 +57,7 @@ class TestSteps {
 
   Reader read_;
   std::function<bool(const ReportedTest&)> is_known_;
-  std::map<int, std::string> outputs_;  // Of the running processes.
+  std::map<int, std::string> outputs_;  // The output of each running process, by id.
   std::map<int, std::string> piped_outputs_;
   sim::Duration masked_at_{};
   int youngest_writer_ = 0;
@@ -73,7 +73,7 @@ class TestSteps {
   int masked_parent_ = 0;
   std::optional<int> gate_;          // The process; see is_gate().
   std::optional<Step> failed_step_;  // The last program, if it has failed and reported no test.
-  std::map<int, sim::process::ExitStatus> dead_workers_;  // Of Node.js, by parent.
+  std::map<int, sim::process::ExitStatus> dead_workers_;  // Node.js exits, by parent id.
   std::optional<sim::process::ExitStatus> lost_worker_;
 };
 

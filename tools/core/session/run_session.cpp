@@ -279,7 +279,7 @@ void RunSession::close(const ValidatedScenario& validated, const SweepSummary& s
     kind.title = known_failure_text(validated.scenario, kind.key, kind.title);
     test.known_failures.push_back(with_command(kind));
   }
-  // The outcome of a regression concerns its own bug, whatever else is known.
+  // A regression that is not reproduced counts once, even if its run has a known failure.
   known_ += summary.known() - std::min(summary.known(), summary.not_reproduced());
   not_reproduced_ += summary.not_reproduced();
   passed_ += summary.passed() - std::min(summary.passed(), summary.not_reproduced());
