@@ -5,13 +5,14 @@
 add_library(ordeal_doctest OBJECT main.cpp)
 target_link_libraries(ordeal_doctest PRIVATE ordeal_flags)
 
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS long_tests.txt)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS long_tests.txt slow_tests.txt)
 file(STRINGS long_tests.txt long_tests REGEX "^[a-z]")
+file(STRINGS slow_tests.txt slow_tests REGEX "^[a-z]")
 
 # ordeal_test(NAME LABEL COMMAND...): adds a ctest that may use `sim` and may report itself as skipped.
 # Expected failures inside a test are not reported to GitHub. Tests that compile code or trace programs depend
 # on the host's compiler, C library and interpreters. They get the label `host`, and CI repeats them on Debian 13.
-# Those in long_tests.txt get the label `long`.
+# Those in long_tests.txt get the label `long`, and those in slow_tests.txt the label `slow`.
 function(ordeal_test name label)
   if(name MATCHES "^(sim/process|redirect|templates|installed_program|golden_digests|modules|test_setup|tools/(crash|exec/|learn/sandbox/)|exercises/0[17])")
     list(APPEND label host)
@@ -20,6 +21,11 @@ function(ordeal_test name label)
     if(name MATCHES "^${pattern}$")
       list(APPEND label long)
       set(wrapper ${PROJECT_SOURCE_DIR}/tests/long_test)
+    endif()
+  endforeach()
+  foreach(pattern IN LISTS slow_tests)
+    if(name MATCHES "^${pattern}$")
+      list(APPEND label slow)
     endif()
   endforeach()
   add_test(NAME ${name} COMMAND ${wrapper} ${ARGN} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
@@ -176,7 +182,7 @@ if(NOT ORDEAL_SANITIZE)
   endforeach()
   ordeal_optional_test(servers servers/races/go unit ${races} go 10)
   set(applications ${CMAKE_CURRENT_SOURCE_DIR}/applications)
-  foreach(example payments jobs settings)  # In CI, the guide covers the first.
+  foreach(example payments jobs settings)
     ordeal_optional_test(servers applications/${example}/seeds nightly
       ${applications}/with_images ${applications}/check ${example} 100)
   endforeach()

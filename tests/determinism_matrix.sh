@@ -1,17 +1,18 @@
 #!/usr/bin/env bash
-# determinism_matrix.sh [--plain | --accept] [SIM...]: recomputes the digests in tests/golden/digests.txt
+# determinism_matrix.sh [--plain | --perturbed | --accept] [SIM...]: recomputes the digests in tests/golden/digests.txt
 # with different binaries and environments. A run is a function of scenario, seed and overrides, so every
 # digest must match.
 #
 # Without SIM, uses each of the release, clang, clang-debug and dev binaries that has been built. --plain
-# does not vary the environment. --accept writes the digests of the first binary to the golden file.
+# does not vary the environment, and --perturbed uses only the varied one.
+# --accept writes the digests of the first binary to the golden file.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 golden=$root/tests/golden/digests.txt
 
-mode=perturbed
+mode=both
 case ${1-} in
-  --plain | --accept)
+  --plain | --perturbed | --accept)
     mode=${1#--}
     shift
     ;;
@@ -119,9 +120,9 @@ one_by_one() {
 
 cd "$root"
 for sim in "${binaries[@]}"; do
-  compare "${sim#"$root/"}" "$sim"
+  [[ $mode == perturbed ]] || compare "${sim#"$root/"}" "$sim"
 done
-if [[ $mode == perturbed ]]; then
+if [[ $mode != plain ]]; then
   sim=${binaries[0]}
   read -ra locale <<<"$(other_locale)"
   padding=PADDING=$(head -c 50000 /dev/zero | tr '\0' x)
