@@ -235,7 +235,8 @@ SearchBudget search_budget(const Scenario& regression, std::uint64_t divisor) {
 
 SearchTally search_family(const Scenario& regression, RunFamily family, std::uint64_t first,
                           SearchBudget budget, int jobs,
-                          const std::function<bool(const SearchTally&)>& is_enough) {
+                          const std::function<bool(const SearchTally&)>& is_enough,
+                          bool counts_by_key) {
   SearchTally tally;
   if (Watchdog::interrupted() != 0) return tally;
   std::optional<sim::StackPool> stacks;
@@ -247,9 +248,6 @@ SearchTally search_family(const Scenario& regression, RunFamily family, std::uin
     Scenario member = family(regression, k);
     if (!stacks) stacks.emplace(member.stack_size);
     RunRecord record = try_member(regression, member, k, &*stacks);
-    // These families ignore other failures, and removing any fault can make a true recurrence
-    // vanish.
-    const bool counts_by_key = family == at_drawn_times || family == in_longer_episodes;
     if (!counts_by_key && has_other_cause(regression, member, record)) record.failures.clear();
     return record;
   };

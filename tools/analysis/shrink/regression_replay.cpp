@@ -37,9 +37,10 @@ class RegressionReplay {
       report_failure(has_guarded_failure(regression_, saved));
       return outcome_;
     }
-    is_preempted_ = std::ranges::any_of(saved.failures(), [](const RunFailure& known) {
+    const bool is_preempted = std::ranges::any_of(saved.failures(), [](const RunFailure& known) {
       return known.key.check == kNoCrashProperty || (known.is_known && known.key.check.empty());
     });
+    if (is_preempted) doubt_ = "the saved run has a known crash, which may come before the bug";
     search();
     if (guards_.original && !near_.failing && !wide_.failing && lacks_trigger(wide_))
       search_at_drawn_times();
@@ -143,9 +144,11 @@ class RegressionReplay {
     if (!has_performance_limit(regression_)) {
       const SearchTally tally = search_family(
           regression_, at_drawn_times, 1, search_budget(regression_, guards_.budget ? 1 : 10),
-          options_.jobs, [this](const SearchTally& found) {
+          options_.jobs,
+          [this](const SearchTally& found) {
             return found.recurrences > 0 || lacks_trigger(found);
-          });
+          },
+          true);
       if (tally.recurrences > 0 || !lacks_trigger(tally)) wide_ = tally;
     }
     if (wide_.recurrences == 0) wide_.failing.reset();
@@ -154,19 +157,28 @@ class RegressionReplay {
     wide_family_ = at_drawn_times;
   }
 
-  // As at drawn times, only a recurrence counts. Each run costs about six of the original.
+  // As at drawn times, only a recurrence counts. Each run costs about six of the original. Longer
+  // faults cannot fail the regression: they outlast a larger timeout, but also the bounded retries
+  // of a correct fix.
   void search_longer_episodes() {
     const Scenario* original = guards_.original.get();
     if (original == nullptr || !original->branch.from || !original->branch.at ||
         has_performance_limit(*original))
       return;
-    const std::uint64_t needed = wide_.seeds / 4;
-    const SearchTally tally = search_family(
-        regression_, in_longer_episodes, 1, search_budget(regression_, 2), options_.jobs,
-        [&](const SearchTally& found) { return found.recurrences > 0 || found.seeds >= needed; });
-    if (tally.recurrences == 0) return;
-    wide_ = tally;
-    wide_family_ = in_longer_episodes;
+    const auto search_in = [this](RunFamily family, std::uint64_t needed) {
+      return search_family(
+          regression_, family, 1, search_budget(regression_, 2), options_.jobs,
+          [&](const SearchTally& found) { return found.recurrences > 0 || found.seeds >= needed; },
+          true);
+    };
+    if (const SearchTally tally = search_in(in_later_episodes, wide_.seeds / 5);
+        tally.recurrences > 0) {
+      wide_ = tally;
+      wide_family_ = in_later_episodes;
+    } else if (search_in(in_longer_episodes, wide_.seeds / 10).recurrences > 0) {
+      doubt_ =
+          "it recurs if the faults last up to twice as long; run `sim fuzz` on the scenario again";
+    }
   }
 
   void report_failure(bool is_guarded) {
@@ -252,16 +264,15 @@ class RegressionReplay {
     const SearchTally& tally = decisive();
     const std::optional<std::uint64_t> needed = guards_.original ? wide_needed() : near_needed();
     outcome_.regression_status = RegressionStatus::fixed;
-    if (!is_preempted_ && needed && wide_.passed + (guards_.original ? 0 : near_.passed) >= *needed)
+    if (!doubt_ && needed && wide_.passed + (guards_.original ? 0 : near_.passed) >= *needed)
       return;
     outcome_.regression_status = RegressionStatus::not_reproduced;
     outcome_.longer_budget =
         needed && tally.passed > 0 ? 2 * *needed * tally.seeds / tally.passed : 10 * tally.seeds;
-    const std::string reason =
-        is_preempted_       ? "the saved run has a known crash, which may come before the bug"
-        : tally.passed == 0 ? tally.missing
-        : needed            ? "that takes " + counted(*needed, "passing seed")
-                            : rate + " either";
+    const std::string reason = doubt_              ? *doubt_
+                               : tally.passed == 0 ? tally.missing
+                               : needed ? "that takes " + counted(*needed, "passing seed")
+                                        : rate + " either";
     warn("EVD060", "the failure did not recur in " + counted(tally.seeds, "seed") +
                        ", which does not show a fix: " + reason);
   }
@@ -269,8 +280,8 @@ class RegressionReplay {
   const Scenario& regression_;
   const RegressionGuard& guards_;
   const ReplayOptions options_;
-  bool is_unchanged_ = false;  // The programs are known to be those that failed.
-  bool is_preempted_ = false;  // The saved run has a known crash.
+  bool is_unchanged_ = false;         // The programs are known to be those that failed.
+  std::optional<std::string> doubt_;  // Why no number of passing seeds shows a fix.
   RunFamily wide_family_ = guards_.original ? in_original : in_rebuilt_original;
   SearchTally near_;  // Around the saved run.
   SearchTally wide_;  // In the original scenario, or in its stand-in.

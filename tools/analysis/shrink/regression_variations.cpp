@@ -141,6 +141,15 @@ void repeat_faults(Scenario& scenario, int copies) {
   scenario.run_time += copies * period;
 }
 
+Scenario with_repeated_episode(const Scenario& original, std::uint64_t k) {
+  Scenario later = original;
+  const sim::Duration delay = later.run_time / 256 * static_cast<int>(sim::mix(k + 1) % 1'024);
+  repeat_faults(later, 3);
+  for (sim::PlannedFault& fault : later.faults) fault.at = fault.at.value_or(sim::Time{}) + delay;
+  later.run_time += delay;
+  return reloaded(std::move(later), 0).value_or(original);
+}
+
 }  // namespace
 
 Scenario near_saved_run(const Scenario& regression, std::uint64_t k) {
@@ -183,15 +192,13 @@ Scenario at_drawn_times(const Scenario& regression, std::uint64_t k) {
   return reloaded(std::move(timed), 0).value_or(original);
 }
 
+Scenario in_later_episodes(const Scenario& regression, std::uint64_t k) {
+  return with_repeated_episode(in_original(regression, 4 * k + 1), 2 * k);
+}
+
 Scenario in_longer_episodes(const Scenario& regression, std::uint64_t k) {
-  const Scenario original = in_original(regression, 2 * k + 1);
-  Scenario longer =
-      k % 2 == 0 ? original : at_pace(original, 11 + static_cast<int>(sim::mix(k) % 10), 10);
-  const sim::Duration delay = longer.run_time / 256 * static_cast<int>(sim::mix(k + 1) % 1'024);
-  repeat_faults(longer, 3);
-  for (sim::PlannedFault& fault : longer.faults) fault.at = fault.at.value_or(sim::Time{}) + delay;
-  longer.run_time += delay;
-  return reloaded(std::move(longer), 0).value_or(original);
+  const int tenths = 11 + static_cast<int>(sim::mix(k) % 10);
+  return with_repeated_episode(at_pace(in_original(regression, 4 * k - 1), tenths, 10), 2 * k - 1);
 }
 
 Scenario in_rebuilt_original(const Scenario& regression, std::uint64_t k) {

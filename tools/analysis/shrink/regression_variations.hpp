@@ -26,8 +26,11 @@ Scenario in_original(const Scenario& regression, std::uint64_t k);
 Scenario at_drawn_times(const Scenario& regression, std::uint64_t k);
 
 /// Like in_original(), for the short episode of faults that `sim fuzz` draws for servers. It begins
-/// later and repeats, and its faults last up to twice as long. This compensates for larger
-/// thresholds and timeouts, which other draws would reach.
+/// later and repeats. This compensates for larger thresholds, which other draws would reach.
+Scenario in_later_episodes(const Scenario& regression, std::uint64_t k);
+
+/// Like in_later_episodes(), but the faults last up to twice as long. This compensates for larger
+/// timeouts. REQUIRES: k > 0.
 Scenario in_longer_episodes(const Scenario& regression, std::uint64_t k);
 
 /// Stands in for the original scenario of a file that lacks it: the operations that shrinking has
