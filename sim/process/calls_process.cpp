@@ -78,8 +78,8 @@ Result sys_execve(Call& call, Path path, Pointer<Address> /*arguments*/,
   call.system.prepare_program(call.thread);
   if (const auto job = call.process.job;
       job->command.on_exec && job->first_process == call.process.id) {
-    call.system.defer([job] {
-      if (!job->is_abandoned) job->command.on_exec();
+    call.system.defer([job, program = call.process.program] {
+      if (!job->is_abandoned) job->command.on_exec(program);
     });
   }
   return kAnswered;
@@ -155,7 +155,8 @@ Result sys_wait4(Call& call, pid_t target, Pointer<int> status, Flags options,
   const Result id = restored
                         ? restored->details.si_pid
                         : call.execute(SYS_wait4, target, status.address(), options | WNOHANG, 0);
-  if (call.system.masked_exits.contains(static_cast<pid_t>(id))) status.put(0);
+  const auto masked = call.system.masked_exits.find(static_cast<pid_t>(id));
+  if (masked != call.system.masked_exits.end()) status.put(W_EXITCODE(masked->second, 0));
   if (id > 0) usage.put(collect_usage(call, static_cast<pid_t>(id), options));
   if (id != 0 && !(id == -ECHILD && has_restored_child(call, selection))) return id;
   const siginfo_t change = take_child_change(call, selection, options);
@@ -179,7 +180,8 @@ Result sys_waitid(Call& call, int id_type, pid_t id, Pointer<siginfo_t> out, Fla
   if (error != 0 && !(error == -ECHILD && has_restored_child(call, selection))) return error;
   auto found = call.tracee.get<siginfo_t>(kScratchAddress);
   usage.put(found.si_pid != 0 ? collect_usage(call, found.si_pid, options) : rusage{});
-  if (call.system.masked_exits.contains(found.si_pid)) found.si_status = 0;
+  if (call.system.masked_exits.contains(found.si_pid))
+    found.si_status = call.system.masked_exits.at(found.si_pid);
   if (found.si_pid == 0) found = take_child_change(call, selection, options);
   out.put(found);
   if (found.si_pid != 0 || (options & WNOHANG) != 0) return 0;

@@ -10,6 +10,7 @@
 #include "sim/process/control_messages.hpp"
 #include "sim/process/disk_file.hpp"
 #include "sim/process/job_control.hpp"
+#include "sim/process/pipe.hpp"
 #include "sim/process/socket.hpp"
 #include "sim/process/special_files.hpp"
 
@@ -84,6 +85,8 @@ Result receive(Call& call, const std::shared_ptr<File>& file, const Pieces& piec
     if (count <= 0) return or_transferred(call, count);
     require(bytes.size() <= size - transferred, "a file returns no more bytes than were requested");
     if ((flags & MSG_TRUNC) == 0) call.tracee.scatter(pieces, transferred, bytes);
+    const auto& notify = call.process.job->command.on_piped_input;
+    if (notify && file->type() == S_IFIFO) notify(bytes, call.process.id);
     transferred += static_cast<std::size_t>(count);
     if (!fills || transferred >= size || !files.empty()) return static_cast<Result>(transferred);
   }
@@ -101,7 +104,11 @@ Result read_signals(Call& call, Fd descriptor, const SignalFile& file, TransferM
 
 Result read_file(Call& call, Fd descriptor, TransferMemory memory, int flags = 0) {
   const std::shared_ptr<File> file = file_in_use(call, descriptor);
-  if (!file || dynamic_cast<RealFile*>(file.get()) != nullptr) return kNative;
+  if (!file || dynamic_cast<RealFile*>(file.get()) != nullptr) {
+    if (const auto& notify = call.process.job->command.on_file_read)
+      notify(call.tracee.path_of(descriptor), call.process.id);
+    return kNative;
+  }
   if (const auto* signals = dynamic_cast<SignalFile*>(file.get())) {
     if (file->poll(call.thread) == 0) return call.block_on(file, {});
     return read_signals(call, descriptor, *signals, memory);
@@ -132,6 +139,24 @@ Result sys_preadv2(Call& call, Fd descriptor, Pointer<iovec> pieces, std::size_t
                       flags & ~RWF_NOWAIT);
 }
 
+// Returns true if Command::on_redirected_output wants the bytes that are written to the simulated
+// `file`.
+bool is_observed_stream(const Process& process, const std::shared_ptr<File>& file) {
+  const auto is_stream = [&](int number) {
+    return process.files.contains(number) && process.files.at(number) == file;
+  };
+  return process.job->command.on_redirected_output && (is_stream(1) || is_stream(2)) &&
+         (file->type() == S_IFSOCK || dynamic_cast<PipeEnd*>(file.get()) != nullptr);
+}
+
+// A file without a name is one in which a program captures its own output, as pytest does.
+void observe_file_write(Call& call, Fd descriptor, TransferMemory memory) {
+  const auto& notify = call.process.job->command.on_redirected_output;
+  if (notify && (descriptor == 1 || descriptor == 2) &&
+      !call.tracee.path_of(descriptor).ends_with(" (deleted)"))
+    notify(call.tracee.gather(memory.pieces(call), 0, kWriteBytesMax), call.process.id);
+}
+
 // Writes all of `pieces` unless the call must not block. Only a socket uses `envelope`.
 Result transmit(Call& call, const std::shared_ptr<File>& file, const Pieces& pieces, int flags,
                 Envelope envelope = {}) {
@@ -156,6 +181,9 @@ Result transmit(Call& call, const std::shared_ptr<File>& file, const Pieces& pie
       raise_sigpipe(call, *file);
     if (count < 0) return or_transferred(call, count);
     require(count <= std::ssize(bytes), "a file accepts no more bytes than were offered");
+    if (is_observed_stream(call.process, file))
+      call.process.job->command.on_redirected_output(
+          {bytes.data(), static_cast<std::size_t>(count)}, call.process.id);
     transferred += static_cast<std::size_t>(count);
   } while (transferred < size);
   return static_cast<Result>(transferred);
@@ -165,8 +193,9 @@ Result write_file(Call& call, Fd descriptor, TransferMemory memory,
                   std::optional<off_t> offset = std::nullopt, bool syncs = false) {
   if (call.wait.is_syncing) return resume_write(call);
   const std::shared_ptr<File> file = file_in_use(call, descriptor);
-  if (!file) return kNative;
   auto* real = dynamic_cast<RealFile*>(file.get());
+  if (!file || real != nullptr) observe_file_write(call, descriptor, memory);
+  if (!file) return kNative;
   if (real != nullptr && real->intercepts_writes()) {
     const std::string bytes = call.tracee.gather(memory.pieces(call), 0, kWriteBytesMax);
     return finish_write(call, file, real->write_at(bytes, offset), syncs);

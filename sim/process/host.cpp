@@ -73,7 +73,7 @@ std::size_t Host::unread_input(JobId job) const {
   return reader ? reader->readable_bytes() : 0;
 }
 
-void Host::mask_exit_code(int child) { system_->masked_exits.insert(child); }
+void Host::mask_exit_code(int child, int code) { system_->masked_exits[child] = code; }
 
 const std::set<std::uint16_t>& Host::listened_ports() const { return system_->listened_ports; }
 

@@ -54,7 +54,7 @@ struct ExitStatus {
 struct ExecutedProgram {
   std::string name;  ///< The file name of the executable, or of a script's interpreter.
   std::vector<std::string> arguments = {};
-  bool has_redirected_input = false;  ///< E.g. from a pipe.
+  std::vector<std::string> environment = {};  ///< "NAME=value".
 };
 
 /// The end of a descendant of a program's first process.
@@ -85,14 +85,19 @@ struct Command {
   /// Like `on_exit`, but called as soon as the first process has ended. Others may still run.
   std::function<void(ExitStatus)> on_main_exit = {};
   /// Called when the first process has replaced its program with execve(2).
-  std::function<void()> on_exec = {};
+  std::function<void(const ExecutedProgram&)> on_exec = {};
   /// Called when a descendant has ended.
   std::function<void(const ChildExit&)> on_child_exit = {};
   /// Called with the absolute path of each file that is opened with O_CREAT or gets a new name.
   /// Unlike the others, it runs during the system call, and must only record the path.
   std::function<void(const std::string& path, int process)> on_file_created = {};
-  /// Likewise, for each write to a pipe that is the standard output or error of `process`.
-  std::function<void(std::string_view bytes, int process)> on_piped_output = {};
+  /// Likewise, for each read(2) from a file of the file system.
+  std::function<void(const std::string& path, int process)> on_file_read = {};
+  /// Likewise, for each read(2) from a pipe.
+  std::function<void(std::string_view bytes, int process)> on_piped_input = {};
+  /// Likewise, for each write(2) to a standard output or error that has been redirected to a pipe,
+  /// a socket or a named file.
+  std::function<void(std::string_view bytes, int process)> on_redirected_output = {};
   /// If true, Host::take_crash() covers the program and its descendants.
   bool keeps_last_stack = false;
   /// Called when a fault has made a write or a sync fail, for any program of the node.
@@ -205,8 +210,8 @@ class Host {
   void send_signal(JobId job, int signal);
   /// Kills all processes of the job.
   void kill(JobId job);
-  /// Makes wait(2) return the exit code 0 for `child`. Call it from Command::on_child_exit.
-  void mask_exit_code(int child);
+  /// Makes wait(2) return the exit code `code` for `child`. Call it from Command::on_child_exit.
+  void mask_exit_code(int child, int code);
 
   /// See Command::is_starting. Applies to all jobs.
   void end_start_up();

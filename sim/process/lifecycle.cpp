@@ -123,13 +123,13 @@ void System::prepare_program(Thread& thread) {
   std::error_code ignored;
   const auto binary = std::filesystem::read_symlink(thread.tracee.proc_path("exe"), ignored);
   executables_.insert({rewrite_auxiliary_vector(thread.tracee, random_bytes(16)), binary});
-  process.program = {
-      binary.filename(),
-      {},
-      process.files.contains(0) && process.files.at(0) != process.job->input_reader.lock()};
-  std::ifstream command_line(thread.tracee.proc_path("cmdline"));
-  for (std::string argument; std::getline(command_line, argument, '\0');)
-    process.program.arguments.push_back(argument);
+  const auto read_list = [&](const char* name) {
+    std::vector<std::string> items;
+    std::ifstream file(thread.tracee.proc_path(name));
+    for (std::string item; std::getline(file, item, '\0');) items.push_back(item);
+    return items;
+  };
+  process.program = {binary.filename(), read_list("cmdline"), read_list("environ")};
   map_clock(thread.tracee);
   process.code = {};
   process.alone_since = monotonic();

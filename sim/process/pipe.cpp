@@ -60,14 +60,6 @@ Result PipeEnd::write(std::string_view bytes) {
   if (space() < (bytes.size() <= PIPE_BUF ? bytes.size() : 1)) return -EAGAIN;
   bytes = bytes.substr(0, space());
   pipe_->bytes += bytes;
-  if (pipe_->capacity <= kPipeBytesMax) {  // Otherwise, the writer is Host::write_input().
-    const Process& process = system().caller->process;
-    const auto is_stream = [&](int number) {
-      return process.files.contains(number) && process.files.at(number).get() == this;
-    };
-    const auto& notify = process.job->command.on_piped_output;
-    if (notify && (is_stream(1) || is_stream(2))) notify(bytes, process.id);
-  }
   notify_ends(pipe_->readers, POLLIN);
   return std::ssize(bytes);
 }

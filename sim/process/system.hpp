@@ -285,7 +285,7 @@ class System final : ExternalFiles {
   std::map<pid_t, ProcessTimes> ended_processes;
   std::optional<CrashedThread> last_crash;  ///< See Host::take_crash().
   pid_t last_writer = 0;                    ///< See Host::last_writer().
-  std::set<pid_t> masked_exits;             ///< See Host::mask_exit_code().
+  std::map<pid_t, int> masked_exits;        ///< See Host::mask_exit_code().
   std::set<std::uint16_t> listened_ports;   ///< See Host::listened_ports().
   std::uint64_t wipe_count = 0;
 

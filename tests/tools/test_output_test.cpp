@@ -6,6 +6,7 @@
 
 #include "tools/backends/containers/variables.hpp"
 #include "tools/backends/servers/deployment.hpp"
+#include "tools/backends/servers/fail_fast.hpp"
 #include "tools/backends/servers/test_steps.hpp"
 #include "tools/backends/supervisor/exit_cause.hpp"
 #include "tools/core/support/text.hpp"
@@ -165,22 +166,34 @@ TEST_CASE("one failed test does not account for the other failures of a runner")
 }
 
 TEST_CASE("a known test does not hide the death of a process of node --test") {
-  const auto cause_after = [](sim::process::ExitStatus status, bool was_terminated) {
+  const auto cause_after = [](sim::process::ExitStatus status, const char* events) {
     TestSteps steps(
-        {"node", "--test"}, [](std::string_view text, auto&) { return read_test_output(text); },
+        {}, [](std::string_view text, auto&) { return read_test_output(text); }, {},
         [](const ReportedTest&) { return true; });
-    const std::string output = "not ok 1 - banner\n1..1\n# duration_ms 4\n";
-    CHECK_FALSE(steps.on_exit({.id = 3,
-                               .status = status,
-                               .program = {"node"},
-                               .parent = 2,
-                               .was_terminated = was_terminated}));
-    steps.on_output(2, output);
-    return steps.other_failure({1}, read_test_output(output)).value_or(ExitCause()).cause;
+    steps.on_redirected_output(events, 3);
+    CHECK_FALSE(steps.on_exit(
+        {.id = 3, .status = status, .program = {"node"}, .parent = 2, .parent_name = "node"}));
+    return steps.other_failure({1}, read_test_output("not ok 1 - banner"))
+        .value_or(ExitCause())
+        .cause;
   };
-  CHECK(cause_after({0, SIGKILL}, false) == "SIGKILL of a test process");
-  CHECK(cause_after({0, SIGKILL}, true).empty());
-  CHECK(cause_after({1}, false).empty());
+  CHECK(cause_after({0, SIGKILL}, "test:fail") == "SIGKILL of a test process");
+  CHECK(cause_after({1}, "test:fail") == "exit 1 of a test process");
+  CHECK(cause_after({1}, "test:fail duration_ms 4").empty());
+  CHECK(cause_after({0, SIGKILL}, "a server that a test has started").empty());
+}
+
+TEST_CASE("fail-fast is recognized in a runner's configuration") {
+  const auto is_set = [](const char* path, const char* text, const char* option = "") {
+    return is_fail_fast({"", {"runner", option}}, {path}, [&](auto&) { return text; });
+  };
+  CHECK(is_set("/p/.rspec", "--color\n--fail-fast\n"));
+  CHECK(is_set("/p/spec/spec_helper.rb", "config.fail_fast = true"));
+  CHECK(is_set("/p/package.json", R"({"jest": {"bail": 1}})"));
+  CHECK_FALSE(is_set("/p/package.json", R"({"scripts": {"quick": "jest --bail=1 "}})"));
+  CHECK_FALSE(is_set("/p/jest.config.js", "  // bail: 1,"));
+  CHECK_FALSE(is_set("/p/.mocharc.yml", "bail: true", "--no-bail"));
+  CHECK_FALSE(is_set("/p/pool.js", "connect({failFast: true})"));
 }
 
 TEST_CASE("failed assertions and last messages distinguish exits") {

@@ -26,6 +26,11 @@ class ContactGraph {
   /// Returns true if a chain of contacts, or of attempts at one, leads from `origin` to `server`.
   /// The first must have been used since `since`.
   bool depends_on(sim::NodeId origin, sim::NodeId server, sim::Time since) const;
+  /// Returns true if `node` has exchanged data with another node, and has used that contact since
+  /// `since`.
+  bool is_active(sim::NodeId node, sim::Time since) const {
+    return !links_from(node, since, false).empty();
+  }
 
  private:
   using Link = std::pair<sim::NodeId, sim::NodeId>;

@@ -47,6 +47,8 @@ class DeploymentProperties final : public PropertyRecorder {
         recovery_(cluster, std::bind_front(&DeploymentProperties::on_recovery_result, this)),
         assertions_(*state_, *this) {
     if (state_->deployment().tests) tests_.emplace(world_, *state_, *this);
+    if (!tests_ && state_->deployment().client.command.empty())
+      contacts_.emplace(world_, state_->deployment());
     if (state_->deployment().twin) twin_.emplace(world_, *state_, *this);
     world_.watch<sim::process::FaultsStopped>([this](const auto& stop, sim::Node&) {
       faults_stopped_until_ = std::max(faults_stopped_until_, world_.now() + stop.length);
@@ -109,6 +111,7 @@ class DeploymentProperties final : public PropertyRecorder {
   void finish() override {
     if (!check_first_starts()) return;
     check_restarts();
+    if (contacts_) require_signs_of_life();
     if (tests_) tests_->finish();
     if (twin_) twin_->finish();
     if (state_->has_operation_succeeded || world_.find("c1") == nullptr) return;
@@ -275,6 +278,22 @@ class DeploymentProperties final : public PropertyRecorder {
     fail_to_start(late, {"Set time.recover, so that faults heal and the run waits for it."});
   }
 
+  // A wrapper that has given up on its server looks like a program whose optional helper has
+  // failed. If nothing else checks the node, the run is inconclusive.
+  void require_signs_of_life() {
+    for (const auto& [id, node] : state_->supervision.nodes) {
+      const std::optional<FailedChild>& child = node.failed_child;
+      const NodeGroup& group = state_->deployment().group_of(id.value);
+      if (!child || !world_.is_up(id) || node.has_failed || node.unready_since || group.recovery ||
+          group.replicas || contacts_->is_active(id, child->at + std::chrono::milliseconds(100)) ||
+          has_successor(world_.node(id), *child))
+        continue;
+      pending(servers_ready_, world_.node(id).name() +
+                                  " shows no sign of life since a child process ended with " +
+                                  child->status + "; give it a condition under `ready`");
+    }
+  }
+
   // Servers often wait for a peer that has failed, so the first that is not ready may be innocent.
   void sort_by_suspicion(std::vector<UnreadyNode>& nodes) {
     std::map<sim::NodeId, Suspicion> suspicions;
@@ -350,6 +369,7 @@ class DeploymentProperties final : public PropertyRecorder {
   std::list<ReplicaCheck> replicas_;
   Assertions assertions_;
   std::optional<TestRunner> tests_;
+  std::optional<ContactGraph> contacts_;  // Set if there are neither tests nor clients.
   std::optional<TwinCheck> twin_;
   bool is_comparing_ = false;  // The last comparison of replicas has begun.
   bool have_tests_ended_ = false;

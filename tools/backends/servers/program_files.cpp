@@ -1,7 +1,6 @@
 #include "tools/backends/servers/program_files.hpp"
 
 #include <algorithm>
-#include <climits>
 #include <fstream>
 #include <functional>
 #include <set>
@@ -12,6 +11,7 @@
 #include "sim/trace/trace.hpp"
 #include "tools/backends/host/search_path.hpp"
 #include "tools/backends/servers/node_files.hpp"
+#include "tools/backends/servers/project_files.hpp"
 #include "tools/backends/supervisor/launcher.hpp"
 
 namespace ordeal::tools {
@@ -88,41 +88,24 @@ std::uint64_t fold_file(std::uint64_t hash, const std::string& path) {
   return hash;
 }
 
-// Folds the names and the contents of a project's files into `hash`, apart from caches and
-// installed dependencies. Lock files stand for the latter. If there are `extensions`, only files
-// with one of them count.
-std::uint64_t fold_project(std::uint64_t hash, const std::filesystem::path& folder,
-                           const std::set<std::filesystem::path>& hidden,
-                           const std::set<std::string>& extensions = {}, int depth = INT_MAX) {
-  std::set<std::filesystem::directory_entry> entries;
-  std::error_code ignored;
-  for (const auto& entry : std::filesystem::directory_iterator(folder, ignored))
-    entries.insert(entry);
-  for (const auto& entry : entries) {
-    const std::string name = entry.path().filename();
-    const bool is_folder = entry.is_directory(ignored) && !entry.is_symlink(ignored);
-    const bool is_generated = name.starts_with('.') || name == "node_modules" || name == "venv" ||
-                              name == "__pycache__" || hidden.contains(entry.path());
-    if (is_folder ? is_generated || depth == 0 : !is_host_file(entry.path())) continue;
-    const bool counts = extensions.empty() || extensions.contains(entry.path().extension());
-    if (counts) hash = sim::fold(hash, sim::hash_bytes(name));
-    if (is_folder) hash = fold_project(hash, entry, hidden, extensions, depth - 1);
-    if (!is_folder && counts) hash = fold_file(hash, entry.path());
+// Folds the names and the contents of a project's files into a hash.
+std::uint64_t hash_project(const std::filesystem::path& project) {
+  std::uint64_t hash = 0;
+  for (const std::filesystem::path& path : project_entries(project)) {
+    hash = sim::fold(hash, sim::hash_bytes(path.filename().native()));
+    if (is_host_file(path)) hash = fold_file(hash, path);
   }
   return hash;
 }
 
-// Hashes the code that the programs may load. Other files do not count, because results and logs
-// appear among them while a campaign runs. A source root may be any folder, so only three levels of
-// it are searched.
-std::uint64_t hash_sources(const Deployment& deployment) {
-  static const std::set<std::string> kExtensions = {
-      ".py", ".js", ".mjs", ".cjs",  ".ts",   ".rb",    ".pl",  ".pm",  ".php", ".lua", ".sh",
-      ".go", ".ex", ".exs", ".beam", ".java", ".class", ".jar", ".dll", ".so",  ".sql"};
-  const bool is_project = !deployment.project.empty();
-  const std::filesystem::path root = is_project ? deployment.project : deployment.source_root;
-  return fold_project(0, root, {root / "runs", root / "htmlcov", root / "coverage"}, kExtensions,
-                      is_project ? INT_MAX : 3);
+// A source root may be any folder, so only three levels of it are searched.
+std::uint64_t hash_inputs(const Deployment& deployment) {
+  std::uint64_t hash = 0;
+  for (const std::filesystem::path& path :
+       input_files(deployment.project.empty() ? folder_entries(deployment.source_root, {"runs"}, 3)
+                                              : project_entries(deployment.project)))
+    hash = fold_file(sim::fold(hash, sim::hash_bytes(path.filename().native())), path);
+  return hash;
 }
 
 // Returns true for caches and installed dependencies.
@@ -134,7 +117,7 @@ bool is_installed(const std::filesystem::path& path) {
 }
 
 // Returns the paths, relative to `root`, that the programs use during `run`. Of a project, only
-// those are returned that fold_project() skips.
+// those are returned that hash_project() skips.
 std::set<std::string> paths_used_in(const std::function<void()>& run,
                                     const std::filesystem::path& root) {
   std::set<std::string> paths;
@@ -192,13 +175,9 @@ BinaryHashes hash_program_files(Deployment deployment, ProjectFiles files) {
       for (std::string word; script >> word;) add_program(word);
     }
   });
-  if (!deployment.project.empty() && files == ProjectFiles::all) {
-    const std::filesystem::path project = deployment.project;
-    std::set<std::filesystem::path> hidden;
-    for (const std::string& path : hidden_paths(project)) hidden.insert(project / path);
-    hashes["project"] = fold_project(0, project, hidden);
-  }
-  if (files == ProjectFiles::code) hashes["sources"] = hash_sources(deployment);
+  if (!deployment.project.empty() && files == ProjectFiles::all)
+    hashes["project"] = hash_project(deployment.project);
+  if (files == ProjectFiles::code) hashes["sources"] = hash_inputs(deployment);
   for (std::size_t i = 0; i < deployment.service_overrides.size(); ++i) {
     const NodeGroup& group = deployment.groups[i];
     Arguments texts = group.command_line(group.command);

@@ -5,6 +5,7 @@
 
 #include "sim/net/transport.hpp"
 #include "tools/backends/servers/member_replacement.hpp"
+#include "tools/backends/servers/shell_utilities.hpp"
 #include "tools/backends/supervisor/thread_reports.hpp"
 
 namespace ordeal::tools {
@@ -70,10 +71,8 @@ void Server::start() {
 
 std::set<std::uint16_t> listening_ports(sim::Node& node) {
   std::set<std::uint16_t> ports;
-  const auto& transport = node.transport();
-  for (std::uint16_t port = 1; port != 0; ++port) {
-    if (transport.is_listening(port)) ports.insert(port);
-  }
+  if (const auto* host = sim::process::Host::of(node)) ports = host->listened_ports();
+  std::erase_if(ports, [&](std::uint16_t port) { return !node.transport().is_listening(port); });
   return ports;
 }
 
@@ -156,6 +155,8 @@ sim::process::JobId Server::launch() {
       });
   command.on_child_exit = std::bind_front(&Server::on_child_exit, this);
   failed_program_.reset();
+  early_failures_.clear();
+  state_->supervision.nodes.at(node_.id()).failed_child.reset();
   lost_helpers_.clear();
   command.is_pausable = true;
   command.is_starting = !state_->supervision.has_been_ready(node_.id());
@@ -163,12 +164,13 @@ sim::process::JobId Server::launch() {
   // because a real first start is long past when the power fails.
   const bool has_entry_script = group_.unpacked_image && !group_.stated.contains("entrypoint") &&
                                 !group_.unpacked_image->entrypoint.empty();
-  if (has_entry_script && command.is_starting) {
-    command.on_exec = [this] {
-      if (!state_->supervision.has_been_ready(node_.id())) state_->host(node_).sync_disk();
-    };
-  }
-  state_->log_unfinished_lines(node_);  // Of the setup command or of the previous server.
+  command.on_exec = [this, has_entry_script](const sim::process::ExecutedProgram& program) {
+    if (has_entry_script && !state_->supervision.has_been_ready(node_.id()))
+      state_->host(node_).sync_disk();
+    if (!is_shell_utility(program.name))
+      state_->supervision.nodes.at(node_.id()).failed_child.reset();
+  };
+  state_->log_unfinished_lines(node_);  // They come from the setup command or the previous server.
   log_start();
   return state_->start(node_, std::move(command), &supervisor_);
 }
@@ -257,6 +259,9 @@ void Server::become_ready() {
   if (!supervisor_.set_ready()) return;
   state_->host(node_).end_start_up();
   log("is ready", ServerEvent::Kind::ready);
+  for (const sim::process::ChildExit& child : std::exchange(early_failures_, {})) {
+    if (!is_any_open(child.ports)) note_lost_server(child);
+  }
 }
 
 void Server::poll_role(const std::string& role, const Probe& probe) {

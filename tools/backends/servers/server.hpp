@@ -40,6 +40,7 @@ class Server {
   void on_child_exit(const sim::process::ChildExit& child);
   void await_successor(const std::set<std::uint16_t>& ports, const std::string& text);
   void note_last_program(const sim::process::ChildExit& child);
+  void note_lost_server(const sim::process::ChildExit& child);
   bool is_any_open(const std::set<std::uint16_t>& ports);
   bool lacks_child();
   bool lacks_helper();
@@ -62,8 +63,12 @@ class Server {
   std::map<std::uint16_t, sim::process::ExitStatus> lost_helpers_;  // By port.
   std::optional<std::string> failed_program_;                       // See note_last_program().
   std::set<Arguments> preparations_;                                // Likewise.
+  std::vector<sim::process::ChildExit> early_failures_;  // Servers that failed before `ready`.
   Supervisor supervisor_;
 };
+
+/// Returns true if `node` listens on a port, or runs a program that has lastingly replaced `child`.
+bool has_successor(sim::Node& node, const FailedChild& child);
 
 /// Returns the TCP ports on which `node` listens.
 std::set<std::uint16_t> listening_ports(sim::Node& node);

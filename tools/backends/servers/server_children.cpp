@@ -22,14 +22,22 @@ bool is_child_failure(const sim::process::ChildExit& child, bool has_probe) {
   return (code != 0 && code != 128 + SIGTERM) || (signal != 0 && signal != SIGTERM);
 }
 
-bool runs_only_utilities(sim::process::Host& host) {
-  return std::ranges::all_of(list_processes(host), [](const auto& process) {
-    return !process.is_under_test ||
+// Ignores the processes with ids below `id_min`.
+bool runs_only_utilities(sim::process::Host& host, int id_min = 0) {
+  return std::ranges::all_of(list_processes(host), [id_min](const auto& process) {
+    return !process.is_under_test || process.id < id_min ||
            is_shell_utility(std::filesystem::path(process.program).filename().native());
   });
 }
 
 }  // namespace
+
+bool has_successor(sim::Node& node, const FailedChild& child) {
+  const bool keeps_failing =
+      child.repetitions >= 2 && node.kernel().now() - child.at < kStableUptime;
+  return !listening_ports(node).empty() ||
+         (!keeps_failing && !runs_only_utilities(*sim::process::Host::of(node), child.id));
+}
 
 // Without `ready`, a server need not have a port. It is dead if the wrapper's last program has
 // failed or could not be executed, and nothing else runs. A crash is reported by itself. A command
@@ -49,20 +57,32 @@ void Server::note_last_program(const sim::process::ChildExit& child) {
   if (child.status.is_success() && child.ports.empty() && !child.was_terminated &&
       runs_only_utilities(state_->host(node_)))
     completed.insert(child.program.arguments);
+  std::optional<FailedChild>& failed = supervised.failed_child;
+  if (failed && child.status.is_success() && failed->arguments == child.program.arguments)
+    failed.reset();
   failed_program_.reset();
   if (!is_child_failure(child, false) || child.status.is_crash()) return;
+  failed = FailedChild{child.id, child.program.arguments, child.status.text(), node_.kernel().now(),
+                       failed ? failed->repetitions + 1 : 0};
   failed_program_ =
       "only its wrapper is left, whose last program ended with " + child.status.text();
   if (child.ports.empty() && runs_only_utilities(state_->host(node_)))
     supervisor_.count_child_failure(child);
 }
 
+// A wrapper may retry until the node is ready, so an earlier failure counts only if its ports are
+// still closed then.
+void Server::on_child_exit(const sim::process::ChildExit& child) {
+  const SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
+  note_last_program(child);
+  if (!supervised.unready_since || supervised.is_rechecked) return note_lost_server(child);
+  if (!child.ports.empty() && is_child_failure(child, true)) early_failures_.push_back(child);
+}
+
 // The server is a child with two of three signs: `ready` was about it, it listened on a fixed port,
 // and it failed. The line of `ready` may have come through `tee` or `tail`.
-void Server::on_child_exit(const sim::process::ChildExit& child) {
+void Server::note_lost_server(const sim::process::ChildExit& child) {
   SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
-  note_last_program(child);
-  if (supervised.unready_since && !supervised.is_rechecked) return;
   const std::set<std::uint16_t> ports(child.ports.begin(),
                                       child.ports.lower_bound(kEphemeralPortMin));
   const bool has_failed = is_child_failure(child, group_.ready && group_.ready->log.empty());

@@ -62,7 +62,8 @@ struct OutputPatterns {
   LogPattern script_name{"\\.[cm]?[jt]s$"};
   LogPattern script_filler{"//[^\n]*|/\\*([^*]|\\*+[^*/])*\\*+/|.use strict.|[[:space:];]"};
   LogPattern fail_fast{
-      "^!+ .*(Interrupt|stopping after [0-9]+ failure|[0-9]+ errors? during collection)"};
+      "^!+ .*(Interrupt|stopping after [0-9]+ failure|[0-9]+ errors? during collection)|"
+      "^Test Suites: .*failed, ([0-9]+ passed, )?[0-9]+ of [0-9]+ total|^Interrupted\\. Exiting"};
   LogPattern uncaught_exception{"^[A-Za-z0-9_.]+(Error|Exception)(:|$)"};
   LogPattern skips{
       "[1-9][0-9]* (skipped|skips|pending|ignored|deselected|xfailed)|expected failures=|"
@@ -293,6 +294,12 @@ bool TestOutput::has_passed(const ReportedTest& wanted, bool runs_all) const {
          !has_match(lines, patterns.go_ok);
 }
 
+bool has_test(const std::vector<ReportedTest>& tests, const ReportedTest& wanted) {
+  return std::ranges::any_of(tests, [&](const ReportedTest& test) {
+    return test.name == wanted.name && test.suite == wanted.suite;
+  });
+}
+
 bool is_report_name(const std::string& path) {
   return path.ends_with(".xml") || path.ends_with(".tap");
 }
@@ -312,11 +319,8 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
       const auto is_printed = [&](const ReportedTest& each) {
         return is_name_of(each.name, test.name);
       };
-      const auto is_same = [&](const ReportedTest& each) {
-        return each.name == test.name && each.suite == test.suite;
-      };
       if (test.result == ReportedTest::Result::failed &&
-          std::ranges::none_of(printed, is_printed) && std::ranges::none_of(output.failed, is_same))
+          std::ranges::none_of(printed, is_printed) && !has_test(output.failed, test))
         output.failed.push_back(test);
     }
   };

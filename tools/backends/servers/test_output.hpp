@@ -35,11 +35,17 @@ struct TestOutput {
   std::vector<std::string> lines;    ///< Without colors and empty lines.
 };
 
+/// Returns the contents of a file, or nullopt if it cannot be read.
+using FileReader = std::function<std::optional<std::string>(const std::string& path)>;
+
 /// The files of the node on which a command has run.
 struct TestFiles {
   std::set<std::string> reports;  ///< The files that it wrote and that satisfy is_report_name().
-  std::function<std::optional<std::string>(const std::string& path)> read;
+  FileReader read;
 };
+
+/// Returns true if `tests` has one with the name and the suite of `wanted`.
+bool has_test(const std::vector<ReportedTest>& tests, const ReportedTest& wanted);
 
 bool is_report_name(const std::string& path);
 

@@ -288,9 +288,8 @@ void TestRunner::execute(Execution& execution) {
     log(stream, bytes);
   };
   command.on_file_created = [&execution](const std::string& path, int process) {
-    if (!is_report_name(path)) return;
-    execution.reports.insert(path);
-    if (execution.steps) execution.steps->on_report(process, path);
+    if (is_report_name(path)) execution.reports.insert(path);
+    if (execution.steps) execution.steps->on_file_created(path, process);
   };
   if (state_.has_known_failures()) follow_steps(execution, command);
   request_test_report(command, execution.test->number);

@@ -20,14 +20,6 @@ protocols::ViolationKey key_of_test(const ReportedTest& test) {
   return {test.name, test.suite.empty() ? "" : kSuitePrefix + test.suite, ""};
 }
 
-// The output of unittest does not show this setting.
-bool has_fail_fast_script(const sim::process::Host& host, const std::set<std::string>& scripts) {
-  static const LogPattern setting("[(,][ \n]*failfast *= *True");
-  return std::ranges::any_of(scripts, [&](const std::string& path) {
-    return setting.match(host.read_file(path).value_or("")).has_value();
-  });
-}
-
 // Returns true for a direct call of unittest that is known to go on after a failure.
 bool runs_all_tests(const Arguments& line) {
   const auto runner = std::ranges::find(line, "unittest");
@@ -95,22 +87,27 @@ void TestRunner::follow_steps(Execution& execution, sim::process::Command& comma
   const Test& test = *execution.test;
   sim::process::Host& host = state_.host(*test.node);
   TestSteps& steps = execution.steps.emplace(
-      command.arguments, std::bind_front(&TestRunner::read_output, this, std::cref(test)),
+      sim::process::ExecutedProgram{"", command.arguments, command.environment},
+      std::bind_front(&TestRunner::read_output, this, std::cref(test)),
+      std::bind_front(&sim::process::Host::read_file, &host),
       [this, &test](const ReportedTest& failed) {
         return state_.is_known(test.name, key_of_test(failed));
       });
   command.on_output = [&, next = command.on_output](int stream, std::string_view bytes) {
-    steps.on_output(host.last_writer(), bytes);
+    steps.on_output(bytes, host.last_writer());
     next(stream, bytes);
   };
-  command.on_piped_output = [&](std::string_view bytes, int process) {
-    steps.on_piped_output(process, bytes);
-  };
+  command.on_exec = std::bind_front(&TestSteps::on_exec, &steps);
+  command.on_redirected_output = std::bind_front(&TestSteps::on_redirected_output, &steps);
+  command.on_piped_input = std::bind_front(&TestSteps::on_piped_input, &steps);
+  command.on_file_read = std::bind_front(&TestSteps::on_file_read, &steps);
   command.on_child_exit = [&](const sim::process::ChildExit& child) {
-    if (!steps.on_exit(child)) return;
-    host.mask_exit_code(child.id);
+    const std::optional<int> code = steps.on_exit(child);
+    if (!code) return;
+    host.mask_exit_code(child.id, *code);
     state_.announce(*test.node, child.program.name +
-                                    " has only known failures, so its parent sees exit code 0");
+                                    " reports only known failures, so its parent sees exit code " +
+                                    std::to_string(*code));
   };
 }
 
@@ -118,10 +115,10 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
   Test& test = *execution.test;
   TestOutput output = read_output(test, execution.output, execution.reports);
   std::optional<ExitCause> other_failure;
+  bool is_undecided = false;
   if (execution.steps && status) {
     execution.steps->complete(output);
-    output.has_failed_fast |=
-        has_fail_fast_script(state_.host(*test.node), execution.steps->scripts());
+    is_undecided = !status->is_success() && execution.steps->is_undecided();
     other_failure = execution.steps->other_failure(*status, output);
     if (status->is_success()) status = execution.steps->masked_status().value_or(*status);
   }
@@ -152,10 +149,13 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
   } else if (has_passed || report_failures(execution, output, status, other_failure)) {
     test.has_passed = true;
     test.has_passed_since_fault |= has_faults_begun();
-
-    if (!has_passed && output.has_failed_fast) {
+    if (!has_passed && (output.has_failed_fast || is_undecided)) {
       unmet_.insert(test.name + ", past its known failure");
-      caveats_.insert(test.name + " stopped at a known failure; let it run the other tests");
+      caveats_.insert(test.name +
+                      (is_undecided
+                           ? " failed after its shell had read the results of a known test, which "
+                             "may or may not be the cause; let it rely on the runner's exit status"
+                           : " stopped at a known failure; let it run the other tests"));
     }
     if (has_passed) properties_.held(test.property);
   } else {

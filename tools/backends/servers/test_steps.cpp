@@ -3,12 +3,14 @@
 #include <algorithm>
 #include <utility>
 
+#include "tools/backends/servers/fail_fast.hpp"
 #include "tools/backends/servers/shell_utilities.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 
+using sim::process::ChildExit;
 using sim::process::ExitStatus;
 
 namespace {
@@ -19,43 +21,154 @@ void append_output(std::string& output, std::string_view bytes) {
   output += bytes;
 }
 
-template <class T>
-T take_entry(std::map<int, T>& entries, int process) {
-  auto entry = entries.extract(process);
-  return entry ? std::move(entry.mapped()) : T();
+bool is_shell(const std::string& name) { return name.ends_with("sh") && is_shell_utility(name); }
+
+// `node --test` does not report the death of a file's process after one of its tests has failed.
+// That process sends `events` to its parent, the last of which is a summary.
+bool is_lost_worker(const ChildExit& child, const std::string& events) {
+  const auto has = [&](const char* text) { return events.find(text) != events.npos; };
+  return child.program.name == "node" && child.parent_name == "node" && has("test:fail") &&
+         (!has("duration_ms ") || child.status.code > 1 || child.status.signal != 0);
 }
 
-bool has_test(const std::vector<ReportedTest>& tests, const ReportedTest& wanted) {
-  return std::ranges::any_of(tests, [&](const ReportedTest& test) {
-    return test.name == wanted.name && test.suite == wanted.suite;
-  });
+// Returns true if the pattern of `grep` is a runner's word for an outcome, and a passing suite
+// would have given the opposite result.
+bool has_found_failure(const ChildExit& grep) {
+  static const LogPattern failure(
+      "^[^A-Za-z0]*(FAIL|[Ff]ail(ed|ure|ing)|not ok)|^.?(#|ℹ) fail \\[1-9]"),
+      success("^[ ^]*(OK|ok|PASS|PASSED|passed)[ $]?$|(^|[^0-9])0 fail|fail(ed|ures)?[ :=\"]+0");
+  const LogPattern& outcome = grep.status.is_success() ? failure : success;
+  const std::vector<std::string>& arguments = grep.program.arguments;
+  return grep.status.code <= 1 && std::ranges::count(arguments, "-v") == 0 &&
+         std::ranges::any_of(arguments, [&](const auto& each) { return !!outcome.match(each); });
 }
 
 }  // namespace
 
-TestSteps::TestSteps(const std::vector<std::string>& arguments, Reader read,
+TestSteps::TestSteps(sim::process::ExecutedProgram command, Reader read, FileReader read_file,
                      std::function<bool(const ReportedTest&)> is_known)
-    : read_(std::move(read)), is_known_(std::move(is_known)) {
-  note_options(arguments);
+    : command_(std::move(command)),
+      read_(std::move(read)),
+      read_file_(std::move(read_file)),
+      is_known_(std::move(is_known)) {}
+
+void TestSteps::on_output(std::string_view bytes, int process) {
+  append_output(processes_[process].output, bytes);
+  last_writer_ = process;
+  youngest_writer_ = std::max(youngest_writer_, process);
+  failed_step_.reset();
 }
 
-// Few runners report that they have stopped early.
-void TestSteps::note_options(const std::vector<std::string>& arguments) {
-  static const LogPattern fail_fast(
-      " -(-?fail-?fast|-bail|-stop-on-failure|-gtest_fail_fast)(=true|=[1-9][0-9]*)? |"
-      "test[^ /]*\\.py ([^;&|\n]* )?-[bcqv]*f[bcqv]* ([-A-Z]|$)|"
-      "unittest ([^;&|\n]* )?-[bcqv]*f[bcqv]* |(mocha|jest) ([^;&|\n]* )?-b ");
-  const std::string line = joined(arguments, " ") + ' ';
-  stops_at_failure_ |= fail_fast.match(line).has_value();
-  for (const std::string& argument : arguments) {
-    if (argument == "-m" || argument.ends_with("pytest")) break;
-    if (argument.ends_with(".py")) scripts_.insert(argument);
+void TestSteps::on_redirected_output(std::string_view bytes, int process) {
+  append_output(processes_[process].redirected_output, bytes);
+}
+
+void TestSteps::on_piped_input(std::string_view bytes, int process) {
+  append_output(processes_[process].piped_input, bytes);
+}
+
+void TestSteps::on_file_created(const std::string& path, int process) {
+  created_files_.insert(path);
+  if (is_report_name(path)) processes_[process].reports.insert(path);
+}
+
+void TestSteps::on_file_read(const std::string& path, int process) {
+  processes_[process].paths_read.insert(path);
+}
+
+bool TestSteps::are_known(const TestOutput& output) const {
+  return !output.failed.empty() && std::ranges::all_of(output.failed, is_known_);
+}
+
+// Returns true if `text` reports only known failures, or is an excerpt of such a report.
+bool TestSteps::is_result(const std::string& text) const {
+  std::vector<std::string> lines = split_at(text, '\n');
+  std::erase(lines, "");
+  const auto is_quoted = [this](const std::string& line) { return result_lines_.contains(line); };
+  return !lines.empty() && (std::ranges::all_of(lines, is_quoted) || are_known(read_(text, {})));
+}
+
+// Returns true if `process` has read results, and no other file that the command has written. Files
+// other than reports count only with `counts_logs`.
+bool TestSteps::has_read_results(const Process& process, bool counts_logs) const {
+  bool has_any = is_result(process.piped_input);
+  for (const std::string& path : process.paths_read) {
+    if (!created_files_.contains(path) || !(counts_logs || is_report_name(path))) continue;
+    const std::string text = read_file_(path).value_or("");
+    if (is_result(text)) {
+      has_any = true;
+    } else if (const TestOutput other = read_(text, {});
+               other.cases.empty() || !other.failed.empty()) {
+      return false;
+    }
   }
-  runs_node_tests_ |= line.find(" --test ") != line.npos;
+  return has_any;
+}
+
+void TestSteps::add_results(const std::string& text) {
+  for (std::string& line : split_at(text, '\n')) result_lines_.insert(std::move(line));
+}
+
+std::optional<int> TestSteps::on_exit(const ChildExit& child) {
+  const Process process = std::move(processes_[child.id]);
+  processes_.erase(child.id);
+  processes_[child.parent].has_children = true;
+  processes_[child.parent].is_shell = is_shell(child.parent_name);
+  if (is_lost_worker(child, process.redirected_output)) lost_worker_ = child.status;
+  if (const std::optional<int> code = mask_result_check(child, process)) return code;
+  if (child.status.is_success()) return std::nullopt;
+  has_shell_read_results_ |= process.is_shell && is_result(process.piped_input);
+  stops_at_failure_ |= is_fail_fast(child.program, process.paths_read, read_file_);
+  return mask_runner(child, process);
+}
+
+// Handles a `grep` for the outcome, a formatter in a runner's pipeline, and a checker of its
+// report.
+std::optional<int> TestSteps::mask_result_check(const ChildExit& child, const Process& process) {
+  const bool is_utility = is_shell_utility(child.program.name) && !is_shell(child.program.name);
+  const bool is_grep = child.program.name == "grep";
+  if ((!masked_status_ && !is_grep) || child.status.signal != 0 || process.has_children ||
+      !process.reports.empty() || !has_read_results(process, is_utility))
+    return std::nullopt;
+  const TestOutput own = read_(process.output + process.redirected_output, {});
+  if (!own.failed.empty() && !are_known(own)) return std::nullopt;
+  add_results(process.redirected_output);
+  if (is_grep ? !has_found_failure(child) : child.status.code != 1) return std::nullopt;
+  return 1 - child.status.code;
+}
+
+std::optional<int> TestSteps::mask_runner(const ChildExit& child, const Process& process) {
+  // Any other parent, such as a test runner, interprets its child's output itself.
+  const bool is_step = is_shell_utility(child.parent_name) || child.parent_name == "make";
+  const std::string text = process.output + (is_step ? process.redirected_output : "");
+  // The status of a pipeline may be that of another of its processes.
+  sim::Duration& last_failure = processes_[child.parent].last_failure_of_child;
+  const bool is_in_failed_pipeline = std::exchange(last_failure, child.ended) > child.started &&
+                                     !process.piped_input.empty() && !process.has_children;
+  if (text.empty() && process.reports.empty()) return std::nullopt;
+  const TestOutput own = read_(text, process.reports);
+  // A wrapper such as make or npm reports the runner's failure last, but is older than the runner.
+  if (own.cases.empty() && child.id == youngest_writer_ && child.id == last_writer_ &&
+      !is_shell_utility(child.program.name) && !is_in_failed_pipeline)
+    failed_step_ = {child, text};
+  const bool quotes_results = masked_status_ && process.is_shell && is_result(process.piped_input);
+  if (child.status.signal != 0 || is_in_failed_pipeline || quotes_results ||
+      !own.explains_exit(child.status.code) || !are_known(own))
+    return std::nullopt;
+  last_failure = {};
+  stops_at_failure_ |= own.has_failed_fast;
+  masked_status_ = child.status;
+  masked_tests_.insert(masked_tests_.end(), own.failed.begin(), own.failed.end());
+  add_results(text);
+  for (const std::string& path : process.reports) add_results(read_file_(path).value_or(""));
+  return 0;
 }
 
 void TestSteps::complete(TestOutput& output) const {
-  output.has_failed_fast |= stops_at_failure_;
+  output.has_failed_fast |=
+      stops_at_failure_ || std::ranges::any_of(processes_, [this](const auto& each) {
+        return is_fail_fast(command_, each.second.paths_read, read_file_);
+      });
   for (const ReportedTest& test : masked_tests_) {
     if (has_test(output.failed, test)) continue;
     output.failed.push_back(test);
@@ -63,95 +176,28 @@ void TestSteps::complete(TestOutput& output) const {
   }
 }
 
-void TestSteps::on_piped_output(int process, std::string_view bytes) {
-  append_output(piped_outputs_[process], bytes);
-}
-
-void TestSteps::on_output(int process, std::string_view bytes) {
-  append_output(outputs_[process], bytes);
-  last_writer_ = process;
-  youngest_writer_ = std::max(youngest_writer_, process);
-  failed_step_.reset();
-  // `node --test` does not report the death of a file's process after one of its tests has failed.
-  const bool is_summary = bytes.find(" duration_ms ") != bytes.npos;
-  if (is_summary && dead_workers_.contains(process)) lost_worker_ = dead_workers_.at(process);
-}
-
-// Returns true for a step that fails the script because it has found the known tests in the
-// results.
-bool TestSteps::is_gate(const sim::process::ChildExit& child) const {
-  static const LogPattern failure_mark("^[^A-Za-z]*(FAIL|failed|failure|not ok)"),
-      success_mark("^[ ^]*(OK|PASS|PASSED|passed)[ $]?$");
-  const std::string line = joined(child.program.arguments, " ");
-  // A formatter in the runner's pipeline.
-  if (child.program.has_redirected_input && child.started < masked_at_ &&
-      child.parent == masked_parent_ && !child.status.is_success())
-    return true;
-  if (child.program.name == "grep") {
-    if (!child.status.is_success() && child.program.has_redirected_input)
-      return false;  // E.g. from curl.
-    const LogPattern& mark = child.status.is_success() ? failure_mark : success_mark;
-    return masked_status_ && std::ranges::any_of(child.program.arguments, [&](const auto& each) {
-             return !!mark.match(each);
-           });
-  }
-  return !child.status.is_success() && child.started >= masked_at_ &&
-         std::ranges::any_of(masked_reports_, [&](const std::string& path) {
-           return line.find(path.substr(path.rfind('/') + 1)) != line.npos;
-         });
-}
-
-bool TestSteps::on_exit(const sim::process::ChildExit& child) {
-  std::string text = take_entry(outputs_, child.id);
-  const std::string piped = take_entry(piped_outputs_, child.id);
-  // Any other parent, such as a test runner, interprets its child's output itself.
-  if (is_shell_utility(child.parent_name) || child.parent_name == "make") text += piped;
-  const std::set<std::string> reports = take_entry(reports_, child.id);
-  if (reports.empty() && is_gate(child)) {
-    gate_ = child.id;
-  } else if (gate_ && child.id > *gate_ && !child.status.is_success()) {
-    gate_.reset();  // A later step has failed.
-  }
-  if (child.status.is_success()) return false;
-  note_options(child.program.arguments);
-  if (child.program.name == "node" && child.status.code != 1 && !child.was_terminated)
-    dead_workers_[child.parent] = child.status;
-  // The status of a pipeline may be that of another of its processes.
-  const bool is_in_failed_pipeline =
-      std::exchange(last_failure_of_child_[child.parent], child.ended) > child.started &&
-      child.program.has_redirected_input;
-  if (text.empty() && reports.empty()) return false;
-  const TestOutput own = read_(text, reports);
-  // A wrapper such as make or npm reports the runner's failure last, but is older than the runner.
-  if (own.cases.empty() && child.id == youngest_writer_ && child.id == last_writer_ &&
-      !is_shell_utility(child.program.name) && !is_in_failed_pipeline)
-    failed_step_ = {child, text};
-  if (child.status.signal != 0 || is_in_failed_pipeline || !own.explains_exit(child.status.code) ||
-      !std::ranges::all_of(own.failed, is_known_))
-    return false;
-  masked_status_ = child.status;
-  masked_at_ = child.ended;
-  masked_parent_ = child.parent;
-  last_failure_of_child_.erase(child.parent);
-  masked_reports_.insert(reports.begin(), reports.end());
-  masked_tests_.insert(masked_tests_.end(), own.failed.begin(), own.failed.end());
-  return true;
+bool TestSteps::is_undecided() const {
+  const auto has_read = [this](const auto& each) {
+    return each.second.is_shell && is_result(each.second.piped_input);
+  };
+  return masked_status_ && (has_shell_read_results_ || std::ranges::any_of(processes_, has_read));
 }
 
 std::optional<ExitCause> TestSteps::other_failure(ExitStatus status,
                                                   const TestOutput& output) const {
-  if (output.failed.empty() || !std::ranges::all_of(output.failed, is_known_)) return std::nullopt;
+  if (!are_known(output)) return std::nullopt;
   const auto is_file = [](const ReportedTest& test) { return test.name.ends_with("js"); };
-  if (lost_worker_ && runs_node_tests_ && std::ranges::none_of(output.failed, is_file))
+  if (lost_worker_ && std::ranges::none_of(output.failed, is_file))
     return ExitCause{exit_cause(*lost_worker_, "").cause + " of a test process", ""};
-  if (status.is_success() || gate_) return std::nullopt;
+  if (status.is_success()) return std::nullopt;
   const auto is_masked = [this](const ReportedTest& test) { return has_test(masked_tests_, test); };
   // If a test is only in a JUnit report, which gives it `details`, the step may be its runner.
   const auto is_printed = [](const ReportedTest& test) { return test.details.empty(); };
   if ((masked_status_ || std::ranges::all_of(output.failed, is_printed)) && failed_step_ &&
       failed_step_->exit.status.code == status.code)
     return exit_cause(status, failed_step_->output);
-  if (std::ranges::all_of(output.failed, is_masked)) return exit_cause(status, "");
+  if (std::ranges::all_of(output.failed, is_masked) && !is_undecided())
+    return exit_cause(status, "");
   return std::nullopt;
 }
 

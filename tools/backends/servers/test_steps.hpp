@@ -2,8 +2,9 @@
 // Follows the child processes of a test command, so that a known test does not hide the failure of
 // another step of its script. Both may well exit with 1.
 //
-// If all failures of a test runner are known, its parent sees the exit code 0. The script then goes
-// on as it will after the fix, and its status concerns only the other steps.
+// If all failures of a test runner are known, its parent sees the exit code 0. A step that checks
+// the runner's results likewise gets the exit code for a passing suite. The script then goes on as
+// it will after the fix, and its status concerns only the other steps.
 
 #include <functional>
 #include <map>
@@ -24,57 +25,73 @@ class TestSteps {
   /// Like read_test_output(), given the paths of the reports.
   using Reader = std::function<TestOutput(std::string_view, const std::set<std::string>& reports)>;
 
-  /// `arguments` are those of the command.
-  TestSteps(const std::vector<std::string>& arguments, Reader read,
+  /// `command` is the program of the first process.
+  TestSteps(sim::process::ExecutedProgram command, Reader read, FileReader read_file,
             std::function<bool(const ReportedTest&)> is_known);
 
-  void on_output(int process, std::string_view bytes);
-  void on_piped_output(int process, std::string_view bytes);
-  void on_report(int process, const std::string& path) { reports_[process].insert(path); }
-  /// Returns true if the parent of `child` must see the exit code 0.
-  bool on_exit(const sim::process::ChildExit& child);
+  /// These receive the callbacks of sim::process::Command that have the same names.
+  void on_exec(const sim::process::ExecutedProgram& program) { command_ = program; }
+  void on_output(std::string_view bytes, int process);
+  void on_redirected_output(std::string_view bytes, int process);
+  void on_piped_input(std::string_view bytes, int process);
+  void on_file_created(const std::string& path, int process);
+  void on_file_read(const std::string& path, int process);
+  /// Returns the exit code that the parent of `child` must see instead of the real one, if any.
+  std::optional<int> on_exit(const sim::process::ChildExit& child);
 
   /// Adds the masked tests to `output`, in case a later step has replaced their report. Sets
-  /// `has_failed_fast` if a runner had a fail-fast option.
+  /// `has_failed_fast` if a runner had a fail-fast setting.
   void complete(TestOutput& output) const;
-  /// Returns the Python scripts that the command, or a step that has failed, has run directly.
-  const std::set<std::string>& scripts() const { return scripts_; }
   /// Returns the status of the last runner whose exit code was masked.
   std::optional<sim::process::ExitStatus> masked_status() const { return masked_status_; }
   /// Returns the cause of a failure that the tests of `output` do not account for, if there is one.
   /// `status` and `output` are those of the whole command.
   std::optional<ExitCause> other_failure(sim::process::ExitStatus status,
                                          const TestOutput& output) const;
+  /// Returns true if the script has read a masked runner's results itself, so that its own failure
+  /// may or may not be due to the known tests.
+  bool is_undecided() const;
 
  private:
+  struct Process {
+    std::string output;
+    std::string redirected_output;
+    std::string piped_input;
+    std::set<std::string> reports;
+    std::set<std::string> paths_read;
+    bool has_children = false;
+    bool is_shell = false;  // Set once a child has ended.
+    sim::Duration last_failure_of_child{};
+  };
+
   struct Step {
     sim::process::ChildExit exit;
     std::string output;
   };
 
-  bool is_gate(const sim::process::ChildExit& child) const;
-  void note_options(const std::vector<std::string>& arguments);
+  bool are_known(const TestOutput& output) const;
+  bool is_result(const std::string& text) const;
+  bool has_read_results(const Process& process, bool counts_logs) const;
+  void add_results(const std::string& text);
+  std::optional<int> mask_result_check(const sim::process::ChildExit& child,
+                                       const Process& process);
+  std::optional<int> mask_runner(const sim::process::ChildExit& child, const Process& process);
 
+  sim::process::ExecutedProgram command_;
   Reader read_;
+  FileReader read_file_;
   std::function<bool(const ReportedTest&)> is_known_;
-  std::map<int, std::string> outputs_;  // The output of each running process, by id.
-  std::map<int, std::string> piped_outputs_;
-  sim::Duration masked_at_{};
+  std::map<int, Process> processes_;  // The running ones, by id.
+  std::set<std::string> created_files_;
   int youngest_writer_ = 0;
   int last_writer_ = 0;
-  std::map<int, std::set<std::string>> reports_;  // By the process that has created them.
   bool stops_at_failure_ = false;
-  std::set<std::string> scripts_;
-  bool runs_node_tests_ = false;
-  std::map<int, sim::Duration> last_failure_of_child_;  // By parent.
   std::optional<sim::process::ExitStatus> masked_status_;
   std::vector<ReportedTest> masked_tests_;
-  std::set<std::string> masked_reports_;
-  int masked_parent_ = 0;
-  std::optional<int> gate_;          // The process; see is_gate().
-  std::optional<Step> failed_step_;  // The last program, if it has failed and reported no test.
-  std::map<int, sim::process::ExitStatus> dead_workers_;  // Node.js exits, by parent id.
-  std::optional<sim::process::ExitStatus> lost_worker_;
+  std::set<std::string> result_lines_;   // Written by masked runners, or derived from their output.
+  bool has_shell_read_results_ = false;  // Covers only the shells that have failed.
+  std::optional<Step> failed_step_;      // The last program, if it has failed and reported no test.
+  std::optional<sim::process::ExitStatus> lost_worker_;  // See is_lost_worker().
 };
 
 }  // namespace ordeal::tools

@@ -17,6 +17,15 @@ namespace ordeal::tools {
 /// A process that has run for this long is not in a crash loop.
 inline constexpr sim::Duration kStableUptime = std::chrono::seconds(10);
 
+/// A child process that has failed on a node without a readiness condition.
+struct FailedChild {
+  int id = 0;
+  std::vector<std::string> arguments;
+  std::string status;  ///< E.g. "exit code 1".
+  sim::Time at{};
+  int repetitions = 0;  ///< The number of earlier failures in a row.
+};
+
 /// The state of a node's program. It outlives the incarnations of the node.
 struct SupervisedNode {
   /// The first start that has not been followed by readiness. Unset if there is none.
@@ -34,6 +43,8 @@ struct SupervisedNode {
   std::optional<std::string> lost_child;
   /// Describes the failure of a child process for as long as its ports stay closed.
   std::optional<std::string> unreplaced_child;
+  /// The latest one, until its command succeeds or the first process executes another program.
+  std::optional<FailedChild> failed_child;
   /// The command lines of the child processes that have done their work and exited with 0.
   std::set<std::vector<std::string>> completed_commands;
   /// The times of the latest exits that `restart` has excused, if they were failures and came in

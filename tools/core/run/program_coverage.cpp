@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "tools/core/support/text.hpp"
+
 namespace ordeal::tools {
 namespace {
 
@@ -36,8 +38,13 @@ std::string log_pattern_of(std::string_view line) {
 }
 
 void add_log_patterns(const RunResult& result, Coverage& coverage) {
-  for (const std::string& pattern : result.cluster.log_patterns) {
+  const auto add = [&](const std::string& pattern) {
     if (!pattern.empty()) coverage[kLogPatternsCategory][pattern] = true;
+  };
+  std::ranges::for_each(result.cluster.log_patterns, add);
+  if (result.cluster.system_calls > 0) return;
+  for (const protocols::NodeLog& log : result.protocol.logs) {  // Untraced programs emit no events.
+    for (const std::string& line : split_at(log.text, '\n')) add(log_pattern_of(line));
   }
 }
 
