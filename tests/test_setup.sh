@@ -35,7 +35,7 @@ set_tests_properties(first second long PROPERTIES SKIP_REGULAR_EXPRESSION "SKIPP
 END
 # summary SKIP_OPTIONAL TEST_SCALE
 summary() {
-  ORDEAL_SKIP_OPTIONAL=$1 ORDEAL_TEST_SCALE=$2 ctest --output-junit tests.xml >/dev/null 2>&1 || true
+  ORDEAL_LONG_TESTS= ORDEAL_SKIP_OPTIONAL=$1 ORDEAL_TEST_SCALE=$2 ctest --output-junit tests.xml >/dev/null 2>&1 || true
   "$here/summarize" tests.xml
 }
 [[ $(summary '' 1) == '1 passed, 5 failed' ]] || fail "optional or long tests did not run: $(summary '' 1)"

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "sim/process/inet_socket.hpp"
 #include "sim/process/job_control.hpp"
 #include "sim/process/system.hpp"
 
@@ -17,11 +18,20 @@ constexpr std::size_t kCrashFramesMax = 16;
 // The first thread of a process may have exited, and then has no memory.
 ListedProcess described(System& system, const Thread& thread) {
   const Process& process = thread.process;
+  const auto is_socket = [](const auto& entry) {
+    return dynamic_cast<InetSocket*>(entry.second.get()) != nullptr;
+  };
+  const auto waits = [&](const Thread& each) {
+    return &each.process == &process && !each.wait.files.empty();
+  };
   std::error_code ignored;
-  return {process.id, thread.id,
+  return {process.id,
+          thread.id,
           std::filesystem::read_symlink(thread.tracee.proc_path("exe"), ignored),
           process.job->command.is_pausable,
-          std::ranges::count(system.processes(), process.id, &Process::parent) != 0};
+          std::ranges::count(system.processes(), process.id, &Process::parent) != 0,
+          std::ranges::any_of(process.files, is_socket) &&
+              std::ranges::any_of(system.threads(), waits)};
 }
 
 bool exits_with_error(Thread& thread) {

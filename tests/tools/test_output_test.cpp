@@ -22,7 +22,9 @@ TEST_CASE("the output of each test runner names its failed tests") {
       {"\x1b[31m✖ pays once (1.5ms)\x1b[39m\n✖ pays once (1.5ms)", "pays once"},
       {"  ● shop › pays once", "shop › pays once"},
       {" FAIL  a.test.ts > pays once", "a.test.ts > pays once"},
-      {"  shop\n    1) pays once\n  1 failing", "pays once"},
+      {"  shop\n    1) pays once\n  1 failing\n  1) shop\n       pays once:\n    Error:",
+       "pays once"},
+      {"  .!\n  1 failing\n  1) pays once:", "pays once"},
       {"--- FAIL: TestPay (0.30s)\nFAIL", "TestPay"},
       {"--- FAIL: TestPay (0.30s)\n    --- FAIL: TestPay/twice (0.1s)", "TestPay/twice"},
       {"    not ok 1 - pays once\nnot ok 1 - shop", "pays once"},
@@ -194,6 +196,23 @@ TEST_CASE("fail-fast is recognized in a runner's configuration") {
   CHECK_FALSE(is_set("/p/jest.config.js", "  // bail: 1,"));
   CHECK_FALSE(is_set("/p/.mocharc.yml", "bail: true", "--no-bail"));
   CHECK_FALSE(is_set("/p/pool.js", "connect({failFast: true})"));
+  CHECK(is_set("/p/test/a.js", "this.bail(true)", "mocha"));
+  CHECK(is_set("/p/ci.py", "if pytest.main(): exit(1)\nsubprocess.run(audit)", "ci.py"));
+  CHECK_FALSE(is_set("/p/ci.py", "connect(fail_fast=True)\nexit(pytest.main())\n", "ci.py"));
+  for (const std::string name : {"CI", "QUICK"}) {
+    const auto read = [&](auto&) { return "c.fail_fast = !!ENV['" + name + "']"; };
+    CHECK(is_fail_fast({"ruby", {}, {"CI=1"}}, {"/spec_helper.rb"}, read) == (name == "CI"));
+  }
+}
+
+TEST_CASE("a failed test does not explain the early end of a runner, or an error after its tests") {
+  const std::string failed = "--- FAIL: TestA (0.00s)\n";
+  CHECK(read_test_output(failed + "panic: x\nFAIL\tshop\t0.1s\nFAIL").has_failed_fast);
+  CHECK_FALSE(read_test_output(failed + "FAIL\nFAIL\tshop\t0.1s\nFAIL").has_failed_fast);
+  CHECK(read_test_output("error: retrying\n" + failed + "FAIL").explains_exit(1));
+  for (const char* rest : {"FAIL\nerror: leak", "1 failure, 1 error occurred outside of examples",
+                           "Jest: Coverage for lines (50%) does not meet threshold"})
+    CHECK_FALSE(read_test_output(failed + rest).explains_exit(1));
 }
 
 TEST_CASE("failed assertions and last messages distinguish exits") {

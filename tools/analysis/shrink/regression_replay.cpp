@@ -7,6 +7,7 @@
 #include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/analysis/shrink/fault_events.hpp"
 #include "tools/analysis/shrink/regression.hpp"
+#include "tools/core/run/evidence.hpp"
 #include "tools/core/run/program_events.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/text.hpp"
@@ -45,6 +46,7 @@ class RegressionReplay {
     if (guards_.original && !near_.failing && !wide_.failing && lacks_trigger(wide_))
       search_at_drawn_times();
     if (near_.recurrences + wide_.recurrences == 0) search_longer_episodes();
+    if (!near_.failing && !wide_.failing) search_whole_tests();
     if (near_.failing || wide_.failing) {
       report_search_failure();
     } else if (const std::string reason = reason_for_staleness(); !reason.empty()) {
@@ -157,6 +159,26 @@ class RegressionReplay {
     wide_family_ = at_drawn_times;
   }
 
+  // Searches `family` for the guarded key, with about `seeds` seeds.
+  SearchTally search_in(RunFamily family, std::uint64_t seeds) const {
+    const auto is_enough = [&](const SearchTally& found) {
+      return found.recurrences > 0 || found.seeds >= std::max<std::uint64_t>(seeds, 4);
+    };
+    return search_family(regression_, family, 1, search_budget(regression_, 2), options_.jobs,
+                         is_enough, true);
+  }
+
+  // The guarded test may now run after the faults. A recurrence cannot fail the regression, because
+  // a test may rely on their end.
+  void search_whole_tests() {
+    if (!guards_.original || !regression_.traits().is_application || wide_.passed == 0) return;
+    const RunResult sample = run_first_seed(in_original(regression_, 0));
+    if (std::ranges::count(sample.warnings, kTestCaveatCode, &protocols::Warning::code) != 0 &&
+        search_in(over_whole_run, wide_.seeds / 3).recurrences > 0)
+      doubt_ =
+          "it recurs if the faults last as long as the tests; increase guards.original.time.run";
+  }
+
   // As at drawn times, only a recurrence counts. Each run costs about six of the original. Longer
   // faults cannot fail the regression: they outlast a larger timeout, but also the bounded retries
   // of a correct fix.
@@ -165,12 +187,6 @@ class RegressionReplay {
     if (original == nullptr || !original->branch.from || !original->branch.at ||
         has_performance_limit(*original))
       return;
-    const auto search_in = [this](RunFamily family, std::uint64_t needed) {
-      return search_family(
-          regression_, family, 1, search_budget(regression_, 2), options_.jobs,
-          [&](const SearchTally& found) { return found.recurrences > 0 || found.seeds >= needed; },
-          true);
-    };
     if (const SearchTally tally = search_in(in_later_episodes, wide_.seeds / 5);
         tally.recurrences > 0) {
       wide_ = tally;
@@ -187,7 +203,8 @@ class RegressionReplay {
     if (is_guarded) return;
     warn("EVD061",
          "this is another failure than the one that the regression guards against; fix "
-         "it, or list it under known_failures");
+         "it, or list it under known_failures. The regression has its own copy of the scenario, so "
+         "repeat later edits in this file");
   }
 
   void report_search_failure() {
@@ -269,6 +286,7 @@ class RegressionReplay {
     outcome_.regression_status = RegressionStatus::not_reproduced;
     outcome_.longer_budget =
         needed && tally.passed > 0 ? 2 * *needed * tally.seeds / tally.passed : 10 * tally.seeds;
+    if (doubt_) outcome_.longer_budget = 0;
     const std::string reason = doubt_              ? *doubt_
                                : tally.passed == 0 ? tally.missing
                                : needed ? "that takes " + counted(*needed, "passing seed")

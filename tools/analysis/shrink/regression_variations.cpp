@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/core/hash.hpp"
+#include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/scenario/print.hpp"
 
@@ -199,6 +200,18 @@ Scenario in_later_episodes(const Scenario& regression, std::uint64_t k) {
 Scenario in_longer_episodes(const Scenario& regression, std::uint64_t k) {
   const int tenths = 11 + static_cast<int>(sim::mix(k) % 10);
   return with_repeated_episode(at_pace(in_original(regression, 4 * k - 1), tenths, 10), 2 * k - 1);
+}
+
+Scenario over_whole_run(const Scenario& regression, std::uint64_t k) {
+  Scenario longer = in_original(regression, 2 * k + 1);
+  const RunResult result = run_first_seed(longer);
+  const auto added =
+      std::max<sim::Duration>(result.simulated - result.setup_time - longer.run_time, {});
+  longer.run_time += added;
+  for (sim::PlannedFault& fault : longer.faults) {
+    if (fault.at) *fault.at += added / 1'024 * static_cast<int>(sim::mix(k) % 1'024);
+  }
+  return longer;
 }
 
 Scenario in_rebuilt_original(const Scenario& regression, std::uint64_t k) {

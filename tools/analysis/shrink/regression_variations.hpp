@@ -33,6 +33,10 @@ Scenario in_later_episodes(const Scenario& regression, std::uint64_t k);
 /// timeouts. REQUIRES: k > 0.
 Scenario in_longer_episodes(const Scenario& regression, std::uint64_t k);
 
+/// Like in_original(), but the fault phase lasts as long as the whole run did, and listed faults
+/// begin later. This compensates for tests that have become slower. It costs a run.
+Scenario over_whole_run(const Scenario& regression, std::uint64_t k);
+
 /// Stands in for the original scenario of a file that lacks it: the operations that shrinking has
 /// listed are drawn again, and the faults repeat.
 Scenario in_rebuilt_original(const Scenario& regression, std::uint64_t k);

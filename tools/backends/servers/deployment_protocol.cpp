@@ -111,7 +111,7 @@ class DeploymentProperties final : public PropertyRecorder {
   void finish() override {
     if (!check_first_starts()) return;
     check_restarts();
-    if (contacts_) require_signs_of_life();
+    if (contacts_) require_signs_of_life(world_, *state_, *contacts_, supervised_);
     if (tests_) tests_->finish();
     if (twin_) twin_->finish();
     if (state_->has_operation_succeeded || world_.find("c1") == nullptr) return;
@@ -276,22 +276,6 @@ class DeploymentProperties final : public PropertyRecorder {
                                    DeploymentState::kStartLogLines));
     }
     fail_to_start(late, {"Set time.recover, so that faults heal and the run waits for it."});
-  }
-
-  // A wrapper that has given up on its server looks like a program whose optional helper has
-  // failed. If nothing else checks the node, the run is inconclusive.
-  void require_signs_of_life() {
-    for (const auto& [id, node] : state_->supervision.nodes) {
-      const std::optional<FailedChild>& child = node.failed_child;
-      const NodeGroup& group = state_->deployment().group_of(id.value);
-      if (!child || !world_.is_up(id) || node.has_failed || node.unready_since || group.recovery ||
-          group.replicas || contacts_->is_active(id, child->at + std::chrono::milliseconds(100)) ||
-          has_successor(world_.node(id), *child))
-        continue;
-      pending(servers_ready_, world_.node(id).name() +
-                                  " shows no sign of life since a child process ended with " +
-                                  child->status + "; give it a condition under `ready`");
-    }
   }
 
   // Servers often wait for a peer that has failed, so the first that is not ready may be innocent.

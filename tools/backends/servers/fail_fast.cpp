@@ -10,23 +10,32 @@ namespace {
 
 struct FailFastPatterns {
   LogPattern option{
-      "[ "
-      "=\n]-(-?fail-?fast|test.failfast|-bail|-stop-on-failure|-gtest_fail_fast)(=true|=[1-9][0-9]*"
-      ")?[ \n]|"
+      "[ =\n]-(-?fail-?fast|test.failfast|-bail|-stop-on-failure|-gtest_fail_fast)"
+      "(=true|=[1-9][0-9]*)?[ \n]|"
       "test[^ /]*\\.py ([^;&|\n]* )?-[bcqv]*f[bcqv]* ([-A-Z]|$)|"
       "unittest ([^;&|\n]* )?-[bcqv]*f[bcqv]* |(mocha|jest) ([^;&|\n]* )?-b "};
   LogPattern negated_option{" --(no-fail-fast|no-bail|bail[= ](0|false)) "};
-  LogPattern options_variable{"^(GOFLAGS|SPEC_OPTS|MOCHA_OPTIONS|TESTOPTS)="};
-  LogPattern switch_variable{"^(GTEST_FAIL_FAST|TAP_BAIL)=[^0]"};
+  // These match the name of the program, a space and a variable. Go passes GOFLAGS on as arguments.
+  LogPattern options_variable{
+      "^[^ ]*((ruby[0-9.]*|rspec|bundle|rake) (SPEC_OPTS|TESTOPTS)|"
+      "(node|mocha) MOCHA_OPTIONS)="};
+  LogPattern switch_variable{"^([^ ]* GTEST_FAIL_FAST|node TAP_BAIL)=[^0]"};
   LogPattern configuration{
-      "/(\\.rspec(-local)?|\\.mocharc\\.[a-z]+|\\.taprc|package\\.json|jasmine\\.[a-z]+|phpunit[^/"
-      "]*|"
-      "(spec|rails)_helper\\.rb|[^/]*(mocha|jest|vite|ava|playwright)[^/]*\\.(conf[^/"
-      "]*|json|ya?ml))$"};
+      "/(\\.mocharc\\.[a-z]+|\\.taprc|package\\.json|jasmine\\.[a-z]+|phpunit[^/]*|"
+      "(spec|rails)_helper\\.rb|spec/support/.*|"
+      "[^/]*(mocha|jest|vite|ava|playwright)[^/]*\\.(conf[^/]*|json|ya?ml))$"};
   LogPattern comment{"(^|[ \t\n])(#|//)[^\n]*"};
   LogPattern setting{
-      "[^-a-z](bail|fail_?[fF]ast|stopOn(Spec)?Failure|stopOnDefect|maxFailures)[\"']? *[:=] *\"?"
-      "([Tt]rue|yes|[1-9])"};
+      "[^-a-z](bail|fail_?[fF]ast|stopOn(Spec)?Failure|stopOnDefect|maxFailures)"
+      "[\"']? *[:=] *([^,;}\n]*)"};
+  LogPattern disabled{"^\"?(false|no|nil|null|undefined|0|[~^]|[0-9]+\\.)"};  // Or a version.
+  LogPattern variable{"^(!!|[^!]*)(ENV[^A-Z]+|env\\.)([A-Z_]+)( \\? [1-9t]|[^?]*$)"};
+  LogPattern javascript{"\\.[cm]?[jt]s$"}, mocha_call{"this\\.bail\\((true)?\\)"};
+  LogPattern unittest_call{"(main|Runner)\\([^)]*failfast *= *True"};
+  // The exit code of a runner in the script's own process cannot be masked.
+  LogPattern step_after_exit{
+      "(pytest\\.main|wasSuccessful)\\(.*[Ee]xit\\([^\n]*\n.*"
+      "(subprocess\\.|os\\.system|assert |pytest\\.main)"};
 };
 
 const FailFastPatterns& fail_fast_patterns() {
@@ -44,8 +53,16 @@ std::string main_script(const std::vector<std::string>& arguments) {
   return "";
 }
 
-bool is_runner_configuration(const std::string& path) {
-  return path.find("/node_modules/") == path.npos && fail_fast_patterns().configuration.match(path);
+// A computed value counts as true, unless it depends on a variable that is not set.
+bool has_fail_fast_setting(const std::string& text, const std::vector<std::string>& environment) {
+  const FailFastPatterns& patterns = fail_fast_patterns();
+  const std::vector<std::string> setting = patterns.setting.groups(text);
+  if (setting.empty() || patterns.disabled.match(setting[3])) return false;
+  const std::vector<std::string> variable = patterns.variable.groups(setting[3]);
+  return variable.empty() || setting[3].find("unless") != text.npos ||
+         std::ranges::any_of(environment, [&](const std::string& each) {
+           return each.starts_with(variable[3] + '=');
+         });
 }
 
 }  // namespace
@@ -56,16 +73,23 @@ bool is_fail_fast(const sim::process::ExecutedProgram& runner,
   const std::string line = joined(runner.arguments, " ") + ' ';
   if (patterns.negated_option.match(line)) return false;
   const auto is_set_by_variable = [&](const std::string& variable) {
-    return patterns.switch_variable.match(variable) ||
-           (patterns.options_variable.match(variable) && patterns.option.match(variable + ' '));
+    const std::string text = runner.name + ' ' + variable + ' ';
+    return patterns.switch_variable.match(text) ||
+           (patterns.options_variable.match(text) && patterns.option.match(text));
   };
   const std::string script = main_script(runner.arguments);
-  const auto is_set_by_file = [&](const std::string& path) {
-    const bool is_script =
-        !script.empty() && path.ends_with('/' + script.substr(script.rfind('/') + 1));
-    if (!is_script && !is_runner_configuration(path)) return false;
-    const std::string text = ' ' + patterns.comment.replace_all(read(path).value_or(""), " ") + ' ';
-    return !!(path.find("/.rspec") != path.npos ? patterns.option : patterns.setting).match(text);
+  const auto is_set_by_file = [&](const std::string& path) -> bool {
+    const auto text = [&] {
+      return ' ' + patterns.comment.replace_all(read(path).value_or(""), " ") + ' ';
+    };
+    if (path.find("/node_modules/") != path.npos || path.find("/gems/") != path.npos) return false;
+    if (path.find("/.rspec") != path.npos) return patterns.option.match(text()).has_value();
+    if (patterns.configuration.match(path))
+      return has_fail_fast_setting(text(), runner.environment);
+    if (path.ends_with('/' + script.substr(script.rfind('/') + 1)))
+      return patterns.unittest_call.match(text()) || patterns.step_after_exit.match(text());
+    return line.find("mocha") != line.npos && patterns.javascript.match(path) &&
+           patterns.mocha_call.match(text());
   };
   return patterns.option.match(line) ||
          std::ranges::any_of(runner.environment, is_set_by_variable) ||

@@ -91,7 +91,7 @@ std::uint64_t fold_file(std::uint64_t hash, const std::string& path) {
 // Folds the names and the contents of a project's files into a hash.
 std::uint64_t hash_project(const std::filesystem::path& project) {
   std::uint64_t hash = 0;
-  for (const std::filesystem::path& path : project_entries(project)) {
+  for (const std::filesystem::path& path : project_entries(project, DotFolders::skip)) {
     hash = sim::fold(hash, sim::hash_bytes(path.filename().native()));
     if (is_host_file(path)) hash = fold_file(hash, path);
   }
@@ -102,8 +102,9 @@ std::uint64_t hash_project(const std::filesystem::path& project) {
 std::uint64_t hash_inputs(const Deployment& deployment) {
   std::uint64_t hash = 0;
   for (const std::filesystem::path& path :
-       input_files(deployment.project.empty() ? folder_entries(deployment.source_root, {"runs"}, 3)
-                                              : project_entries(deployment.project)))
+       input_files(deployment.project.empty()
+                       ? folder_entries(deployment.source_root, {"runs"}, 3, DotFolders::list)
+                       : project_entries(deployment.project, DotFolders::list)))
     hash = fold_file(sim::fold(hash, sim::hash_bytes(path.filename().native())), path);
   return hash;
 }

@@ -16,19 +16,23 @@ namespace ordeal::tools {
 namespace {
 
 void add_entries(const std::filesystem::path& folder, const PathList& hidden, int depth,
-                 PathList& paths) {
+                 DotFolders dot_folders, PathList& paths) {
+  static const LogPattern tool_folder(
+      "^\\.(git.*|hg|svn|.*cache.*|v?env|[tn]ox|hypothesis|idea|vscode|"
+      "npm|yarn|gradle|m2|nyc_output)$");
   std::error_code ignored;
   const std::set<std::filesystem::directory_entry> entries(
       std::filesystem::directory_iterator(folder, ignored), std::filesystem::directory_iterator());
   for (const auto& entry : entries) {
     const std::string name = entry.path().filename();
     const bool is_folder = entry.is_directory(ignored) && !entry.is_symlink(ignored);
-    const bool is_generated = name.starts_with('.') || name == "node_modules" || name == "venv" ||
-                              name == "__pycache__" ||
-                              std::ranges::count(hidden, entry.path()) != 0;
+    const bool is_generated =
+        (name.starts_with('.') && (dot_folders == DotFolders::skip || tool_folder.match(name))) ||
+        name == "node_modules" || name == "venv" || name == "__pycache__" ||
+        std::ranges::count(hidden, entry.path()) != 0;
     if (is_folder ? is_generated || depth == 0 : !is_host_file(entry.path())) continue;
     paths.push_back(entry);
-    if (is_folder) add_entries(entry, hidden, depth - 1, paths);
+    if (is_folder) add_entries(entry, hidden, depth - 1, dot_folders, paths);
   }
 }
 
@@ -58,23 +62,24 @@ void add_path_components(const std::string& text, std::set<std::string>& names) 
 }  // namespace
 
 PathList folder_entries(const std::filesystem::path& root, const std::vector<std::string>& hidden,
-                        int depth) {
+                        int depth, DotFolders dot_folders) {
   PathList omitted, paths;
   for (const std::string& path : hidden) omitted.push_back(root / path);
-  add_entries(root, omitted, depth, paths);
+  add_entries(root, omitted, depth, dot_folders, paths);
   return paths;
 }
 
-PathList project_entries(const std::filesystem::path& project) {
-  return folder_entries(project, hidden_paths(project), INT_MAX);
+PathList project_entries(const std::filesystem::path& project, DotFolders dot_folders) {
+  return folder_entries(project, hidden_paths(project), INT_MAX, dot_folders);
 }
 
 PathList input_files(const PathList& entries) {
   static const LogPattern input(
       "\\.(py|[cm]?js|ts|rb|p[lm]|php|lua|sh|go|exs?|beam|java|class|jar|dll|so|sql|"
       "co?nf|cfg|ini|toml|ya?ml|properties|env|lock)$|/package(-lock)?\\.json$"),
-      output("\\.(jsonl|log|out|err)$|(^|/)(htmlcov|coverage)/"),
-      own_file("(^|[\n{])(sim|known_failures):|sim (run|fuzz) |--shard ");
+      output("\\.(jsonl|log|out|err)$|^(htmlcov|coverage)/"),
+      scenario("(^|[\n{])(sim|known_failures):"), sim_call("(sim|SIM)[\"}]* (run|fuzz) "),
+      report("<testsuite|\"sim-[a-z]+\"|[0-9] passed, [0-9,]+ failed");
   const std::set<std::filesystem::path> listed(entries.begin(), entries.end());
   PathList inputs, others;
   std::set<std::string> names;
@@ -84,17 +89,18 @@ PathList input_files(const PathList& entries) {
     if (!is_host_file(path) || (output.match(relative) && !is_executable)) continue;
     if (!input.match(path) && !is_executable) {
       others.push_back(path);
-    } else if (const std::string text = head_of_file(path); !own_file.match(text)) {
+    } else if (const std::string text = head_of_file(path);
+               !path.extension().native().ends_with("ml") || !scenario.match(text)) {
       inputs.push_back(path);
-      add_path_components(text, names);
-    } else if (!path.extension().native().starts_with(".y")) {
-      inputs.push_back(path);  // A script that runs `sim` refers to results.
+      if (!sim_call.match(text)) add_path_components(text, names);  // Otherwise they name results.
     }
   }
   std::ranges::copy_if(others, std::back_inserter(inputs), [&](const std::filesystem::path& path) {
     const std::filesystem::path folder = path.parent_path();
-    return names.contains(path.filename()) ||
-           (listed.contains(folder) && names.contains(folder.filename()));
+    const bool is_named = names.contains(path.filename()) ||
+                          (listed.contains(folder) && names.contains(folder.filename()));
+    const std::string text = is_named ? head_of_file(path) : "";
+    return !text.empty() && !report.match(text);
   });
   return inputs;
 }

@@ -149,6 +149,8 @@ void Server::run_once() {
 sim::process::JobId Server::launch() {
   sim::process::Command command =
       state_->command(node_, arguments_, [this](const std::string& line) {
+        auto& failed = state_->supervision.nodes.at(node_.id()).failed_child;
+        if (failed) failed->has_later_output |= node_.kernel().now() > failed->at + seconds(1);
         for (const LogRule& rule : log_rules_) {
           if (const auto group = rule.pattern.match(line)) rule.action(*group);
         }
@@ -257,6 +259,8 @@ void Server::become_ready() {
   state_->supervision.nodes.at(node_.id()).lost_child.reset();
   state_->supervision.nodes.at(node_.id()).unreplaced_child.reset();
   if (!supervisor_.set_ready()) return;
+  if (group_.ready && group_.ready->port != 0)
+    state_->supervision.nodes.at(node_.id()).failed_child.reset();
   state_->host(node_).end_start_up();
   log("is ready", ServerEvent::Kind::ready);
   for (const sim::process::ChildExit& child : std::exchange(early_failures_, {})) {

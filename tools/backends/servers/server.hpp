@@ -8,6 +8,7 @@
 #include <string>
 
 #include "sim/node.hpp"
+#include "tools/backends/servers/contact_graph.hpp"
 #include "tools/backends/servers/deployment_state.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/backends/supervisor/supervisor.hpp"
@@ -58,6 +59,7 @@ class Server {
   const Arguments arguments_;
   std::list<LogRule> log_rules_;
   int announcer_ = 0;                        // The process that last logged the line of `ready`.
+  bool has_lost_announcer_ = false;          // Only its line or its ports restore readiness.
   std::set<std::uint16_t> announced_ports_;  // Those that were open at that line.
   std::set<std::uint16_t> lost_ports_;       // See SupervisedNode::lost_child.
   std::map<std::uint16_t, sim::process::ExitStatus> lost_helpers_;  // By port.
@@ -67,8 +69,11 @@ class Server {
   Supervisor supervisor_;
 };
 
-/// Returns true if `node` listens on a port, or runs a program that has lastingly replaced `child`.
-bool has_successor(sim::Node& node, const FailedChild& child);
+/// Adds a warning to `check` for each node that shows no sign of life since a child process has
+/// failed. A wrapper that has given up on its server cannot be distinguished from an idle program
+/// whose optional helper has failed, so this is not a violation.
+void require_signs_of_life(sim::World& world, const DeploymentState& state,
+                           const ContactGraph& contacts, SupervisionCheck& check);
 
 /// Returns the TCP ports on which `node` listens.
 std::set<std::uint16_t> listening_ports(sim::Node& node);

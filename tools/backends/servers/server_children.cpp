@@ -11,9 +11,16 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr std::uint16_t kEphemeralPortMin = 32768;
 // How long after the faults a wrapper may take to replace a process beside the probed server.
 constexpr sim::Duration kHelperTimeout = std::chrono::seconds(30);
+
+// Ephemeral ports are assigned upward from 32768, and few runs reach gRPC's 50051.
+bool is_fixed_port(std::uint16_t port) { return port < 32768 || port >= 49152; }
+
+// Returns true if no probe shows that the group's server is alive.
+bool lacks_probe(const NodeGroup& group) {
+  return !group.ready || (group.ready->port == 0 && group.ready->command.empty());
+}
 
 // If a probe vouches for the server, it may well have killed a helper.
 bool is_child_failure(const sim::process::ChildExit& child, bool has_probe) {
@@ -30,24 +37,50 @@ bool runs_only_utilities(sim::process::Host& host, int id_min = 0) {
   });
 }
 
-}  // namespace
-
-bool has_successor(sim::Node& node, const FailedChild& child) {
+// Returns true if `node` serves a socket, or has lastingly gone on without `child`.
+bool shows_life_after(sim::Node& node, const FailedChild& child) {
   const bool keeps_failing =
       child.repetitions >= 2 && node.kernel().now() - child.at < kStableUptime;
-  return !listening_ports(node).empty() ||
-         (!keeps_failing && !runs_only_utilities(*sim::process::Host::of(node), child.id));
+  sim::process::Host& host = *sim::process::Host::of(node);
+  return std::ranges::any_of(list_processes(host), &sim::process::ListedProcess::is_serving) ||
+         (!keeps_failing && (child.has_later_output || !runs_only_utilities(host, child.id)));
 }
 
-// Without `ready`, a server need not have a port. It is dead if the wrapper's last program has
+}  // namespace
+
+void require_signs_of_life(sim::World& world, const DeploymentState& state,
+                           const ContactGraph& contacts, SupervisionCheck& check) {
+  constexpr sim::Duration kInFlightMax = std::chrono::milliseconds(100);
+  for (const auto& [id, node] : state.supervision.nodes) {
+    const std::optional<FailedChild>& child = node.failed_child;
+    const NodeGroup& group = state.deployment().group_of(id.value);
+    const bool is_checked =
+        node.has_failed || node.unready_since || group.recovery || group.replicas;
+    if (child && world.is_up(id) && !is_checked &&
+        !contacts.is_active(id, child->at + kInFlightMax) &&
+        !shows_life_after(world.node(id), *child))
+      check.warn_of(id, *child);
+  }
+}
+
+// Without a probe, a server need not have a port. It is dead if the wrapper's last program has
 // failed or could not be executed, and nothing else runs. A crash is reported by itself. A command
 // that has once run to completion is a job, such as a request with `curl`, and no server.
 void Server::note_last_program(const sim::process::ChildExit& child) {
   const bool is_missing = child.status.code == 126 || child.status.code == 127;
-  if (group_.ready || (is_shell_utility(child.program.name) && !is_missing)) return;
+  if (is_shell_utility(child.program.name) && !is_missing) return;
   SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
   auto& completed = supervised.completed_commands;
   if (!child.status.is_success() && completed.contains(child.program.arguments)) return;
+  std::optional<FailedChild>& failed = supervised.failed_child;
+  if (failed && child.status.is_success() && failed->arguments == child.program.arguments)
+    failed.reset();
+  const bool has_failed = is_child_failure(child, false) && !child.status.is_crash() &&
+                          !(group_.ready && child.was_terminated);
+  if (has_failed && (!group_.ready || group_.ready->command.empty()))
+    failed = FailedChild{child.id, child.program.arguments, child.status.text(),
+                         node_.kernel().now(), failed ? failed->repetitions + 1 : 0};
+  if (!lacks_probe(group_)) return;
   // A command that succeeds without following a failure prepares the server's start, and is no
   // fallback.
   if (child.status.is_success() && !failed_program_) preparations_.insert(child.program.arguments);
@@ -57,13 +90,8 @@ void Server::note_last_program(const sim::process::ChildExit& child) {
   if (child.status.is_success() && child.ports.empty() && !child.was_terminated &&
       runs_only_utilities(state_->host(node_)))
     completed.insert(child.program.arguments);
-  std::optional<FailedChild>& failed = supervised.failed_child;
-  if (failed && child.status.is_success() && failed->arguments == child.program.arguments)
-    failed.reset();
   failed_program_.reset();
-  if (!is_child_failure(child, false) || child.status.is_crash()) return;
-  failed = FailedChild{child.id, child.program.arguments, child.status.text(), node_.kernel().now(),
-                       failed ? failed->repetitions + 1 : 0};
+  if (!has_failed) return;
   failed_program_ =
       "only its wrapper is left, whose last program ended with " + child.status.text();
   if (child.ports.empty() && runs_only_utilities(state_->host(node_)))
@@ -71,20 +99,27 @@ void Server::note_last_program(const sim::process::ChildExit& child) {
 }
 
 // A wrapper may retry until the node is ready, so an earlier failure counts only if its ports are
-// still closed then.
+// still closed then. A process in the foreground of a script does not count: the script has dealt
+// with it.
 void Server::on_child_exit(const sim::process::ChildExit& child) {
   const SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
   note_last_program(child);
   if (!supervised.unready_since || supervised.is_rechecked) return note_lost_server(child);
-  if (!child.ports.empty() && is_child_failure(child, true)) early_failures_.push_back(child);
+  if (child.ports.empty() || !is_child_failure(child, true)) return;
+  sim::process::Host& host = state_->host(node_);
+  const auto is_younger = [&](const auto& other) {
+    return other.is_under_test && other.id > child.id;
+  };
+  if (!runs_only_utilities(host) || std::ranges::any_of(list_processes(host), is_younger))
+    early_failures_.push_back(child);
 }
 
 // The server is a child with two of three signs: `ready` was about it, it listened on a fixed port,
 // and it failed. The line of `ready` may have come through `tee` or `tail`.
 void Server::note_lost_server(const sim::process::ChildExit& child) {
   SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
-  const std::set<std::uint16_t> ports(child.ports.begin(),
-                                      child.ports.lower_bound(kEphemeralPortMin));
+  std::set<std::uint16_t> ports = child.ports;
+  std::erase_if(ports, std::not_fn(is_fixed_port));
   const bool has_failed = is_child_failure(child, group_.ready && group_.ready->log.empty());
   const bool had_all_ports =
       !announced_ports_.empty() && std::ranges::includes(child.ports, announced_ports_);
@@ -101,6 +136,7 @@ void Server::note_lost_server(const sim::process::ChildExit& child) {
   if (is_probed) return;
   if (is_helper) return void(lost_helpers_[*child.ports.begin()] = child.status);
   lost_ports_ = ports.empty() ? child.ports : ports;
+  has_lost_announcer_ = group_.ready.has_value();
   supervised.lost_child = text;
 }
 
@@ -127,8 +163,8 @@ bool Server::lacks_child() {
   const bool may_run_tests = tests && !tests->template_folder.empty();  // They may listen too.
   const auto& ports = state_->host(node_).listened_ports();
   const bool has_had_server =
-      failed_program_ ||
-      (!group_.ready && !may_run_tests && !ports.empty() && *ports.begin() < kEphemeralPortMin);
+      failed_program_ || !announced_ports_.empty() ||
+      (lacks_probe(group_) && !may_run_tests && std::ranges::any_of(ports, is_fixed_port));
   const bool is_idle = has_had_server && state_->host(node_).is_running(supervisor_.job()) &&
                        runs_only_utilities(state_->host(node_)) &&
                        (supervised.lost_child || listening_ports(node_).empty());
@@ -136,10 +172,12 @@ bool Server::lacks_child() {
     supervised.lost_child =
         failed_program_.value_or("only its wrapper is left, and no port is open");
     lost_ports_.clear();
+    has_lost_announcer_ = false;
     return true;
   }
   if (!supervised.lost_child) return false;
-  const bool is_lost = lost_ports_.empty() && !group_.ready ? is_idle : !is_any_open(lost_ports_);
+  const bool is_lost =
+      lost_ports_.empty() && !has_lost_announcer_ ? is_idle : !is_any_open(lost_ports_);
   if (!is_lost && supervised.is_rechecked) become_ready();
   return is_lost;
 }

@@ -5,6 +5,7 @@
 #include <functional>
 #include <optional>
 
+#include "tools/backends/servers/test_endings.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/text.hpp"
@@ -30,13 +31,9 @@ struct OutputPatterns {
       "^_+ (ERROR at (setup|teardown) of )?([A-Za-z0-9_.]*\\.)?(test[^ []*(\\[[^]]*]+)?)"
       "(.*])? _+$"};
   LogPattern pytest_section{"^=+ (.*) =+$"};
-  LogPattern pytest_totals{"^(=+ )?([0-9]+) failed.*, ([0-9]+) errors? in [0-9]"};
-  LogPattern unlisted_failure{
-      "^!+ _pytest.outcomes.Exit|^INTERNALERROR>|^FAILED .*unexpected successes="};
   LogPattern unittest_failure{
       "^(FAIL: ([^ ]+)|ERROR: (test[^ ]*|setUp[^ ]*|tearDown[^ ]*)) \\(([^)]*)"};
-  // A numbered line is a failure only if Mocha's summary reports one.
-  LogPattern mocha_failure{"^ {4,}[0-9]+\\) (.+)$"}, mocha_summary{"^ *[1-9][0-9]* failing$"};
+  LogPattern mocha_failure{"^  [0-9]+\\) (.+)$"}, mocha_summary{"^ *[1-9][0-9]* failing$"};
   LogPattern failure_details{
       "^=+ (FAILURES|ERRORS) =+$|^Failures:$|^ *(not ok|✖|✕|●|(--- )?FAIL(ED)?:?|ERROR:) "
       "|FAILED$|[0-9] failing$"};
@@ -61,9 +58,6 @@ struct OutputPatterns {
   LogPattern node_none{"^(#|ℹ) pass 0$|<!-- pass 0 -->"}, node_some{"^(#|ℹ) pass [1-9]"};
   LogPattern script_name{"\\.[cm]?[jt]s$"};
   LogPattern script_filler{"//[^\n]*|/\\*([^*]|\\*+[^*/])*\\*+/|.use strict.|[[:space:];]"};
-  LogPattern fail_fast{
-      "^!+ .*(Interrupt|stopping after [0-9]+ failure|[0-9]+ errors? during collection)|"
-      "^Test Suites: .*failed, ([0-9]+ passed, )?[0-9]+ of [0-9]+ total|^Interrupted\\. Exiting"};
   LogPattern uncaught_exception{"^[A-Za-z0-9_.]+(Error|Exception)(:|$)"};
   LogPattern skips{
       "[1-9][0-9]* (skipped|skips|pending|ignored|deselected|xfailed)|expected failures=|"
@@ -201,10 +195,28 @@ std::vector<ReportedTest> read_pytest_headings(const Lines& lines,
   return unlisted;
 }
 
+// Every reporter of Mocha lists the failures after its summary. An entry has a line for each suite,
+// and then the test's name and a colon.
+std::vector<ReportedTest> mocha_failures(const Lines& lines) {
+  std::vector<ReportedTest> failed;
+  long unlisted = 0;
+  std::optional<std::string> title;
+  for (const std::string& line : lines) {
+    if (output_patterns().mocha_summary.match(line)) unlisted = std::atol(line.c_str());
+    if (unlisted == 0) continue;
+    title = title ? line.substr(line.find_first_not_of(' '))
+                  : output_patterns().mocha_failure.match(line);
+    if (!title || !title->ends_with(':')) continue;
+    failed.push_back({title->substr(0, title->size() - 1)});
+    title.reset();
+    --unlisted;
+  }
+  return failed;
+}
+
 std::vector<ReportedTest> failures_in_text(const Lines& lines) {
   const OutputPatterns& patterns = output_patterns();
-  const bool is_mocha_failure = has_match(lines, patterns.mocha_summary);
-  std::vector<ReportedTest> failed;
+  std::vector<ReportedTest> failed = mocha_failures(lines);
   for (const std::string& line : lines) {
     const auto add_failure = [&](const LogPattern& pattern) {
       const std::optional<std::string> name = pattern.match(line);
@@ -215,7 +227,6 @@ std::vector<ReportedTest> failures_in_text(const Lines& lines) {
       failed.push_back({*name});
     };
     std::ranges::for_each(patterns.failed_tests, add_failure);
-    if (is_mocha_failure) add_failure(patterns.mocha_failure);
     if (const Lines parts = patterns.unittest_failure.groups(line); !parts.empty()) {
       const std::string name = parts[2] + parts[3], &path = parts[4];
       failed.push_back({name, path.ends_with('.' + name) ? path.substr(0, path.rfind('.')) : path});
@@ -248,14 +259,8 @@ bool TestOutput::explains_exit(int code) const {
   const bool ends_with_exception = !lines.empty() &&
                                    output_patterns().uncaught_exception.match(lines.back()) &&
                                    !lines.back().starts_with("subprocess.");
-  const auto shows_more = [this](const std::string& line) {
-    const Lines counts = output_patterns().pytest_totals.groups(line);
-    return output_patterns().unlisted_failure.match(line) ||
-           (!counts.empty() &&
-            std::atol(counts[2].c_str()) + std::atol(counts[3].c_str()) > std::ssize(failed));
-  };
-  return !failed.empty() && !is_incomplete && std::ranges::none_of(lines, shows_more) && is_usual &&
-         !ends_with_exception;
+  return !failed.empty() && !is_incomplete && !has_unlisted_failure(lines, failed.size()) &&
+         is_usual && !ends_with_exception;
 }
 
 bool TestOutput::has_passed(const ReportedTest& wanted, bool runs_all) const {
@@ -343,7 +348,7 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
     report.cases.push_back(test);
   }
   output.is_incomplete = report.is_incomplete;
-  output.has_failed_fast = has_match(output.lines, output_patterns().fail_fast);
+  output.has_failed_fast = has_stopped_early(output.lines);
   output.cases = report.cases;
   output.has_run_nothing = output.failed.empty() && shows_no_test(output.lines, report, files);
   return output;

@@ -13,7 +13,6 @@ namespace {
 
 using protocols::SetupState;
 
-constexpr const char* kTestCaveatCode = "EVD042";
 // The set-up fails if no server has become ready for this long.
 constexpr sim::Duration kSetupStallMax = std::chrono::minutes(2);
 constexpr sim::Duration kTestPollInterval = std::chrono::milliseconds(100);

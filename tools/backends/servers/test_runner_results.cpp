@@ -86,13 +86,14 @@ TestOutput TestRunner::read_output(const Test& test, std::string_view text,
 void TestRunner::follow_steps(Execution& execution, sim::process::Command& command) {
   const Test& test = *execution.test;
   sim::process::Host& host = state_.host(*test.node);
-  TestSteps& steps = execution.steps.emplace(
-      sim::process::ExecutedProgram{"", command.arguments, command.environment},
-      std::bind_front(&TestRunner::read_output, this, std::cref(test)),
-      std::bind_front(&sim::process::Host::read_file, &host),
-      [this, &test](const ReportedTest& failed) {
-        return state_.is_known(test.name, key_of_test(failed));
-      });
+  TestSteps& steps =
+      execution.steps.emplace(sim::process::ExecutedProgram{command.arguments.front(),
+                                                            command.arguments, command.environment},
+                              std::bind_front(&TestRunner::read_output, this, std::cref(test)),
+                              std::bind_front(&sim::process::Host::read_file, &host),
+                              [this, &test](const ReportedTest& failed) {
+                                return state_.is_known(test.name, key_of_test(failed));
+                              });
   command.on_output = [&, next = command.on_output](int stream, std::string_view bytes) {
     steps.on_output(bytes, host.last_writer());
     next(stream, bytes);
@@ -118,7 +119,7 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
   bool is_undecided = false;
   if (execution.steps && status) {
     execution.steps->complete(output);
-    is_undecided = !status->is_success() && execution.steps->is_undecided();
+    is_undecided = execution.steps->is_undecided(*status);
     other_failure = execution.steps->other_failure(*status, output);
     if (status->is_success()) status = execution.steps->masked_status().value_or(*status);
   }
@@ -151,11 +152,12 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
     test.has_passed_since_fault |= has_faults_begun();
     if (!has_passed && (output.has_failed_fast || is_undecided)) {
       unmet_.insert(test.name + ", past its known failure");
-      caveats_.insert(test.name +
-                      (is_undecided
-                           ? " failed after its shell had read the results of a known test, which "
-                             "may or may not be the cause; let it rely on the runner's exit status"
-                           : " stopped at a known failure; let it run the other tests"));
+      caveats_.insert(
+          test.name +
+          (is_undecided
+               ? " has a step that reads the test results and fails, perhaps because of the known "
+                 "test; let that step print the failed tests, or rely on the runner's exit status"
+               : " stopped at a known failure; let it run the other tests"));
     }
     if (has_passed) properties_.held(test.property);
   } else {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "tools/backends/servers/fail_fast.hpp"
+#include "tools/backends/servers/result_search.hpp"
 #include "tools/backends/servers/shell_utilities.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/text.hpp"
@@ -21,7 +22,9 @@ void append_output(std::string& output, std::string_view bytes) {
   output += bytes;
 }
 
-bool is_shell(const std::string& name) { return name.ends_with("sh") && is_shell_utility(name); }
+bool runs_scripts(const std::string& name) {
+  return name.starts_with("python") || (name.ends_with("sh") && is_shell_utility(name));
+}
 
 // `node --test` does not report the death of a file's process after one of its tests has failed.
 // That process sends `events` to its parent, the last of which is a summary.
@@ -31,16 +34,16 @@ bool is_lost_worker(const ChildExit& child, const std::string& events) {
          (!has("duration_ms ") || child.status.code > 1 || child.status.signal != 0);
 }
 
-// Returns true if the pattern of `grep` is a runner's word for an outcome, and a passing suite
-// would have given the opposite result.
-bool has_found_failure(const ChildExit& grep) {
-  static const LogPattern failure(
-      "^[^A-Za-z0]*(FAIL|[Ff]ail(ed|ure|ing)|not ok)|^.?(#|ℹ) fail \\[1-9]"),
-      success("^[ ^]*(OK|ok|PASS|PASSED|passed)[ $]?$|(^|[^0-9])0 fail|fail(ed|ures)?[ :=\"]+0");
-  const LogPattern& outcome = grep.status.is_success() ? failure : success;
-  const std::vector<std::string>& arguments = grep.program.arguments;
-  return grep.status.code <= 1 && std::ranges::count(arguments, "-v") == 0 &&
-         std::ranges::any_of(arguments, [&](const auto& each) { return !!outcome.match(each); });
+// Returns true if `line` names one of `tests`, or is a runner's summary of its failures.
+bool is_about_failures(const std::string& line, const std::vector<ReportedTest>& tests) {
+  static const LogPattern summary(
+      "^FAIL(ED)?($|\t| \\()|^ *FAIL +[^ ]+$|^=+ FAILURES|^Failures:|^Failed examples|<failure|"
+      "[1-9][0-9]* (tests?(\\(s\\))? )?[Ff]ail|[Ff]ail(ed|ures)?[ :=\"]+[1-9]");
+  return summary.match(line) || std::ranges::any_of(tests, [&](const ReportedTest& test) {
+           const std::size_t file_end = test.name.rfind("::");
+           return line.find(test.name.substr(file_end == line.npos ? 0 : file_end + 2)) !=
+                  line.npos;
+         });
 }
 
 }  // namespace
@@ -88,21 +91,21 @@ bool TestSteps::is_result(const std::string& text) const {
   return !lines.empty() && (std::ranges::all_of(lines, is_quoted) || are_known(read_(text, {})));
 }
 
-// Returns true if `process` has read results, and no other file that the command has written. Files
-// other than reports count only with `counts_logs`.
-bool TestSteps::has_read_results(const Process& process, bool counts_logs) const {
-  bool has_any = is_result(process.piped_input);
+// Returns the text that `process` has read from pipes and from the command's own files, if all of
+// these hold test results and some are about known tests. Otherwise returns an empty string.
+std::string TestSteps::results_read_by(const Process& process) const {
+  std::string results = is_result(process.piped_input) ? process.piped_input : "";
   for (const std::string& path : process.paths_read) {
-    if (!created_files_.contains(path) || !(counts_logs || is_report_name(path))) continue;
+    if (!created_files_.contains(path) || path.ends_with(".pyc")) continue;
     const std::string text = read_file_(path).value_or("");
     if (is_result(text)) {
-      has_any = true;
+      results += '\n' + text;
     } else if (const TestOutput other = read_(text, {});
-               other.cases.empty() || !other.failed.empty()) {
-      return false;
+               !process.is_script && (other.cases.empty() || !other.failed.empty())) {
+      return "";
     }
   }
-  return has_any;
+  return results;
 }
 
 void TestSteps::add_results(const std::string& text) {
@@ -113,11 +116,11 @@ std::optional<int> TestSteps::on_exit(const ChildExit& child) {
   const Process process = std::move(processes_[child.id]);
   processes_.erase(child.id);
   processes_[child.parent].has_children = true;
-  processes_[child.parent].is_shell = is_shell(child.parent_name);
+  processes_[child.parent].is_script = runs_scripts(child.parent_name);
   if (is_lost_worker(child, process.redirected_output)) lost_worker_ = child.status;
   if (const std::optional<int> code = mask_result_check(child, process)) return code;
   if (child.status.is_success()) return std::nullopt;
-  has_shell_read_results_ |= process.is_shell && is_result(process.piped_input);
+  has_script_read_results_ |= process.is_script && !results_read_by(process).empty();
   stops_at_failure_ |= is_fail_fast(child.program, process.paths_read, read_file_);
   return mask_runner(child, process);
 }
@@ -125,21 +128,42 @@ std::optional<int> TestSteps::on_exit(const ChildExit& child) {
 // Handles a `grep` for the outcome, a formatter in a runner's pipeline, and a checker of its
 // report.
 std::optional<int> TestSteps::mask_result_check(const ChildExit& child, const Process& process) {
-  const bool is_utility = is_shell_utility(child.program.name) && !is_shell(child.program.name);
   const bool is_grep = child.program.name == "grep";
-  if ((!masked_status_ && !is_grep) || child.status.signal != 0 || process.has_children ||
-      !process.reports.empty() || !has_read_results(process, is_utility))
+  if ((!masked_status_ && !is_grep) || child.status.signal != 0 || child.status.code > 1 ||
+      process.has_children || !process.reports.empty())
     return std::nullopt;
-  const TestOutput own = read_(process.output + process.redirected_output, {});
-  if (!own.failed.empty() && !are_known(own)) return std::nullopt;
+  const std::string results = results_read_by(process);
+  if (results.empty()) return std::nullopt;
+  const std::string output = process.output + process.redirected_output;
+  if (!std::ranges::all_of(read_(output, {}).failed, is_known_)) return std::nullopt;
   add_results(process.redirected_output);
-  if (is_grep ? !has_found_failure(child) : child.status.code != 1) return std::nullopt;
-  return 1 - child.status.code;
+  if (is_grep) return mask_grep(child, results);
+  if (child.status.is_success()) return std::nullopt;
+  has_unexplained_check_ |= std::ranges::none_of(split_at(output, '\n'), [this](const auto& line) {
+    return is_about_failures(line, masked_tests_);
+  });
+  return 0;
+}
+
+std::optional<int> TestSteps::mask_grep(const ChildExit& grep, const std::string& results) {
+  const std::vector<std::string>& arguments = grep.program.arguments;
+  // The runner may still be running, or may have exited with 0.
+  const std::vector<ReportedTest> tests =
+      masked_status_ ? masked_tests_ : read_(results, {}).failed;
+  const bool has_matched = grep.status.is_success();
+  const auto is_due = [&](const std::string& line) { return is_about_failures(line, tests); };
+  if (has_matched ? !finds_only_known_failures(arguments, split_at(results, '\n'), is_due)
+                  : !searches_for_success(arguments))
+    return std::nullopt;
+  masked_tests_ = tests;
+  if (!masked_status_) masked_status_ = ExitStatus{1};
+  return has_matched ? 1 : 0;
 }
 
 std::optional<int> TestSteps::mask_runner(const ChildExit& child, const Process& process) {
   // Any other parent, such as a test runner, interprets its child's output itself.
-  const bool is_step = is_shell_utility(child.parent_name) || child.parent_name == "make";
+  const bool is_step = is_shell_utility(child.parent_name) || runs_scripts(child.parent_name) ||
+                       child.parent_name == "make";
   const std::string text = process.output + (is_step ? process.redirected_output : "");
   // The status of a pipeline may be that of another of its processes.
   sim::Duration& last_failure = processes_[child.parent].last_failure_of_child;
@@ -151,7 +175,7 @@ std::optional<int> TestSteps::mask_runner(const ChildExit& child, const Process&
   if (own.cases.empty() && child.id == youngest_writer_ && child.id == last_writer_ &&
       !is_shell_utility(child.program.name) && !is_in_failed_pipeline)
     failed_step_ = {child, text};
-  const bool quotes_results = masked_status_ && process.is_shell && is_result(process.piped_input);
+  const bool quotes_results = masked_status_ && process.is_script && is_result(process.piped_input);
   if (child.status.signal != 0 || is_in_failed_pipeline || quotes_results ||
       !own.explains_exit(child.status.code) || !are_known(own))
     return std::nullopt;
@@ -176,11 +200,12 @@ void TestSteps::complete(TestOutput& output) const {
   }
 }
 
-bool TestSteps::is_undecided() const {
+bool TestSteps::is_undecided(ExitStatus status) const {
   const auto has_read = [this](const auto& each) {
-    return each.second.is_shell && is_result(each.second.piped_input);
+    return each.second.is_script && !results_read_by(each.second).empty();
   };
-  return masked_status_ && (has_shell_read_results_ || std::ranges::any_of(processes_, has_read));
+  if (status.is_success()) return has_unexplained_check_;
+  return masked_status_ && (has_script_read_results_ || std::ranges::any_of(processes_, has_read));
 }
 
 std::optional<ExitCause> TestSteps::other_failure(ExitStatus status,
@@ -196,7 +221,7 @@ std::optional<ExitCause> TestSteps::other_failure(ExitStatus status,
   if ((masked_status_ || std::ranges::all_of(output.failed, is_printed)) && failed_step_ &&
       failed_step_->exit.status.code == status.code)
     return exit_cause(status, failed_step_->output);
-  if (std::ranges::all_of(output.failed, is_masked) && !is_undecided())
+  if (std::ranges::all_of(output.failed, is_masked) && !is_undecided(status))
     return exit_cause(status, "");
   return std::nullopt;
 }

@@ -48,9 +48,9 @@ class TestSteps {
   /// `status` and `output` are those of the whole command.
   std::optional<ExitCause> other_failure(sim::process::ExitStatus status,
                                          const TestOutput& output) const;
-  /// Returns true if the script has read a masked runner's results itself, so that its own failure
-  /// may or may not be due to the known tests.
-  bool is_undecided() const;
+  /// Returns true if a script or a step has failed after it had read a masked runner's results, and
+  /// it is unclear whether the known tests are the cause. `status` is that of the whole command.
+  bool is_undecided(sim::process::ExitStatus status) const;
 
  private:
   struct Process {
@@ -60,7 +60,7 @@ class TestSteps {
     std::set<std::string> reports;
     std::set<std::string> paths_read;
     bool has_children = false;
-    bool is_shell = false;  // Set once a child has ended.
+    bool is_script = false;  // Set once a child has ended.
     sim::Duration last_failure_of_child{};
   };
 
@@ -71,10 +71,11 @@ class TestSteps {
 
   bool are_known(const TestOutput& output) const;
   bool is_result(const std::string& text) const;
-  bool has_read_results(const Process& process, bool counts_logs) const;
+  std::string results_read_by(const Process& process) const;
   void add_results(const std::string& text);
   std::optional<int> mask_result_check(const sim::process::ChildExit& child,
                                        const Process& process);
+  std::optional<int> mask_grep(const sim::process::ChildExit& grep, const std::string& results);
   std::optional<int> mask_runner(const sim::process::ChildExit& child, const Process& process);
 
   sim::process::ExecutedProgram command_;
@@ -86,11 +87,12 @@ class TestSteps {
   int youngest_writer_ = 0;
   int last_writer_ = 0;
   bool stops_at_failure_ = false;
+  bool has_unexplained_check_ = false;  // A masked step has not mentioned a failed test.
   std::optional<sim::process::ExitStatus> masked_status_;
   std::vector<ReportedTest> masked_tests_;
-  std::set<std::string> result_lines_;   // Written by masked runners, or derived from their output.
-  bool has_shell_read_results_ = false;  // Covers only the shells that have failed.
-  std::optional<Step> failed_step_;      // The last program, if it has failed and reported no test.
+  std::set<std::string> result_lines_;  // Written by masked runners, or derived from their output.
+  bool has_script_read_results_ = false;  // Covers only the scripts that have failed.
+  std::optional<Step> failed_step_;  // The last program, if it has failed and reported no test.
   std::optional<sim::process::ExitStatus> lost_worker_;  // See is_lost_worker().
 };
 

@@ -80,7 +80,9 @@ bool SupervisionCheck::is_in_crash_loop(const SupervisedNode& node) const {
 bool SupervisionCheck::is_overdue(sim::NodeId id) const {
   const SupervisedNode& node = supervision_.nodes.at(id);
   if (waiting_since_ && is_in_crash_loop(node) &&
-      node.restarts_at.value_or(node.failed_exits.back()) > *waiting_since_ + kReadyTimeout)
+      node.restarts_at.value_or(
+          std::max(node.failed_exits.back(), node.stable_at - kStableUptime)) >
+          *waiting_since_ + kReadyTimeout)
     return true;
   return waiting_since_ && node.unready_since && !node.is_shutting_down &&
          world_.now() - std::max(calm_since_, *node.unready_since) >= kReadyTimeout;
@@ -145,6 +147,13 @@ void SupervisionCheck::warn_of(const UnreadyNode& node) {
   warnings_.push_back(
       {kUnreadyProgramCode,
        node.description + "; the run ended too soon to decide, so increase time.recover"});
+}
+
+void SupervisionCheck::warn_of(sim::NodeId node, const FailedChild& child) {
+  warnings_.push_back({kUnreadyProgramCode,
+                       world_.node(node).name() +
+                           " shows no sign of life since a child process ended with " +
+                           child.status + "; check it with ready.command, a client or a test"});
 }
 
 std::vector<protocols::Warning> SupervisionCheck::warnings() const {

@@ -17,13 +17,14 @@ namespace ordeal::tools {
 /// A process that has run for this long is not in a crash loop.
 inline constexpr sim::Duration kStableUptime = std::chrono::seconds(10);
 
-/// A child process that has failed on a node without a readiness condition.
+/// A child process that has failed on a node without a readiness command.
 struct FailedChild {
   int id = 0;
   std::vector<std::string> arguments;
   std::string status;  ///< E.g. "exit code 1".
   sim::Time at{};
-  int repetitions = 0;  ///< The number of earlier failures in a row.
+  int repetitions = 0;            ///< The number of earlier failures in a row.
+  bool has_later_output = false;  ///< The node has logged a line more than a second later.
 };
 
 /// The state of a node's program. It outlives the incarnations of the node.
@@ -105,6 +106,8 @@ class SupervisionCheck {
   std::optional<std::vector<UnreadyNode>> unready_nodes() const;
   /// Adds a warning that the run ended before the readiness of `node` was decided.
   void warn_of(const UnreadyNode& node);
+  /// Adds a warning that `node` may be dead since `child` has failed.
+  void warn_of(sim::NodeId node, const FailedChild& child);
 
   /// Returns the warnings about excused exits and undecided readiness.
   std::vector<protocols::Warning> warnings() const;

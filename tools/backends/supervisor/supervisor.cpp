@@ -79,6 +79,9 @@ sim::process::JobId Supervisor::launch(sim::process::Host& host, sim::process::C
 bool Supervisor::set_ready() {
   if (!std::exchange(state_.unready_since, std::nullopt)) return false;
   known_failures_ = 0;
+  // A wrapper's backoff may have used up the time for which its new server is watched.
+  if (child_failed_at_ && !state_.failed_exits.empty())
+    state_.stable_at = node_.kernel().now() + kStableUptime;
   if (!state_.last_ready) state_.first_startup = node_.kernel().now() - launched_at_;
   state_.last_ready = node_.kernel().now();
   if (!state_.first_ready) state_.first_ready = state_.last_ready;

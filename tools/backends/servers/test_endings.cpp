@@ -1,0 +1,58 @@
+#include "tools/backends/servers/test_endings.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+
+#include "tools/backends/supervisor/log_pattern.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// A hook that runs after the last test prints outside the report of any test: in pytest between the
+// progress and the first section, and in Go after the outcome.
+bool has_final_hook_error(const std::vector<std::string>& lines) {
+  static const LogPattern last_test("^FAIL$|^[^:]*[.FEsxX] +\\[100%]$|(PASSED|FAILED) +\\[100%]$"),
+      section("^(===|---|FAIL\t|ok )"), error("^(ERROR|[Ee]rror|FATAL|[Ff]atal|goleak): ");
+  bool follows_tests = false;
+  for (const std::string& line : lines) {
+    if (follows_tests && error.match(line)) return true;
+    follows_tests = last_test.match(line) || (follows_tests && !section.match(line));
+  }
+  return false;
+}
+
+}  // namespace
+
+bool has_stopped_early(const std::vector<std::string>& lines) {
+  static const LogPattern notice(
+      "^!+ .*(Interrupt|stopping after [0-9]+ failure|[0-9]+ errors? during collection)|"  // pytest
+      "^Test Suites: .*failed, ([0-9]+ passed, )?[0-9]+ of [0-9]+ total|"                  // Jest
+      "^Interrupted\\. Exiting");  // Minitest
+  static const LogPattern go_failure("(^|\"Output\":\")--- FAIL: "),
+      go_outcome("^FAIL$|\"Output\":\"FAIL\\\\n"), go_package("(^|\"Output\":\")FAIL(\t|\\\\t)");
+  bool lacks_outcome = false;  // A Go test binary prints its outcome unless it dies.
+  for (const std::string& line : lines) {
+    if (notice.match(line) || (lacks_outcome && go_package.match(line))) return true;
+    lacks_outcome = go_failure.match(line) || (lacks_outcome && !go_outcome.match(line));
+  }
+  return lacks_outcome;
+}
+
+bool has_unlisted_failure(const std::vector<std::string>& lines, std::size_t failed_count) {
+  static const LogPattern notice(
+      "^!+ _pytest.outcomes.Exit|^INTERNALERROR>|^FAIL Required test coverage|"         // pytest
+      "^FAILED .*unexpected successes=|"                                                // unittest
+      " errors? occurred outside of examples$|is below the expected minimum coverage|"  // RSpec
+      "^(Jest|ERROR): .*[Cc]overage.*threshold|^Vitest caught [0-9]+ unhandled|"
+      "^FAIL\t.*\\[(build|setup) failed]$");  // Go
+  static const LogPattern pytest_totals("^(=+ )?([0-9]+) failed.*, ([0-9]+) errors? in [0-9]");
+  return has_final_hook_error(lines) || std::ranges::any_of(lines, [&](const std::string& line) {
+           const std::vector<std::string> counts = pytest_totals.groups(line);
+           const auto count = [&](std::size_t i) {
+             return std::strtoull(counts[i].c_str(), nullptr, 10);
+           };
+           return notice.match(line) || (!counts.empty() && count(2) + count(3) > failed_count);
+         });
+}
+
+}  // namespace ordeal::tools

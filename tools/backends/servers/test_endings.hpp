@@ -1,0 +1,17 @@
+#pragma once
+// Recognizes in a test runner's text that its list of failed tests is not the complete result.
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+namespace ordeal::tools {
+
+/// Returns true if the runner has stopped at a failure, as with `pytest -x` or a panic in Go.
+bool has_stopped_early(const std::vector<std::string>& lines);
+
+/// Returns true if the runner reports more than its `failed_count` failed tests, such as an error
+/// in a hook or insufficient coverage.
+bool has_unlisted_failure(const std::vector<std::string>& lines, std::size_t failed_count);
+
+}  // namespace ordeal::tools
