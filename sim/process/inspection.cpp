@@ -18,8 +18,9 @@ constexpr std::size_t kCrashFramesMax = 16;
 // The first thread of a process may have exited, and then has no memory.
 ListedProcess described(System& system, const Thread& thread) {
   const Process& process = thread.process;
-  const auto is_socket = [](const auto& entry) {
-    return dynamic_cast<InetSocket*>(entry.second.get()) != nullptr;
+  const auto is_socket = [&](const auto& entry) {
+    return std::ranges::any_of(system.ports.bound,
+                               [&](const auto& port) { return port.second == entry.second.get(); });
   };
   const auto waits = [&](const Thread& each) {
     return &each.process == &process && !each.wait.files.empty();

@@ -18,7 +18,7 @@ struct ListedProcess {
   std::string program;  ///< The path of its executable in the sandbox.
   bool is_under_test;   ///< See Command::is_pausable. False for helpers, such as probes.
   bool has_children;
-  bool is_serving = false;  ///< It has a TCP or UDP socket, and waits for a descriptor.
+  bool is_serving = false;  ///< It has a bound port, and waits for a descriptor.
 };
 
 /// Returns the processes of the host, oldest first.

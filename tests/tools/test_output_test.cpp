@@ -9,6 +9,7 @@
 #include "tools/backends/servers/fail_fast.hpp"
 #include "tools/backends/servers/test_steps.hpp"
 #include "tools/backends/supervisor/exit_cause.hpp"
+#include "tools/core/run/program_coverage.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
@@ -210,9 +211,19 @@ TEST_CASE("a failed test does not explain the early end of a runner, or an error
   CHECK(read_test_output(failed + "panic: x\nFAIL\tshop\t0.1s\nFAIL").has_failed_fast);
   CHECK_FALSE(read_test_output(failed + "FAIL\nFAIL\tshop\t0.1s\nFAIL").has_failed_fast);
   CHECK(read_test_output("error: retrying\n" + failed + "FAIL").explains_exit(1));
+  CHECK(read_test_output("FAIL\nERROR: retrying\nFAIL: test_a (t.T)").explains_exit(1));
+  CHECK_FALSE(read_test_output(failed + "FAIL\n" + failed).has_failed_fast);
   for (const char* rest : {"FAIL\nerror: leak", "1 failure, 1 error occurred outside of examples",
                            "Jest: Coverage for lines (50%) does not meet threshold"})
     CHECK_FALSE(read_test_output(failed + rest).explains_exit(1));
+}
+
+TEST_CASE("the logs of untraced programs count as coverage") {
+  RunResult result;
+  result.protocol.logs.emplace_back().text = "elected in term 3\nelected in term 4\n";
+  Coverage coverage;
+  add_log_patterns(result, coverage);
+  CHECK(coverage[kLogPatternsCategory].size() == 1);
 }
 
 TEST_CASE("failed assertions and last messages distinguish exits") {

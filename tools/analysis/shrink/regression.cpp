@@ -170,6 +170,8 @@ void add_to_tally(const RunRecord& record, const FailurePattern& guarded, Search
   tally.events += record.events;
   tally.system_calls += record.system_calls;
   for (const RunRecord::FaultSummary& fault : record.faults) tally.begun_faults.insert(fault.id);
+  tally.has_test_caveat |=
+      std::ranges::count(record.warnings, kTestCaveatCode, &protocols::Warning::code) != 0;
   tally.is_served = tally.is_served || record.ok > 0;
   if (record.regression_status == RegressionStatus::fixed) {
     ++tally.passed;

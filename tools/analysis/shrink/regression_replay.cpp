@@ -7,7 +7,6 @@
 #include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/analysis/shrink/fault_events.hpp"
 #include "tools/analysis/shrink/regression.hpp"
-#include "tools/core/run/evidence.hpp"
 #include "tools/core/run/program_events.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/text.hpp"
@@ -172,9 +171,7 @@ class RegressionReplay {
   // a test may rely on their end.
   void search_whole_tests() {
     if (!guards_.original || !regression_.traits().is_application || wide_.passed == 0) return;
-    const RunResult sample = run_first_seed(in_original(regression_, 0));
-    if (std::ranges::count(sample.warnings, kTestCaveatCode, &protocols::Warning::code) != 0 &&
-        search_in(over_whole_run, wide_.seeds / 3).recurrences > 0)
+    if (wide_.has_test_caveat && search_in(over_whole_run, wide_.seeds / 3).recurrences > 0)
       doubt_ =
           "it recurs if the faults last as long as the tests; increase guards.original.time.run";
   }

@@ -5,7 +5,6 @@
 #include <span>
 
 #include "sim/net/segment.hpp"
-#include "sim/net/transport.hpp"
 #include "tools/backends/servers/assertions.hpp"
 #include "tools/backends/servers/deployment_state.hpp"
 #include "tools/backends/servers/line_client.hpp"
@@ -84,8 +83,7 @@ class DeploymentProperties final : public PropertyRecorder {
     for (ReplicaCheck& check : replicas_) check.before_healing();
   }
 
-  // Only the recovery check resumes a replica that it holds back, so recovery does not wait for
-  // one.
+  // Recovery does not wait for a replica that the recovery check holds back.
   void check_liveness() override {
     if (!state_->has_started()) return;
     for (const UnreadyNode& node :
@@ -320,7 +318,7 @@ class DeploymentProperties final : public PropertyRecorder {
       return "its command has not started";
     if (state->second.lost_child) return *state->second.lost_child;
     if (!ready) return "it never ran for 100 ms";
-    if (ready->port != 0 && !world_.node(node).transport().is_listening(ready->port)) {
+    if (ready->port != 0 && !listening_ports(world_.node(node)).contains(ready->port)) {
       return "it does not listen on port " + std::to_string(ready->port) + ", but on " +
              listening_ports_text(world_.node(node));
     }

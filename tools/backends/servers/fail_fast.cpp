@@ -29,6 +29,7 @@ struct FailFastPatterns {
       "[^-a-z](bail|fail_?[fF]ast|stopOn(Spec)?Failure|stopOnDefect|maxFailures)"
       "[\"']? *[:=] *([^,;}\n]*)"};
   LogPattern disabled{"^\"?(false|no|nil|null|undefined|0|[~^]|[0-9]+\\.)"};  // Or a version.
+  // E.g. `!!ENV["CI"]` or `process.env.CI ? 1 : 0`, but not their negations.
   LogPattern variable{"^(!!|[^!]*)(ENV[^A-Z]+|env\\.)([A-Z_]+)( \\? [1-9t]|[^?]*$)"};
   LogPattern javascript{"\\.[cm]?[jt]s$"}, mocha_call{"this\\.bail\\((true)?\\)"};
   LogPattern unittest_call{"(main|Runner)\\([^)]*failfast *= *True"};
@@ -80,12 +81,14 @@ bool is_fail_fast(const sim::process::ExecutedProgram& runner,
   const std::string script = main_script(runner.arguments);
   const auto is_set_by_file = [&](const std::string& path) -> bool {
     const auto text = [&] {
-      return ' ' + patterns.comment.replace_all(read(path).value_or(""), " ") + ' ';
+      return ' ' + patterns.comment.replace_all(read(path).value_or(""), "\n") + ' ';
     };
     if (path.find("/node_modules/") != path.npos || path.find("/gems/") != path.npos) return false;
     if (path.find("/.rspec") != path.npos) return patterns.option.match(text()).has_value();
     if (patterns.configuration.match(path))
-      return has_fail_fast_setting(text(), runner.environment);
+      return std::ranges::any_of(split_at(text(), '\n'), [&](const std::string& each) {
+        return has_fail_fast_setting(' ' + each, runner.environment);
+      });
     if (path.ends_with('/' + script.substr(script.rfind('/') + 1)))
       return patterns.unittest_call.match(text()) || patterns.step_after_exit.match(text());
     return line.find("mocha") != line.npos && patterns.javascript.match(path) &&

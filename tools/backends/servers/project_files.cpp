@@ -79,6 +79,7 @@ PathList input_files(const PathList& entries) {
       "co?nf|cfg|ini|toml|ya?ml|properties|env|lock)$|/package(-lock)?\\.json$"),
       output("\\.(jsonl|log|out|err)$|^(htmlcov|coverage)/"),
       scenario("(^|[\n{])(sim|known_failures):"), sim_call("(sim|SIM)[\"}]* (run|fuzz) "),
+      report_name("\\.(xml|json|txt)$"),
       report("<testsuite|\"sim-[a-z]+\"|[0-9] passed, [0-9,]+ failed");
   const std::set<std::filesystem::path> listed(entries.begin(), entries.end());
   PathList inputs, others;
@@ -92,7 +93,8 @@ PathList input_files(const PathList& entries) {
     } else if (const std::string text = head_of_file(path);
                !path.extension().native().ends_with("ml") || !scenario.match(text)) {
       inputs.push_back(path);
-      if (!sim_call.match(text)) add_path_components(text, names);  // Otherwise they name results.
+      // The paths in a script that runs `sim` are those of results.
+      if (!sim_call.match(text)) add_path_components(text, names);
     }
   }
   std::ranges::copy_if(others, std::back_inserter(inputs), [&](const std::filesystem::path& path) {
@@ -100,7 +102,8 @@ PathList input_files(const PathList& entries) {
     const bool is_named = names.contains(path.filename()) ||
                           (listed.contains(folder) && names.contains(folder.filename()));
     const std::string text = is_named ? head_of_file(path) : "";
-    return !text.empty() && !report.match(text);
+    // A report is empty while `sim` is writing it.
+    return is_named && !(text.empty() ? report_name.match(path) : report.match(text));
   });
   return inputs;
 }

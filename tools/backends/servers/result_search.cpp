@@ -1,6 +1,7 @@
 #include "tools/backends/servers/result_search.hpp"
 
 #include <algorithm>
+#include <map>
 #include <stdexcept>
 
 #include "tools/backends/supervisor/log_pattern.hpp"
@@ -17,6 +18,10 @@ struct GrepCommand {
 };
 
 GrepCommand parse_grep(const std::vector<std::string>& arguments) {
+  static const std::map<std::string, char> kLongOptions = {{"--extended-regexp", 'E'},
+                                                           {"--perl-regexp", 'P'},
+                                                           {"--ignore-case", 'i'},
+                                                           {"--invert-match", 'v'}};
   GrepCommand command;
   for (std::size_t i = 1; i < arguments.size(); ++i) {
     const std::string &argument = arguments[i], &previous = arguments[i - 1];
@@ -28,6 +33,8 @@ GrepCommand parse_grep(const std::vector<std::string>& arguments) {
       command.patterns.push_back(argument);
     } else if (argument.starts_with('-') && !argument.starts_with("--")) {
       command.options += argument;
+    } else if (const auto found = kLongOptions.find(argument); found != kLongOptions.end()) {
+      command.options += found->second;
     }
   }
   return command;
@@ -59,7 +66,7 @@ bool searches_for_success(const std::vector<std::string>& grep) {
 bool finds_only_known_failures(
     const std::vector<std::string>& grep, const std::vector<std::string>& lines,
     const std::function<bool(const std::string&)>& is_due_to_known_test) try {
-  static const LogPattern failure("fail|not ok|error"), success("pass|(^|[|(^])ok");
+  static const LogPattern failure("fail|not ok|error"), success("(^|[^a-z])pass|(^|[|(^])ok");
   const GrepCommand command = parse_grep(grep);
   const auto folded = [&](const std::string& text) {
     return command.has('i') ? lower_case(text) : text;

@@ -95,6 +95,7 @@ void Server::add_log_rules() {
     const SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
     if (supervised.unready_since || supervised.lost_child)
       announced_ports_ = listening_ports(node_);
+    note_announcement();
     become_ready();
   });
   for (const auto& role : group_.roles) {
@@ -150,7 +151,11 @@ sim::process::JobId Server::launch() {
   sim::process::Command command =
       state_->command(node_, arguments_, [this](const std::string& line) {
         auto& failed = state_->supervision.nodes.at(node_.id()).failed_child;
-        if (failed) failed->has_later_output |= node_.kernel().now() > failed->at + seconds(1);
+        if (failed &&
+            node_.kernel().now() >= std::max(failed->at, failed->last_output) + seconds(1)) {
+          failed->last_output = node_.kernel().now();
+          ++failed->active_seconds;
+        }
         for (const LogRule& rule : log_rules_) {
           if (const auto group = rule.pattern.match(line)) rule.action(*group);
         }

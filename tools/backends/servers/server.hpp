@@ -41,6 +41,7 @@ class Server {
   void on_child_exit(const sim::process::ChildExit& child);
   void await_successor(const std::set<std::uint16_t>& ports, const std::string& text);
   void note_last_program(const sim::process::ChildExit& child);
+  void note_announcement();
   void note_lost_server(const sim::process::ChildExit& child);
   bool is_any_open(const std::set<std::uint16_t>& ports);
   bool lacks_child();
@@ -58,8 +59,8 @@ class Server {
   const NodeGroup& group_;
   const Arguments arguments_;
   std::list<LogRule> log_rules_;
-  int announcer_ = 0;                        // The process that last logged the line of `ready`.
-  bool has_lost_announcer_ = false;          // Only its line or its ports restore readiness.
+  int announcer_ = 0;                // The process that last logged the line of `ready`.
+  bool has_lost_announcer_ = false;  // The lost child is the one that had satisfied `ready`.
   std::set<std::uint16_t> announced_ports_;  // Those that were open at that line.
   std::set<std::uint16_t> lost_ports_;       // See SupervisedNode::lost_child.
   std::map<std::uint16_t, sim::process::ExitStatus> lost_helpers_;  // By port.

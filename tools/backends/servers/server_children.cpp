@@ -14,7 +14,8 @@ namespace {
 // How long after the faults a wrapper may take to replace a process beside the probed server.
 constexpr sim::Duration kHelperTimeout = std::chrono::seconds(30);
 
-// Ephemeral ports are assigned upward from 32768, and few runs reach gRPC's 50051.
+// Ephemeral ports are assigned upward from 32768 and rarely reach 49152. Higher ports, such as
+// gRPC's 50051, therefore count as fixed.
 bool is_fixed_port(std::uint16_t port) { return port < 32768 || port >= 49152; }
 
 // Returns true if no probe shows that the group's server is alive.
@@ -29,11 +30,14 @@ bool is_child_failure(const sim::process::ChildExit& child, bool has_probe) {
   return (code != 0 && code != 128 + SIGTERM) || (signal != 0 && signal != SIGTERM);
 }
 
+std::string name_of(const sim::process::ListedProcess& process) {
+  return std::filesystem::path(process.program).filename();
+}
+
 // Ignores the processes with ids below `id_min`.
 bool runs_only_utilities(sim::process::Host& host, int id_min = 0) {
   return std::ranges::all_of(list_processes(host), [id_min](const auto& process) {
-    return !process.is_under_test || process.id < id_min ||
-           is_shell_utility(std::filesystem::path(process.program).filename().native());
+    return !process.is_under_test || process.id < id_min || is_shell_utility(name_of(process));
   });
 }
 
@@ -43,7 +47,8 @@ bool shows_life_after(sim::Node& node, const FailedChild& child) {
       child.repetitions >= 2 && node.kernel().now() - child.at < kStableUptime;
   sim::process::Host& host = *sim::process::Host::of(node);
   return std::ranges::any_of(list_processes(host), &sim::process::ListedProcess::is_serving) ||
-         (!keeps_failing && (child.has_later_output || !runs_only_utilities(host, child.id)));
+         !std::ranges::includes(child.open_ports, listening_ports(node)) ||
+         (!keeps_failing && (child.active_seconds >= 3 || !runs_only_utilities(host, child.id)));
 }
 
 }  // namespace
@@ -78,8 +83,12 @@ void Server::note_last_program(const sim::process::ChildExit& child) {
   const bool has_failed = is_child_failure(child, false) && !child.status.is_crash() &&
                           !(group_.ready && child.was_terminated);
   if (has_failed && (!group_.ready || group_.ready->command.empty()))
-    failed = FailedChild{child.id, child.program.arguments, child.status.text(),
-                         node_.kernel().now(), failed ? failed->repetitions + 1 : 0};
+    failed = FailedChild{child.id,
+                         child.program.arguments,
+                         child.status.text(),
+                         node_.kernel().now(),
+                         failed ? failed->repetitions + 1 : 0,
+                         listening_ports(node_)};
   if (!lacks_probe(group_)) return;
   // A command that succeeds without following a failure prepares the server's start, and is no
   // fallback.
@@ -98,6 +107,16 @@ void Server::note_last_program(const sim::process::ChildExit& child) {
     supervisor_.count_child_failure(child);
 }
 
+// A program that logs the line of `ready` itself has survived any earlier failure of a helper.
+void Server::note_announcement() {
+  std::optional<FailedChild>& failed = state_->supervision.nodes.at(node_.id()).failed_child;
+  const auto is_announcer = [this](const auto& each) {
+    return each.id == announcer_ && !is_shell_utility(name_of(each));
+  };
+  if (failed && std::ranges::any_of(list_processes(state_->host(node_)), is_announcer))
+    failed.reset();
+}
+
 // A wrapper may retry until the node is ready, so an earlier failure counts only if its ports are
 // still closed then. A process in the foreground of a script does not count: the script has dealt
 // with it.
@@ -108,7 +127,8 @@ void Server::on_child_exit(const sim::process::ChildExit& child) {
   if (child.ports.empty() || !is_child_failure(child, true)) return;
   sim::process::Host& host = state_->host(node_);
   const auto is_younger = [&](const auto& other) {
-    return other.is_under_test && other.id > child.id;
+    return other.is_under_test && other.id > child.id && name_of(other) != "cat" &&
+           name_of(other) != "tee";
   };
   if (!runs_only_utilities(host) || std::ranges::any_of(list_processes(host), is_younger))
     early_failures_.push_back(child);

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <set>
+#include <utility>
 
 #include "tools/backends/supervisor/log_pattern.hpp"
 
@@ -11,12 +13,14 @@ namespace {
 // A hook that runs after the last test prints outside the report of any test: in pytest between the
 // progress and the first section, and in Go after the outcome.
 bool has_final_hook_error(const std::vector<std::string>& lines) {
-  static const LogPattern last_test("^FAIL$|^[^:]*[.FEsxX] +\\[100%]$|(PASSED|FAILED) +\\[100%]$"),
+  static const LogPattern last_test("^[^:]*[.FEsxX] +\\[100%]$|(PASSED|FAILED) +\\[100%]$"),
       section("^(===|---|FAIL\t|ok )"), error("^(ERROR|[Ee]rror|FATAL|[Ff]atal|goleak): ");
-  bool follows_tests = false;
+  bool follows_tests = false, is_go_running = false;
   for (const std::string& line : lines) {
     if (follows_tests && error.match(line)) return true;
-    follows_tests = last_test.match(line) || (follows_tests && !section.match(line));
+    is_go_running |= line.starts_with("--- FAIL: ");
+    follows_tests = (line == "FAIL" && std::exchange(is_go_running, false)) ||
+                    last_test.match(line) || (follows_tests && !section.match(line));
   }
   return false;
 }
@@ -30,10 +34,12 @@ bool has_stopped_early(const std::vector<std::string>& lines) {
       "^Interrupted\\. Exiting");  // Minitest
   static const LogPattern go_failure("(^|\"Output\":\")--- FAIL: "),
       go_outcome("^FAIL$|\"Output\":\"FAIL\\\\n"), go_package("(^|\"Output\":\")FAIL(\t|\\\\t)");
+  std::set<std::string> seen;  // A script may repeat the failures.
   bool lacks_outcome = false;  // A Go test binary prints its outcome unless it dies.
   for (const std::string& line : lines) {
     if (notice.match(line) || (lacks_outcome && go_package.match(line))) return true;
-    lacks_outcome = go_failure.match(line) || (lacks_outcome && !go_outcome.match(line));
+    lacks_outcome = (go_failure.match(line) && seen.insert(line).second) ||
+                    (lacks_outcome && !go_outcome.match(line));
   }
   return lacks_outcome;
 }

@@ -34,6 +34,16 @@ bool is_lost_worker(const ChildExit& child, const std::string& events) {
          (!has("duration_ms ") || child.status.code > 1 || child.status.signal != 0);
 }
 
+bool has_word(const std::string& line, const std::string& word) {
+  const std::string padded = ' ' + line + ' ';
+  for (std::size_t at = 0; !word.empty() && (at = padded.find(word, at + 1)) != padded.npos;) {
+    if (!is_word_character(padded[at - 1], "_") &&
+        !is_word_character(padded[at + word.size()], "_"))
+      return true;
+  }
+  return false;
+}
+
 // Returns true if `line` names one of `tests`, or is a runner's summary of its failures.
 bool is_about_failures(const std::string& line, const std::vector<ReportedTest>& tests) {
   static const LogPattern summary(
@@ -41,8 +51,7 @@ bool is_about_failures(const std::string& line, const std::vector<ReportedTest>&
       "[1-9][0-9]* (tests?(\\(s\\))? )?[Ff]ail|[Ff]ail(ed|ures)?[ :=\"]+[1-9]");
   return summary.match(line) || std::ranges::any_of(tests, [&](const ReportedTest& test) {
            const std::size_t file_end = test.name.rfind("::");
-           return line.find(test.name.substr(file_end == line.npos ? 0 : file_end + 2)) !=
-                  line.npos;
+           return has_word(line, test.name.substr(file_end == line.npos ? 0 : file_end + 2));
          });
 }
 
@@ -91,8 +100,9 @@ bool TestSteps::is_result(const std::string& text) const {
   return !lines.empty() && (std::ranges::all_of(lines, is_quoted) || are_known(read_(text, {})));
 }
 
-// Returns the text that `process` has read from pipes and from the command's own files, if all of
-// these hold test results and some are about known tests. Otherwise returns an empty string.
+// Returns the results with known tests that `process` has read from pipes and from the files that
+// the command has created. Returns an empty string if a process other than a script has also read
+// such a file with other contents.
 std::string TestSteps::results_read_by(const Process& process) const {
   std::string results = is_result(process.piped_input) ? process.piped_input : "";
   for (const std::string& path : process.paths_read) {
@@ -109,6 +119,7 @@ std::string TestSteps::results_read_by(const Process& process) const {
 }
 
 void TestSteps::add_results(const std::string& text) {
+  if (text.empty()) return;
   for (std::string& line : split_at(text, '\n')) result_lines_.insert(std::move(line));
 }
 
@@ -136,9 +147,11 @@ std::optional<int> TestSteps::mask_result_check(const ChildExit& child, const Pr
   if (results.empty()) return std::nullopt;
   const std::string output = process.output + process.redirected_output;
   if (!std::ranges::all_of(read_(output, {}).failed, is_known_)) return std::nullopt;
+  const std::optional<int> code = is_grep ? mask_grep(child, results) : std::nullopt;
   add_results(process.redirected_output);
-  if (is_grep) return mask_grep(child, results);
-  if (child.status.is_success()) return std::nullopt;
+  // A `grep` that prints may be a mere filter, whose new exit code ends the script.
+  has_script_read_results_ |= code == 1 && !output.empty();
+  if (is_grep || child.status.is_success()) return code;
   has_unexplained_check_ |= std::ranges::none_of(split_at(output, '\n'), [this](const auto& line) {
     return is_about_failures(line, masked_tests_);
   });
@@ -151,10 +164,20 @@ std::optional<int> TestSteps::mask_grep(const ChildExit& grep, const std::string
   const std::vector<ReportedTest> tests =
       masked_status_ ? masked_tests_ : read_(results, {}).failed;
   const bool has_matched = grep.status.is_success();
-  const auto is_due = [&](const std::string& line) { return is_about_failures(line, tests); };
-  if (has_matched ? !finds_only_known_failures(arguments, split_at(results, '\n'), is_due)
+  const auto is_from_runner = [this](const std::string& line) {
+    return result_lines_.empty() || line.empty() || result_lines_.contains(line);
+  };
+  const auto is_due = [&](const std::string& line) {
+    return is_from_runner(line) && is_about_failures(line, tests);
+  };
+  const std::vector<std::string> lines = split_at(results, '\n');
+  if (has_matched ? !finds_only_known_failures(arguments, lines, is_due)
                   : !searches_for_success(arguments))
     return std::nullopt;
+  has_unexplained_check_ |=
+      !has_matched && std::ranges::any_of(lines, [&](const std::string& line) {
+        return !is_from_runner(line) && lower_case(line).find("fail") != line.npos;
+      });
   masked_tests_ = tests;
   if (!masked_status_) masked_status_ = ExitStatus{1};
   return has_matched ? 1 : 0;

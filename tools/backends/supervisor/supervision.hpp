@@ -23,8 +23,10 @@ struct FailedChild {
   std::vector<std::string> arguments;
   std::string status;  ///< E.g. "exit code 1".
   sim::Time at{};
-  int repetitions = 0;            ///< The number of earlier failures in a row.
-  bool has_later_output = false;  ///< The node has logged a line more than a second later.
+  int repetitions = 0;                      ///< The number of earlier failures in a row.
+  std::set<std::uint16_t> open_ports = {};  ///< The TCP ports of its node at that time.
+  int active_seconds = 0;   ///< The number of later seconds in which the node has logged a line.
+  sim::Time last_output{};  ///< The first line of the last of those seconds.
 };
 
 /// The state of a node's program. It outlives the incarnations of the node.

@@ -113,6 +113,16 @@ const RunOrigin& RunSession::origin_of(const Scenario& scenario) {
 
 void RunSession::check_results(const std::vector<ValidatedScenario>& scenarios) {
   if (flags_.seeds) return;  // The command runs the missing seeds itself.
+  for (const ValidatedScenario& each : scenarios) {
+    if (flags_.results.empty() || flags_.time || !merged_seeds(each.scenario).empty()) continue;
+    const std::vector<std::uint64_t> seeds = shard_results_.seeds(origin_of(each.scenario), false);
+    const SeedRange range = flags_.seeds_for(each.scenario).range;
+    if (seeds.empty() || flags_.replays(each.scenario) ||
+        (seeds.front() >= range.first && seeds.back() <= range.last))
+      continue;
+    report_unchecked(each.file, "--results has other seeds of " + each.scenario.name +
+                                    " than the scenario lists; repeat the shards' --seeds");
+  }
   for (const auto& [origin, source] : shard_results_.sources()) {
     const ValidatedScenario* namesake = nullptr;
     bool is_used = false;

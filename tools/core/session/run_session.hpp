@@ -72,7 +72,7 @@ class RunSession {
   const RunOrigin& origin_of(const Scenario& scenario);
   /// Reports the shards of `scenarios` that are missing from `--results`, and failures there that
   /// come from another version of them. A sweep with `--for` cannot be repeated, so both make the
-  /// command inconclusive.
+  /// command inconclusive. So do results of seeds that the command would ignore.
   void check_results(const std::vector<ValidatedScenario>& scenarios);
 
   // Totals
