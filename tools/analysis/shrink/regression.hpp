@@ -34,7 +34,7 @@ bool has_fault_like(const Scenario& regression, const std::string& kind);
 struct SearchTally {
   std::uint64_t seeds = 0;
   std::uint64_t passed = 0;       ///< The seeds that could have shown the failure, and did not.
-  bool has_test_caveat = false;   ///< For example, a test has outlasted the faults.
+  bool has_test_caveat = false;   ///< A run has the warning kTestCaveatCode.
   std::uint64_t unevaluated = 0;  ///< Those that may rightly lack evidence after a fix.
   std::uint64_t recurrences = 0;
   std::uint64_t other_failures = 0;

@@ -41,7 +41,8 @@ bool runs_only_utilities(sim::process::Host& host, int id_min = 0) {
   });
 }
 
-// Returns true if `node` serves a socket, or has lastingly gone on without `child`.
+// Returns true if `node` serves a socket, has opened a port, or has lastingly gone on without
+// `child`.
 bool shows_life_after(sim::Node& node, const FailedChild& child) {
   const bool keeps_failing =
       child.repetitions >= 2 && node.kernel().now() - child.at < kStableUptime;
@@ -126,6 +127,7 @@ void Server::on_child_exit(const sim::process::ChildExit& child) {
   if (!supervised.unready_since || supervised.is_rechecked) return note_lost_server(child);
   if (child.ports.empty() || !is_child_failure(child, true)) return;
   sim::process::Host& host = state_->host(node_);
+  // `cat` and `tee` only relay the child's output in a pipeline.
   const auto is_younger = [&](const auto& other) {
     return other.is_under_test && other.id > child.id && name_of(other) != "cat" &&
            name_of(other) != "tee";

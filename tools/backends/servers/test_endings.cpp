@@ -37,6 +37,7 @@ bool has_stopped_early(const std::vector<std::string>& lines) {
   std::set<std::string> seen;  // A script may repeat the failures.
   bool lacks_outcome = false;  // A Go test binary prints its outcome unless it dies.
   for (const std::string& line : lines) {
+    if (line.starts_with("panic: ") && !seen.empty()) lacks_outcome = true;
     if (notice.match(line) || (lacks_outcome && go_package.match(line))) return true;
     lacks_outcome = (go_failure.match(line) && seen.insert(line).second) ||
                     (lacks_outcome && !go_outcome.match(line));

@@ -48,7 +48,8 @@ bool has_word(const std::string& line, const std::string& word) {
 bool is_about_failures(const std::string& line, const std::vector<ReportedTest>& tests) {
   static const LogPattern summary(
       "^FAIL(ED)?($|\t| \\()|^ *FAIL +[^ ]+$|^=+ FAILURES|^Failures:|^Failed examples|<failure|"
-      "[1-9][0-9]* (tests?(\\(s\\))? )?[Ff]ail|[Ff]ail(ed|ures)?[ :=\"]+[1-9]");
+      "[1-9][0-9]* (tests?(\\(s\\))? )?[Ff]ail($|[^a-z]|ed|ure|ing)|"
+      "[Ff]ail(ed|ures)?[ :=\"]+[1-9]");
   return summary.match(line) || std::ranges::any_of(tests, [&](const ReportedTest& test) {
            const std::size_t file_end = test.name.rfind("::");
            return has_word(line, test.name.substr(file_end == line.npos ? 0 : file_end + 2));
@@ -149,7 +150,7 @@ std::optional<int> TestSteps::mask_result_check(const ChildExit& child, const Pr
   if (!std::ranges::all_of(read_(output, {}).failed, is_known_)) return std::nullopt;
   const std::optional<int> code = is_grep ? mask_grep(child, results) : std::nullopt;
   add_results(process.redirected_output);
-  // A `grep` that prints may be a mere filter, whose new exit code ends the script.
+  // A `grep` that prints may be only a filter, so the exit code 1 may itself fail the script.
   has_script_read_results_ |= code == 1 && !output.empty();
   if (is_grep || child.status.is_success()) return code;
   has_unexplained_check_ |= std::ranges::none_of(split_at(output, '\n'), [this](const auto& line) {
@@ -164,19 +165,24 @@ std::optional<int> TestSteps::mask_grep(const ChildExit& grep, const std::string
   const std::vector<ReportedTest> tests =
       masked_status_ ? masked_tests_ : read_(results, {}).failed;
   const bool has_matched = grep.status.is_success();
-  const auto is_from_runner = [this](const std::string& line) {
-    return result_lines_.empty() || line.empty() || result_lines_.contains(line);
+  const std::vector<std::string> lines = split_at(results, '\n');
+  // The lines of a runner that has not been masked are not recorded.
+  const auto is_recorded_failure = [&](const std::string& line) {
+    return result_lines_.contains(line) && is_about_failures(line, tests);
+  };
+  const bool is_recorded = masked_status_ && std::ranges::any_of(lines, is_recorded_failure);
+  const auto is_from_runner = [&](const std::string& line) {
+    return !is_recorded || result_lines_.contains(line);
   };
   const auto is_due = [&](const std::string& line) {
     return is_from_runner(line) && is_about_failures(line, tests);
   };
-  const std::vector<std::string> lines = split_at(results, '\n');
   if (has_matched ? !finds_only_known_failures(arguments, lines, is_due)
                   : !searches_for_success(arguments))
     return std::nullopt;
   has_unexplained_check_ |=
       !has_matched && std::ranges::any_of(lines, [&](const std::string& line) {
-        return !is_from_runner(line) && lower_case(line).find("fail") != line.npos;
+        return !is_from_runner(line) && is_about_failures(line, {});
       });
   masked_tests_ = tests;
   if (!masked_status_) masked_status_ = ExitStatus{1};

@@ -91,7 +91,7 @@ class TestSteps {
   std::optional<sim::process::ExitStatus> masked_status_;
   std::vector<ReportedTest> masked_tests_;
   std::set<std::string> result_lines_;  // Written by masked runners, or derived from their output.
-  bool has_script_read_results_ = false;  // A failure of the command is then undecided.
+  bool has_script_read_results_ = false;  // By a failed script or a `grep` that prints.
   std::optional<Step> failed_step_;  // The last program, if it has failed and reported no test.
   std::optional<sim::process::ExitStatus> lost_worker_;  // See is_lost_worker().
 };

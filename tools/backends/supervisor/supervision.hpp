@@ -26,7 +26,7 @@ struct FailedChild {
   int repetitions = 0;                      ///< The number of earlier failures in a row.
   std::set<std::uint16_t> open_ports = {};  ///< The TCP ports of its node at that time.
   int active_seconds = 0;   ///< The number of later seconds in which the node has logged a line.
-  sim::Time last_output{};  ///< The first line of the last of those seconds.
+  sim::Time last_output{};  ///< When `active_seconds` was last incremented.
 };
 
 /// The state of a node's program. It outlives the incarnations of the node.
