@@ -200,6 +200,7 @@ clients: {{timeout: 60s}}
         self.run_all(KEYS)
         shutil.rmtree('n1')
         peers = [self.start(node) for node in ('n2', 'n3')]
+        self.write([98])  # Otherwise the empty n1 may elect a peer that lacks the last key.
         server = self.start('n1', '--rejoin')
         self.await_log('n1', 'even if it has lost acknowledged writes')
         self.await_meeting('n2', 'n3', 'n1')
