@@ -7,12 +7,21 @@
 #include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/analysis/shrink/fault_events.hpp"
 #include "tools/analysis/shrink/regression.hpp"
+#include "tools/analysis/shrink/regression_source.hpp"
 #include "tools/core/run/program_events.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
+
+constexpr const char* kOtherFailureCode = "EVD061";
+
+bool works_without_faults(const Scenario& regression) {
+  const RunResult result = run_first_seed(
+      without_faults(regression.guards->original ? in_original(regression, 0) : regression));
+  return !has_failed(result) && (regression.clients.count == 0 || result.clients.operations_ok > 0);
+}
 
 // Returns true if a quarter of the budget is spent, and the rest will not suffice to show a fix.
 bool is_out_of_reach(std::uint64_t needed, const SearchTally& tally, SearchBudget budget) {
@@ -198,10 +207,9 @@ class RegressionReplay {
     outcome_.regression_status = RegressionStatus::fails;
     outcome_.can_refresh = is_guarded && outcome_.is_variation;
     if (is_guarded) return;
-    warn("EVD061",
-         "this is another failure than the one that the regression guards against; fix "
-         "it, or list it under known_failures. The regression has its own copy of the scenario, so "
-         "repeat later edits in this file");
+    warn(kOtherFailureCode,
+         "this is another failure than the one that the regression guards against; fix it, or list "
+         "it under known_failures");
   }
 
   void report_search_failure() {
@@ -306,7 +314,27 @@ class RegressionReplay {
 }  // namespace
 
 RegressionResult replay_regression(const Scenario& regression, const ReplayOptions& options) {
-  return RegressionReplay(regression, options).run();
+  const RegressionResult result = RegressionReplay(regression, options).run();
+  const bool is_obstructed =
+      result.regression_status == RegressionStatus::stale ||
+      std::ranges::count(result.warnings, kOtherFailureCode, &protocols::Warning::code) != 0;
+  const std::optional<Scenario> source = is_obstructed ? load_source(regression) : std::nullopt;
+  if (!source) return result;
+  Scenario edited = regression;
+  std::vector<std::string> keys = adopt_edited_keys(edited, *source);
+  if (!keys.empty() && works_without_faults(regression)) {
+    edited = regression;
+    keys.clear();
+  }
+  const bool has_set_keys = options.has_set_keys || !keys.empty();
+  if (adopt_known_failures(edited, *source)) keys.emplace_back("known_failures");
+  if (keys.empty()) return result;
+  RegressionResult second = RegressionReplay(edited, {options.jobs, has_set_keys}).run();
+  second.warnings.push_back(
+      {"EVD063",
+       "the regression's copy of the scenario is out of date; these keys were taken from " +
+           source->location.file + ": " + joined(keys, ", ")});
+  return second;
 }
 
 }  // namespace ordeal::tools

@@ -98,9 +98,28 @@ std::uint64_t hash_project(const std::filesystem::path& project) {
   return hash;
 }
 
+// Returns a hash of the scripts of installed packages. Their other files can hold paths of the
+// machine.
+std::uint64_t hash_dependencies(const std::filesystem::path& root) {
+  std::uint64_t sum = 0;  // independent of the order of the entries
+  for (const char* folder : {"node_modules", "venv/lib", ".venv/lib"}) {
+    std::error_code error;
+    for (std::filesystem::recursive_directory_iterator next(root / folder, error), end;
+         !error && next != end; next.increment(error)) {
+      const std::string name = next->path().filename();
+      if (name.starts_with('.') && name != ".pnpm") next.disable_recursion_pending();  // caches
+      if ((name.ends_with("js") || name.ends_with(".py")) && is_host_file(next->path()))
+        sum += fold_file(sim::hash_bytes(name), next->path());
+    }
+  }
+  return sum;
+}
+
 // A source root may be any folder, so only three levels of it are searched.
 std::uint64_t hash_inputs(const Deployment& deployment) {
-  std::uint64_t hash = 0;
+  const std::string& root =
+      deployment.project.empty() ? deployment.source_root : deployment.project;
+  std::uint64_t hash = root.empty() ? 0 : hash_dependencies(root);
   for (const std::filesystem::path& path :
        input_files(deployment.project.empty()
                        ? folder_entries(deployment.source_root, {"runs"}, 3, DotFolders::list)

@@ -5,6 +5,7 @@
 #include "tools/analysis/shrink/counterexample_file.hpp"
 #include "tools/analysis/shrink/fault_events.hpp"
 #include "tools/analysis/shrink/new_regression.hpp"
+#include "tools/analysis/shrink/regression_source.hpp"
 #include "tools/commands/keep/regressions.hpp"
 #include "tools/commands/reference/read_reference.hpp"
 #include "tools/core/cli/commands.hpp"
@@ -110,6 +111,9 @@ Result<ExitCode> cmd_keep(const Invocation& call) {
                             run.scenario.scenario.name + '@' + std::to_string(run.seed) + '.';
   const std::string folder = call.value(flag::kOutput).value_or("regressions");
   if (call.has(flag::kRefresh)) regression->name = run.scenario.scenario.name;
+  const std::filesystem::path source = run.stored ? run.stored->scenario_file : run.scenario.file;
+  record_source(*regression, source,
+                call.has(flag::kRefresh) ? source.parent_path().string() : folder);
   const SavedRegression kept = ORDEAL_TRY(
       call.has(flag::kRefresh)
           ? write_regression(run.stored->scenario_file, *regression, since, *validated.spec)

@@ -27,6 +27,8 @@ std::string run_alone(Scenario scenario) {
   scenario.guards->runs = 1;
   scenario.guards->rate = {};
   scenario.guards->original.reset();
+  scenario.guards->source.clear();
+  scenario.guards->source_keys.clear();
   return resolved_text(scenario);
 }
 

@@ -70,13 +70,15 @@ void read_reached(const Input& in) {
   }
 }
 
-void read_binaries(const Input& in) {
-  for (const auto& [name, hash] :
-       map_entries(in.document, in.value, "\"binaries\" is a map from file names to hashes",
-                   "sim keep writes it; you may also remove it")) {
-    require_scalar(in.document, *hash, "a hash");
-    in.context.scenario.guards->binaries[name.text] = hash->text;
-  }
+Codec hashes_codec(std::map<std::string, std::string>& hashes) {
+  return as::texts_by_name(hashes, [&hashes](const Input& in) {
+    for (const auto& [name, hash] :
+         map_entries(in.document, in.value, in.subject + " is a map from names to hashes",
+                     "sim keep writes it; you may also remove it")) {
+      require_scalar(in.document, *hash, "a hash");
+      hashes[name.text] = hash->text;
+    }
+  });
 }
 
 KeySet failure_rate_keys(FailureRate& rate) {
@@ -109,8 +111,12 @@ KeySet guard_keys(Scenario& scenario) {
               .printed_if(guards.rate.seeds != 0),
           key("budget", as::count(guards.budget, 1, 1'000'000'000),
               "the most seeds that a search may try"),
-          key("binaries", as::texts_by_name(guards.binaries, read_binaries),
+          key("binaries", hashes_codec(guards.binaries),
               "for unmodified servers: the hash of each program"),
+          key("source", as::quoted(as::text(guards.source)),
+              "the scenario file of the failure, relative to this file"),
+          key("source_keys", hashes_codec(guards.source_keys),
+              "the hash of each key of `source` that starts a program"),
           key("original",
               as::dictionary(Form::any).with(
                   check_original, [&] { return guards.original ? original_text(scenario) : ""; }),
@@ -122,7 +128,8 @@ void read_guards(const Input& in) {
   scenario.guards.emplace();
   KeySet keys = guard_keys(scenario);
   if (!scenario.traits().hashes_binaries)
-    keys = keys.only({"breaks", "reached", "runs", "rate", "budget", "original"});
+    keys = keys.only(
+        {"breaks", "reached", "runs", "rate", "budget", "source", "source_keys", "original"});
   const Fields fields(in.document, in.value, in.subject, keys);
   if (fields.is_map() && (scenario.expect.violation || scenario.expect.inconclusive)) {
     in.error(codes::kExclusiveKeys, "a scenario with \"guards\" must expect a pass",

@@ -72,6 +72,10 @@ struct RegressionGuard {
   std::shared_ptr<const Scenario> original;
   FailureRate rate;                     ///< in `original`, when the failure was kept
   std::optional<std::uint64_t> budget;  ///< the most seeds of a search; see search_budget()
+  /// The scenario file of the failure, relative to the regression's folder; may be empty.
+  std::string source;
+  /// Hashes of its keys that start programs, when the failure was kept; see regression_source.hpp.
+  std::map<std::string, std::string> source_keys;
 };
 
 /// An inclusive range of seeds.
