@@ -1,4 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
+set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG" CACHE STRING "Flags of the C++ compiler for Release builds")
 project(ordeal VERSION 0.3.0 LANGUAGES CXX)
 
 set(CMAKE_CXX_STANDARD 20)
@@ -7,6 +8,12 @@ set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 include(GNUInstallDirs)
 
+if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
+  set_property(CACHE CMAKE_BUILD_TYPE PROPERTY VALUE Release)
+endif()
+
+string(COMPARE EQUAL "${CMAKE_SYSTEM_PROCESSOR}" x86_64 is_x86_64)
+option(ORDEAL_TRACER "Build the tracer for unmodified programs, which needs x86-64" ${is_x86_64})
 option(ORDEAL_TESTS "Build the tests and the benchmarks" ${PROJECT_IS_TOP_LEVEL})
 option(ORDEAL_MODULES "Also build sim-modular, which loads modules on demand, as ./dev sim does" OFF)
 option(ORDEAL_UNITY "Compile each module as one translation unit" ON)
@@ -29,9 +36,15 @@ endif()
 
 # The simulator
 ordeal_module(sim CORE WITH sim/core sim/clock sim/disk sim/faults sim/net sim/trace)
-ordeal_module(sim/process PACKAGES libzydis-dev libdw-dev LINKS ordeal_code_libraries)
-ordeal_write_call_names()
-ordeal_write_sdk_library()
+if(ORDEAL_TRACER)
+  set(layers platform code kernel fs net system procfs syscalls snapshot inspect host)
+  list(TRANSFORM layers PREPEND sim/process/)
+  ordeal_module(sim/process WITH ${layers} PACKAGES libzydis-dev libdw-dev LINKS ordeal_code_libraries)
+  ordeal_write_call_names()
+  ordeal_write_sdk_library()
+else()
+  ordeal_module(sim/process WITH sim/process/unsupported)
+endif()
 ordeal_module(sim/log LIBRARY runtime PACKAGES libspdlog-dev LINKS ordeal_spdlog
   ENTRY sim::real::open_log/0 sim::real::write_log/2)
 target_compile_options(ordeal_sim_log_objects PRIVATE -O0)  # spdlog is slow to compile

@@ -1,6 +1,8 @@
 #include "sim/core/kernel.hpp"
 
+#ifdef __x86_64__
 #include <xmmintrin.h>
+#endif
 
 #include <exception>
 #include <memory>
@@ -81,6 +83,7 @@ const EventType kWaitEnd = {
 const EventType kHorizon = {[](Kernel& kernel, Event&) { kernel.reach_horizon(); }, discard_nothing,
                             [](Kernel&, const Event&) { return ~std::uint64_t{0}; }};
 
+#ifdef __x86_64__
 // Sets all sticky floating-point exception flags in MXCSR for its lifetime. jump_fcontext restores
 // MXCSR, and a switch costs 15 times as much if the two contexts differ in it, even in a flag set
 // by a single division. With all flags set they never differ.
@@ -94,6 +97,9 @@ class StickyFlagsSet {
  private:
   unsigned before_;
 };
+#else
+struct [[maybe_unused]] StickyFlagsSet {};
+#endif
 
 thread_local constinit Kernel* active_kernel = nullptr;
 

@@ -2,6 +2,7 @@
 // Defines an owning file descriptor, and the error that the tracer throws when the operating system
 // refuses one of its own calls.
 
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -40,5 +41,14 @@ Number checked(Number result, const char* action) {
   if (result >= 0) return result;
   throw std::system_error(errno, std::generic_category(), std::string("cannot ") + action);
 }
+
+/// Returns the name under which the tracer can open one of its own descriptors again.
+std::string reopening_path(const Descriptor& file);
+/// Returns the path of an open file in the sandbox, or an empty string if it is unknown.
+std::string path_of(const Descriptor& file);
+/// Returns the real status of an open file.
+struct stat status_of(const Descriptor& file);
+/// Creates or replaces a file, creating its folder first. Throws std::system_error on failure.
+void write_host_file(const std::string& path, const std::string& contents);
 
 }  // namespace ordeal::sim::process

@@ -14,6 +14,13 @@
 
 namespace ordeal::sim::process {
 
+inline constexpr const char* kDataFolder = "/data";
+/// Returns the name by which reports and faults refer to the file with this absolute path.
+inline std::string without_data_folder(const std::string& path) {
+  const std::string prefix = std::string(kDataFolder) + '/';
+  return path.starts_with(prefix) ? path.substr(prefix.size()) : path;
+}
+
 /// A volume cannot be mounted, although the machine can run sandboxes.
 struct MountError : std::runtime_error {
   using std::runtime_error::runtime_error;

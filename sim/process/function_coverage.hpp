@@ -9,9 +9,6 @@
 
 namespace ordeal::sim::process {
 
-class System;
-struct Thread;
-
 /// The coverage of all runs of this process and of its forks.
 struct FunctionCoverage {
   /// If true, the programs that start from now on are measured.
@@ -25,12 +22,5 @@ inline FunctionCoverage& function_coverage() {
   static FunctionCoverage coverage;
   return coverage;
 }
-
-/// Inserts the breakpoints, if the program that `thread` has just executed is to be measured.
-void insert_coverage_breakpoints(Thread& thread);
-
-/// Returns false unless `thread` has just executed one of those breakpoints. Otherwise records the
-/// function, and removes the breakpoint from all processes. The caller must repeat the instruction.
-bool handle_coverage_breakpoint(System& system, Thread& thread);
 
 }  // namespace ordeal::sim::process

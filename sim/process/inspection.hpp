@@ -33,7 +33,10 @@ struct ProcessEnd {
 
 /// Returns the observer of such ends, which is empty at first. Like call_log(), it belongs to this
 /// process and not to a scenario. It may call write_core_file().
-std::function<void(const ProcessEnd&)>& process_end_observer();
+inline std::function<void(const ProcessEnd&)>& process_end_observer() {
+  static std::function<void(const ProcessEnd&)> observer;
+  return observer;
+}
 
 /// Keeps the process from ending: it stays as if stopped by a signal, but its parent is not
 /// notified. REQUIRES: called by the observer, with its argument.
@@ -56,12 +59,5 @@ std::vector<std::string> copy_disk(Host& host, const std::string& folder);
 /// Writes the memory and the registers of `process` as an ELF core file; see core(5). The file is
 /// sparse, and leaves out code that is mapped from files. Throws std::system_error on failure.
 void write_core_file(Host& host, const ListedProcess& process, const std::string& path);
-
-// For the System
-
-struct Thread;
-/// Called before `thread` ends its process, with the signal that makes it crash, or else 0.
-/// Returns false if the observer has held the process.
-bool on_process_end(System& system, Thread& thread, int signal);
 
 }  // namespace ordeal::sim::process

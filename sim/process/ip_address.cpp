@@ -6,7 +6,7 @@
 #include <array>
 #include <bit>
 
-#include "sim/process/call.hpp"
+#include "sim/process/object_bytes.hpp"
 
 namespace ordeal::sim::process {
 namespace {

@@ -12,12 +12,9 @@ namespace ordeal::sim::process {
 using PathObserver = std::function<void(const std::string& path, bool is_mounted)>;
 
 /// Returns the observer of all hosts of this process, which is usually null.
-PathObserver& path_observer();
-
-class System;
-struct Thread;
-
-/// Reports `path`, which is relative to the thread's descriptor `folder`, to any observer.
-void observe_path(const System& system, const Thread& thread, int folder, const std::string& path);
+inline PathObserver& path_observer() {
+  static PathObserver observer;
+  return observer;
+}
 
 }  // namespace ordeal::sim::process

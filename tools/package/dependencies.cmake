@@ -26,7 +26,7 @@ find_package(nlohmann_json REQUIRED)
 execute_process(COMMAND ${CMAKE_CXX_COMPILER} -print-file-name=libbacktrace.a
   OUTPUT_VARIABLE libbacktrace OUTPUT_STRIP_TRAILING_WHITESPACE)
 cmake_path(GET libbacktrace PARENT_PATH gcc_folder)
-find_file(BACKTRACE_HEADER backtrace.h HINTS ${gcc_folder}/include REQUIRED)
+find_file(BACKTRACE_HEADER backtrace.h HINTS ${gcc_folder}/include CMAKE_FIND_ROOT_PATH_BOTH REQUIRED)
 
 # The core does without these. `./dev` installs their packages before it builds a module that needs them,
 # and then runs CMake again.
@@ -48,11 +48,13 @@ if(spdlog_FOUND)
 endif()
 
 # The tracer decodes instructions with Zydis, and reads ELF files and stacks with elfutils.
-set(code_libraries Zydis dw elf)
-find_library(ZYDIS_LIBRARY Zydis ${required})
-find_path(LIBDW_HEADERS elfutils/libdwfl.h ${required})
-add_library(ordeal_code_libraries INTERFACE)
-target_link_libraries(ordeal_code_libraries INTERFACE ${code_libraries})
+if(ORDEAL_TRACER)
+  set(code_libraries Zydis dw elf)
+  find_library(ZYDIS_LIBRARY Zydis ${required})
+  find_path(LIBDW_HEADERS elfutils/libdwfl.h ${required})
+  add_library(ordeal_code_libraries INTERFACE)
+  target_link_libraries(ordeal_code_libraries INTERFACE ${code_libraries})
+endif()
 
 # The database drivers of `sim record` load their client libraries at run time, so only the headers are
 # needed here. Without the headers, `sim record` reports which package to install.
@@ -82,6 +84,7 @@ target_compile_options(ordeal_flags INTERFACE
   # In a unity build, clang also reports shadowing of another file's anonymous namespace.
   $<$<NOT:$<AND:$<CXX_COMPILER_ID:Clang>,$<BOOL:${ORDEAL_UNITY}>>>:-Wshadow>
   $<$<CXX_COMPILER_ID:GNU>:-Wno-psabi>  # silences a note about 64-byte alignment before gcc 4.6
+  -fsigned-char  # as on x86-64; ARM64 would otherwise hash and compare bytes differently
   -ffp-contract=off)  # a fused multiply-add would give other digests on other machines
 if(ORDEAL_SANITIZE)
   target_compile_options(ordeal_flags INTERFACE

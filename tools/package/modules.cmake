@@ -136,24 +136,18 @@ function(ordeal_write_module_tables)
   file(CONFIGURE OUTPUT modules/list CONTENT "${modules}" @ONLY)
 endfunction()
 
-# Writes the numbers and names of the x86-64 system calls for sim/process/call.cpp. Other architectures lack the
-# header and cannot compile that module, but must still be able to configure.
+# Writes the numbers and names of the x86-64 system calls for sim/process/syscalls/table.cpp.
 function(ordeal_write_call_names)
-  find_file(ORDEAL_CALL_NUMBERS asm/unistd_64.h HINTS ${CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES})
-  if(ORDEAL_CALL_NUMBERS)
-    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${ORDEAL_CALL_NUMBERS})
-    file(STRINGS ${ORDEAL_CALL_NUMBERS} calls REGEX "^#define __NR_[a-z0-9_]+ [0-9]+$")
-    string(REGEX REPLACE "#define __NR_([a-z0-9_]+) ([0-9]+);?" "{\\2, \"\\1\"},\n" calls "${calls}")
-    file(CONFIGURE OUTPUT generated/sim/process/call_names.inc CONTENT "${calls}" @ONLY)
-  endif()
+  find_file(ORDEAL_CALL_NUMBERS asm/unistd_64.h HINTS ${CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES} REQUIRED)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${ORDEAL_CALL_NUMBERS})
+  file(STRINGS ${ORDEAL_CALL_NUMBERS} calls REGEX "^#define __NR_[a-z0-9_]+ [0-9]+$")
+  string(REGEX REPLACE "#define __NR_([a-z0-9_]+) ([0-9]+);?" "{\\2, \"\\1\"},\n" calls "${calls}")
+  file(CONFIGURE OUTPUT generated/sim/process/call_names.inc CONTENT "${calls}" @ONLY)
 endfunction()
 
-# Assembles libvoidstar.so, and writes its bytes for sim/process/calls_sdk.cpp.
+# Assembles libvoidstar.so, and writes its bytes for sim/process/syscalls/sdk.cpp.
 function(ordeal_write_sdk_library)
-  if(NOT ORDEAL_CALL_NUMBERS)
-    return()
-  endif()
-  set(source ${PROJECT_SOURCE_DIR}/sim/process/libvoidstar.S)
+  set(source ${PROJECT_SOURCE_DIR}/sim/process/syscalls/libvoidstar.S)
   set(library ${PROJECT_BINARY_DIR}/libvoidstar.so)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${source})
   execute_process(COMMAND ${CMAKE_CXX_COMPILER} -nostdlib -shared -s ${source} -o ${library}

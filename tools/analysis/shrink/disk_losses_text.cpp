@@ -6,7 +6,7 @@
 #include <tuple>
 
 #include "sim/disk/durability.hpp"
-#include "sim/process/sandbox.hpp"
+#include "sim/process/file_layout.hpp"
 #include "tools/analysis/shrink/disk_losses.hpp"
 #include "tools/core/support/numbers.hpp"
 

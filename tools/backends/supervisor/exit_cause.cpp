@@ -4,7 +4,7 @@
 #include <csignal>
 #include <optional>
 
-#include "sim/process/call_text.hpp"
+#include "sim/process/command.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/text.hpp"
 

@@ -2,6 +2,7 @@
 
 #include <unistd.h>
 
+#include <csignal>
 #include <cstdlib>
 #include <filesystem>
 
@@ -63,6 +64,19 @@ void exec_debugger(const std::vector<std::string>& arguments, std::uint64_t slic
   ::execvp(argv[0], argv.data());
 }
 
+namespace {
+
+// gdb cannot continue after the breakpoint instruction of ARM64.
+void trap_to_debugger() {
+#ifdef __x86_64__
+  asm volatile("int3");
+#else
+  std::raise(SIGTRAP);
+#endif
+}
+
+}  // namespace
+
 void run_under_debugger(const ValidatedScenario& validated, std::uint64_t seed, std::uint64_t slice,
                         Environment& env) {
   run_by_slices(validated, seed,
@@ -74,7 +88,7 @@ void run_under_debugger(const ValidatedScenario& validated, std::uint64_t seed, 
                           << sim::seconds_text(here.time.time_since_epoch())
                           << ".\nSet breakpoints in your code, then type `continue`.\n"
                           << std::flush;
-                  asm volatile("int3");
+                  trap_to_debugger();
                   return true;
                 });
 }

@@ -118,11 +118,17 @@ FatalError error_here(FailureKind kind, std::string_view message = {}) {
 }
 
 // Returns true if the signal interrupted a wait for a lock or condition variable. The kernel has
-// prepared to restart the system call, so the instruction pointer is at `syscall` again.
+// prepared to restart the system call, so the instruction pointer is at that call again.
 bool waits_for_futex(const ucontext_t& context) {
+#ifdef __aarch64__
+  const mcontext_t& registers = context.uc_mcontext;
+  return registers.regs[8] == SYS_futex &&
+         std::memcmp(reinterpret_cast<const void*>(registers.pc), "\x01\x00\x00\xd4", 4) == 0;
+#else
   const greg_t* registers = context.uc_mcontext.gregs;
   return registers[REG_RAX] == SYS_futex &&
          std::memcmp(reinterpret_cast<const void*>(registers[REG_RIP]), "\x0f\x05", 2) == 0;
+#endif
 }
 
 FatalError stall_error(const ucontext_t& context, int seconds, std::int64_t processor_ms) {

@@ -16,9 +16,9 @@
 #include <cstring>
 #include <iostream>
 
+#include "sim/process/descriptor.hpp"
 #include "sim/process/host.hpp"
 #include "sim/process/program_limits.hpp"
-#include "sim/process/sandbox_root.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/support/descriptor.hpp"
 

@@ -1,0 +1,85 @@
+#include "sim/process/inspection.hpp"
+
+#include <sys/syscall.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "sim/process/inspect/process_end.hpp"
+#include "sim/process/kernel/job_control.hpp"
+#include "sim/process/net/inet_socket.hpp"
+#include "sim/process/system/system.hpp"
+
+namespace ordeal::sim::process {
+namespace {
+
+// `abort` and `assert` take about five frames of the C library.
+constexpr std::size_t kCrashFramesMax = 16;
+
+// The first thread of a process may have exited, and then has no memory.
+ListedProcess described(System& system, const Thread& thread) {
+  const Process& process = thread.process;
+  const auto is_socket = [&](const auto& entry) {
+    return std::ranges::any_of(system.network.ports.bound,
+                               [&](const auto& port) { return port.second == entry.second.get(); });
+  };
+  const auto waits = [&](const Thread& each) {
+    return &each.process == &process && !each.wait.files.empty();
+  };
+  std::error_code ignored;
+  return {process.id,
+          thread.id,
+          std::filesystem::read_symlink(thread.tracee.proc_path("exe"), ignored),
+          process.job->command.is_pausable,
+          std::ranges::count(system.kernel.tasks.processes(), process.id, &Process::parent) != 0,
+          std::ranges::any_of(process.files, is_socket) &&
+              std::ranges::any_of(system.kernel.tasks.threads(), waits)};
+}
+
+bool exits_with_error(Thread& thread) {
+  if (thread.process.id != thread.process.job->first_process) return false;
+  thread.tracee.load_registers();
+  const user_regs_struct& registers = thread.tracee.registers();
+  return registers.orig_rax == SYS_exit_group && registers.rdi != 0;
+}
+
+}  // namespace
+
+std::vector<ListedProcess> list_processes(Host& host) {
+  std::vector<ListedProcess> listed;
+  for (const Thread& thread : host.system().kernel.tasks.threads()) {
+    if (!thread.has_exited &&
+        std::ranges::count(listed, thread.process.id, &ListedProcess::id) == 0)
+      listed.push_back(described(host.system(), thread));
+  }
+  return listed;
+}
+
+void hold_process(const ProcessEnd& end) {
+  for (Process& process : Host::of(end.node)->system().kernel.tasks.processes())
+    process.is_stopped |= process.id == end.process.id;
+}
+
+bool on_process_end(System& system, Thread& thread, int signal,
+                    std::optional<CrashedThread>& crash) {
+  Process& process = thread.process;
+  if (std::exchange(process.is_ending, true)) return true;
+  if (process.job->command.keeps_last_stack && (signal != 0 || exits_with_error(thread)))
+    crash = {thread_text(thread), process.code.stack_of(thread.tracee, kCrashFramesMax)};
+  if (!process_end_observer()) return true;
+  thread.tracee.load_registers();
+  process_end_observer()({system.kernel.node, described(system, thread), signal});
+  return !hold_if_stopped(thread);
+}
+
+bool awaits_input(Host& host, JobId job) {
+  return std::ranges::any_of(host.system().kernel.tasks.threads(), [job](const Thread& thread) {
+    const Job& own = *thread.process.job;
+    return own.id == job && thread.is_blocked &&
+           std::ranges::count(thread.wait.files, own.input_reader.lock()) != 0;
+  });
+}
+
+std::string root_folder(Host& host) { return host.system().kernel.sandbox.outside_path("/"); }
+
+}  // namespace ordeal::sim::process

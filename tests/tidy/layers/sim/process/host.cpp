@@ -1,0 +1,1 @@
+#include "sim/process/net/socket.hpp"

@@ -1,0 +1,2 @@
+#include "sim/process/host.hpp"
+#include "sim/process/net/socket.hpp"
