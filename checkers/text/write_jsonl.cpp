@@ -18,6 +18,8 @@ void add_json_list(std::string& out, const ValuePool& pool, std::span<const Valu
   out += ']';
 }
 
+}  // namespace
+
 void add_event_line(std::string& out, const History& history, const Operation& operation,
                     bool is_completion) {
   const ValuePool& pool = history.values();
@@ -48,8 +50,6 @@ void add_event_line(std::string& out, const History& history, const Operation& o
   if (!is_completion && operation.is_final) out += ",\"final\":true";
   out += "}\n";
 }
-
-}  // namespace
 
 void add_json_value(std::string& out, const ValuePool& pool, Value value) {
   if (value.is_list()) return add_json_list(out, pool, pool.elements_of(value));

@@ -14,6 +14,11 @@ namespace ordeal::checkers {
 /// `"scenario":"raft-partition","seed":17`.
 void write_jsonl(const History& history, std::ostream& output, const std::string& more_header = {});
 
+/// Appends the line for the invocation or completion of `operation`. `history` supplies only names
+/// and values, and need not contain the operation.
+void add_event_line(std::string& out, const History& history, const Operation& operation,
+                    bool is_completion);
+
 /// Appends `value` to `out` as JSON: null, 7, "a" or [1,"b"].
 void add_json_value(std::string& out, const ValuePool& pool, Value value);
 

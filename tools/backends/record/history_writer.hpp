@@ -31,8 +31,6 @@ class HistoryWriter {
   const std::vector<checkers::RecordedFault>& faults() const { return faults_; }
 
  private:
-  void add_event(const checkers::Operation& operation);
-
   std::ofstream file_;
   checkers::HistoryBuilder& builder_;
   const checkers::History names_;
