@@ -120,6 +120,9 @@ struct Outcome {
   /// Returns an `info` outcome: the operation may have taken effect, or may still do so.
   static Outcome in_doubt(std::string reason);
 
+  /// Returns true if the operation succeeded or was refused.
+  bool is_served() const { return type == OutcomeType::ok || is_refusal; }
+
   OutcomeType type = OutcomeType::info;
   /// The result of a successful operation: a value, token, id or offset. Empty if there is none.
   std::optional<std::int64_t> value;

@@ -62,7 +62,7 @@ class RedisDriver final : public Driver {
     Outcome outcome = address.ok() ? send(operation, request, *address)
                                    : Outcome::failed(address.error().message);
     if (reads && outcome.type == OutcomeType::info) outcome.type = OutcomeType::fail;
-    if (outcome.type != OutcomeType::ok && !outcome.is_refusal) {  // there may have been a failover
+    if (!outcome.is_served()) {  // there may have been a failover
       nodes_.clear();
       owners_.clear();
     }

@@ -30,10 +30,6 @@ std::string new_key_suffix() {
   return '_' + digits;
 }
 
-bool is_served(const Outcome& outcome) {
-  return outcome.type == OutcomeType::ok || outcome.is_refusal;
-}
-
 class RealClient final : public protocols::Client, SocketWait {
  public:
   RealClient(RealClients& shared, sim::Node& machine, std::size_t index, sim::Duration timeout)
@@ -110,8 +106,8 @@ class RealClient final : public protocols::Client, SocketWait {
     const std::string id = std::to_string(++shared_.operations) + shared_.key_suffix;
     for (int retries = 0;; ++retries) {
       Outcome outcome = attempt(operation, id);
-      const bool is_last = is_served(outcome) || retries == shared_.system.max_retries;
-      shared_.disturbance.unserved += !is_served(outcome);
+      const bool is_last = outcome.is_served() || retries == shared_.system.max_retries;
+      shared_.disturbance.unserved += !outcome.is_served();
       if (outcome.type == OutcomeType::fail && retries > 0)
         outcome = Outcome::in_doubt("the retry failed: " + outcome.error);
       if (outcome.type != OutcomeType::info || is_last) return outcome;
@@ -140,7 +136,7 @@ class RealClient final : public protocols::Client, SocketWait {
 
   Outcome exchange(const Operation& operation, const std::string& id) try {
     Outcome outcome = connection_->run(operation, id);
-    if (program_ != nullptr || is_served(outcome)) return outcome;
+    if (program_ != nullptr || outcome.is_served()) return outcome;
     if (shared_.failed_cas_is_evidence && operation.function == protocols::Function::cas)
       outcome.type = OutcomeType::info;
     const std::string line = outcome.error + '\n';

@@ -238,7 +238,7 @@ Outcome WorkloadDriver::perform(Process& process, Operation requested) {
   record_completion(process, operation, outcome);
   process.busy = false;
   generator_->on_completion(context, operation, outcome);
-  const bool is_served = outcome.type == OutcomeType::ok || outcome.is_refusal;
+  const bool is_served = outcome.is_served();
   if (is_recording_waits_ && (is_served || process.waits_since)) {
     waits_.push_back({process.waits_since.value_or(world_.now()), world_.now(), is_served});
   }
@@ -314,7 +314,7 @@ void WorkloadDriver::record_completion(Process& process, const Operation& operat
   require_recorded(history_.complete(conclusion));
   if (process.request) log_.requests[*process.request].is_degraded = outcome.is_degraded;
   using enum LoggedRequest::State;
-  const bool is_served = outcome.type == OutcomeType::ok || outcome.is_refusal;
+  const bool is_served = outcome.is_served();
   end_request(process, is_served                           ? served
                        : outcome.type == OutcomeType::fail ? failed
                                                            : indeterminate);

@@ -169,8 +169,7 @@ void WorkloadDriver::perform_until_updated() {
     if (is_set_up_)
       generator_->on_completion({*first.machine, 0, first.request_count}, operation, outcome);
     is_set_up_ |= outcome.type == OutcomeType::ok;
-    const bool is_served =
-        outcome.type == OutcomeType::ok || outcome.is_refusal || first.was_blocked;
+    const bool is_served = outcome.is_served() || first.was_blocked;
     ++(is_served ? updates : failures);
     if (outcome.type == OutcomeType::info) renew(first);
     note_recovery(first, outcome, is_served);
