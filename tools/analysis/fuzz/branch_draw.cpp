@@ -69,8 +69,7 @@ bool draws_episodes(const FuzzTemplate& base) {
 // Most bugs need a certain configuration, so a search begins with many small trunks. Later ones are
 // larger, which spends less time on start-ups.
 std::uint64_t fuzz_trunk_seed(std::uint64_t seed) {
-  const std::uint64_t size = seed <= 512 ? 8 : seed <= 2048 ? 16 : kSeedsPerTrunk;
-  return seed == 0 ? 0 : seed - (seed - 1) % size;
+  return first_seed_of_block(seed, seed <= 512 ? 8 : seed <= 2048 ? 16 : kSeedsPerTrunk);
 }
 
 void draw_group_sizes(const Chooser& choose, const FuzzTemplate& base, Scenario& scenario) {

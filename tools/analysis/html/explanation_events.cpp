@@ -212,9 +212,8 @@ class EventSearch : FailedRunEvents {
     std::size_t lines = 0, problems = 0, concurrent = 0;
     for (std::size_t i = end_ + 1; i-- > 0 && event(i).time >= scope_.begin;) {
       if (!emits<Log>(i) || is_client(event(i).node)) continue;
-      std::string line = lower_case(event(i).payload.get<Log>().line);
+      const std::string line = strip_digits(lower_case(event(i).payload.get<Log>().line));
       if (is_during_witness(event(i).time)) ranks_.add(i, kMessage + 1 + concurrent++ / 2);
-      std::erase_if(line, [](char c) { return c >= '0' && c <= '9'; });
       if (!patterns.emplace(event(i).node, line).second && lines > 1) continue;
       const auto has = [&](const char* word) { return line.find(word) != std::string::npos; };
       ranks_.add(i, kMessage + 2 * (std::ranges::any_of(kProblems, has) ? problems++ : lines++));

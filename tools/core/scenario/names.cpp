@@ -6,6 +6,7 @@
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/settings.hpp"
 #include "tools/core/scenario/values.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -15,14 +16,6 @@ std::string clients_text(const ParseContext& context) {
   return count == 0   ? ""
          : count == 1 ? " and client c1"
                       : " and clients c1..c" + std::to_string(count);
-}
-
-std::string without_digits(const std::string& name) {
-  std::string letters;
-  for (const char c : name) {
-    if (c < '0' || c > '9') letters += c;
-  }
-  return letters;
 }
 
 Diagnostic& report_no_such_node(ParseContext& context, const YamlLocation& location,
@@ -42,7 +35,7 @@ Diagnostic& report_no_such_node(ParseContext& context, const YamlLocation& locat
                                           (contains(tokens, "leader") ? "leader" : tokens.back())));
   // A name that differs only in its number (n6 for n1) is a miscount rather than a typo, and any
   // suggestion would be arbitrary.
-  if (without_digits(error.suggestion) == without_digits(name)) error.suggestion.clear();
+  if (strip_digits(error.suggestion) == strip_digits(name)) error.suggestion.clear();
   return error;
 }
 

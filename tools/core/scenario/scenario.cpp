@@ -78,7 +78,7 @@ bool has_trunk(const Scenario& scenario) {
 
 std::uint64_t trunk_seed(const Scenario& scenario, std::uint64_t seed) {
   if (!has_trunk(scenario)) return seed;
-  return scenario.branch.from.value_or(seed == 0 ? 0 : seed - (seed - 1) % kSeedsPerTrunk);
+  return scenario.branch.from.value_or(first_seed_of_block(seed, kSeedsPerTrunk));
 }
 
 sim::Duration longest_recovery(const Scenario& scenario) {

@@ -244,6 +244,11 @@ sim::Duration longest_recovery(const Scenario& scenario);
 /// Returns true if runs of the scenario branch off a trunk.
 bool has_trunk(const Scenario& scenario);
 
+/// Returns the first seed of the block that contains `seed`. The first block is 1 to `size`.
+inline std::uint64_t first_seed_of_block(std::uint64_t seed, std::uint64_t size) {
+  return seed == 0 ? 0 : seed - (seed - 1) % size;
+}
+
 /// Returns the seed with which the run of `seed` begins. Without a trunk, that is `seed`.
 std::uint64_t trunk_seed(const Scenario& scenario, std::uint64_t seed);
 

@@ -28,6 +28,11 @@ std::string lower_case(std::string_view text) {
   return lower;
 }
 
+std::string strip_digits(std::string text) {
+  std::erase_if(text, [](char c) { return c >= '0' && c <= '9'; });
+  return text;
+}
+
 std::string right_aligned(const std::string& text, std::size_t columns) {
   return std::string(columns - std::min(columns, text.size()), ' ') + text;
 }

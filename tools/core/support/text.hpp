@@ -27,6 +27,7 @@ std::vector<std::string> split_at(std::string_view text, char separator);
 std::vector<std::string> split_at_commas(std::string_view list);
 
 std::string lower_case(std::string_view text);
+std::string strip_digits(std::string text);
 
 /// Pads `text` with leading spaces to `columns` bytes. Longer text is returned unchanged.
 std::string right_aligned(const std::string& text, std::size_t columns);
