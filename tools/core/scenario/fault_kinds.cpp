@@ -232,16 +232,17 @@ Codec parameter_codec(const sim::FaultParameter& parameter, Argument& argument) 
 }
 
 // Rejects a delay that is always zero, and a version for a client.
-void validate_argument(const Input& in, sim::ParameterType type, const FaultDraft& draft) {
+void validate_argument(const Input& in, const sim::FaultParameter& parameter,
+                       const FaultDraft& draft) {
   const auto* delay = std::get_if<sim::Distribution>(&*draft.argument);
   const auto* target = std::get_if<sim::Target>(&draft.arguments.own_value);
   if (delay != nullptr && delay->low + delay->high <= sim::Duration::zero()) {
     in.error(codes::kNoChange, "a delay of 0s has no effect",
              "give a longer one, such as 1ms..5ms, or remove the fault");
-  } else if (type == sim::ParameterType::duration && !in.context.backend->traits().is_traced) {
+  } else if (parameter.key == "stagger" && !in.context.backend->traits().is_traced) {
     in.document.warning(codes::kUnmetPrerequisite, in.value.location,
                         in.subject + " affects only TCP connections, which few protocols have");
-  } else if (type == sim::ParameterType::version && target != nullptr &&
+  } else if (parameter.type == sim::ParameterType::version && target != nullptr &&
              contains(in.context.client_names(), target->name)) {
     in.error(codes::kNoSuchVersion, "clients have no versions");
   }
@@ -252,8 +253,8 @@ KeySpec parameter_key(const sim::FaultParameter& parameter, const std::string& a
   return key(parameter.key, parameter_codec(parameter, draft.argument), about)
       .called(parameter.description)
       .required(parameter.required_as_in, !parameter.required_as_in.empty())
-      .then([&draft, type = parameter.type](const Input& in) {
-        if (draft.argument) validate_argument(in, type, draft);
+      .then([&draft, parameter](const Input& in) {
+        if (draft.argument) validate_argument(in, parameter, draft);
       });
 }
 
