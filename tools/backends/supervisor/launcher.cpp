@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "tools/backends/host/search_path.hpp"
+#include "tools/core/run/evidence.hpp"
 #include "tools/core/run/node_errors.hpp"
 #include "tools/core/scenario/scenario.hpp"
 #include "tools/core/support/comma_list.hpp"
@@ -218,8 +219,8 @@ std::vector<protocols::Warning> unsupported_feature_warnings(sim::World& world) 
   }
   std::vector<protocols::Warning> warnings;
   for (const auto& [feature, nodes] : users) {
-    warnings.push_back({"EVD020", "not simulated, which may affect the verdict: " + feature +
-                                      ", used on " + nodes});
+    warnings.push_back({kNotSimulatedCode, "not simulated, which may affect the verdict: " +
+                                               feature + ", used on " + nodes});
   }
   return warnings;
 }

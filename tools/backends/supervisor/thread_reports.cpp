@@ -1,6 +1,7 @@
 #include "tools/backends/supervisor/thread_reports.hpp"
 
 #include "sim/process/host.hpp"
+#include "tools/core/run/evidence.hpp"
 #include "tools/core/run/program_events.hpp"
 #include "tools/core/support/numbers.hpp"
 
@@ -62,7 +63,7 @@ void add_thread_warnings(sim::World& world, std::vector<protocols::Warning>& war
     if (host == nullptr) continue;
     const std::string& node = world.node({id}).name();
     for (const std::string& loop : host->busy_loops())
-      warnings.push_back({"EVD024", "a busy loop on " + node + ": " + loop});
+      warnings.push_back({kBusyLoopCode, "a busy loop on " + node + ": " + loop});
     const PauseSummary summary = host->pauses();
     if (summary.has_searched && !summary.has_sites) {
       warnings.push_back({"EVD026", "the threads on " + node +

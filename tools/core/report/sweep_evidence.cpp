@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tools/core/report/sweep_summary.hpp"
+#include "tools/core/run/crash_codes.hpp"
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/text.hpp"
@@ -12,7 +13,7 @@ namespace ordeal::tools {
 // An inconclusive run whose thread spins, or that does not end, is a finding.
 bool SweepSummary::sets_aside(RunVerdict verdict, const std::string& code) const {
   const bool expects_passes = !scenario_.expect.violation && !scenario_.expect.inconclusive;
-  return expects_passes && is_sweep_ && verdict == RunVerdict::inconclusive && code != "EVD023" &&
+  return expects_passes && is_sweep_ && verdict == RunVerdict::inconclusive && code != kSpinCode &&
          code != kRunawayCode;
 }
 

@@ -248,8 +248,9 @@ std::string SweepSummary::warnings_summary(const Style& style) const {
   for (const auto& [code, group] : warnings_) {
     const bool is_common = !is_search_ && 2 * group.seeds > run_;
     // Even one such warning casts doubt on a verdict.
-    const bool is_serious = code == kNondeterministicCode || code == "EVD020" || code == "EVD024" ||
-                            code == "EVD045" || code == "EVD047";
+    const bool is_serious = code == kNondeterministicCode || code == kNotSimulatedCode ||
+                            code == kBusyLoopCode || code == kInexactSnapshotCode ||
+                            code == "EVD047";
     // A client that ignores `through` may choose the named node by chance in most seeds.
     const bool is_ignored_key = !is_search_ && code == kIgnoredThroughCode;
     if (!is_serious && !is_common && !is_ignored_key) continue;

@@ -14,14 +14,17 @@
 
 namespace ordeal::tools {
 
-inline constexpr const char* kNotEvaluatedCode = "EVD002";    ///< a named check had no evidence
-inline constexpr const char* kNoFaultCode = "EVD010";         ///< no requested fault acted
-inline constexpr const char* kNoFinalStateCode = "EVD012";    ///< the final reads are missing
-inline constexpr const char* kLittleEvidenceCode = "EVD015";  ///< a sweep is inconclusive
-inline constexpr const char* kUndecidedCode = "EVD016";       ///< recovery ended too early
-inline constexpr const char* kNoUpdateCode = "EVD033";        ///< no update took effect
-inline constexpr const char* kTestCaveatCode = "EVD042";      ///< e.g. a test outlasted the faults
-inline constexpr const char* kUnrunTestCode = "EVD062";       ///< a regression's test did not run
+inline constexpr const char* kNotEvaluatedCode = "EVD002";     ///< a named check had no evidence
+inline constexpr const char* kNoFaultCode = "EVD010";          ///< no requested fault acted
+inline constexpr const char* kNoFinalStateCode = "EVD012";     ///< the final reads are missing
+inline constexpr const char* kLittleEvidenceCode = "EVD015";   ///< a sweep is inconclusive
+inline constexpr const char* kUndecidedCode = "EVD016";        ///< recovery ended too early
+inline constexpr const char* kNoUpdateCode = "EVD033";         ///< no update took effect
+inline constexpr const char* kTestCaveatCode = "EVD042";       ///< e.g. a test outlasted the faults
+inline constexpr const char* kUnrunTestCode = "EVD062";        ///< a regression's test did not run
+inline constexpr const char* kNotSimulatedCode = "EVD020";     ///< e.g. an unsupported system call
+inline constexpr const char* kBusyLoopCode = "EVD024";         ///< a thread waits in a busy loop
+inline constexpr const char* kInexactSnapshotCode = "EVD045";  ///< a snapshot changed a run
 // A warning with one of the next three codes makes a run inconclusive, unless it has failed.
 inline constexpr const char* kFailingCommandCode = "EVD027";     ///< a command never succeeded
 inline constexpr const char* kUnreadyProgramCode = "EVD029";     ///< a restart was not seen to work

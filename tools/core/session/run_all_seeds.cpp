@@ -6,6 +6,7 @@
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/report/combinations.hpp"
 #include "tools/core/report/run_report.hpp"
+#include "tools/core/run/evidence.hpp"
 #include "tools/core/run/program_coverage.hpp"
 #include "tools/core/session/campaign_state.hpp"
 #include "tools/core/session/crash_handler.hpp"
@@ -27,7 +28,6 @@ constexpr std::uint64_t kDeterminismSampleEvery = 32;
 // Likewise with snapshots, where a repetition costs as much as several runs.
 constexpr std::uint64_t kBranchSampleEvery = 128;
 constexpr const char* kNoSnapshotCode = "EVD044";
-constexpr const char* kInexactSnapshotCode = "EVD045";
 
 // The state of a sweep over one scenario's seeds.
 class SweepRunner {
