@@ -1,4 +1,4 @@
-// Reads Ordeal's native JSON Lines format (UX section 6). The first line is a header:
+// Reads Ordeal's native JSON Lines format. The first line is a header:
 //   {"format":"sim-history","version":1,"operations":1204}
 // Each following line is one event, in order (wrapped here):
 //   {"index":7,"time":12004000000,"process":1,"type":"invoke","f":"cas","key":"x",

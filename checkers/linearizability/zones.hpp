@@ -10,7 +10,7 @@
 namespace ordeal::checkers {
 
 // Decides linearizability for objects whose reads identify the writes that they observed, using
-// zones (Gibbons and Korach 1997, section 4). Registers, lists, sets and strings differ only in how
+// zones (Gibbons and Korach 1997). Registers, lists, sets and strings differ only in how
 // reads identify writes. For example, in the sequence write 1, write 2, read -> 1, the zone of 1
 // contains the zone of 2, so the history is invalid.
 //

@@ -18,7 +18,7 @@ bool is_utf8(std::string_view text);
 /// REQUIRES: `text` is not empty.
 std::size_t code_point_size(std::string_view text);
 /// Returns the number of bytes that one U+FFFD replaces when `text` starts with an invalid sequence
-/// (the "maximal subpart" of the Unicode Standard, section 3.9).
+/// (the "maximal subpart" of the Unicode Standard).
 /// REQUIRES: `text` is not empty.
 std::size_t broken_code_point_size(std::string_view text);
 

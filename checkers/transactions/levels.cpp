@@ -47,8 +47,8 @@ constexpr std::array<LevelSpec, kLevelCount> kLevelSpecs = {{
 // forbid. No supported history can exhibit them, but they keep the levels distinct.
 constexpr AnomalySet kPredicates = AnomalySet(static_cast<Anomaly>(63));
 constexpr AnomalySet kCursors = AnomalySet(static_cast<Anomaly>(62));
-// At every level, a transaction observes its own writes (Adya 1999, section 4.2). Elle requires
-// this only for read atomic and stronger levels.
+// At every level, a transaction observes its own writes (Adya et al. 2000, section 4.2). Elle
+// requires this only for read atomic and stronger levels.
 constexpr AnomalySet kRu = g0 | duplicate_elements | cyclic_versions | own_write_missed;
 constexpr AnomalySet kRc =
     kRu | g1a | g1b | g1c | dirty_update | incompatible_order | garbage_read | future_read;

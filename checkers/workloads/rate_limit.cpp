@@ -1,5 +1,5 @@
-// Checks a rate limit against an arrival curve (Le Boudec and Thiran, "Network Calculus", 2001,
-// section 1.2), in O(n log n) time.
+// Checks a rate limit against an arrival curve (Le Boudec and Thiran, "Network Calculus", 2001),
+// in O(n log n) time.
 //
 // A request is granted at an unknown instant between its invocation and its completion, so an
 // interval certainly contains only the successful requests that lie entirely within it. With a

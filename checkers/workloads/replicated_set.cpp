@@ -1,6 +1,6 @@
 // Checks an eventually consistent set with removal, one element at a time.
 // Source: Burckhardt et al., "Replicated Data Types: Specification, Verification, Optimality",
-// 2014, sections 2 and 3; docs/reference/service_checkers.md has the definitions.
+// 2014; docs/reference/service_checkers.md has the definitions.
 //
 // The result of a read depends on which updates each operation saw, and a history does not record
 // that. The checker uses only bounds on this visibility:

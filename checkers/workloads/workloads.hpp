@@ -146,7 +146,7 @@ bool fits_convergence(const History& history);
 /// - `real-time`: none that returned before another successful write began.
 /// - `weak`: only the first rule applies. Updates may be lost, and failed ones may be visible. This
 ///   model also accepts counters, whose reads must be a possible sum.
-/// Source: S. Burckhardt, Principles of Eventual Consistency, 2014, chapter 5.
+/// Source: S. Burckhardt, Principles of Eventual Consistency, 2014.
 Report check_eventual_consistency(const History& history, const CheckOptions& options);
 
 /// Checks Jepsen's kafka workload: logs of messages with offsets. log_table.hpp describes the

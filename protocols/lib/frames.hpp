@@ -14,7 +14,7 @@
 // the frame's offset, so a frame is valid only where it was written.
 //
 // Source: R. Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018,
-// section 3.3.
+// on distinguishing crashes from corruption.
 
 #include <cstdint>
 #include <optional>

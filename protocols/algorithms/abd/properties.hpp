@@ -1,6 +1,6 @@
 #pragma once
 // Checks, from outside the nodes, the invariants that make ABD registers atomic (Attiya, Bar-Noy
-// and Dolev 1995, section 3; Lynch and Shvartsman 1997). The tag of a completed operation is stored
+// and Dolev 1995; Lynch and Shvartsman 1997). The tag of a completed operation is stored
 // on a majority, and no operation that starts later uses a smaller tag.
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 #pragma once
 // Stores the transaction records of parallel commits. Source: R. Taft et al., "CockroachDB: The
-// Resilient Geo-Distributed SQL Database", 2020, section 3.1, and ParallelCommits.tla in
+// Resilient Geo-Distributed SQL Database", 2020, and ParallelCommits.tla in
 // CockroachDB's repository.
 
 #include <optional>

@@ -14,7 +14,7 @@
 //   shows that commit may have been chosen.
 // - `paxos_commit`: J. Gray, L. Lamport, "Consensus on Transaction Commit", 2006. Paxos chooses
 //   each vote. With one acceptor, this is two-phase commit.
-// - `parallel_commits`: R. Taft et al., "CockroachDB", 2020, section 3.1. The first participant
+// - `parallel_commits`: R. Taft et al., "CockroachDB", 2020. The first participant
 //   stores a staging record while all write their intents, so a commit takes one round trip.
 //
 // Guarantees: all participants reach the same outcome, and commit only if all voted yes. The last

@@ -1,6 +1,6 @@
 #pragma once
 // Executes the strongly connected components of the dependency graph, dependencies first (Moraru et
-// al. 2013, section 4.3.2). All of this state is volatile, and follows from the committed
+// al. 2013, the execution algorithm). All of this state is volatile, and follows from the committed
 // instances.
 //
 // A request also depends on the earlier ones of its row and key. The requests that it reaches are

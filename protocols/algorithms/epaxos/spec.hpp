@@ -2,7 +2,7 @@
 // Egalitarian Paxos replicates a key-value store without a leader. The replicas agree on the
 // dependencies of each command, and execute commands in the order of the dependency graph.
 // Sources: I. Moraru, D. Andersen and M. Kaminsky, "There Is More Consensus in Egalitarian
-// Parliaments", SOSP 2013, section 4.3; P. Sutra, "On the Correctness of Egalitarian Paxos", 2020.
+// Parliaments", SOSP 2013; P. Sutra, "On the Correctness of Egalitarian Paxos", 2020.
 //
 // This is the basic protocol: a fast quorum is all replicas but one, or 2F of 2F + 1. Safety holds
 // with any network faults and any number of crashes that keep the synced data. Progress needs a
@@ -24,7 +24,7 @@
 // client.
 //
 // Not implemented:
-// - The optimized fast quorum of section 4.4. See F. Ryabinin, A. Gotsman and P. Sutra, "Making
+// - The paper's optimized fast quorum. See F. Ryabinin, A. Gotsman and P. Sutra, "Making
 //   Democracy Work: Fixing and Simplifying Egalitarian Paxos", 2025, for the recovery that it
 //   needs.
 // - Thrifty messaging, batching, read leases, reconfiguration, compaction and session expiry.

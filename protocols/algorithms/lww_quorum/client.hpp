@@ -1,5 +1,5 @@
 #pragma once
-// Implements the client of the Dynamo-style store (DeCandia et al. 2007, section 4.3). get()
+// Implements the client of the Dynamo-style store (DeCandia et al. 2007, section 4.1). get()
 // returns all siblings of a key, which determine the causal context. put() passes that context back
 // to say which versions the write supersedes.
 

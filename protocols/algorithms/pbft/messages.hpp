@@ -126,7 +126,7 @@ struct NewView {
 };
 BOOST_DESCRIBE_STRUCT(NewView, (), (view, view_changes, signature))
 
-/// Asks for the messages that the sender lacks (Castro 2001, section 5.2). It is not signed,
+/// Asks for the messages that the sender lacks (Castro 2001). It is not signed,
 /// because it causes only retransmissions.
 struct Status {
   std::uint64_t view = 0;

@@ -1,7 +1,7 @@
 #pragma once
 // PBFT replicates a key-value store on at least 3f + 1 replicas, of which f may be Byzantine.
 // Sources: M. Castro and B. Liskov, "Practical Byzantine Fault Tolerance", OSDI 1999, section 4;
-// M. Castro's thesis of the same title, 2001, section 5.2, for retransmission.
+// M. Castro's thesis of the same title, 2001, for retransmission.
 //
 // Safety holds with f Byzantine replicas in a run, any network faults, and any number of crashes
 // that keep the synced data. Progress needs a quorum of correct replicas and timely messages.

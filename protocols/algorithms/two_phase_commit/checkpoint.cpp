@@ -1,4 +1,4 @@
-// Implements log checkpoints, which free log space and shorten recovery (Gray 1978, section 5.8;
+// Implements log checkpoints, which free log space and shorten recovery (Gray 1978;
 // Bernstein, Hadzilacos and Goodman 1987, section 7.4, on garbage collection of the log).
 #include "protocols/algorithms/two_phase_commit/site.hpp"
 

@@ -1,5 +1,5 @@
-// Implements the coordinator: client requests and both phases of the commit protocol (Gray 1978,
-// section 5.8.3.3; Mohan, Lindsay and Obermarck 1986, sections 2 and 3).
+// Implements the coordinator: client requests and both phases of the commit protocol (Gray 1978;
+// Mohan, Lindsay and Obermarck 1986).
 #include <algorithm>
 
 #include "protocols/algorithms/two_phase_commit/site.hpp"

@@ -1,4 +1,4 @@
-// Implements the one-phase optimization (X/Open XA, 1991, section 2.3.2; `TMONEPHASE`). The only
+// Implements the one-phase optimization (X/Open XA, 1991; `TMONEPHASE`). The only
 // participant of a transaction decides its outcome with one forced record, and is never in doubt.
 // The coordinator logs nothing.
 #include "protocols/algorithms/two_phase_commit/site.hpp"

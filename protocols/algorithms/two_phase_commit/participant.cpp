@@ -1,5 +1,5 @@
 // Implements the participant: execution, voting and outcomes, and recovery from the log (Mohan,
-// Lindsay and Obermarck 1986, sections 2 and 3).
+// Lindsay and Obermarck 1986).
 #include <algorithm>
 #include <utility>
 

@@ -1,6 +1,6 @@
 #pragma once
 // Implements a node's write-ahead log, which its coordinator and participant roles share (Gray
-// 1978, section 5.8; Mohan, Lindsay and Obermarck 1986, section 3).
+// 1978; Mohan, Lindsay and Obermarck 1986).
 //
 // The log alternates between two files. A checkpoint is the first frame of the other file, and
 // later records follow it there, so transactions need not wait for a checkpoint. Recovery uses the

@@ -1,8 +1,8 @@
 #pragma once
 // Keeps a search index and a cache in step with a database: by dual writes, a transactional outbox,
 // change data capture (CDC) or event sourcing. Sources: M. Kleppmann, "Designing Data-Intensive
-// Applications" (2017), chapter 11; C. Richardson, "Microservices Patterns" (2018), sections 3.3
-// and 6.1; R. Nishtala et al., "Scaling Memcache at Facebook" (2013), section 3.2.1.
+// Applications" (2017), chapter 11; C. Richardson, "Microservices Patterns" (2018), on outboxes and
+// event sourcing; R. Nishtala et al., "Scaling Memcache at Facebook" (2013), section 3.2.1.
 //
 // The outbox, CDC and event sourcing tolerate crashes that lose unsynced writes, pauses and
 // arbitrary clocks on every machine, and lost, delayed, duplicated and reordered messages. Dual

@@ -1,7 +1,7 @@
 #pragma once
 // Implements a service that takes part in sagas. One local transaction changes the total, records
 // the saga's id and takes or releases the semantic lock. In a choreography, the same record is also
-// an entry of the service's outbox (Richardson 2018, sections 3.3.7, 4.2.1 and 4.3.2):
+// an entry of the service's outbox (Richardson 2018, on sagas and the transactional outbox):
 //
 //   apply                        ->  Execute to the next service; the last one completes the saga
 //   reject, compensate, cancel   ->  Compensate to the previous service

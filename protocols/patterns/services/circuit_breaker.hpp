@@ -1,6 +1,6 @@
 #pragma once
-// A circuit breaker that opens at a failure rate. Source: M. Nygard, "Release It!", 2007, chapter
-// 5. Its options reproduce the differences between the libraries opossum and cockatiel.
+// A circuit breaker that opens at a failure rate. Source: M. Nygard, "Release It!", 2007.
+// Its options reproduce the differences between the libraries opossum and cockatiel.
 
 #include <array>
 

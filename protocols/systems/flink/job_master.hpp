@@ -1,7 +1,7 @@
 #pragma once
 // Implements the JobMaster, which runs on every JobManager. The leader deploys the job, coordinates
 // one checkpoint at a time, and restarts all tasks from the latest checkpoint after any failure,
-// including its predecessor's. Source: Carbone et al. 2017, section 3.
+// including its predecessor's. Source: Carbone et al. 2017.
 
 #include "protocols/systems/flink/execution.hpp"
 

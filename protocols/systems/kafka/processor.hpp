@@ -2,7 +2,7 @@
 // Implements the consumers of the `consumer_group` protocol: an application of the client libraries
 // that consumes input partitions as a member of a group, and copies each record to an output
 // partition (consume-transform-produce). Sources: Kreps, Narkhede and Rao 2011, section 3.3; Wang
-// et al. 2021, section 4.
+// et al. 2021.
 
 #include "protocols/systems/kafka/consumer.hpp"
 #include "protocols/systems/kafka/producer.hpp"

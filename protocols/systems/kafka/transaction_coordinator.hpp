@@ -1,6 +1,6 @@
 #pragma once
 // Implements the transaction coordinator. Sources: KIP-98; G. Wang et al., "Consistency and
-// Completeness" (2021), section 4; KIP-890 for an epoch per transaction, as in Kafka 4.
+// Completeness" (2021); KIP-890 for an epoch per transaction, as in Kafka 4.
 //
 // A producer registers each partition here before it writes to it. To end the transaction, the
 // coordinator commits the decision to its own log, and then writes a marker to each partition. This

@@ -1,4 +1,4 @@
-// Implements sessions (Hunt et al. 2010, sections 2.2 and 4.4). An ephemeral znode exists as long
+// Implements sessions (Hunt et al. 2010, sections 2.1 and 4.4). An ephemeral znode exists as long
 // as its client keeps sending pings. The leader decides when a session expires and proposes the
 // expiry as a transaction, so every server applies it at the same position in the history.
 #include "protocols/systems/zookeeper/events.hpp"

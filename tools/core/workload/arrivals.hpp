@@ -44,7 +44,7 @@ struct Arrivals {
 std::optional<sim::Duration> last_load_change(const Arrivals& arrivals, sim::Duration end);
 
 /// Converts arrivals at a rate of one per second into arrivals that follow a profile, by inverting
-/// the cumulative rate (Cinlar, "Introduction to Stochastic Processes", 1975, section 4.7). Uses
+/// the cumulative rate (Cinlar, "Introduction to Stochastic Processes", 1975). Uses
 /// only integers. A ramp is approximated by 100 steps with the same total.
 class ArrivalSchedule {
  public:

@@ -1,6 +1,6 @@
 #pragma once
 // Draws keys according to a workload's KeyDistribution, with integer arithmetic only.
-// Source: B. Cooper et al., "Benchmarking Cloud Serving Systems with YCSB", 2010, section 4.1.
+// Source: B. Cooper et al., "Benchmarking Cloud Serving Systems with YCSB", 2010.
 
 #include <cstdint>
 #include <vector>
