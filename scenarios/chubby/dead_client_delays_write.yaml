@@ -3,7 +3,7 @@ sim: 1
 scenario: dead_client_delays_write
 about: >-
   The durations are those of Burrows 2006, section 2.8. The write takes 12 s, and reads are served
-  in the meantime. A write in ZooKeeper never waits for a client (Hunt et al. 2010, section 6).
+  in the meantime. A write in ZooKeeper never waits for a client (Hunt et al. 2010, section 1).
 nodes: {count: 3, run: chubby, settings: {session_lease: 12s, grace_period: 45s}}
 clients: {count: 3, timeout: 13s}
 time: {run: 14s, recover: 0s}
