@@ -9,7 +9,7 @@ nodes:
   - name: redis
     command: [redis-server, --protected-mode, "no", --appendonly, "yes", --appendfsync, always]
     ready: {log: Ready to accept connections}
-    recovery: {state: [redis-cli, -e, --eval, clients/redis_state.lua], after: 3h}
+    replicas: {state: [redis-cli, -e, --eval, clients/redis_state.lua], after: 3h}
 clients: {count: 1, connect: "redis://{redis.address}"}
 workload:
   kind: commands

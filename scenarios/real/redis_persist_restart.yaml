@@ -19,7 +19,7 @@ nodes:
       redis2.conf: replicaof {redis1.address} 6379
     ready:
       log: "replica .* succeeded|sync: Finished with|request from .* accepted|accepted a Partial"
-    recovery:
+    replicas:
       state: [redis-cli, -e, --eval, clients/redis_state.lua]
       after: 3h
       hold_back: redis2

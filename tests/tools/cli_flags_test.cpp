@@ -316,7 +316,7 @@ TEST_CASE("sim --reference keys prints the type, default and description of each
   CHECK(contains(page.out, "| `in_flight` | `lost` or `arrives` | `lost` |"));
   CHECK(contains(page.out, "| `every` | duration range | required |"));
   CHECK(contains(page.out, "\n## `workload.arrivals.bursts`\n"));
-  CHECK(contains(page.out, "\n## `nodes.GROUP.recovery`\n"));
+  CHECK(contains(page.out, "\n## `nodes.GROUP.replicas`\n"));
   CHECK(contains(page.out, "\n## `services.NAME.calls.NAME`\n"));
 }
 

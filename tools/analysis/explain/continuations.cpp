@@ -108,7 +108,7 @@ class Continuer {
       };
       try {
         if (std::exchange(tried_at, instant) != instant &&
-            task_.scenario.traits().has_process_snapshots) {
+            task_.scenario.server_traits().has_process_snapshots) {
           snapshot.reset();
           run_until(instant);
           snapshot = task_.scenario.backend->take_snapshot(run_->world());

@@ -16,7 +16,8 @@ namespace {
 // Passes the events of the run to `on_event`, and repeats the run for that unless it has them.
 void visit_events(const ValidatedScenario& validated, const ExecuteOptions& requested,
                   const RunResult& result, const OnEvent& on_event, sim::StackPool& stacks) {
-  const bool has_events = validated.scenario.traits().has_slow_runs && !result.trace.events.empty();
+  const bool has_events =
+      validated.scenario.server_traits().has_slow_runs && !result.trace.events.empty();
   if (has_events || result.determinism == protocols::Determinism::nondeterministic) {
     replay_stored_events(result, on_event);
   } else {
@@ -84,8 +85,9 @@ void find_causes(const ValidatedScenario& validated, const ExecuteOptions& reque
 DiskLosses find_disk_losses(const ValidatedScenario& validated, const ExecuteOptions& requested,
                             FinishedRun& run, sim::StackPool& stacks) {
   DiskLosses losses;
-  if (!validated.scenario.traits().is_traced || run.result.verdict != RunVerdict::violation ||
-      run.result.faults.empty() || Watchdog::interrupted())
+  if (!validated.scenario.server_traits().is_traced ||
+      run.result.verdict != RunVerdict::violation || run.result.faults.empty() ||
+      Watchdog::interrupted())
     return losses;
   visit_events(validated, requested, run.result, std::bind_front(&DiskLosses::add, &losses),
                stacks);

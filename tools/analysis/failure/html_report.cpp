@@ -52,7 +52,7 @@ TracedRun traced(const ValidatedScenario& validated, const ExecuteOptions& reque
                  const RunResult& result, sim::StackPool& stacks,
                  const OnEvent& on_event = nullptr) {
   TracedRun run{SpaceTime(focus_point(validated.scenario, result),
-                          validated.scenario.traits().has_transport_events),
+                          validated.scenario.server_traits().has_transport_events),
                 EventCounts(bucket_width_of(validated.scenario))};
   const auto add = [&](std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names) {
     run.space_time.add(index, event);
@@ -78,7 +78,7 @@ class FailureAnalysis final : public RunAnalysis {
   std::uint64_t trace(const OnEvent& on_event) override {
     // The events of a slow run are kept, which spares explain() further runs.
     constexpr std::uint64_t kKeptEventsMax = 2'000'000;
-    const bool keeps = validated_.scenario.traits().has_slow_runs &&
+    const bool keeps = validated_.scenario.server_traits().has_slow_runs &&
                        run_.result.trace.event_count <= kKeptEventsMax;
     std::vector<sim::TraceEvent> events;
     const auto add = [&](std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names) {

@@ -18,7 +18,7 @@ sim::Duration reaction_time(const Scenario& scenario) {
   for (const sim::PlannedFault& fault : scenario.faults)
     longest = std::max(longest, fault.lasts.value_or(longest));
   // A twin needs many commands before a fault, to build up state, and after it, to read that.
-  if (scenario.traits().has_twin) longest = std::max(longest, scenario.run_time / 3);
+  if (scenario.server_traits().has_twin) longest = std::max(longest, scenario.run_time / 3);
   const sim::Duration unit = longest != sim::Duration::zero() ? longest : scenario.run_time / 5;
   return std::max<sim::Duration>(std::min(unit, scenario.run_time), milliseconds(50));
 }
@@ -112,8 +112,9 @@ void draw_branch(const Chooser& choose, const FuzzTemplate& base, FaultSpace spa
   leave_trunk();
   const Episode episode = draw_episode(choose / "faults", "f1", space, point, scenario.faults);
   scenario.faults.insert(scenario.faults.end(), episode.faults.begin(), episode.faults.end());
-  const sim::Duration tail =
-      scenario.traits().has_twin ? unit : unit / choose.number("tail_divisor", {1, 4, 4, 10});
+  const sim::Duration tail = scenario.server_traits().has_twin
+                                 ? unit
+                                 : unit / choose.number("tail_divisor", {1, 4, 4, 10});
   scenario.run_time = std::chrono::ceil<milliseconds>(episode.end + tail).time_since_epoch();
   if (!has_maintenance) return;
   draw_maintenance(choose / "maintenance", base.scenario, unit, scenario);

@@ -79,7 +79,7 @@ void draw_client_timeout(const Chooser& choose, const FuzzTemplate& base, Scenar
   if (scenario.clients.count == 0 || base.is_fixed("clients.timeout")) return;
   const sim::Duration usual = scenario.clients.timeout;
   const sim::Duration hop = scenario.network.latency.middle() + scenario.disk.sync_latency.middle();
-  const sim::Duration shortest = scenario.traits().starts_slowly
+  const sim::Duration shortest = scenario.server_traits().starts_slowly
                                      ? usual
                                      : std::clamp(kHopsPerOperation * hop, usual / 5, usual);
   scenario.clients.timeout = choose.duration("timeout", {shortest, usual, usual, 2 * usual});

@@ -170,7 +170,7 @@ std::string coverage_text(const Fuzzer& fuzzer, const Coverage& coverage,
   const auto& faults = fuzzer.fuzz_spec().faults;
   if (is_external && base.fault_kinds.empty() && !base.is_fixed("faults") &&
       std::ranges::count(faults, "crash", &protocols::FuzzFault::kind) == 0) {
-    const std::string reason = base.scenario.traits().has_twin
+    const std::string reason = base.scenario.server_traits().has_twin
                                    ? "a twin gets only the faults that are named"
                                    : "the programs sync no files";
     gaps += hanging("  ", "no crashes were drawn, because " + reason +

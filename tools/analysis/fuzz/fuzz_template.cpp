@@ -96,7 +96,7 @@ void add_server_forms(const Scenario& scenario, bool selects_kinds,
 // to survive a restart only if they sync files, are servers that write files, or belong to an
 // application.
 void restrict_to_external_programs(const FuzzTemplate& base, FuzzSpec& fuzz) {
-  const bool has_snapshots = base.scenario.traits().has_process_snapshots;
+  const bool has_snapshots = base.scenario.server_traits().has_process_snapshots;
   std::erase_if(fuzz.faults, [&](const FuzzFault& form) {
     return form.targets_clients || form.name == "frozen_pause" ||
            (form.name == "lossy_crash" && !has_snapshots);
@@ -104,12 +104,12 @@ void restrict_to_external_programs(const FuzzTemplate& base, FuzzSpec& fuzz) {
   if (!base.fault_kinds.empty()) return;
   Names kinds = kinds_named_in(base.scenario);
   // Only the scenario can say which faults leave the responses of a twin unchanged.
-  if (base.scenario.traits().has_twin) return select_kinds(kinds, fuzz.faults);
+  if (base.scenario.server_traits().has_twin) return select_kinds(kinds, fuzz.faults);
   kinds.insert(kinds.end(), {"partition", "isolate", "one_way", "ring", "pause", "hold", "drop",
                              "slow", "loss", "reorder"});
   if (contains(base.observed.failpoints, std::string(sim::process::kBeforeSync.text))) {
     kinds.insert(kinds.end(), {"crash", "kill", "stall"});
-  } else if (base.scenario.traits().is_application || base.observed.writes_files) {
+  } else if (base.scenario.server_traits().is_application || base.observed.writes_files) {
     kinds.insert(kinds.end(), {"crash", "kill"});
   }
   select_kinds(kinds, fuzz.faults);
@@ -127,7 +127,7 @@ FuzzSpec derived_spec(const FuzzTemplate& base) {
   if (scenario.traits().runs_processes) {
     restrict_to_external_programs(base, fuzz);
     if (!base.fault_kinds.empty()) select_kinds(base.fault_kinds, fuzz.faults);
-    if (scenario.traits().is_traced)
+    if (scenario.server_traits().is_traced)
       add_server_forms(scenario, !base.fault_kinds.empty(), fuzz.faults);
     if (!scenario.fuzz.workloads.empty()) fuzz.workloads = {{scenario.workload.kind, ""}};
     for (const auto& [kind, checker] : scenario.fuzz.workloads) {
@@ -281,7 +281,7 @@ Names prepare_for_fuzzing(FuzzTemplate& base, const StatedKeys& stated) {
   const bool offers_workloads = !scenario.fuzz.workloads.empty() && !base.is_fixed("check");
   if (((stated.is_file || keeps_checks) && !offers_workloads) || sets_parameter)
     base.fixed.emplace_back("workload.kind");
-  const bool has_twin = scenario.traits().has_twin;
+  const bool has_twin = scenario.server_traits().has_twin;
   if (has_twin) base.fixed.insert(base.fixed.end(), {"network", "disk", "workload.kind"});
   const bool has_clients = scenario.clients.count > 0;
   if (has_clients && !has_twin && !base.is_fixed("check") && !has_check<ProgressCheck>(scenario) &&

@@ -26,7 +26,7 @@ RunRecord trial_run(const Scenario& scenario, const protocols::ProtocolSpec& spe
   options.on_world = [&](sim::World* world) {
     for (std::uint32_t id = 0; world == nullptr && id < scenario.nodes.size(); ++id)
       writes_files |=
-          scenario.traits().is_traced && running->node({id}).disk().has_unsynced_changes();
+          scenario.server_traits().is_traced && running->node({id}).disk().has_unsynced_changes();
     if ((running = world) == nullptr) return;
     world->network().watch_messages(
         [&](sim::MessagePhase, std::string_view type, sim::NodeId, sim::NodeId) {
@@ -112,7 +112,7 @@ Result<Vocabulary> observe_vocabulary(FuzzTemplate base, const RunFlags& flags) 
         std::string(kRunawayCode)};
   }
   // A triggered fault would interrupt a command, which ends the comparison with a twin.
-  if (base.scenario.traits().has_twin) return Vocabulary{{}, {}, {}, seen.start_up_time};
+  if (base.scenario.server_traits().has_twin) return Vocabulary{{}, {}, {}, seen.start_up_time};
   const DeclaredNames declared = base.scenario.backend->declared_names();
   roles.insert(declared.roles.begin(), declared.roles.end());
   failpoints.insert(declared.failpoints.begin(), declared.failpoints.end());

@@ -83,7 +83,7 @@ class ScenarioDraw {
 
   void draw_size_and_time() {
     if (!keeps_references() && !base_.is_fixed("nodes.count") && !base_.is_fixed("nodes.ids") &&
-        scenario_.versions.empty() && !scenario_.traits().has_fixed_configuration) {
+        scenario_.versions.empty() && !scenario_.server_traits().has_fixed_configuration) {
       draw_nodes(choose_, spec_, fuzz_, scenario_);
     }
     if (!keeps_references()) draw_group_sizes(choose_ / "count", base_, scenario_);
@@ -94,7 +94,7 @@ class ScenarioDraw {
     if (keeps_faults_ || base_.is_fixed("steps") || base_.is_fixed("time.run")) return;
     const sim::Duration longest = fuzz_.run_time;
     // Slow starts would take up much of a short run.
-    scenario_.run_time = scenario_.traits().starts_slowly
+    scenario_.run_time = scenario_.server_traits().starts_slowly
                              ? longest
                              : choose_.duration("time", {longest / 2, longest, longest});
   }
@@ -252,7 +252,7 @@ class ScenarioDraw {
     Clients& clients = scenario_.clients;
     if (clients.count == 0) return;
     const Chooser choose = choose_ / "clients";
-    if (!keeps_references() && !scenario_.traits().has_fixed_configuration &&
+    if (!keeps_references() && !scenario_.server_traits().has_fixed_configuration &&
         !base_.is_fixed("clients.count") && !base_.is_fixed("clients.per_node")) {
       draw_client_count(choose, base_.scenario, scenario_);
     }
@@ -306,10 +306,10 @@ class ScenarioDraw {
         vocabulary(),
         scenario_.run_time,
         base_.is_fixed("time.run") ? std::min(scenario_.run_time, fuzz_.run_time) : fuzz_.run_time,
-        scenario_.traits().starts_slowly};
-    space.may_target_all = !scenario_.traits().has_twin;
+        scenario_.server_traits().starts_slowly};
+    space.may_target_all = !scenario_.server_traits().has_twin;
     if (space.may_target_all) space.domains = domain_targets(scenario_);
-    space.has_untargeted_peer = scenario_.traits().has_untargeted_peer;
+    space.has_untargeted_peer = scenario_.server_traits().has_untargeted_peer;
     for (const std::string& idle : scenario_.backend->idle_nodes()) std::erase(space.nodes, idle);
     for (const protocols::FuzzFault& form : fuzz_.faults) {
       const bool counts_peer = space.has_untargeted_peer && form.kind == "isolate";

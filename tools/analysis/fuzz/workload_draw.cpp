@@ -13,7 +13,7 @@ void draw_rate(const Chooser& choose, Scenario& scenario) {
   std::int64_t& per_minute = scenario.workload.operations_per_minute;
   if (scenario.traits().runs_processes && per_minute != 0) {
     std::vector<std::int64_t> paces = {50, 100, 200};
-    if (scenario.traits().has_start_up)
+    if (scenario.server_traits().has_start_up)
       paces.insert(paces.end(), {100, 400});  // Its runs are short.
     per_minute = std::max<std::int64_t>(per_minute * choose.number("pace", paces) / 100, 1);
     return;
@@ -50,9 +50,9 @@ void draw_mix(const Chooser& choose, const FuzzTemplate& base,
     if (contains(base.spec->clients.unsupported_functions, name)) continue;
     if (adds_operations ? contains(left_out, name) : mix[name] == 0) continue;
     // The first two are the essential operations, such as read and write.
-    const auto weight = weights.size() < 2               ? choose.number(name, {1, 2, 2, 5, 12})
-                        : scenario.traits().has_start_up ? choose.number(name, {0, 1, 2, 5})
-                                                         : choose.number(name, {0, 0, 1, 2});
+    const auto weight = weights.size() < 2 ? choose.number(name, {1, 2, 2, 5, 12})
+                        : scenario.server_traits().has_start_up ? choose.number(name, {0, 1, 2, 5})
+                                                                : choose.number(name, {0, 0, 1, 2});
     total += weights[name] = static_cast<int>(weight);
   }
   if (weights.empty()) return;
@@ -65,7 +65,7 @@ void draw_mix(const Chooser& choose, const FuzzTemplate& base,
 // form cycles: over several keys, which are often still absent.
 std::vector<std::int64_t> values_to_draw(const Scenario& scenario, const std::string& name,
                                          std::int64_t value) {
-  if (scenario.traits().has_start_up && scenario.workload.numbers.contains("parts_max")) {
+  if (scenario.server_traits().has_start_up && scenario.workload.numbers.contains("parts_max")) {
     if (name == "keys") return {value, value, 2, 2 * value};
     if (name == "parts_max") return {value, value, value, 2 * value};
     return {value, value / 10, 1};

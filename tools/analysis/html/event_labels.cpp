@@ -75,7 +75,7 @@ EventLabels::EventLabels(const FailedRun& run, const checkers::Report* report) :
     for (checkers::OperationId id = 0; id < history.operations().size(); ++id)
       witness.push_back(id);
   }
-  if (report == nullptr && run.scenario.traits().has_transport_events) {
+  if (report == nullptr && run.scenario.server_traits().has_transport_events) {
     follow_values(run.record.title, 3);
     for (const protocols::Diagnostic& each : reported_sections(run.result)) {
       if (each.kind == SectionKind::test_output) follow_values(joined(each.lines, " "), 4);

@@ -89,7 +89,7 @@ std::vector<protocols::Diagnostic> failure_diagnostics(const FailedRun& run) {
   std::vector<protocols::Diagnostic> shown = reported_sections(result);
   std::erase_if(shown, [&](const protocols::Diagnostic& each) {
     if (shows_failure(each) || each.kind == SectionKind::log) return false;
-    return !is_liveness || run.scenario.traits().has_transport_events;
+    return !is_liveness || run.scenario.server_traits().has_transport_events;
   });
   std::stable_partition(shown.begin(), shown.end(), shows_failure);
   shown.resize(std::min<std::size_t>(shown.size(), 2));

@@ -34,7 +34,7 @@ class FailedRunEvents {
   const sim::TraceEvent& event(std::size_t position) const { return events_[position].event; }
   const std::string& name(sim::NodeId node) const { return result_.node_names[node.value]; }
   bool is_client(sim::NodeId node) const { return node.value >= run_.scenario.nodes.size(); }
-  bool has_packets() const { return run_.scenario.traits().has_transport_events; }
+  bool has_packets() const { return run_.scenario.server_traits().has_transport_events; }
   bool has_witness() const { return report_ != nullptr && !report_->witness.empty(); }
   static sim::Time instant(std::int64_t ns) { return sim::Time(sim::Duration(ns)); }
   static std::string seconds(sim::Time time) { return sim::seconds_text(time.time_since_epoch()); }

@@ -152,7 +152,7 @@ class Columns {
 // is killed then, so its operation ends and its successor takes over the lane.
 Json operations_of(const Scenario& scenario, const RunResult& result, std::int64_t from,
                    std::int64_t to) {
-  const bool kills_clients = scenario.traits().kills_clients;
+  const bool kills_clients = scenario.server_traits().kills_clients;
   std::vector<checkers::OperationId> culprits;
   for (const CheckResult& check : result.checks) {
     if (check.report && check.report->culprit) culprits.push_back(*check.report->culprit);

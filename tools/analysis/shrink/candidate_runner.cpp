@@ -82,7 +82,7 @@ void CandidateRunner::each(std::uint64_t count, const Make& make,
   };
   many.take = [&](const RunRecord& record) {
     const bool reproduces = record.has(cause_.key());
-    if (!reproduces && sample.traits().has_slow_runs &&
+    if (!reproduces && sample.server_traits().has_slow_runs &&
         !rejected_.insert(resolved_text(make(record.seed))).second)
       return true;
     const bool has_run = record.events != 0 || record.verdict != RunVerdict::pass;

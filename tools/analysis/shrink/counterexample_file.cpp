@@ -131,7 +131,7 @@ Result<CounterexampleFile> shrink_to_file(const ReferencedRun& run, const std::s
   const protocols::ProtocolSpec& spec = *run.scenario.spec;
   Status saved;
   const auto save = [&](ShrinkResult stored) {
-    if (stored.scenario.traits().has_link_safe_paths) {
+    if (stored.scenario.server_traits().has_link_safe_paths) {
       relocate(stored.scenario, std::filesystem::path(file).parent_path());
     }
     saved = write_file_atomically(file, counterexample_file_text(stored, spec));

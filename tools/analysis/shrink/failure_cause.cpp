@@ -74,7 +74,7 @@ FailureCause::FailureCause(Scenario run, const protocols::ProtocolSpec& spec,
   listed_ = with_effective_faults(original_, listing);
   classify(listing);
   // The properties of unmodified servers have deadlines of their own, for which a run waits.
-  const bool has_own_deadline = original_.traits().is_traced && key_.code == kPropertyCode;
+  const bool has_own_deadline = original_.server_traits().is_traced && key_.code == kPropertyCode;
   if (kind_ == Kind::liveness && key_.code != kLivenessCode && !has_own_deadline) {
     persists_with_more_time_ = control(with_more_time(original_)).has(key_);
     if (!persists_with_more_time_) {
@@ -244,7 +244,7 @@ Scenario FailureCause::completed(Scenario counterexample, const RunRecord& recor
     if (check.is<AvailabilityCheck>() || liveness_checks_.contains(check.name)) continue;
     // A scenario cannot name an assertion or a test as a check.
     if (!check.is<AllPropertiesCheck>() || !has_liveness_property_ ||
-        counterexample.traits().has_dynamic_properties) {
+        counterexample.server_traits().has_dynamic_properties) {
       kept.push_back(check);
       continue;
     }

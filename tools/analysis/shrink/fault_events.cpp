@@ -15,7 +15,7 @@ std::optional<sim::Trigger> trigger_at(const Scenario& scenario, const sim::Trac
   using Kind = sim::Trigger::Kind;
   if (event.node.value >= scenario.nodes.size()) return std::nullopt;
   const auto named = [&](Kind kind, std::string_view name, const std::vector<std::string>& known) {
-    const bool is_known = known.empty() || scenario.traits().is_traced ||
+    const bool is_known = known.empty() || scenario.server_traits().is_traced ||
                           std::ranges::count(known, sim::unqualified(name)) != 0;
     const sim::Trigger trigger{kind, std::string(name), scenario.nodes[event.node.value]};
     return is_known ? std::optional(trigger) : std::nullopt;
@@ -29,7 +29,7 @@ std::optional<sim::Trigger> trigger_at(const Scenario& scenario, const sim::Trac
   if ((!is_sent && event.kind != sim::EventKind::deliver) || event.node == event.peer)
     return std::nullopt;
   return named(is_sent ? Kind::sent : Kind::delivered,
-               scenario.traits().has_transport_events ? "all" : event.payload.type().name,
+               scenario.server_traits().has_transport_events ? "all" : event.payload.type().name,
                vocabulary.messages);
 }
 

@@ -87,7 +87,7 @@ Scenario guard_against(const RunResult& failure, const Scenario& run) {
   out.name = name_of(system, broken.title);
   out.about = broken.property ? broken.title : broken.name + ": " + broken.title;
   out.checks = {broken.check};
-  if (run.traits().checks_all_properties) {
+  if (run.server_traits().checks_all_properties) {
     if (!broken.property) out.checks.emplace_back().kind = AllPropertiesCheck{};
   } else if (broken.property) {
     out.checks.front().kind = PropertyCheck{};

@@ -46,7 +46,7 @@ bool may_lack_evidence(const Scenario& scenario, const RunResult& result) {
   const auto is_idle = [&](const CheckResult& check) {
     return check.property && check.evidence == 0 && is_guarded_check(scenario, check);
   };
-  return !result.failure && !scenario.traits().has_dynamic_properties &&
+  return !result.failure && !scenario.server_traits().has_dynamic_properties &&
          std::ranges::any_of(result.checks, is_idle) &&
          std::ranges::any_of(result.protocol.properties, &protocols::Property::checks);
 }

@@ -94,7 +94,7 @@ class RegressionReplay {
     if (tally.system_calls > 0 && tally.system_calls < kCheapSystemCalls) return kCheapSeeds;
     // A test runner takes much longer for each system call than a server does.
     if (tally.system_calls > 0 && tally.system_calls < 4 * kCheapSystemCalls &&
-        !regression_.traits().is_application)
+        !regression_.server_traits().is_application)
       return 2 * kSeedsMin;
     if (tally.events >= kCheapEvents) return 0;
     return regression_.traits().runs_processes ? kSeedsMin : kCheapSeeds;
@@ -170,7 +170,8 @@ class RegressionReplay {
   // The guarded test may now run after the faults. A recurrence cannot fail the regression, because
   // a test may rely on their end.
   void search_whole_tests() {
-    if (!guards_.original || !regression_.traits().is_application || wide_.passed == 0) return;
+    if (!guards_.original || !regression_.server_traits().is_application || wide_.passed == 0)
+      return;
     if (wide_.has_test_caveat && search_in(over_whole_run, wide_.seeds / 3).recurrences > 0)
       doubt_ =
           "it recurs if the faults last as long as the tests; increase guards.original.time.run";

@@ -113,7 +113,7 @@ Scenario varied(Scenario scenario, std::uint64_t k) {
     scenario.thread_pauses.clear();
     scenario.has_random_thread_pauses = true;
   }
-  const bool is_fixed = scenario.traits().has_fixed_configuration;
+  const bool is_fixed = scenario.server_traits().has_fixed_configuration;
   if (k % (is_fixed ? 2 : 4) == 1) delay_faults(scenario, sim::mix(k));
   if (k % 2 == 0) pause_between_steps(scenario, k / 2);
   if (is_fixed) return scenario;

@@ -177,7 +177,7 @@ class ServerRunMinimizer {
   void remove_operations() {
     constexpr std::uint64_t kRunsMax = 240, kOperationEventsMax = 1'500'000;
     if (!scenario().steps.empty() || best_->record.operations == 0 ||
-        scenario().workload.arrivals || scenario().traits().has_setup_phase ||
+        scenario().workload.arrivals || scenario().server_traits().has_setup_phase ||
         best_->has_zeroed_inputs)
       return;
     runner_.begin_stage(kOperationsEndPercent, kRunsMax, kOperationEventsMax);
@@ -256,7 +256,7 @@ class ServerRunMinimizer {
   // halves, quarters and eighths. This comes last, because each number becomes an override.
   void zero_inputs() {
     constexpr std::size_t kPartsMax = 8, kInputsMax = 256;
-    if (!scenario().traits().has_dynamic_properties || runner_.is_over()) return;
+    if (!scenario().server_traits().has_dynamic_properties || runner_.is_over()) return;
     const std::vector<std::string> inputs = inputs_of(listing_run(scenario(), runner_.spec()));
     if (inputs.size() > kInputsMax) return;
     for (std::size_t parts = 1; parts <= kPartsMax && parts < 2 * inputs.size(); parts *= 2) {
@@ -398,7 +398,7 @@ std::optional<ShrinkResult> shrink_server_run(CandidateRunner& runner, const Sce
     if (auto result = minimizer.shrink({*options.known})) return result;
   }
   std::vector<Scenario> starts;
-  if (run.traits().has_twin) starts = operation_scripts(run, runner.spec());
+  if (run.server_traits().has_twin) starts = operation_scripts(run, runner.spec());
   starts.push_back(with_explicit_faults(run, runner.spec()));
   return minimizer.shrink(starts);
 }

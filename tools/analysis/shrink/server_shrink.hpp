@@ -12,7 +12,7 @@ inline constexpr std::uint64_t kServerShrinkRunsMax = 80;
 
 /// Returns that budget for `run`. It is larger for a twin run, whose commands are minimized first.
 inline std::uint64_t slow_runs_max(const Scenario& run) {
-  return kServerShrinkRunsMax * (run.traits().has_twin ? 4 : 1);
+  return kServerShrinkRunsMax * (run.server_traits().has_twin ? 4 : 1);
 }
 
 /// Replaces the random faults and thread pauses of `run` by those that occurred, and removes as

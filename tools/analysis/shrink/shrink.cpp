@@ -236,7 +236,7 @@ std::optional<ShrinkResult> shrink_open_loop(CandidateRunner& runner, const Scen
 std::optional<ShrinkResult> shrink_by_kind(CandidateRunner& runner, const Scenario& run,
                                            const ShrinkOptions& options) {
   const FailureCause& cause = runner.cause();
-  if (run.traits().has_fixed_configuration && !is_load_code(cause.key().code)) {
+  if (run.server_traits().has_fixed_configuration && !is_load_code(cause.key().code)) {
     return shrink_server_run(runner, cause.with_needed_faults(run), options);
   }
   if (cause.kind() == FailureCause::Kind::limit)
@@ -318,7 +318,8 @@ std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::Protoco
   Scenario focused = focused_on(reported, run);
   const RunRecord failure = remove_known_cause(focused, spec, reported);
   CandidateRunner::Limits limits = options.limits;
-  if (run.traits().has_slow_runs) limits.runs_max = std::min(limits.runs_max, slow_runs_max(run));
+  if (run.server_traits().has_slow_runs)
+    limits.runs_max = std::min(limits.runs_max, slow_runs_max(run));
   const FailureCause cause(focused, spec, failure, options.compares_variant,
                            std::min(limits.runs_max, limits.events_max / (failure.events + 1)) / 4);
   CandidateRunner runner(cause, limits, options.on_progress);

@@ -120,7 +120,7 @@ void Assertions::apply(sim::Node& node, const std::string& process, const Json& 
     const Json& setup = record["antithesis_setup"];
     if (!setup.contains("status") || setup["status"] != "complete")
       throw std::invalid_argument("the \"status\" of a set-up record must be \"complete\"");
-    if (!state_.setup_record_at) state_.setup_record_at = node.kernel().now();
+    state_.add_setup_record(node.kernel().now());
     state_.announce(node, process + " reports that the set-up is complete");
   } else if (record.contains("assert_type")) {
     throw std::invalid_argument("an assertion must be the value of \"antithesis_assert\"");

@@ -100,6 +100,28 @@ Arguments NodeGroup::command_line(const Arguments& arguments) const {
   return line;
 }
 
+// The Launcher numbers its mounts in this order, so another one would change digests.
+std::vector<Arguments*> NodeGroup::phase_commands() {
+  std::vector<Arguments*> lines;
+  if (has_final_comparison()) lines.push_back(&replicas->state);
+  for (auto& [key, each] : commands) {
+    lines.push_back(&each.command);
+    if (each.rejoin) lines.insert(lines.end(), {&each.rejoin->add, &each.rejoin->promote});
+  }
+  if (has_recovery_check()) lines.push_back(&replicas->state);
+  return lines;
+}
+
+std::vector<std::string> NodeGroup::active_replicas() const {
+  std::vector<std::string> active = nodes;
+  std::erase(active, replicas->hold_back);
+  return active;
+}
+
+bool Deployment::has_final_comparison() const {
+  return std::ranges::any_of(groups, &NodeGroup::has_final_comparison);
+}
+
 std::size_t Deployment::server_count() const {
   std::size_t count = 0;
   for (const NodeGroup& group : groups) count += group.nodes.size();

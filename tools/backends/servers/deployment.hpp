@@ -48,25 +48,20 @@ struct Probe {
   Arguments command;       ///< This command, run on the node, succeeds.
 };
 
-/// The options of the recovery check; see recovery_check.hpp.
-struct RecoveryOptions {
-  Arguments state;  ///< Prints the state of the server on the node where it runs.
-  sim::Duration after = std::chrono::hours(3);  ///< The time between the last write and the check.
+/// The options of the comparison of replicas; see replica_phase.cpp.
+struct ReplicaOptions {
+  Arguments state;  ///< Prints the state of the replica on the node where it runs.
+  std::optional<sim::Duration> every;              ///< The time between comparisons during the run.
   sim::Duration within = std::chrono::minutes(1);  ///< The time that replicas get to converge.
+  /// The time between the last write and the recovery check, if there is one; see
+  /// recovery_phase.cpp. The next two options belong to that check.
+  std::optional<sim::Duration> after;
   std::string hold_back;  ///< A node that is paused throughout the workload.
   bool restarts = true;
   StatedKeySet stated;
 };
 
-/// The options of the comparison of replicas; see replica_check.hpp.
-struct ReplicaOptions {
-  Arguments state;  ///< Prints the state of the replica on the node where it runs.
-  std::optional<sim::Duration> every;              ///< The time between comparisons during the run.
-  sim::Duration within = std::chrono::minutes(1);  ///< The time that replicas get to converge.
-  StatedKeySet stated;
-};
-
-/// The steps by which a removed member returns with an empty disk; see member_replacement.hpp.
+/// The steps by which a removed member returns with an empty disk; see operator_phase.cpp.
 struct RejoinOptions {
   Arguments add;                       ///< Runs before the server starts.
   ListedMap<std::string> environment;  ///< Overrides the group's variables from then on.
@@ -74,7 +69,7 @@ struct RejoinOptions {
   StatedKeySet stated;
 };
 
-/// An item of `commands`; see operator_commands.hpp.
+/// An item of `commands`; see operator_phase.cpp.
 struct OperatorCommand {
   Arguments command;
   bool restarts = false;  ///< The server is restarted after the command has succeeded.
@@ -106,6 +101,14 @@ struct NodeGroup {
   void set_size(std::size_t count);
   /// Returns the entry point followed by `arguments`, with the defaults of the image, as in Docker.
   Arguments command_line(const Arguments& arguments) const;
+  /// Returns the command lines that phases run on these nodes. Their files are made visible there,
+  /// hashed and relocated.
+  std::vector<Arguments*> phase_commands();
+  bool has_recovery_check() const { return replicas && replicas->after; }
+  /// Returns true if the run ends with a comparison of these replicas, other than a recovery check.
+  bool has_final_comparison() const { return replicas && !replicas->after; }
+  /// Returns the nodes that are not held back. REQUIRES: `replicas` is set.
+  std::vector<std::string> active_replicas() const;
 
   std::string name;
   std::vector<std::string> nodes;  ///< `name` followed by 1, 2, ..., or `name` for a single node.
@@ -125,7 +128,6 @@ struct NodeGroup {
   bool restarts_after_success = true;  ///< False for a compose file's policy `on-failure`.
   std::string stop_signal = "SIGTERM";
   std::vector<std::string> packages;  ///< The Debian packages that provide the programs.
-  std::optional<RecoveryOptions> recovery;
   std::optional<ReplicaOptions> replicas;
   ListedMap<OperatorCommand> commands;
   std::string image;  ///< See load_image(). Empty or kHostImage for the host's files.
@@ -174,6 +176,8 @@ struct Deployment {
   /// Returns the group of a node, by its position among all nodes.
   const NodeGroup& group_of(std::size_t node) const;
   std::size_t server_count() const;
+  /// Returns true if any group has one.
+  bool has_final_comparison() const;
 
   std::vector<NodeGroup> groups;
   ClientProgram client;

@@ -16,13 +16,15 @@ namespace {
 
 void check_recovery(ParseContext& context, const NodeGroup& group, const Value& value) {
   Document& document = context.document;
-  if (context.scenario.recovery_time == sim::Duration::zero()) {
-    document.error(
-        codes::kNothingToCheck, value.location,
-        "the recovery check cannot run, because time.recover is 0s and faults never heal",
-        "write, for example, time: {recover: 1s}");
+  if (!group.has_recovery_check()) {
+    for (const Key* option : value.keys_among({"hold_back", "restart"})) {
+      document.error(codes::kMissingKey, option->location,
+                     '"' + option->text + "\" belongs to the recovery check, which needs \"after\"",
+                     "add, for example, after: 3h");
+    }
+    return;
   }
-  if (group.nodes.size() == 1 && !group.recovery->restarts) {
+  if (group.nodes.size() == 1 && !group.replicas->restarts) {
     document.error(codes::kNothingToCheck, value.location,
                    "with one node and no restart, the recovery check compares nothing",
                    "remove restart: false, or give the group more nodes");
@@ -39,9 +41,13 @@ void check_replicas(ParseContext& context, const Deployment& deployment, const N
                     const Value& value, bool has_branch) {
   const Scenario& scenario = context.scenario;
   const Value* every = value.find("every");
-  if (group.nodes.size() == 1) {
+  if (group.nodes.size() == 1 && !group.has_recovery_check()) {
     context.document.error(codes::kNothingToCheck, value.location, "one replica cannot be compared",
                            "give the group more nodes, or remove \"replicas\"");
+  } else if (every != nullptr && group.active_replicas().size() < 2) {
+    context.document.error(codes::kNothingToCheck, every->location,
+                           "only one replica runs during the workload, so it cannot be compared",
+                           "give the group more nodes, or remove \"every\"");
   } else if (every != nullptr && deployment.tests) {
     context.document.error(codes::kExclusiveKeys, every->location,
                            "tests cannot be held back for a comparison", "remove \"every\"");
@@ -50,11 +56,7 @@ void check_replicas(ParseContext& context, const Deployment& deployment, const N
         codes::kAfterTheEnd, every->location,
         "the first comparison would begin after time.run, so only the last one remains");
   }
-  if (std::ranges::any_of(deployment.groups, [](const auto& each) { return !!each.recovery; })) {
-    context.document.error(codes::kExclusiveKeys, value.location,
-                           "\"replicas\" and \"recovery\" exclude each other",
-                           "the recovery check compares the replicas too");
-  } else if (context.scenario.recovery_time == sim::Duration::zero()) {
+  if (context.scenario.recovery_time == sim::Duration::zero()) {
     context.document.error(
         codes::kNothingToCheck, value.location,
         "the replicas cannot be compared, because time.recover is 0s and faults never heal",
@@ -187,13 +189,14 @@ void prepare_twin_run(ParseContext& context, const Fields& fields, const Deploym
 
 void check_deployment(ParseContext& context, const Fields& fields, const Deployment& deployment) {
   for (const NodeGroup& group : deployment.groups) {
-    if (!group.recovery && !group.replicas) continue;
+    if (!group.replicas) continue;
     for (const Value& item : fields.find("nodes")->items) {
       if (group_name_of(item.find("name")->text) != group_name_of(group.name)) continue;
-      if (group.recovery) check_recovery(context, group, *item.find("recovery"));
-      if (group.replicas)
-        check_replicas(context, deployment, group, *item.find("replicas"),
-                       fields.find("branch") != nullptr);
+      const Fields keys(context.document, item, "a node group",
+                        server_group_keys(defaults<NodeGroup>()));
+      const Value& value = *keys.find("replicas");
+      check_recovery(context, group, value);
+      check_replicas(context, deployment, group, value, fields.find("branch") != nullptr);
     }
   }
   const Value* clients = fields.find("clients");

@@ -180,21 +180,6 @@ Codec server_version_codec(Arguments& command) {
   return object_codec(command, server_version_keys, "a version");
 }
 
-KeySet server_recovery_keys(RecoveryOptions& options) {
-  return only_stated(
-      {key("state", command_codec(options.state), "a command that prints the server's state")
-           .required("recovery: {state: [PROGRAM, ...]}"),
-       key("after", delay_codec(options.after),
-           "the time between the end of the run and the comparison"),
-       key("within", delay_codec(options.within),
-           "the time that the nodes get to converge and to recover"),
-       key("hold_back", template_codec(options.hold_back),
-           "a node that is paused until `after` has passed"),
-       key("restart", as::boolean(options.restarts), "whether the check includes a clean restart")
-           .called("this value")},
-      options.stated);
-}
-
 // Makes `codec` store the keys of the map that it reads in `stated`.
 Codec recording_keys(Codec codec, StatedKeySet& stated) {
   codec.read = [&stated, read = codec.read](const Input& in) {
@@ -204,23 +189,43 @@ Codec recording_keys(Codec codec, StatedKeySet& stated) {
   return codec;
 }
 
-Codec server_recovery_codec(RecoveryOptions& options) {
-  return recording_keys(object_codec(options, server_recovery_keys, "\"recovery\""),
-                        options.stated);
-}
-
 KeySet replica_keys(ReplicaOptions& options) {
   return only_stated(
       {key("state", command_codec(options.state), "a command that prints one replica's own state")
            .required("replicas: {state: [PROGRAM, ...]}"),
        key("every", delay_codec(options.every),
            "the time between comparisons during the run; default: only at the end"),
-       key("within", delay_codec(options.within), "the time that the replicas get to converge")},
+       key("after", delay_codec(options.after),
+           "the length of a pause before the last comparison, which makes it a recovery check"),
+       key("within", delay_codec(options.within), "the time that the replicas get to converge"),
+       key("hold_back", template_codec(options.hold_back),
+           "a node that is paused until `after` has passed"),
+       key("restart", as::boolean(options.restarts),
+           "whether the recovery check includes a clean restart")
+           .called("this value")},
       options.stated);
 }
 
 Codec replicas_codec(ReplicaOptions& options) {
   return recording_keys(object_codec(options, replica_keys, "\"replicas\""), options.stated);
+}
+
+// Under its former name `recovery`, the key has a default for `after`. It is printed under the name
+// that the scenario uses, so that the scenario keeps its hash.
+KeySet group_replica_keys(NodeGroup& group) {
+  const Codec codec = as::optional(group.replicas, replicas_codec);
+  KeySet keys = {key(
+      "replicas", codec,
+      "checks that all replicas have the same state, and optionally that it survives a restart")};
+  keys.add_alias("recovery", "replicas");
+  if (!group.stated.contains("recovery")) return keys;
+  Codec& current = keys.keys().front().codec;
+  keys.keys().back().codec.print = std::exchange(current.print, {});
+  current.read = [&group, read = codec.read](const Input& in) {
+    read(in);
+    if (group.replicas && !group.replicas->after) group.replicas->after = std::chrono::hours(3);
+  };
+  return keys;
 }
 
 KeySpec variables_key(ListedMap<std::string>& variables) {
@@ -367,11 +372,8 @@ KeySet server_group_keys(NodeGroup& group) {
       key("packages", json_codec(arguments_type(), group.packages, read_templates),
           "the Debian packages that the scenario needs"),
       key("commands", listed_codec(group.commands, operator_command_codec, check_key_name),
-          "the commands of an operator, by name, for the fault `operate` and for `sim fuzz`"),
-      key("replicas", as::optional(group.replicas, replicas_codec),
-          "checks that all replicas have the same state, at quiet moments and at the end"),
-      key("recovery", as::optional(group.recovery, server_recovery_codec),
-          "checks that replicas agree and survive a restart")};
+          "the commands of an operator, by name, for the fault `operate` and for `sim fuzz`")};
+  keys.add_all(group_replica_keys(group));
   keys.add_all(container_keys(group));
   keys.add(ports_key(group));
   keys.add(key("aliases", names_codec(group.aliases), "other host names of the nodes"));

@@ -6,10 +6,9 @@
 
 #include "sim/sync.hpp"
 #include "tools/backends/host/search_path.hpp"
-#include "tools/backends/servers/start_report.hpp"
+#include "tools/backends/servers/server.hpp"
 #include "tools/backends/servers/test_commands.hpp"
 #include "tools/core/cli/child_modes.hpp"
-#include "tools/core/run/early_end.hpp"
 #include "tools/core/run/node_errors.hpp"
 #include "tools/core/support/modules.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -57,24 +56,20 @@ void keep_paths_in_project(const std::string& project, std::vector<Arguments>& l
   lines.push_back({"", path, path + "/.venv/bin/python", path + "/venv/bin/python"});
 }
 
-std::vector<Arguments> command_lines(const Deployment& deployment) {
+std::vector<Arguments> command_lines(Deployment deployment) {
   std::vector<Arguments> lines = {deployment.client.command,
                                   paths_in(deployment.client.environment)};
   if (const auto& twin = deployment.twin)
     lines.insert(lines.end(), {twin->client.command, paths_in(twin->client.environment)});
-  for (const NodeGroup& group : deployment.groups) {
+  for (NodeGroup& group : deployment.groups) {
     if (group.unpacked_image) continue;
     lines.insert(lines.end(),
                  {group.command_line(group.command), group.setup, paths_in(group.environment)});
     if (group.ready) lines.push_back(group.ready->command);
-    if (group.replicas) lines.push_back(group.replicas->state);
+    for (const Arguments* line : group.phase_commands()) lines.push_back(*line);
     for (const auto& [name, each] : group.commands) {
-      lines.push_back(each.command);
-      if (!each.rejoin) continue;
-      lines.insert(lines.end(),
-                   {each.rejoin->add, each.rejoin->promote, paths_in(each.rejoin->environment)});
+      if (each.rejoin) lines.push_back(paths_in(each.rejoin->environment));
     }
-    if (group.recovery) lines.push_back(group.recovery->state);
     for (const auto& [role, probe] : group.roles) lines.push_back(probe.command);
     for (const auto& [name, command] : group.versions) lines.push_back(command);
   }
@@ -128,16 +123,17 @@ std::shared_ptr<DeploymentState> DeploymentState::of(const protocols::Cluster& c
 
 DeploymentState::DeploymentState(Deployment deployment, const Scenario& scenario,
                                  Variables settings)
-    : is_launch_deferred(has_trunk(scenario) && !scenario.branch.at && scenario.clients.count == 0),
+    : is_launch_deferred_(has_trunk(scenario) && !scenario.branch.at &&
+                          scenario.clients.count == 0),
       workload_(scenario.workload.kind),
       settings_(std::move(settings)),
       deployment_(with_driver_command(with_test_runner(std::move(deployment)), workload_)),
       launcher_(command_lines(deployment_), Launcher::Files::relocated, deployment_.source_root) {
   launcher_.pause_threads(scenario);
-  known_failures_ = scenario.known_failures;
-  if (scenario.guards) guarded_failure = scenario.guards->breaks;
-  is_open_loop = scenario.workload.arrivals.has_value();
-  if (scenario.branch.at) branch_point = sim::Time{*scenario.branch.at};
+  failures_.known = scenario.known_failures;
+  if (scenario.guards) failures_.guarded = scenario.guards->breaks;
+  is_open_loop_ = scenario.workload.arrivals.has_value();
+  if (scenario.branch.at) branch_point_ = sim::Time{*scenario.branch.at};
 }
 
 sim::process::Host& DeploymentState::host(sim::Node& node) {
@@ -161,10 +157,23 @@ std::string DeploymentState::expand(const sim::Node& node, const std::string& te
   return expand_placeholders(text, deployment_.groups, scope);
 }
 
-bool DeploymentState::is_known(const std::string& check, const protocols::ViolationKey& key) const {
-  return tools::is_known(known_failures_, {kPropertyCode, check, key.subject, key.cause, key.site});
+void DeploymentState::attach(PropertyRecorder& properties, const PhaseSequence& phases) {
+  properties_ = &properties;
+  phases_ = &phases;
 }
 
+void DeploymentState::await_launch(sim::Node& node) {
+  phases_->notify(&DeploymentPhase::before_launch, node);
+  is_launch_due_ = true;
+  while (is_launch_deferred_) node.sleep(std::chrono::milliseconds(1));
+}
+
+bool DeploymentState::is_disk_prepared(sim::Node& node) {
+  const auto prepared = prepared_disks_.find(node.id());
+  return prepared != prepared_disks_.end() && prepared->second == disk_generation(node);
+}
+
+// Returns a number that changes whenever a fault erases the results of `files` and `setup`.
 std::uint64_t DeploymentState::disk_generation(sim::Node& node) {
   const std::uint64_t wipes = host(node).wipe_count();
   return wipeable_.contains(node.id()) ? wipes : 0;
@@ -172,7 +181,29 @@ std::uint64_t DeploymentState::disk_generation(sim::Node& node) {
 
 void DeploymentState::recheck_readiness(bool runs_commands) {
   const bool is_first = runs_commands && !std::exchange(has_rechecked_, true);
-  for (const auto& entry : readiness_checks) entry.second(is_first);
+  for (const auto& entry : readiness_checks_) entry.second(is_first);
+}
+
+std::string DeploymentState::unmet_condition(sim::Node& node) const {
+  const std::optional<Probe>& ready = deployment_.group_of(node.id().value).ready;
+  const auto state = supervision_.nodes.find(node.id());
+  if (deployment_.group_of(node.id().value).runs_once) return "its command has not succeeded";
+  if (state == supervision_.nodes.end() || !state->second.is_launched)
+    return "its command has not started";
+  if (state->second.lost_child) return *state->second.lost_child;
+  if (!ready) return "it never ran for 100 ms";
+  if (ready->port != 0 && !listening_ports(node).contains(ready->port)) {
+    return "it does not listen on port " + std::to_string(ready->port) + ", but on " +
+           listening_ports_text(node);
+  }
+  if (state->second.is_rechecked) return "the command under \"ready\" fails";
+  if (ready->log.empty()) return "the command under \"ready\" never succeeded";
+  for (const std::string& line : unfinished_lines(node.id())) {
+    if (LogPattern(expand(node, ready->log)).match(line))
+      return "the line of its log that matches \"" + ready->log + "\" lacks its newline";
+  }
+  return std::string(state->second.last_ready ? "no new line" : "no line") +
+         " of its log matches \"" + ready->log + '"';
 }
 
 Command DeploymentState::command(sim::Node& node, const Arguments& arguments,
@@ -184,7 +215,7 @@ Command DeploymentState::command(sim::Node& node, const Arguments& arguments,
   for (const std::string& argument : arguments) expanded.push_back(expand(node, argument));
   const NodeGroup* group = id < deployment_.server_count() ? &deployment_.group_of(id) : nullptr;
   Variables variables = group != nullptr ? group->environment : program->environment;
-  if (const auto own = rejoin_variables.find(node.id()); own != rejoin_variables.end()) {
+  if (const auto own = own_variables_.find(node.id()); own != own_variables_.end()) {
     for (const auto& [name, value] : own->second) variables[name] = value;
   }
   for (auto& [name, value] : variables) value = expand(node, value);
@@ -240,33 +271,6 @@ std::optional<ExitStatus> DeploymentState::run(sim::Node& node, Command command,
   return status != nullptr ? std::optional(*status) : std::nullopt;
 }
 
-std::shared_ptr<DeploymentState::Reading> DeploymentState::read_state(sim::Node& node,
-                                                                      const Arguments& arguments,
-                                                                      sim::Duration timeout,
-                                                                      const char* check) {
-  constexpr std::size_t kStateBytesMax = 64 << 20;
-  const auto reading = std::make_shared<Reading>();
-  reading->is_over = !node.world().is_up(node.id());
-  if (reading->is_over) return reading;
-  node.spawn("state command", [=, this, &node, &arguments] {
-    Command reader = command(node, arguments);
-    reader.on_output = [this, &node, reading, to_log = reader.on_output](int stream,
-                                                                         std::string_view bytes) {
-      if (stream != 1) return to_log(stream, bytes);
-      if (reading->text.size() < kStateBytesMax) return void(reading->text += bytes);
-      fail_to_start(node, "the state command printed more than 64 MiB on " + node.name());
-    };
-    reading->status = run(node, std::move(reader), timeout);
-    reading->is_over = true;
-    announce(node,
-             std::string(check) + ": the state command " +
-                 (reading->status ? "ended with " + reading->status->text() : "hangs") +
-                 " after printing " + std::to_string(reading->text.size()) + " bytes",
-             reading->is_success() ? ServerEvent::Kind::state_read : ServerEvent::Kind::note);
-  });
-  return reading;
-}
-
 void DeploymentState::fail_to_start(sim::Node& node, const std::string& title,
                                     const std::vector<std::string>& advice,
                                     std::vector<sim::NodeId> other_suspects,
@@ -283,31 +287,6 @@ void DeploymentState::fail_to_start(sim::Node& node, const std::string& title,
   }
   fail_at_exit(node.kernel(), node_error_text(NodeError::cannot_start, title, details, {}),
                node.kernel().machine(node.id()).group, exit);
-}
-
-std::vector<protocols::Diagnostic> DeploymentState::explain_start(
-    const std::vector<sim::NodeId>& nodes, sim::World& world, std::size_t log_lines) {
-  constexpr std::size_t kSuspectsMax = 3;
-  std::vector<protocols::Diagnostic> sections;
-  protocols::Diagnostic files{"Complete logs", {}, SectionKind::log_files};
-  for (std::size_t i = 0; i < std::min(nodes.size(), kSuspectsMax);
-       ++i, log_lines = kUsualLogLines) {
-    sim::Node& node = world.node(nodes[i]);
-    log_unfinished_lines(node);
-    if (logs_.contains(node.id())) {
-      files.lines.push_back(node.name() + ".log");
-      if (log_lines != 0) sections.push_back(log_section(node, log_lines));
-    }
-    if (const auto* traced = sim::process::Host::of(node))
-      std::ranges::move(diagnosis_sections(node.name(), traced->diagnose()),
-                        std::back_inserter(sections));
-  }
-  if (!files.lines.empty()) sections.push_back(files);
-  return sections;
-}
-
-protocols::Diagnostic DeploymentState::log_section(const sim::Node& node, std::size_t count) const {
-  return {"The log of " + node.name(), log_tail(node.id(), count), SectionKind::log};
 }
 
 void DeploymentState::append_to_log(sim::Node& node, const std::string& line) {
@@ -341,18 +320,6 @@ std::vector<std::string> DeploymentState::unfinished_lines(sim::NodeId node) con
     if (!buffer.rest().empty()) lines.push_back(buffer.rest());
   }
   return lines;
-}
-
-std::vector<std::string> DeploymentState::log_tail(sim::NodeId node, std::size_t count) const {
-  return logs_.contains(node) ? log_excerpt(logs_.at(node), count) : std::vector<std::string>();
-}
-
-bool DeploymentState::has_started(const std::string& group) const {
-  for (std::uint32_t id = 0; id < deployment_.server_count(); ++id) {
-    const bool is_member = group.empty() || deployment_.group_of(id).name == group;
-    if (is_member && !supervision.has_been_ready({id})) return false;
-  }
-  return true;
 }
 
 }  // namespace ordeal::tools

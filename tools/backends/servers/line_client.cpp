@@ -72,8 +72,7 @@ class LineClient final : public protocols::Client {
 
   void await_service() override {
     await_restart();
-    while (!state_->is_set_up() || state_->comparisons > 0)
-      machine_.sleep(std::chrono::milliseconds(10));
+    while (!state_->admits_clients()) machine_.sleep(std::chrono::milliseconds(10));
   }
 
   Outcome perform(const protocols::Operation& requested) override {
@@ -95,12 +94,12 @@ class LineClient final : public protocols::Client {
       // A program that fails at once must not get a request every few microseconds.
       if (!outcome.is_refusal) machine_.sleep(std::chrono::milliseconds(1));
     }
-    state_->has_operation_succeeded |= is_ok;
-    if (!is_ok) state_->last_error = outcome.error;
+    state_->clients.has_succeeded |= is_ok;
+    if (!is_ok) state_->clients.last_error = outcome.error;
     if (is_user_command(operation)) {
-      auto& error =
-          state_->command_errors.try_emplace(operation.key.substr(0, operation.key.find(' ')), "")
-              .first->second;
+      auto& error = state_->clients.command_errors
+                        .try_emplace(operation.key.substr(0, operation.key.find(' ')), "")
+                        .first->second;
       if (error) error = is_ok ? std::nullopt : std::optional(outcome.error);
     }
     return outcome;
@@ -108,7 +107,7 @@ class LineClient final : public protocols::Client {
 
  private:
   void await_restart() {
-    const sim::Duration left = state_->client_restart_at[machine_.id()] - machine_.world().now();
+    const sim::Duration left = state_->clients.restart_at[machine_.id()] - machine_.world().now();
     if (left > sim::Duration::zero()) machine_.sleep(left);
   }
 
@@ -121,7 +120,7 @@ class LineClient final : public protocols::Client {
     state_->host(machine_).write_input(job_, request_line(history, invocation, operation) + '\n');
     changed_.wait(timeout_, [this] { return !responses_.empty() || status_; });
     if (!responses_.empty()) {
-      state_->has_client_responded = true;
+      state_->clients.has_responded = true;
       if (responses_.size() > 1) return Outcome::in_doubt("more than a line: " + responses_[0]);
       const std::string line = std::exchange(responses_, {}).front();
       Outcome outcome = parse_response(operation, invocation.function, line, has_text_values_);
@@ -136,8 +135,8 @@ class LineClient final : public protocols::Client {
     }
     // Starting a program is expensive, so back off before the next operation. In an open loop that
     // would count as latency, and the arrivals limit the starts anyway.
-    if (!state_->is_open_loop)
-      state_->client_restart_at[machine_.id()] = machine_.world().now() + kClientRestartDelay;
+    if (!state_->is_open_loop())
+      state_->clients.restart_at[machine_.id()] = machine_.world().now() + kClientRestartDelay;
     return Outcome::in_doubt("the client ended with " + status_->text());
   }
 

@@ -20,8 +20,7 @@ namespace {
 // Receives a command line, and the PATH that the scenario sets for it or else an empty string.
 using CommandLineVisitor = std::function<void(Arguments& line, const std::string& path)>;
 
-// Lets `visit` see, and possibly change, each command line that runs with the host's files, in the
-// order of the printed scenario.
+// Lets `visit` see, and possibly change, each command line that runs with the host's files.
 void visit_command_lines(Deployment& deployment, const CommandLineVisitor& visit) {
   const auto visit_in = [&](const Variables& environment, Arguments& line) {
     if (!line.empty()) visit(line, environment.contains("PATH") ? environment.at("PATH") : "");
@@ -35,15 +34,7 @@ void visit_command_lines(Deployment& deployment, const CommandLineVisitor& visit
     if (group.ready) visit_line(group.ready->command);
     for (const std::string& role : group.roles.order) visit_line(group.roles.at(role).command);
     for (const std::string& version : group.versions.order) visit_line(group.versions.at(version));
-    for (const std::string& name : group.commands.order) {
-      OperatorCommand& each = group.commands.at(name);
-      visit_line(each.command);
-      if (!each.rejoin) continue;
-      visit_line(each.rejoin->add);
-      visit_line(each.rejoin->promote);
-    }
-    if (group.replicas) visit_line(group.replicas->state);
-    if (group.recovery) visit_line(group.recovery->state);
+    for (Arguments* line : group.phase_commands()) visit_line(*line);
   }
   visit_in(deployment.client.environment, deployment.client.command);
   if (deployment.twin)

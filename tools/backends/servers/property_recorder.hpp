@@ -1,9 +1,12 @@
 #pragma once
 // Lets the parts of a deployment's checks declare and evaluate properties.
 
+#include <algorithm>
+
 #include "protocols/api/property.hpp"
 #include "sim/world.hpp"
 #include "tools/core/run/failure_sections.hpp"
+#include "tools/core/run/program_events.hpp"
 
 namespace ordeal::tools {
 
@@ -13,6 +16,16 @@ class PropertyRecorder : public protocols::Properties {
 
   using Properties::declare;
   using Properties::held;
+  using Properties::pending;
+
+  /// Like declare(), but returns the existing property if there is one of this name and kind.
+  std::size_t declare_once(std::string_view name, protocols::PropertyKind kind,
+                           protocols::RequiredIn required_in) {
+    const auto found = std::ranges::find_if(
+        all(), [&](const auto& each) { return each.name == name && each.kind == kind; });
+    return found != all().end() ? static_cast<std::size_t>(found - all().begin())
+                                : declare(name, kind, required_in);
+  }
 
   /// Records a violation at the present time. Keeps the `sections` of the first one with this key,
   /// for a report that leads with it.
@@ -27,6 +40,10 @@ class PropertyRecorder : public protocols::Properties {
       failure_sections_.push_back(std::move(section));
     }
   }
+
+  /// The properties of every deployment.
+  const std::size_t no_crash = declare(kNoCrashProperty, protocols::PropertyKind::always);
+  const std::size_t servers_ready = declare("servers-ready", protocols::PropertyKind::eventually);
 
  protected:
   sim::World& world_;

@@ -4,7 +4,6 @@
 #include <charconv>
 
 #include "sim/net/transport.hpp"
-#include "tools/backends/servers/member_replacement.hpp"
 #include "tools/backends/servers/shell_utilities.hpp"
 #include "tools/backends/supervisor/thread_reports.hpp"
 
@@ -28,19 +27,21 @@ Server::Server(sim::Node& node, std::shared_ptr<DeploymentState> state, const st
       group_(state_->deployment().group_of(node.id().value)),
       arguments_(group_.command_line(group_.versions.contains(version) ? group_.versions.at(version)
                                                                        : group_.command)),
-      supervisor_(node, state_->supervision,
-                  {.start = [this] { await_readiness(launch()); },
-                   .log = [this](const std::string& event) { log(event); },
-                   .on_failure = [this](const ProcessFailure& failure) { on_failure(failure); },
-                   .restart = group_.restart,
-                   .restarts_after_success = group_.restarts_after_success,
-                   .is_being_replaced = [this] { return is_between_memberships(node_, *state_); },
-                   .is_known =
-                       [this](const ExitCause& exit) {
-                         return state_->is_known(kNoCrashProperty, key_of(exit));
-                       }}) {}
+      supervisor_(
+          node, state_->supervision(),
+          {.start = [this] { await_readiness(launch()); },
+           .log = [this](const std::string& event) { log(event); },
+           .on_failure = [this](const ProcessFailure& failure) { on_failure(failure); },
+           .restart = group_.restart,
+           .restarts_after_success = group_.restarts_after_success,
+           .is_being_replaced =
+               [this] { return state_->phases().any(&DeploymentPhase::excuses_exit, node_.id()); },
+           .is_known =
+               [this](const ExitCause& exit) {
+                 return state_->failures().is_known(kNoCrashProperty, key_of(exit));
+               }}) {}
 
-Server::~Server() { state_->readiness_checks.erase(node_.id()); }
+Server::~Server() { state_->remove_readiness_check(node_.id()); }
 
 void Server::start() {
   node_.on_shutdown() = [this] {
@@ -56,12 +57,10 @@ void Server::start() {
   }
   node_.sleep(node_.draw("start", sim::Distribution::uniform({}, kStartSpread)));
   prepare_disk();
-  resume_replacement(node_, *state_);
-  state_->is_launch_due = true;
-  while (state_->is_launch_deferred) node_.sleep(milliseconds(1));
+  state_->await_launch(node_);
   if (group_.runs_once) return run_once();
   const sim::process::JobId job = launch();
-  state_->readiness_checks[node_.id()] = std::bind_front(&Server::recheck_readiness, this);
+  state_->add_readiness_check(node_.id(), std::bind_front(&Server::recheck_readiness, this));
   for (const auto& role : group_.roles) {
     if (role.second.command.empty()) continue;
     node_.spawn("role probe", [this, &role] { poll_role(role.first, role.second); });
@@ -92,7 +91,7 @@ void Server::add_log_rules() {
   };
   add(group_.ready ? group_.ready->log : "", [this](const std::string&) {
     announcer_ = state_->host(node_).last_writer();
-    const SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
+    const SupervisedNode& supervised = state_->supervision().nodes.at(node_.id());
     if (supervised.unready_since || supervised.lost_child)
       announced_ports_ = listening_ports(node_);
     note_announcement();
@@ -110,9 +109,7 @@ void Server::add_log_rules() {
 
 void Server::prepare_disk() {
   sim::process::Host& host = state_->host(node_);
-  const std::uint64_t generation = state_->disk_generation(node_);
-  const auto prepared = state_->prepared_disks.find(node_.id());
-  if (prepared != state_->prepared_disks.end() && prepared->second == generation) return;
+  if (state_->is_disk_prepared(node_)) return;
   if (group_.files.empty() && group_.setup.empty()) return;
   if (!group_.unpacked_image) host.clear_disk();  // The volumes of an image begin with its files.
   for (const auto& [path, contents] : group_.files) {
@@ -127,7 +124,7 @@ void Server::prepare_disk() {
     if (status && !status->is_success()) fail("ended with " + status->text());
   }
   host.sync_disk();
-  state_->prepared_disks[node_.id()] = generation;
+  state_->set_disk_prepared(node_);
 }
 
 // With `restart`, a job that fails is repeated.
@@ -136,7 +133,7 @@ void Server::run_once() {
   const auto fail = [this](const std::string& outcome) {
     state_->fail_to_start(node_, node_.name() + ", which must succeed once, " + outcome);
   };
-  while (!state_->supervision.has_been_ready(node_.id())) {
+  while (!state_->supervision().has_been_ready(node_.id())) {
     log_start();
     const auto status = state_->run(node_, state_->command(node_, arguments_), kSetupTimeout,
                                     [&] { fail("did not end"); });
@@ -150,7 +147,7 @@ void Server::run_once() {
 sim::process::JobId Server::launch() {
   sim::process::Command command =
       state_->command(node_, arguments_, [this](const std::string& line) {
-        auto& failed = state_->supervision.nodes.at(node_.id()).failed_child;
+        auto& failed = state_->supervision().nodes.at(node_.id()).failed_child;
         if (failed &&
             node_.kernel().now() >= std::max(failed->at, failed->last_output) + seconds(1)) {
           failed->last_output = node_.kernel().now();
@@ -163,19 +160,19 @@ sim::process::JobId Server::launch() {
   command.on_child_exit = std::bind_front(&Server::on_child_exit, this);
   failed_program_.reset();
   early_failures_.clear();
-  state_->supervision.nodes.at(node_.id()).failed_child.reset();
+  state_->supervision().nodes.at(node_.id()).failed_child.reset();
   lost_helpers_.clear();
   command.is_pausable = true;
-  command.is_starting = !state_->supervision.has_been_ready(node_.id());
+  command.is_starting = !state_->supervision().has_been_ready(node_.id());
   // Like `setup`, an image's entry script prepares the disk durably. Few of them sync their work,
   // because a real first start is long past when the power fails.
   const bool has_entry_script = group_.unpacked_image && !group_.stated.contains("entrypoint") &&
                                 !group_.unpacked_image->entrypoint.empty();
   command.on_exec = [this, has_entry_script](const sim::process::ExecutedProgram& program) {
-    if (has_entry_script && !state_->supervision.has_been_ready(node_.id()))
+    if (has_entry_script && !state_->supervision().has_been_ready(node_.id()))
       state_->host(node_).sync_disk();
     if (!is_shell_utility(program.name))
-      state_->supervision.nodes.at(node_.id()).failed_child.reset();
+      state_->supervision().nodes.at(node_.id()).failed_child.reset();
   };
   state_->log_unfinished_lines(node_);  // They come from the setup command or the previous server.
   log_start();
@@ -208,7 +205,7 @@ void Server::on_failure(ProcessFailure failure) {
   std::vector<protocols::Diagnostic> sections;
   if (failure.crash) sections.push_back(crash_stack(node_, *failure.crash));
   const bool is_first_start = node_.kernel().machine(node_.id()).incarnation == 1 &&
-                              !state_->supervision.has_been_ready(node_.id());
+                              !state_->supervision().has_been_ready(node_.id());
   if (is_first_start && failure.main_status) {
     std::vector<std::string> advice = failure.advice;
     state_->start_failure = sections;
@@ -220,9 +217,8 @@ void Server::on_failure(ProcessFailure failure) {
                                  node_.name() + ' ' + failure.description + " before it was ready",
                                  advice, {}, failure.cause);
   }
-  const bool is_starting = state_->supervision.nodes.at(node_.id()).unready_since.has_value();
-  sections.push_back(state_->log_section(
-      node_, is_starting ? DeploymentState::kStartLogLines : DeploymentState::kUsualLogLines));
+  const bool is_starting = state_->supervision().nodes.at(node_.id()).unready_since.has_value();
+  sections.push_back(state_->log_section(node_, is_starting ? kStartLogLines : kUsualLogLines));
   sections.back().title += " before that";
   std::ranges::copy(failure.advice, std::back_inserter(sections.back().lines));
   if (is_starting)
@@ -261,11 +257,11 @@ void Server::await_readiness(sim::process::JobId job) {
 }
 
 void Server::become_ready() {
-  state_->supervision.nodes.at(node_.id()).lost_child.reset();
-  state_->supervision.nodes.at(node_.id()).unreplaced_child.reset();
+  state_->supervision().nodes.at(node_.id()).lost_child.reset();
+  state_->supervision().nodes.at(node_.id()).unreplaced_child.reset();
   if (!supervisor_.set_ready()) return;
   if (group_.ready && group_.ready->port != 0)
-    state_->supervision.nodes.at(node_.id()).failed_child.reset();
+    state_->supervision().nodes.at(node_.id()).failed_child.reset();
   state_->host(node_).end_start_up();
   log("is ready", ServerEvent::Kind::ready);
   for (const sim::process::ChildExit& child : std::exchange(early_failures_, {})) {
@@ -286,7 +282,7 @@ void Server::poll_role(const std::string& role, const Probe& probe) {
 void Server::take_role(const std::string& role, const std::string& number) {
   std::uint64_t value = 0;
   if (std::from_chars(number.data(), number.data() + number.size(), value).ec != std::errc()) {
-    value = ++state_->role_changes;
+    value = state_->next_role_number();
   }
   node_.take_role(role, value);
 }

@@ -73,7 +73,7 @@ class Server {
 /// Adds a warning to `check` for each node that shows no sign of life since a child process has
 /// failed. A wrapper that has given up on its server cannot be distinguished from an idle program
 /// whose optional helper has failed, so this is not a violation.
-void require_signs_of_life(sim::World& world, const DeploymentState& state,
+void require_signs_of_life(sim::World& world, const DeploymentControl& control,
                            const ContactGraph& contacts, SupervisionCheck& check);
 
 /// Returns the TCP ports on which `node` listens.

@@ -59,24 +59,25 @@ class ServerBackend final : public NodeBackend {
     static const protocols::ProtocolSpec shared_spec = deployment_protocol();
     spec_ = &shared_spec;
     traits_ = {.runs_processes = true,
-               .has_slow_runs = true,
-               .starts_slowly = true,
-               .has_fixed_configuration = true,
-               .is_traced = true,
-               .has_dynamic_properties = true,
                .rewinding = Rewinding::replay,
-               .stall_seconds_min = 100,  // The tracer's watchdog names the thread.
-               .has_default_clients = false,
-               .kills_clients = true,
-               .checks_all_properties = true,
-               .has_transport_events = true,
                .diagnostic_lines_max = kTimelineLinesMax,
-               .hashes_binaries = true,
-               .has_link_safe_paths = true,
-               .version_example = "command: [...]",
                .simulation_only_reason = kExternalProgramsReason};
+    server_traits_ = {.has_slow_runs = true,
+                      .starts_slowly = true,
+                      .has_fixed_configuration = true,
+                      .is_traced = true,
+                      .has_dynamic_properties = true,
+                      .stall_seconds_min = 100,  // The tracer's watchdog names the thread.
+                      .has_default_clients = false,
+                      .kills_clients = true,
+                      .checks_all_properties = true,
+                      .has_transport_events = true,
+                      .hashes_binaries = true,
+                      .has_link_safe_paths = true,
+                      .version_example = "command: [...]"};
   }
 
+  const ServerTraits& server_traits() const override { return server_traits_; }
   KeySet node_keys() const override { return server_group_keys(defaults<NodeGroup>()); }
   KeySet version_program_keys(NodeVersion&) override { return {}; }
 
@@ -90,13 +91,14 @@ class ServerBackend final : public NodeBackend {
   void read_nodes(ParseContext& context, const Fields& fields) override {
     if (const Value* settings = fields.find("settings")) read_server_settings(context, *settings);
     if (!read_deployment(context, fields, deployment_)) return;
-    traits_.has_process_snapshots = deployment_.project.empty() &&
-                                    std::ranges::all_of(deployment_.groups, [](const auto& group) {
-                                      return !group.unpacked_image && group.volumes.empty();
-                                    });
-    traits_.is_application = !deployment_.project.empty();
-    traits_.has_setup_phase = deployment_.tests.has_value();
-    traits_.has_untargeted_peer = deployment_.tests && !deployment_.groups.empty();
+    server_traits_.has_process_snapshots =
+        deployment_.project.empty() &&
+        std::ranges::all_of(deployment_.groups, [](const auto& group) {
+          return !group.unpacked_image && group.volumes.empty();
+        });
+    server_traits_.is_application = !deployment_.project.empty();
+    server_traits_.has_setup_phase = deployment_.tests.has_value();
+    server_traits_.has_untargeted_peer = deployment_.tests && !deployment_.groups.empty();
     if (deployment_.tests) {
       context.scenario.run_time = std::chrono::seconds(10);
       context.scenario.recovery_time = std::chrono::seconds(1);
@@ -108,8 +110,8 @@ class ServerBackend final : public NodeBackend {
 
   void read_clients(ParseContext& context, const Fields& fields) override {
     if (context.spec == nullptr) return;
-    traits_.has_twin = fields.find("twin") != nullptr;
-    if (traits_.has_twin && fields.value().keys_among({"count", "per_node"}).empty())
+    server_traits_.has_twin = fields.find("twin") != nullptr;
+    if (server_traits_.has_twin && fields.value().keys_among({"count", "per_node"}).empty())
       context.scenario.clients.count = 1;
     read_client_program(context, fields, deployment_.client);
   }
@@ -118,8 +120,8 @@ class ServerBackend final : public NodeBackend {
     if (deployment_.twin && context.document.error_count() == 0)
       prepare_twin_run(context, fields, deployment_);
     const auto has_setup = [](const NodeGroup& group) { return !group.setup.empty(); };
-    traits_.has_start_up =
-        traits_.has_process_snapshots &&
+    server_traits_.has_start_up =
+        server_traits_.has_process_snapshots &&
         (context.scenario.clients.count > 0 || std::ranges::any_of(deployment_.groups, has_setup));
     locate_program_files(deployment_,
                          std::filesystem::path(context.document.source().name()).parent_path());
@@ -180,12 +182,11 @@ class ServerBackend final : public NodeBackend {
   }
 
   bool has_started_up(const protocols::Cluster& cluster) const override {
-    const auto state = DeploymentState::of(cluster);
-    return state->is_launch_deferred ? state->is_launch_due : state->has_started();
+    return DeploymentState::of(cluster)->has_started_up();
   }
 
   void end_start_up(const protocols::Cluster& cluster) const override {
-    DeploymentState::of(cluster)->is_launch_deferred = false;
+    DeploymentState::of(cluster)->end_start_up();
     for (const sim::NodeId node : cluster.nodes) {
       if (auto* host = sim::process::Host::of(cluster.world.node(node))) host->redraw_pauses();
     }
@@ -204,7 +205,10 @@ class ServerBackend final : public NodeBackend {
         if (!sizes.contains(group.name)) continue;
         group.set_size(sizes.at(group.name));
         group.stated.insert("count");
-        if (group.nodes.size() == 1) group.replicas.reset();
+        if (!group.replicas || group.active_replicas().size() > 1) continue;
+        group.replicas->every.reset();
+        group.replicas->stated.erase("every");
+        if (!group.has_recovery_check()) group.replicas.reset();
       }
     }
     for (const NodeGroup& group : copy->deployment_.groups)
@@ -238,7 +242,8 @@ class ServerBackend final : public NodeBackend {
       for (const std::string& name : group.commands.order)
         names.commands.push_back({name, group.nodes});
     }
-    if (traits_.is_application) names.failpoints.emplace_back(sim::process::kDiskChange.text);
+    if (server_traits_.is_application)
+      names.failpoints.emplace_back(sim::process::kDiskChange.text);
     return names;
   }
 
@@ -288,6 +293,7 @@ class ServerBackend final : public NodeBackend {
       context.scenario.versions.push_back({name, {}, {}, {}});
   }
 
+  ServerTraits server_traits_;
   Deployment deployment_;
   protocols::ProtocolSpec parsed_spec_;  // spec() with declared_names(), for the other parsers
 };

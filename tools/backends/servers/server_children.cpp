@@ -54,14 +54,13 @@ bool shows_life_after(sim::Node& node, const FailedChild& child) {
 
 }  // namespace
 
-void require_signs_of_life(sim::World& world, const DeploymentState& state,
+void require_signs_of_life(sim::World& world, const DeploymentControl& control,
                            const ContactGraph& contacts, SupervisionCheck& check) {
   constexpr sim::Duration kInFlightMax = std::chrono::milliseconds(100);
-  for (const auto& [id, node] : state.supervision.nodes) {
+  for (const auto& [id, node] : control.supervision().nodes) {
     const std::optional<FailedChild>& child = node.failed_child;
-    const NodeGroup& group = state.deployment().group_of(id.value);
-    const bool is_checked =
-        node.has_failed || node.unready_since || group.recovery || group.replicas;
+    const NodeGroup& group = control.deployment().group_of(id.value);
+    const bool is_checked = node.has_failed || node.unready_since || group.replicas;
     if (child && world.is_up(id) && !is_checked &&
         !contacts.is_active(id, child->at + kInFlightMax) &&
         !shows_life_after(world.node(id), *child))
@@ -75,7 +74,7 @@ void require_signs_of_life(sim::World& world, const DeploymentState& state,
 void Server::note_last_program(const sim::process::ChildExit& child) {
   const bool is_missing = child.status.code == 126 || child.status.code == 127;
   if (is_shell_utility(child.program.name) && !is_missing) return;
-  SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
+  SupervisedNode& supervised = state_->supervision().nodes.at(node_.id());
   auto& completed = supervised.completed_commands;
   if (!child.status.is_success() && completed.contains(child.program.arguments)) return;
   std::optional<FailedChild>& failed = supervised.failed_child;
@@ -110,7 +109,7 @@ void Server::note_last_program(const sim::process::ChildExit& child) {
 
 // A program that logs the line of `ready` itself has survived any earlier failure of a helper.
 void Server::note_announcement() {
-  std::optional<FailedChild>& failed = state_->supervision.nodes.at(node_.id()).failed_child;
+  std::optional<FailedChild>& failed = state_->supervision().nodes.at(node_.id()).failed_child;
   const auto is_announcer = [this](const auto& each) {
     return each.id == announcer_ && !is_shell_utility(name_of(each));
   };
@@ -122,7 +121,7 @@ void Server::note_announcement() {
 // still closed then. A process in the foreground of a script does not count: the script has dealt
 // with it.
 void Server::on_child_exit(const sim::process::ChildExit& child) {
-  const SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
+  const SupervisedNode& supervised = state_->supervision().nodes.at(node_.id());
   note_last_program(child);
   if (!supervised.unready_since || supervised.is_rechecked) return note_lost_server(child);
   if (child.ports.empty() || !is_child_failure(child, true)) return;
@@ -139,7 +138,7 @@ void Server::on_child_exit(const sim::process::ChildExit& child) {
 // The server is a child with two of three signs: `ready` was about it, it listened on a fixed port,
 // and it failed. The line of `ready` may have come through `tee` or `tail`.
 void Server::note_lost_server(const sim::process::ChildExit& child) {
-  SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
+  SupervisedNode& supervised = state_->supervision().nodes.at(node_.id());
   std::set<std::uint16_t> ports = child.ports;
   std::erase_if(ports, std::not_fn(is_fixed_port));
   const bool has_failed = is_child_failure(child, group_.ready && group_.ready->log.empty());
@@ -164,7 +163,7 @@ void Server::note_lost_server(const sim::process::ChildExit& child) {
 
 // Maintains SupervisedNode::unreplaced_child. If the wrapper ends too, the supervisor takes over.
 void Server::await_successor(const std::set<std::uint16_t>& ports, const std::string& text) {
-  SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
+  SupervisedNode& supervised = state_->supervision().nodes.at(node_.id());
   sim::process::Host& host = state_->host(node_);
   const sim::process::JobId job = supervisor_.job();
   supervised.unreplaced_child = text;
@@ -180,7 +179,7 @@ bool Server::is_any_open(const std::set<std::uint16_t>& ports) {
 
 // Returns true if the loss of a child process keeps the node from being ready.
 bool Server::lacks_child() {
-  SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
+  SupervisedNode& supervised = state_->supervision().nodes.at(node_.id());
   const auto& tests = state_->deployment().tests;
   const bool may_run_tests = tests && !tests->template_folder.empty();  // They may listen too.
   const auto& ports = state_->host(node_).listened_ports();
@@ -207,7 +206,7 @@ bool Server::lacks_child() {
 // Like lacks_child(), if `ready` names the port of the server, and so other processes are helpers.
 // Once the wait for their successors is over, each has a failure key of its own.
 bool Server::lacks_helper() {
-  SupervisedNode& supervised = state_->supervision.nodes.at(node_.id());
+  SupervisedNode& supervised = state_->supervision().nodes.at(node_.id());
   std::erase_if(lost_helpers_, [this](const auto& each) { return is_any_open({each.first}); });
   const bool is_awaited =
       supervised.lost_child && supervised.unready_since && supervised.is_rechecked;
@@ -219,7 +218,7 @@ bool Server::lacks_helper() {
     if (!is_overdue) return true;
     state_->report_exit(key_of({exit_cause(status, "").cause + " of " + process, ""}),
                         node_.name() + " has lost a helper: " + *supervised.lost_child,
-                        {state_->log_section(node_, DeploymentState::kUsualLogLines)});
+                        {state_->log_section(node_, kUsualLogLines)});
   }
   lost_helpers_.clear();
   supervised.lost_child.reset();

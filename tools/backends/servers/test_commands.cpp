@@ -34,9 +34,9 @@ void fail_template(sim::Node& node, const std::string& title) {
 }
 
 // Adds the commands of `folder`, or else those of its subfolders.
-void find_commands(DeploymentState& state, sim::Node& node, const std::string& folder,
-                   bool may_descend, Templates& templates) {
-  std::vector<sim::process::ListedFile> files = state.host(node).list_folder(folder);
+void find_commands(sim::Node& node, const std::string& folder, bool may_descend,
+                   Templates& templates) {
+  std::vector<sim::process::ListedFile> files = sim::process::Host::of(node)->list_folder(folder);
   std::erase_if(files, [](const auto& file) { return file.name.starts_with("helper_"); });
   for (const auto& [name, is_folder, is_executable] : files) {
     const auto* prefix = std::ranges::find_if(kCommandPrefixes, [&name = name](const auto& each) {
@@ -54,7 +54,7 @@ void find_commands(DeploymentState& state, sim::Node& node, const std::string& f
   }
   for (const sim::process::ListedFile& file : files) {
     if (file.is_folder && may_descend && !templates.contains(folder))
-      find_commands(state, node, folder + '/' + file.name, false, templates);
+      find_commands(node, folder + '/' + file.name, false, templates);
   }
 }
 
@@ -118,15 +118,15 @@ void request_test_report(sim::process::Command& command, std::size_t number) {
   if (has("/go\ntest\n")) prepend("GOFLAGS=", "-v -count=1");
 }
 
-std::vector<TestCommand> draw_template(DeploymentState& state, sim::Node& runner) {
-  std::string folder = state.deployment().tests->template_folder;
+std::vector<TestCommand> draw_template(const TestPlan& plan, sim::Node& runner) {
+  std::string folder = plan.template_folder;
   if (folder.size() > 1 && folder.ends_with('/')) folder.pop_back();
   Templates templates;
   if (!folder.starts_with('/')) {
-    find_commands(state, runner, kProjectFolder + ('/' + folder), true, templates);
+    find_commands(runner, kProjectFolder + ('/' + folder), true, templates);
   }
   for (std::uint32_t id = 0; folder.starts_with('/') && id <= runner.id().value; ++id) {
-    find_commands(state, runner.world().node({id}), folder, true, templates);
+    find_commands(runner.world().node({id}), folder, true, templates);
   }
   if (templates.empty()) {
     fail_template(runner, "the test template " + folder + " has no commands");

@@ -6,7 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "tools/backends/servers/deployment_state.hpp"
+#include "sim/process/host.hpp"
+#include "sim/world.hpp"
+#include "tools/backends/servers/deployment.hpp"
 
 namespace ordeal::tools {
 
@@ -42,6 +44,6 @@ void request_test_report(sim::process::Command& command, std::size_t number);
 /// Returns the commands of the plan's template. If its folder holds several, or alternatives such
 /// as two `first_` commands, the seed decides. Fails the run if there is no command, or a file that
 /// is neither a command nor a helper. REQUIRES: the plan has a template, and all nodes are ready.
-std::vector<TestCommand> draw_template(DeploymentState& state, sim::Node& runner);
+std::vector<TestCommand> draw_template(const TestPlan& plan, sim::Node& runner);
 
 }  // namespace ordeal::tools

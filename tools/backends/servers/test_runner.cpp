@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/sync.hpp"
+#include "tools/backends/servers/phase_list.hpp"
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/run/node_errors.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -28,22 +29,26 @@ bool are_servers_ready(const Supervision& supervision) {
 
 }  // namespace
 
-TestRunner::TestRunner(sim::World& world, DeploymentState& state, PropertyRecorder& properties)
-    : world_(world),
-      state_(state),
-      plan_(*state.deployment().tests),
-      properties_(properties),
-      contacts_(world, state.deployment()) {
-  world.watch<ServerFailed>([this](const ServerFailed&, sim::Node& node) {
+std::unique_ptr<DeploymentPhase> make_test_phase(const PhaseContext& context) {
+  return context.control.deployment().tests ? std::make_unique<TestRunner>(context) : nullptr;
+}
+
+TestRunner::TestRunner(const PhaseContext& context)
+    : world_(context.world),
+      control_(context.control),
+      plan_(*control_.deployment().tests),
+      properties_(context.properties),
+      contacts_(world_, control_.deployment()) {
+  world_.watch<ServerFailed>([this](const ServerFailed&, sim::Node& node) {
     outage_ends_[node.id()] =
-        state_.supervision.nodes.at(node.id()).has_failed ? sim::kEndOfTime : world_.now();
+        control_.supervision().nodes.at(node.id()).has_failed ? sim::kEndOfTime : world_.now();
   });
-  world.watch<ServerEvent>([this](const ServerEvent& event, sim::Node& node) {
+  world_.watch<ServerEvent>([this](const ServerEvent& event, sim::Node& node) {
     if (event.kind == ServerEvent::Kind::ready && outage_ends_.contains(node.id()))
       outage_ends_[node.id()] = std::min(outage_ends_[node.id()], world_.now());
   });
-  add(listed_commands(plan_, world.find(kTestRunner)));
-  world.watch_lifecycle([this](sim::NodeId node) { on_lifecycle(node); });
+  add(listed_commands(plan_, world_.find(kTestRunner)));
+  world_.watch_lifecycle([this](sim::NodeId node) { on_lifecycle(node); });
 }
 
 // A command that is listed for several phases is one property.
@@ -73,10 +78,10 @@ bool TestRunner::is_running(const std::function<bool(const Test&)>& selects) con
 // Returns true if the set-up has failed, or a server that the tests use has failed and is still
 // down.
 bool TestRunner::is_blocked() const {
-  if (phase_ <= Phase::first) return has_failed_ || state_.supervision.has_any_failed();
-  return std::ranges::any_of(state_.supervision.nodes, [this](const auto& entry) {
+  if (stage_ <= Stage::first) return has_failed_ || control_.supervision().has_any_failed();
+  return std::ranges::any_of(control_.supervision().nodes, [this](const auto& entry) {
     return entry.second.has_failed && std::ranges::any_of(tests_, [&](const Test& test) {
-             return contacts_.depends_on(test.node->id(), entry.first, *state_.tests_began_at);
+             return contacts_.depends_on(test.node->id(), entry.first, began_at_);
            });
   });
 }
@@ -86,52 +91,51 @@ bool TestRunner::has_faults_begun() const {
          std::ranges::any_of(faults_->records(), &sim::FaultRecord::affected_any_node);
 }
 
-// Phases
+// Stages
 
 SetupState TestRunner::advance_setup() {
   if (is_blocked()) return SetupState::failed;
-  if (phase_ == Phase::starting) {
+  if (stage_ == Stage::starting) {
     sim::Time progress{};
-    for (const auto& [id, node] : state_.supervision.nodes)
+    for (const auto& [id, node] : control_.supervision().nodes)
       progress = std::max(progress, node.first_ready.value_or(sim::Time{}));
     const bool is_stalled = world_.now() - progress >= kSetupStallMax;
-    if (state_.has_started() && (state_.setup_record_at || !plan_.waits_for_setup)) {
+    if (control_.has_started() && (control_.setup_record_at() || !plan_.waits_for_setup)) {
       begin_first_commands();
-    } else if (is_stalled && state_.has_started()) {
+    } else if (is_stalled && control_.has_started()) {
       world_.kernel().fail(
           sim::FailureKind::program,
           node_error_text(NodeError::cannot_start, "no program has sent the set-up record",
                           {"Call the SDK's setup_complete, or set tests.wait_for_setup to false."},
                           {}));
     }
-    if (phase_ == Phase::starting) return is_stalled ? SetupState::failed : SetupState::running;
+    if (stage_ == Stage::starting) return is_stalled ? SetupState::failed : SetupState::running;
   }
   if (world_.failure()) return SetupState::failed;
   return queue_.empty() && running_.empty() ? SetupState::complete : SetupState::running;
 }
 
 void TestRunner::begin_first_commands() {
-  if (!plan_.template_folder.empty()) add(draw_template(state_, runner()));
-  phase_ = Phase::first;
+  if (!plan_.template_folder.empty()) add(draw_template(plan_, runner()));
+  stage_ = Stage::first;
   std::ranges::copy(tests_of(Kind::first), std::back_inserter(queue_));
   step_at(world_.now());
 }
 
 void TestRunner::before_faults(const sim::FaultDriver& faults) {
   faults_ = &faults;
-  phase_ = Phase::faults;
-  state_.tests_began_at = world_.now();
+  stage_ = Stage::faults;
+  began_at_ = world_.now();
   // The delay keeps a repetition from starting at the very end of `time.run`.
   step_at(world_.now() + std::chrono::microseconds(1));
 }
 
 // A template ends either with its `eventually_` command or with its `finally_` command.
 void TestRunner::before_healing() {
-  phase_ = Phase::healed;
+  stage_ = Stage::healed;
   step_at(world_.now());
   for (const std::shared_ptr<Execution>& execution : running_) {
-    if (!has_faults_begun() || execution->began - *state_.tests_began_at > kTestPollInterval)
-      continue;
+    if (!has_faults_begun() || execution->began - began_at_ > kTestPollInterval) continue;
     caveats_.insert(execution->test->name +
                     " outlasted the faults; increase time.run to test all of it");
   }
@@ -142,27 +146,27 @@ void TestRunner::before_healing() {
   has_killed_command_ = true;
   for (const std::shared_ptr<Execution>& execution : std::vector(running_)) {
     if (!execution->test->is_from_template) continue;
-    state_.host(*execution->test->node).kill(execution->job);
+    control_.kill(*execution->test->node, execution->job);
     end(*execution);
   }
 }
 
-sim::Duration TestRunner::extend_run() {
-  if (is_blocked()) return {};
-  if (!running_.empty() || !queue_.empty()) return kTestPollInterval;
-  if (phase_ == Phase::last) return {};
+PhaseStep TestRunner::advance() {
+  if (is_blocked()) return PhaseStep::finished();
+  if (!running_.empty() || !queue_.empty()) return PhaseStep::wait(kTestPollInterval);
+  if (stage_ == Stage::last) return PhaseStep::finished();
   if (!idle_since_) idle_since_ = world_.now();
-  state_.recheck_readiness();
-  if (are_servers_ready(state_.supervision)) {
+  control_.recheck_readiness(true);
+  if (are_servers_ready(control_.supervision())) {
     begin_last_commands();
   } else if (world_.now() - *idle_since_ > SupervisionCheck::kReadyTimeout) {
-    phase_ = Phase::last;  // `servers-ready` reports the cause.
+    stage_ = Stage::last;  // `servers-ready` reports the cause.
   }
-  return kTestPollInterval;
+  return PhaseStep::wait(kTestPollInterval);
 }
 
 void TestRunner::begin_last_commands() {
-  phase_ = Phase::last;
+  stage_ = Stage::last;
   if (has_killed_command_)
     std::ranges::copy(tests_of(Kind::eventually), std::back_inserter(queue_));
   for (Test* test : tests_of(Kind::finally)) {
@@ -184,8 +188,8 @@ bool TestRunner::has_evidence_since_fault() const {
 
 // Makes the run inconclusive unless every final command has passed, and any command has passed
 // since the set-up. The property of a command does not show that, because it covers all phases.
-void TestRunner::finish() {
-  if (has_failed_ || has_lost_result_ || is_blocked()) return;
+void TestRunner::check_final_state() {
+  if (has_failed_ || has_lost_result_ || is_blocked() || !control_.has_started()) return;
   const auto miss = [this](const std::string& name) {
     properties_.declare(name, protocols::PropertyKind::always, protocols::RequiredIn::every_run);
   };
@@ -197,7 +201,7 @@ void TestRunner::finish() {
     return test.kind != Kind::first && test.has_passed;
   };
   const bool is_only_setup = tests_of(Kind::first).size() == tests_.size();
-  const bool has_clients = !state_.deployment().client.command.empty();
+  const bool has_clients = !control_.deployment().client.command.empty();
   const bool needs_none = tests_.empty() || (is_only_setup && (has_clients || !has_faults_begun()));
   if (!needs_none && std::ranges::none_of(tests_, is_evidence)) {
     miss("a test after the set-up");
@@ -230,20 +234,20 @@ void TestRunner::step_at(sim::Time time) {
 void TestRunner::step() {
   if (is_blocked()) return;
   if (!queue_.empty() && running_.empty() && world_.is_up(queue_.front()->node->id())) {
-    start(*queue_.front());
+    launch(*queue_.front());
     queue_.pop_front();
   }
-  if (phase_ != Phase::faults && phase_ != Phase::healed) return;
+  if (stage_ != Stage::faults && stage_ != Stage::healed) return;
   for (Test& test : tests_) {
-    const bool repeats = test.kind == Kind::repeated && phase_ == Phase::faults &&
+    const bool repeats = test.kind == Kind::repeated && stage_ == Stage::faults &&
                          test.next_start <= world_.now() &&
                          !is_running([&](const Test& other) { return &other == &test; });
     const bool is_due = repeats || (test.kind == Kind::once && !test.has_started);
     if (!is_due || !world_.is_up(test.node->id())) continue;
-    start(test);
+    launch(test);
     if (repeats) step_at(test.next_start = world_.now() + plan_.every);
   }
-  if (phase_ == Phase::faults && next_driver_at_ <= world_.now()) start_driver();
+  if (stage_ == Stage::faults && next_driver_at_ <= world_.now()) start_driver();
 }
 
 void TestRunner::start_driver() {
@@ -259,14 +263,14 @@ void TestRunner::start_driver() {
   };
   const std::size_t limit = next_driver_->kind == Kind::serial_driver ? 1 : kDriversMax;
   if (count(Kind::serial_driver) > 0 || count(Kind::parallel_driver) >= limit) return;
-  start(*std::exchange(next_driver_, nullptr));
+  launch(*std::exchange(next_driver_, nullptr));
   // Half of the drivers start together with the previous one, so that even short ones overlap.
   const bool waits = runner().draw_below("test_overlap", 2) == 0;
   const auto pause = sim::Distribution::uniform({}, waits ? 2 * plan_.every : sim::Duration(1000));
   step_at(next_driver_at_ = world_.now() + runner().draw("test_pause", pause));
 }
 
-void TestRunner::start(Test& test) {
+void TestRunner::launch(Test& test) {
   test.has_started = true;
   const auto execution = std::make_shared<Execution>(Execution{&test, world_.now()});
   running_.push_back(execution);
@@ -277,7 +281,7 @@ void TestRunner::start(Test& test) {
 void TestRunner::execute(Execution& execution) {
   if (execution.is_over) return;
   sim::Node& node = *execution.test->node;
-  sim::process::Command command = state_.command(node, execution.test->arguments);
+  sim::process::Command command = control_.command(node, execution.test->arguments);
   command.on_output = [&execution, log = command.on_output](int stream, std::string_view bytes) {
     if (execution.output.size() > kOutputBytesMax) {
       execution.output.erase(0, kOutputBytesMax / 2);
@@ -290,19 +294,19 @@ void TestRunner::execute(Execution& execution) {
     if (is_report_name(path)) execution.reports.insert(path);
     if (execution.steps) execution.steps->on_file_created(path, process);
   };
-  if (state_.has_known_failures()) follow_steps(execution, command);
+  if (!control_.failures().known.empty()) follow_steps(execution, command);
   request_test_report(command, execution.test->number);
   sim::Future<sim::process::ExitStatus> ended(node);
   command.on_main_exit = [&ended](sim::process::ExitStatus status) { ended.set(status); };
   command.is_pausable = true;
-  command.is_starting = phase_ == Phase::first;
-  state_.announce(node, "starting the test " + execution.test->name);
-  execution.job = state_.start(node, std::move(command));
+  command.is_starting = stage_ == Stage::first;
+  control_.announce(node, "starting the test " + execution.test->name);
+  execution.job = control_.start(node, std::move(command));
   const sim::process::ExitStatus* status = ended.get(plan_.timeout);
   if (execution.is_over) return;
-  state_.log_unfinished_lines(node);
-  if (status == nullptr) execution.diagnosis = state_.explain_start({node.id()}, world_);
-  state_.host(node).kill(execution.job);
+  control_.log_unfinished_lines(node);
+  if (status == nullptr) execution.diagnosis = control_.explain_start({node.id()}, world_);
+  control_.kill(node, execution.job);
   evaluate(execution, status != nullptr ? std::optional(*status) : std::nullopt);
   end(execution);
 }

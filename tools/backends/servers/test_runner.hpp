@@ -1,5 +1,5 @@
 #pragma once
-// Runs an application's tests in the phases of a run. Each command is an `always` property, which a
+// Runs an application's tests in four stages. Each command is an `always` property, which a
 // failure of the command violates.
 //
 // 1. Set-up: once all servers are ready, the `first` commands run one after the other.
@@ -18,31 +18,30 @@
 
 #include "sim/faults/plan.hpp"
 #include "tools/backends/servers/contact_graph.hpp"
-#include "tools/backends/servers/property_recorder.hpp"
+#include "tools/backends/servers/phase.hpp"
 #include "tools/backends/servers/test_commands.hpp"
 #include "tools/backends/servers/test_output.hpp"
 #include "tools/backends/servers/test_steps.hpp"
 
 namespace ordeal::tools {
 
-class TestRunner {
+class TestRunner final : public DeploymentPhase {
  public:
-  /// REQUIRES: the deployment has tests, and the arguments outlive this object.
-  TestRunner(sim::World& world, DeploymentState& state, PropertyRecorder& properties);
-  TestRunner(const TestRunner&) = delete;
-  TestRunner& operator=(const TestRunner&) = delete;
+  /// REQUIRES: the deployment has tests.
+  explicit TestRunner(const PhaseContext& context);
 
-  // These follow the functions of protocols::Properties.
-  protocols::SetupState advance_setup();
-  void before_faults(const sim::FaultDriver& faults);
-  void before_healing();
-  sim::Duration extend_run();
-  void finish();
-  void add_warnings(std::vector<protocols::Warning>& warnings) const;
+  protocols::SetupState advance_setup() override;
+  void before_faults(const sim::FaultDriver& faults) override;
+  void before_healing() override;
+  PhaseStep advance() override;
+  /// advance() does so itself, once no test is running.
+  bool rechecks_readiness() const override { return false; }
+  void check_final_state() override;
+  void add_warnings(std::vector<protocols::Warning>& warnings) const override;
 
  private:
   using Kind = TestCommand::Kind;
-  enum class Phase : std::uint8_t { starting, first, faults, healed, last };
+  enum class Stage : std::uint8_t { starting, first, faults, healed, last };
 
   struct Test : TestCommand {
     std::size_t property = 0;
@@ -81,7 +80,7 @@ class TestRunner {
   void step_at(sim::Time time);
   void step();
   void start_driver();
-  void start(Test& test);
+  void launch(Test& test);
   void execute(Execution& execution);
   void end(Execution& execution);
   void follow_steps(Execution& execution, sim::process::Command& command);
@@ -96,14 +95,15 @@ class TestRunner {
   void on_lifecycle(sim::NodeId node);
 
   sim::World& world_;
-  DeploymentState& state_;
+  DeploymentControl& control_;
   const TestPlan& plan_;
   PropertyRecorder& properties_;
   ContactGraph contacts_;
   // When each server that has failed was ready again, or kEndOfTime.
   std::map<sim::NodeId, sim::Time> outage_ends_;
   const sim::FaultDriver* faults_ = nullptr;
-  Phase phase_ = Phase::starting;
+  Stage stage_ = Stage::starting;
+  sim::Time began_at_{};  // The end of the set-up.
   std::deque<Test> tests_;
   std::deque<Test*> queue_;  // The commands that run alone, in order.
   std::vector<std::shared_ptr<Execution>> running_;

@@ -42,7 +42,7 @@ bool TestRunner::has_reached_fault() const {
 
 // Returns true if the scenario is a regression of one of this command's tests.
 bool TestRunner::is_guarded(const Test& test) const {
-  const FailurePattern& guarded = state_.guarded_failure;
+  const FailurePattern& guarded = control_.failures().guarded;
   return !guarded.subject.empty() &&
          guarded.check == FailurePattern::of({.check = test.name}).check;
 }
@@ -50,7 +50,7 @@ bool TestRunner::is_guarded(const Test& test) const {
 // Returns the test for which report_failures() builds the guarded key.
 ReportedTest TestRunner::guarded_test() const {
   static const LogPattern escaped_star("\\\\\\*");
-  const FailurePattern& guarded = state_.guarded_failure;
+  const FailurePattern& guarded = control_.failures().guarded;
   const std::string suite = guarded.cause.starts_with(kSuitePrefix)
                                 ? guarded.cause.substr(std::strlen(kSuitePrefix))
                                 : "";
@@ -76,8 +76,10 @@ std::string TestRunner::failure_text(const ReportedTest* test,
 
 TestOutput TestRunner::read_output(const Test& test, std::string_view text,
                                    const std::set<std::string>& reports) const {
-  const TestFiles files{reports,
-                        std::bind_front(&sim::process::Host::read_file, &state_.host(*test.node))};
+  const sim::process::Host* host = sim::process::Host::of(*test.node);
+  const TestFiles files{reports, [host](const std::string& path) {
+                          return host != nullptr ? host->read_file(path) : std::nullopt;
+                        }};
   TestOutput output;
   world_.kernel().in_hub([&] { output = read_test_output(text, files); });
   return output;
@@ -85,14 +87,14 @@ TestOutput TestRunner::read_output(const Test& test, std::string_view text,
 
 void TestRunner::follow_steps(Execution& execution, sim::process::Command& command) {
   const Test& test = *execution.test;
-  sim::process::Host& host = state_.host(*test.node);
+  sim::process::Host& host = *sim::process::Host::of(*test.node);
   TestSteps& steps =
       execution.steps.emplace(sim::process::ExecutedProgram{command.arguments.front(),
                                                             command.arguments, command.environment},
                               std::bind_front(&TestRunner::read_output, this, std::cref(test)),
                               std::bind_front(&sim::process::Host::read_file, &host),
                               [this, &test](const ReportedTest& failed) {
-                                return state_.is_known(test.name, key_of_test(failed));
+                                return control_.failures().is_known(test.name, key_of_test(failed));
                               });
   command.on_output = [&, next = command.on_output](int stream, std::string_view bytes) {
     steps.on_output(bytes, host.last_writer());
@@ -106,9 +108,10 @@ void TestRunner::follow_steps(Execution& execution, sim::process::Command& comma
     const std::optional<int> code = steps.on_exit(child);
     if (!code) return;
     host.mask_exit_code(child.id, *code);
-    state_.announce(*test.node, child.program.name +
-                                    " reports only known failures, so its parent sees exit code " +
-                                    std::to_string(*code));
+    control_.announce(*test.node,
+                      child.program.name +
+                          " reports only known failures, so its parent sees exit code " +
+                          std::to_string(*code));
   };
 }
 
@@ -130,8 +133,8 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
   if (is_guarded(test))
     has_guarded_test_passed_ = output.has_passed(guarded_test(), runs_all_tests(test.arguments)) &&
                                (has_passed || !output.cases.empty());
-  state_.announce(*test.node,
-                  test.name + ": " + (has_passed ? "it passed" : failure_text(first, status)));
+  control_.announce(*test.node,
+                    test.name + ": " + (has_passed ? "it passed" : failure_text(first, status)));
   if (has_passed && output.has_run_nothing) {
     if (is_under_faults) return void(caveats_.insert(test.name + " ran no test after a fault"));
     world_.kernel().fail(
@@ -196,7 +199,7 @@ bool TestRunner::report_failures(const Execution& execution, const TestOutput& o
         failed == nullptr && other_failure ? ", beyond its known failures: " + key.cause : "";
     properties_.report(test.property, key, failure_text(failed, status) + phase + beyond,
                        std::move(sections));
-    are_known = are_known && state_.is_known(test.name, key);
+    are_known = are_known && control_.failures().is_known(test.name, key);
   };
   for (const ReportedTest& failed : output.failed) report(&failed, key_of_test(failed));
   if (!status) {

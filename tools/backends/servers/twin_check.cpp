@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "tools/core/run/evidence.hpp"
 #include "tools/core/run/program_events.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -12,7 +13,6 @@ namespace {
 
 using protocols::OutcomeType;
 
-constexpr const char* kWeakComparisonCode = "EVD047";
 constexpr std::array kSystemNames = {"the original", "the twin"};
 constexpr std::size_t kQuotedBytesMax = 72;
 
@@ -61,9 +61,9 @@ void TwinCheck::before_faults(const sim::FaultDriver& faults) {
 bool TwinCheck::is_ready(sim::NodeId server) const {
   const NodeGroup& group = state_.deployment().group_of(server.value);
   if (group.runs_once ||
-      (group.recovery && group.recovery->hold_back == world_.node(server).name()))
+      (group.replicas && group.replicas->hold_back == world_.node(server).name()))
     return true;
-  const SupervisedNode& node = state_.supervision.nodes[server];
+  const SupervisedNode& node = state_.supervision().nodes[server];
   // In the instant in which a node boots, `node` still describes its previous incarnation.
   if (down_at_.contains(server) && node.last_ready <= down_at_.at(server)) return false;
   return world_.is_up(server) && !world_.is_paused(server) && !node.unready_since &&
@@ -78,8 +78,8 @@ bool TwinCheck::is_calm_for(sim::Duration span) const {
     if (!is_ready({id})) return false;
   }
   const auto is_near = [&](sim::Time time) { return now <= time && time <= now + span; };
-  if (state_.running_commands > 0 || state_.replacement ||
-      (state_.branch_point && is_near(*state_.branch_point)))
+  if (state_.phases().any(&DeploymentPhase::is_changing_cluster) ||
+      (state_.branch_point() && is_near(*state_.branch_point())))
     return false;
   if (faults_ == nullptr) return true;
   if (fault_count() > 0 && faults_->records().back().began == now) return false;
@@ -94,7 +94,7 @@ std::size_t TwinCheck::fault_count() const {
 
 sim::Time TwinCheck::last_start() const {
   sim::Time last{};
-  for (const auto& [id, node] : state_.supervision.nodes)
+  for (const auto& [id, node] : state_.supervision().nodes)
     last = std::max(last, node.last_ready.value_or(last));
   return last;
 }
@@ -140,7 +140,7 @@ void TwinCheck::report_difference(const std::string& original, const std::string
       "the twin and the original responded differently to `" + excerpt_around(shape) + '`',
       {{"The first difference, after the commands and faults that led to it", lines,
         SectionKind::commands}});
-  has_unknown_difference_ |= !state_.is_known(kTwinsAgree, key);
+  has_unknown_difference_ |= !state_.failures().is_known(kTwinsAgree, key);
 }
 
 void TwinCheck::complete(const OutcomePair& outcomes) {

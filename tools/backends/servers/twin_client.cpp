@@ -67,8 +67,7 @@ class TwinClient final : public protocols::Client {
   bool may_send() const {
     constexpr sim::Duration kFirstGuess = std::chrono::milliseconds(25);
     const auto& longest = needs_new_programs() || !longest_ ? longest_first_ : longest_;
-    return state_->is_set_up() && state_->comparisons == 0 &&
-           now() >= state_->client_restart_at[machine_.id()] &&
+    return state_->admits_clients() && now() >= state_->clients.restart_at[machine_.id()] &&
            check().is_calm_for(2 * longest.value_or(kFirstGuess));
   }
 

@@ -217,7 +217,8 @@ Result<ExitCode> cmd_explain(const Invocation& call) {
   };
   print(explainer.find_conditions(style) + '\n');
   print(explainer.find_rates(style, flags.jobs, [&](const ContinuationRate& sample) {
-    print_sample(sample, flags.progress, run.scenario.scenario.traits().has_slow_runs, call.env);
+    print_sample(sample, flags.progress, run.scenario.scenario.server_traits().has_slow_runs,
+                 call.env);
   }));
   if (Watchdog::interrupted())
     print(std::string(limit.has_expired() ? "  The time is up" : "  Interrupted") +

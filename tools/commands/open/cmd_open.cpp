@@ -24,7 +24,7 @@ std::string default_report_path(const ReferencedRun& run, std::uint64_t digest) 
 // Returns the report that was saved with a slow run, unless the run has been shrunk since.
 std::optional<std::string> saved_report(const ReferencedRun& run) {
   namespace fs = std::filesystem;
-  if (!run.stored || !run.scenario.scenario.traits().has_slow_runs) return std::nullopt;
+  if (!run.stored || !run.scenario.scenario.server_traits().has_slow_runs) return std::nullopt;
   const fs::path file = run.stored->folder / kHtmlReportFile;
   std::error_code ignored;
   if (fs::last_write_time(counterexample_path(run), ignored) >= fs::last_write_time(file, ignored))

@@ -48,6 +48,7 @@ class KeyReference {
       if (spec.alias_of.empty()) page += key_row(spec, prints_defaults);
     }
     for (const KeySpec& spec : keys.keys()) {
+      if (!spec.alias_of.empty()) continue;
       add_nested(path + (path.empty() ? "" : ".") + spec.name, spec.codec, prints_defaults);
     }
   }

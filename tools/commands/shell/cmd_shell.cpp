@@ -118,7 +118,7 @@ Result<std::unique_ptr<StoppedRun>> stop_for_shell(const WatchedRun& run, const 
                                      process_end_text(end.signal)) +
         "      It does not respond. To query it, give an earlier --at.\n";
   });
-  Watchdog::watch(&stopped->world(), run.scenario.scenario.traits().stall_seconds_min);
+  Watchdog::watch(&stopped->world(), run.scenario.scenario.server_traits().stall_seconds_min);
   stopped->run().advance_to(failure);
   Watchdog::watch(nullptr);
   call.env.err << notes << std::flush;
@@ -164,7 +164,7 @@ Result<ExitCode> cmd_shell(const Invocation& call) {
     print_banner(*stopped, node, call.env);
   }
   ShellSession session(node, std::move(command));
-  const ExitStatus status = ORDEAL_TRY(session.run(scenario.traits().stall_seconds_min));
+  const ExitStatus status = ORDEAL_TRY(session.run(scenario.server_traits().stall_seconds_min));
   if (status.is_success()) return ExitCode::ok;
   call.env.err << "sim: the command ended with " << status.text() << '\n';
   return ExitCode::violation;

@@ -68,7 +68,7 @@ void StoppedRun::advance_to(sim::Time instant, const WatchedRun& run, Environmen
   if (saved)
     options_.on_event = std::bind_front(&EventsComparison::add, &comparison.emplace(saved));
   run_.emplace(scenario, *validated_.spec, options_, [&](OngoingRun& attempt) {
-    Watchdog::watch(&attempt.world(), scenario.traits().stall_seconds_min);
+    Watchdog::watch(&attempt.world(), scenario.server_traits().stall_seconds_min);
     attempt.advance_to(instant);
     Watchdog::watch(nullptr);
   });

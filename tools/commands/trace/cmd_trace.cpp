@@ -170,7 +170,7 @@ Result<ExitCode> show_nodes(const ReferencedRun& run, sim::Time at,
     }
   }
   options.on_world = [&run](sim::World* world) {
-    Watchdog::watch(world, run.scenario.scenario.traits().stall_seconds_min);
+    Watchdog::watch(world, run.scenario.scenario.server_traits().stall_seconds_min);
   };
   const std::vector<std::string> nodes =
       node_statuses_at(at, run.scenario.scenario, *run.scenario.spec, options, only);

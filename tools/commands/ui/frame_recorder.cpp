@@ -5,7 +5,7 @@
 #include "sim/core/qualified_name.hpp"
 #include "sim/net/segment.hpp"
 #include "tools/analysis/shrink/disk_losses.hpp"
-#include "tools/backends/servers/deployment_state.hpp"
+#include "tools/backends/servers/deployment_control.hpp"
 #include "tools/core/run/program_events.hpp"
 #include "tools/core/run/workload.hpp"
 #include "tools/core/support/numbers.hpp"

@@ -18,7 +18,7 @@ constexpr sim::Duration kDigestInterval = std::chrono::milliseconds(50);
 constexpr sim::Duration kPropertySampleInterval = std::chrono::milliseconds(10);
 
 sim::Time measure_setup_end(Scenario scenario) {
-  if (!scenario.traits().has_setup_phase) return {};
+  if (!scenario.server_traits().has_setup_phase) return {};
   scenario.run_time = std::chrono::milliseconds(1);
   RunOptions options;
   options.seed = scenario.seeds.first;

@@ -21,7 +21,7 @@ std::chrono::microseconds requested_time(const Json& request, const char* field)
 
 // The clients of unmodified servers and of services choose their servers themselves.
 bool can_choose_server(const Scenario& scenario) {
-  return !scenario.traits().is_traced && scenario.workload.kind != kRequestWorkload;
+  return !scenario.server_traits().is_traced && scenario.workload.kind != kRequestWorkload;
 }
 
 // Returns the first usual cluster size that the protocol accepts.

@@ -110,7 +110,7 @@ class Probe {
     options.keep_events = false;
     options.on_event = nullptr;
     options.on_world = [&](sim::World* world) {
-      Watchdog::watch(world, scenario.traits().stall_seconds_min);
+      Watchdog::watch(world, scenario.server_traits().stall_seconds_min);
       decisions_ = world != nullptr ? &world->decisions().records() : nullptr;
       if (world == nullptr) return;
       world->kernel().observe_slices([&](const sim::Fiber*) {
@@ -216,7 +216,7 @@ RunResult run_until_crash(const Scenario& scenario, const protocols::ProtocolSpe
   };
   options.on_world = [&, others = options.on_world](sim::World* world) {
     if (others) others(world);
-    Watchdog::watch(world, scenario.traits().stall_seconds_min);
+    Watchdog::watch(world, scenario.server_traits().stall_seconds_min);
     if (world == nullptr) return logs.end_slices();
     world->kernel().observe_slices(
         [&, world](const sim::Fiber* fiber) { return begin_slice(world->kernel(), fiber); });
@@ -242,7 +242,7 @@ RunResult run_unprobed(const Scenario& scenario, const protocols::ProtocolSpec& 
                        RunOptions options) {
   options.on_world = [&, others = options.on_world](sim::World* world) {
     if (others) others(world);
-    Watchdog::watch(world, scenario.traits().stall_seconds_min);
+    Watchdog::watch(world, scenario.server_traits().stall_seconds_min);
     if (world == nullptr || !options.on_slice) return;
     world->kernel().observe_slices([&, world](const sim::Fiber*) {
       options.on_slice(world->kernel());

@@ -196,7 +196,7 @@ std::string SweepSummary::headline(const Style& style, std::int64_t wall_ns) con
   const Tint tint = good ? Tint::good : failed() != 0 ? Tint::bad : Tint::doubt;
   const std::string sign = good ? style.tick() : failed() != 0 ? style.cross() : "?";
   const bool has_gaps =
-      scenario_.traits().has_process_snapshots && is_stopped_ && run_ < seed_count(range());
+      scenario_.server_traits().has_process_snapshots && is_stopped_ && run_ < seed_count(range());
   std::vector<std::string> facts = {
       style.painted(tint, sign) + ' ' + scenario_.name + "  " +
           (has_gaps ? grouped(run_) + " of the " : "") + seeds_text(range()),
@@ -249,7 +249,7 @@ std::string SweepSummary::warnings_summary(const Style& style) const {
     const bool is_common = !is_search_ && 2 * group.seeds > run_;
     // Even one such warning casts doubt on a verdict.
     const bool is_serious = code == kNondeterministicCode || code == "EVD020" || code == "EVD024" ||
-                            code == "EVD045" || code == "EVD047";
+                            code == "EVD045" || code == kWeakComparisonCode;
     // A client that ignores `through` may choose the named node by chance in most seeds.
     const bool is_ignored_key = !is_search_ && code == kIgnoredThroughCode;
     if (!is_serious && !is_common && !is_ignored_key) continue;

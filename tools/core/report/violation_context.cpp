@@ -130,7 +130,7 @@ std::string fault_description(const sim::FaultRecord& fault) {
 }
 
 std::size_t attributed_faults_max(const Scenario& scenario) {
-  return scenario.traits().has_slow_runs ? 3 : 8;
+  return scenario.server_traits().has_slow_runs ? 3 : 8;
 }
 
 std::string role_text(const RoleChange& change, const std::string& role_number) {
@@ -199,8 +199,8 @@ std::string roles_text(const Scenario& scenario, const RunResult& result, const 
   if (result.cluster.roles.empty()) return {};
   // An unmodified server has a role only when its log or a probe says so.
   std::vector<std::size_t> relevant =
-      relevant_roles(result.cluster.roles, window, !scenario.traits().has_transport_events);
-  if (relevant.size() > lines_max && scenario.traits().has_transport_events) {
+      relevant_roles(result.cluster.roles, window, !scenario.server_traits().has_transport_events);
+  if (relevant.size() > lines_max && scenario.server_traits().has_transport_events) {
     const std::string leading = rarest_role(result.cluster.roles);
     const auto is_other = [&](std::size_t i) {
       const std::string& role = result.cluster.roles[i].role;

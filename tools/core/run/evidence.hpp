@@ -21,6 +21,8 @@ inline constexpr const char* kLittleEvidenceCode = "EVD015";  ///< a sweep is in
 inline constexpr const char* kUndecidedCode = "EVD016";       ///< recovery ended too early
 inline constexpr const char* kNoUpdateCode = "EVD033";        ///< no update took effect
 inline constexpr const char* kTestCaveatCode = "EVD042";      ///< e.g. a test outlasted the faults
+inline constexpr const char* kUnusedSetupCode = "EVD043";     ///< e.g. test templates did not run
+inline constexpr const char* kWeakComparisonCode = "EVD047";  ///< a twin run compared too little
 inline constexpr const char* kUnrunTestCode = "EVD062";       ///< a regression's test did not run
 // A warning with one of the next three codes makes a run inconclusive, unless it has failed.
 inline constexpr const char* kFailingCommandCode = "EVD027";     ///< a command never succeeded

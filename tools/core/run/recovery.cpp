@@ -56,7 +56,7 @@ bool ends_with_final_reads(const Scenario& scenario) {
     return check.is<AvailabilityCheck>() || check.is<CostCheck>() || check.is<CostReport>() ||
            check.load() != nullptr;
   };
-  return scenario.traits().has_start_up && std::ranges::none_of(scenario.checks, measures);
+  return scenario.server_traits().has_start_up && std::ranges::none_of(scenario.checks, measures);
 }
 
 bool selects_property(const Check& check, const protocols::Property& property) {

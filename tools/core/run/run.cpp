@@ -81,7 +81,7 @@ class OngoingRun::Run {
 
   void start() {
     events_.start();
-    const bool has_setup = scenario_.traits().has_setup_phase;
+    const bool has_setup = scenario_.server_traits().has_setup_phase;
     if (has_setup) next_phase_ = Phase{sim::Time{}, &Run::set_up};
     if (!has_setup) arm_faults();
     trunk_->extend();

@@ -236,7 +236,7 @@ struct RunResult {
   std::vector<protocols::Warning> warnings;
   protocols::Determinism determinism = protocols::Determinism::full;
   sim::Duration simulated{};
-  sim::Duration setup_time{};   ///< see BackendTraits::has_setup_phase
+  sim::Duration setup_time{};   ///< see ServerTraits::has_setup_phase
   sim::Duration branch_time{};  ///< see BranchOptions; zero without a trunk
   /// The check whose violation ended the run early (see early_end.hpp), or empty if none did.
   std::string ended_by;

@@ -373,7 +373,8 @@ std::optional<std::string> read_violation(ParseContext& context, const Value& va
   const Strings properties = property_names(context);
   known.insert(known.end(), properties.begin(), properties.end());
   known.insert(known.end(), tokens.begin(), tokens.end());
-  if (contains(known, *subject) || context.scenario.traits().has_dynamic_properties) return subject;
+  if (contains(known, *subject) || context.scenario.server_traits().has_dynamic_properties)
+    return subject;
   report_unknown(context.document, codes::kNoSuchViolation, value.location, "unknown violation",
                  *subject, known,
                  "write a code such as LIN001, or a checker's or a property's name");

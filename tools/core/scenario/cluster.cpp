@@ -76,7 +76,7 @@ std::optional<std::string> read_version_name(ParseContext& context, const Value&
   const auto name = read_text(context.document, value, "a version");
   const Strings known = spec_names(context.scenario.versions);
   if (!name || context.spec == nullptr || contains(known, *name)) return name;
-  const std::string example(context.backend->traits().version_example);
+  const std::string example(context.backend->server_traits().version_example);
   report_unknown(
       context.document, codes::kNoSuchVersion, value.location, "there is no version", *name, known,
       known.empty() ? "define it under \"nodes\": versions: {" + *name + ": {" + example + "}}"

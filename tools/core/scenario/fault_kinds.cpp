@@ -238,7 +238,8 @@ void validate_argument(const Input& in, sim::ParameterType type, const FaultDraf
   if (delay != nullptr && delay->low + delay->high <= sim::Duration::zero()) {
     in.error(codes::kNoChange, "a delay of 0s has no effect",
              "give a longer one, such as 1ms..5ms, or remove the fault");
-  } else if (type == sim::ParameterType::duration && !in.context.backend->traits().is_traced) {
+  } else if (type == sim::ParameterType::duration &&
+             !in.context.backend->server_traits().is_traced) {
     in.document.warning(codes::kUnmetPrerequisite, in.value.location,
                         in.subject + " affects only TCP connections, which few protocols have");
   } else if (type == sim::ParameterType::version && target != nullptr &&

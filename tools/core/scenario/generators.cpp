@@ -97,7 +97,7 @@ Strings busy_nodes(const ParseContext& context) {
 // neither do one or two servers.
 void adapt_to_programs(const ParseContext& context, const Fields& fields,
                        sim::RandomFaults& random) {
-  const BackendTraits& traits = context.backend->traits();
+  const ServerTraits& traits = context.backend->server_traits();
   if (!traits.has_fixed_configuration || random.unit != sim::RandomFaults::Unit::node) return;
   random.has_untargeted_peer = traits.has_untargeted_peer;
   if (random.among.empty() && !context.backend->idle_nodes().empty())

@@ -20,7 +20,8 @@ std::optional<std::string> read_fault_id(ParseContext& context, const Value& val
 }
 
 std::optional<std::string> read_reached_property(ParseContext& context, const Value& value) {
-  if (!context.scenario.traits().has_dynamic_properties) return read_property(context, value);
+  if (!context.scenario.server_traits().has_dynamic_properties)
+    return read_property(context, value);
   return read_text(context.document, value, "the name of a property");
 }
 
@@ -121,7 +122,7 @@ void read_guards(const Input& in) {
   Scenario& scenario = in.context.scenario;
   scenario.guards.emplace();
   KeySet keys = guard_keys(scenario);
-  if (!scenario.traits().hashes_binaries)
+  if (!scenario.server_traits().hashes_binaries)
     keys = keys.only({"breaks", "reached", "runs", "rate", "budget", "original"});
   const Fields fields(in.document, in.value, in.subject, keys);
   if (fields.is_map() && (scenario.expect.violation || scenario.expect.inconclusive)) {

@@ -43,7 +43,7 @@ void read_nodes(ParseContext& context, const Fields& fields) {
     context.backend = make_service_graph_backend(context.spec);
   }
   context.scenario.backend = context.backend;
-  if (fields.find("settings") == nullptr || context.backend->traits().is_traced) return;
+  if (fields.find("settings") == nullptr || context.backend->server_traits().is_traced) return;
   context.document.error(codes::kUnknownKey, fields.location_of("settings"),
                          "a top-level \"settings\" applies only to unmodified servers",
                          "the settings of a protocol belong under \"nodes\"");
@@ -56,7 +56,7 @@ void read_sections(ParseContext& context, const Fields& fields, bool is_regressi
   NodeBackend& backend = *context.backend;
   default_workload(context);
   if (fields.find("clients") == nullptr && context.spec != nullptr &&
-      (!context.spec->client || !backend.traits().has_default_clients)) {
+      (!context.spec->client || !backend.server_traits().has_default_clients)) {
     scenario.clients.count = 0;
   }
   scenario.network.fifo = context.spec != nullptr && context.spec->needs_fifo;

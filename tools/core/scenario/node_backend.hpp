@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "protocols/api/protocol_spec.hpp"
+#include "tools/core/scenario/server_traits.hpp"
 
 namespace ordeal::sim {
 enum class Facility : std::uint8_t;
@@ -48,45 +49,15 @@ struct BackendTraits {
   /// The nodes are processes of the operating system. A run is then too slow to repeat many times,
   /// and the code under test is out of reach of probes, debuggers and the capture of output.
   bool runs_processes = false;
-  bool has_slow_runs = false;  ///< A run takes seconds, so a search can afford only dozens.
-  bool starts_slowly = false;  ///< A node needs seconds of simulated time to start or restart.
-  /// The nodes' own configuration names their peers and sets their timeouts. Variations of a
-  /// scenario must therefore keep its nodes, its clients and the durations of its faults.
-  bool has_fixed_configuration = false;
-  /// The nodes are unmodified programs under the tracer, with threads, files and TCP connections.
-  bool is_traced = false;
-  /// The nodes are the services of a project, which need no quorum and restart after any fault.
-  bool is_application = false;
-  /// A set-up of unknown length precedes the fault phase. The times of faults and `time.run` count
-  /// from its end; see Properties::advance_setup().
-  bool has_setup_phase = false;
-  bool has_untargeted_peer = false;  ///< See RandomFaults::has_untargeted_peer.
-  /// The programs declare properties as they run, so the loader cannot validate their names.
-  bool has_dynamic_properties = false;
   Rewinding rewinding = Rewinding::snapshot;
-  bool has_process_snapshots = false;  ///< See NodeBackend::take_snapshot() and BranchOptions.
-  bool has_start_up = false;           ///< Runs begin with work that several seeds can share.
-  /// The watchdog waits at least this long for the next trace event, so that a backend's own
-  /// watchdog can report a stall first.
-  int stall_seconds_min = 0;
 
-  bool has_default_clients = true;      ///< A scenario without the section `clients` has clients.
   bool has_pinned_clients = false;      ///< A client sends each request once, to its own node.
-  bool kills_clients = false;           ///< A client is killed after an indeterminate operation.
   bool has_reliable_refusals = false;   ///< A refused cas proves that the key held another value.
   bool has_free_form_commands = false;  ///< Operator commands are known only from the script.
-  bool checks_all_properties = false;   ///< A scenario cannot select among the properties.
-  bool has_twin = false;                ///< The client compares two systems; see `clients.twin`.
 
-  bool has_transport_events = false;      ///< Most trace events belong to TCP and system calls.
   bool emits_spans = false;               ///< The nodes emit the spans of a distributed trace.
   std::size_t diagnostic_lines_max = 12;  ///< The most lines of a diagnostic that a report shows.
 
-  bool hashes_binaries = false;  ///< A regression has `guards.binaries`.
-  /// The paths that relocated() writes stay valid if the scenario file is opened through a symbolic
-  /// link to its folder, as a saved run often is.
-  bool has_link_safe_paths = false;
-  std::string_view version_example = "settings: ...";  ///< The keys of a version, for messages.
   /// Why `sim cluster` and `sim serve` cannot run the nodes, with advice; empty if they can.
   std::string_view simulation_only_reason = {};
 };
@@ -122,6 +93,8 @@ class NodeBackend {
   virtual ~NodeBackend() = default;
 
   const BackendTraits& traits() const { return traits_; }
+  /// Only the backend of unmodified servers overrides this.
+  virtual const ServerTraits& server_traits() const { return kWithoutServers; }
   /// Returns the specification with which the scenario runs. It outlives this object.
   /// REQUIRES: the scenario was loaded without errors, or the backend is in backend_table().
   const protocols::ProtocolSpec& spec() const { return *spec_; }
@@ -173,7 +146,7 @@ class NodeBackend {
   /// Passes the configuration to the callbacks of spec(), in Cluster::shared_by_versions. Called
   /// before any of them sees `cluster`. Starts nothing.
   virtual void prepare_run(const Scenario&, protocols::Cluster& /*cluster*/) const {}
-  /// Returns true once the start-up is over. REQUIRES: BackendTraits::has_start_up.
+  /// Returns true once the start-up is over. REQUIRES: ServerTraits::has_start_up.
   virtual bool has_started_up(const protocols::Cluster&) const { return true; }
   /// Called after that, once the seed has changed, unless the scenario states a branch point.
   virtual void end_start_up(const protocols::Cluster&) const {}
@@ -182,7 +155,7 @@ class NodeBackend {
   virtual void prepare_command(const protocols::Cluster&, sim::Node&,
                                sim::process::Command&) const {}
   /// Throws std::runtime_error, with the reason, if the present state cannot be saved.
-  /// REQUIRES: BackendTraits::has_process_snapshots.
+  /// REQUIRES: ServerTraits::has_process_snapshots.
   virtual std::unique_ptr<ProcessSnapshot> take_snapshot(sim::World&) const { return nullptr; }
   /// Returns a copy whose groups have these sizes, by name, and sets `nodes` to all of its nodes.
   /// REQUIRES: the backend has accepted them as FuzzOptions::counts.

@@ -73,7 +73,8 @@ std::string changed_binaries_text(const BinaryHashes& recorded, const BinaryHash
 }
 
 bool has_trunk(const Scenario& scenario) {
-  return scenario.branch.is_enabled && (scenario.branch.at || scenario.traits().has_start_up);
+  return scenario.branch.is_enabled &&
+         (scenario.branch.at || scenario.server_traits().has_start_up);
 }
 
 std::uint64_t trunk_seed(const Scenario& scenario, std::uint64_t seed) {

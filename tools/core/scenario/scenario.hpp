@@ -211,6 +211,7 @@ struct Scenario {
   std::string resolved;    ///< runnable YAML with defaults and --set options applied
 
   const BackendTraits& traits() const { return backend->traits(); }
+  const ServerTraits& server_traits() const { return backend->server_traits(); }
   /// See NodeBackend::determinism().
   protocols::Determinism determinism() const { return backend->determinism(*this); }
 };

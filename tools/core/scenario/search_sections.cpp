@@ -25,7 +25,7 @@ KeySet branch_keys(BranchOptions& branch) {
 void check_branch(const Input& in, const BranchOptions& branch) {
   const Scenario& scenario = in.context.scenario;
   if (in.context.spec == nullptr) return;
-  if (!scenario.traits().has_process_snapshots) {
+  if (!scenario.server_traits().has_process_snapshots) {
     in.error(codes::kUnmetPrerequisite, "\"branch\" has no effect",
              "it applies only to unmodified servers without a project, images or volumes");
   } else if (branch.at >= scenario.run_time) {
@@ -151,7 +151,7 @@ Codec fuzz_codec(FuzzOptions& fuzz) {
   Codec codec = as::map(fuzz, fuzz_keys);
   codec.read = [&fuzz, read = codec.read](const Input& in) {
     if (in.context.spec == nullptr) return;
-    if (!in.context.scenario.traits().is_traced) {
+    if (!in.context.scenario.server_traits().is_traced) {
       return in.error(codes::kUnmetPrerequisite, "\"fuzz\" applies only to unmodified servers",
                       "a protocol declares the same in its FuzzSpec");
     }

@@ -48,7 +48,7 @@ Codec pause_mode_codec(Scenario& scenario) {
 
 void read_thread_pauses(const Input& in) {
   Scenario& scenario = in.context.scenario;
-  if (in.context.spec != nullptr && !scenario.traits().is_traced) {
+  if (in.context.spec != nullptr && !scenario.server_traits().is_traced) {
     return in.error(codes::kNoChange, "\"thread_pauses\" has no effect on these nodes",
                     "remove it; only the servers of node groups have threads that can be paused");
   }
@@ -73,7 +73,7 @@ Codec thread_pauses_codec(Scenario& scenario) {
 
 // Pauses would distort the latencies that such a scenario measures.
 bool draws_thread_pauses(const Scenario& scenario) {
-  return scenario.has_random_thread_pauses.value_or(scenario.traits().is_traced &&
+  return scenario.has_random_thread_pauses.value_or(scenario.server_traits().is_traced &&
                                                     !measures_load(scenario));
 }
 

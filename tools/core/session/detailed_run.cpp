@@ -125,7 +125,7 @@ void DetailedRun::rerun(bool keeps_events) {
     return;
   }
   const bool is_slow_failure =
-      validated_.scenario.traits().has_slow_runs && record().verdict != RunVerdict::pass;
+      validated_.scenario.server_traits().has_slow_runs && record().verdict != RunVerdict::pass;
   const auto repeat = [&] {
     return is_slow_failure && !keeps_events ? analysis().trace(nullptr) : trace_again(keeps_events);
   };

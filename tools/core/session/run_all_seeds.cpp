@@ -131,14 +131,14 @@ class SweepRunner {
   // Saving a run takes all of its events.
   bool uses_snapshots() const {
     const Scenario& scenario = validated_.scenario;
-    return scenario.traits().has_process_snapshots && scenario.branch.is_enabled &&
+    return scenario.server_traits().has_process_snapshots && scenario.branch.is_enabled &&
            (validated_.fuzzer || has_trunk(scenario)) && session_.flags().keep != Keep::all;
   }
 
   // Runs of servers are few and expensive, so each failure is saved by the process that ran it.
   bool saves_in_workers() const {
     const RunFlags& flags = session_.flags();
-    return validated_.scenario.traits().has_slow_runs && flags.results.empty() &&
+    return validated_.scenario.server_traits().has_slow_runs && flags.results.empty() &&
            (flags.keep == Keep::automatic || flags.keep == Keep::fail);
   }
 

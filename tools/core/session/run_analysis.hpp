@@ -33,7 +33,7 @@ class RunAnalysis {
 
 /// Returns true if a run should keep its events, because repeating it for a report costs more.
 inline bool keeps_events_for_report(const Scenario& scenario) {
-  return scenario.traits().has_slow_runs && scenario.run_time <= kLongRun;
+  return scenario.server_traits().has_slow_runs && scenario.run_time <= kLongRun;
 }
 
 /// Returns the analysis of `run`. All arguments must outlive it.

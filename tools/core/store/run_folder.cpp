@@ -147,7 +147,7 @@ Status RunFolder::displace_other_failure(const RunRecord& record) {
 
 Status RunFolder::keep(const RunToSave& run, bool is_newest) {
   Scenario stored = scenario_;
-  if (stored.traits().has_link_safe_paths) relocate(stored, path());
+  if (stored.server_traits().has_link_safe_paths) relocate(stored, path());
   draft_.write("scenario.yaml", resolved_text(stored));
   draft_.write("report.txt", Escaper().escape(run.report));
   if (run.history != nullptr) write_history(run, draft_);

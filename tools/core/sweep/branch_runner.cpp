@@ -114,7 +114,7 @@ class BranchRunner::SavedTrunk {
   bool has_served = false;
 
  private:
-  void watch() { Watchdog::watch(&run_->world(), scenario_.traits().stall_seconds_min); }
+  void watch() { Watchdog::watch(&run_->world(), scenario_.server_traits().stall_seconds_min); }
 
   int run_branch(const Scenario& scenario, std::uint64_t seed, const Summarize& summarize,
                  const Descriptor& pipe) {

@@ -1,0 +1,98 @@
+#include "tools/backends/servers/replica_states.hpp"
+
+#include "tools/backends/servers/state_difference.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+void read_replica_state(DeploymentControl& control, sim::Node& node, const Arguments& arguments,
+                        sim::Duration timeout, const char* check,
+                        const std::shared_ptr<StateReading>& reading) {
+  constexpr std::size_t kStateBytesMax = 64 << 20;
+  sim::process::Command reader = control.command(node, arguments);
+  reader.on_output = [&control, &node, reading, to_log = reader.on_output](int stream,
+                                                                           std::string_view bytes) {
+    if (stream != 1) return to_log(stream, bytes);
+    if (reading->text.size() < kStateBytesMax) return void(reading->text += bytes);
+    control.fail_to_start(node, "the state command printed more than 64 MiB on " + node.name());
+  };
+  reading->status = control.run(node, std::move(reader), timeout);
+  reading->is_over = true;
+  control.announce(node,
+                   std::string(check) + ": the state command " +
+                       (reading->status ? "ended with " + reading->status->text() : "hangs") +
+                       " after printing " + std::to_string(reading->text.size()) + " bytes",
+                   reading->is_success() ? ServerEvent::Kind::state_read : ServerEvent::Kind::note);
+}
+
+}  // namespace
+
+// The recovery check fails the run if it has nothing to compare, so it need not require evidence.
+std::size_t agreement_property(const PhaseContext& context) {
+  using enum protocols::RequiredIn;
+  return context.properties.declare_once(
+      "replicas-agree", protocols::PropertyKind::eventually,
+      context.control.deployment().has_final_comparison() ? every_run : no_run);
+}
+
+ReplicaStates::ReplicaStates(const PhaseContext& context, const NodeGroup& group,
+                             const std::vector<std::string>& nodes)
+    : control_(&context.control), group_(&group) {
+  for (const std::string& name : nodes) nodes_.push_back(context.world.find(name));
+  clear();
+}
+
+void ReplicaStates::read(sim::Duration timeout, const char* check) {
+  clear();
+  for (std::size_t i = 0; i < nodes_.size(); ++i) {
+    sim::Node* node = nodes_[i];
+    const std::shared_ptr<StateReading> reading(readings_, &(*readings_)[i]);
+    reading->is_over = !node->world().is_up(node->id());
+    if (reading->is_over) continue;
+    node->spawn("state command", [=, control = control_, group = group_] {
+      read_replica_state(*control, *node, group->replicas->state, timeout, check, reading);
+    });
+  }
+}
+
+std::optional<StateViolation> ReplicaStates::disagreement(const std::string& when) const {
+  std::optional<StateViolation> found;
+  for (std::size_t i = 0; i < nodes_.size() && !found; ++i) {
+    const std::string &first = nodes_.front()->name(), &name = nodes_[i]->name();
+    found = compare(i, readings().front(), first + " and " + name + " have different states",
+                    "The states of " + first + " (-) and " + name + " (+)", when);
+  }
+  return found;
+}
+
+std::optional<StateViolation> ReplicaStates::change_since(
+    const std::vector<StateReading>& before) const {
+  std::optional<StateViolation> found;
+  for (std::size_t i = 0; i < nodes_.size() && !found; ++i) {
+    if (!before[i].is_success()) continue;  // replicas-agree has reported that.
+    const std::string& name = nodes_[i]->name();
+    found = compare(i, before[i], name + " has another state",
+                    "The state of " + name + " before (-) and after (+) the restart",
+                    " after a clean restart");
+  }
+  return found;
+}
+
+std::optional<StateViolation> ReplicaStates::compare(std::size_t index,
+                                                     const StateReading& expected,
+                                                     const std::string& difference,
+                                                     const std::string& title,
+                                                     const std::string& when) const {
+  const StateReading& actual = readings()[index];
+  if (!actual.is_success()) {
+    return {{{group_->name, "unreadable state", ""},
+             "the state command fails on " + nodes_[index]->name() + when,
+             control_->log_section(*nodes_[index])}};
+  }
+  if (actual.text == expected.text) return std::nullopt;
+  return {{{group_->name, "different state", ""},
+           difference + when,
+           {title, state_difference(expected.text, actual.text), SectionKind::difference}}};
+}
+
+}  // namespace ordeal::tools

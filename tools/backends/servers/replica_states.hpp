@@ -1,0 +1,69 @@
+#pragma once
+// Reads and compares the states of a group's replicas, for the property `replicas-agree`.
+// replica_phase.cpp and recovery_phase.cpp decide when to do so.
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tools/backends/servers/phase.hpp"
+
+namespace ordeal::tools {
+
+/// Returns the index of `replicas-agree`, which the first call declares.
+std::size_t agreement_property(const PhaseContext& context);
+
+/// The output of the state command on one node.
+struct StateReading {
+  bool is_success() const { return status && status->is_success(); }
+  bool has_text() const { return is_success() && text.find_first_not_of(" \t\r\n") != text.npos; }
+
+  std::string text;
+  std::optional<sim::process::ExitStatus> status;  ///< Unset while it runs, or after a timeout.
+  bool is_over = false;                            ///< Never set if the node crashes meanwhile.
+};
+
+struct StateViolation {
+  protocols::ViolationKey key;
+  std::string description;
+  protocols::Diagnostic details;
+};
+
+class ReplicaStates {
+ public:
+  /// REQUIRES: `group` has NodeGroup::replicas and outlives this object. `nodes` belong to it.
+  ReplicaStates(const PhaseContext& context, const NodeGroup& group,
+                const std::vector<std::string>& nodes);
+
+  const NodeGroup& group() const { return *group_; }
+  const std::vector<sim::Node*>& nodes() const { return nodes_; }
+  /// Returns the latest reading of each node.
+  const std::vector<StateReading>& readings() const { return *readings_; }
+  bool is_over() const { return std::ranges::all_of(readings(), &StateReading::is_over); }
+
+  /// Replaces the readings by empty ones.
+  void clear() { readings_ = std::make_shared<std::vector<StateReading>>(nodes_.size()); }
+  /// Starts the state command on every node that is up. Each logs its outcome after the name of the
+  /// `check`, and fails the run if its output exceeds 64 MiB.
+  void read(sim::Duration timeout, const char* check);
+
+  /// Returns a violation for the first node whose command has failed, or whose state differs from
+  /// that of the first node. `when` ends its description.
+  std::optional<StateViolation> disagreement(const std::string& when) const;
+  /// Likewise, but compares each node with its own reading from `before` a restart, unless that had
+  /// failed.
+  std::optional<StateViolation> change_since(const std::vector<StateReading>& before) const;
+
+ private:
+  std::optional<StateViolation> compare(std::size_t index, const StateReading& expected,
+                                        const std::string& difference, const std::string& title,
+                                        const std::string& when) const;
+
+  DeploymentControl* control_;
+  const NodeGroup* group_;
+  std::vector<sim::Node*> nodes_;
+  std::shared_ptr<std::vector<StateReading>> readings_;  // Shared with the commands' fibers.
+};
+
+}  // namespace ordeal::tools
