@@ -136,8 +136,7 @@ TEST_CASE("bad command lines of other commands are rejected too") {
        "error[CLI006]: --checker does not accept \"linearisable\"; did you mean "
        "\"linearizable\"?\n"},
       {{"check", good, "--model", "regster"}, "did you mean \"register\"?"},
-      {{"check", good, "--model", "set", "--initial", "7"},
-       "error[CLI006]: --initial is for registers and counters; a set begins empty"},
+      {{"check", good, "--model", "set", "--initial", "7"}, "error[CLI007]"},
       {{"check", good, "--input-format", "toml"}, "error[CLI006]: --input-format takes one of"},
       {{"version", "now"}, "error[CLI005]: unexpected argument \"now\""},
   };
@@ -316,7 +315,7 @@ TEST_CASE("sim --reference keys prints the type, default and description of each
   CHECK(contains(page.out, "| `in_flight` | `lost` or `arrives` | `lost` |"));
   CHECK(contains(page.out, "| `every` | duration range | required |"));
   CHECK(contains(page.out, "\n## `workload.arrivals.bursts`\n"));
-  CHECK(contains(page.out, "\n## `nodes.GROUP.recovery`\n"));
+  CHECK(contains(page.out, "\n## `nodes.GROUP.replicas`\n"));
   CHECK(contains(page.out, "\n## `services.NAME.calls.NAME`\n"));
 }
 

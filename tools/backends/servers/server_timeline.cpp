@@ -7,6 +7,7 @@
 #include "sim/net/segment.hpp"
 #include "tools/backends/servers/deployment_state.hpp"
 #include "tools/core/support/numbers.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 
@@ -17,11 +18,6 @@ constexpr std::ptrdiff_t kBannerEntriesMax = 3;
 constexpr std::size_t kEntriesMax = 32;
 constexpr sim::Duration kMergedSpanMax = std::chrono::seconds(1);
 constexpr std::size_t kLinesPerEntryMax = (kTimelineLinesMax - 1) / kEntriesMax;
-
-std::string without_digits(std::string line) {
-  std::erase_if(line, [](char c) { return c >= '0' && c <= '9'; });
-  return line;
-}
 
 }  // namespace
 
@@ -77,8 +73,8 @@ void ServerTimeline::add_log(const sim::TraceEvent& event, const std::string& li
     return;
   }
   Banner& banner = server->second;
-  if (banner.is_first) banner.lines.insert(without_digits(line));
-  banner.is_open = banner.is_open && banner.lines.contains(without_digits(line));
+  if (banner.is_first) banner.lines.insert(strip_digits(line));
+  banner.is_open = banner.is_open && banner.lines.contains(strip_digits(line));
   const std::size_t count = entries_.size();
   add_entry(event, line);
   if (entries_.size() > count) entries_.back().is_banner = banner.is_open;

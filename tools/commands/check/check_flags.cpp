@@ -48,12 +48,6 @@ Status check_names(const CheckRequest& request, const std::optional<std::string>
     if (!is_alias && !models.empty()) {
       ORDEAL_TRY(check_choice("--model", *chosen_model, models));
     }
-    // The models of this checker are orders of updates, not data types.
-    const bool is_order = std::ranges::count(request.checkers, "eventual-consistency") != 0;
-    if (!request.initial.empty() && !is_order && !accepts_initial_values(*chosen_model)) {
-      return usage_error("CLI006", "--initial is for registers and counters; a " + *chosen_model +
-                                       " begins empty (a mutex free)");
-    }
   }
   return {};
 }

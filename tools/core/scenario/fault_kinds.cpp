@@ -239,7 +239,7 @@ void validate_argument(const Input& in, const sim::FaultParameter& parameter,
   if (delay != nullptr && delay->low + delay->high <= sim::Duration::zero()) {
     in.error(codes::kNoChange, "a delay of 0s has no effect",
              "give a longer one, such as 1ms..5ms, or remove the fault");
-  } else if (parameter.key == "stagger" && !in.context.backend->traits().is_traced) {
+  } else if (parameter.key == "stagger" && !in.context.backend->server_traits().is_traced) {
     in.document.warning(codes::kUnmetPrerequisite, in.value.location,
                         in.subject + " affects only TCP connections, which few protocols have");
   } else if (parameter.type == sim::ParameterType::version && target != nullptr &&
