@@ -5,18 +5,23 @@
 add_library(ordeal_doctest OBJECT main.cpp)
 target_link_libraries(ordeal_doctest PRIVATE ordeal_flags)
 
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS long_tests.txt slow_tests.txt)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS long_tests.txt slow_tests.txt nightly_parts.txt)
 file(STRINGS long_tests.txt long_tests REGEX "^[a-z]")
 file(STRINGS slow_tests.txt slow_tests REGEX "^[a-z]")
+file(STRINGS nightly_parts.txt nightly_parts REGEX "^[a-z]")
 
 # ordeal_test(NAME LABEL COMMAND...): adds a ctest that may use `sim` and may report itself as skipped.
-# Expected failures inside a test are not reported to GitHub. Tests that compile code or trace programs depend
-# on the host's compiler, C library and interpreters. They get the label `host`, and CI repeats them on Debian 13.
-# Those in long_tests.txt get the label `long`, and those in slow_tests.txt the label `slow`.
+# Expected failures inside a test are not reported to GitHub. The tests in long_tests.txt get the label `long`,
+# those in slow_tests.txt `slow`, and each test `part:NAME` for its part of the nightly tests.
 function(ordeal_test name label)
-  if(name MATCHES "^(sim/process|redirect|templates|installed_program|golden_digests|modules|test_setup|tools/(crash|exec/|learn/sandbox/)|exercises/0[17])")
-    list(APPEND label host)
-  endif()
+  foreach(line IN LISTS nightly_parts)
+    string(REGEX MATCH "^([^ ]+) +(.+)" line "${line}")
+    set(part ${CMAKE_MATCH_1})
+    if(name MATCHES "^(${CMAKE_MATCH_2})$")
+      list(APPEND label part:${part})
+      break()
+    endif()
+  endforeach()
   foreach(pattern IN LISTS long_tests)
     if(name MATCHES "^${pattern}$")
       list(APPEND label long)
@@ -167,12 +172,21 @@ endif()
 if(ORDEAL_SANITIZE MATCHES fuzzer)
   add_subdirectory(fuzz)
 endif()
-ordeal_test(fuzz nightly ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/run)
+ordeal_test(fuzz nightly ./dev fuzz)
 
-# Check the golden digests with this build, and with all builds under other locales and memory layouts.
+# These builds are tests of their own, so that no part of the nightly tests has both a long build and long tests.
+ordeal_test(build/dev nightly ./dev build dev ordeal_cli)
+ordeal_test(build/clang nightly ./dev build clang ordeal_cli)
+ordeal_test(build/fuzz nightly ./dev build fuzz ordeal_fuzz)
+if(is_x86_64)
+  ordeal_test(build/arm64 nightly ./dev build arm64)
+  ordeal_test(arm64 nightly ./dev arm64)
+endif()
+
+# Check the golden digests under another locale and memory layout, and nightly with all builds.
 set(matrix ${CMAKE_CURRENT_SOURCE_DIR}/determinism_matrix.sh)
-ordeal_test(golden_digests unit ${matrix} --plain $<TARGET_FILE:ordeal_cli>)
-ordeal_test(determinism_matrix nightly ${matrix})
+ordeal_test(golden_digests unit ${matrix} --perturbed $<TARGET_FILE:ordeal_cli>)
+ordeal_test(determinism_matrix nightly sh -c "./dev build clang-debug ordeal_cli && tests/determinism_matrix.sh")
 
 # Tests against real databases, if installed. They are slow, and sanitizers do not make them slower.
 if(NOT ORDEAL_SANITIZE)

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# determinism_matrix.sh [--plain | --perturbed | --accept] [SIM...]: recomputes the digests in tests/golden/digests.txt
+# determinism_matrix.sh [--plain | --perturbed | --accept] [--only REGEX] [SIM...]: recomputes the digests in tests/golden/digests.txt
 # with different binaries and environments. A run is a function of scenario, seed and overrides, so every
 # digest must match.
 #
 # Without SIM, uses each of the release, clang, clang-debug and dev binaries that has been built. --plain
 # does not vary the environment, and --perturbed uses only the varied one.
-# --accept writes the digests of the first binary to the golden file.
+# --accept writes the digests of the first binary to the golden file. --only selects scenarios by their path.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 golden=$root/tests/golden/digests.txt
@@ -17,6 +17,8 @@ case ${1-} in
     shift
     ;;
 esac
+only=''
+if [[ ${1-} == --only && $mode != accept ]]; then only=$2 && shift 2; fi
 binaries=("$@")
 if ((${#binaries[@]} == 0)); then
   for preset in release clang clang-debug dev; do
@@ -37,7 +39,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 elsewhere="$work/elsewhere, with a long name and spaces"
 mkdir -p "$elsewhere"
-grep -v '^#' "$golden" | LC_ALL=C sort >"$work/golden"
+awk -v only="$only" '!/^#/ && $1 ~ only' "$golden" | LC_ALL=C sort >"$work/golden"
 awk '{ print $1, $2 }' "$work/golden" >"$work/pairs"
 if [[ ! -s $work/pairs ]]; then
   echo "$golden: no line says \`scenario seed digest\`"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# fresh_machine.sh [--working-tree] [--share-cache] [SUITE [COMMAND...]]: checks that each command of the
+# fresh_machine.sh [--working-tree] [--share-cache] [--restricted] [SUITE [COMMAND...]]: checks that each command of the
 # README works by itself on a minimal installation of Debian or Ubuntu.
 #
 # SUITE is a release: bookworm (the default), trixie, noble. Each command gets a new root file system with
@@ -7,16 +7,18 @@
 # own mount and process namespaces, with /proc, /sys and /dev mounted as on a real machine, so no mount or
 # process outlives it. The host's settings for apt, name resolution and proxies are copied.
 # With --share-cache, the machine also gets ccache and uses the cache of this one, if this one has ccache.
+# With --restricted, the commands run as in a default container: as a user with sudo, and without user namespaces.
 # Requires root and debootstrap.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 
-working_tree=no cache=''
+working_tree=no cache='' restricted=''
 while [[ ${1-} == --* ]]; do
   case $1 in
     --working-tree) working_tree=yes ;;
+    --restricted) restricted=yes ;;
     --share-cache) ! command -v ccache >/dev/null || cache=$(ccache --get-config cache_dir) ;;
-    *) echo "unknown flag $1; the flags are --working-tree and --share-cache" && exit 64 ;;
+    *) echo "unknown flag $1; the flags are --working-tree, --share-cache and --restricted" && exit 64 ;;
   esac
   shift
 done
@@ -41,7 +43,7 @@ case $suite in
     head -n 1) || true ;;
 esac
 echo "== debootstrap $suite"
-debootstrap --variant=minbase --components="$components" ${cache:+--include=ccache} \
+debootstrap --variant=minbase --components="$components" --include="apt${cache:+,ccache}${restricted:+,sudo}" \
   "$suite" "$work/base" ${mirror:+"$mirror"} >"$work/debootstrap.log" 2>&1 || { tail -n 20 "$work/debootstrap.log"; exit 1; }
 cp -r /etc/apt/apt.conf.d/. "$work/base/etc/apt/apt.conf.d/"
 cp -L /etc/resolv.conf /etc/hosts "$work/base/etc/"
@@ -54,8 +56,16 @@ else
   git clone --quiet --no-hardlinks "$root" "$work/base/root/ordeal"
 fi
 
-# boot ROOT COMMAND...: runs in new namespaces. It uses pivot_root, because the kernel refuses user
-# namespaces, and thereby the grader's sandbox, to a process in a chroot.
+as_user=()
+if [[ -n $restricted ]]; then
+  # The user's home is /root too, because the compiler cache depends on the path. Only root writes to that cache.
+  chroot "$work/base" sh -ec 'useradd --home-dir /root user && chown -R user: /root'
+  printf '%s\n' 'Defaults env_keep += "*_proxy *_PROXY"' 'user ALL=(ALL) NOPASSWD: ALL' >"$work/base/etc/sudoers.d/user"
+  as_user=(setpriv --reuid user --regid user --init-groups env CCACHE_READONLY=1 CCACHE_TEMPDIR=/tmp)
+fi
+
+# boot ROOT COMMAND...: runs in new namespaces. The kernel refuses user namespaces to a process in a chroot, so
+# only --restricted uses one.
 boot() {
   set -e
   mount --bind "$1" "$1"
@@ -68,6 +78,10 @@ boot() {
     mkdir -p "$cache" root/.cache/ccache
     mount --bind "$cache" root/.cache/ccache
   fi
+  if [[ -n $restricted ]]; then
+    chroot . "${@:2}"
+    exit
+  fi
   pivot_root . mnt
   hash -r
   umount --lazy /mnt
@@ -75,7 +89,7 @@ boot() {
   exit
 }
 export -f boot
-export cache
+export cache restricted
 
 mapfile -t proxies < <(env | grep -iE '^(https?|no|all|ftp)_proxy=' || true)
 passed=0 failed=0
@@ -85,7 +99,7 @@ for command in "${commands[@]}"; do
   start=$SECONDS
   if unshare --mount --pid --fork --kill-child bash -c 'boot "$@"' boot "$work/machine" \
     env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/root TERM=dumb \
-    "${proxies[@]}" bash -c "cd /root/ordeal && $command" </dev/null; then
+    "${proxies[@]}" "${as_user[@]}" bash -c "cd /root/ordeal && $command" </dev/null; then
     passed=$((passed + 1))
   else
     echo "== exit $?"
@@ -94,5 +108,5 @@ for command in "${commands[@]}"; do
   echo "== $command took $((SECONDS - start)) s"
   rm -rf --one-file-system "$work/machine"
 done
-echo "$passed passed, $failed failed"
+echo "== $passed of $((passed + failed)) commands succeeded"
 ((failed == 0))

@@ -19,6 +19,10 @@ foreach(document IN LISTS documents)
   elseif(document MATCHES "^(docs/how_to/test_your_application|tests/tools/applications/images).md$")
     ordeal_optional_test(servers ${document} document ${PROJECT_SOURCE_DIR}/tests/applications/with_images
       ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
+  elseif(document MATCHES "^tests/tools/deploy/(packets|packet_labels).md$")
+    ordeal_optional_test(packets ${document} document ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
+  elseif(document STREQUAL docs/reference/library.md)  # needs libFuzzer
+    ordeal_optional_test(libraries ${document} document ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
   elseif(document STREQUAL docs/how_to/test_an_existing_library.md)
     ordeal_optional_test(libraries ${document} document ${CMAKE_CURRENT_SOURCE_DIR}/with_libraft
       ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
@@ -28,11 +32,6 @@ foreach(document IN LISTS documents)
     ordeal_test(${document} nightly ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
   elseif(commands)
     ordeal_test(${document} document ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
-  endif()
-  file(STRINGS ${PROJECT_SOURCE_DIR}/${document} uses_host LIMIT_COUNT 1
-    REGEX "^<!-- requires tracing -->|^[$] .*(cmake|g[+][+]|gcc|cc) ")
-  if(commands AND uses_host)
-    set_property(TEST ${document} APPEND PROPERTY LABELS host)
   endif()
   if(library)  # documents that compile code take longest, so they start first
     set_tests_properties(${document} PROPERTIES FIXTURES_REQUIRED installed COST 300
