@@ -108,6 +108,7 @@ nav:
       - design/composition.md
       - design/backends.md
       - design/unmodified_programs.md
+      - design/tracer.md
       - design/snapshots.md
       - design/applications.md
       - design/thread_pauses.md

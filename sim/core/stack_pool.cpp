@@ -36,7 +36,9 @@ void StackPool::grow() {
   // Start with a few stacks, and allocate larger slabs as the simulation grows.
   const std::size_t count = std::clamp<std::size_t>(all_.size(), 8, 1024);
   const bool guarded = all_.size() + count <= kGuardedMax;
-  const std::size_t stride = stack_size_ + (guarded ? kGuardSize : 0);
+  // ARM64 may have pages of 16 or 64 KiB.
+  const std::size_t guard_size = (kGuardSize + page_size_ - 1) / page_size_ * page_size_;
+  const std::size_t stride = stack_size_ + (guarded ? guard_size : 0);
   const std::size_t size = stride * count;
   void* memory = mmap(nullptr, size, PROT_READ | PROT_WRITE,
                       MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE | MAP_STACK, -1, 0);
@@ -49,8 +51,8 @@ void StackPool::grow() {
     std::byte* lowest = begin + (i - 1) * stride;
     bool has_guard = guarded;
     if (guarded) {
-      if (mprotect(lowest, kGuardSize, PROT_NONE) != 0) has_guard = false;
-      lowest += kGuardSize;
+      if (mprotect(lowest, guard_size, PROT_NONE) != 0) has_guard = false;
+      lowest += guard_size;
     }
     all_.push_back({lowest, stack_size_, has_guard});
     free_.push_back(all_.back());

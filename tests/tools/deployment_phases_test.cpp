@@ -204,21 +204,19 @@ TEST_CASE("the recovery phase finds a state that a restart loses") {
   CHECK(fake.result("survives-restart") == "different state");
 }
 
-TEST_CASE("comparisons during the run hold the clients, and omit a replica that is held back") {
+TEST_CASE("comparisons during the run hold the clients, and precede the recovery check") {
   FakeDeployment fake;
   ReplicaOptions& options = compare_replicas(fake.db());
   options.every = 1s;
   options.after = 3h;
-  options.hold_back = "db2";
   REQUIRE(fake.begin());
   fake.world.run_for(1010ms);
   CHECK(fake.phases.any(&DeploymentPhase::holds_clients));
   fake.world.run_for(100ms);
   CHECK_FALSE(fake.phases.any(&DeploymentPhase::holds_clients));
-  CHECK(fake.world.is_paused(kDb2));
-  CHECK(fake.commands.size() == 2);
+  CHECK(fake.commands.size() == 3);
   fake.end();
-  CHECK(std::ranges::count(fake.commands, "db2 dump") == 4);
+  CHECK(std::ranges::count(fake.commands, "db2 dump") == 5);
   CHECK(fake.result("replicas-agree") == "held");
   CHECK(fake.result("survives-restart") == "held");
 }

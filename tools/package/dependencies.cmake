@@ -86,6 +86,11 @@ target_compile_options(ordeal_flags INTERFACE
   $<$<CXX_COMPILER_ID:GNU>:-Wno-psabi>  # silences a note about 64-byte alignment before gcc 4.6
   -fsigned-char  # as on x86-64; ARM64 would otherwise hash and compare bytes differently
   -ffp-contract=off)  # a fused multiply-add would give other digests on other machines
+# Since version 13, g++ reports any returned reference if an argument is a temporary, and the contents of an empty
+# std::optional within another. g++ 12, clang and the sanitizers still check for both kinds of error.
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+  target_compile_options(ordeal_flags INTERFACE -Wno-dangling-reference -Wno-maybe-uninitialized)
+endif()
 if(ORDEAL_SANITIZE)
   target_compile_options(ordeal_flags INTERFACE
     -fsanitize=${ORDEAL_SANITIZE} -fno-sanitize-recover=all -fno-omit-frame-pointer)

@@ -31,9 +31,10 @@ if(ORDEAL_MODULES)
 endif()
 
 # In users' projects: line tables for the stacks of crashes, and stack frames of any size touch the guard
-# area when they overflow.
+# area when they overflow. The last two flags give the same digests on x86-64 and ARM64.
 target_compile_options(ordeal_sim INTERFACE
-  $<INSTALL_INTERFACE:$<$<CONFIG:Release,MinSizeRel>:-g1>> $<INSTALL_INTERFACE:-fstack-clash-protection>)
+  $<INSTALL_INTERFACE:$<$<CONFIG:Release,MinSizeRel>:-g1>> $<INSTALL_INTERFACE:-fstack-clash-protection>
+  $<INSTALL_INTERFACE:-ffp-contract=off> $<INSTALL_INTERFACE:-fsigned-char>)
 
 # ordeal::redirect replaces malloc, rand and the clocks, so only programs that ask for it link it. A
 # sanitizer calls malloc before it can run instrumented code, and follows frame pointers to the caller.

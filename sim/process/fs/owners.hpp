@@ -1,6 +1,6 @@
 #pragma once
-// Simulates the users and groups of a node with an image. Without root, a user namespace has only
-// one real user, so the simulator keeps the ids of processes and the owners of files itself. The
+// Simulates the owners of files on a node with an image. Without root, a user namespace has only
+// one real user, so the simulator keeps these and the Credentials of processes itself. The
 // kernel sees root, and therefore does not enforce the permissions of files between users.
 // Sources: credentials(7), chown(2).
 

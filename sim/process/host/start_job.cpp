@@ -58,6 +58,7 @@ JobId start_job(System& system, Command command) {
                    {1, std::make_shared<OutputFile>(system.kernel, job, 1)},
                    {2, std::make_shared<OutputFile>(system.kernel, job, 2)}};
   prepare_program(system.kernel, thread);
+  system.kernel.scheduler.enqueue(thread);
   return job->id;
 }
 

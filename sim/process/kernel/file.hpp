@@ -75,7 +75,7 @@ class File {
   int flags = O_RDWR;          ///< As returned by F_GETFL.
   Duration receive_timeout{};  ///< SO_RCVTIMEO; zero for none.
   Duration send_timeout{};     ///< SO_SNDTIMEO; zero for none.
-  /// Receives SIGIO if `flags` holds O_ASYNC; see signal_driven_io.hpp.
+  /// Receives SIGIO if `flags` holds O_ASYNC; see send_sigio().
   f_owner_ex sigio_owner{F_OWNER_PID, 0};
   /// A write or a handshake could not complete. Only then does a socket send SIGIO for POLLOUT.
   bool awaits_output = false;

@@ -59,7 +59,6 @@ void report_exit(GuestKernel& kernel, const Process& process, int wait_status) {
 Thread& add_thread(GuestKernel& kernel, Process& process, const Tracee& tracee, pid_t id) {
   Thread& thread = kernel.tasks.add(Thread{tracee, id, process});
   if (kernel.on_new_thread != nullptr) kernel.on_new_thread(kernel.node, thread);
-  kernel.scheduler.enqueue(thread);
   return thread;
 }
 
@@ -89,6 +88,7 @@ Thread& adopt_thread(GuestKernel& kernel, Thread& parent, pid_t id, std::uint64_
   thread.may_have_signals = parent.may_have_signals;
   thread.priority = parent.priority;
   thread.proc_settings = parent.proc_settings;
+  kernel.scheduler.enqueue(thread);
   return thread;
 }
 

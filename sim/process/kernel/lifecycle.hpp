@@ -6,13 +6,13 @@
 
 namespace ordeal::sim::process {
 
-/// Adds a stopped thread to `process`, and queues it.
+/// Adds a stopped thread to `process`. The caller queues it.
 Thread& add_thread(GuestKernel& kernel, Process& process, const Tracee& tracee, pid_t id);
 /// Adds the thread that `parent` has just created with the flags of clone(2).
 Thread& adopt_thread(GuestKernel& kernel, Thread& parent, pid_t id, std::uint64_t flags);
 /// Sets up the clock and the random bytes of a program that has just been executed.
 void prepare_program(GuestKernel& kernel, Thread& thread);
-/// REQUIRES: the thread has been reaped.
+/// REQUIRES: the thread has ended in the real kernel, or is dying.
 void remove_thread(GuestKernel& kernel, Thread& thread);
 /// Waits until a dying process is entirely gone, and removes it.
 void remove_process(GuestKernel& kernel, Process& process);

@@ -57,6 +57,7 @@ struct SandboxOptions {
   std::set<std::string> boot_folders = {};  ///< Empty folders that the scratch space begins with.
   FileLayout files = {};
   /// Creates the placeholders of the simulated files in /sys and /proc/sys, inside the sandbox.
+  /// Required.
   void (*create_generated_files)() = nullptr;
 };
 

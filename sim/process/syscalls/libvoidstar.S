@@ -1,6 +1,6 @@
 // Implements libvoidstar.so, the library through which the SDKs of Antithesis report assertions
 // and coverage. It needs no C library and no relocations, so that any image can load it. Its system
-// calls are the simulator's own; see calls_sdk.cpp.
+// calls are the simulator's own; see sdk.cpp.
 
 #define SYS_SDK_RECORD 509
 #define SYS_SDK_RANDOM 510

@@ -79,7 +79,7 @@ Result sys_prctl(Call& call, int option, std::uint64_t argument, std::uint64_t /
   switch (option) {
     case PR_SET_DUMPABLE:  // The tracer needs the process's files in /proc.
       return 0;
-    case PR_SET_PDEATHSIG:  // For SIGKILL, see System::remove_process().
+    case PR_SET_PDEATHSIG:  // For SIGKILL, see remove_process().
       call.process.parent_death_signal = static_cast<int>(argument);
       return static_cast<int>(argument) == SIGKILL ? call.execute(SYS_prctl, PR_SET_PDEATHSIG, 0)
                                                    : kNative;

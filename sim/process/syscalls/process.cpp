@@ -95,7 +95,7 @@ Result sys_execveat(Call& call, Fd /*folder*/, Path path, Pointer<Address> argum
 Result exit_process(Call& call) {
   call.tracee.registers().orig_rax = SYS_exit_group;
   call.tracee.store_registers();
-  return kNative;  // The scheduler sees the process die.
+  return kNative;  // The RunLoop sees the process die.
 }
 
 // The kernel reports the end of a process's first thread only after all others have ended, so that
@@ -142,7 +142,7 @@ rusage collect_usage(Call& call, pid_t child, int options) {
   return usage_of(total);
 }
 
-// A change of a child wakes all threads of its parent; see System::notice_signal().
+// A change of a child wakes all threads of its parent; see notice_signal().
 Result wait_for_child(Call& call, bool is_nonblocking) {
   call.wait.is_restartable = true;
   return is_nonblocking ? 0 : kBlock;

@@ -1,5 +1,5 @@
 // Handles the system calls for signals. The kernel keeps pending signals and builds the frames of
-// handlers. The simulator wakes the receiver and interrupts its call; see System::interrupt().
+// handlers. The simulator wakes the receiver and interrupts its call; see interrupt_call().
 
 #include <algorithm>
 #include <csignal>

@@ -266,6 +266,7 @@ Result futex_wait(Call& call, Pointer<int> word, Flags flags, int expected, Poin
   if (wait.futex == 0) {
     if (bits == 0 || word.address() % 4 != 0) return -EINVAL;
     if (word.get() != expected) return -EAGAIN;
+    wait.futex_order = 0;
     call.kernel.futexes.enqueue(wait, word.address(), (flags & FUTEX_PRIVATE_FLAG) == 0, bits);
     wait.is_restartable = !time;
   }

@@ -1,5 +1,5 @@
 #pragma once
-// Implements signal-driven I/O: a file with O_ASYNC sends SIGIO to its owner when it becomes ready.
+// Configures signal-driven I/O: a file with O_ASYNC sends SIGIO to its owner when it becomes ready.
 // Sources: "Managing signals" in fcntl(2), and "Signals" in socket(7).
 
 #include <cstdint>

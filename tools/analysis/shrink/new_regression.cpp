@@ -44,26 +44,6 @@ std::string name_of(const std::string& protocol, const std::string& violation) {
   return name;
 }
 
-// A copy of the bug's own entry would outlive the fix, and excuse a recurrence. A broader entry
-// must still cover its other failures.
-void exclude_from_known(const FailureKey& key, const std::set<std::string>& fault_kinds,
-                        std::vector<KnownFailure>& entries) {
-  const FailurePattern own =
-      FailurePattern::of({key.code, key.check, key.subject});  // A cause may be renamed.
-  const auto covers_key = [&](const KnownFailure& known) {
-    return known.matches(key) && (known.needs.empty() || fault_kinds.contains(known.needs));
-  };
-  for (KnownFailure& known : entries) {
-    const bool is_own = known.pattern.check == own.check && known.pattern.subject == own.subject &&
-                        (known.pattern.code == own.code || !own.subject.empty());
-    if (!covers_key(known) || is_own) continue;
-    known.except.push_back(own);
-    if (!known.pattern.cause.empty() && !key.cause.empty())
-      known.except.push_back(FailurePattern::of({.cause = key.cause}));
-  }
-  std::erase_if(entries, covers_key);
-}
-
 // Returns `run` as a regression whose only check is the violated one. Expected results are removed
 // from the script, because they describe the faulty behavior.
 Scenario guard_against(const RunResult& failure, const Scenario& run) {
@@ -147,6 +127,26 @@ std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original
   }
   guards.breaks = FailurePattern::of(key);
   return regression;
+}
+
+// A copy of the bug's own entry would outlive the fix, and excuse a recurrence. A broader entry
+// must still cover its other failures.
+void exclude_from_known(const FailureKey& key, const std::set<std::string>& fault_kinds,
+                        std::vector<KnownFailure>& entries) {
+  const FailurePattern own =
+      FailurePattern::of({key.code, key.check, key.subject});  // A cause may be renamed.
+  const auto covers_key = [&](const KnownFailure& known) {
+    return known.matches(key) && (known.needs.empty() || fault_kinds.contains(known.needs));
+  };
+  for (KnownFailure& known : entries) {
+    const bool is_own = known.pattern.check == own.check && known.pattern.subject == own.subject &&
+                        (known.pattern.code == own.code || !own.subject.empty());
+    if (!covers_key(known) || is_own) continue;
+    known.except.push_back(own);
+    if (!known.pattern.cause.empty() && !key.cause.empty())
+      known.except.push_back(FailurePattern::of({.cause = key.cause}));
+  }
+  std::erase_if(entries, covers_key);
 }
 
 }  // namespace ordeal::tools

@@ -13,4 +13,8 @@ namespace ordeal::tools {
 /// result inherits the regression's original scenario. The searches use `jobs` processes.
 std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original, int jobs);
 
+/// Removes or narrows the `entries` that cover the failure `key` of a run with `fault_kinds`.
+void exclude_from_known(const FailureKey& key, const std::set<std::string>& fault_kinds,
+                        std::vector<KnownFailure>& entries);
+
 }  // namespace ordeal::tools

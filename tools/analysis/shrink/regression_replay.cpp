@@ -17,12 +17,6 @@ namespace {
 
 constexpr const char* kOtherFailureCode = "EVD061";
 
-bool works_without_faults(const Scenario& regression) {
-  const RunResult result = run_first_seed(
-      without_faults(regression.guards->original ? in_original(regression, 0) : regression));
-  return !has_failed(result) && (regression.clients.count == 0 || result.clients.operations_ok > 0);
-}
-
 // Returns true if a quarter of the budget is spent, and the rest will not suffice to show a fix.
 bool is_out_of_reach(std::uint64_t needed, const SearchTally& tally, SearchBudget budget) {
   const auto falls_short = [&](std::uint64_t spent, std::uint64_t limit) {
@@ -36,6 +30,12 @@ class RegressionReplay {
   RegressionReplay(const Scenario& regression, ReplayOptions options)
       : regression_(regression), guards_(*regression.guards), options_(options) {
     outcome_.scenario = regression;
+  }
+
+  // Edited keys may hide the bug, so they can show a recurrence but no fix.
+  RegressionResult run_with_edited_keys() {
+    doubt_ = "the scenario's edits may hide the bug; if they do not, repeat them in this file";
+    return run();
   }
 
   RegressionResult run() {
@@ -210,7 +210,7 @@ class RegressionReplay {
     if (is_guarded) return;
     warn(kOtherFailureCode,
          "this is another failure than the one that the regression guards against; fix it, or list "
-         "it under known_failures");
+         "it under known_failures. If you have edited the scenario, repeat that in this file");
   }
 
   void report_search_failure() {
@@ -312,30 +312,59 @@ class RegressionReplay {
   RegressionResult outcome_;
 };
 
+// Returns true if the replay fails CI without having shown the guarded failure.
+bool is_obstructed(const RegressionResult& result) {
+  return result.regression_status == RegressionStatus::stale ||
+         std::ranges::count(result.warnings, kOtherFailureCode, &protocols::Warning::code) != 0;
+}
+
+// Replays with a minimal set of `keys` from `source` that removes the obstruction, and leaves that
+// set in `keys`. Returns nullopt if even all of them do not.
+std::optional<RegressionResult> replay_with_edits(const Scenario& regression,
+                                                  const Scenario& source,
+                                                  std::vector<std::string>& keys, int jobs) {
+  std::optional<RegressionResult> best;
+  const auto suffices = [&](const std::vector<std::string>& chosen) {
+    const std::optional<Scenario> edited =
+        chosen.empty() ? std::nullopt : with_keys_of_source(regression, source, chosen);
+    if (!edited) return false;
+    RegressionResult result = RegressionReplay(*edited, {jobs, true}).run_with_edited_keys();
+    if (is_obstructed(result)) return false;
+    best = std::move(result);
+    return true;
+  };
+  if (!suffices(keys)) return std::nullopt;
+  for (const std::string& key : std::vector(keys)) {
+    std::vector<std::string> fewer = keys;
+    std::erase(fewer, key);
+    if (best->regression_status != RegressionStatus::fails && suffices(fewer)) keys = fewer;
+  }
+  return best;
+}
+
 }  // namespace
 
 RegressionResult replay_regression(const Scenario& regression, const ReplayOptions& options) {
-  const RegressionResult result = RegressionReplay(regression, options).run();
-  const bool is_obstructed =
-      result.regression_status == RegressionStatus::stale ||
-      std::ranges::count(result.warnings, kOtherFailureCode, &protocols::Warning::code) != 0;
-  const std::optional<Scenario> source = is_obstructed ? load_source(regression) : std::nullopt;
+  RegressionResult result = RegressionReplay(regression, options).run();
+  const std::optional<Scenario> source =
+      is_obstructed(result) ? load_source(regression) : std::nullopt;
   if (!source) return result;
-  Scenario edited = regression;
-  std::vector<std::string> keys = adopt_edited_keys(edited, *source);
-  if (!keys.empty() && works_without_faults(regression)) {
-    edited = regression;
-    keys.clear();
+  Scenario updated = regression;
+  std::vector<std::string> taken, keys = edited_keys(regression, *source);
+  const bool has_new_entries = adopt_known_failures(updated, *source);
+  if (has_new_entries) result = RegressionReplay(updated, options).run();
+  if (auto edited = is_obstructed(result) ? replay_with_edits(updated, *source, keys, options.jobs)
+                                          : std::nullopt) {
+    result = std::move(*edited);
+    taken = keys;
   }
-  const bool has_set_keys = options.has_set_keys || !keys.empty();
-  if (adopt_known_failures(edited, *source)) keys.emplace_back("known_failures");
-  if (keys.empty()) return result;
-  RegressionResult second = RegressionReplay(edited, {options.jobs, has_set_keys}).run();
-  second.warnings.push_back(
-      {"EVD063",
-       "the regression's copy of the scenario is out of date; these keys were taken from " +
-           source->location.file + ": " + joined(keys, ", ")});
-  return second;
+  if (has_new_entries) taken.emplace_back("known_failures");
+  if (!taken.empty())
+    result.warnings.push_back(
+        {"EVD063",
+         "the regression's copy of the scenario is out of date; these keys were taken from " +
+             source->location.file + ": " + joined(taken, ", ")});
+  return result;
 }
 
 }  // namespace ordeal::tools

@@ -1,11 +1,13 @@
 #include "tools/analysis/shrink/regression_source.hpp"
 
 #include <algorithm>
-#include <set>
+#include <span>
 
 #include "sim/core/hash.hpp"
 #include "sim/trace/trace.hpp"
+#include "tools/analysis/shrink/new_regression.hpp"
 #include "tools/core/scenario/load.hpp"
+#include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/print.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -29,59 +31,94 @@ std::string flow_text(const Value& value) {
   for (std::size_t i = 0; i < value.items.size(); ++i)
     items.push_back((value.is_map() ? yaml_quoted(value.keys[i].text) + ": " : "") +
                     flow_text(value.items[i]));
-  return value.is_map() ? '{' + joined(items, ", ") + '}' : '[' + joined(items, ", ") + ']';
+  return value.is_map() ? '{' + joined(items, ",\n ") + '}' : '[' + joined(items, ", ") + ']';
 }
 
-Value* find_item(Value& map, const std::string& key) { return const_cast<Value*>(map.find(key)); }
+using KeyPath = std::vector<std::string>;
 
-// Returns the maps of a scenario that describe programs, by the prefix of their keys' paths.
-std::map<std::string, Value*> program_sections(Value& scenario) {
-  std::map<std::string, Value*> sections;
-  for (const std::string name : {"nodes", "clients", "tests"}) {
-    Value* section = find_item(scenario, name);
-    if (section == nullptr) continue;
-    if (section->is_map()) sections[name + '.'] = section;
-    for (std::size_t i = 0; section->is_list() && i < section->items.size(); ++i) {
-      const Value* group = section->items[i].find("name");
-      sections[name + '.' + (group != nullptr ? group->text : std::to_string(i + 1)) + '.'] =
-          &section->items[i];
-    }
+// Returns the key of an item of a map, or the name of a node group. Empty for other items.
+std::string item_name(const Value& parent, std::size_t index) {
+  if (parent.is_map()) return parent.keys[index].text;
+  const Value* name = parent.items[index].find("name");
+  return name != nullptr ? name->text : "";
+}
+
+void add_leaves(const Value& value, const KeyPath& path, std::map<KeyPath, Value>& leaves) {
+  if (value.items.empty() || item_name(value, 0).empty()) return void(leaves[path] = value);
+  for (std::size_t i = 0; i < value.items.size(); ++i) {
+    KeyPath inner = path;
+    inner.push_back(item_name(value, i));
+    add_leaves(value.items[i], inner, leaves);
   }
-  return sections;
 }
 
-// Leaves out the keys that shrinking and fuzzing change. The hashes do not depend on the working
-// directory.
+// Returns the innermost keys of the sections that describe programs.
+std::map<KeyPath, Value> program_keys(const Value& scenario) {
+  std::map<KeyPath, Value> leaves;
+  for (const Key* key : scenario.keys_among(
+           {"nodes", "clients", "tests", "settings", "project", "source_root", "compose"}))
+    add_leaves(*scenario.find(key->text), {key->text}, leaves);
+  return leaves;
+}
+
+// The hashes do not depend on the working directory.
 std::map<std::string, std::string> hash_program_keys(Scenario source) {
-  const std::set<std::string> varied = {"name", "names", "count", "per_node", "timeout"};
   std::map<std::string, std::string> hashes;
   if (!source.traits().runs_processes) return hashes;
   relocate(source, folder_of_file(source) / ".");
-  Value tree = tree_of(source);
-  for (const auto& [prefix, section] : program_sections(tree)) {
-    for (std::size_t i = 0; i < section->keys.size(); ++i) {
-      if (const std::string& key = section->keys[i].text; !varied.contains(key))
-        hashes[prefix + key] = sim::digest_text(sim::hash_bytes(flow_text(section->items[i])));
-    }
-  }
+  for (const auto& [path, value] : program_keys(tree_of(source)))
+    hashes[joined(path, ".")] = sim::digest_text(sim::hash_bytes(flow_text(value)));
   return hashes;
 }
 
-// Gives the key at `path` in `scenario` the value that it has in `source`, or removes it.
-void copy_key(const std::string& path, Value& source, Value& scenario) {
-  const std::string prefix = path.substr(0, path.rfind('.') + 1), key = path.substr(prefix.size());
-  Value* from = program_sections(source)[prefix];
-  Value* to = program_sections(scenario)[prefix];
-  if (from == nullptr || to == nullptr) return;
-  if (const Value* old = to->find(key)) {
-    const auto index = old - to->items.data();
-    to->keys.erase(to->keys.begin() + index);
-    to->items.erase(to->items.begin() + index);
+// Sets the key at `path` below `parent`, or removes it if `value` is null.
+void set_key(Value& parent, std::span<const std::string> path, const Value* value) {
+  std::size_t index = 0;
+  while (index < parent.items.size() && item_name(parent, index) != path.front()) ++index;
+  if (index == parent.items.size()) {
+    if (value == nullptr) return;
+    Value& added = parent.items.emplace_back();
+    if (parent.is_list()) {
+      Value name;
+      name.text = path.front();
+      set_key(added, KeyPath{"name"}, &name);
+    } else {
+      parent.kind = Value::Kind::map;
+      parent.keys.push_back({path.front(), {}});
+    }
   }
-  if (const Value* value = from->find(key)) {
-    to->keys.push_back({key, {}});
-    to->items.push_back(*value);
+  Value& item = parent.items[index];
+  if (path.size() > 1) {
+    set_key(item, path.subspan(1), value);
+  } else {
+    item = value != nullptr ? *value : Value();
   }
+  // A group without a name is gone, as is a map without keys.
+  if (value != nullptr || (!item.items.empty() && !item_name(parent, index).empty())) return;
+  parent.items.erase(parent.items.begin() + static_cast<std::ptrdiff_t>(index));
+  if (parent.is_map()) parent.keys.erase(parent.keys.begin() + static_cast<std::ptrdiff_t>(index));
+}
+
+// Reloading loses the source locations, so the unaffected sections are copied.
+std::optional<Scenario> copy_keys(Scenario scenario, const Scenario& source,
+                                  const std::vector<std::string>& keys) {
+  const std::optional<RegressionGuard> guards = std::exchange(scenario.guards, {});
+  Value tree = tree_of(scenario);
+  const std::map<KeyPath, Value> edited = program_keys(tree_of(source));
+  for (const auto& [path, value] : program_keys(tree)) {
+    if (contains(keys, joined(path, ".")) && !edited.contains(path)) set_key(tree, path, nullptr);
+  }
+  for (const auto& [path, value] : edited) {
+    if (contains(keys, joined(path, "."))) set_key(tree, path, &value);
+  }
+  std::optional<Scenario> result = reload_scenario_text(flow_text(tree), scenario.backend->spec());
+  if (!result) return std::nullopt;
+  result->guards = guards;
+  result->location = scenario.location;
+  result->checks = scenario.checks;
+  result->faults = scenario.faults;
+  result->known_failures = scenario.known_failures;
+  return result;
 }
 
 }  // namespace
@@ -107,44 +144,58 @@ void record_source(Scenario& regression, const std::filesystem::path& file,
 
 std::optional<Scenario> load_source(const Scenario& regression) {
   if (regression.guards->source.empty()) return std::nullopt;
+  std::error_code ignored;
   return reload_scenario(
-      (folder_of_file(regression) / regression.guards->source).lexically_normal(),
+      std::filesystem::proximate(folder_of_file(regression) / regression.guards->source, ignored),
       regression.backend->spec());
 }
 
 bool adopt_known_failures(Scenario& regression, const Scenario& source) {
   std::vector<KnownFailure>& entries = regression.known_failures;
   const std::size_t count = entries.size();
-  for (KnownFailure known : source.known_failures) {
+  const FailurePattern& guarded = regression.guards->breaks;
+  if (guarded.code.empty()) return false;  // A pattern by hand does not identify the bug's entry.
+  std::vector<KnownFailure> added = source.known_failures;
+  std::set<std::string> kinds;
+  for (const KnownFailure& known : added) {
+    if (has_fault_like(regression, known.needs)) kinds.insert(known.needs);
+  }
+  exclude_from_known({guarded.code, guarded.check, guarded.subject, guarded.cause}, kinds, added);
+  for (const KnownFailure& known : added) {
     const auto is_same = [&](const KnownFailure& own) {
       return own.pattern == known.pattern && own.needs == known.needs;
     };
-    known.except.push_back(regression.guards->breaks);
     if (std::ranges::none_of(entries, is_same)) entries.push_back(known);
   }
   return entries.size() > count;
 }
 
-std::vector<std::string> adopt_edited_keys(Scenario& regression, const Scenario& source) {
+std::vector<std::string> edited_keys(const Scenario& regression, const Scenario& source) {
   std::map<std::string, std::string> edited;
   std::ranges::set_symmetric_difference(regression.guards->source_keys, hash_program_keys(source),
                                         std::inserter(edited, edited.end()));
-  if (edited.empty()) return {};
-  Value tree = tree_of(regression), source_tree = tree_of(source);
-  std::vector<std::string> paths;
-  for (const auto& [path, hash] : edited) {
-    paths.push_back(path);
-    copy_key(path, source_tree, tree);
-    if (Value* original = find_item(*find_item(tree, "guards"), "original"))
-      copy_key(path, source_tree, *original);
+  std::vector<std::string> keys;
+  for (const auto& [key, hash] : edited) keys.push_back(key);
+  return keys;
+}
+
+std::optional<Scenario> with_keys_of_source(const Scenario& regression, const Scenario& source,
+                                            const std::vector<std::string>& keys) {
+  if (keys.empty()) return regression;
+  std::optional<Scenario> result = copy_keys(regression, source, keys);
+  if (!result) return std::nullopt;
+  RegressionGuard& guards = *result->guards;
+  if (guards.original) {
+    const std::optional<Scenario> original = copy_keys(*guards.original, source, keys);
+    if (!original) return std::nullopt;
+    guards.original = std::make_shared<Scenario>(*original);
   }
-  std::optional<Scenario> result =
-      reload_scenario_text(flow_text(tree), regression.backend->spec());
-  if (!result) return {};
-  result->location = regression.location;
-  result->known_failures = regression.known_failures;  // They keep their locations.
-  regression = std::move(*result);
-  return paths;
+  // The property of a test command is named after that command.
+  if (std::ranges::any_of(keys, [](const std::string& key) { return key.starts_with("tests."); })) {
+    guards.reached.clear();
+    if (!guards.breaks.check.empty()) guards.breaks.check = "*";
+  }
+  return result;
 }
 
 }  // namespace ordeal::tools

@@ -2,7 +2,7 @@
 // Relates a regression to the scenario file in which its failure was found. The regression has its
 // own copy of that scenario, because a later edit, such as a larger buffer, could hide the bug. But
 // a program with a renamed flag or a reworded log no longer starts under that copy. The regression
-// then takes over the keys that have been edited in the file.
+// then takes over as few of the edited keys as it needs.
 
 #include <filesystem>
 #include <optional>
@@ -26,9 +26,13 @@ std::optional<Scenario> load_source(const Scenario& regression);
 /// failure. Returns false if there are none.
 bool adopt_known_failures(Scenario& regression, const Scenario& source);
 
-/// Copies the keys that start programs and have been added to `source`, changed or removed since
-/// record_source(). Returns their paths, e.g. "nodes.db.ready". Changes nothing and returns no path
-/// if the result would be invalid.
-std::vector<std::string> adopt_edited_keys(Scenario& regression, const Scenario& source);
+/// Returns the keys that describe programs and have been added to `source`, changed or removed
+/// since record_source(), e.g. "nodes.db.env.PORT".
+std::vector<std::string> edited_keys(const Scenario& regression, const Scenario& source);
+
+/// Returns `regression` with the values that `keys` have in `source`, or nullopt if that is
+/// invalid.
+std::optional<Scenario> with_keys_of_source(const Scenario& regression, const Scenario& source,
+                                            const std::vector<std::string>& keys);
 
 }  // namespace ordeal::tools

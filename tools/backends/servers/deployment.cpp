@@ -112,12 +112,6 @@ std::vector<Arguments*> NodeGroup::phase_commands() {
   return lines;
 }
 
-std::vector<std::string> NodeGroup::active_replicas() const {
-  std::vector<std::string> active = nodes;
-  std::erase(active, replicas->hold_back);
-  return active;
-}
-
 bool Deployment::has_final_comparison() const {
   return std::ranges::any_of(groups, &NodeGroup::has_final_comparison);
 }

@@ -107,8 +107,6 @@ struct NodeGroup {
   bool has_recovery_check() const { return replicas && replicas->after; }
   /// Returns true if the run ends with a comparison of these replicas, other than a recovery check.
   bool has_final_comparison() const { return replicas && !replicas->after; }
-  /// Returns the nodes that are not held back. REQUIRES: `replicas` is set.
-  std::vector<std::string> active_replicas() const;
 
   std::string name;
   std::vector<std::string> nodes;  ///< `name` followed by 1, 2, ..., or `name` for a single node.

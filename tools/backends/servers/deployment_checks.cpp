@@ -41,13 +41,17 @@ void check_replicas(ParseContext& context, const Deployment& deployment, const N
                     const Value& value, bool has_branch) {
   const Scenario& scenario = context.scenario;
   const Value* every = value.find("every");
+  const auto holds_back = [](const NodeGroup& each) {
+    return each.replicas && !each.replicas->hold_back.empty();
+  };
   if (group.nodes.size() == 1 && !group.has_recovery_check()) {
     context.document.error(codes::kNothingToCheck, value.location, "one replica cannot be compared",
                            "give the group more nodes, or remove \"replicas\"");
-  } else if (every != nullptr && group.active_replicas().size() < 2) {
-    context.document.error(codes::kNothingToCheck, every->location,
-                           "only one replica runs during the workload, so it cannot be compared",
-                           "give the group more nodes, or remove \"every\"");
+  } else if (every != nullptr && std::ranges::any_of(deployment.groups, holds_back)) {
+    context.document.error(
+        codes::kExclusiveKeys, every->location,
+        "the replicas need not converge during the run while a node is held back",
+        "remove \"every\" or \"hold_back\"");
   } else if (every != nullptr && deployment.tests) {
     context.document.error(codes::kExclusiveKeys, every->location,
                            "tests cannot be held back for a comparison", "remove \"every\"");

@@ -30,7 +30,7 @@ class RecoveryPhase final : public DeploymentPhase {
       : context_(context), world_(context.world), control_(context.control) {
     for (const NodeGroup& group : control_.deployment().groups) {
       if (!group.has_recovery_check()) continue;
-      groups_.push_back({{context, group, group.nodes}});
+      groups_.push_back({{context, group}});
       after_ = std::max(after_, *group.replicas->after);
       within_ = std::max(within_, group.replicas->within);
       if (group.nodes.size() > 1) agreement_ = agreement_property(context);

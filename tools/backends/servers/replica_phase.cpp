@@ -25,8 +25,7 @@ class ReplicaPhase final : public DeploymentPhase {
   explicit ReplicaPhase(const PhaseContext& context)
       : context_(context), world_(context.world), property_(agreement_property(context)) {
     for (const NodeGroup& group : context.control.deployment().groups) {
-      if (is_compared_when_quiet(group))
-        groups_.push_back({{context, group, group.active_replicas()}, *group.replicas});
+      if (is_compared_when_quiet(group)) groups_.push_back({{context, group}, *group.replicas});
     }
   }
 
@@ -130,7 +129,9 @@ class ReplicaPhase final : public DeploymentPhase {
                                          group.states.group().name + ", so no state was compared");
     } else if (found) {
       group.has_evidence = true;
-      context_.properties.report(property_, found->key, found->description, {found->details});
+      auto key = found->key;
+      if (group.options.after) key.cause += " during the run";  // It must not hide a later one.
+      context_.properties.report(property_, key, found->description, {found->details});
     } else if (group.states.readings().front().has_text()) {
       group.has_evidence = true;
       if (std::ranges::all_of(groups_, is_covered)) context_.properties.held(property_);

@@ -35,10 +35,9 @@ std::size_t agreement_property(const PhaseContext& context) {
       context.control.deployment().has_final_comparison() ? every_run : no_run);
 }
 
-ReplicaStates::ReplicaStates(const PhaseContext& context, const NodeGroup& group,
-                             const std::vector<std::string>& nodes)
+ReplicaStates::ReplicaStates(const PhaseContext& context, const NodeGroup& group)
     : control_(&context.control), group_(&group) {
-  for (const std::string& name : nodes) nodes_.push_back(context.world.find(name));
+  for (const std::string& name : group.nodes) nodes_.push_back(context.world.find(name));
   clear();
 }
 

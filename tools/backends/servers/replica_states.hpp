@@ -32,9 +32,8 @@ struct StateViolation {
 
 class ReplicaStates {
  public:
-  /// REQUIRES: `group` has NodeGroup::replicas and outlives this object. `nodes` belong to it.
-  ReplicaStates(const PhaseContext& context, const NodeGroup& group,
-                const std::vector<std::string>& nodes);
+  /// REQUIRES: `group` has NodeGroup::replicas and outlives this object.
+  ReplicaStates(const PhaseContext& context, const NodeGroup& group);
 
   const NodeGroup& group() const { return *group_; }
   const std::vector<sim::Node*>& nodes() const { return nodes_; }

@@ -205,7 +205,7 @@ class ServerBackend final : public NodeBackend {
         if (!sizes.contains(group.name)) continue;
         group.set_size(sizes.at(group.name));
         group.stated.insert("count");
-        if (!group.replicas || group.active_replicas().size() > 1) continue;
+        if (!group.replicas || group.nodes.size() > 1) continue;
         group.replicas->every.reset();
         group.replicas->stated.erase("every");
         if (!group.has_recovery_check()) group.replicas.reset();
