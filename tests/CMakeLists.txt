@@ -34,7 +34,10 @@ function(ordeal_test name label)
       set(wrapper env -u ORDEAL_LONG_TESTS ${PROJECT_SOURCE_DIR}/tests/long_test)
     endif()
   endforeach()
-  add_test(NAME ${name} COMMAND ${wrapper} ${ARGN} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+  if(nightly IN_LIST label)
+    set(configurations CONFIGURATIONS Nightly)  # Plain ctest leaves them out.
+  endif()
+  add_test(NAME ${name} ${configurations} COMMAND ${wrapper} ${ARGN} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
   set_tests_properties(${name} PROPERTIES LABELS "${label}" SKIP_REGULAR_EXPRESSION "SKIPPED: "
     ENVIRONMENT_MODIFICATION "PATH=path_list_prepend:${PROJECT_BINARY_DIR}/bin;GITHUB_ACTIONS=unset:")
 endfunction()
@@ -152,7 +155,7 @@ endif()
 if(NOT ORDEAL_SANITIZE)
   ordeal_test(tools/runtime/serve unit ${CMAKE_CURRENT_SOURCE_DIR}/tools/runtime/serve.py)
   ordeal_test(tools/runtime/damage unit ${CMAKE_CURRENT_SOURCE_DIR}/tools/runtime/damage.py)
-  ordeal_test(tools/runtime/kill_loop nightly $<TARGET_FILE:ordeal_cli> cluster tests/tools/runtime/fixtures/kill_loop.yaml
+  ordeal_test(tools/runtime/kill_loop nightly sim cluster tests/tools/runtime/fixtures/kill_loop.yaml
     --runs-dir ${CMAKE_CURRENT_BINARY_DIR}/runs)
 endif()
 ordeal_test(killed_shrink nightly ${CMAKE_CURRENT_SOURCE_DIR}/killed_shrink.sh 20)

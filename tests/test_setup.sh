@@ -33,13 +33,13 @@ add_test(second "$here/optional_suite" servers false)
 add_test(long "$here/long_test" false)
 set_tests_properties(first second long PROPERTIES SKIP_REGULAR_EXPRESSION "SKIPPED: ")
 END
-# summary SKIP_OPTIONAL TEST_SCALE
+# summary OPTIONAL_TESTS TEST_SCALE
 summary() {
-  ORDEAL_LONG_TESTS= ORDEAL_SKIP_OPTIONAL=$1 ORDEAL_TEST_SCALE=$2 ctest --output-junit tests.xml >/dev/null 2>&1 || true
+  ORDEAL_LONG_TESTS= ORDEAL_OPTIONAL_TESTS=$1 ORDEAL_TEST_SCALE=$2 ctest --output-junit tests.xml >/dev/null 2>&1 || true
   "$here/summarize" tests.xml
 }
-[[ $(summary '' 1) == '1 passed, 5 failed' ]] || fail "optional or long tests did not run: $(summary '' 1)"
-summary yes '' >actual
+[[ $(summary yes 1) == '1 passed, 5 failed' ]] || fail "optional or long tests did not run: $(summary yes 1)"
+summary '' '' >actual
 diff -u - actual <<END
 Skipped: first second
   the suite "servers" is optional; install and run it with: ./dev test all
