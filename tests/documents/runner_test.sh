@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests run_document with one document that must pass and one that must fail.
+# Tests run_document with one document that must pass and one that must fail, and with the cases of numbers.tsv.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 work=$(mktemp -d)
@@ -26,6 +26,16 @@ diff -u bad.expected bad.actual || fail "the report is not the expected one"
 cp good.md accepted.md
 "$here/run_document" --accept accepted.md
 diff -u good.md accepted.md || fail "--accept changed a document that holds"
+
+mkdir docs tests
+while IFS=$'\t' read -r verdict folder expected printed prose; do
+  printf '%b\n```\n$ echo "%s"\n%s\n```\n' "$prose" "$printed" "$expected" >"$folder/case.md"
+  "$here/run_document" "$folder/case.md" >/dev/null && actual=pass || actual=fail
+  [[ $actual == "$verdict" ]] || fail "in $folder/, '$printed' must $verdict where '$expected' is expected"
+done < <(grep -v '^#' numbers.tsv)
+printf '```\n$ echo "  trace 22222222"\n  trace 11111111\n```\n' >docs/case.md
+"$here/run_document" --accept docs/case.md
+grep -qx '  trace 22222222' docs/case.md || fail "--accept did not update an incidental number"
 
 printf 'Only prose.\n' >prose.md
 if "$here/run_document" prose.md >/dev/null; then fail "a document without commands passed"; fi
