@@ -32,7 +32,7 @@ while IFS=$'\t' read -r verdict folder expected printed prose; do
   printf '%b\n```\n$ echo "%s"\n%s\n```\n' "$prose" "$printed" "$expected" >"$folder/case.md"
   "$here/run_document" "$folder/case.md" >/dev/null && actual=pass || actual=fail
   [[ $actual == "$verdict" ]] || fail "in $folder/, '$printed' must $verdict where '$expected' is expected"
-done < <(grep -v '^#' numbers.tsv)
+done <<<"$(grep -v '^#' numbers.tsv)"
 printf '```\n$ echo "  trace 22222222"\n  trace 11111111\n```\n' >docs/case.md
 "$here/run_document" --accept docs/case.md
 grep -qx '  trace 22222222' docs/case.md || fail "--accept did not update an incidental number"
