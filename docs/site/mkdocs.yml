@@ -16,6 +16,7 @@ markdown_extensions:
   - toc: {permalink: true}
 nav:
   - Home: index.md
+  - overview.md
   - Tutorial:
       - tutorial/first_run.md
       - tutorial/scripts.md
@@ -25,6 +26,7 @@ nav:
       - tutorial/run_on_real_machines.md
       - gallery.md
   - How-to guides:
+      - how_to/platforms.md
       - how_to/test_your_application.md
       - how_to/test_your_own_server.md
       - how_to/test_an_existing_library.md
