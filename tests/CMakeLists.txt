@@ -177,8 +177,8 @@ if(ORDEAL_SANITIZE MATCHES fuzzer)
 endif()
 ordeal_test(fuzz nightly ./dev fuzz)
 
-# These builds are tests of their own, so that no part of the nightly tests has both a long build and long tests.
-ordeal_test(build/dev nightly ./dev build dev ordeal_cli)
+# These builds are tests of their own, which keeps the parts of the nightly tests short.
+ordeal_test(build/dev nightly ./dev build dev)
 ordeal_test(build/clang nightly ./dev build clang ordeal_cli)
 ordeal_test(build/fuzz nightly ./dev build fuzz ordeal_fuzz)
 if(is_x86_64)
@@ -189,7 +189,8 @@ endif()
 # Check the golden digests under another locale and memory layout, and nightly with all builds.
 set(matrix ${CMAKE_CURRENT_SOURCE_DIR}/determinism_matrix.sh)
 ordeal_test(golden_digests unit ${matrix} --perturbed $<TARGET_FILE:ordeal_cli>)
-ordeal_test(determinism_matrix nightly sh -c "./dev build clang-debug ordeal_cli && tests/determinism_matrix.sh")
+ordeal_test(determinism_matrix nightly sh -c
+  "./dev build dev ordeal_cli && ./dev build clang ordeal_cli && ./dev build clang-debug ordeal_cli && tests/determinism_matrix.sh")
 
 # Tests against real databases, if installed. They are slow, and sanitizers do not make them slower.
 if(NOT ORDEAL_SANITIZE)

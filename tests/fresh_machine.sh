@@ -51,7 +51,7 @@ cp -L /etc/resolv.conf /etc/hosts "$work/base/etc/"
 if [[ $working_tree == yes ]]; then
   mkdir -p "$work/base/root/ordeal"
   git -C "$root" ls-files -z --cached --others --exclude-standard |
-    (cd "$root" && xargs -0 cp --parents -t "$work/base/root/ordeal")
+    tar -c -C "$root" --null --ignore-failed-read -T - | tar -x --no-same-owner -C "$work/base/root/ordeal"
 else
   git clone --quiet --no-hardlinks "$root" "$work/base/root/ordeal"
 fi
@@ -78,6 +78,10 @@ boot() {
     mkdir -p "$cache" root/.cache/ccache
     mount --bind "$cache" root/.cache/ccache
   fi
+  if [[ -d $histories ]]; then
+    mkdir -p root/shared/data
+    mount --bind -o ro "$histories" root/shared/data
+  fi
   if [[ -n $restricted ]]; then
     chroot . "${@:2}"
     exit
@@ -89,7 +93,7 @@ boot() {
   exit
 }
 export -f boot
-export cache restricted
+export cache restricted histories=${ORDEAL_SHARED_DATA:-$root/../shared/data}
 
 mapfile -t proxies < <(env | grep -iE '^(https?|no|all|ftp)_proxy=' || true)
 passed=0 failed=0

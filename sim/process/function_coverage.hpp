@@ -2,7 +2,7 @@
 // Records which functions of the servers' programs have run, with a breakpoint at the entry of each
 // function that no run has reached yet. This needs no symbols and no special build, and has no
 // effect on a run. Shared libraries, interpreters and generated code are not measured.
-// Source: S. Nagy and M. Hicks, "Full-speed Fuzzing", IEEE S&P 2019, section 3.
+// Source: S. Nagy and M. Hicks, "Full-speed Fuzzing", IEEE S&P 2019.
 
 #include <string>
 #include <vector>

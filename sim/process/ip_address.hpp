@@ -1,6 +1,6 @@
 #pragma once
 // Defines IP addresses, and the addresses of nodes: the n-th has 10.0.0.n and fd00::n.
-// Sources: ip(7), ipv6(7), RFC 4291, section 2.5.
+// Sources: ip(7), ipv6(7), RFC 4291.
 
 #include <netinet/in.h>
 

@@ -87,7 +87,7 @@ target_compile_options(ordeal_flags INTERFACE
   -fsigned-char  # as on x86-64; ARM64 would otherwise hash and compare bytes differently
   -ffp-contract=off)  # a fused multiply-add would give other digests on other machines
 # Since version 13, g++ reports any returned reference if an argument is a temporary, and the contents of an empty
-# std::optional within another. g++ 12, clang and the sanitizers still check for both kinds of error.
+# std::optional within another. Both are false positives here.
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
   target_compile_options(ordeal_flags INTERFACE -Wno-dangling-reference -Wno-maybe-uninitialized)
 endif()

@@ -250,7 +250,7 @@ const std::vector<Instruction>& CodeFile::synchronizing_instructions(Address chu
   return entry->second;
 }
 
-// Source: Linux Standard Base Core Specification 5.0, section 10.6.2. All linkers use this
+// Source: Linux Standard Base Core Specification 5.0. All linkers use this
 // encoding.
 std::vector<Address> CodeFile::function_entries() {
   constexpr std::string_view kTableEncoding = "\x01\x1b\x03\x3b";

@@ -51,7 +51,7 @@ std::optional<std::vector<iovec>> accessed_memory(std::string_view code,
 
 /// Sets `registers` as `cpuid` would on the simulated processor. That has one core, and of the
 /// host's features only x86-64-v3, AES and PCLMULQDQ. It has no `rdrand` and no `rdseed`.
-/// Source: AMD64 Architecture Programmer's Manual, volume 3, appendix E.
+/// Source: AMD64 Architecture Programmer's Manual, volume 3.
 void emulate_cpuid(user_regs_struct& registers);
 /// Sets `registers` as `instruction`, of the kind `hardware_random`, would if it returned `bits`.
 void emulate_random(const Instruction& instruction, std::uint64_t bits,

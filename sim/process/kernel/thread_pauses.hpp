@@ -3,7 +3,7 @@
 // other threads run in between. Breakpoints are sampled by static site and not by execution, which
 // gives rare paths as many pauses as hot ones, at a bounded cost. docs/design/thread_pauses.md has
 // the design.
-// Source: J. Erickson et al., "Effective Data-Race Detection for the Kernel", OSDI 2010, section 3.
+// Source: J. Erickson et al., "Effective Data-Race Detection for the Kernel", OSDI 2010.
 
 #include <map>
 #include <optional>

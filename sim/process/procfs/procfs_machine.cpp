@@ -156,7 +156,7 @@ std::string version(System&, const Location&) {
 
 std::string host_name(System& system, const Location&) { return system.kernel.node.name() + '\n'; }
 
-// A UUID of version 4; see RFC 9562, section 5.4.
+// A UUID of version 4; see RFC 9562.
 std::string random_uuid(System& system, const Location&) {
   std::string text;
   for (const char byte : system.kernel.random.bytes(16)) text += printed("%02x", byte & 0xff);

@@ -8,6 +8,7 @@
 #include "tools/analysis/shrink/fault_events.hpp"
 #include "tools/analysis/shrink/regression.hpp"
 #include "tools/analysis/shrink/regression_source.hpp"
+#include "tools/core/crash/watchdog.hpp"
 #include "tools/core/run/program_events.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/text.hpp"
@@ -32,8 +33,10 @@ class RegressionReplay {
     outcome_.scenario = regression;
   }
 
-  // Edited keys may hide the bug, so they can show a recurrence but no fix.
-  RegressionResult run_with_edited_keys() {
+  // Edits may hide the bug, so they can show a recurrence but no fix.
+  RegressionResult run_with_edits(const std::vector<std::string>& keys) {
+    has_edited_tests_ =
+        std::ranges::any_of(keys, [](auto& key) { return key.starts_with("tests."); });
     doubt_ = "the scenario's edits may hide the bug; if they do not, repeat them in this file";
     return run();
   }
@@ -251,6 +254,7 @@ class RegressionReplay {
 
   std::string reason_for_staleness() const {
     if (!serves_clients()) return "no client gets a response, even without the faults";
+    if (has_edited_tests_) return "";  // The guarded property is named after its command.
     if (decisive().passed + decisive().unevaluated + wide_.passed == 0) return decisive().missing;
     return is_unchanged_ ? "the saved run does not replay on this machine" : "";
   }
@@ -304,7 +308,8 @@ class RegressionReplay {
   const Scenario& regression_;
   const RegressionGuard& guards_;
   const ReplayOptions options_;
-  bool is_unchanged_ = false;         // The programs are known to be those that failed.
+  bool is_unchanged_ = false;  // The programs are known to be those that failed.
+  bool has_edited_tests_ = false;
   std::optional<std::string> doubt_;  // Why no number of passing seeds shows a fix.
   RunFamily wide_family_ = guards_.original ? in_original : in_rebuilt_original;
   SearchTally near_;  // Around the saved run.
@@ -318,26 +323,45 @@ bool is_obstructed(const RegressionResult& result) {
          std::ranges::count(result.warnings, kOtherFailureCode, &protocols::Warning::code) != 0;
 }
 
+bool works_without_faults(const Scenario& regression) {
+  Scenario scenario =
+      without_faults(regression.guards->original ? in_original(regression, 0) : regression);
+  const RunResult result = run_first_seed(scenario);
+  if (scenario.clients.count == 0) return result.verdict == RunVerdict::pass;
+  return !has_failed(result) && result.clients.operations_ok > 0;
+}
+
+// Returns true for the keys of a node group that only faults use.
+bool is_key_of_faults(const std::string& key) {
+  return std::ranges::any_of(std::array{".versions.", ".commands.", ".roles.", ".failpoints."},
+                             [&](const char* part) { return key.find(part) != std::string::npos; });
+}
+
 // Replays with a minimal set of `keys` from `source` that removes the obstruction, and leaves that
-// set in `keys`. Returns nullopt if even all of them do not.
+// set in `keys`. Returns nullopt if there is none.
 std::optional<RegressionResult> replay_with_edits(const Scenario& regression,
                                                   const Scenario& source,
                                                   std::vector<std::string>& keys, int jobs) {
+  // If the copy works, other keys would only hide a real failure.
+  if (!keys.empty() && works_without_faults(regression))
+    std::erase_if(keys, std::not_fn(is_key_of_faults));
   std::optional<RegressionResult> best;
   const auto suffices = [&](const std::vector<std::string>& chosen) {
     const std::optional<Scenario> edited =
         chosen.empty() ? std::nullopt : with_keys_of_source(regression, source, chosen);
-    if (!edited) return false;
-    RegressionResult result = RegressionReplay(*edited, {jobs, true}).run_with_edited_keys();
-    if (is_obstructed(result)) return false;
+    if (!edited || Watchdog::interrupted() != 0) return false;
+    RegressionResult result = RegressionReplay(*edited, {jobs, true}).run_with_edits(chosen);
+    const bool hides_recurrence = best && best->regression_status == RegressionStatus::fails &&
+                                  result.regression_status != RegressionStatus::fails;
+    if (is_obstructed(result) || hides_recurrence) return false;
     best = std::move(result);
     return true;
   };
-  if (!suffices(keys)) return std::nullopt;
+  suffices(keys);
   for (const std::string& key : std::vector(keys)) {
     std::vector<std::string> fewer = keys;
     std::erase(fewer, key);
-    if (best->regression_status != RegressionStatus::fails && suffices(fewer)) keys = fewer;
+    if (suffices(fewer)) keys = fewer;
   }
   return best;
 }
@@ -352,7 +376,7 @@ RegressionResult replay_regression(const Scenario& regression, const ReplayOptio
   Scenario updated = regression;
   std::vector<std::string> taken, keys = edited_keys(regression, *source);
   const bool has_new_entries = adopt_known_failures(updated, *source);
-  if (has_new_entries) result = RegressionReplay(updated, options).run();
+  if (has_new_entries) result = RegressionReplay(updated, options).run_with_edits({});
   if (auto edited = is_obstructed(result) ? replay_with_edits(updated, *source, keys, options.jobs)
                                           : std::nullopt) {
     result = std::move(*edited);

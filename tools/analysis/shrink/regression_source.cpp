@@ -190,11 +190,6 @@ std::optional<Scenario> with_keys_of_source(const Scenario& regression, const Sc
     if (!original) return std::nullopt;
     guards.original = std::make_shared<Scenario>(*original);
   }
-  // The property of a test command is named after that command.
-  if (std::ranges::any_of(keys, [](const std::string& key) { return key.starts_with("tests."); })) {
-    guards.reached.clear();
-    if (!guards.breaks.check.empty()) guards.breaks.check = "*";
-  }
   return result;
 }
 
