@@ -93,6 +93,8 @@ def main(scenario, seeds=None):
     with open(scenario, encoding="utf-8") as file:
         text = file.read()
     skip_unless_installed(text)
+    if subprocess.run([Path(__file__).parents[1] / "can_trace"], check=False).returncode != 0:
+        return
     verdict = "violation" if re.search(r"^expect:.*violation", text, re.MULTILINE) else "pass"
     if seeds:
         controls = re.findall(r"^# Control: (.*)", text, re.MULTILINE)

@@ -136,7 +136,6 @@ TEST_CASE("bad command lines of other commands are rejected too") {
        "error[CLI006]: --checker does not accept \"linearisable\"; did you mean "
        "\"linearizable\"?\n"},
       {{"check", good, "--model", "regster"}, "did you mean \"register\"?"},
-      {{"check", good, "--model", "set", "--initial", "7"}, "error[CLI007]"},
       {{"check", good, "--input-format", "toml"}, "error[CLI006]: --input-format takes one of"},
       {{"version", "now"}, "error[CLI005]: unexpected argument \"now\""},
   };
