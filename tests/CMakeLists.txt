@@ -184,6 +184,8 @@ ordeal_test(build/fuzz nightly ./dev build fuzz ordeal_fuzz)
 if(is_x86_64)
   ordeal_test(build/arm64 nightly ./dev build arm64)
   ordeal_test(arm64 nightly ./dev arm64)
+  ordeal_test(arm64/commands nightly sh -c
+    "./dev build arm64 && PATH=$PWD/tests/arm64:$PATH tests/documents/run_document tests/arm64/commands.md")
 endif()
 
 # Check the golden digests under another locale and memory layout, and nightly with all builds.

@@ -8,7 +8,7 @@ file(GLOB_RECURSE documents RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS
   ${PROJECT_SOURCE_DIR}/tests/*.md
   ${PROJECT_SOURCE_DIR}/tests/*.txt)
 list(APPEND documents README.md)
-list(FILTER documents EXCLUDE REGEX "^tests/(documents|tidy)/")
+list(FILTER documents EXCLUDE REGEX "^tests/(arm64|documents|tidy)/")
 
 foreach(document IN LISTS documents)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${document})
