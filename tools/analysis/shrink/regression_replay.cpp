@@ -373,6 +373,7 @@ RegressionResult replay_regression(const Scenario& regression, const ReplayOptio
   const std::optional<Scenario> source =
       is_obstructed(result) ? load_source(regression) : std::nullopt;
   if (!source) return result;
+  const RegressionResult unedited = result;
   Scenario updated = regression;
   std::vector<std::string> taken, keys = edited_keys(regression, *source);
   const bool has_new_entries = adopt_known_failures(updated, *source);
@@ -382,6 +383,8 @@ RegressionResult replay_regression(const Scenario& regression, const ReplayOptio
     result = std::move(*edited);
     taken = keys;
   }
+  // The edits may have hidden the bug, so they count only if it recurs.
+  if (result.regression_status != RegressionStatus::fails) return unedited;
   if (has_new_entries) taken.emplace_back("known_failures");
   if (!taken.empty())
     result.warnings.push_back(
