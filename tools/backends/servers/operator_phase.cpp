@@ -79,7 +79,7 @@ class OperatorPhase final : public DeploymentPhase {
   enum class Stage : std::uint8_t { remove, add, start, promote };
   struct Replacement {
     sim::NodeId node;
-    std::string name;  // Of the command.
+    std::string name;  // Command name.
     sim::Time requested_at;
     Stage stage;
   };
