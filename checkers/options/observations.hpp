@@ -28,6 +28,8 @@ class Observations {
   void add_invocation(const Operation& operation);
   void add_completion(const Operation& operation);
   bool is_empty() const { return observed_ == 0; }
+  /// Returns true if an update succeeded, or a read saw a changed state.
+  bool has_data() const { return has_data_; }
 
   /// Makes a valid report unknown if nothing was observed, if all final reads of some key failed,
   /// or if ten updates were attempted, or three have failed, and the state stayed empty. (A shorter
@@ -47,7 +49,7 @@ class Observations {
   std::uint64_t observed_ = 0;
   std::uint64_t updates_ = 0;  // with any outcome
   std::uint64_t failed_updates_ = 0;
-  bool has_data_ = false;              // an update succeeded, or a read saw a changed state
+  bool has_data_ = false;
   std::map<KeyId, bool> final_reads_;  // by key that has any: whether one succeeded
 };
 

@@ -6,6 +6,9 @@
 #include "checkers/core/codes.hpp"
 #include "checkers/core/stop.hpp"
 #include "checkers/formats/initial_values.hpp"
+#include "checkers/history/describe.hpp"
+#include "checkers/linearizability/model_spec.hpp"
+#include "checkers/options/observations.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/parse_integer.hpp"
 
@@ -128,6 +131,12 @@ bool needs_guessed_total(const checkers::HistoryChecker& history_checker,
   return is_single;
 }
 
+void make_unknown(checkers::Report& report) {
+  report.verdict = Verdict::unknown;
+  for (checkers::KeyReport& key : report.keys) key.verdict = Verdict::unknown;
+  report.models_satisfied.clear();
+}
+
 // A single id cannot be a duplicate. A simulated run does not need a second one, because it has
 // properties too, but a history has nothing else.
 bool has_single_id(const checkers::History& history, checkers::Report& report) {
@@ -213,9 +222,22 @@ bool downgrade_guessed_verdict(checkers::HistoryChecker& history_checker,
       !has_single_id(history_checker.history(), report)) {
     return false;
   }
-  report.verdict = Verdict::unknown;
-  for (checkers::KeyReport& key : report.keys) key.verdict = Verdict::unknown;
-  report.models_satisfied.clear();
+  make_unknown(report);
+  return true;
+}
+
+bool downgrade_without_update(const checkers::HistoryChecker& history_checker,
+                              checkers::Report& report) {
+  const checkers::History& history = history_checker.history();
+  const bool is_users_model =
+      checkers::find_model(report.model) != nullptr && !checkers::is_built_in_model(report.model);
+  if (report.verdict != Verdict::valid || is_users_model || !checkers::has_timestamps(history) ||
+      checkers::observations_of(history, history_checker.options().semantics).has_data())
+    return false;
+  report.warnings.insert(report.warnings.begin(),
+                         {std::string(checkers::kTooLittleEvidence),
+                          "no update succeeded or was read: there is nothing to check"});
+  make_unknown(report);
   return true;
 }
 

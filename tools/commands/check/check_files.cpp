@@ -108,14 +108,16 @@ void run_checkers(CheckedFile& file, const CheckRequest& request,
     if (checker != nullptr && file.format != "jsonl")
       warn_about_assumptions(history_checker, *checker, file.reports.back());
     if (file.format == "operations") warn_about_missing_times(history_checker, file.reports.back());
-    const bool is_guess = checker != nullptr &&
-                          downgrade_guessed_verdict(history_checker, *checker, file.reports.back());
+    const bool is_downgraded =
+        checker != nullptr &&
+        (downgrade_guessed_verdict(history_checker, *checker, file.reports.back()) ||
+         (request.needs_update && downgrade_without_update(history_checker, file.reports.back())));
     record_info(request.info, file.reports.back());
     if (request.verify) {
       file.certifications.push_back(certify_in_time(history_checker, file.reports.back()));
     }
     if (request.diagram) file.orders.push_back(order_for_diagram(file, history_checker));
-    if (request.model_bounds && !is_guess)
+    if (request.model_bounds && !is_downgraded)
       find_model_bounds(history_checker, *request.model_bounds, file.reports.back());
   }
 }

@@ -38,6 +38,7 @@ struct CheckRequest {
   std::optional<sim::Duration> time;  ///< time limit per file, including reading
   bool verify = false;                ///< build and verify a certificate for each verdict
   bool scales_budget = true;  ///< raise the step budget for long histories; false after --budget
+  bool needs_update = true;   ///< see downgrade_without_update()
   bool diagram = false;       ///< retain the data needed for a diagram
   bool follows = false;       ///< --follow: wait at the end of the file; `time` limits the waiting
   std::size_t jobs = 1;       ///< number of threads

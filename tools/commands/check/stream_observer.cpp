@@ -151,7 +151,8 @@ CheckedFile StreamObserver::violation_result() const {
 }
 
 std::optional<CheckedFile> StreamObserver::valid_result() {
-  if (!checker_ || !obstacle_.empty() || !is_of_registers() || has_refused_cas_)
+  if (!checker_ || !obstacle_.empty() || !is_of_registers() || has_refused_cas_ ||
+      written_at_.empty())
     return std::nullopt;
   checkers::Report report = checker_->finish();
   if (report.verdict != checkers::Verdict::valid) return std::nullopt;

@@ -202,6 +202,7 @@ class RecordSession {
 
   CheckRequest request_for(const Check& check) const {
     CheckRequest request = request_.check;
+    request.needs_update = false;  // Recording::missing_update also knows about scripts.
     const std::uint64_t budget = check.get_if<HistoryCheck>()->budget;
     request.checkers = {check.name};
     request.options.model = check.model();
