@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/analysis/shrink/fault_events.hpp"
 #include "tools/core/run/crash_codes.hpp"
 #include "tools/core/run/run_record.hpp"
@@ -101,6 +102,8 @@ std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original
   const FailureKey key = record_of(shrunk, failure).key;
   shrunk = guard_against(failure, shrunk);
   shrunk.focus = FailurePattern::exactly(key);
+  if (shrunk.traits().runs_processes && run_first_seed(without_faults(shrunk)).has(key))
+    shrunk = without_faults(shrunk);  // See run_control() in regression_edits.cpp.
   shrunk = tie_faults_to_events(shrunk, [&](const RunResult& result) { return result.has(key); });
   RunResult result;
   const BinaryHashes hashes =

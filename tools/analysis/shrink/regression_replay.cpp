@@ -7,7 +7,7 @@
 #include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/analysis/shrink/fault_events.hpp"
 #include "tools/analysis/shrink/regression.hpp"
-#include "tools/analysis/shrink/regression_source.hpp"
+#include "tools/analysis/shrink/regression_edits.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/run/program_events.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -15,8 +15,6 @@
 
 namespace ordeal::tools {
 namespace {
-
-constexpr const char* kOtherFailureCode = "EVD061";
 
 // Returns true if a quarter of the budget is spent, and the rest will not suffice to show a fix.
 bool is_out_of_reach(std::uint64_t needed, const SearchTally& tally, SearchBudget budget) {
@@ -34,9 +32,7 @@ class RegressionReplay {
   }
 
   // Edits may hide the bug, so they can show a recurrence but no fix.
-  RegressionResult run_with_edits(const std::vector<std::string>& keys) {
-    has_edited_tests_ =
-        std::ranges::any_of(keys, [](auto& key) { return key.starts_with("tests."); });
+  RegressionResult run_with_edits() {
     doubt_ = "the scenario's edits may hide the bug; if they do not, repeat them in this file";
     return run();
   }
@@ -213,7 +209,7 @@ class RegressionReplay {
     if (is_guarded) return;
     warn(kOtherFailureCode,
          "this is another failure than the one that the regression guards against; fix it, or list "
-         "it under known_failures. If you have edited the scenario, repeat that in this file");
+         "it under known_failures");
   }
 
   void report_search_failure() {
@@ -254,7 +250,6 @@ class RegressionReplay {
 
   std::string reason_for_staleness() const {
     if (!serves_clients()) return "no client gets a response, even without the faults";
-    if (has_edited_tests_) return "";  // The guarded property is named after its command.
     if (decisive().passed + decisive().unevaluated + wide_.passed == 0) return decisive().missing;
     return is_unchanged_ ? "the saved run does not replay on this machine" : "";
   }
@@ -308,8 +303,7 @@ class RegressionReplay {
   const Scenario& regression_;
   const RegressionGuard& guards_;
   const ReplayOptions options_;
-  bool is_unchanged_ = false;  // The programs are known to be those that failed.
-  bool has_edited_tests_ = false;
+  bool is_unchanged_ = false;         // The programs are known to be those that failed.
   std::optional<std::string> doubt_;  // Why no number of passing seeds shows a fix.
   RunFamily wide_family_ = guards_.original ? in_original : in_rebuilt_original;
   SearchTally near_;  // Around the saved run.
@@ -317,81 +311,15 @@ class RegressionReplay {
   RegressionResult outcome_;
 };
 
-// Returns true if the replay fails CI without having shown the guarded failure.
-bool is_obstructed(const RegressionResult& result) {
-  return result.regression_status == RegressionStatus::stale ||
-         std::ranges::count(result.warnings, kOtherFailureCode, &protocols::Warning::code) != 0;
-}
-
-bool works_without_faults(const Scenario& regression) {
-  Scenario scenario =
-      without_faults(regression.guards->original ? in_original(regression, 0) : regression);
-  const RunResult result = run_first_seed(scenario);
-  if (scenario.clients.count == 0) return result.verdict == RunVerdict::pass;
-  return !has_failed(result) && result.clients.operations_ok > 0;
-}
-
-// Returns true for the keys of a node group that only faults use.
-bool is_key_of_faults(const std::string& key) {
-  return std::ranges::any_of(std::array{".versions.", ".commands.", ".roles.", ".failpoints."},
-                             [&](const char* part) { return key.find(part) != std::string::npos; });
-}
-
-// Replays with a minimal set of `keys` from `source` that removes the obstruction, and leaves that
-// set in `keys`. Returns nullopt if there is none.
-std::optional<RegressionResult> replay_with_edits(const Scenario& regression,
-                                                  const Scenario& source,
-                                                  std::vector<std::string>& keys, int jobs) {
-  // If the copy works, other keys would only hide a real failure.
-  if (!keys.empty() && works_without_faults(regression))
-    std::erase_if(keys, std::not_fn(is_key_of_faults));
-  std::optional<RegressionResult> best;
-  const auto suffices = [&](const std::vector<std::string>& chosen) {
-    const std::optional<Scenario> edited =
-        chosen.empty() ? std::nullopt : with_keys_of_source(regression, source, chosen);
-    if (!edited || Watchdog::interrupted() != 0) return false;
-    RegressionResult result = RegressionReplay(*edited, {jobs, true}).run_with_edits(chosen);
-    const bool hides_recurrence = best && best->regression_status == RegressionStatus::fails &&
-                                  result.regression_status != RegressionStatus::fails;
-    if (is_obstructed(result) || hides_recurrence) return false;
-    best = std::move(result);
-    return true;
-  };
-  suffices(keys);
-  for (const std::string& key : std::vector(keys)) {
-    std::vector<std::string> fewer = keys;
-    std::erase(fewer, key);
-    if (suffices(fewer)) keys = fewer;
-  }
-  return best;
-}
-
 }  // namespace
 
 RegressionResult replay_regression(const Scenario& regression, const ReplayOptions& options) {
-  RegressionResult result = RegressionReplay(regression, options).run();
-  const std::optional<Scenario> source =
-      is_obstructed(result) ? load_source(regression) : std::nullopt;
-  if (!source) return result;
-  const RegressionResult unedited = result;
-  Scenario updated = regression;
-  std::vector<std::string> taken, keys = edited_keys(regression, *source);
-  const bool has_new_entries = adopt_known_failures(updated, *source);
-  if (has_new_entries) result = RegressionReplay(updated, options).run_with_edits({});
-  if (auto edited = is_obstructed(result) ? replay_with_edits(updated, *source, keys, options.jobs)
-                                          : std::nullopt) {
-    result = std::move(*edited);
-    taken = keys;
-  }
-  // The edits may have hidden the bug, so they count only if it recurs.
-  if (result.regression_status != RegressionStatus::fails) return unedited;
-  if (has_new_entries) taken.emplace_back("known_failures");
-  if (!taken.empty())
-    result.warnings.push_back(
-        {"EVD063",
-         "the regression's copy of the scenario is out of date; these keys were taken from " +
-             source->location.file + ": " + joined(taken, ", ")});
-  return result;
+  return follow_source_edits(
+      regression, RegressionReplay(regression, options).run(),
+      [&](const Scenario& edited, bool has_edited_keys) {
+        return RegressionReplay(edited, {options.jobs, options.has_set_keys || has_edited_keys})
+            .run_with_edits();
+      });
 }
 
 }  // namespace ordeal::tools

@@ -6,6 +6,7 @@
 #include "sim/core/hash.hpp"
 #include "sim/trace/trace.hpp"
 #include "tools/analysis/shrink/new_regression.hpp"
+#include "tools/core/run/test_command_name.hpp"
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/print.hpp"
@@ -52,22 +53,31 @@ void add_leaves(const Value& value, const KeyPath& path, std::map<KeyPath, Value
   }
 }
 
+std::vector<std::string> program_sections() {
+  return {"nodes", "clients", "tests", "settings", "project", "source_root", "compose"};
+}
+
 // Returns the innermost keys of the sections that describe programs.
 std::map<KeyPath, Value> program_keys(const Value& scenario) {
   std::map<KeyPath, Value> leaves;
-  for (const Key* key : scenario.keys_among(
-           {"nodes", "clients", "tests", "settings", "project", "source_root", "compose"}))
+  for (const Key* key : scenario.keys_among(program_sections()))
     add_leaves(*scenario.find(key->text), {key->text}, leaves);
   return leaves;
 }
 
+std::map<std::string, std::string> key_texts(const Value& scenario) {
+  std::map<std::string, std::string> texts;
+  for (const auto& [path, value] : program_keys(scenario))
+    texts[joined(path, ".")] = flow_text(value);
+  return texts;
+}
+
 // The hashes do not depend on the working directory.
 std::map<std::string, std::string> hash_program_keys(Scenario source) {
-  std::map<std::string, std::string> hashes;
-  if (!source.traits().runs_processes) return hashes;
+  if (!source.traits().runs_processes) return {};
   relocate(source, folder_of_file(source) / ".");
-  for (const auto& [path, value] : program_keys(tree_of(source)))
-    hashes[joined(path, ".")] = sim::digest_text(sim::hash_bytes(flow_text(value)));
+  std::map<std::string, std::string> hashes = key_texts(tree_of(source));
+  for (auto& [key, text] : hashes) text = sim::digest_text(sim::hash_bytes(text));
   return hashes;
 }
 
@@ -99,11 +109,94 @@ void set_key(Value& parent, std::span<const std::string> path, const Value* valu
   if (parent.is_map()) parent.keys.erase(parent.keys.begin() + static_cast<std::ptrdiff_t>(index));
 }
 
+using Names = std::vector<std::string>;
+using Renaming = std::map<std::string, std::string>;
+
+std::span<const Value> items_of(const Value* parent, std::string_view key) {
+  const Value* list = parent != nullptr ? parent->find(key) : nullptr;
+  return list != nullptr && list->is_list() ? list->items : std::span<const Value>();
+}
+
+Names group_names(const Value& scenario) {
+  Names names;
+  for (const Value& group : items_of(&scenario, "nodes")) {
+    if (const Value* name = group.find("name")) names.push_back(name->text);
+  }
+  return names;
+}
+
+Names test_names(const Value& scenario) {
+  Names names;
+  for (const char* phase : {"first", "once", "parallel", "finally"}) {
+    for (const Value& command : items_of(scenario.find("tests"), phase)) {
+      Names line;
+      for (const Value& argument : command.items) line.push_back(argument.text);
+      names.push_back(test_command_name(line, names.size()));
+    }
+  }
+  return names;
+}
+
+// Returns the elements of `names` that are not in `others`, in order.
+Names without(Names names, const Names& others) {
+  std::erase_if(names, [&](const std::string& name) { return contains(others, name); });
+  return names;
+}
+
+// Pairs the names that have vanished with those that have appeared, in order.
+Renaming find_renaming(const Names& before, const Names& after) {
+  const Names removed = without(before, after), added = without(after, before);
+  Renaming renaming;
+  for (std::size_t i = 0; i < std::min(removed.size(), added.size()); ++i)
+    renaming[removed[i]] = added[i];
+  return renaming;
+}
+
+// Renames the groups in a reference such as "db", "db2" or "disk/db2/sync".
+void rename_reference(const Renaming& groups, std::string& text) {
+  constexpr const char* kSeparators = "/.:>@#";
+  for (std::size_t begin = 0; begin < text.size();) {
+    const auto end = [&] { return std::min(text.find_first_of(kSeparators, begin), text.size()); };
+    const std::string word = text.substr(begin, end() - begin);
+    auto group = groups.find(word);
+    if (group == groups.end())
+      group = groups.find(word.substr(0, word.find_last_not_of("0123456789") + 1));
+    if (group != groups.end()) text.replace(begin, group->first.size(), group->second);
+    begin = end() + 1;
+  }
+}
+
+void rename_references(const Renaming& groups, Value& value) {
+  rename_reference(groups, value.text);
+  for (std::size_t i = 0; i < value.items.size(); ++i) {
+    if (value.is_map() && contains(Names{"log", "file", "id"}, value.keys[i].text)) continue;
+    if (value.is_map()) rename_reference(groups, value.keys[i].text);
+    rename_references(groups, value.items[i]);
+  }
+}
+
+// In the sections that describe programs, the name of a group may also be that of a file. Their
+// references are edited keys instead.
+void rename_groups(const Renaming& groups, Value& scenario) {
+  for (std::size_t i = 0; i < scenario.items.size(); ++i) {
+    const std::string& section = scenario.keys[i].text;
+    if (section != "scenario" && !contains(program_sections(), section))
+      rename_references(groups, scenario.items[i]);
+  }
+  for (const auto& [old_name, new_name] : groups) {
+    Value name;
+    name.text = new_name;
+    set_key(scenario, KeyPath{"nodes", old_name, "name"}, &name);
+  }
+}
+
 // Reloading loses the source locations, so the unaffected sections are copied.
-std::optional<Scenario> copy_keys(Scenario scenario, const Scenario& source,
-                                  const std::vector<std::string>& keys) {
+std::optional<Scenario> copy_keys(Scenario scenario, const Scenario& source, const Names& keys,
+                                  const Renaming& groups) {
+  if (keys.empty()) return scenario;
   const std::optional<RegressionGuard> guards = std::exchange(scenario.guards, {});
   Value tree = tree_of(scenario);
+  rename_groups(groups, tree);
   const std::map<KeyPath, Value> edited = program_keys(tree_of(source));
   for (const auto& [path, value] : program_keys(tree)) {
     if (contains(keys, joined(path, ".")) && !edited.contains(path)) set_key(tree, path, nullptr);
@@ -115,10 +208,52 @@ std::optional<Scenario> copy_keys(Scenario scenario, const Scenario& source,
   if (!result) return std::nullopt;
   result->guards = guards;
   result->location = scenario.location;
-  result->checks = scenario.checks;
-  result->faults = scenario.faults;
   result->known_failures = scenario.known_failures;
+  if (groups.empty()) {
+    result->checks = scenario.checks;
+    result->faults = scenario.faults;
+  }
   return result;
+}
+
+// Makes the guard and the known failures follow renamed groups and test commands.
+void rename_patterns(const Renaming& groups, const Renaming& tests, Scenario& regression) {
+  const auto escaped = [](const std::string& test) {
+    return FailurePattern::of({.check = test}).check;
+  };
+  const auto rename = [&](FailurePattern& pattern) {
+    if (groups.contains(pattern.subject)) pattern.subject = groups.at(pattern.subject);
+    for (const auto& [old_name, new_name] : tests) {
+      if (pattern.check == escaped(old_name)) pattern.check = escaped(new_name);
+    }
+  };
+  rename(regression.guards->breaks);
+  for (KnownFailure& known : regression.known_failures) {
+    rename(known.pattern);
+    std::ranges::for_each(known.except, rename);
+  }
+  for (FailureCondition& condition : regression.guards->reached) {
+    rename_reference(groups, condition.node);
+    if (tests.contains(condition.name)) condition.name = tests.at(condition.name);
+  }
+}
+
+void adopt_known_failures(Scenario& regression, const Scenario& source) {
+  std::vector<KnownFailure>& entries = regression.known_failures;
+  const FailurePattern& guarded = regression.guards->breaks;
+  if (guarded.code.empty()) return;  // A pattern by hand does not identify the bug's entry.
+  std::vector<KnownFailure> added = source.known_failures;
+  std::set<std::string> kinds;
+  for (const KnownFailure& known : added) {
+    if (has_fault_like(regression, known.needs)) kinds.insert(known.needs);
+  }
+  exclude_from_known({guarded.code, guarded.check, guarded.subject, guarded.cause}, kinds, added);
+  for (const KnownFailure& known : added) {
+    const auto is_same = [&](const KnownFailure& own) {
+      return own.pattern == known.pattern && own.needs == known.needs;
+    };
+    if (std::ranges::none_of(entries, is_same)) entries.push_back(known);
+  }
 }
 
 }  // namespace
@@ -142,54 +277,57 @@ void record_source(Scenario& regression, const std::filesystem::path& file,
       loaded->guards ? loaded->guards->source_keys : hash_program_keys(*loaded);
 }
 
-std::optional<Scenario> load_source(const Scenario& regression) {
+std::optional<SourceEdits> SourceEdits::load(const Scenario& regression) {
   if (regression.guards->source.empty()) return std::nullopt;
   std::error_code ignored;
-  return reload_scenario(
+  std::optional<Scenario> source = reload_scenario(
       std::filesystem::proximate(folder_of_file(regression) / regression.guards->source, ignored),
       regression.backend->spec());
+  if (!source) return std::nullopt;
+  return SourceEdits(regression, std::move(*source));
 }
 
-bool adopt_known_failures(Scenario& regression, const Scenario& source) {
-  std::vector<KnownFailure>& entries = regression.known_failures;
-  const std::size_t count = entries.size();
-  const FailurePattern& guarded = regression.guards->breaks;
-  if (guarded.code.empty()) return false;  // A pattern by hand does not identify the bug's entry.
-  std::vector<KnownFailure> added = source.known_failures;
-  std::set<std::string> kinds;
-  for (const KnownFailure& known : added) {
-    if (has_fault_like(regression, known.needs)) kinds.insert(known.needs);
+SourceEdits::SourceEdits(const Scenario& regression, Scenario source)
+    : regression_(regression), source_(std::move(source)) {
+  if (!regression.traits().runs_processes) return;
+  renamed_groups_ = find_renaming(group_names(tree_of(regression)), group_names(tree_of(source_)));
+  std::map<std::string, std::string> recorded, edited;
+  for (const auto& [key, hash] : regression.guards->source_keys) {
+    std::string renamed = key;
+    for (const auto& [old_name, new_name] : renamed_groups_) {
+      const std::string prefix = "nodes." + old_name + '.';
+      if (key.starts_with(prefix)) renamed.replace(0, prefix.size(), "nodes." + new_name + '.');
+    }
+    recorded[renamed] = hash;
   }
-  exclude_from_known({guarded.code, guarded.check, guarded.subject, guarded.cause}, kinds, added);
-  for (const KnownFailure& known : added) {
-    const auto is_same = [&](const KnownFailure& own) {
-      return own.pattern == known.pattern && own.needs == known.needs;
-    };
-    if (std::ranges::none_of(entries, is_same)) entries.push_back(known);
-  }
-  return entries.size() > count;
-}
-
-std::vector<std::string> edited_keys(const Scenario& regression, const Scenario& source) {
-  std::map<std::string, std::string> edited;
-  std::ranges::set_symmetric_difference(regression.guards->source_keys, hash_program_keys(source),
+  std::ranges::set_symmetric_difference(recorded, hash_program_keys(source_),
                                         std::inserter(edited, edited.end()));
-  std::vector<std::string> keys;
-  for (const auto& [key, hash] : edited) keys.push_back(key);
-  return keys;
+  Value copy = tree_of(regression);
+  rename_groups(renamed_groups_, copy);
+  auto own = key_texts(copy), current = key_texts(tree_of(source_));
+  for (const auto& [old_name, new_name] : renamed_groups_) own.erase("nodes." + new_name + ".name");
+  for (const auto& [key, hash] : edited) {
+    // The user may have repeated the edit in the regression.
+    if (own[key] != current[key]) keys_.push_back(key);
+  }
 }
 
-std::optional<Scenario> with_keys_of_source(const Scenario& regression, const Scenario& source,
-                                            const std::vector<std::string>& keys) {
-  if (keys.empty()) return regression;
-  std::optional<Scenario> result = copy_keys(regression, source, keys);
+std::optional<Scenario> SourceEdits::apply(const std::vector<std::string>& keys) const {
+  Renaming groups = renamed_groups_;
+  std::erase_if(groups, [&](const auto& names) {
+    return !contains(keys, "nodes." + names.second + ".name");
+  });
+  std::optional<Scenario> result = copy_keys(regression_, source_, keys, groups);
   if (!result) return std::nullopt;
-  RegressionGuard& guards = *result->guards;
-  if (guards.original) {
-    const std::optional<Scenario> original = copy_keys(*guards.original, source, keys);
-    if (!original) return std::nullopt;
-    guards.original = std::make_shared<Scenario>(*original);
+  if (std::shared_ptr<const Scenario>& original = result->guards->original) {
+    const std::optional<Scenario> edited = copy_keys(*original, source_, keys, groups);
+    if (!edited) return std::nullopt;
+    original = std::make_shared<Scenario>(*edited);
   }
+  rename_patterns(groups,
+                  find_renaming(test_names(tree_of(regression_)), test_names(tree_of(*result))),
+                  *result);
+  adopt_known_failures(*result, source_);
   return result;
 }
 

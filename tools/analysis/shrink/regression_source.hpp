@@ -5,6 +5,7 @@
 // then takes over as few of the edited keys as it needs.
 
 #include <filesystem>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -19,20 +20,30 @@ namespace ordeal::tools {
 void record_source(Scenario& regression, const std::filesystem::path& file,
                    const std::filesystem::path& folder);
 
-/// Loads `guards.source`. Returns nullopt if there is none, or if it is missing or invalid.
-std::optional<Scenario> load_source(const Scenario& regression);
+/// The edits of `guards.source` since record_source().
+class SourceEdits {
+ public:
+  /// Returns nullopt if the regression has no source, or if that file is missing or invalid.
+  /// REQUIRES: `regression` outlives the result.
+  static std::optional<SourceEdits> load(const Scenario& regression);
 
-/// Adds the known failures of `source` that `regression` lacks; they do not cover the guarded
-/// failure. Returns false if there are none.
-bool adopt_known_failures(Scenario& regression, const Scenario& source);
+  const std::string& file() const { return source_.location.file; }
+  /// Returns the keys that describe programs and have been added, changed or removed, e.g.
+  /// "nodes.db.env.PORT". A renamed group appears under its new name.
+  const std::vector<std::string>& keys() const { return keys_; }
 
-/// Returns the keys that describe programs and have been added to `source`, changed or removed
-/// since record_source(), e.g. "nodes.db.env.PORT".
-std::vector<std::string> edited_keys(const Scenario& regression, const Scenario& source);
+  /// Returns the regression with the source's values of `keys` and its new known failures, which
+  /// never cover the guarded failure. The faults and the guard follow a renamed group or test
+  /// command. Returns nullopt if the result is invalid.
+  std::optional<Scenario> apply(const std::vector<std::string>& keys) const;
 
-/// Returns `regression` with the values that `keys` have in `source`, or nullopt if that is
-/// invalid.
-std::optional<Scenario> with_keys_of_source(const Scenario& regression, const Scenario& source,
-                                            const std::vector<std::string>& keys);
+ private:
+  SourceEdits(const Scenario& regression, Scenario source);
+
+  const Scenario& regression_;
+  Scenario source_;
+  std::map<std::string, std::string> renamed_groups_;  // The new name for each old one.
+  std::vector<std::string> keys_;
+};
 
 }  // namespace ordeal::tools

@@ -4,6 +4,7 @@
 
 #include "tools/backends/containers/variables.hpp"
 #include "tools/core/run/node_errors.hpp"
+#include "tools/core/run/test_command_name.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
@@ -86,19 +87,8 @@ std::vector<TestCommand> listed_commands(const TestPlan& plan, sim::Node* runner
                                     {TestKind::once, &plan.once},
                                     {TestKind::repeated, &plan.parallel},
                                     {TestKind::finally, &plan.finally}}) {
-    for (const Arguments& line : *lines) {
-      constexpr std::size_t kNameBytesMax = 80;
-      std::string name = joined(line, " ");
-      std::ranges::replace(name, '\n', ' ');
-      constexpr std::string_view kBrace = "{lbrace}";
-      for (std::size_t at = 0; (at = name.find(kBrace, at)) != std::string::npos;)
-        name.replace(at++, kBrace.size(), "{");
-      if (name.size() > kNameBytesMax) {
-        name = name.substr(0, name.rfind(' ', kNameBytesMax)) + " ... (" +
-               std::to_string(commands.size() + 1) + ')';
-      }
-      commands.push_back({kind, runner, line, name});
-    }
+    for (const Arguments& line : *lines)
+      commands.push_back({kind, runner, line, test_command_name(line, commands.size())});
   }
   return commands;
 }

@@ -1,0 +1,26 @@
+#pragma once
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tools/core/support/text.hpp"
+
+namespace ordeal::tools {
+
+/// Returns the name of the property of a test command. `index` is its position among the commands
+/// of `first`, `once`, `parallel` and `finally`, and distinguishes names that had to be shortened.
+inline std::string test_command_name(const std::vector<std::string>& line, std::size_t index) {
+  constexpr std::size_t kNameBytesMax = 80;
+  constexpr std::string_view kBrace = "{lbrace}";
+  std::string name = joined(line, " ");
+  std::ranges::replace(name, '\n', ' ');
+  for (std::size_t at = 0; (at = name.find(kBrace, at)) != std::string::npos;)
+    name.replace(at++, kBrace.size(), "{");
+  if (name.size() <= kNameBytesMax) return name;
+  return name.substr(0, name.rfind(' ', kNameBytesMax)) + " ... (" + std::to_string(index + 1) +
+         ')';
+}
+
+}  // namespace ordeal::tools
