@@ -30,6 +30,8 @@ class Observations {
   bool is_empty() const { return observed_ == 0; }
   /// Returns true if an update succeeded, or a read saw a changed state.
   bool has_data() const { return has_data_; }
+  /// Returns the number of updates that were invoked. REQUIRES: !has_data().
+  std::uint64_t updates() const { return updates_; }
 
   /// Makes a valid report unknown if nothing was observed, if all final reads of some key failed,
   /// or if ten updates were attempted, or three have failed, and the state stayed empty. (A shorter

@@ -137,6 +137,29 @@ void make_unknown(checkers::Report& report) {
   report.models_satisfied.clear();
 }
 
+// Returns the number of updates, or nullopt if one has succeeded or was read. A bank does not start
+// empty, so only two different reads show a transfer.
+std::optional<std::uint64_t> updates_without_effect(const checkers::HistoryChecker& history_checker,
+                                                    const checkers::Report& report) {
+  const checkers::History& history = history_checker.history();
+  if (report.checker != "bank") {
+    const auto seen = checkers::observations_of(history, history_checker.options().semantics);
+    return seen.has_data() ? std::nullopt : std::optional(seen.updates());
+  }
+  std::uint64_t transfers = 0;
+  std::optional<checkers::Value> balances;
+  for (const checkers::Operation& operation : history.operations()) {
+    if (operation.function != checkers::Function::read) {
+      if (operation.is_ok()) return std::nullopt;
+      ++transfers;
+    } else if (operation.is_ok() && !operation.output.is_nil()) {
+      if (balances && *balances != operation.output) return std::nullopt;
+      balances = operation.output;
+    }
+  }
+  return transfers;
+}
+
 // A single id cannot be a duplicate. A simulated run does not need a second one, because it has
 // properties too, but a history has nothing else.
 bool has_single_id(const checkers::History& history, checkers::Report& report) {
@@ -231,8 +254,10 @@ bool downgrade_without_update(const checkers::HistoryChecker& history_checker,
   const checkers::History& history = history_checker.history();
   const bool is_users_model =
       checkers::find_model(report.model) != nullptr && !checkers::is_built_in_model(report.model);
-  if (report.verdict != Verdict::valid || is_users_model || !checkers::has_timestamps(history) ||
-      checkers::observations_of(history, history_checker.options().semantics).has_data())
+  if (report.verdict != Verdict::valid || is_users_model) return false;
+  const std::optional<std::uint64_t> updates = updates_without_effect(history_checker, report);
+  constexpr std::uint64_t kExampleUpdatesMax = 2;
+  if (!updates || (*updates <= kExampleUpdatesMax && !checkers::has_timestamps(history)))
     return false;
   report.warnings.insert(report.warnings.begin(),
                          {std::string(checkers::kTooLittleEvidence),
