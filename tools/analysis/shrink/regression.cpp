@@ -31,6 +31,9 @@ std::string missing_evidence(const Scenario& scenario, const RunResult& result) 
   if (std::string unmet = describe_unmet_conditions(scenario, result); !unmet.empty()) return unmet;
   for (const CheckResult& check : result.checks) {
     if (check.code == kPartlyCheckedCode) return check.title;
+    if (check.verdict == RunVerdict::inconclusive && check.property &&
+        check.property->required_in == protocols::RequiredIn::every_run)
+      return "the run lacks " + check.name;
     if (check.is_about_run && (scenario.steps.empty() || check.code == kNoFaultCode))
       return check.title;
   }
@@ -194,15 +197,19 @@ bool has_failed(const RunResult& result) {
          result.failure->kind != sim::FailureKind::script;
 }
 
-bool has_fault_like(const Scenario& regression, const std::string& kind) {
-  std::vector<std::string> saved;
-  for (const sim::PlannedFault& planned : regression.faults)
-    saved.emplace_back(planned.fault->kind());
-  for (const Step& step : regression.steps) {
-    if (step.kind == StepKind::fault) saved.emplace_back(step.fault.fault->kind());
+std::set<std::string> listed_fault_kinds(const Scenario& scenario) {
+  std::set<std::string> kinds;
+  for (const sim::PlannedFault& planned : scenario.faults) kinds.emplace(planned.fault->kind());
+  for (const Step& step : scenario.steps) {
+    if (step.kind == StepKind::fault) kinds.emplace(step.fault.fault->kind());
   }
-  for (const sim::RandomFaults& random : regression.random_faults)
-    saved.insert(saved.end(), random.kinds.begin(), random.kinds.end());
+  for (const sim::RandomFaults& random : scenario.random_faults)
+    kinds.insert(random.kinds.begin(), random.kinds.end());
+  return kinds;
+}
+
+bool has_fault_like(const Scenario& regression, const std::string& kind) {
+  const std::set<std::string> saved = listed_fault_kinds(regression);
   return regression.traits().runs_processes
              ? std::ranges::count(saved, kind) != 0
              : std::ranges::count(saved, fault_family(kind), fault_family) != 0;

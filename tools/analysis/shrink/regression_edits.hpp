@@ -1,7 +1,9 @@
 #pragma once
-// Decides which edits of its source scenario a regression takes over. An edit that only makes a
-// failure under faults vanish may hide the bug, and is never taken. An edit is taken if the
-// programs need it to work without faults, or if it describes how to observe or operate them.
+// Decides which edits of its source scenario a regression takes over. To clear a failure, it takes
+// only those that the programs need to work without faults, and those that describe how to observe
+// or operate them; any other edit may hide the bug. But the old copy can hide the bug too, because
+// a program ignores a variable that has been renamed. A passing regression is therefore also run
+// with all edits.
 
 #include <functional>
 
@@ -11,6 +13,9 @@ namespace ordeal::tools {
 
 /// The warning that a regression has failed, but not with its guarded failure.
 inline constexpr const char* kOtherFailureCode = "EVD061";
+
+/// The warning that the programs differ from those that failed.
+inline constexpr const char* kChangedProgramCode = "EVD022";
 
 /// Replays an edited regression. `has_edited_keys` is false if only its known failures differ.
 using ReplayEdited = std::function<RegressionResult(const Scenario& edited, bool has_edited_keys)>;

@@ -74,8 +74,8 @@ class RegressionReplay {
     is_unchanged_ = !now.empty() && now == guards_.binaries && !options_.has_set_keys;
     const std::string changed = changed_binaries_text(guards_.binaries, now);
     if (changed.empty()) return;
-    warn("EVD022", "changed since the failure was kept: " + changed +
-                       "; if that is intended, remove guards.binaries");
+    warn(kChangedProgramCode, "changed since the failure was kept: " + changed +
+                                  "; if that is intended, remove guards.binaries");
   }
 
   // Only one guess at the new names may be right, so each guess needs its share of the seeds.

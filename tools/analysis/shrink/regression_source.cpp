@@ -6,7 +6,7 @@
 #include "sim/core/hash.hpp"
 #include "sim/trace/trace.hpp"
 #include "tools/analysis/shrink/new_regression.hpp"
-#include "tools/core/run/test_command_name.hpp"
+#include "tools/analysis/shrink/renaming.hpp"
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/print.hpp"
@@ -21,18 +21,6 @@ std::filesystem::path folder_of_file(const Scenario& scenario) {
 
 Value tree_of(const Scenario& scenario) {
   return Document(SourceText("-", resolved_text(scenario)), {}).root();
-}
-
-std::string flow_text(const Value& value) {
-  if (!value.is_list() && !value.is_map())
-    return value.is_quoted || value.text.find_first_of(",[]{}?") != std::string::npos
-               ? yaml_quoted(value.text)
-               : value.text;
-  std::vector<std::string> items;
-  for (std::size_t i = 0; i < value.items.size(); ++i)
-    items.push_back((value.is_map() ? yaml_quoted(value.keys[i].text) + ": " : "") +
-                    flow_text(value.items[i]));
-  return value.is_map() ? '{' + joined(items, ",\n ") + '}' : '[' + joined(items, ", ") + ']';
 }
 
 using KeyPath = std::vector<std::string>;
@@ -53,14 +41,11 @@ void add_leaves(const Value& value, const KeyPath& path, std::map<KeyPath, Value
   }
 }
 
-std::vector<std::string> program_sections() {
-  return {"nodes", "clients", "tests", "settings", "project", "source_root", "compose"};
-}
-
 // Returns the innermost keys of the sections that describe programs.
 std::map<KeyPath, Value> program_keys(const Value& scenario) {
   std::map<KeyPath, Value> leaves;
-  for (const Key* key : scenario.keys_among(program_sections()))
+  for (const Key* key : scenario.keys_among(
+           {"nodes", "clients", "tests", "settings", "project", "source_root", "compose"}))
     add_leaves(*scenario.find(key->text), {key->text}, leaves);
   return leaves;
 }
@@ -109,90 +94,9 @@ void set_key(Value& parent, std::span<const std::string> path, const Value* valu
   if (parent.is_map()) parent.keys.erase(parent.keys.begin() + static_cast<std::ptrdiff_t>(index));
 }
 
-using Names = std::vector<std::string>;
-using Renaming = std::map<std::string, std::string>;
-
-std::span<const Value> items_of(const Value* parent, std::string_view key) {
-  const Value* list = parent != nullptr ? parent->find(key) : nullptr;
-  return list != nullptr && list->is_list() ? list->items : std::span<const Value>();
-}
-
-Names group_names(const Value& scenario) {
-  Names names;
-  for (const Value& group : items_of(&scenario, "nodes")) {
-    if (const Value* name = group.find("name")) names.push_back(name->text);
-  }
-  return names;
-}
-
-Names test_names(const Value& scenario) {
-  Names names;
-  for (const char* phase : {"first", "once", "parallel", "finally"}) {
-    for (const Value& command : items_of(scenario.find("tests"), phase)) {
-      Names line;
-      for (const Value& argument : command.items) line.push_back(argument.text);
-      names.push_back(test_command_name(line, names.size()));
-    }
-  }
-  return names;
-}
-
-// Returns the elements of `names` that are not in `others`, in order.
-Names without(Names names, const Names& others) {
-  std::erase_if(names, [&](const std::string& name) { return contains(others, name); });
-  return names;
-}
-
-// Pairs the names that have vanished with those that have appeared, in order.
-Renaming find_renaming(const Names& before, const Names& after) {
-  const Names removed = without(before, after), added = without(after, before);
-  Renaming renaming;
-  for (std::size_t i = 0; i < std::min(removed.size(), added.size()); ++i)
-    renaming[removed[i]] = added[i];
-  return renaming;
-}
-
-// Renames the groups in a reference such as "db", "db2" or "disk/db2/sync".
-void rename_reference(const Renaming& groups, std::string& text) {
-  constexpr const char* kSeparators = "/.:>@#";
-  for (std::size_t begin = 0; begin < text.size();) {
-    const auto end = [&] { return std::min(text.find_first_of(kSeparators, begin), text.size()); };
-    const std::string word = text.substr(begin, end() - begin);
-    auto group = groups.find(word);
-    if (group == groups.end())
-      group = groups.find(word.substr(0, word.find_last_not_of("0123456789") + 1));
-    if (group != groups.end()) text.replace(begin, group->first.size(), group->second);
-    begin = end() + 1;
-  }
-}
-
-void rename_references(const Renaming& groups, Value& value) {
-  rename_reference(groups, value.text);
-  for (std::size_t i = 0; i < value.items.size(); ++i) {
-    if (value.is_map() && contains(Names{"log", "file", "id"}, value.keys[i].text)) continue;
-    if (value.is_map()) rename_reference(groups, value.keys[i].text);
-    rename_references(groups, value.items[i]);
-  }
-}
-
-// In the sections that describe programs, the name of a group may also be that of a file. Their
-// references are edited keys instead.
-void rename_groups(const Renaming& groups, Value& scenario) {
-  for (std::size_t i = 0; i < scenario.items.size(); ++i) {
-    const std::string& section = scenario.keys[i].text;
-    if (section != "scenario" && !contains(program_sections(), section))
-      rename_references(groups, scenario.items[i]);
-  }
-  for (const auto& [old_name, new_name] : groups) {
-    Value name;
-    name.text = new_name;
-    set_key(scenario, KeyPath{"nodes", old_name, "name"}, &name);
-  }
-}
-
 // Reloading loses the source locations, so the unaffected sections are copied.
-std::optional<Scenario> copy_keys(Scenario scenario, const Scenario& source, const Names& keys,
-                                  const Renaming& groups) {
+std::optional<Scenario> copy_keys(Scenario scenario, const Scenario& source,
+                                  const std::vector<std::string>& keys, const Renaming& groups) {
   if (keys.empty()) return scenario;
   const std::optional<RegressionGuard> guards = std::exchange(scenario.guards, {});
   Value tree = tree_of(scenario);
@@ -216,28 +120,6 @@ std::optional<Scenario> copy_keys(Scenario scenario, const Scenario& source, con
   return result;
 }
 
-// Makes the guard and the known failures follow renamed groups and test commands.
-void rename_patterns(const Renaming& groups, const Renaming& tests, Scenario& regression) {
-  const auto escaped = [](const std::string& test) {
-    return FailurePattern::of({.check = test}).check;
-  };
-  const auto rename = [&](FailurePattern& pattern) {
-    if (groups.contains(pattern.subject)) pattern.subject = groups.at(pattern.subject);
-    for (const auto& [old_name, new_name] : tests) {
-      if (pattern.check == escaped(old_name)) pattern.check = escaped(new_name);
-    }
-  };
-  rename(regression.guards->breaks);
-  for (KnownFailure& known : regression.known_failures) {
-    rename(known.pattern);
-    std::ranges::for_each(known.except, rename);
-  }
-  for (FailureCondition& condition : regression.guards->reached) {
-    rename_reference(groups, condition.node);
-    if (tests.contains(condition.name)) condition.name = tests.at(condition.name);
-  }
-}
-
 void adopt_known_failures(Scenario& regression, const Scenario& source) {
   std::vector<KnownFailure>& entries = regression.known_failures;
   const FailurePattern& guarded = regression.guards->breaks;
@@ -247,7 +129,13 @@ void adopt_known_failures(Scenario& regression, const Scenario& source) {
   for (const KnownFailure& known : added) {
     if (has_fault_like(regression, known.needs)) kinds.insert(known.needs);
   }
-  exclude_from_known({guarded.code, guarded.check, guarded.subject, guarded.cause}, kinds, added);
+  const auto literal = [](std::string text) {
+    for (std::size_t at = 0; (at = text.find("\\*", at)) != std::string::npos;) text.erase(at++, 1);
+    return text;
+  };
+  exclude_from_known(
+      {guarded.code, literal(guarded.check), literal(guarded.subject), literal(guarded.cause)},
+      kinds, added);
   for (const KnownFailure& known : added) {
     const auto is_same = [&](const KnownFailure& own) {
       return own.pattern == known.pattern && own.needs == known.needs;
@@ -256,7 +144,56 @@ void adopt_known_failures(Scenario& regression, const Scenario& source) {
   }
 }
 
+// Returns the YAML files near the regression's folder, other than hidden ones and saved runs.
+std::vector<std::filesystem::path> nearby_yaml_files(const Scenario& regression) {
+  constexpr int kDepthMax = 2;
+  std::vector<std::filesystem::path> files;
+  std::error_code error;
+  for (std::filesystem::recursive_directory_iterator entry(
+           (folder_of_file(regression) / "..").lexically_normal(),
+           std::filesystem::directory_options::skip_permission_denied, error);
+       !error && entry != end(entry); entry.increment(error)) {
+    const std::string name = entry->path().filename();
+    if (entry.depth() == kDepthMax || name.starts_with('.') || name == "runs" ||
+        name == "node_modules")
+      entry.disable_recursion_pending();
+    if (name.ends_with(".yaml") || name.ends_with(".yml"))
+      files.push_back(entry->path().lexically_normal());
+  }
+  return files;
+}
+
+// Returns the only nearby scenario that has more than half of the recorded keys, and the original's
+// kinds of fault or none. With several, a wrong choice could report another configuration's
+// failure.
+std::optional<Scenario> find_moved_source(const Scenario& regression) {
+  const std::map<std::string, std::string>& recorded = regression.guards->source_keys;
+  if (recorded.empty() || !regression.guards->original) return std::nullopt;
+  std::vector<Scenario> matches;
+  for (const std::filesystem::path& file : nearby_yaml_files(regression)) {
+    const std::optional<Scenario> other = reload_scenario(file, regression.backend->spec());
+    if (!other || other->guards) continue;
+    if (has_faults(*other) &&
+        listed_fault_kinds(*other) != listed_fault_kinds(*regression.guards->original))
+      continue;
+    std::map<std::string, std::string> equal;
+    std::ranges::set_intersection(recorded, hash_program_keys(*other),
+                                  std::inserter(equal, equal.end()));
+    if (2 * equal.size() > recorded.size()) matches.push_back(*other);
+  }
+  const auto has_other_name = [&](const Scenario& match) {
+    return match.name != regression.guards->original->name;
+  };
+  if (matches.size() > 1) std::erase_if(matches, has_other_name);
+  return matches.size() == 1 ? std::optional(matches.front()) : std::nullopt;
+}
+
 }  // namespace
+
+bool has_faults(const Scenario& scenario) {
+  return !listed_fault_kinds(scenario).empty() || !scenario.random_faults.empty() ||
+         scenario.each_fault;
+}
 
 void record_source(Scenario& regression, const std::filesystem::path& file,
                    const std::filesystem::path& folder) {
@@ -280,9 +217,11 @@ void record_source(Scenario& regression, const std::filesystem::path& file,
 std::optional<SourceEdits> SourceEdits::load(const Scenario& regression) {
   if (regression.guards->source.empty()) return std::nullopt;
   std::error_code ignored;
-  std::optional<Scenario> source = reload_scenario(
-      std::filesystem::proximate(folder_of_file(regression) / regression.guards->source, ignored),
-      regression.backend->spec());
+  const std::filesystem::path file =
+      std::filesystem::proximate(folder_of_file(regression) / regression.guards->source, ignored);
+  std::optional<Scenario> source = std::filesystem::exists(file, ignored)
+                                       ? reload_scenario(file, regression.backend->spec())
+                                       : find_moved_source(regression);
   if (!source) return std::nullopt;
   return SourceEdits(regression, std::move(*source));
 }
@@ -290,7 +229,7 @@ std::optional<SourceEdits> SourceEdits::load(const Scenario& regression) {
 SourceEdits::SourceEdits(const Scenario& regression, Scenario source)
     : regression_(regression), source_(std::move(source)) {
   if (!regression.traits().runs_processes) return;
-  renamed_groups_ = find_renaming(group_names(tree_of(regression)), group_names(tree_of(source_)));
+  renamed_groups_ = find_renamed_groups(tree_of(regression), tree_of(source_));
   std::map<std::string, std::string> recorded, edited;
   for (const auto& [key, hash] : regression.guards->source_keys) {
     std::string renamed = key;
@@ -313,10 +252,7 @@ SourceEdits::SourceEdits(const Scenario& regression, Scenario source)
 }
 
 std::optional<Scenario> SourceEdits::apply(const std::vector<std::string>& keys) const {
-  Renaming groups = renamed_groups_;
-  std::erase_if(groups, [&](const auto& names) {
-    return !contains(keys, "nodes." + names.second + ".name");
-  });
+  const Renaming groups = keys.empty() ? Renaming() : renamed_groups_;
   std::optional<Scenario> result = copy_keys(regression_, source_, keys, groups);
   if (!result) return std::nullopt;
   if (std::shared_ptr<const Scenario>& original = result->guards->original) {
@@ -324,11 +260,48 @@ std::optional<Scenario> SourceEdits::apply(const std::vector<std::string>& keys)
     if (!edited) return std::nullopt;
     original = std::make_shared<Scenario>(*edited);
   }
-  rename_patterns(groups,
-                  find_renaming(test_names(tree_of(regression_)), test_names(tree_of(*result))),
-                  *result);
+  rename_patterns(groups, find_renamed_tests(tree_of(regression_), tree_of(*result)), *result);
   adopt_known_failures(*result, source_);
   return result;
+}
+
+std::optional<Scenario> SourceEdits::whole_source() const {
+  std::optional<Scenario> whole = source_;
+  if (!has_faults(source_) && has_faults(regression_)) {
+    const std::set<std::string> kinds = listed_fault_kinds(regression_);
+    whole->random_faults.push_back({.id = "1",
+                                    .every_min = source_.run_time / 8,
+                                    .every_max = source_.run_time / 2,
+                                    .kinds = {kinds.begin(), kinds.end()},
+                                    .lasts_min = source_.run_time / 20,
+                                    .lasts_max = source_.run_time / 4,
+                                    .among = {},
+                                    .minority_down = false,
+                                    .triggers = {},
+                                    .repeated = nullptr});
+    whole = reload_scenario_text(resolved_text(*whole),
+                                 source_.backend->spec());  // Validates the kinds.
+    if (!whole) return std::nullopt;
+  }
+  whole->name = regression_.name;
+  whole->about = regression_.about;
+  whole->location = regression_.location;
+  whole->seeds.last = whole->seeds.first;
+  whole->expect = {};
+  whole->focus.reset();
+  whole->known_failures.clear();
+  std::erase_if(whole->checks, [&](const Check& check) {
+    return !check.is<AllPropertiesCheck>() &&
+           std::ranges::count(regression_.checks, check.name, &Check::name) == 0;
+  });
+  RegressionGuard guards = *regression_.guards;
+  guards.original = std::make_shared<Scenario>(*whole);
+  whole->guards = guards;
+  whole->known_failures = regression_.known_failures;
+  rename_patterns(renamed_groups_, find_renamed_tests(tree_of(regression_), tree_of(source_)),
+                  *whole);
+  adopt_known_failures(*whole, source_);
+  return whole;
 }
 
 }  // namespace ordeal::tools

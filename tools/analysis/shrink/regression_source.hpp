@@ -20,10 +20,14 @@ namespace ordeal::tools {
 void record_source(Scenario& regression, const std::filesystem::path& file,
                    const std::filesystem::path& folder);
 
+/// Returns true if `scenario` has a fault, a generator of faults or a fault step.
+bool has_faults(const Scenario& scenario);
+
 /// The edits of `guards.source` since record_source().
 class SourceEdits {
  public:
-  /// Returns nullopt if the regression has no source, or if that file is missing or invalid.
+  /// Returns nullopt if the regression has no source, or if that file is missing or invalid. A
+  /// scenario of programs that has moved within the project is recognized by its keys.
   /// REQUIRES: `regression` outlives the result.
   static std::optional<SourceEdits> load(const Scenario& regression);
 
@@ -36,6 +40,11 @@ class SourceEdits {
   /// never cover the guarded failure. The faults and the guard follow a renamed group or test
   /// command. Returns nullopt if the result is invalid.
   std::optional<Scenario> apply(const std::vector<std::string>& keys) const;
+
+  /// Returns the regression with the whole source as its saved run and its original scenario. If
+  /// the source has no faults, as is usual with `sim fuzz`, it gets random ones of the saved kinds.
+  std::optional<Scenario> whole_source() const;
+  bool has_source_faults() const { return has_faults(source_); }
 
  private:
   SourceEdits(const Scenario& regression, Scenario source);

@@ -72,7 +72,7 @@ constexpr CodeText kRunAndCommandCodes[] = {
     {"EVD060", "a regression's failure did not recur, but the search does not show a fix"},
     {"EVD061", "a regression has another failure than the one that it guards against"},
     {"EVD062", "the test that a regression guards was skipped or is not in the results"},
-    {"EVD063", "a regression has taken over edits of the scenario from which it came"},
+    {"EVD063", "the scenario from which a regression came has been edited or is missing"},
     {"RUN001", "no such run is saved, or its folder cannot be read"},
     {"RUN002", "the run does not fail, so there is nothing to keep or shrink"},
     {"RUN003", "no smaller run was found that fails in the same way"},

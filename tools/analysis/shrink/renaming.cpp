@@ -1,0 +1,150 @@
+#include "tools/analysis/shrink/renaming.hpp"
+
+#include <algorithm>
+#include <set>
+#include <span>
+#include <tuple>
+
+#include "tools/core/run/test_command_name.hpp"
+#include "tools/core/scenario/print.hpp"
+#include "tools/core/support/suggest.hpp"
+#include "tools/core/support/text.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+using Words = std::vector<std::string>;
+using Definitions = std::map<std::string, std::string>;  // The text of each name's definition.
+
+std::span<const Value> list_at(const Value* parent, std::string_view key) {
+  const Value* list = parent != nullptr ? parent->find(key) : nullptr;
+  if (list == nullptr || !list->is_list()) return {};
+  return list->items;
+}
+
+Definitions group_definitions(const Value& scenario) {
+  Definitions groups;
+  for (const Value& group : list_at(&scenario, "nodes")) {
+    if (const Value* name = group.find("name")) groups[name->text] = flow_text(group);
+  }
+  return groups;
+}
+
+Definitions test_definitions(const Value& scenario) {
+  Definitions tests;
+  std::size_t index = 0;
+  for (const char* phase : {"first", "once", "parallel", "finally"}) {
+    for (const Value& command : list_at(scenario.find("tests"), phase)) {
+      Words line;
+      for (const Value& argument : command.items) line.push_back(argument.text);
+      tests[test_command_name(line, index++)] = phase + flow_text(command);
+    }
+  }
+  return tests;
+}
+
+Renaming pair_by_similarity(const Definitions& before, const Definitions& after) {
+  constexpr std::size_t kComparedBytes = 1'000;
+  std::set<std::tuple<std::size_t, std::string, std::string>> pairs;
+  for (const auto& [old_name, old_text] : before) {
+    for (const auto& [new_name, new_text] : after) {
+      if (after.contains(old_name) || before.contains(new_name)) continue;
+      pairs.emplace(
+          edit_distance(old_text.substr(0, kComparedBytes), new_text.substr(0, kComparedBytes)),
+          old_name, new_name);
+    }
+  }
+  Renaming renaming;
+  std::set<std::string> used;
+  for (const auto& [distance, old_name, new_name] : pairs) {
+    if (!renaming.contains(old_name) && used.insert(new_name).second) renaming[old_name] = new_name;
+  }
+  return renaming;
+}
+
+// Renames the groups in a reference such as "db", "db2" or "disk/db2/sync".
+void rename_reference(const Renaming& groups, std::string& text) {
+  constexpr const char* kSeparators = "/.:>@#";
+  for (std::size_t begin = 0; begin < text.size();) {
+    const auto end = [&] { return std::min(text.find_first_of(kSeparators, begin), text.size()); };
+    const std::string word = text.substr(begin, end() - begin);
+    auto group = groups.find(word);
+    if (group == groups.end())
+      group = groups.find(word.substr(0, word.find_last_not_of("0123456789") + 1));
+    if (group != groups.end()) text.replace(begin, group->first.size(), group->second);
+    begin = end() + 1;
+  }
+}
+
+void rename_references(const Renaming& groups, bool has_named_keys, Value& value) {
+  static const Words other_texts = {"log", "file", "id", "end", "kind", "disk", "random"};
+  rename_reference(groups, value.text);
+  for (std::size_t i = 0; i < value.items.size(); ++i) {
+    if (value.is_map() && contains(other_texts, value.keys[i].text)) continue;
+    if (value.is_map() && has_named_keys) rename_reference(groups, value.keys[i].text);
+    rename_references(groups, has_named_keys, value.items[i]);
+  }
+}
+
+}  // namespace
+
+std::string flow_text(const Value& value) {
+  if (!value.is_list() && !value.is_map())
+    return value.is_quoted || value.text.find_first_of(",[]{}?") != std::string::npos
+               ? yaml_quoted(value.text)
+               : value.text;
+  std::vector<std::string> items;
+  for (std::size_t i = 0; i < value.items.size(); ++i)
+    items.push_back((value.is_map() ? yaml_quoted(value.keys[i].text) + ": " : "") +
+                    flow_text(value.items[i]));
+  return value.is_map() ? '{' + joined(items, ",\n ") + '}' : '[' + joined(items, ", ") + ']';
+}
+
+Renaming find_renamed_groups(const Value& before, const Value& after) {
+  return pair_by_similarity(group_definitions(before), group_definitions(after));
+}
+
+Renaming find_renamed_tests(const Value& before, const Value& after) {
+  return pair_by_similarity(test_definitions(before), test_definitions(after));
+}
+
+void rename_groups(const Renaming& groups, Value& scenario) {
+  static const Words unaffected = {"scenario", "about",   "workload",    "clients", "tests",
+                                   "settings", "project", "source_root", "compose"};
+  for (std::size_t i = 0; i < scenario.items.size(); ++i) {
+    const std::string& section = scenario.keys[i].text;
+    if (section == "nodes") {
+      for (Value& group : scenario.items[i].items) {
+        for (std::size_t k = 0; k < group.keys.size(); ++k) {
+          std::string& name = group.items[k].text;
+          if (group.keys[k].text == "name" && groups.contains(name)) name = groups.at(name);
+        }
+      }
+    } else if (!contains(unaffected, section)) {
+      rename_references(groups, section != "faults" && section != "steps", scenario.items[i]);
+    }
+  }
+}
+
+void rename_patterns(const Renaming& groups, const Renaming& tests, Scenario& regression) {
+  const auto escaped = [](const std::string& test) {
+    return FailurePattern::of({.check = test}).check;
+  };
+  const auto rename = [&](FailurePattern& pattern) {
+    if (groups.contains(pattern.subject)) pattern.subject = groups.at(pattern.subject);
+    for (const auto& [old_name, new_name] : tests) {
+      if (pattern.check == escaped(old_name)) pattern.check = escaped(new_name);
+    }
+  };
+  rename(regression.guards->breaks);
+  for (KnownFailure& known : regression.known_failures) {
+    rename(known.pattern);
+    std::ranges::for_each(known.except, rename);
+  }
+  for (FailureCondition& condition : regression.guards->reached) {
+    rename_reference(groups, condition.node);
+    if (tests.contains(condition.name)) condition.name = tests.at(condition.name);
+  }
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,30 @@
+#pragma once
+// Recognizes the node groups and test commands that an edit of a scenario has renamed, and updates
+// the references to them. The functions take the YAML trees of resolved scenarios.
+
+#include <map>
+#include <string>
+
+#include "tools/core/scenario/document.hpp"
+#include "tools/core/scenario/scenario.hpp"
+
+namespace ordeal::tools {
+
+/// The new name for each old one.
+using Renaming = std::map<std::string, std::string>;
+
+/// Returns `value` as YAML in flow style.
+std::string flow_text(const Value& value);
+
+/// Pairs each group that has vanished with the most similar one that has appeared.
+Renaming find_renamed_groups(const Value& before, const Value& after);
+/// Does the same for the properties of test commands.
+Renaming find_renamed_tests(const Value& before, const Value& after);
+
+/// Renames the groups, and the references in faults, steps, overrides, checks and the environment.
+/// Commands and variables stay, because the name of a group may also be that of a file.
+void rename_groups(const Renaming& groups, Value& scenario);
+/// Makes the guard and the known failures of `regression` follow the new names.
+void rename_patterns(const Renaming& groups, const Renaming& tests, Scenario& regression);
+
+}  // namespace ordeal::tools
