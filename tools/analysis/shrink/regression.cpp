@@ -33,7 +33,7 @@ std::string missing_evidence(const Scenario& scenario, const RunResult& result) 
     if (check.code == kPartlyCheckedCode) return check.title;
     if (check.verdict == RunVerdict::inconclusive && check.property &&
         check.property->required_in == protocols::RequiredIn::every_run)
-      return "the run lacks " + check.name;
+      return "this was never observed: " + check.name;
     if (check.is_about_run && (scenario.steps.empty() || check.code == kNoFaultCode))
       return check.title;
   }

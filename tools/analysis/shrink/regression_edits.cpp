@@ -1,7 +1,6 @@
 #include "tools/analysis/shrink/regression_edits.hpp"
 
 #include <algorithm>
-#include <array>
 #include <set>
 #include <utility>
 
@@ -45,19 +44,17 @@ struct ControlRuns {
   }
 };
 
-bool has_warning(const RegressionResult& result, const char* code) {
-  return std::ranges::count(result.warnings, code, &protocols::Warning::code) != 0;
+bool has_other_failure(const RegressionResult& result) {
+  return std::ranges::count(result.warnings, kOtherFailureCode, &protocols::Warning::code) != 0;
 }
 
 bool has_recurred(const RegressionResult& result) {
-  return result.regression_status == RegressionStatus::fails &&
-         !has_warning(result, kOtherFailureCode);
+  return result.regression_status == RegressionStatus::fails && !has_other_failure(result);
 }
 
 // Returns true if the replay fails CI without having shown the guarded failure.
 bool is_obstructed(const RegressionResult& result) {
-  return result.regression_status == RegressionStatus::stale ||
-         has_warning(result, kOtherFailureCode);
+  return result.regression_status == RegressionStatus::stale || has_other_failure(result);
 }
 
 // Returns true for the keys of a node group that say how to observe or operate it. A run without
@@ -71,7 +68,7 @@ bool is_operator_key(const std::string& key) {
 
 // Returns the edited keys that fit the regression. A smaller `count`, for example, may remove the
 // target of a fault.
-Keys valid_keys(const SourceEdits& edits) {
+Keys applicable_keys(const SourceEdits& edits) {
   if (edits.apply(edits.keys())) return edits.keys();
   Keys keys;
   for (const std::string& key : edits.keys()) {
@@ -98,13 +95,10 @@ class EditedReplay {
       : regression_(regression), edits_(edits), replay_(replay), result_(std::move(unedited)) {}
 
   RegressionResult run() {
-    const bool has_same_programs =
-        !regression_.guards->binaries.empty() && !has_warning(result_, kChangedProgramCode);
-    if (result_.regression_status != RegressionStatus::fixed &&
-        !(has_same_programs && has_recurred(result_))) {
-      take_keys_to_work();
+    if (may_be_unsuitable()) {
+      take_required_keys();
       if (is_obstructed(result_)) take_operator_keys();
-      if (is_red()) replace_unusable_copy();
+      if (fails_ci() && may_be_unsuitable()) replace_unusable_copy();
     }
     if (!edits_.keys().empty() && !uses_whole_source_) search_with_all_edits();
     list_edits();
@@ -113,59 +107,77 @@ class EditedReplay {
 
  private:
   bool fails() const { return result_.regression_status == RegressionStatus::fails; }
-  bool is_red() const { return fails() || is_obstructed(result_); }
+  bool fails_ci() const { return fails() || is_obstructed(result_); }
 
-  // new_regression() removes the faults if the failure does not need them. Otherwise a control run
-  // with the guarded key does not show the bug: a server may reject an old flag with that exit
-  // code.
-  ControlRuns run_controls(const Scenario& edited, std::uint64_t seed_offset) const {
+  // Runs `edited` without faults. A failure that only some seeds have is a bug, and no sign of an
+  // unsuitable scenario, so it is left out. So is the guarded failure if it needs no faults.
+  ControlRuns run_controls(const Scenario& edited) const {
+    constexpr int kSeedsMax = 6;
     std::vector<Scenario> runs = {without_faults(edited)};
     if (edited.guards->original) runs.push_back(without_faults(in_original(edited, 0)));
     ControlRuns controls;
     for (Scenario& run : runs) {
-      run.seeds.first += seed_offset;
-      const RunResult result = run_first_seed(run);
-      if (!has_faults(regression_) && has_guarded_failure(edited, result)) continue;
-      for (const RunFailure& failure : result.failures()) controls.failures.insert(failure.key);
-      controls.has_evidence &=
-          !result.failure &&
-          std::ranges::count(result.checks, RunVerdict::inconclusive, &CheckResult::verdict) == 0;
+      std::set<FailureKey> persistent;
+      bool has_evidence = false;
+      for (int k = 0; k < kSeedsMax && (!persistent.empty() || !has_evidence);
+           ++k, ++run.seeds.first) {
+        const RunResult result = run_first_seed(run);
+        const bool shows_bug = !has_faults(regression_) && has_guarded_failure(edited, result);
+        std::set<FailureKey> repeated;
+        for (const RunFailure& failure : result.failures()) {
+          if (!shows_bug && (k == 0 || persistent.contains(failure.key)))
+            repeated.insert(failure.key);
+        }
+        persistent = repeated;
+        has_evidence |= shows_bug || (!result.failure &&
+                                      std::ranges::count(result.checks, RunVerdict::inconclusive,
+                                                         &CheckResult::verdict) == 0);
+      }
+      controls.failures.merge(persistent);
+      controls.has_evidence &= has_evidence;
     }
     return controls;
   }
 
-  // A failure that only some seeds have is a bug, and no sign of an unsuitable scenario.
+  // Returns true if the result may be due to the copy instead of the programs. That includes the
+  // guarded key if it no longer needs the saved faults, as it did in new_regression(): a server may
+  // reject an old flag with the exit code of the bug.
+  bool may_be_unsuitable() const {
+    if (!has_recurred(result_)) return result_.regression_status != RegressionStatus::fixed;
+    return !edits_.keys().empty() &&
+           std::ranges::any_of(run_controls(regression_).failures, [&](const FailureKey& key) {
+             return regression_.guards->breaks.matches(key);
+           });
+  }
+
   bool works_like(const Keys& keys, const ControlRuns& reference) const {
     const std::optional<Scenario> edited = edits_.apply(keys);
-    return edited && std::ranges::any_of(std::array{0U, 1U, 2U}, [&](unsigned offset) {
-             return run_controls(*edited, offset).are_as_good_as(reference);
-           });
+    return edited && run_controls(*edited).are_as_good_as(reference);
   }
 
   // Takes the new known failures, and the fewest keys with which the programs work without faults
   // as well as with all.
-  void take_keys_to_work() {
-    if (!valid_.empty()) {
-      const ControlRuns best = run_controls(*edits_.apply(valid_), 0);
+  void take_required_keys() {
+    if (!applicable_.empty()) {
+      const ControlRuns best = run_controls(*edits_.apply(applicable_));
       const auto suffice = [&](const Keys& keys) { return works_like(keys, best); };
-      if (!suffice({})) taken_ = fewest_keys(valid_, valid_, suffice);
+      if (!suffice({})) taken_ = fewest_keys(applicable_, applicable_, suffice);
     }
     const Scenario edited = *edits_.apply(taken_);
     const bool has_new_entries = edited.known_failures.size() > regression_.known_failures.size();
-    if (!taken_.empty() || (has_new_entries && is_obstructed(result_)))
-      result_ = replay_(edited, !taken_.empty());
+    if (!taken_.empty() || (has_new_entries && is_obstructed(result_))) result_ = replay_(edited);
   }
 
   // Takes the fewest operator keys that remove the obstruction, if any do.
   void take_operator_keys() {
-    Keys added = valid_;
+    Keys added = applicable_;
     std::erase_if(added, [&](const std::string& key) {
       return !is_operator_key(key) || contains(taken_, key);
     });
     const auto suffice = [&](const Keys& keys) {
       const std::optional<Scenario> edited = edits_.apply(keys);
       if (!edited || keys == taken_ || has_recurred(result_)) return false;
-      RegressionResult outcome = replay_(*edited, true);
+      RegressionResult outcome = replay_(*edited);
       if (is_obstructed(outcome)) return false;
       result_ = std::move(outcome);
       return true;
@@ -178,36 +190,46 @@ class EditedReplay {
   // The programs may need an edit that the saved faults do not allow, such as another `count`.
   void replace_unusable_copy() {
     const std::optional<Scenario> whole =
-        valid_ == edits_.keys() ? std::nullopt : edits_.whole_source();
-    if (!whole || works_like(taken_, run_controls(*whole, 0))) return;
-    result_ = replay_(*whole, true);
+        applicable_ == edits_.keys() ? std::nullopt : edits_.whole_source();
+    if (!whole || works_like(taken_, run_controls(*whole))) return;
+    result_ = replay_(*whole);
     uses_whole_source_ = true;
   }
 
-  // Runs the saved faults with all keys, and then the source with its own faults. The source shows
-  // which faults the programs must tolerate now, so only there does another failure count.
+  // Runs the saved faults with all keys, and then the source with its own faults. Another failure
+  // counts only under faults that the programs must still tolerate: those of the source, or the
+  // saved ones if the source leaves its faults to `sim fuzz`.
   void search_with_all_edits() {
     if (fails()) return;
-    const Scenario edited = *edits_.apply(valid_);
-    const bool has_all_keys = valid_ == edits_.keys();
+    const Scenario edited = *edits_.apply(applicable_);
+    const bool has_all_keys = applicable_ == edits_.keys();
     const bool has_own_faults = edits_.has_source_faults() || !has_faults(regression_);
     const std::optional<Scenario> whole =
         has_own_faults || !has_all_keys ? edits_.whole_source() : std::nullopt;
     const bool is_like_source =
         has_all_keys && (!whole || comparable_text(*whole) == comparable_text(edited));
-    if (has_all_keys && taken_.size() < valid_.size() && improves(edited, is_like_source))
-      taken_ = valid_;
-    if (whole && !is_like_source && !fails()) uses_whole_source_ = improves(*whole, has_own_faults);
+    if (has_all_keys && taken_.size() < applicable_.size() && cross_check(edited, is_like_source))
+      taken_ = applicable_;
+    if (whole && !is_like_source && !fails())
+      uses_whole_source_ = cross_check(*whole, has_own_faults);
   }
 
   // Adopts the result of `edited` if it finds a failure, or has the evidence that was lacking.
-  bool improves(const Scenario& edited, bool counts_other_failures) {
-    RegressionResult outcome = replay_(edited, true);
+  // Returns whether it did. A search without a conclusion withdraws FIXED.
+  bool cross_check(const Scenario& edited, bool counts_other_failures) {
+    RegressionResult outcome = replay_(edited);
     const bool is_better = outcome.regression_status == RegressionStatus::fails
                                ? counts_other_failures || has_recurred(outcome)
-                               : is_obstructed(result_) && !is_obstructed(outcome) &&
-                                     has_warning(result_, kChangedProgramCode);
-    if (is_better) result_ = std::move(outcome);
+                               : is_obstructed(result_) && !is_obstructed(outcome);
+    if (is_better) {
+      result_ = std::move(outcome);
+    } else if (is_obstructed(outcome) && result_.regression_status == RegressionStatus::fixed) {
+      result_.regression_status = RegressionStatus::not_reproduced;
+      result_.warnings.push_back(
+          {kEditsCode,
+           "the regression's copy of the scenario passes, but the search with the edits of " +
+               edits_.file() + " has decided nothing"});
+    }
     return is_better;
   }
 
@@ -235,7 +257,7 @@ class EditedReplay {
   const Scenario& regression_;
   const SourceEdits& edits_;
   const ReplayEdited& replay_;
-  const Keys valid_ = valid_keys(edits_);
+  const Keys applicable_ = applicable_keys(edits_);
   RegressionResult result_;
   Keys taken_;  // The keys with which `result_` was obtained.
   bool uses_whole_source_ = false;

@@ -14,11 +14,8 @@ namespace ordeal::tools {
 /// The warning that a regression has failed, but not with its guarded failure.
 inline constexpr const char* kOtherFailureCode = "EVD061";
 
-/// The warning that the programs differ from those that failed.
-inline constexpr const char* kChangedProgramCode = "EVD022";
-
-/// Replays an edited regression. `has_edited_keys` is false if only its known failures differ.
-using ReplayEdited = std::function<RegressionResult(const Scenario& edited, bool has_edited_keys)>;
+/// Replays an edited regression. Its best outcome is "not reproduced".
+using ReplayEdited = std::function<RegressionResult(const Scenario& edited)>;
 
 /// Returns the result of `regression` with the edits that it needs, or else `unedited`, the result
 /// of its own copy of the scenario. Warning EVD063 lists the edits.

@@ -33,7 +33,9 @@ class RegressionReplay {
 
   // Edits may hide the bug, so they can show a recurrence but no fix.
   RegressionResult run_with_edits() {
-    doubt_ = "the scenario's edits may hide the bug; if they do not, repeat them in this file";
+    doubt_ =
+        "the scenario's edits may hide the bug; if they do not, repeat them in this file, and in "
+        "guards.original if it has these keys";
     return run();
   }
 
@@ -74,8 +76,8 @@ class RegressionReplay {
     is_unchanged_ = !now.empty() && now == guards_.binaries && !options_.has_set_keys;
     const std::string changed = changed_binaries_text(guards_.binaries, now);
     if (changed.empty()) return;
-    warn(kChangedProgramCode, "changed since the failure was kept: " + changed +
-                                  "; if that is intended, remove guards.binaries");
+    warn("EVD022", "changed since the failure was kept: " + changed +
+                       "; if that is intended, remove guards.binaries");
   }
 
   // Only one guess at the new names may be right, so each guess needs its share of the seeds.
@@ -316,10 +318,7 @@ class RegressionReplay {
 RegressionResult replay_regression(const Scenario& regression, const ReplayOptions& options) {
   return follow_source_edits(
       regression, RegressionReplay(regression, options).run(),
-      [&](const Scenario& edited, bool has_edited_keys) {
-        return RegressionReplay(edited, {options.jobs, options.has_set_keys || has_edited_keys})
-            .run_with_edits();
-      });
+      [&](const Scenario& edited) { return RegressionReplay(edited, options).run_with_edits(); });
 }
 
 }  // namespace ordeal::tools

@@ -57,6 +57,15 @@ std::map<std::string, std::string> key_texts(const Value& scenario) {
   return texts;
 }
 
+std::vector<std::string> differing_keys(const std::map<std::string, std::string>& a,
+                                        const std::map<std::string, std::string>& b) {
+  std::map<std::string, std::string> differing;
+  std::ranges::set_symmetric_difference(a, b, std::inserter(differing, differing.end()));
+  std::vector<std::string> keys;
+  for (const auto& [key, text] : differing) keys.push_back(key);
+  return keys;
+}
+
 // The hashes do not depend on the working directory.
 std::map<std::string, std::string> hash_program_keys(Scenario source) {
   if (!source.traits().runs_processes) return {};
@@ -120,6 +129,14 @@ std::optional<Scenario> copy_keys(Scenario scenario, const Scenario& source,
   return result;
 }
 
+// Returns the keys in which `regression` differs from its file, because of `--set`.
+std::vector<std::string> keys_from_command_line(const Scenario& regression) {
+  const std::optional<Scenario> stored =
+      reload_scenario(regression.location.file, regression.backend->spec());
+  if (!stored || !regression.traits().runs_processes) return {};
+  return differing_keys(key_texts(tree_of(*stored)), key_texts(tree_of(regression)));
+}
+
 void adopt_known_failures(Scenario& regression, const Scenario& source) {
   std::vector<KnownFailure>& entries = regression.known_failures;
   const FailurePattern& guarded = regression.guards->breaks;
@@ -142,50 +159,6 @@ void adopt_known_failures(Scenario& regression, const Scenario& source) {
     };
     if (std::ranges::none_of(entries, is_same)) entries.push_back(known);
   }
-}
-
-// Returns the YAML files near the regression's folder, other than hidden ones and saved runs.
-std::vector<std::filesystem::path> nearby_yaml_files(const Scenario& regression) {
-  constexpr int kDepthMax = 2;
-  std::vector<std::filesystem::path> files;
-  std::error_code error;
-  for (std::filesystem::recursive_directory_iterator entry(
-           (folder_of_file(regression) / "..").lexically_normal(),
-           std::filesystem::directory_options::skip_permission_denied, error);
-       !error && entry != end(entry); entry.increment(error)) {
-    const std::string name = entry->path().filename();
-    if (entry.depth() == kDepthMax || name.starts_with('.') || name == "runs" ||
-        name == "node_modules")
-      entry.disable_recursion_pending();
-    if (name.ends_with(".yaml") || name.ends_with(".yml"))
-      files.push_back(entry->path().lexically_normal());
-  }
-  return files;
-}
-
-// Returns the only nearby scenario that has more than half of the recorded keys, and the original's
-// kinds of fault or none. With several, a wrong choice could report another configuration's
-// failure.
-std::optional<Scenario> find_moved_source(const Scenario& regression) {
-  const std::map<std::string, std::string>& recorded = regression.guards->source_keys;
-  if (recorded.empty() || !regression.guards->original) return std::nullopt;
-  std::vector<Scenario> matches;
-  for (const std::filesystem::path& file : nearby_yaml_files(regression)) {
-    const std::optional<Scenario> other = reload_scenario(file, regression.backend->spec());
-    if (!other || other->guards) continue;
-    if (has_faults(*other) &&
-        listed_fault_kinds(*other) != listed_fault_kinds(*regression.guards->original))
-      continue;
-    std::map<std::string, std::string> equal;
-    std::ranges::set_intersection(recorded, hash_program_keys(*other),
-                                  std::inserter(equal, equal.end()));
-    if (2 * equal.size() > recorded.size()) matches.push_back(*other);
-  }
-  const auto has_other_name = [&](const Scenario& match) {
-    return match.name != regression.guards->original->name;
-  };
-  if (matches.size() > 1) std::erase_if(matches, has_other_name);
-  return matches.size() == 1 ? std::optional(matches.front()) : std::nullopt;
 }
 
 }  // namespace
@@ -219,9 +192,8 @@ std::optional<SourceEdits> SourceEdits::load(const Scenario& regression) {
   std::error_code ignored;
   const std::filesystem::path file =
       std::filesystem::proximate(folder_of_file(regression) / regression.guards->source, ignored);
-  std::optional<Scenario> source = std::filesystem::exists(file, ignored)
-                                       ? reload_scenario(file, regression.backend->spec())
-                                       : find_moved_source(regression);
+  std::optional<Scenario> source = reload_scenario(file, regression.backend->spec());
+  if (source) source = copy_keys(*source, regression, keys_from_command_line(regression), {});
   if (!source) return std::nullopt;
   return SourceEdits(regression, std::move(*source));
 }
@@ -230,7 +202,7 @@ SourceEdits::SourceEdits(const Scenario& regression, Scenario source)
     : regression_(regression), source_(std::move(source)) {
   if (!regression.traits().runs_processes) return;
   renamed_groups_ = find_renamed_groups(tree_of(regression), tree_of(source_));
-  std::map<std::string, std::string> recorded, edited;
+  std::map<std::string, std::string> recorded;
   for (const auto& [key, hash] : regression.guards->source_keys) {
     std::string renamed = key;
     for (const auto& [old_name, new_name] : renamed_groups_) {
@@ -239,16 +211,19 @@ SourceEdits::SourceEdits(const Scenario& regression, Scenario source)
     }
     recorded[renamed] = hash;
   }
-  std::ranges::set_symmetric_difference(recorded, hash_program_keys(source_),
-                                        std::inserter(edited, edited.end()));
-  Value copy = tree_of(regression);
-  rename_groups(renamed_groups_, copy);
-  auto own = key_texts(copy), current = key_texts(tree_of(source_));
-  for (const auto& [old_name, new_name] : renamed_groups_) own.erase("nodes." + new_name + ".name");
-  for (const auto& [key, hash] : edited) {
-    // The user may have repeated the edit in the regression.
-    if (own[key] != current[key]) keys_.push_back(key);
+  // The user may have repeated an edit in both copies.
+  std::set<std::string> outdated;
+  for (const Scenario* copy : {&regression, regression.guards->original.get()}) {
+    if (copy == nullptr) continue;
+    Value tree = tree_of(*copy);
+    rename_groups(renamed_groups_, tree);
+    for (const std::string& key : differing_keys(key_texts(tree), key_texts(tree_of(source_))))
+      outdated.insert(key);
   }
+  for (const auto& [old_name, new_name] : renamed_groups_)
+    outdated.insert("nodes." + new_name + ".name");
+  keys_ = differing_keys(recorded, hash_program_keys(source_));
+  std::erase_if(keys_, [&](const std::string& key) { return !outdated.contains(key); });
 }
 
 std::optional<Scenario> SourceEdits::apply(const std::vector<std::string>& keys) const {
@@ -276,7 +251,7 @@ std::optional<Scenario> SourceEdits::whole_source() const {
                                     .lasts_min = source_.run_time / 20,
                                     .lasts_max = source_.run_time / 4,
                                     .among = {},
-                                    .minority_down = false,
+                                    .minority_down = source_.nodes.size() >= 3,
                                     .triggers = {},
                                     .repeated = nullptr});
     whole = reload_scenario_text(resolved_text(*whole),

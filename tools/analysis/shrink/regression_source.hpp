@@ -26,8 +26,8 @@ bool has_faults(const Scenario& scenario);
 /// The edits of `guards.source` since record_source().
 class SourceEdits {
  public:
-  /// Returns nullopt if the regression has no source, or if that file is missing or invalid. A
-  /// scenario of programs that has moved within the project is recognized by its keys.
+  /// Returns nullopt if the regression has no source, or if that file is missing or invalid.
+  /// The keys that `--set` has changed in the regression are changed in the source too.
   /// REQUIRES: `regression` outlives the result.
   static std::optional<SourceEdits> load(const Scenario& regression);
 

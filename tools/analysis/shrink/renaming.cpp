@@ -76,13 +76,13 @@ void rename_reference(const Renaming& groups, std::string& text) {
   }
 }
 
-void rename_references(const Renaming& groups, bool has_named_keys, Value& value) {
-  static const Words other_texts = {"log", "file", "id", "end", "kind", "disk", "random"};
+void rename_references(const Renaming& groups, bool renames_keys, Value& value) {
+  static const Words keys_without_nodes = {"log", "file", "id", "end", "kind", "disk", "random"};
   rename_reference(groups, value.text);
   for (std::size_t i = 0; i < value.items.size(); ++i) {
-    if (value.is_map() && contains(other_texts, value.keys[i].text)) continue;
-    if (value.is_map() && has_named_keys) rename_reference(groups, value.keys[i].text);
-    rename_references(groups, has_named_keys, value.items[i]);
+    if (value.is_map() && contains(keys_without_nodes, value.keys[i].text)) continue;
+    if (value.is_map() && renames_keys) rename_reference(groups, value.keys[i].text);
+    rename_references(groups, renames_keys, value.items[i]);
   }
 }
 
