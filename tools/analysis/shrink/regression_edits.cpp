@@ -9,7 +9,6 @@
 #include "tools/analysis/shrink/regression.hpp"
 #include "tools/analysis/shrink/regression_source.hpp"
 #include "tools/core/crash/watchdog.hpp"
-#include "tools/core/scenario/print.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
@@ -57,9 +56,13 @@ bool is_obstructed(const RegressionResult& result) {
   return result.regression_status == RegressionStatus::stale || has_other_failure(result);
 }
 
-// Returns true for the keys of a node group that say how to observe or operate it. A run without
+// Returns true for the keys that say how to observe or operate the servers. A run without
 // faults does not fully exercise them.
 bool is_operator_key(const std::string& key) {
+  if (contains(
+          Keys{"tests.first", "tests.once", "tests.parallel", "tests.finally", "clients.command"},
+          key))
+    return true;
   const std::size_t field = key.find('.', key.find('.') + 1) + 1;
   return key.starts_with("nodes.") &&
          contains(Keys{"name", "ready", "versions", "commands", "roles", "failpoints"},
@@ -78,16 +81,6 @@ Keys applicable_keys(const SourceEdits& edits) {
   return keys;
 }
 
-// Returns a text that is equal for two regressions if their original scenarios run alike.
-std::string comparable_text(const Scenario& regression) {
-  if (!regression.guards->original) return "";
-  Scenario original = *regression.guards->original;
-  original.name.clear();
-  original.about.clear();
-  original.seeds = {};
-  return resolved_text(original);
-}
-
 class EditedReplay {
  public:
   EditedReplay(const Scenario& regression, const SourceEdits& edits, const ReplayEdited& replay,
@@ -95,12 +88,13 @@ class EditedReplay {
       : regression_(regression), edits_(edits), replay_(replay), result_(std::move(unedited)) {}
 
   RegressionResult run() {
+    if (fails_ci()) take_moved_programs();
     if (may_be_unsuitable()) {
       take_required_keys();
       if (is_obstructed(result_)) take_operator_keys();
       if (fails_ci() && may_be_unsuitable()) replace_unusable_copy();
     }
-    if (!edits_.keys().empty() && !uses_whole_source_) search_with_all_edits();
+    if (edits_.is_edited() && !uses_whole_source_) search_with_all_edits();
     list_edits();
     return result_;
   }
@@ -144,9 +138,10 @@ class EditedReplay {
   // reject an old flag with the exit code of the bug.
   bool may_be_unsuitable() const {
     if (!has_recurred(result_)) return result_.regression_status != RegressionStatus::fixed;
+    const Scenario edited = *edits_.apply(taken_);
     return !edits_.keys().empty() &&
-           std::ranges::any_of(run_controls(regression_).failures, [&](const FailureKey& key) {
-             return regression_.guards->breaks.matches(key);
+           std::ranges::any_of(run_controls(edited).failures, [&](const FailureKey& key) {
+             return edited.guards->breaks.matches(key);
            });
   }
 
@@ -155,25 +150,38 @@ class EditedReplay {
     return edited && run_controls(*edited).are_as_good_as(reference);
   }
 
+  Keys untaken(Keys keys) const {
+    std::erase_if(keys, [&](const std::string& key) { return contains(taken_, key); });
+    return keys;
+  }
+
+  // The old program may still exist, but the fix is in the one that the scenario names.
+  void take_moved_programs() {
+    const Keys moved = edits_.keys_of_moved_programs();
+    const std::optional<Scenario> edited = moved.empty() ? std::nullopt : edits_.apply(moved);
+    if (!edited) return;
+    taken_ = moved;
+    result_ = replay_(*edited);
+  }
+
   // Takes the new known failures, and the fewest keys with which the programs work without faults
   // as well as with all.
   void take_required_keys() {
-    if (!applicable_.empty()) {
+    const Keys before = taken_;
+    if (!untaken(applicable_).empty()) {
       const ControlRuns best = run_controls(*edits_.apply(applicable_));
       const auto suffice = [&](const Keys& keys) { return works_like(keys, best); };
-      if (!suffice({})) taken_ = fewest_keys(applicable_, applicable_, suffice);
+      if (!suffice(taken_)) taken_ = fewest_keys(applicable_, untaken(applicable_), suffice);
     }
     const Scenario edited = *edits_.apply(taken_);
     const bool has_new_entries = edited.known_failures.size() > regression_.known_failures.size();
-    if (!taken_.empty() || (has_new_entries && is_obstructed(result_))) result_ = replay_(edited);
+    if (taken_ != before || (has_new_entries && is_obstructed(result_))) result_ = replay_(edited);
   }
 
   // Takes the fewest operator keys that remove the obstruction, if any do.
   void take_operator_keys() {
-    Keys added = applicable_;
-    std::erase_if(added, [&](const std::string& key) {
-      return !is_operator_key(key) || contains(taken_, key);
-    });
+    Keys added = untaken(applicable_);
+    std::erase_if(added, std::not_fn(is_operator_key));
     const auto suffice = [&](const Keys& keys) {
       const std::optional<Scenario> edited = edits_.apply(keys);
       if (!edited || keys == taken_ || has_recurred(result_)) return false;
@@ -207,7 +215,9 @@ class EditedReplay {
     const std::optional<Scenario> whole =
         has_own_faults || !has_all_keys ? edits_.whole_source() : std::nullopt;
     const bool is_like_source =
-        has_all_keys && (!whole || comparable_text(*whole) == comparable_text(edited));
+        has_all_keys &&
+        (!whole || (edited.guards->original && comparable_text(*whole->guards->original) ==
+                                                   comparable_text(*edited.guards->original)));
     if (has_all_keys && taken_.size() < applicable_.size() && cross_check(edited, is_like_source))
       taken_ = applicable_;
     if (whole && !is_like_source && !fails())
@@ -238,8 +248,7 @@ class EditedReplay {
     if (uses_whole_source_)
       return result_.warnings.push_back(
           {kEditsCode, outdated + edits_.file() + " was run instead"});
-    Keys ignored = edits_.keys();
-    std::erase_if(ignored, [&](const std::string& key) { return contains(taken_, key); });
+    const Keys ignored = untaken(edits_.keys());
     if (result_.scenario.known_failures.size() > regression_.known_failures.size())
       taken_.emplace_back("known_failures");
     if (!taken_.empty()) {
@@ -267,11 +276,10 @@ class EditedReplay {
 
 RegressionResult follow_source_edits(const Scenario& regression, RegressionResult unedited,
                                      const ReplayEdited& replay) {
-  const bool has_programs = !regression.guards->source_keys.empty();
-  if (Watchdog::interrupted() != 0 || (!has_programs && !is_obstructed(unedited))) return unedited;
+  if (Watchdog::interrupted() != 0) return unedited;
   if (const std::optional<SourceEdits> edits = SourceEdits::load(regression))
     return EditedReplay(regression, *edits, replay, std::move(unedited)).run();
-  if (!has_programs || regression.guards->source.empty()) return unedited;
+  if (!regression.traits().runs_processes || regression.guards->source.empty()) return unedited;
   if (unedited.regression_status == RegressionStatus::fixed)
     unedited.regression_status = RegressionStatus::not_reproduced;
   unedited.warnings.push_back(

@@ -211,7 +211,7 @@ class RegressionReplay {
     if (is_guarded) return;
     warn(kOtherFailureCode,
          "this is another failure than the one that the regression guards against; fix it, or list "
-         "it under known_failures");
+         "it under known_failures. If only a name has changed, update guards.breaks");
   }
 
   void report_search_failure() {

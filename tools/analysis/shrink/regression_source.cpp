@@ -66,13 +66,29 @@ std::vector<std::string> differing_keys(const std::map<std::string, std::string>
   return keys;
 }
 
+// The entry of `guards.source_keys` for the whole scenario, with its faults and its workload.
+constexpr const char* kWholeScenario = "scenario";
+
 // The hashes do not depend on the working directory.
-std::map<std::string, std::string> hash_program_keys(Scenario source) {
-  if (!source.traits().runs_processes) return {};
+std::map<std::string, std::string> hash_keys(Scenario source) {
   relocate(source, folder_of_file(source) / ".");
   std::map<std::string, std::string> hashes = key_texts(tree_of(source));
+  hashes[kWholeScenario] = comparable_text(source);
   for (auto& [key, text] : hashes) text = sim::digest_text(sim::hash_bytes(text));
   return hashes;
+}
+
+// Returns true if two commands, or lists of them, differ only where `after` names a file.
+bool differs_only_in_files(const Value& before, const Value& after,
+                           const std::filesystem::path& folder) {
+  std::error_code ignored;
+  if (after.is_scalar()) {
+    return before.text == after.text || std::filesystem::is_regular_file(after.text, ignored) ||
+           std::filesystem::is_regular_file(folder / after.text, ignored);
+  }
+  return std::ranges::equal(before.items, after.items, [&](const Value& a, const Value& b) {
+    return differs_only_in_files(a, b, folder);
+  });
 }
 
 // Sets the key at `path` below `parent`, or removes it if `value` is null.
@@ -133,7 +149,7 @@ std::optional<Scenario> copy_keys(Scenario scenario, const Scenario& source,
 std::vector<std::string> keys_from_command_line(const Scenario& regression) {
   const std::optional<Scenario> stored =
       reload_scenario(regression.location.file, regression.backend->spec());
-  if (!stored || !regression.traits().runs_processes) return {};
+  if (!stored) return {};
   return differing_keys(key_texts(tree_of(*stored)), key_texts(tree_of(regression)));
 }
 
@@ -163,6 +179,15 @@ void adopt_known_failures(Scenario& regression, const Scenario& source) {
 
 }  // namespace
 
+std::string comparable_text(Scenario scenario) {
+  scenario.name.clear();
+  scenario.about.clear();
+  scenario.seeds = {};
+  scenario.expect = {};
+  scenario.known_failures.clear();
+  return resolved_text(scenario);
+}
+
 bool has_faults(const Scenario& scenario) {
   return !listed_fault_kinds(scenario).empty() || !scenario.random_faults.empty() ||
          scenario.each_fault;
@@ -184,7 +209,7 @@ void record_source(Scenario& regression, const std::filesystem::path& file,
   if (relative_to(".").starts_with("../") && relative_to(folder).starts_with("../../")) return;
   regression.guards->source = relative_to(folder);
   regression.guards->source_keys =
-      loaded->guards ? loaded->guards->source_keys : hash_program_keys(*loaded);
+      loaded->guards ? loaded->guards->source_keys : hash_keys(*loaded);
 }
 
 std::optional<SourceEdits> SourceEdits::load(const Scenario& regression) {
@@ -193,14 +218,12 @@ std::optional<SourceEdits> SourceEdits::load(const Scenario& regression) {
   const std::filesystem::path file =
       std::filesystem::proximate(folder_of_file(regression) / regression.guards->source, ignored);
   std::optional<Scenario> source = reload_scenario(file, regression.backend->spec());
-  if (source) source = copy_keys(*source, regression, keys_from_command_line(regression), {});
   if (!source) return std::nullopt;
   return SourceEdits(regression, std::move(*source));
 }
 
 SourceEdits::SourceEdits(const Scenario& regression, Scenario source)
     : regression_(regression), source_(std::move(source)) {
-  if (!regression.traits().runs_processes) return;
   renamed_groups_ = find_renamed_groups(tree_of(regression), tree_of(source_));
   std::map<std::string, std::string> recorded;
   for (const auto& [key, hash] : regression.guards->source_keys) {
@@ -211,6 +234,19 @@ SourceEdits::SourceEdits(const Scenario& regression, Scenario source)
     }
     recorded[renamed] = hash;
   }
+  keys_ = differing_keys(recorded, hash_keys(source_));
+  is_edited_ = !recorded.empty() && !keys_.empty();
+  // The failure may have been found with `--set`, and a fix may have been made in the regression.
+  const Scenario& original =
+      regression.guards->original ? *regression.guards->original : regression;
+  std::vector<std::string> own =
+      differing_keys(key_texts(tree_of(original)), key_texts(tree_of(source_)));
+  std::erase_if(
+      own, [&](const std::string& key) { return contains(keys_, key) || key.ends_with(".count"); });
+  if (renamed_groups_.empty()) source_ = copy_keys(source_, original, own, {}).value_or(source_);
+  source_ =
+      copy_keys(source_, regression, keys_from_command_line(regression), {}).value_or(source_);
+  if (!regression.traits().runs_processes) keys_.clear();
   // The user may have repeated an edit in both copies.
   std::set<std::string> outdated;
   for (const Scenario* copy : {&regression, regression.guards->original.get()}) {
@@ -222,8 +258,18 @@ SourceEdits::SourceEdits(const Scenario& regression, Scenario source)
   }
   for (const auto& [old_name, new_name] : renamed_groups_)
     outdated.insert("nodes." + new_name + ".name");
-  keys_ = differing_keys(recorded, hash_program_keys(source_));
   std::erase_if(keys_, [&](const std::string& key) { return !outdated.contains(key); });
+}
+
+std::vector<std::string> SourceEdits::keys_of_moved_programs() const {
+  const std::map<KeyPath, Value> before = program_keys(tree_of(regression_));
+  std::vector<std::string> moved;
+  for (const auto& [path, value] : program_keys(tree_of(source_))) {
+    if (contains(keys_, joined(path, ".")) && value.is_list() && before.contains(path) &&
+        differs_only_in_files(before.at(path), value, folder_of_file(source_)))
+      moved.push_back(joined(path, "."));
+  }
+  return moved;
 }
 
 std::optional<Scenario> SourceEdits::apply(const std::vector<std::string>& keys) const {
@@ -265,6 +311,8 @@ std::optional<Scenario> SourceEdits::whole_source() const {
   whole->expect = {};
   whole->focus.reset();
   whole->known_failures.clear();
+  for (Step& step : whole->steps) step.result.is_any = true;
+  if (!regression_.traits().runs_processes) whole->checks = regression_.checks;
   std::erase_if(whole->checks, [&](const Check& check) {
     return !check.is<AllPropertiesCheck>() &&
            std::ranges::count(regression_.checks, check.name, &Check::name) == 0;

@@ -20,6 +20,9 @@ namespace ordeal::tools {
 void record_source(Scenario& regression, const std::filesystem::path& file,
                    const std::filesystem::path& folder);
 
+/// Returns a text that is equal for two scenarios if they run alike.
+std::string comparable_text(Scenario scenario);
+
 /// Returns true if `scenario` has a fault, a generator of faults or a fault step.
 bool has_faults(const Scenario& scenario);
 
@@ -27,7 +30,7 @@ bool has_faults(const Scenario& scenario);
 class SourceEdits {
  public:
   /// Returns nullopt if the regression has no source, or if that file is missing or invalid.
-  /// The keys that `--set` has changed in the regression are changed in the source too.
+  /// The regression's values apply to the keys that `--set` names, and to those that are unedited.
   /// REQUIRES: `regression` outlives the result.
   static std::optional<SourceEdits> load(const Scenario& regression);
 
@@ -35,6 +38,11 @@ class SourceEdits {
   /// Returns the keys that describe programs and have been added, changed or removed, e.g.
   /// "nodes.db.env.PORT". A renamed group appears under its new name.
   const std::vector<std::string>& keys() const { return keys_; }
+  /// Returns those of keys() whose commands only name other files, e.g. "build/server" for
+  /// "server".
+  std::vector<std::string> keys_of_moved_programs() const;
+  /// Returns true if anything that affects a run has been edited, such as a fault or `time`.
+  bool is_edited() const { return is_edited_; }
 
   /// Returns the regression with the source's values of `keys` and its new known failures, which
   /// never cover the guarded failure. The faults and the guard follow a renamed group or test
@@ -53,6 +61,7 @@ class SourceEdits {
   Scenario source_;
   std::map<std::string, std::string> renamed_groups_;  // The new name for each old one.
   std::vector<std::string> keys_;
+  bool is_edited_ = false;
 };
 
 }  // namespace ordeal::tools
