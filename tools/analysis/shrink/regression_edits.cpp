@@ -212,13 +212,13 @@ class EditedReplay {
     const Scenario edited = *edits_.apply(applicable_);
     const bool has_all_keys = applicable_ == edits_.keys();
     const bool has_own_faults = edits_.has_source_faults() || !has_faults(regression_);
-    const std::optional<Scenario> whole =
-        has_own_faults || !has_all_keys ? edits_.whole_source() : std::nullopt;
+    const std::optional<Scenario> whole = edits_.whole_source();
     const bool is_like_source =
         has_all_keys &&
         (!whole || (edited.guards->original && comparable_text(*whole->guards->original) ==
                                                    comparable_text(*edited.guards->original)));
-    if (has_all_keys && taken_.size() < applicable_.size() && cross_check(edited, is_like_source))
+    if (has_all_keys && taken_.size() < applicable_.size() &&
+        cross_check(edited, is_like_source || !has_own_faults))
       taken_ = applicable_;
     if (whole && !is_like_source && !fails())
       uses_whole_source_ = cross_check(*whole, has_own_faults);

@@ -41,18 +41,25 @@ void add_leaves(const Value& value, const KeyPath& path, std::map<KeyPath, Value
   }
 }
 
-// Returns the innermost keys of the sections that describe programs.
-std::map<KeyPath, Value> program_keys(const Value& scenario) {
+// The sections that describe the conditions of a run. A saved run keeps its own.
+std::vector<std::string> condition_sections() {
+  return {"network", "disk", "clocks", "workload", "time"};
+}
+
+// Returns the innermost keys of the sections that describe the system, and the conditions.
+std::map<KeyPath, Value> tracked_keys(const Value& scenario) {
   std::map<KeyPath, Value> leaves;
   for (const Key* key : scenario.keys_among(
            {"nodes", "clients", "tests", "settings", "project", "source_root", "compose"}))
     add_leaves(*scenario.find(key->text), {key->text}, leaves);
+  for (const Key* key : scenario.keys_among(condition_sections()))
+    leaves[{key->text}] = *scenario.find(key->text);
   return leaves;
 }
 
 std::map<std::string, std::string> key_texts(const Value& scenario) {
   std::map<std::string, std::string> texts;
-  for (const auto& [path, value] : program_keys(scenario))
+  for (const auto& [path, value] : tracked_keys(scenario))
     texts[joined(path, ".")] = flow_text(value);
   return texts;
 }
@@ -78,13 +85,14 @@ std::map<std::string, std::string> hash_keys(Scenario source) {
   return hashes;
 }
 
-// Returns true if two commands, or lists of them, differ only where `after` names a file.
+// Returns true if two commands differ only where `after` names a file.
 bool differs_only_in_files(const Value& before, const Value& after,
                            const std::filesystem::path& folder) {
   std::error_code ignored;
   if (after.is_scalar()) {
-    return before.text == after.text || std::filesystem::is_regular_file(after.text, ignored) ||
-           std::filesystem::is_regular_file(folder / after.text, ignored);
+    const bool is_file = std::filesystem::is_regular_file(after.text, ignored) ||
+                         std::filesystem::is_regular_file(folder / after.text, ignored);
+    return before.text == after.text || (is_file && !before.text.starts_with('-'));
   }
   return std::ranges::equal(before.items, after.items, [&](const Value& a, const Value& b) {
     return differs_only_in_files(a, b, folder);
@@ -126,8 +134,8 @@ std::optional<Scenario> copy_keys(Scenario scenario, const Scenario& source,
   const std::optional<RegressionGuard> guards = std::exchange(scenario.guards, {});
   Value tree = tree_of(scenario);
   rename_groups(groups, tree);
-  const std::map<KeyPath, Value> edited = program_keys(tree_of(source));
-  for (const auto& [path, value] : program_keys(tree)) {
+  const std::map<KeyPath, Value> edited = tracked_keys(tree_of(source));
+  for (const auto& [path, value] : tracked_keys(tree)) {
     if (contains(keys, joined(path, ".")) && !edited.contains(path)) set_key(tree, path, nullptr);
   }
   for (const auto& [path, value] : edited) {
@@ -145,12 +153,50 @@ std::optional<Scenario> copy_keys(Scenario scenario, const Scenario& source,
   return result;
 }
 
+const Scenario& original_or_saved(const Scenario& regression) {
+  return regression.guards && regression.guards->original ? *regression.guards->original
+                                                          : regression;
+}
+
+// Returns `scenario` with the values of `from` for those of `keys` that fit.
+Scenario copy_fitting_keys(Scenario scenario, const Scenario& from,
+                           const std::vector<std::string>& keys) {
+  if (const auto all = copy_keys(scenario, from, keys, {})) return *all;
+  for (const std::string& key : keys)
+    scenario = copy_keys(scenario, from, {key}, {}).value_or(scenario);
+  return scenario;
+}
+
 // Returns the keys in which `regression` differs from its file, because of `--set`.
 std::vector<std::string> keys_from_command_line(const Scenario& regression) {
   const std::optional<Scenario> stored =
       reload_scenario(regression.location.file, regression.backend->spec());
   if (!stored) return {};
-  return differing_keys(key_texts(tree_of(*stored)), key_texts(tree_of(regression)));
+  return differing_keys(key_texts(tree_of(original_or_saved(*stored))),
+                        key_texts(tree_of(original_or_saved(regression))));
+}
+
+// Returns `source` with the faults of the original scenario or, if they do not fit, with random
+// faults of the saved kinds. Returns nullopt if those do not fit either.
+std::optional<Scenario> with_faults_of(const Scenario& regression, Scenario source) {
+  const auto validated = [&] {
+    return reload_scenario_text(resolved_text(source), source.backend->spec());
+  };
+  source.faults = original_or_saved(regression).faults;
+  source.random_faults = original_or_saved(regression).random_faults;
+  if (std::optional<Scenario> result = validated(); result && has_faults(*result)) return result;
+  const std::set<std::string> kinds = listed_fault_kinds(regression);
+  sim::RandomFaults random;
+  random.id = "1";
+  random.kinds = {kinds.begin(), kinds.end()};
+  random.every_min = source.run_time / 8;
+  random.every_max = source.run_time / 2;
+  random.lasts_min = source.run_time / 20;
+  random.lasts_max = source.run_time / 4;
+  random.minority_down = source.nodes.size() >= 3;
+  source.faults.clear();
+  source.random_faults = {random};
+  return validated();
 }
 
 void adopt_known_failures(Scenario& regression, const Scenario& source) {
@@ -235,17 +281,19 @@ SourceEdits::SourceEdits(const Scenario& regression, Scenario source)
     recorded[renamed] = hash;
   }
   keys_ = differing_keys(recorded, hash_keys(source_));
-  is_edited_ = !recorded.empty() && !keys_.empty();
+  if (recorded.empty()) keys_.clear();
+  is_edited_ = !keys_.empty();
+  if (!is_edited_) return;
   // The failure may have been found with `--set`, and a fix may have been made in the regression.
-  const Scenario& original =
-      regression.guards->original ? *regression.guards->original : regression;
+  const Scenario& original = original_or_saved(regression);
   std::vector<std::string> own =
       differing_keys(key_texts(tree_of(original)), key_texts(tree_of(source_)));
-  std::erase_if(
-      own, [&](const std::string& key) { return contains(keys_, key) || key.ends_with(".count"); });
-  if (renamed_groups_.empty()) source_ = copy_keys(source_, original, own, {}).value_or(source_);
-  source_ =
-      copy_keys(source_, regression, keys_from_command_line(regression), {}).value_or(source_);
+  std::erase_if(own, [&](const std::string& key) {
+    return contains(keys_, key) ||
+           (has_faults(source_) && (key.ends_with(".count") || key == "time"));
+  });
+  if (renamed_groups_.empty()) source_ = copy_fitting_keys(source_, original, own);
+  source_ = copy_fitting_keys(source_, original, keys_from_command_line(regression));
   if (!regression.traits().runs_processes) keys_.clear();
   // The user may have repeated an edit in both copies.
   std::set<std::string> outdated;
@@ -258,14 +306,16 @@ SourceEdits::SourceEdits(const Scenario& regression, Scenario source)
   }
   for (const auto& [old_name, new_name] : renamed_groups_)
     outdated.insert("nodes." + new_name + ".name");
-  std::erase_if(keys_, [&](const std::string& key) { return !outdated.contains(key); });
+  std::erase_if(keys_, [&](const std::string& key) {
+    return !outdated.contains(key) || contains(condition_sections(), key);
+  });
 }
 
 std::vector<std::string> SourceEdits::keys_of_moved_programs() const {
-  const std::map<KeyPath, Value> before = program_keys(tree_of(regression_));
+  const std::map<KeyPath, Value> before = tracked_keys(tree_of(regression_));
   std::vector<std::string> moved;
-  for (const auto& [path, value] : program_keys(tree_of(source_))) {
-    if (contains(keys_, joined(path, ".")) && value.is_list() && before.contains(path) &&
+  for (const auto& [path, value] : tracked_keys(tree_of(source_))) {
+    if (contains(keys_, joined(path, ".")) && path.back() == "command" && before.contains(path) &&
         differs_only_in_files(before.at(path), value, folder_of_file(source_)))
       moved.push_back(joined(path, "."));
   }
@@ -288,22 +338,8 @@ std::optional<Scenario> SourceEdits::apply(const std::vector<std::string>& keys)
 
 std::optional<Scenario> SourceEdits::whole_source() const {
   std::optional<Scenario> whole = source_;
-  if (!has_faults(source_) && has_faults(regression_)) {
-    const std::set<std::string> kinds = listed_fault_kinds(regression_);
-    whole->random_faults.push_back({.id = "1",
-                                    .every_min = source_.run_time / 8,
-                                    .every_max = source_.run_time / 2,
-                                    .kinds = {kinds.begin(), kinds.end()},
-                                    .lasts_min = source_.run_time / 20,
-                                    .lasts_max = source_.run_time / 4,
-                                    .among = {},
-                                    .minority_down = source_.nodes.size() >= 3,
-                                    .triggers = {},
-                                    .repeated = nullptr});
-    whole = reload_scenario_text(resolved_text(*whole),
-                                 source_.backend->spec());  // Validates the kinds.
-    if (!whole) return std::nullopt;
-  }
+  if (!has_faults(source_) && has_faults(regression_)) whole = with_faults_of(regression_, source_);
+  if (!whole) return std::nullopt;
   whole->name = regression_.name;
   whole->about = regression_.about;
   whole->location = regression_.location;

@@ -50,7 +50,7 @@ class SourceEdits {
   std::optional<Scenario> apply(const std::vector<std::string>& keys) const;
 
   /// Returns the regression with the whole source as its saved run and its original scenario. If
-  /// the source has no faults, as is usual with `sim fuzz`, it gets random ones of the saved kinds.
+  /// the source has no faults, as is usual with `sim fuzz`, it gets those of the regression.
   std::optional<Scenario> whole_source() const;
   bool has_source_faults() const { return has_faults(source_); }
 

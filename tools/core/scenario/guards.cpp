@@ -117,7 +117,7 @@ KeySet guard_keys(Scenario& scenario) {
           key("source", as::quoted(as::text(guards.source)),
               "the scenario file of the failure, relative to this file"),
           key("source_keys", hashes_codec(guards.source_keys),
-              "the hash of each key of `source` that starts a program"),
+              "the hash of each key of `source` that affects a run"),
           key("original",
               as::dictionary(Form::any).with(
                   check_original, [&] { return guards.original ? original_text(scenario) : ""; }),
