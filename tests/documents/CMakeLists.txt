@@ -16,7 +16,7 @@ foreach(document IN LISTS documents)
   file(STRINGS ${PROJECT_SOURCE_DIR}/${document} library REGEX "^[$] .*cmake -B" LIMIT_COUNT 1)
   if(document MATCHES "^docs/how_to/(test_your_own_server|debug_a_failure).md$")  # need Redis and NATS
     ordeal_optional_test(servers ${document} document ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
-  elseif(document MATCHES "^(docs/how_to/test_your_application|tests/tools/applications/images).md$")
+  elseif(document MATCHES "^(docs/how_to/test_your_application|tests/tools/applications/(images|musl)).md$")
     ordeal_optional_test(servers ${document} document ${PROJECT_SOURCE_DIR}/tests/applications/with_images
       ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
   elseif(document MATCHES "^tests/tools/deploy/(packets|packet_labels).md$")

@@ -61,14 +61,25 @@ void apply_layer_listing(const std::string& listing, const fs::path& root, Image
   }
 }
 
+// `umoci insert` 0.4.7 does not pad the last file of a layer. skopeo and umoci accept such a layer,
+// but GNU tar does so only once the padding is added.
+Result<std::string> list_layer(const fs::path& layer, const fs::path& scratch) {
+  const std::string list = "tar --numeric-owner --quoting-style=c -tvf ";
+  const auto run = [&](const std::string& script) {
+    return run_image_tool({"sh", "-c", script, layer}, scratch);
+  };
+  const Result<std::string> listing = run("exec " + list + "\"$0\"");
+  if (listing.ok()) return listing;
+  return run("{ gzip -dcf \"$0\"; head -c 1536 /dev/zero; } | " + list + '-');
+}
+
 }  // namespace
 
 Result<ImageOwners> read_layer_owners(const std::vector<fs::path>& layers, const fs::path& root,
                                       const fs::path& scratch) {
   ImageOwners owners;
   for (const fs::path& layer : layers) {
-    const std::string listing = ORDEAL_TRY(
-        run_image_tool({"tar", "--numeric-owner", "--quoting-style=c", "-tvf", layer}, scratch));
+    const std::string listing = ORDEAL_TRY(list_layer(layer, scratch));
     apply_layer_listing(listing, root, owners);
   }
   std::erase_if(owners, [&](const auto& entry) {  // whiteouts, and the files that they removed
