@@ -167,7 +167,10 @@ ordeal_test(detect nightly ${CMAKE_CURRENT_SOURCE_DIR}/bench/detect --check)
 ordeal_test(mutants nightly ${CMAKE_CURRENT_SOURCE_DIR}/mutants/run --count 10
   abd atomic_commit chandy_lamport gossip isolation lww_quorum paxos raft two_phase_commit zookeeper)
 ordeal_test(regressions/kept unit ${CMAKE_CURRENT_SOURCE_DIR}/regressions/kept.sh)
-ordeal_test(regressions nightly tests/regressions/run tests/regressions tests/regressions/independent)
+set(benchmark "tests/regressions/run tests/regressions tests/regressions/independent")
+ordeal_test(regressions/protocols nightly sh -c "${benchmark} --parts fixes cost edits")
+ordeal_test(regressions/programs nightly sh -c "! tests/can_trace || ${benchmark} --parts programs")
+set_tests_properties(regressions/protocols regressions/programs PROPERTIES RESOURCE_LOCK ninja)
 if(NOT ORDEAL_SANITIZE)
   add_subdirectory(documents)  # the tests of each command cover the same code
   ordeal_test(sanitized nightly env -u ORDEAL_TEST_SCALE ${PROJECT_SOURCE_DIR}/dev test long dev)

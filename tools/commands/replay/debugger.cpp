@@ -83,7 +83,7 @@ void run_under_debugger(const ValidatedScenario& validated, std::uint64_t seed, 
                 [&](const sim::Kernel& kernel, const sim::Fiber* fiber, std::uint64_t next) {
                   if (next != slice) return true;
                   const sim::Failure here = kernel.describe_failure({}, "", fiber);
-                  env.err << "Stopped before the failing step: node " << here.node << ", fiber "
+                  env.err << "Stopped before this step: node " << here.node << ", fiber "
                           << here.fiber << ", event " << here.event << ", at "
                           << sim::seconds_text(here.time.time_since_epoch())
                           << ".\nSet breakpoints in your code, then type `continue`.\n"
