@@ -1,6 +1,7 @@
 #include "tools/backends/host/thread_monitor.hpp"
 
 #include <doctest/doctest.h>
+#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -11,13 +12,33 @@
 namespace ordeal::tools {
 namespace {
 
+struct TokenPipe {
+  TokenPipe() { std::ignore = ::pipe(ends); }
+  TokenPipe(const TokenPipe&) = delete;
+  ~TokenPipe() {
+    for (const int end : ends) ::close(end);
+  }
+  void send() const { std::ignore = ::write(ends[1], "x", 1); }
+  void receive() const {
+    char token = 0;
+    std::ignore = ::read(ends[0], &token, 1);
+  }
+
+  int ends[2] = {};
+};
+
 // Runs `work` in a process group of its own, until the object is destroyed.
 class MonitoredProgram {
  public:
   explicit MonitoredProgram(const std::function<void()>& work) : id_(::fork()) {
     REQUIRE(id_ >= 0);
     ::setpgid(id_, id_);
-    if (id_ != 0) return;
+    if (id_ != 0) {
+      started_.receive();
+      return;
+    }
+    ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+    started_.send();
     work();
     ::_exit(0);
   }
@@ -37,18 +58,8 @@ class MonitoredProgram {
   }
 
  private:
+  TokenPipe started_;
   pid_t id_;
-};
-
-struct TokenPipe {
-  TokenPipe() { std::ignore = ::pipe(ends); }
-  void send() const { std::ignore = ::write(ends[1], "x", 1); }
-  void receive() const {
-    char token = 0;
-    std::ignore = ::read(ends[0], &token, 1);
-  }
-
-  int ends[2] = {};
 };
 
 // Two threads pass a token back and forth, and then both wait for it.

@@ -204,7 +204,7 @@ class EditedReplay {
     uses_whole_source_ = true;
   }
 
-  // Runs the saved faults with all keys, and then the source with its own faults. Another failure
+  // Runs the saved faults with all keys, and then the whole source. Another failure
   // counts only under faults that the programs must still tolerate: those of the source, or the
   // saved ones if the source leaves its faults to `sim fuzz`.
   void search_with_all_edits() {

@@ -53,7 +53,7 @@ std::map<KeyPath, Value> tracked_keys(const Value& scenario) {
            {"nodes", "clients", "tests", "settings", "project", "source_root", "compose"}))
     add_leaves(*scenario.find(key->text), {key->text}, leaves);
   for (const Key* key : scenario.keys_among(condition_sections()))
-    leaves[{key->text}] = *scenario.find(key->text);
+    add_leaves(*scenario.find(key->text), {key->text}, leaves);
   return leaves;
 }
 
@@ -172,8 +172,12 @@ std::vector<std::string> keys_from_command_line(const Scenario& regression) {
   const std::optional<Scenario> stored =
       reload_scenario(regression.location.file, regression.backend->spec());
   if (!stored) return {};
-  return differing_keys(key_texts(tree_of(original_or_saved(*stored))),
-                        key_texts(tree_of(original_or_saved(regression))));
+  std::vector<std::string> keys =
+      differing_keys(key_texts(tree_of(*stored)), key_texts(tree_of(regression)));
+  std::ranges::copy(differing_keys(key_texts(tree_of(original_or_saved(*stored))),
+                                   key_texts(tree_of(original_or_saved(regression)))),
+                    std::back_inserter(keys));
+  return keys;
 }
 
 // Returns `source` with the faults of the original scenario or, if they do not fit, with random
@@ -182,8 +186,10 @@ std::optional<Scenario> with_faults_of(const Scenario& regression, Scenario sour
   const auto validated = [&] {
     return reload_scenario_text(resolved_text(source), source.backend->spec());
   };
-  source.faults = original_or_saved(regression).faults;
-  source.random_faults = original_or_saved(regression).random_faults;
+  const Scenario& original = original_or_saved(regression);
+  source.faults = original.faults;
+  source.random_faults = original.random_faults;
+  source.each_fault = original.each_fault;
   if (std::optional<Scenario> result = validated(); result && has_faults(*result)) return result;
   const std::set<std::string> kinds = listed_fault_kinds(regression);
   sim::RandomFaults random;
@@ -195,6 +201,7 @@ std::optional<Scenario> with_faults_of(const Scenario& regression, Scenario sour
   random.lasts_max = source.run_time / 4;
   random.minority_down = source.nodes.size() >= 3;
   source.faults.clear();
+  source.each_fault.reset();
   source.random_faults = {random};
   return validated();
 }
@@ -290,7 +297,7 @@ SourceEdits::SourceEdits(const Scenario& regression, Scenario source)
       differing_keys(key_texts(tree_of(original)), key_texts(tree_of(source_)));
   std::erase_if(own, [&](const std::string& key) {
     return contains(keys_, key) ||
-           (has_faults(source_) && (key.ends_with(".count") || key == "time"));
+           (has_faults(source_) && (key.ends_with(".count") || key.starts_with("time.")));
   });
   if (renamed_groups_.empty()) source_ = copy_fitting_keys(source_, original, own);
   source_ = copy_fitting_keys(source_, original, keys_from_command_line(regression));
@@ -307,7 +314,7 @@ SourceEdits::SourceEdits(const Scenario& regression, Scenario source)
   for (const auto& [old_name, new_name] : renamed_groups_)
     outdated.insert("nodes." + new_name + ".name");
   std::erase_if(keys_, [&](const std::string& key) {
-    return !outdated.contains(key) || contains(condition_sections(), key);
+    return !outdated.contains(key) || contains(condition_sections(), key.substr(0, key.find('.')));
   });
 }
 
@@ -315,7 +322,9 @@ std::vector<std::string> SourceEdits::keys_of_moved_programs() const {
   const std::map<KeyPath, Value> before = tracked_keys(tree_of(regression_));
   std::vector<std::string> moved;
   for (const auto& [path, value] : tracked_keys(tree_of(source_))) {
-    if (contains(keys_, joined(path, ".")) && path.back() == "command" && before.contains(path) &&
+    if (contains(keys_, joined(path, ".")) && value.is_list() &&
+        (path.back() == "command" || path.back() == "exec" || path.back() == "entrypoint") &&
+        before.contains(path) &&
         differs_only_in_files(before.at(path), value, folder_of_file(source_)))
       moved.push_back(joined(path, "."));
   }

@@ -30,7 +30,8 @@ bool has_faults(const Scenario& scenario);
 class SourceEdits {
  public:
   /// Returns nullopt if the regression has no source, or if that file is missing or invalid.
-  /// The regression's values apply to the keys that `--set` names, and to those that are unedited.
+  /// The source takes the regression's values for the keys that `--set` changes, and for unedited
+  /// keys that fit its groups and faults.
   /// REQUIRES: `regression` outlives the result.
   static std::optional<SourceEdits> load(const Scenario& regression);
 
@@ -50,7 +51,8 @@ class SourceEdits {
   std::optional<Scenario> apply(const std::vector<std::string>& keys) const;
 
   /// Returns the regression with the whole source as its saved run and its original scenario. If
-  /// the source has no faults, as is usual with `sim fuzz`, it gets those of the regression.
+  /// the source has no faults, as is usual with `sim fuzz`, it gets those of the regression,
+  /// or random ones of their kinds. Returns nullopt if neither fits.
   std::optional<Scenario> whole_source() const;
   bool has_source_faults() const { return has_faults(source_); }
 
