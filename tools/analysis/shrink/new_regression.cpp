@@ -12,12 +12,13 @@ namespace ordeal::tools {
 namespace {
 
 // Searches `family` until it has found enough failures to bound their rate.
-FailureRate measure_rate(const Scenario& regression, RunFamily family, SearchBudget budget,
-                         int jobs) {
+SearchTally measure(const Scenario& regression, RunFamily family, SearchBudget budget, int jobs) {
   const std::uint64_t wanted = regression.traits().runs_processes ? 8 : 30;
-  const SearchTally tally =
-      search_family(regression, family, 1, budget, jobs,
-                    [&](const SearchTally& found) { return found.recurrences >= wanted; });
+  return search_family(regression, family, 1, budget, jobs,
+                       [&](const SearchTally& found) { return found.recurrences >= wanted; });
+}
+
+FailureRate rate_of(const SearchTally& tally) {
   return {tally.recurrences,
           std::max<std::uint64_t>(tally.recurrences + tally.other_failures + tally.passed, 1)};
 }
@@ -27,7 +28,7 @@ std::uint64_t near_runs_for(const Scenario& regression, int jobs) {
   constexpr std::uint64_t kRunsOfPrograms = 4;
   if (regression.traits().runs_processes) return kRunsOfPrograms;
   const SearchBudget budget = search_budget(regression, 50);
-  const FailureRate rate = measure_rate(regression, near_saved_run, budget, jobs);
+  const FailureRate rate = rate_of(measure(regression, near_saved_run, budget, jobs));
   return std::min(seeds_for_rate(regression, rate).value_or(UINT64_MAX) / 2, budget.seeds);
 }
 
@@ -120,7 +121,8 @@ std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original
   guards.original = original_of(regression, original, key);
   guards.breaks = FailurePattern::exactly(key);  // Other rules of its property do not count.
   guards.runs = near_runs_for(regression, jobs);
-  guards.rate = measure_rate(regression, in_original, search_budget(regression, 2), jobs);
+  const SearchTally tally = measure(regression, in_original, search_budget(regression, 2), jobs);
+  guards.rate = rate_of(tally);
   // A refresh may have found a more frequent bug with the same key, which must not shorten the
   // search.
   if (original.guards && original.guards->original == guards.original) {
@@ -128,6 +130,12 @@ std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original
     if (former.failed > 0 && former.failed * guards.rate.seeds < guards.rate.failed * former.seeds)
       guards.rate = former;
   }
+  // A replay takes a fault that never begins as a sign that an edit has removed its event.
+  const auto has_never_begun = [&](const sim::PlannedFault& planned) {
+    return planned.trigger && !tally.begun_faults.contains(planned.id);
+  };
+  if (tally.recurrences > 0 && !original.guards)
+    guards.original = std::make_shared<Scenario>(without_faults(*guards.original, has_never_begun));
   guards.breaks = FailurePattern::of(key);
   return regression;
 }

@@ -274,10 +274,11 @@ class EditedReplay {
 
 }  // namespace
 
-RegressionResult follow_source_edits(const Scenario& regression, RegressionResult unedited,
-                                     const ReplayEdited& replay) {
+RegressionResult follow_source_edits(const Scenario& regression,
+                                     const std::vector<std::string>& sets,
+                                     RegressionResult unedited, const ReplayEdited& replay) {
   if (Watchdog::interrupted() != 0) return unedited;
-  if (const std::optional<SourceEdits> edits = SourceEdits::load(regression))
+  if (const std::optional<SourceEdits> edits = SourceEdits::load(regression, sets))
     return EditedReplay(regression, *edits, replay, std::move(unedited)).run();
   if (!regression.traits().runs_processes || regression.guards->source.empty()) return unedited;
   if (unedited.regression_status == RegressionStatus::fixed)

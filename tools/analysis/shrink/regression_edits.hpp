@@ -18,8 +18,10 @@ inline constexpr const char* kOtherFailureCode = "EVD061";
 using ReplayEdited = std::function<RegressionResult(const Scenario& edited)>;
 
 /// Returns the result of `regression` with the edits that it needs, or else `unedited`, the result
-/// of its own copy of the scenario. Warning EVD063 lists the edits.
-RegressionResult follow_source_edits(const Scenario& regression, RegressionResult unedited,
-                                     const ReplayEdited& replay);
+/// of its own copy of the scenario. Warning EVD063 lists the edits. `sets` are those of
+/// ReplayOptions.
+RegressionResult follow_source_edits(const Scenario& regression,
+                                     const std::vector<std::string>& sets,
+                                     RegressionResult unedited, const ReplayEdited& replay);
 
 }  // namespace ordeal::tools

@@ -73,7 +73,7 @@ class RegressionReplay {
 
   // A file that the regression does not list may have changed too.
   void compare_programs(const BinaryHashes& now) {
-    is_unchanged_ = !now.empty() && now == guards_.binaries && !options_.has_set_keys;
+    is_unchanged_ = !now.empty() && now == guards_.binaries && options_.sets.empty();
     const std::string changed = changed_binaries_text(guards_.binaries, now);
     if (changed.empty()) return;
     warn("EVD022", "changed since the failure was kept: " + changed +
@@ -317,7 +317,7 @@ class RegressionReplay {
 
 RegressionResult replay_regression(const Scenario& regression, const ReplayOptions& options) {
   return follow_source_edits(
-      regression, RegressionReplay(regression, options).run(),
+      regression, options.sets, RegressionReplay(regression, options).run(),
       [&](const Scenario& edited) { return RegressionReplay(edited, options).run_with_edits(); });
 }
 

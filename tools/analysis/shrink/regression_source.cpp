@@ -167,17 +167,33 @@ Scenario copy_fitting_keys(Scenario scenario, const Scenario& from,
   return scenario;
 }
 
-// Returns the keys in which `regression` differs from its file, because of `--set`.
-std::vector<std::string> keys_from_command_line(const Scenario& regression) {
-  const std::optional<Scenario> stored =
-      reload_scenario(regression.location.file, regression.backend->spec());
-  if (!stored) return {};
-  std::vector<std::string> keys =
-      differing_keys(key_texts(tree_of(*stored)), key_texts(tree_of(regression)));
-  std::ranges::copy(differing_keys(key_texts(tree_of(original_or_saved(*stored))),
-                                   key_texts(tree_of(original_or_saved(regression)))),
-                    std::back_inserter(keys));
-  return keys;
+void apply_if_fitting(const std::string& set, Scenario& scenario) {
+  SetOption option;
+  if (!read_set_option(set, option)) return;
+  const Document document(SourceText("-", resolved_text(scenario)), {option});
+  const Value tree = document.nested(tree_of(scenario), {"faults", "steps", "override"}).root();
+  std::optional<Scenario> result = reload_scenario_text(flow_text(tree), scenario.backend->spec());
+  if (!result) return;
+  result->location = scenario.location;
+  result->known_failures = scenario.known_failures;
+  scenario = std::move(*result);
+}
+
+// Returns the only nearby scenario that has most of the recorded keys and no other kinds of fault.
+std::optional<Scenario> find_moved_source(const Scenario& regression) {
+  const std::map<std::string, std::string>& recorded = regression.guards->source_keys;
+  const std::set<std::string> kinds = listed_fault_kinds(original_or_saved(regression));
+  // The parent of a folder that also held the source may be outside the project.
+  const bool was_above = regression.guards->source.starts_with("../");
+  std::vector<Scenario> matches;
+  for (const auto& file : scenarios_sharing_a_group(
+           tree_of(regression), folder_of_file(regression) / (was_above ? ".." : "."))) {
+    const std::optional<Scenario> other = reload_scenario(file, regression.backend->spec());
+    if (other && std::ranges::includes(kinds, listed_fault_kinds(*other)) &&
+        2 * differing_keys(recorded, hash_keys(*other)).size() < recorded.size())
+      matches.push_back(*other);
+  }
+  return matches.size() == 1 ? std::optional(matches.front()) : std::nullopt;
 }
 
 // Returns `source` with the faults of the original scenario or, if they do not fit, with random
@@ -265,17 +281,21 @@ void record_source(Scenario& regression, const std::filesystem::path& file,
       loaded->guards ? loaded->guards->source_keys : hash_keys(*loaded);
 }
 
-std::optional<SourceEdits> SourceEdits::load(const Scenario& regression) {
+std::optional<SourceEdits> SourceEdits::load(const Scenario& regression,
+                                             const std::vector<std::string>& sets) {
   if (regression.guards->source.empty()) return std::nullopt;
   std::error_code ignored;
   const std::filesystem::path file =
       std::filesystem::proximate(folder_of_file(regression) / regression.guards->source, ignored);
-  std::optional<Scenario> source = reload_scenario(file, regression.backend->spec());
+  std::optional<Scenario> source = std::filesystem::exists(file, ignored)
+                                       ? reload_scenario(file, regression.backend->spec())
+                                       : find_moved_source(regression);
   if (!source) return std::nullopt;
-  return SourceEdits(regression, std::move(*source));
+  return SourceEdits(regression, std::move(*source), sets);
 }
 
-SourceEdits::SourceEdits(const Scenario& regression, Scenario source)
+SourceEdits::SourceEdits(const Scenario& regression, Scenario source,
+                         const std::vector<std::string>& sets)
     : regression_(regression), source_(std::move(source)) {
   renamed_groups_ = find_renamed_groups(tree_of(regression), tree_of(source_));
   std::map<std::string, std::string> recorded;
@@ -300,7 +320,7 @@ SourceEdits::SourceEdits(const Scenario& regression, Scenario source)
            (has_faults(source_) && (key.ends_with(".count") || key.starts_with("time.")));
   });
   if (renamed_groups_.empty()) source_ = copy_fitting_keys(source_, original, own);
-  source_ = copy_fitting_keys(source_, original, keys_from_command_line(regression));
+  for (const std::string& set : sets) apply_if_fitting(set, source_);
   if (!regression.traits().runs_processes) keys_.clear();
   // The user may have repeated an edit in both copies.
   std::set<std::string> outdated;

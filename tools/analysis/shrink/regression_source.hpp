@@ -30,10 +30,11 @@ bool has_faults(const Scenario& scenario);
 class SourceEdits {
  public:
   /// Returns nullopt if the regression has no source, or if that file is missing or invalid.
-  /// The source takes the regression's values for the keys that `--set` changes, and for unedited
-  /// keys that fit its groups and faults.
+  /// A file that has moved is recognized by its keys. The source takes the regression's values for
+  /// the unedited keys that fit its groups and faults, and then the `--set` options `sets`.
   /// REQUIRES: `regression` outlives the result.
-  static std::optional<SourceEdits> load(const Scenario& regression);
+  static std::optional<SourceEdits> load(const Scenario& regression,
+                                         const std::vector<std::string>& sets);
 
   const std::string& file() const { return source_.location.file; }
   /// Returns the keys that describe programs and have been added, changed or removed, e.g.
@@ -57,7 +58,7 @@ class SourceEdits {
   bool has_source_faults() const { return has_faults(source_); }
 
  private:
-  SourceEdits(const Scenario& regression, Scenario source);
+  SourceEdits(const Scenario& regression, Scenario source, const std::vector<std::string>& sets);
 
   const Scenario& regression_;
   Scenario source_;

@@ -7,6 +7,7 @@
 
 #include "tools/core/run/test_command_name.hpp"
 #include "tools/core/scenario/print.hpp"
+#include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/suggest.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -145,6 +146,32 @@ void rename_patterns(const Renaming& groups, const Renaming& tests, Scenario& re
     rename_reference(groups, condition.node);
     if (tests.contains(condition.name)) condition.name = tests.at(condition.name);
   }
+}
+
+std::vector<std::filesystem::path> scenarios_sharing_a_group(const Value& scenario,
+                                                             const std::filesystem::path& folder) {
+  namespace fs = std::filesystem;
+  constexpr int kDepthMax = 2;
+  constexpr std::uintmax_t kBytesMax = 1 << 20;
+  const Definitions groups = group_definitions(scenario);
+  const auto is_shared = [&](const auto& group) { return groups.contains(group.first); };
+  std::vector<fs::path> files;
+  std::error_code error, ignored;
+  for (fs::recursive_directory_iterator entry(folder, fs::directory_options::skip_permission_denied,
+                                              error);
+       !groups.empty() && !error && entry != end(entry); entry.increment(error)) {
+    const std::string name = entry->path().filename();
+    if (entry.depth() == kDepthMax || name.starts_with('.') || name == "runs" ||
+        name == "node_modules")
+      entry.disable_recursion_pending();
+    if (!name.ends_with(".yaml") && !name.ends_with(".yml")) continue;
+    if (!entry->is_regular_file(ignored) || entry->file_size(ignored) > kBytesMax) continue;
+    const Document document(SourceText(name, read_file_or_empty(entry->path())), {});
+    if (document.has_tree() && document.root().keys_among({"guards", "expect"}).empty() &&
+        std::ranges::any_of(group_definitions(document.root()), is_shared))
+      files.push_back(fs::proximate(entry->path(), ignored));
+  }
+  return files;
 }
 
 }  // namespace ordeal::tools

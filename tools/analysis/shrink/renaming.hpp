@@ -1,9 +1,11 @@
 #pragma once
-// Recognizes the node groups and test commands that an edit of a scenario has renamed, and updates
-// the references to them. The functions take the YAML trees of resolved scenarios.
+// Recognizes the files, node groups and test commands that an edit of a scenario has renamed, and
+// updates the references to them. The functions take the YAML trees of resolved scenarios.
 
+#include <filesystem>
 #include <map>
 #include <string>
+#include <vector>
 
 #include "tools/core/scenario/document.hpp"
 #include "tools/core/scenario/scenario.hpp"
@@ -26,5 +28,11 @@ Renaming find_renamed_tests(const Value& before, const Value& after);
 void rename_groups(const Renaming& groups, Value& scenario);
 /// Makes the guard and the known failures of `regression` follow the new names.
 void rename_patterns(const Renaming& groups, const Renaming& tests, Scenario& regression);
+
+/// Returns the scenario files within two levels of `folder` that share the name of a group with
+/// `scenario`, in no particular order. Skips hidden folders, saved runs, regressions, and scenarios
+/// with `expect`. It does not load them, which could pull their images.
+std::vector<std::filesystem::path> scenarios_sharing_a_group(const Value& scenario,
+                                                             const std::filesystem::path& folder);
 
 }  // namespace ordeal::tools

@@ -13,9 +13,9 @@ void run_regression(RunSession& session, const ValidatedScenario& validated) {
   const SweepSummary nothing(validated.scenario, seed, seed);
   crash_context() = {&session, &shown, &nothing};
   for (const auto& [name, value] : flags.overrides) shown.scenario.overrides[name] = value;
-  const auto is_of_system = [](const std::string& set) { return !set.starts_with("guards."); };
-  const RegressionResult replay = replay_regression(
-      shown.scenario, {flags.jobs, std::ranges::any_of(flags.sets, is_of_system)});
+  ReplayOptions options{flags.jobs, flags.sets};
+  std::erase_if(options.sets, [](const std::string& set) { return set.starts_with("guards."); });
+  const RegressionResult replay = replay_regression(shown.scenario, options);
   if (const int signal = Watchdog::interrupted()) {
     session.interrupt(signal);
     session.skip(validated, 1);

@@ -10,8 +10,9 @@
 namespace ordeal::tools {
 
 struct ReplayOptions {
-  int jobs = 1;               ///< does not affect the result
-  bool has_set_keys = false;  ///< `--set` may have fixed the bug without changing a program
+  int jobs = 1;  ///< does not affect the result
+  /// The `--set` options outside `guards`. They may have fixed the bug without changing a program.
+  std::vector<std::string> sets = {};
 };
 
 /// The result of replaying a regression.
