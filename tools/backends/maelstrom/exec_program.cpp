@@ -90,7 +90,10 @@ void ExecProgram::on(const WireMessage& message, sim::NodeId /*from*/) {
 }
 
 void ExecProgram::deliver(const WireMessage& message) {
-  write_line(line_of(message, node_.name(), ++session_.messages_written));
+  std::optional<std::int64_t> time_ns;
+  if (options_.time_mode == ExecOptions::TimeMode::lockstep)
+    time_ns = node_.clock().monotonic().count();
+  write_line(line_of(message, node_.name(), ++session_.messages_written, time_ns));
 }
 
 void ExecProgram::take_line(const std::string& line) {

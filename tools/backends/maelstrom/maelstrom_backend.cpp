@@ -144,6 +144,12 @@ class MaelstromBackend final : public ProtocolBackend {
                     const std::vector<std::string>& targets, const std::string& subject,
                     const YamlLocation* location) const override {
     if (context.spec == nullptr) return true;
+    // In lockstep, all timers are simulated, so a drift acts. A step is reported as unnoticed, and
+    // so the fault is accepted only where the scenario names it.
+    const auto time = context.scenario.settings.find(kTimeSetting);
+    if (subject == "clock" && location != nullptr && time != context.scenario.settings.end() &&
+        time->second == "lockstep")
+      return true;
     const auto reason = unsupported_reason(context, facility, targets);
     if (reason && location != nullptr) report_unsupported(context, *location, subject, *reason);
     return !reason;

@@ -66,9 +66,11 @@ sim::Payload to_payload(std::string source, const Json& body) {
                           wire_type(body.at("type").get_ref<const std::string&>()));
 }
 
-std::string line_of(const WireMessage& message, std::string_view destination, std::uint64_t id) {
+std::string line_of(const WireMessage& message, std::string_view destination, std::uint64_t id,
+                    std::optional<std::int64_t> time_ns) {
   return R"({"id":)" + std::to_string(id) + R"(,"src":)" + compact_json(message.source) +
-         R"(,"dest":)" + compact_json(destination) + R"(,"body":)" + message.body + '}';
+         R"(,"dest":)" + compact_json(destination) + R"(,"body":)" + message.body +
+         (time_ns ? R"(,"time_ns":)" + std::to_string(*time_ns) : "") + '}';
 }
 
 std::optional<std::int64_t> integer_field(const Json& body, const char* key) {

@@ -29,7 +29,9 @@ sim::Payload to_payload(std::string source, const Json& body);
 
 /// Returns the line to write to the receiving program, without a newline. `id` is any unique
 /// number.
-std::string line_of(const WireMessage& message, std::string_view destination, std::uint64_t id);
+/// `time_ns` is the receiver's monotonic clock, for a program that cannot read it otherwise.
+std::string line_of(const WireMessage& message, std::string_view destination, std::uint64_t id,
+                    std::optional<std::int64_t> time_ns = {});
 
 /// Returns the integer field `key` of `body`, such as "msg_id". Empty if it is missing or not an
 /// integer.

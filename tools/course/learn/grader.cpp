@@ -99,7 +99,7 @@ std::optional<std::string> submission_problem(const Exercise& exercise, const fs
 
 std::string lockstep_warning(const std::string& obstacle) {
   return "programs run in lockstep, without the tracer. A program that sleeps or has timers of its "
-         "own fails, unseeded random numbers are not repeatable, and checks with disk or clock "
+         "own fails, unseeded random numbers are not repeatable, and checks with disk "
          "faults cannot run. The reason: " +
          obstacle;
 }

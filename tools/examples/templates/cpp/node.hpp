@@ -13,6 +13,7 @@
 // Handlers run one at a time. Any thread may send. Logs go to standard error.
 
 #include <algorithm>
+#include <atomic>
 #include <chrono>
 #include <cmath>
 #include <cstdlib>
@@ -82,6 +83,7 @@ class Node {
   }
   /// Returns the seconds on this node's monotonic clock. Only differences are meaningful.
   double now() const {
+    if (time_ns_ >= 0) return static_cast<double>(time_ns_) / 1e9;
     return std::chrono::duration<double>(std::chrono::steady_clock::now().time_since_epoch())
         .count();
   }
@@ -105,6 +107,7 @@ class Node {
 
  private:
   void handle(const Json& message) {
+    time_ns_ = message.value("time_ns", -1L);
     const Json& body = message["body"];
     if (body.contains("in_reply_to")) {
       std::unique_lock lock(mutex_);
@@ -153,6 +156,7 @@ class Node {
   std::function<Json()> watched_;
   const bool is_simulated_ = std::getenv("SIM_SEED") != nullptr;
   bool is_started_ = false;
+  std::atomic<long> time_ns_ = -1;   // the simulated time, if messages carry it
   std::mutex mutex_;                 // guards the output and the members below
   std::map<long, Handler> waiting_;  // reply callbacks, by request msg_id
   long last_number_ = 0;

@@ -29,6 +29,7 @@ import (
 	"runtime"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -84,7 +85,8 @@ type Node struct {
 	watched     func() Body
 	isSimulated bool
 	epoch       time.Time
-	handlerLock sync.Mutex // held while a handler runs
+	timeNs      atomic.Pointer[int64] // the simulated time, if messages carry it
+	handlerLock sync.Mutex            // held while a handler runs
 
 	outputLock  sync.Mutex            // guards the rest
 	callbacks   map[int]func(Message) // reply callbacks, by request msg_id
@@ -157,7 +159,12 @@ func (node *Node) After(seconds float64, action func()) {
 }
 
 // Now returns the seconds on this node's monotonic clock. Only differences are meaningful.
-func (node *Node) Now() float64 { return time.Since(node.epoch).Seconds() }
+func (node *Node) Now() float64 {
+	if simulated := node.timeNs.Load(); simulated != nil {
+		return float64(*simulated) / 1e9
+	}
+	return time.Since(node.epoch).Seconds()
+}
 
 // Watch shows the object that state returns in the simulator's diagrams. It is evaluated before
 // each send and after each handler, so it must not take a lock that a sender holds. Raft's
@@ -174,13 +181,17 @@ func (node *Node) Do(action func()) { node.runLocked(action, nil) }
 // Run handles messages until standard input ends.
 func (node *Node) Run() {
 	for input := json.NewDecoder(os.Stdin); ; {
-		var message Message
-		if err := input.Decode(&message); err == io.EOF {
+		var envelope struct {
+			Message
+			TimeNs *int64 `json:"time_ns"`
+		}
+		if err := input.Decode(&envelope); err == io.EOF {
 			return
 		} else if err != nil {
 			panic(err)
 		}
-		node.runLocked(func() { node.handle(message) }, &message)
+		node.timeNs.Store(envelope.TimeNs)
+		node.runLocked(func() { node.handle(envelope.Message) }, &envelope.Message)
 	}
 }
 

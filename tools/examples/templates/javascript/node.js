@@ -17,6 +17,7 @@ class Node {
   id = null; // e.g. "n1"; set when the node is initialised
   ids = []; // all node ids, including this node's
   #handlers = new Map([['init', (message) => this.#init(message)]]);
+  #timeNs; // the simulated time, if messages carry it
   #callbacks = new Map(); // reply callbacks, by request msg_id
   #lastNumber = 0;
   #watched = null;
@@ -60,7 +61,7 @@ class Node {
 
   // Returns the milliseconds on this node's monotonic clock. Only differences are meaningful.
   now() {
-    return performance.now();
+    return this.#timeNs === undefined ? performance.now() : this.#timeNs / 1e6;
   }
 
   // Shows the object that `state()` returns in the simulator's diagrams. It is evaluated before each
@@ -100,6 +101,7 @@ class Node {
   }
 
   #handle(message) {
+    this.#timeNs = message.time_ns;
     const { body } = message;
     if (body.in_reply_to !== undefined) {
       const then = this.#callbacks.get(body.in_reply_to);

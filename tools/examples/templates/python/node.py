@@ -31,6 +31,7 @@ class Node:
         self._output_lock = threading.RLock()
         self._is_simulated = "SIM_SEED" in os.environ
         self._is_started = False
+        self._time_ns = None  # the simulated time, if messages carry it
         self._watched = None
         self._reported = {}  # the JSON text of each watched value, except the log
         self._reported_log = None
@@ -84,7 +85,7 @@ class Node:
 
     def now(self):
         """Returns the seconds on this node's monotonic clock. Only differences are meaningful."""
-        return time.monotonic()
+        return time.monotonic() if self._time_ns is None else self._time_ns / 1e9
 
     def watch(self, state):
         """Shows the dict that `state()` returns in the simulator's diagrams. It is evaluated before
@@ -112,6 +113,7 @@ class Node:
                 self._exit_with(error, arguments)
 
     def _handle(self, message):
+        self._time_ns = message.get("time_ns")
         body = message["body"]
         if "in_reply_to" in body:
             then = self._callbacks.pop(body["in_reply_to"], None)
