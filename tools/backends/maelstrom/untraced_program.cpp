@@ -17,11 +17,13 @@ constexpr auto kTick = milliseconds(1);  // poll interval while running in real 
 }  // namespace
 
 void UntracedProgram::launch() {
-  const std::vector<std::string> variables = {
+  std::vector<std::string> variables = {
       "SIM_SEED=" + std::to_string(node_.kernel().seed()), "PYTHONHASHSEED=0",
       // Go's garbage collector sets timers unless it is triggered by the memory limit alone. With
       // spare processors, no goroutine has to wait for the scheduler's periodic check.
       "GOGC=off", "GOMEMLIMIT=256MiB", "GOMAXPROCS=4"};
+  if (options_.time_mode == ExecOptions::TimeMode::lockstep)
+    variables.push_back("SIM_TIME_NS=" + std::to_string(node_.clock().monotonic().count()));
   child_ = std::make_unique<ChildProcess>(options_.command, variables, log_.descriptor(),
                                           options_.state->folders[node_.id()].path().string());
   if (node_.world().network().interrupts_senders()) child_->stop_at_output();

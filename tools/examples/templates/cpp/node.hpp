@@ -156,7 +156,9 @@ class Node {
   std::function<Json()> watched_;
   const bool is_simulated_ = std::getenv("SIM_SEED") != nullptr;
   bool is_started_ = false;
-  std::atomic<long> time_ns_ = -1;   // the simulated time, if messages carry it
+  // The simulated time, if messages carry it.
+  std::atomic<long> time_ns_ =
+      std::getenv("SIM_TIME_NS") ? std::atol(std::getenv("SIM_TIME_NS")) : -1;
   std::mutex mutex_;                 // guards the output and the members below
   std::map<long, Handler> waiting_;  // reply callbacks, by request msg_id
   long last_number_ = 0;

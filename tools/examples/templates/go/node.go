@@ -27,6 +27,7 @@ import (
 	"path/filepath"
 	"reflect"
 	"runtime"
+	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -162,6 +163,9 @@ func (node *Node) After(seconds float64, action func()) {
 func (node *Node) Now() float64 {
 	if simulated := node.timeNs.Load(); simulated != nil {
 		return float64(*simulated) / 1e9
+	}
+	if atStart, err := strconv.ParseFloat(os.Getenv("SIM_TIME_NS"), 64); err == nil {
+		return atStart / 1e9
 	}
 	return time.Since(node.epoch).Seconds()
 }

@@ -17,7 +17,7 @@ class Node {
   id = null; // e.g. "n1"; set when the node is initialised
   ids = []; // all node ids, including this node's
   #handlers = new Map([['init', (message) => this.#init(message)]]);
-  #timeNs; // the simulated time, if messages carry it
+  #timeNs = process.env.SIM_TIME_NS; // the simulated time, if messages carry it
   #callbacks = new Map(); // reply callbacks, by request msg_id
   #lastNumber = 0;
   #watched = null;

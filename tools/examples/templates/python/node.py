@@ -31,7 +31,7 @@ class Node:
         self._output_lock = threading.RLock()
         self._is_simulated = "SIM_SEED" in os.environ
         self._is_started = False
-        self._time_ns = None  # the simulated time, if messages carry it
+        self._time_ns = os.environ.get("SIM_TIME_NS")  # the simulated time, if messages carry it
         self._watched = None
         self._reported = {}  # the JSON text of each watched value, except the log
         self._reported_log = None
@@ -85,7 +85,7 @@ class Node:
 
     def now(self):
         """Returns the seconds on this node's monotonic clock. Only differences are meaningful."""
-        return time.monotonic() if self._time_ns is None else self._time_ns / 1e9
+        return time.monotonic() if self._time_ns is None else int(self._time_ns) / 1e9
 
     def watch(self, state):
         """Shows the dict that `state()` returns in the simulator's diagrams. It is evaluated before
