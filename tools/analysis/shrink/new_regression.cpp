@@ -131,10 +131,12 @@ std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original
       guards.rate = former;
   }
   // A replay takes a fault that never begins as a sign that an edit has removed its event.
+  // The user's own faults stay, because a fix may add their events.
+  const bool is_drawn = !original.guards && original.branch.from && original.branch.at;
   const auto has_never_begun = [&](const sim::PlannedFault& planned) {
     return planned.trigger && !tally.begun_faults.contains(planned.id);
   };
-  if (tally.recurrences > 0 && !original.guards)
+  if (tally.recurrences > 0 && is_drawn)
     guards.original = std::make_shared<Scenario>(without_faults(*guards.original, has_never_begun));
   guards.breaks = FailurePattern::of(key);
   return regression;

@@ -278,16 +278,24 @@ RegressionResult follow_source_edits(const Scenario& regression,
                                      const std::vector<std::string>& sets,
                                      RegressionResult unedited, const ReplayEdited& replay) {
   if (Watchdog::interrupted() != 0) return unedited;
-  if (const std::optional<SourceEdits> edits = SourceEdits::load(regression, sets))
-    return EditedReplay(regression, *edits, replay, std::move(unedited)).run();
-  if (!regression.traits().runs_processes || regression.guards->source.empty()) return unedited;
-  if (unedited.regression_status == RegressionStatus::fixed)
-    unedited.regression_status = RegressionStatus::not_reproduced;
-  unedited.warnings.push_back(
-      {kEditsCode,
-       "the scenario " + regression.guards->source +
-           " is missing or invalid, so its edits are unknown; correct or remove guards.source"});
-  return unedited;
+  const std::optional<SourceEdits> edits = SourceEdits::load(regression, sets);
+  RegressionResult result =
+      edits ? EditedReplay(regression, *edits, replay, std::move(unedited)).run()
+            : std::move(unedited);
+  const std::string& source = regression.guards->source;
+  std::error_code ignored;
+  if (edits ? std::filesystem::exists(
+                  std::filesystem::path(regression.location.file).parent_path() / source, ignored)
+            : source.empty() || !regression.traits().runs_processes)
+    return result;
+  if (result.regression_status == RegressionStatus::fixed)
+    result.regression_status = RegressionStatus::not_reproduced;
+  result.warnings.push_back(
+      {kEditsCode, "the scenario " + source +
+                       (edits ? " seems to have moved to " + edits->file()
+                              : " is missing or invalid, so its edits are unknown") +
+                       "; correct or remove guards.source"});
+  return result;
 }
 
 }  // namespace ordeal::tools

@@ -167,9 +167,15 @@ Scenario copy_fitting_keys(Scenario scenario, const Scenario& from,
   return scenario;
 }
 
-void apply_if_fitting(const std::string& set, Scenario& scenario) {
+// `original` already has the option, with its relative paths resolved.
+void apply_if_fitting(const std::string& set, const Scenario& original, Scenario& scenario) {
   SetOption option;
   if (!read_set_option(set, option)) return;
+  if (key_texts(tree_of(original)).contains(option.path) &&
+      key_texts(tree_of(scenario)).contains(option.path)) {
+    scenario = copy_fitting_keys(scenario, original, {option.path});
+    return;
+  }
   const Document document(SourceText("-", resolved_text(scenario)), {option});
   const Value tree = document.nested(tree_of(scenario), {"faults", "steps", "override"}).root();
   std::optional<Scenario> result = reload_scenario_text(flow_text(tree), scenario.backend->spec());
@@ -189,6 +195,7 @@ std::optional<Scenario> find_moved_source(const Scenario& regression) {
   for (const auto& file : scenarios_sharing_a_group(
            tree_of(regression), folder_of_file(regression) / (was_above ? ".." : "."))) {
     const std::optional<Scenario> other = reload_scenario(file, regression.backend->spec());
+    if (other && hash_keys(*other) == recorded) return other;
     if (other && std::ranges::includes(kinds, listed_fault_kinds(*other)) &&
         2 * differing_keys(recorded, hash_keys(*other)).size() < recorded.size())
       matches.push_back(*other);
@@ -320,7 +327,7 @@ SourceEdits::SourceEdits(const Scenario& regression, Scenario source,
            (has_faults(source_) && (key.ends_with(".count") || key.starts_with("time.")));
   });
   if (renamed_groups_.empty()) source_ = copy_fitting_keys(source_, original, own);
-  for (const std::string& set : sets) apply_if_fitting(set, source_);
+  for (const std::string& set : sets) apply_if_fitting(set, original, source_);
   if (!regression.traits().runs_processes) keys_.clear();
   // The user may have repeated an edit in both copies.
   std::set<std::string> outdated;

@@ -171,6 +171,7 @@ std::vector<std::filesystem::path> scenarios_sharing_a_group(const Value& scenar
         std::ranges::any_of(group_definitions(document.root()), is_shared))
       files.push_back(fs::proximate(entry->path(), ignored));
   }
+  std::ranges::sort(files);
   return files;
 }
 

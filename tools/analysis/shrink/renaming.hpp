@@ -30,7 +30,7 @@ void rename_groups(const Renaming& groups, Value& scenario);
 void rename_patterns(const Renaming& groups, const Renaming& tests, Scenario& regression);
 
 /// Returns the scenario files within two levels of `folder` that share the name of a group with
-/// `scenario`, in no particular order. Skips hidden folders, saved runs, regressions, and scenarios
+/// `scenario`, sorted. Skips hidden folders, saved runs, regressions, and scenarios
 /// with `expect`. It does not load them, which could pull their images.
 std::vector<std::filesystem::path> scenarios_sharing_a_group(const Value& scenario,
                                                              const std::filesystem::path& folder);
