@@ -85,7 +85,7 @@ const std::string kCluster =
 
 // Returns the number of operations in the counterexample that `sim run` saves for these further
 // keys.
-static std::size_t operations_left(const std::string& keys) {
+static int operations_left(const std::string& keys) {
   const cli_test::TestDirectory directory({mailbox()});
   directory.write("m.yaml", kCluster + keys);
   directory.sim_in_subprocess({"run", "m.yaml", "-j", "1"});
