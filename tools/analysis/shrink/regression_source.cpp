@@ -85,20 +85,6 @@ std::map<std::string, std::string> hash_keys(Scenario source) {
   return hashes;
 }
 
-// Returns true if two commands differ only where `after` names a file.
-bool differs_only_in_files(const Value& before, const Value& after,
-                           const std::filesystem::path& folder) {
-  std::error_code ignored;
-  if (after.is_scalar()) {
-    const bool is_file = std::filesystem::is_regular_file(after.text, ignored) ||
-                         std::filesystem::is_regular_file(folder / after.text, ignored);
-    return before.text == after.text || (is_file && !before.text.starts_with('-'));
-  }
-  return std::ranges::equal(before.items, after.items, [&](const Value& a, const Value& b) {
-    return differs_only_in_files(a, b, folder);
-  });
-}
-
 // Sets the key at `path` below `parent`, or removes it if `value` is null.
 void set_key(Value& parent, std::span<const std::string> path, const Value* value) {
   std::size_t index = 0;
@@ -192,7 +178,7 @@ std::optional<Scenario> find_moved_source(const Scenario& regression) {
   // The parent of a folder that also held the source may be outside the project.
   const bool was_above = regression.guards->source.starts_with("../");
   std::vector<Scenario> matches;
-  for (const auto& file : scenarios_sharing_a_group(
+  for (const auto& file : scenarios_with_like_nodes(
            tree_of(regression), folder_of_file(regression) / (was_above ? ".." : "."))) {
     const std::optional<Scenario> other = reload_scenario(file, regression.backend->spec());
     if (other && hash_keys(*other) == recorded) return other;
@@ -352,7 +338,7 @@ std::vector<std::string> SourceEdits::keys_of_moved_programs() const {
     if (contains(keys_, joined(path, ".")) && value.is_list() &&
         (path.back() == "command" || path.back() == "exec" || path.back() == "entrypoint") &&
         before.contains(path) &&
-        differs_only_in_files(before.at(path), value, folder_of_file(source_)))
+        names_other_program(before.at(path), value, folder_of_file(source_)))
       moved.push_back(joined(path, "."));
   }
   return moved;

@@ -31,6 +31,15 @@ Definitions group_definitions(const Value& scenario) {
   return groups;
 }
 
+// Returns the groups, and the keys that define nodes without naming groups.
+Definitions system_names(const Value& scenario) {
+  Definitions names = group_definitions(scenario);
+  const Value* nodes = scenario.find("nodes");
+  if (nodes != nullptr && nodes->find("exec") != nullptr) names["nodes.exec"];
+  if (scenario.find("compose") != nullptr) names["compose"];
+  return names;
+}
+
 Definitions test_definitions(const Value& scenario) {
   Definitions tests;
   std::size_t index = 0;
@@ -101,6 +110,12 @@ std::string flow_text(const Value& value) {
   return value.is_map() ? '{' + joined(items, ",\n ") + '}' : '[' + joined(items, ", ") + ']';
 }
 
+bool has_lost_group(const Value& before, const Value& after) {
+  const Definitions kept = group_definitions(after);
+  return std::ranges::any_of(group_definitions(before),
+                             [&](const auto& group) { return !kept.contains(group.first); });
+}
+
 Renaming find_renamed_groups(const Value& before, const Value& after) {
   return pair_by_similarity(group_definitions(before), group_definitions(after));
 }
@@ -111,7 +126,7 @@ Renaming find_renamed_tests(const Value& before, const Value& after) {
 
 void rename_groups(const Renaming& groups, Value& scenario) {
   static const Words unaffected = {"scenario", "about",   "workload",    "clients", "tests",
-                                   "settings", "project", "source_root", "compose"};
+                                   "settings", "project", "source_root", "compose", "guards"};
   for (std::size_t i = 0; i < scenario.items.size(); ++i) {
     const std::string& section = scenario.keys[i].text;
     if (section == "nodes") {
@@ -148,12 +163,12 @@ void rename_patterns(const Renaming& groups, const Renaming& tests, Scenario& re
   }
 }
 
-std::vector<std::filesystem::path> scenarios_sharing_a_group(const Value& scenario,
+std::vector<std::filesystem::path> scenarios_with_like_nodes(const Value& scenario,
                                                              const std::filesystem::path& folder) {
   namespace fs = std::filesystem;
   constexpr int kDepthMax = 2;
   constexpr std::uintmax_t kBytesMax = 1 << 20;
-  const Definitions groups = group_definitions(scenario);
+  const Definitions groups = system_names(scenario);
   const auto is_shared = [&](const auto& group) { return groups.contains(group.first); };
   std::vector<fs::path> files;
   std::error_code error, ignored;
@@ -168,11 +183,29 @@ std::vector<std::filesystem::path> scenarios_sharing_a_group(const Value& scenar
     if (!entry->is_regular_file(ignored) || entry->file_size(ignored) > kBytesMax) continue;
     const Document document(SourceText(name, read_file_or_empty(entry->path())), {});
     if (document.has_tree() && document.root().keys_among({"guards", "expect"}).empty() &&
-        std::ranges::any_of(group_definitions(document.root()), is_shared))
+        std::ranges::any_of(system_names(document.root()), is_shared))
       files.push_back(fs::proximate(entry->path(), ignored));
   }
   std::ranges::sort(files);
   return files;
+}
+
+bool names_other_program(const Value& before, const Value& after,
+                         const std::filesystem::path& folder) {
+  std::error_code ignored;
+  const auto is_same = [&](const Value& a, const Value& b) {
+    return a.text == b.text || std::filesystem::equivalent(a.text, b.text, ignored);
+  };
+  const auto is_other_file = [&](const Value& old_word, const Value& word) {
+    return !is_same(old_word, word) && !old_word.text.starts_with('-') &&
+           (std::filesystem::is_regular_file(word.text, ignored) ||
+            std::filesystem::is_regular_file(folder / word.text, ignored));
+  };
+  if (before.items.empty() || after.items.empty()) return false;
+  return is_other_file(before.items[0], after.items[0]) ||
+         std::ranges::equal(before.items, after.items, [&](const Value& a, const Value& b) {
+           return is_same(a, b) || is_other_file(a, b);
+         });
 }
 
 }  // namespace ordeal::tools

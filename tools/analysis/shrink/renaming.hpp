@@ -18,6 +18,8 @@ using Renaming = std::map<std::string, std::string>;
 /// Returns `value` as YAML in flow style.
 std::string flow_text(const Value& value);
 
+/// Returns true if a group of `before` is not in `after`.
+bool has_lost_group(const Value& before, const Value& after);
 /// Pairs each group that has vanished with the most similar one that has appeared.
 Renaming find_renamed_groups(const Value& before, const Value& after);
 /// Does the same for the properties of test commands.
@@ -29,10 +31,15 @@ void rename_groups(const Renaming& groups, Value& scenario);
 /// Makes the guard and the known failures of `regression` follow the new names.
 void rename_patterns(const Renaming& groups, const Renaming& tests, Scenario& regression);
 
-/// Returns the scenario files within two levels of `folder` that share the name of a group with
-/// `scenario`, sorted. Skips hidden folders, saved runs, regressions, and scenarios
-/// with `expect`. It does not load them, which could pull their images.
-std::vector<std::filesystem::path> scenarios_sharing_a_group(const Value& scenario,
+/// Returns the scenario files within two levels of `folder` that share `nodes.exec`, `compose` or
+/// the name of a group with `scenario`, sorted. Skips hidden folders, saved runs, regressions, and
+/// scenarios with `expect`. It does not load them, which could pull their images.
+std::vector<std::filesystem::path> scenarios_with_like_nodes(const Value& scenario,
                                                              const std::filesystem::path& folder);
+
+/// Returns true if the command `after` has another file as its executable than `before`, or differs
+/// only in files, such as a script. Files are relative to the working directory or to `folder`.
+bool names_other_program(const Value& before, const Value& after,
+                         const std::filesystem::path& folder);
 
 }  // namespace ordeal::tools

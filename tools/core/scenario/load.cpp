@@ -11,6 +11,7 @@
 #include "sim/core/hash.hpp"
 #include "tools/core/scenario/backends.hpp"
 #include "tools/core/scenario/codes.hpp"
+#include "tools/core/scenario/compose_edits.hpp"
 #include "tools/core/scenario/find_scenario.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/print.hpp"
@@ -135,6 +136,22 @@ LoadedScenario finished(const Document& document, std::optional<Scenario> scenar
   return loaded;
 }
 
+LoadedScenario load_document(Document& document, const protocols::ProtocolCatalog& specs,
+                             LoadOptions options) {
+  const Value* guards = document.root().find("guards");
+  Scenario scenario = read_scenario(document, specs, options, guards != nullptr);
+  const Value* original = guards != nullptr ? guards->find("original") : nullptr;
+  if (document.error_count() == 0 && original != nullptr) {
+    scenario.guards->original =
+        std::make_shared<Scenario>(read_original(document, *original, specs, options));
+  }
+  if (document.error_count() == 0) {
+    scenario.resolved = resolved_text(scenario);
+    scenario.hash = sim::hash_bytes(scenario.resolved);
+  }
+  return finished(document, std::move(scenario));
+}
+
 // Programs are allowed only if the earlier scenario had them, so `--no-exec` extends to the files
 // beside a saved run.
 LoadOptions reload_options(const protocols::ProtocolSpec& spec) {
@@ -154,18 +171,20 @@ LoadedScenario load_scenario_text(const std::string& name, const std::string& te
                                   const std::vector<SetOption>& sets, LoadOptions options) {
   Document document(SourceText(name, text), sets);
   if (!document.has_tree()) return finished(document, std::nullopt);
-  const Value* guards = document.root().find("guards");
-  Scenario scenario = read_scenario(document, specs, options, guards != nullptr);
-  const Value* original = guards != nullptr ? guards->find("original") : nullptr;
-  if (document.error_count() == 0 && original != nullptr) {
-    scenario.guards->original =
-        std::make_shared<Scenario>(read_original(document, *original, specs, options));
-  }
-  if (document.error_count() == 0) {
-    scenario.resolved = resolved_text(scenario);
-    scenario.hash = sim::hash_bytes(scenario.resolved);
-  }
-  return finished(document, std::move(scenario));
+  const bool is_well_formed = document.error_count() == 0;
+  LoadedScenario loaded = load_document(document, specs, options);
+  const Value* compose = document.root().find("compose");
+  if (loaded.scenario || !is_well_formed || compose == nullptr ||
+      document.root().find("guards") == nullptr)
+    return loaded;
+  std::optional<Value> tree = follow_compose_edits(document, specs, options);
+  if (!tree) return loaded;
+  Document edited = document.nested(std::move(*tree), {});
+  edited.warning(
+      codes::kOutdatedName, compose->location,
+      "the compose file has moved or lost a service, so the services of guards.source are used",
+      "update `compose`, `nodes` and the faults in this file");
+  return load_document(edited, specs, options);
 }
 
 LoadedScenario load_scenario(const std::string& name, const protocols::ProtocolCatalog& specs,

@@ -1,0 +1,73 @@
+#include "tools/core/scenario/compose_edits.hpp"
+
+#include <algorithm>
+
+#include "tools/analysis/shrink/renaming.hpp"
+#include "tools/core/scenario/print.hpp"
+#include "tools/core/support/atomic_file.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+Value* member_of(Value* map, std::string_view key) {
+  return map != nullptr ? const_cast<Value*>(map->find(key)) : nullptr;
+}
+
+void move_to_location(const YamlLocation& location, Value& value) {
+  value.location = location;
+  for (Key& key : value.keys) key.location = location;
+  for (Value& item : value.items) move_to_location(location, item);
+}
+
+// Replaces or removes the sections of `scenario` that define its services.
+void copy_services(const Value& source, Value& scenario) {
+  for (const char* section : {"compose", "project", "nodes"}) {
+    const auto key = std::ranges::find(scenario.keys, section, &Key::text);
+    if (key == scenario.keys.end()) continue;
+    const auto item = scenario.items.begin() + (key - scenario.keys.begin());
+    if (const Value* current = source.find(section)) {
+      *item = *current;
+      move_to_location(key->location, *item);
+    } else {
+      scenario.items.erase(item);
+      scenario.keys.erase(key);
+    }
+  }
+}
+
+}  // namespace
+
+std::optional<Value> follow_compose_edits(const Document& regression,
+                                          const protocols::ProtocolCatalog& specs,
+                                          LoadOptions options) {
+  Value tree = regression.root();
+  const Value* name = tree.find("guards")->find("source");
+  if (name == nullptr) return std::nullopt;
+  const auto folder = std::filesystem::path(regression.source().name()).parent_path() / ".";
+  const std::string file = (folder / name->text).lexically_normal();
+  // A regression that names itself would be loaded without end.
+  if (Document(SourceText(file, read_file_or_empty(file)), {}).root().find("guards") != nullptr)
+    return std::nullopt;
+  std::optional<Scenario> loaded = load_scenario(file, specs, {}, {}, options).scenario;
+  if (!loaded) return std::nullopt;
+  relocate(*loaded, folder);
+  const Value source = Document(SourceText(file, resolved_text(*loaded)), {}).root();
+  const Value* compose = source.find("compose");
+  if (compose != nullptr && compose->text == tree.find("compose")->text &&
+      !has_lost_group(tree, source))
+    return std::nullopt;
+
+  const Renaming groups = find_renamed_groups(tree, source);
+  Value* guards = member_of(&tree, "guards");
+  Value* subject = member_of(member_of(guards, "breaks"), "subject");
+  if (subject != nullptr && groups.contains(subject->text))
+    subject->text = groups.at(subject->text);
+  for (Value* scenario : {member_of(guards, "original"), &tree}) {
+    if (scenario == nullptr || !scenario->is_map()) continue;
+    rename_groups(groups, *scenario);
+    copy_services(source, *scenario);
+  }
+  return tree;
+}
+
+}  // namespace ordeal::tools
