@@ -17,6 +17,7 @@
 #include "tools/core/cli/child_modes.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/scenario/backends.hpp"
+#include "tools/core/scenario/compose_edits.hpp"
 #include "tools/core/scenario/key_set.hpp"
 #include "tools/core/session/fuzzing.hpp"
 #include "tools/core/session/run_analysis.hpp"

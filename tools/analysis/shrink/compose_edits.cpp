@@ -1,6 +1,7 @@
 #include "tools/core/scenario/compose_edits.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "tools/analysis/shrink/renaming.hpp"
 #include "tools/core/scenario/print.hpp"
@@ -19,6 +20,18 @@ void move_to_location(const YamlLocation& location, Value& value) {
   for (Value& item : value.items) move_to_location(location, item);
 }
 
+// Gives each of `groups` its definition in `own`, because an edit of it could hide the bug.
+void keep_own_definitions(const Value& own, Value& groups) {
+  for (Value& group : groups.items) {
+    const Value* name = group.find("name");
+    const auto kept = std::ranges::find_if(own.items, [&](const Value& other) {
+      return name != nullptr && other.find("name") != nullptr &&
+             other.find("name")->text == name->text;
+    });
+    if (kept != own.items.end()) group = *kept;
+  }
+}
+
 // Replaces or removes the sections of `scenario` that define its services.
 void copy_services(const Value& source, Value& scenario) {
   for (const char* section : {"compose", "project", "nodes"}) {
@@ -26,8 +39,9 @@ void copy_services(const Value& source, Value& scenario) {
     if (key == scenario.keys.end()) continue;
     const auto item = scenario.items.begin() + (key - scenario.keys.begin());
     if (const Value* current = source.find(section)) {
-      *item = *current;
+      const Value own = std::exchange(*item, *current);
       move_to_location(key->location, *item);
+      if (source.find("compose") != nullptr) keep_own_definitions(own, *item);
     } else {
       scenario.items.erase(item);
       scenario.keys.erase(key);
@@ -45,10 +59,12 @@ std::optional<Value> follow_compose_edits(const Document& regression,
   if (name == nullptr) return std::nullopt;
   const auto folder = std::filesystem::path(regression.source().name()).parent_path() / ".";
   const std::string file = (folder / name->text).lexically_normal();
+  std::error_code ignored;
+  if (!std::filesystem::is_regular_file(file, ignored)) return std::nullopt;
+  const std::string text = read_file_or_empty(file);
   // A regression that names itself would be loaded without end.
-  if (Document(SourceText(file, read_file_or_empty(file)), {}).root().find("guards") != nullptr)
-    return std::nullopt;
-  std::optional<Scenario> loaded = load_scenario(file, specs, {}, {}, options).scenario;
+  if (Document(SourceText(file, text), {}).root().find("guards") != nullptr) return std::nullopt;
+  std::optional<Scenario> loaded = load_scenario_text(file, text, specs, {}, options).scenario;
   if (!loaded) return std::nullopt;
   relocate(*loaded, folder);
   const Value source = Document(SourceText(file, resolved_text(*loaded)), {}).root();

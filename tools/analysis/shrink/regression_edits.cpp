@@ -9,6 +9,7 @@
 #include "tools/analysis/shrink/regression.hpp"
 #include "tools/analysis/shrink/regression_source.hpp"
 #include "tools/core/crash/watchdog.hpp"
+#include "tools/core/scenario/parsers.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
@@ -88,7 +89,6 @@ class EditedReplay {
       : regression_(regression), edits_(edits), replay_(replay), result_(std::move(unedited)) {}
 
   RegressionResult run() {
-    if (fails_ci()) take_moved_programs();
     if (may_be_unsuitable()) {
       take_required_keys();
       if (is_obstructed(result_)) take_operator_keys();
@@ -155,27 +155,17 @@ class EditedReplay {
     return keys;
   }
 
-  // The old program may still exist, but the fix is in the one that the scenario names.
-  void take_moved_programs() {
-    const Keys moved = edits_.keys_of_moved_programs();
-    const std::optional<Scenario> edited = moved.empty() ? std::nullopt : edits_.apply(moved);
-    if (!edited) return;
-    taken_ = moved;
-    result_ = replay_(*edited);
-  }
-
   // Takes the new known failures, and the fewest keys with which the programs work without faults
   // as well as with all.
   void take_required_keys() {
-    const Keys before = taken_;
-    if (!untaken(applicable_).empty()) {
+    if (!applicable_.empty()) {
       const ControlRuns best = run_controls(*edits_.apply(applicable_));
       const auto suffice = [&](const Keys& keys) { return works_like(keys, best); };
-      if (!suffice(taken_)) taken_ = fewest_keys(applicable_, untaken(applicable_), suffice);
+      if (!suffice({})) taken_ = fewest_keys(applicable_, applicable_, suffice);
     }
     const Scenario edited = *edits_.apply(taken_);
     const bool has_new_entries = edited.known_failures.size() > regression_.known_failures.size();
-    if (taken_ != before || (has_new_entries && is_obstructed(result_))) result_ = replay_(edited);
+    if (!taken_.empty() || (has_new_entries && is_obstructed(result_))) result_ = replay_(edited);
   }
 
   // Takes the fewest operator keys that remove the obstruction, if any do.
@@ -272,6 +262,21 @@ class EditedReplay {
   bool uses_whole_source_ = false;
 };
 
+// An old program may still exist and fail, while the fix is in the one that the scenario names now.
+RegressionResult replay_with(const Scenario& regression, const SourceEdits& edits, const Keys& sets,
+                             const ReplayEdited& replay, RegressionResult unedited) {
+  const bool has_failed = has_recurred(unedited) || is_obstructed(unedited);
+  const std::optional<Scenario> moved =
+      has_failed && !edits.keys().empty() ? edits.with_moved_programs() : std::nullopt;
+  const std::optional<SourceEdits> remaining =
+      moved ? SourceEdits::load(*moved, sets) : std::nullopt;
+  if (!remaining) return EditedReplay(regression, edits, replay, std::move(unedited)).run();
+  RegressionResult result = EditedReplay(*moved, *remaining, replay, replay(*moved)).run();
+  result.warnings.push_back(
+      {kEditsCode, edits.file() + " now names other programs, which were run instead"});
+  return result;
+}
+
 }  // namespace
 
 RegressionResult follow_source_edits(const Scenario& regression,
@@ -279,9 +284,9 @@ RegressionResult follow_source_edits(const Scenario& regression,
                                      RegressionResult unedited, const ReplayEdited& replay) {
   if (Watchdog::interrupted() != 0) return unedited;
   const std::optional<SourceEdits> edits = SourceEdits::load(regression, sets);
-  RegressionResult result =
-      edits ? EditedReplay(regression, *edits, replay, std::move(unedited)).run()
-            : std::move(unedited);
+  RegressionResult result = edits
+                                ? replay_with(regression, *edits, sets, replay, std::move(unedited))
+                                : std::move(unedited);
   const std::string& source = regression.guards->source;
   std::error_code ignored;
   if (edits ? std::filesystem::exists(

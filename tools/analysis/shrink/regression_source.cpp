@@ -171,7 +171,7 @@ void apply_if_fitting(const std::string& set, const Scenario& original, Scenario
   scenario = std::move(*result);
 }
 
-// Returns the only nearby scenario that has most of the recorded keys and no other kinds of fault.
+// Returns a nearby scenario with all recorded keys, or the only one with most and with like faults.
 std::optional<Scenario> find_moved_source(const Scenario& regression) {
   const std::map<std::string, std::string>& recorded = regression.guards->source_keys;
   const std::set<std::string> kinds = listed_fault_kinds(original_or_saved(regression));
@@ -331,17 +331,25 @@ SourceEdits::SourceEdits(const Scenario& regression, Scenario source,
   });
 }
 
-std::vector<std::string> SourceEdits::keys_of_moved_programs() const {
-  const std::map<KeyPath, Value> before = tracked_keys(tree_of(regression_));
+std::optional<Scenario> SourceEdits::with_moved_programs() const {
+  Value copy = tree_of(regression_), tree = tree_of(source_);
+  rename_groups(renamed_groups_, copy);
+  const std::map<KeyPath, Value> before = tracked_keys(copy);
   std::vector<std::string> moved;
-  for (const auto& [path, value] : tracked_keys(tree_of(source_))) {
-    if (contains(keys_, joined(path, ".")) && value.is_list() &&
-        (path.back() == "command" || path.back() == "exec" || path.back() == "entrypoint") &&
-        before.contains(path) &&
-        names_other_program(before.at(path), value, folder_of_file(source_)))
+  for (const auto& [path, value] : tracked_keys(tree)) {
+    const bool is_command = contains({"command", "exec", "entrypoint"}, path.back());
+    if (!is_command || !contains(keys_, joined(path, ".")) || !before.contains(path)) continue;
+    if (const auto command = with_moved_program(before.at(path), value, folder_of_file(source_))) {
+      set_key(tree, path, &*command);
       moved.push_back(joined(path, "."));
+    }
   }
-  return moved;
+  const auto source = reload_scenario_text(flow_text(tree), source_.backend->spec());
+  if (moved.empty() || !source) return std::nullopt;
+  SourceEdits edits = *this;
+  edits.source_ = *source;
+  edits.source_.known_failures.clear();
+  return edits.apply(moved);
 }
 
 std::optional<Scenario> SourceEdits::apply(const std::vector<std::string>& keys) const {

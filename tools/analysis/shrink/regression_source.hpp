@@ -40,9 +40,9 @@ class SourceEdits {
   /// Returns the keys that describe programs and have been added, changed or removed, e.g.
   /// "nodes.db.env.PORT". A renamed group appears under its new name.
   const std::vector<std::string>& keys() const { return keys_; }
-  /// Returns those of keys() whose commands name another program, e.g. "build/server" for
-  /// "server".
-  std::vector<std::string> keys_of_moved_programs() const;
+  /// Returns the regression with the programs that the source names now, e.g. "build/server" for
+  /// "server", but with its own flags. Returns nullopt if none has moved.
+  std::optional<Scenario> with_moved_programs() const;
   /// Returns true if anything that affects a run has been edited, such as a fault or `time`.
   bool is_edited() const { return is_edited_; }
 

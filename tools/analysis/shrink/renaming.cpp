@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "tools/core/run/test_command_name.hpp"
+#include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/print.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/suggest.hpp"
@@ -190,8 +191,8 @@ std::vector<std::filesystem::path> scenarios_with_like_nodes(const Value& scenar
   return files;
 }
 
-bool names_other_program(const Value& before, const Value& after,
-                         const std::filesystem::path& folder) {
+std::optional<Value> with_moved_program(Value before, const Value& after,
+                                        const std::filesystem::path& folder) {
   std::error_code ignored;
   const auto is_same = [&](const Value& a, const Value& b) {
     return a.text == b.text || std::filesystem::equivalent(a.text, b.text, ignored);
@@ -201,11 +202,16 @@ bool names_other_program(const Value& before, const Value& after,
            (std::filesystem::is_regular_file(word.text, ignored) ||
             std::filesystem::is_regular_file(folder / word.text, ignored));
   };
-  if (before.items.empty() || after.items.empty()) return false;
-  return is_other_file(before.items[0], after.items[0]) ||
-         std::ranges::equal(before.items, after.items, [&](const Value& a, const Value& b) {
-           return is_same(a, b) || is_other_file(a, b);
-         });
+  const auto is_same_or_file = [&](const Value& a, const Value& b) {
+    return is_same(a, b) || is_other_file(a, b);
+  };
+  if (before.items.empty() || after.items.empty() ||
+      std::ranges::equal(before.items, after.items, is_same))
+    return std::nullopt;
+  if (std::ranges::equal(before.items, after.items, is_same_or_file)) return after;
+  if (!is_other_file(before.items[0], after.items[0])) return std::nullopt;
+  before.items[0] = after.items[0];
+  return before;
 }
 
 }  // namespace ordeal::tools

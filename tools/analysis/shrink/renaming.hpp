@@ -4,6 +4,7 @@
 
 #include <filesystem>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -37,9 +38,10 @@ void rename_patterns(const Renaming& groups, const Renaming& tests, Scenario& re
 std::vector<std::filesystem::path> scenarios_with_like_nodes(const Value& scenario,
                                                              const std::filesystem::path& folder);
 
-/// Returns true if the command `after` has another file as its executable than `before`, or differs
-/// only in files, such as a script. Files are relative to the working directory or to `folder`.
-bool names_other_program(const Value& before, const Value& after,
-                         const std::filesystem::path& folder);
+/// Returns the command `before` with the program of `after`: its executable if that is another
+/// file, or all its files if nothing else differs. Returns nullopt if the program is the same.
+/// Files are relative to the working directory or to `folder`.
+std::optional<Value> with_moved_program(Value before, const Value& after,
+                                        const std::filesystem::path& folder);
 
 }  // namespace ordeal::tools
