@@ -21,19 +21,25 @@ void move_to_location(const YamlLocation& location, Value& value) {
 }
 
 // Gives each of `groups` its definition in `own`, because an edit of it could hide the bug.
-void keep_own_definitions(const Value& own, Value& groups) {
+// Definitions that refer to a `lost` group are no longer valid.
+void keep_own_definitions(const Value& own, const std::vector<std::string>& lost, Value& groups) {
   for (Value& group : groups.items) {
     const Value* name = group.find("name");
     const auto kept = std::ranges::find_if(own.items, [&](const Value& other) {
       return name != nullptr && other.find("name") != nullptr &&
              other.find("name")->text == name->text;
     });
-    if (kept != own.items.end()) group = *kept;
+    if (kept == own.items.end()) continue;
+    const auto is_named = [text = flow_text(*kept)](const std::string& other) {
+      return text.find('{' + other) != std::string::npos ||
+             text.find(yaml_quoted(other)) != std::string::npos;
+    };
+    if (std::ranges::none_of(lost, is_named)) group = *kept;
   }
 }
 
 // Replaces or removes the sections of `scenario` that define its services.
-void copy_services(const Value& source, Value& scenario) {
+void copy_services(const Value& source, const std::vector<std::string>& lost, Value& scenario) {
   for (const char* section : {"compose", "project", "nodes"}) {
     const auto key = std::ranges::find(scenario.keys, section, &Key::text);
     if (key == scenario.keys.end()) continue;
@@ -41,7 +47,7 @@ void copy_services(const Value& source, Value& scenario) {
     if (const Value* current = source.find(section)) {
       const Value own = std::exchange(*item, *current);
       move_to_location(key->location, *item);
-      if (source.find("compose") != nullptr) keep_own_definitions(own, *item);
+      if (source.find("compose") != nullptr) keep_own_definitions(own, lost, *item);
     } else {
       scenario.items.erase(item);
       scenario.keys.erase(key);
@@ -69,8 +75,8 @@ std::optional<Value> follow_compose_edits(const Document& regression,
   relocate(*loaded, folder);
   const Value source = Document(SourceText(file, resolved_text(*loaded)), {}).root();
   const Value* compose = source.find("compose");
-  if (compose != nullptr && compose->text == tree.find("compose")->text &&
-      !has_lost_group(tree, source))
+  const std::vector<std::string> lost = lost_groups(tree, source);
+  if (compose != nullptr && compose->text == tree.find("compose")->text && lost.empty())
     return std::nullopt;
 
   const Renaming groups = find_renamed_groups(tree, source);
@@ -81,7 +87,7 @@ std::optional<Value> follow_compose_edits(const Document& regression,
   for (Value* scenario : {member_of(guards, "original"), &tree}) {
     if (scenario == nullptr || !scenario->is_map()) continue;
     rename_groups(groups, *scenario);
-    copy_services(source, *scenario);
+    copy_services(source, lost, *scenario);
   }
   return tree;
 }

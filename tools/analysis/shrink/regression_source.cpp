@@ -345,9 +345,9 @@ std::optional<Scenario> SourceEdits::with_moved_programs() const {
     }
   }
   const auto source = reload_scenario_text(flow_text(tree), source_.backend->spec());
-  if (moved.empty() || !source) return std::nullopt;
+  if (moved.empty()) return std::nullopt;
   SourceEdits edits = *this;
-  edits.source_ = *source;
+  edits.source_ = source.value_or(source_);  // The old flags may name a group that is gone.
   edits.source_.known_failures.clear();
   return edits.apply(moved);
 }

@@ -111,10 +111,13 @@ std::string flow_text(const Value& value) {
   return value.is_map() ? '{' + joined(items, ",\n ") + '}' : '[' + joined(items, ", ") + ']';
 }
 
-bool has_lost_group(const Value& before, const Value& after) {
+std::vector<std::string> lost_groups(const Value& before, const Value& after) {
   const Definitions kept = group_definitions(after);
-  return std::ranges::any_of(group_definitions(before),
-                             [&](const auto& group) { return !kept.contains(group.first); });
+  Words lost;
+  for (const auto& [name, text] : group_definitions(before)) {
+    if (!kept.contains(name)) lost.push_back(name);
+  }
+  return lost;
 }
 
 Renaming find_renamed_groups(const Value& before, const Value& after) {
@@ -205,12 +208,9 @@ std::optional<Value> with_moved_program(Value before, const Value& after,
   const auto is_same_or_file = [&](const Value& a, const Value& b) {
     return is_same(a, b) || is_other_file(a, b);
   };
-  if (before.items.empty() || after.items.empty() ||
-      std::ranges::equal(before.items, after.items, is_same))
-    return std::nullopt;
-  if (std::ranges::equal(before.items, after.items, is_same_or_file)) return after;
-  if (!is_other_file(before.items[0], after.items[0])) return std::nullopt;
-  before.items[0] = after.items[0];
+  const auto [old_end, end] = std::ranges::mismatch(before.items, after.items, is_same_or_file);
+  if (std::equal(before.items.begin(), old_end, after.items.begin(), is_same)) return std::nullopt;
+  std::copy(after.items.begin(), end, before.items.begin());
   return before;
 }
 

@@ -19,8 +19,8 @@ using Renaming = std::map<std::string, std::string>;
 /// Returns `value` as YAML in flow style.
 std::string flow_text(const Value& value);
 
-/// Returns true if a group of `before` is not in `after`.
-bool has_lost_group(const Value& before, const Value& after);
+/// Returns the names of the groups of `before` that are not in `after`.
+std::vector<std::string> lost_groups(const Value& before, const Value& after);
 /// Pairs each group that has vanished with the most similar one that has appeared.
 Renaming find_renamed_groups(const Value& before, const Value& after);
 /// Does the same for the properties of test commands.
@@ -38,9 +38,9 @@ void rename_patterns(const Renaming& groups, const Renaming& tests, Scenario& re
 std::vector<std::filesystem::path> scenarios_with_like_nodes(const Value& scenario,
                                                              const std::filesystem::path& folder);
 
-/// Returns the command `before` with the program of `after`: its executable if that is another
-/// file, or all its files if nothing else differs. Returns nullopt if the program is the same.
-/// Files are relative to the working directory or to `folder`.
+/// Returns the command `before` with the files of `after`, up to the first word that differs in
+/// another way. Returns nullopt if those files are the same. They are relative to the working
+/// directory or to `folder`.
 std::optional<Value> with_moved_program(Value before, const Value& after,
                                         const std::filesystem::path& folder);
 
