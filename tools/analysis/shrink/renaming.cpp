@@ -97,6 +97,12 @@ void rename_references(const Renaming& groups, bool renames_keys, Value& value) 
   }
 }
 
+bool refers_to(const std::string& group, const Value& faults) {
+  Value renamed = faults;
+  rename_references({{group, "?"}}, false, renamed);
+  return flow_text(renamed) != flow_text(faults);
+}
+
 }  // namespace
 
 std::string flow_text(const Value& value) {
@@ -121,7 +127,19 @@ std::vector<std::string> lost_groups(const Value& before, const Value& after) {
 }
 
 Renaming find_renamed_groups(const Value& before, const Value& after) {
-  return pair_by_similarity(group_definitions(before), group_definitions(after));
+  // The definition of a compose service is hardly more than its name. Being the target of a fault
+  // in both scenarios therefore counts as much as a long common key.
+  const bool have_faults = before.find("faults") != nullptr && after.find("faults") != nullptr;
+  const auto marked = [&](const Value& scenario) {
+    constexpr std::size_t kTargetWeight = 40;
+    Definitions groups = group_definitions(scenario);
+    for (auto& [name, text] : groups) {
+      if (have_faults && refers_to(name, *scenario.find("faults")))
+        text.insert(0, kTargetWeight, '#');
+    }
+    return groups;
+  };
+  return pair_by_similarity(marked(before), marked(after));
 }
 
 Renaming find_renamed_tests(const Value& before, const Value& after) {
