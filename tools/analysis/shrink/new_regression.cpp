@@ -104,7 +104,7 @@ std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original
   shrunk = guard_against(failure, shrunk);
   shrunk.focus = FailurePattern::exactly(key);
   if (shrunk.traits().runs_processes && run_first_seed(without_faults(shrunk)).has(key))
-    shrunk = without_faults(shrunk);  // See run_controls() in regression_edits.cpp.
+    shrunk = without_faults(shrunk);  // See may_be_unsuitable() in regression_edits.cpp.
   shrunk = tie_faults_to_events(shrunk, [&](const RunResult& result) { return result.has(key); });
   RunResult result;
   const BinaryHashes hashes =

@@ -57,6 +57,10 @@ bool is_obstructed(const RegressionResult& result) {
   return result.regression_status == RegressionStatus::stale || has_other_failure(result);
 }
 
+bool fails_ci(const RegressionResult& result) {
+  return has_recurred(result) || is_obstructed(result);
+}
+
 // Returns true for the keys that say how to observe or operate the servers. A run without
 // faults does not fully exercise them.
 bool is_operator_key(const std::string& key) {
@@ -92,7 +96,7 @@ class EditedReplay {
     if (may_be_unsuitable()) {
       take_required_keys();
       if (is_obstructed(result_)) take_operator_keys();
-      if (fails_ci() && may_be_unsuitable()) replace_unusable_copy();
+      if (fails_ci(result_) && may_be_unsuitable()) replace_unusable_copy();
     }
     if (edits_.is_edited() && !uses_whole_source_) search_with_all_edits();
     list_edits();
@@ -101,7 +105,6 @@ class EditedReplay {
 
  private:
   bool fails() const { return result_.regression_status == RegressionStatus::fails; }
-  bool fails_ci() const { return fails() || is_obstructed(result_); }
 
   // Runs `edited` without faults. A failure that only some seeds have is a bug, and no sign of an
   // unsuitable scenario, so it is left out. So is the guarded failure if it needs no faults.
@@ -138,11 +141,11 @@ class EditedReplay {
   // reject an old flag with the exit code of the bug.
   bool may_be_unsuitable() const {
     if (!has_recurred(result_)) return result_.regression_status != RegressionStatus::fixed;
+    if (edits_.keys().empty()) return false;
     const Scenario edited = *edits_.apply(taken_);
-    return !edits_.keys().empty() &&
-           std::ranges::any_of(run_controls(edited).failures, [&](const FailureKey& key) {
-             return edited.guards->breaks.matches(key);
-           });
+    return std::ranges::any_of(run_controls(edited).failures, [&](const FailureKey& key) {
+      return edited.guards->breaks.matches(key);
+    });
   }
 
   bool works_like(const Keys& keys, const ControlRuns& reference) const {
@@ -265,9 +268,8 @@ class EditedReplay {
 // An old program may still exist and fail, while the fix is in the one that the scenario names now.
 RegressionResult replay_with(const Scenario& regression, const SourceEdits& edits, const Keys& sets,
                              const ReplayEdited& replay, RegressionResult unedited) {
-  const bool has_failed = has_recurred(unedited) || is_obstructed(unedited);
   const std::optional<Scenario> moved =
-      has_failed && !edits.keys().empty() ? edits.with_moved_programs() : std::nullopt;
+      fails_ci(unedited) && !edits.keys().empty() ? edits.with_moved_programs() : std::nullopt;
   const std::optional<SourceEdits> remaining =
       moved ? SourceEdits::load(*moved, sets) : std::nullopt;
   if (!remaining) return EditedReplay(regression, edits, replay, std::move(unedited)).run();

@@ -181,9 +181,11 @@ std::optional<Scenario> find_moved_source(const Scenario& regression) {
   for (const auto& file : scenarios_with_like_nodes(
            tree_of(regression), folder_of_file(regression) / (was_above ? ".." : "."))) {
     const std::optional<Scenario> other = reload_scenario(file, regression.backend->spec());
-    if (other && hash_keys(*other) == recorded) return other;
-    if (other && std::ranges::includes(kinds, listed_fault_kinds(*other)) &&
-        2 * differing_keys(recorded, hash_keys(*other)).size() < recorded.size())
+    if (!other) continue;
+    const std::size_t differences = differing_keys(recorded, hash_keys(*other)).size();
+    if (differences == 0) return other;
+    if (std::ranges::includes(kinds, listed_fault_kinds(*other)) &&
+        2 * differences < recorded.size())
       matches.push_back(*other);
   }
   return matches.size() == 1 ? std::optional(matches.front()) : std::nullopt;
@@ -344,8 +346,8 @@ std::optional<Scenario> SourceEdits::with_moved_programs() const {
       moved.push_back(joined(path, "."));
     }
   }
-  const auto source = reload_scenario_text(flow_text(tree), source_.backend->spec());
   if (moved.empty()) return std::nullopt;
+  const auto source = reload_scenario_text(flow_text(tree), source_.backend->spec());
   SourceEdits edits = *this;
   edits.source_ = source.value_or(source_);  // The old flags may name a group that is gone.
   edits.source_.known_failures.clear();
