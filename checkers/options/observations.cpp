@@ -120,6 +120,10 @@ void Observations::withdraw_unsupported_verdict(Report& report) const {
   // If nothing succeeded, count_evidence() has given the reason.
   if (!reason.empty())
     report.warnings.insert(report.warnings.begin(), {std::string(kTooLittleEvidence), reason});
+  make_unknown(report);
+}
+
+void make_unknown(Report& report) {
   report.verdict = Verdict::unknown;
   for (KeyReport& key : report.keys) key.verdict = Verdict::unknown;
   report.models_satisfied.clear();

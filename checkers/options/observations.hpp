@@ -30,8 +30,6 @@ class Observations {
   bool is_empty() const { return observed_ == 0; }
   /// Returns true if an update succeeded, or a read saw a changed state.
   bool has_data() const { return has_data_; }
-  /// Returns the number of updates that were invoked. REQUIRES: !has_data().
-  std::uint64_t updates() const { return updates_; }
 
   /// Makes a valid report unknown if nothing was observed, if all final reads of some key failed,
   /// or if ten updates were attempted, or three have failed, and the state stayed empty. (A shorter
@@ -58,5 +56,8 @@ class Observations {
 /// Returns the observations of all operations of `history`.
 Observations observations_of(const History& history, const Semantics& semantics,
                              bool is_model_known = true);
+
+/// Withdraws the verdicts of `report` and of its keys, and the models that it lists as satisfied.
+void make_unknown(Report& report);
 
 }  // namespace ordeal::checkers

@@ -14,15 +14,18 @@ HistoryChecker::HistoryChecker(const History& history, CheckOptions options)
 Report HistoryChecker::check(const CheckerSpec& checker, const CheckOptions& options) {
   Report report = report_of(checker, options);
   if (report.verdict != Verdict::valid) return report;
-  const bool is_model_known =
-      find_model(report.model) == nullptr || is_built_in_model(report.model);
-  observations_of(history_, options.semantics, is_model_known).withdraw_unsupported_verdict(report);
+  observations_of(history_, options.semantics, !has_users_model(report))
+      .withdraw_unsupported_verdict(report);
   return report;
 }
 
 Report HistoryChecker::report_of(const CheckerSpec& checker, const CheckOptions& options) {
   if (!checker.level || !history_.is_transactional()) return checker.check(history_, options);
   return check_shared_level(history_, options_, options, *checker.level, transactions_);
+}
+
+bool has_users_model(const Report& report) {
+  return find_model(report.model) != nullptr && !is_built_in_model(report.model);
 }
 
 }  // namespace ordeal::checkers

@@ -35,4 +35,7 @@ class HistoryChecker {
   std::shared_ptr<TransactionAnalysis> transactions_;
 };
 
+/// Returns true if `report` is about a model that is not built in.
+bool has_users_model(const Report& report);
+
 }  // namespace ordeal::checkers

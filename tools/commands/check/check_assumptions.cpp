@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 
 #include "checkers/core/codes.hpp"
 #include "checkers/core/stop.hpp"
 #include "checkers/formats/initial_values.hpp"
 #include "checkers/history/describe.hpp"
-#include "checkers/linearizability/model_spec.hpp"
 #include "checkers/options/observations.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/parse_integer.hpp"
@@ -131,33 +131,20 @@ bool needs_guessed_total(const checkers::HistoryChecker& history_checker,
   return is_single;
 }
 
-void make_unknown(checkers::Report& report) {
-  report.verdict = Verdict::unknown;
-  for (checkers::KeyReport& key : report.keys) key.verdict = Verdict::unknown;
-  report.models_satisfied.clear();
-}
-
-// Returns the number of updates, or nullopt if one has succeeded or was read. A bank does not start
-// empty, so only two different reads show a transfer.
-std::optional<std::uint64_t> updates_without_effect(const checkers::HistoryChecker& history_checker,
-                                                    const checkers::Report& report) {
-  const checkers::History& history = history_checker.history();
-  if (report.checker != "bank") {
-    const auto seen = checkers::observations_of(history, history_checker.options().semantics);
-    return seen.has_data() ? std::nullopt : std::optional(seen.updates());
-  }
-  std::uint64_t transfers = 0;
-  std::optional<checkers::Value> balances;
+// A bank does not start empty, so only two different balances of an account show a transfer.
+bool has_transfer(const checkers::History& history) {
+  std::map<std::string, checkers::Value> balances;
   for (const checkers::Operation& operation : history.operations()) {
-    if (operation.function != checkers::Function::read) {
-      if (operation.is_ok()) return std::nullopt;
-      ++transfers;
-    } else if (operation.is_ok() && !operation.output.is_nil()) {
-      if (balances && *balances != operation.output) return std::nullopt;
-      balances = operation.output;
+    if (!operation.is_ok()) continue;
+    if (operation.function != checkers::Function::read) return true;
+    if (!operation.output.is_list()) continue;
+    for (const checkers::Value account : history.values().elements_of(operation.output)) {
+      const auto pair = history.values().elements_of(account);
+      if (balances.emplace(history.values().plain(pair[0]), pair[1]).first->second != pair[1])
+        return true;
     }
   }
-  return transfers;
+  return false;
 }
 
 // A single id cannot be a duplicate. A simulated run does not need a second one, because it has
@@ -252,12 +239,10 @@ bool downgrade_guessed_verdict(checkers::HistoryChecker& history_checker,
 bool downgrade_without_update(const checkers::HistoryChecker& history_checker,
                               checkers::Report& report) {
   const checkers::History& history = history_checker.history();
-  const bool is_users_model =
-      checkers::find_model(report.model) != nullptr && !checkers::is_built_in_model(report.model);
-  if (report.verdict != Verdict::valid || is_users_model) return false;
-  const std::optional<std::uint64_t> updates = updates_without_effect(history_checker, report);
-  constexpr std::uint64_t kExampleUpdatesMax = 2;
-  if (!updates || (*updates <= kExampleUpdatesMax && !checkers::has_timestamps(history)))
+  if (report.verdict != Verdict::valid || checkers::has_users_model(report)) return false;
+  if (report.checker == "bank"
+          ? has_transfer(history)
+          : checkers::observations_of(history, history_checker.options().semantics).has_data())
     return false;
   report.warnings.insert(report.warnings.begin(),
                          {std::string(checkers::kTooLittleEvidence),
