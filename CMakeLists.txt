@@ -139,7 +139,7 @@ ordeal_module(tools/backends/cluster NEEDS backends/record protocols/runtime)
 ordeal_module(tools/course/checks NEEDS backends/maelstrom ENTRY tools::find_program_properties/1)
 
 # Analysis
-ordeal_module(tools/analysis/shrink ENTRY tools::replay_regression/2 tools::follow_compose_edits/3)
+ordeal_module(tools/analysis/shrink ENTRY tools::replay_regression/2 tools::repair_regression/3)
 ordeal_module(tools/analysis/explain)
 ordeal_module(tools/analysis/export ENTRY tools::dissect_packets/1)
 ordeal_module(tools/analysis/service_spans NEEDS patterns/services ENTRY tools::write_service_spans/2)

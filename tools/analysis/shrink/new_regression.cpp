@@ -7,6 +7,7 @@
 #include "tools/core/run/crash_codes.hpp"
 #include "tools/core/run/run_record.hpp"
 #include "tools/core/run/verdict.hpp"
+#include "tools/core/scenario/former_names.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -131,13 +132,11 @@ std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original
       guards.rate = former;
   }
   // A replay takes a fault that never begins as a sign that an edit has removed its event.
-  // The user's own faults stay, because a fix may add their events.
-  const bool is_drawn = !original.guards && original.branch.from && original.branch.at;
-  const auto has_never_begun = [&](const sim::PlannedFault& planned) {
-    return planned.trigger && !tally.begun_faults.contains(planned.id);
-  };
-  if (tally.recurrences > 0 && is_drawn)
-    guards.original = std::make_shared<Scenario>(without_faults(*guards.original, has_never_begun));
+  for (const sim::PlannedFault& planned : guards.original->faults) {
+    if (planned.trigger && tally.recurrences > 0 && !tally.begun_faults.contains(planned.id))
+      guards.idle_faults.push_back(planned.id);
+  }
+  record_names(regression);
   guards.breaks = FailurePattern::of(key);
   return regression;
 }

@@ -8,6 +8,7 @@
 #include "tools/analysis/shrink/fault_events.hpp"
 #include "tools/analysis/shrink/regression.hpp"
 #include "tools/analysis/shrink/regression_source.hpp"
+#include "tools/analysis/shrink/scenario_tree.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/support/text.hpp"
@@ -18,20 +19,6 @@ namespace {
 using Keys = std::vector<std::string>;
 
 constexpr const char* kEditsCode = "EVD063";
-
-// Removes each of `removable` from `keys` if the remaining keys suffice. One key may be valid only
-// together with another, so this repeats until no key can be removed.
-Keys fewest_keys(Keys keys, const Keys& removable,
-                 const std::function<bool(const Keys&)>& suffice) {
-  for (std::size_t count = 0; std::exchange(count, keys.size()) != keys.size();) {
-    for (const std::string& key : removable) {
-      Keys fewer = keys;
-      if (std::erase(fewer, key) != 0 && Watchdog::interrupted() == 0 && suffice(fewer))
-        keys = fewer;
-    }
-  }
-  return keys;
-}
 
 // The outcome of the saved run and the original scenario without their faults.
 struct ControlRuns {
@@ -76,14 +63,20 @@ bool is_operator_key(const std::string& key) {
 
 // Returns the edited keys that fit the regression. A smaller `count`, for example, may remove the
 // target of a fault.
-Keys applicable_keys(const SourceEdits& edits) {
-  if (edits.apply(edits.keys())) return edits.keys();
+Keys applicable_keys(const SourceEdits& edits, const Keys& edited) {
+  if (edits.apply(edited)) return edited;
   Keys keys;
-  for (const std::string& key : edits.keys()) {
+  for (const std::string& key : edited) {
     keys.push_back(key);
     if (!edits.apply(keys)) keys.pop_back();
   }
   return keys;
+}
+
+void withdraw_fixed(std::string reason, RegressionResult& result) {
+  if (result.regression_status == RegressionStatus::fixed)
+    result.regression_status = RegressionStatus::not_reproduced;
+  result.warnings.push_back({kEditsCode, std::move(reason)});
 }
 
 class EditedReplay {
@@ -136,21 +129,26 @@ class EditedReplay {
     return controls;
   }
 
+  // REQUIRES: `keys` fit the regression.
+  const ControlRuns& controls_with(const Keys& keys) const {
+    if (!controls_.contains(keys)) controls_[keys] = run_controls(*edits_.apply(keys));
+    return controls_.at(keys);
+  }
+
   // Returns true if the result may be due to the copy instead of the programs. That includes the
   // guarded key if it no longer needs the saved faults, as it did in new_regression(): a server may
   // reject an old flag with the exit code of the bug.
   bool may_be_unsuitable() const {
     if (!has_recurred(result_)) return result_.regression_status != RegressionStatus::fixed;
-    if (edits_.keys().empty()) return false;
+    if (edited_.empty()) return false;
     const Scenario edited = *edits_.apply(taken_);
-    return std::ranges::any_of(run_controls(edited).failures, [&](const FailureKey& key) {
+    return std::ranges::any_of(controls_with(taken_).failures, [&](const FailureKey& key) {
       return edited.guards->breaks.matches(key);
     });
   }
 
   bool works_like(const Keys& keys, const ControlRuns& reference) const {
-    const std::optional<Scenario> edited = edits_.apply(keys);
-    return edited && run_controls(*edited).are_as_good_as(reference);
+    return edits_.apply(keys) && controls_with(keys).are_as_good_as(reference);
   }
 
   Keys untaken(Keys keys) const {
@@ -162,7 +160,7 @@ class EditedReplay {
   // as well as with all.
   void take_required_keys() {
     if (!applicable_.empty()) {
-      const ControlRuns best = run_controls(*edits_.apply(applicable_));
+      const ControlRuns& best = controls_with(applicable_);
       const auto suffice = [&](const Keys& keys) { return works_like(keys, best); };
       if (!suffice({})) taken_ = fewest_keys(applicable_, applicable_, suffice);
     }
@@ -191,7 +189,7 @@ class EditedReplay {
   // The programs may need an edit that the saved faults do not allow, such as another `count`.
   void replace_unusable_copy() {
     const std::optional<Scenario> whole =
-        applicable_ == edits_.keys() ? std::nullopt : edits_.whole_source();
+        applicable_ == edited_ ? std::nullopt : edits_.whole_source();
     if (!whole || works_like(taken_, run_controls(*whole))) return;
     result_ = replay_(*whole);
     uses_whole_source_ = true;
@@ -203,7 +201,7 @@ class EditedReplay {
   void search_with_all_edits() {
     if (fails()) return;
     const Scenario edited = *edits_.apply(applicable_);
-    const bool has_all_keys = applicable_ == edits_.keys();
+    const bool has_all_keys = applicable_ == edited_;
     const bool has_own_faults = edits_.has_source_faults() || !has_faults(regression_);
     const std::optional<Scenario> whole = edits_.whole_source();
     const bool is_like_source =
@@ -227,16 +225,21 @@ class EditedReplay {
     if (is_better) {
       result_ = std::move(outcome);
     } else if (is_obstructed(outcome) && result_.regression_status == RegressionStatus::fixed) {
-      result_.regression_status = RegressionStatus::not_reproduced;
-      result_.warnings.push_back(
-          {kEditsCode,
-           "the regression's copy of the scenario passes, but the search with the edits of " +
-               edits_.file() + " has decided nothing"});
+      withdraw_fixed(
+          "the regression's copy of the scenario passes, but the search with the edits of " +
+              edits_.file() + " has decided nothing",
+          result_);
     }
     return is_better;
   }
 
   void list_edits() {
+    for (const std::string& set : edits_.unfit_sets())
+      withdraw_fixed("--set " + set + " does not fit " + edits_.file() +
+                         ", so it applies only to the regression's copy",
+                     result_);
+    if (fails_ci(result_))
+      result_.can_adopt = !uses_whole_source_ && !untaken(edits_.keys()).empty();
     const std::string outdated = "the regression's copy of the scenario is out of date; ";
     if (uses_whole_source_)
       return result_.warnings.push_back(
@@ -252,14 +255,17 @@ class EditedReplay {
       result_.warnings.push_back(
           {"", "these edits of " + edits_.file() +
                    " were not applied, because they could hide the bug: " + joined(ignored, ", ") +
-                   ". If they are part of the fix, repeat them in this file"});
+                   ". If they are part of the fix, adopt them"});
     }
   }
 
   const Scenario& regression_;
   const SourceEdits& edits_;
   const ReplayEdited& replay_;
-  const Keys applicable_ = applicable_keys(edits_);
+  // A C++ protocol needs no edit to start, because the loader validates its settings.
+  const Keys edited_ = regression_.traits().runs_processes ? edits_.keys() : Keys();
+  const Keys applicable_ = applicable_keys(edits_, edited_);
+  mutable std::map<Keys, ControlRuns> controls_;
   RegressionResult result_;
   Keys taken_;  // The keys with which `result_` was obtained.
   bool uses_whole_source_ = false;
@@ -295,13 +301,12 @@ RegressionResult follow_source_edits(const Scenario& regression,
                   std::filesystem::path(regression.location.file).parent_path() / source, ignored)
             : source.empty() || !regression.traits().runs_processes)
     return result;
-  if (result.regression_status == RegressionStatus::fixed)
-    result.regression_status = RegressionStatus::not_reproduced;
-  result.warnings.push_back(
-      {kEditsCode, "the scenario " + source +
-                       (edits ? " seems to have moved to " + edits->file()
-                              : " is missing or invalid, so its edits are unknown") +
-                       "; correct or remove guards.source"});
+  result.can_adopt |= edits.has_value();
+  withdraw_fixed("the scenario " + source +
+                     (edits ? " seems to have moved to " + edits->file()
+                            : " is missing or invalid, so its edits are unknown") +
+                     "; correct or remove guards.source",
+                 result);
   return result;
 }
 

@@ -33,9 +33,8 @@ class RegressionReplay {
 
   // Edits may hide the bug, so they can show a recurrence but no fix.
   RegressionResult run_with_edits() {
-    doubt_ =
-        "the scenario's edits may hide the bug; if they do not, repeat them in this file, and in "
-        "guards.original if it has these keys";
+    doubt_ = "the scenario's edits may hide the bug; if they do not, adopt them";
+    outcome_.can_adopt = true;
     return run();
   }
 
@@ -144,6 +143,7 @@ class RegressionReplay {
   bool lacks_trigger(const SearchTally& tally) const {
     return std::ranges::any_of(guards_.original->faults, [&](const sim::PlannedFault& planned) {
       return planned.trigger && !tally.begun_faults.contains(planned.id) &&
+             std::ranges::count(guards_.idle_faults, planned.id) == 0 &&
              has_fault_like(regression_, planned.fault->kind());
     });
   }
@@ -278,8 +278,10 @@ class RegressionReplay {
   }
 
   void report_pass() {
-    const std::string rate = grouped(guards_.rate.failed) + " of " + grouped(guards_.rate.seeds) +
-                             " failed with the bug";
+    const std::string rate = guards_.rate.seeds == 0
+                                 ? "the rate of the bug is unknown"
+                                 : grouped(guards_.rate.failed) + " of " +
+                                       grouped(guards_.rate.seeds) + " failed with the bug";
     add_evidence("trigger", near_.passed,
                  "reached by " + grouped(near_.passed) + " of " + counted(near_.seeds, "run"));
     add_evidence(guards_.original ? "original" : "search", wide_.passed,
@@ -297,7 +299,8 @@ class RegressionReplay {
     const std::string reason = doubt_              ? *doubt_
                                : tally.passed == 0 ? tally.missing
                                : needed ? "that takes " + counted(*needed, "passing seed")
-                                        : rate + " either";
+                               : guards_.rate.seeds == 0 ? rate
+                                                         : rate + " either";
     warn("EVD060", "the failure did not recur in " + counted(tally.seeds, "seed") +
                        ", which does not show a fix: " + reason);
   }
@@ -316,8 +319,9 @@ class RegressionReplay {
 }  // namespace
 
 RegressionResult replay_regression(const Scenario& regression, const ReplayOptions& options) {
+  RegressionReplay unedited(regression, options);
   return follow_source_edits(
-      regression, options.sets, RegressionReplay(regression, options).run(),
+      regression, options.sets, regression.is_repaired ? unedited.run_with_edits() : unedited.run(),
       [&](const Scenario& edited) { return RegressionReplay(edited, options).run_with_edits(); });
 }
 

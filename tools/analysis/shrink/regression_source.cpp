@@ -1,12 +1,11 @@
 #include "tools/analysis/shrink/regression_source.hpp"
 
 #include <algorithm>
-#include <span>
 
-#include "sim/core/hash.hpp"
-#include "sim/trace/trace.hpp"
 #include "tools/analysis/shrink/new_regression.hpp"
 #include "tools/analysis/shrink/renaming.hpp"
+#include "tools/analysis/shrink/scenario_tree.hpp"
+#include "tools/core/scenario/former_names.hpp"
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/print.hpp"
@@ -15,104 +14,6 @@
 namespace ordeal::tools {
 namespace {
 
-std::filesystem::path folder_of_file(const Scenario& scenario) {
-  return std::filesystem::path(scenario.location.file).parent_path();
-}
-
-Value tree_of(const Scenario& scenario) {
-  return Document(SourceText("-", resolved_text(scenario)), {}).root();
-}
-
-using KeyPath = std::vector<std::string>;
-
-// Returns the key of an item of a map, or the name of a node group. Empty for other items.
-std::string item_name(const Value& parent, std::size_t index) {
-  if (parent.is_map()) return parent.keys[index].text;
-  const Value* name = parent.items[index].find("name");
-  return name != nullptr ? name->text : "";
-}
-
-void add_leaves(const Value& value, const KeyPath& path, std::map<KeyPath, Value>& leaves) {
-  if (value.items.empty() || item_name(value, 0).empty()) return void(leaves[path] = value);
-  for (std::size_t i = 0; i < value.items.size(); ++i) {
-    KeyPath inner = path;
-    inner.push_back(item_name(value, i));
-    add_leaves(value.items[i], inner, leaves);
-  }
-}
-
-// The sections that describe the conditions of a run. A saved run keeps its own.
-std::vector<std::string> condition_sections() {
-  return {"network", "disk", "clocks", "workload", "time"};
-}
-
-// Returns the innermost keys of the sections that describe the system, and the conditions.
-std::map<KeyPath, Value> tracked_keys(const Value& scenario) {
-  std::map<KeyPath, Value> leaves;
-  for (const Key* key : scenario.keys_among(
-           {"nodes", "clients", "tests", "settings", "project", "source_root", "compose"}))
-    add_leaves(*scenario.find(key->text), {key->text}, leaves);
-  for (const Key* key : scenario.keys_among(condition_sections()))
-    add_leaves(*scenario.find(key->text), {key->text}, leaves);
-  return leaves;
-}
-
-std::map<std::string, std::string> key_texts(const Value& scenario) {
-  std::map<std::string, std::string> texts;
-  for (const auto& [path, value] : tracked_keys(scenario))
-    texts[joined(path, ".")] = flow_text(value);
-  return texts;
-}
-
-std::vector<std::string> differing_keys(const std::map<std::string, std::string>& a,
-                                        const std::map<std::string, std::string>& b) {
-  std::map<std::string, std::string> differing;
-  std::ranges::set_symmetric_difference(a, b, std::inserter(differing, differing.end()));
-  std::vector<std::string> keys;
-  for (const auto& [key, text] : differing) keys.push_back(key);
-  return keys;
-}
-
-// The entry of `guards.source_keys` for the whole scenario, with its faults and its workload.
-constexpr const char* kWholeScenario = "scenario";
-
-// The hashes do not depend on the working directory.
-std::map<std::string, std::string> hash_keys(Scenario source) {
-  relocate(source, folder_of_file(source) / ".");
-  std::map<std::string, std::string> hashes = key_texts(tree_of(source));
-  hashes[kWholeScenario] = comparable_text(source);
-  for (auto& [key, text] : hashes) text = sim::digest_text(sim::hash_bytes(text));
-  return hashes;
-}
-
-// Sets the key at `path` below `parent`, or removes it if `value` is null.
-void set_key(Value& parent, std::span<const std::string> path, const Value* value) {
-  std::size_t index = 0;
-  while (index < parent.items.size() && item_name(parent, index) != path.front()) ++index;
-  if (index == parent.items.size()) {
-    if (value == nullptr) return;
-    Value& added = parent.items.emplace_back();
-    if (parent.is_list()) {
-      Value name;
-      name.text = path.front();
-      set_key(added, KeyPath{"name"}, &name);
-    } else {
-      parent.kind = Value::Kind::map;
-      parent.keys.push_back({path.front(), {}});
-    }
-  }
-  Value& item = parent.items[index];
-  if (path.size() > 1) {
-    set_key(item, path.subspan(1), value);
-  } else {
-    item = value != nullptr ? *value : Value();
-  }
-  // A group without a name is gone, as is a map without keys.
-  if (value != nullptr || (!item.items.empty() && !item_name(parent, index).empty())) return;
-  parent.items.erase(parent.items.begin() + static_cast<std::ptrdiff_t>(index));
-  if (parent.is_map()) parent.keys.erase(parent.keys.begin() + static_cast<std::ptrdiff_t>(index));
-}
-
 // Reloading loses the source locations, so the unaffected sections are copied.
 std::optional<Scenario> copy_keys(Scenario scenario, const Scenario& source,
                                   const std::vector<std::string>& keys, const Renaming& groups) {
@@ -120,13 +21,7 @@ std::optional<Scenario> copy_keys(Scenario scenario, const Scenario& source,
   const std::optional<RegressionGuard> guards = std::exchange(scenario.guards, {});
   Value tree = tree_of(scenario);
   rename_groups(groups, tree);
-  const std::map<KeyPath, Value> edited = tracked_keys(tree_of(source));
-  for (const auto& [path, value] : tracked_keys(tree)) {
-    if (contains(keys, joined(path, ".")) && !edited.contains(path)) set_key(tree, path, nullptr);
-  }
-  for (const auto& [path, value] : edited) {
-    if (contains(keys, joined(path, "."))) set_key(tree, path, &value);
-  }
+  copy_tree_keys(tree_of(source), keys, tree);
   std::optional<Scenario> result = reload_scenario_text(flow_text(tree), scenario.backend->spec());
   if (!result) return std::nullopt;
   result->guards = guards;
@@ -153,22 +48,44 @@ Scenario copy_fitting_keys(Scenario scenario, const Scenario& from,
   return scenario;
 }
 
-// `original` already has the option, with its relative paths resolved.
-void apply_if_fitting(const std::string& set, const Scenario& original, Scenario& scenario) {
+// Returns `key` with the new name of its group.
+std::string renamed_key(const Renaming& groups, const std::string& key) {
+  KeyPath path = split_at(key, '.');
+  if (path.size() > 1 && path[0] == "nodes" && groups.contains(path[1]))
+    path[1] = groups.at(path[1]);
+  return joined(path, ".");
+}
+
+// Returns the keys of `source` that differ from those that the regression has recorded.
+std::vector<std::string> changed_keys(const Scenario& regression, const Scenario& source,
+                                      const Renaming& groups) {
+  KeyTexts recorded;
+  for (const auto& [key, hash] : regression.guards->source_keys)
+    recorded[renamed_key(groups, key)] = hash;
+  return differing_keys(recorded, hash_keys(source));
+}
+
+// Applies an option that `original` already has. Returns false if it does not fit `scenario`.
+bool apply_set(const std::string& set, const Scenario& original, const Renaming& groups,
+               Scenario& scenario) {
   SetOption option;
-  if (!read_set_option(set, option)) return;
-  if (key_texts(tree_of(original)).contains(option.path) &&
-      key_texts(tree_of(scenario)).contains(option.path)) {
-    scenario = copy_fitting_keys(scenario, original, {option.path});
-    return;
-  }
+  if (!read_set_option(set, option)) return false;
+  if (contains({"guards", "faults", "steps", "override", "seeds"},
+               split_at(option.path, '.').front()))
+    return true;
+  // The value in `original` has its relative paths resolved.
+  if (const KeyTexts own = key_texts(tree_of(original)); own.contains(option.path))
+    option.value = own.at(option.path);
+  option.path = renamed_key(groups, option.path);
   const Document document(SourceText("-", resolved_text(scenario)), {option});
-  const Value tree = document.nested(tree_of(scenario), {"faults", "steps", "override"}).root();
-  std::optional<Scenario> result = reload_scenario_text(flow_text(tree), scenario.backend->spec());
-  if (!result) return;
+  if (document.error_count() != 0) return false;
+  std::optional<Scenario> result =
+      reload_scenario_text(flow_text(document.root()), scenario.backend->spec());
+  if (!result) return false;
   result->location = scenario.location;
   result->known_failures = scenario.known_failures;
   scenario = std::move(*result);
+  return true;
 }
 
 // Returns a nearby scenario with all recorded keys, or the only one with most and with like faults.
@@ -182,7 +99,8 @@ std::optional<Scenario> find_moved_source(const Scenario& regression) {
            tree_of(regression), folder_of_file(regression) / (was_above ? ".." : "."))) {
     const std::optional<Scenario> other = reload_scenario(file, regression.backend->spec());
     if (!other) continue;
-    const std::size_t differences = differing_keys(recorded, hash_keys(*other)).size();
+    const Renaming groups = find_renamed_groups(tree_of(regression), tree_of(*other));
+    const std::size_t differences = changed_keys(regression, *other, groups).size();
     if (differences == 0) return other;
     if (std::ranges::includes(kinds, listed_fault_kinds(*other)) &&
         2 * differences < recorded.size())
@@ -226,13 +144,7 @@ void adopt_known_failures(Scenario& regression, const Scenario& source) {
   for (const KnownFailure& known : added) {
     if (has_fault_like(regression, known.needs)) kinds.insert(known.needs);
   }
-  const auto literal = [](std::string text) {
-    for (std::size_t at = 0; (at = text.find("\\*", at)) != std::string::npos;) text.erase(at++, 1);
-    return text;
-  };
-  exclude_from_known(
-      {guarded.code, literal(guarded.check), literal(guarded.subject), literal(guarded.cause)},
-      kinds, added);
+  exclude_from_known(guarded.literal_key(), kinds, added);
   for (const KnownFailure& known : added) {
     const auto is_same = [&](const KnownFailure& own) {
       return own.pattern == known.pattern && own.needs == known.needs;
@@ -242,15 +154,6 @@ void adopt_known_failures(Scenario& regression, const Scenario& source) {
 }
 
 }  // namespace
-
-std::string comparable_text(Scenario scenario) {
-  scenario.name.clear();
-  scenario.about.clear();
-  scenario.seeds = {};
-  scenario.expect = {};
-  scenario.known_failures.clear();
-  return resolved_text(scenario);
-}
 
 bool has_faults(const Scenario& scenario) {
   return !listed_fault_kinds(scenario).empty() || !scenario.random_faults.empty() ||
@@ -293,17 +196,8 @@ SourceEdits::SourceEdits(const Scenario& regression, Scenario source,
                          const std::vector<std::string>& sets)
     : regression_(regression), source_(std::move(source)) {
   renamed_groups_ = find_renamed_groups(tree_of(regression), tree_of(source_));
-  std::map<std::string, std::string> recorded;
-  for (const auto& [key, hash] : regression.guards->source_keys) {
-    std::string renamed = key;
-    for (const auto& [old_name, new_name] : renamed_groups_) {
-      const std::string prefix = "nodes." + old_name + '.';
-      if (key.starts_with(prefix)) renamed.replace(0, prefix.size(), "nodes." + new_name + '.');
-    }
-    recorded[renamed] = hash;
-  }
-  keys_ = differing_keys(recorded, hash_keys(source_));
-  if (recorded.empty()) keys_.clear();
+  if (!regression.guards->source_keys.empty())
+    keys_ = changed_keys(regression, source_, renamed_groups_);
   is_edited_ = !keys_.empty();
   if (!is_edited_) return;
   // The failure may have been found with `--set`, and a fix may have been made in the regression.
@@ -315,8 +209,9 @@ SourceEdits::SourceEdits(const Scenario& regression, Scenario source,
            (has_faults(source_) && (key.ends_with(".count") || key.starts_with("time.")));
   });
   if (renamed_groups_.empty()) source_ = copy_fitting_keys(source_, original, own);
-  for (const std::string& set : sets) apply_if_fitting(set, original, source_);
-  if (!regression.traits().runs_processes) keys_.clear();
+  for (const std::string& set : sets) {
+    if (!apply_set(set, original, renamed_groups_, source_)) unfit_sets_.push_back(set);
+  }
   // The user may have repeated an edit in both copies.
   std::set<std::string> outdated;
   for (const Scenario* copy : {&regression, regression.guards->original.get()}) {
@@ -329,7 +224,7 @@ SourceEdits::SourceEdits(const Scenario& regression, Scenario source,
   for (const auto& [old_name, new_name] : renamed_groups_)
     outdated.insert("nodes." + new_name + ".name");
   std::erase_if(keys_, [&](const std::string& key) {
-    return !outdated.contains(key) || contains(condition_sections(), key.substr(0, key.find('.')));
+    return !outdated.contains(key) || !is_system_key(key);
   });
 }
 
@@ -387,12 +282,63 @@ std::optional<Scenario> SourceEdits::whole_source() const {
   });
   RegressionGuard guards = *regression_.guards;
   guards.original = std::make_shared<Scenario>(*whole);
+  if (has_faults(source_)) guards.idle_faults.clear();
+  std::erase_if(guards.reached, [](const FailureCondition& condition) {
+    return condition.kind == FailureCondition::Kind::fault;
+  });
   whole->guards = guards;
   whole->known_failures = regression_.known_failures;
   rename_patterns(renamed_groups_, find_renamed_tests(tree_of(regression_), tree_of(source_)),
                   *whole);
   adopt_known_failures(*whole, source_);
   return whole;
+}
+
+Result<Adoption> adopt_source_edits(const Scenario& regression) {
+  const RegressionGuard& former = *regression.guards;
+  const std::optional<SourceEdits> edits = SourceEdits::load(regression, {});
+  const auto error = [&](const std::string& problem) {
+    return Error{ExitCode::invalid_file, regression.location.file + ": " + problem};
+  };
+  if (!edits && !former.source.empty())
+    return error("the scenario " + former.source +
+                 " is missing or invalid; correct or remove guards.source");
+  Adoption adoption{regression, {}};
+  if (edits) {
+    std::optional<Scenario> edited = edits->apply(edits->keys());
+    adoption.is_whole_source = !edited;
+    if (!edited) edited = edits->whole_source();
+    if (!edited)
+      return error("its faults do not fit " + edits->file() +
+                   "; edit them, or keep the failure again");
+    adoption.regression = std::move(*edited);
+    adoption.changes = edits->keys();
+    record_source(adoption.regression, edits->file(), folder_of_file(regression));
+  }
+  RegressionGuard& guards = *adoption.regression.guards;
+  if (adoption.is_whole_source) {
+    guards.rate = {};
+  } else {
+    // Edited faults and conditions are not adopted, so a replay must still notice them.
+    std::erase_if(guards.source_keys,
+                  [](const auto& entry) { return !is_system_key(entry.first); });
+    for (const auto& entry : former.source_keys) {
+      if (!is_system_key(entry.first)) guards.source_keys.insert(entry);
+    }
+  }
+  if (adoption.changes.empty() && guards.source_keys != former.source_keys)
+    adoption.changes.emplace_back("guards.source_keys");
+  // Unchanged programs no longer imply that the saved run fails.
+  if (!adoption.changes.empty() || regression.is_repaired) guards.binaries.clear();
+  if (adoption.regression.known_failures.size() > regression.known_failures.size())
+    adoption.changes.emplace_back("known_failures");
+  if (guards.source != former.source) {
+    adoption.is_guessed_source = !edits->keys().empty();
+    adoption.changes.emplace_back("guards.source");
+  }
+  record_names(adoption.regression);
+  adoption.is_changed = regression.is_repaired || !adoption.changes.empty();
+  return adoption;
 }
 
 }  // namespace ordeal::tools

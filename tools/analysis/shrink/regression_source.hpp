@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "tools/core/scenario/scenario.hpp"
+#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
@@ -19,9 +20,6 @@ namespace ordeal::tools {
 /// is, outside the working directory and the parent of `folder`.
 void record_source(Scenario& regression, const std::filesystem::path& file,
                    const std::filesystem::path& folder);
-
-/// Returns a text that is equal for two scenarios if they run alike.
-std::string comparable_text(Scenario scenario);
 
 /// Returns true if `scenario` has a fault, a generator of faults or a fault step.
 bool has_faults(const Scenario& scenario);
@@ -37,7 +35,7 @@ class SourceEdits {
                                          const std::vector<std::string>& sets);
 
   const std::string& file() const { return source_.location.file; }
-  /// Returns the keys that describe programs and have been added, changed or removed, e.g.
+  /// Returns the keys that describe the system and have been added, changed or removed, e.g.
   /// "nodes.db.env.PORT". A renamed group appears under its new name.
   const std::vector<std::string>& keys() const { return keys_; }
   /// Returns the regression with the programs that the source names now, e.g. "build/server" for
@@ -56,6 +54,8 @@ class SourceEdits {
   /// or random ones of their kinds. Returns nullopt if neither fits.
   std::optional<Scenario> whole_source() const;
   bool has_source_faults() const { return has_faults(source_); }
+  /// Returns the `--set` options that do not fit the edited source.
+  const std::vector<std::string>& unfit_sets() const { return unfit_sets_; }
 
  private:
   SourceEdits(const Scenario& regression, Scenario source, const std::vector<std::string>& sets);
@@ -64,7 +64,23 @@ class SourceEdits {
   Scenario source_;
   std::map<std::string, std::string> renamed_groups_;  // The new name for each old one.
   std::vector<std::string> keys_;
+  std::vector<std::string> unfit_sets_;
   bool is_edited_ = false;
 };
+
+/// The result of adopt_source_edits().
+struct Adoption {
+  Scenario regression;
+  std::vector<std::string>
+      changes;  ///< The changed keys, apart from those that the loader repaired.
+  bool is_changed = false;
+  bool is_guessed_source = false;  ///< The source is missing, and a similar scenario stands in.
+  bool is_whole_source = false;    ///< The saved run did not fit, so it is gone, as is the rate.
+};
+
+/// Returns `regression` with all edited keys of its source. Only the user knows whether such an
+/// edit fixes the bug or hides it. A later edit, including a revert, is noticed again. Fails if the
+/// source cannot be loaded, or if no faults fit it.
+Result<Adoption> adopt_source_edits(const Scenario& regression);
 
 }  // namespace ordeal::tools

@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "tools/core/run/test_command_name.hpp"
+#include "tools/core/scenario/former_names.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/print.hpp"
 #include "tools/core/support/atomic_file.hpp"
@@ -32,12 +33,18 @@ Definitions group_definitions(const Value& scenario) {
   return groups;
 }
 
-// Returns the groups, and the keys that define nodes without naming groups.
+// Returns the groups, their programs, and the keys that define nodes without naming groups.
 Definitions system_names(const Value& scenario) {
   Definitions names = group_definitions(scenario);
   const Value* nodes = scenario.find("nodes");
   if (nodes != nullptr && nodes->find("exec") != nullptr) names["nodes.exec"];
   if (scenario.find("compose") != nullptr) names["compose"];
+  for (const Value& group : list_at(&scenario, "nodes")) {
+    if (const Value* image = group.find("image")) names["image " + image->text];
+    const std::span<const Value> command = list_at(&group, "command");
+    if (!command.empty())
+      names["program " + std::filesystem::path(command[0].text).filename().string()];
+  }
   return names;
 }
 
@@ -165,14 +172,9 @@ void rename_groups(const Renaming& groups, Value& scenario) {
 }
 
 void rename_patterns(const Renaming& groups, const Renaming& tests, Scenario& regression) {
-  const auto escaped = [](const std::string& test) {
-    return FailurePattern::of({.check = test}).check;
-  };
+  rename_checks(tests, regression);
   const auto rename = [&](FailurePattern& pattern) {
     if (groups.contains(pattern.subject)) pattern.subject = groups.at(pattern.subject);
-    for (const auto& [old_name, new_name] : tests) {
-      if (pattern.check == escaped(old_name)) pattern.check = escaped(new_name);
-    }
   };
   rename(regression.guards->breaks);
   for (KnownFailure& known : regression.known_failures) {
@@ -218,10 +220,18 @@ std::optional<Value> with_moved_program(Value before, const Value& after,
   const auto is_same = [&](const Value& a, const Value& b) {
     return a.text == b.text || std::filesystem::equivalent(a.text, b.text, ignored);
   };
+  const auto exists = [&](const Value& word) {
+    return std::filesystem::is_regular_file(word.text, ignored) ||
+           std::filesystem::is_regular_file(folder / word.text, ignored);
+  };
+  // Choosing another configuration file is like editing a flag.
+  const auto is_configuration = [&](const Value& word) {
+    static const Words endings = {".cfg",        ".cnf",  ".conf", ".env",  ".ini", ".json",
+                                  ".properties", ".toml", ".xml",  ".yaml", ".yml"};
+    return contains(endings, std::filesystem::path(word.text).extension()) && exists(word);
+  };
   const auto is_other_file = [&](const Value& old_word, const Value& word) {
-    return !is_same(old_word, word) && !old_word.text.starts_with('-') &&
-           (std::filesystem::is_regular_file(word.text, ignored) ||
-            std::filesystem::is_regular_file(folder / word.text, ignored));
+    return !old_word.text.starts_with('-') && !is_configuration(old_word) && exists(word);
   };
   const auto is_same_or_file = [&](const Value& a, const Value& b) {
     return is_same(a, b) || is_other_file(a, b);

@@ -49,12 +49,11 @@ bool TestRunner::is_guarded(const Test& test) const {
 
 // Returns the test for which report_failures() builds the guarded key.
 ReportedTest TestRunner::guarded_test() const {
-  static const LogPattern escaped_star("\\\\\\*");
-  const FailurePattern& guarded = control_.failures().guarded;
+  const FailureKey guarded = control_.failures().guarded.literal_key();
   const std::string suite = guarded.cause.starts_with(kSuitePrefix)
                                 ? guarded.cause.substr(std::strlen(kSuitePrefix))
                                 : "";
-  return {escaped_star.replace_all(guarded.subject, "*"), escaped_star.replace_all(suite, "*")};
+  return {guarded.subject, suite};
 }
 
 // A test that fails because a server has crashed does not show another bug.

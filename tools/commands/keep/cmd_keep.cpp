@@ -11,6 +11,7 @@
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/run_flags.hpp"
 #include "tools/core/run/verdict.hpp"
+#include "tools/core/scenario/find_scenario.hpp"
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/support/json.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -86,9 +87,74 @@ ExitCode print_outcome(const SavedRegression& kept, const Scenario& regression, 
   return ExitCode::ok;
 }
 
+std::string adoption_text(const std::string& file, const Adoption& adoption) {
+  if (!adoption.is_changed) return hanging("", file + " is up to date");
+  if (adoption.changes.empty()) return hanging("", "updated " + file);
+  return hanging("", "updated " + file) +
+         hanging("  adopted ",
+                 adoption.is_whole_source
+                     ? "the whole scenario, because the saved run does not fit it. The rate of the "
+                       "bug is now unknown, so a pass is \"not reproduced\""
+                     : joined(adoption.changes, ", "));
+}
+
+// An update that loses the saved run or rests on a guess needs the user to name the file.
+Result<Adoption> adoption_of(const Scenario& regression, bool is_named) {
+  Adoption adoption = ORDEAL_TRY(adopt_source_edits(regression));
+  const std::string& file = regression.location.file;
+  if (is_named || (!adoption.is_whole_source && !adoption.is_guessed_source)) return adoption;
+  return Error{
+      ExitCode::usage,
+      file + " was not changed, because " +
+          (adoption.is_guessed_source
+               ? "its scenario only seems to have become " + adoption.regression.guards->source
+               : "its saved run does not fit the edited scenario and would be lost") +
+          ". To update it anyway: " + sim_command("keep --adopt " + shell_quote(file))};
+}
+
+Result<ExitCode> adopt_edits(const Invocation& call) {
+  if (call.has(flag::kRefresh) || call.has(flag::kOutput))
+    return usage_error("CLI007", "--adopt excludes --refresh and --output");
+  std::vector<std::string> files;
+  for (const auto& file : list_scenario_files(call.positionals[0])) files.push_back(file);
+  const bool is_named = files.empty();
+  if (is_named) files = call.positionals;
+  const ValidatedScenarios loaded = ORDEAL_TRY(
+      read_scenarios(files, {}, call.specs, call.env, call.color(), "nothing was changed"));
+  std::map<std::string, Adoption> adoptions;
+  ExitCode exit = ExitCode::ok;
+  for (const ValidatedScenario& validated : loaded) {
+    const Scenario& scenario = validated.scenario;
+    if (!scenario.guards) continue;
+    const Result<Adoption> adoption = adoption_of(scenario, is_named);
+    if (adoption.ok()) {
+      adoptions[scenario.location.file] = *adoption;
+    } else {
+      exit = call.report(adoption.error());
+    }
+  }
+  if (adoptions.empty() && exit == ExitCode::ok)
+    return usage_error("CLI007", "--adopt needs a regression, or a folder with regressions");
+  Json results = Json::array();
+  for (const auto& [file, adoption] : adoptions) {
+    if (adoption.is_changed)
+      ORDEAL_TRY(
+          rewrite_regression(file, adoption.regression, adoption.regression.backend->spec()));
+    results.push_back({{"file", file},
+                       {"updated", adoption.is_changed},
+                       {"changes", adoption.changes},
+                       {"whole_source", adoption.is_whole_source}});
+    if (!call.has(flag::kJson))
+      call.env.out << for_terminal(call.out_style(), adoption_text(file, adoption));
+  }
+  if (call.has(flag::kJson)) call.env.out << json_document("sim-adopt", {{"regressions", results}});
+  return exit;
+}
+
 }  // namespace
 
 Result<ExitCode> cmd_keep(const Invocation& call) {
+  if (call.has(flag::kAdopt)) return adopt_edits(call);
   const WatchedRun run = ORDEAL_TRY(read_reference(call));
   RunFlags flags;
   ORDEAL_TRY(read_jobs(call, flags));

@@ -12,6 +12,7 @@
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/shell_quote.hpp"
 #include "tools/core/support/style.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -29,6 +30,8 @@ std::string run_alone(Scenario scenario) {
   scenario.guards->original.reset();
   scenario.guards->source.clear();
   scenario.guards->source_keys.clear();
+  scenario.guards->idle_faults.clear();
+  scenario.guards->names = {};
   return resolved_text(scenario);
 }
 
@@ -63,6 +66,17 @@ std::string comment(const std::string& text) {
   return out;
 }
 
+Result<SavedRegression> write_with_head(const fs::path& file, const std::string& head,
+                                        Scenario regression, const protocols::ProtocolSpec& spec) {
+  relocate(regression, file.parent_path());
+  const auto write = [&] {
+    return write_file_atomically(file, head + brief_text(regression, spec));
+  };
+  ORDEAL_TRY(write());
+  if (drop_shared_known_failures(file, spec, regression.known_failures)) ORDEAL_TRY(write());
+  return SavedRegression{file};
+}
+
 }  // namespace
 
 Result<SavedRegression> save_regression(const fs::path& folder, Scenario regression,
@@ -84,15 +98,27 @@ Result<SavedRegression> save_regression(const fs::path& folder, Scenario regress
 Result<SavedRegression> write_regression(const fs::path& file, Scenario regression,
                                          const std::string& since,
                                          const protocols::ProtocolSpec& spec) {
-  relocate(regression, file.parent_path());
   const std::string head = comment(std::exchange(regression.about, "")) + comment(since) +
                            comment("Run it: " + sim_command("run " + shell_quote(file)));
-  const auto write = [&] {
-    return write_file_atomically(file, head + brief_text(regression, spec));
-  };
-  ORDEAL_TRY(write());
-  if (drop_shared_known_failures(file, spec, regression.known_failures)) ORDEAL_TRY(write());
-  return SavedRegression{file};
+  return write_with_head(file, head, std::move(regression), spec);
+}
+
+Result<SavedRegression> rewrite_regression(const fs::path& file, Scenario regression,
+                                           const protocols::ProtocolSpec& spec) {
+  const std::string resolved = resolved_text(regression);
+  if (!reload_scenario_text(resolved, spec))
+    return Error{ExitCode::invalid_file,
+                 file.string() +
+                     " was not changed, because the edits would make it invalid; edit it by hand"};
+  std::string head;
+  for (const std::string& line : split_at(read_file_or_empty(file), '\n')) {
+    // A number sign within a value is also in the resolved text.
+    const std::size_t start = (' ' + line).find(" #");
+    if (start == 0 ||
+        (start != std::string::npos && resolved.find(line.substr(start)) == std::string::npos))
+      head += line.substr(start) + '\n';
+  }
+  return write_with_head(file, head, std::move(regression), spec);
 }
 
 }  // namespace ordeal::tools

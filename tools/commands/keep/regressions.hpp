@@ -30,4 +30,8 @@ Result<SavedRegression> write_regression(const std::filesystem::path& file, Scen
                                          const std::string& since,
                                          const protocols::ProtocolSpec& spec);
 
+/// Replaces the regression in `file`. The comments of the file move to its top.
+Result<SavedRegression> rewrite_regression(const std::filesystem::path& file, Scenario regression,
+                                           const protocols::ProtocolSpec& spec);
+
 }  // namespace ordeal::tools

@@ -215,10 +215,12 @@ constexpr Subcommand kExportCommand{
 constexpr CommandExample kKeepExamples[] = {
     {"keep @last", "the most recent run"},
     {"keep raft@17 --output tests/regressions", "in another folder"},
+    {"keep --adopt regressions", "after a fix that edits the scenario"},
     {"run regressions", "run all regression tests"}};
 constexpr FlagUse kKeepFlags[] = {
     FlagUse(flag::kOutput, "folder of regression tests; default: regressions").formerly("--to"),
     flag::kRefresh,
+    flag::kAdopt,
     flag::kJobs,
     flag::kJson,
     flag::kNoExec,

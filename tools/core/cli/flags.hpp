@@ -78,6 +78,8 @@ inline constexpr Flag kFaults{
     "<faults>"};
 inline constexpr Flag kPrint{"--print", "",
                              "with --seed: print the drawn scenario instead of running it"};
+inline constexpr Flag kAdopt{
+    "--adopt", "", "REF is a regression or a folder: take over the edits of their scenarios"};
 inline constexpr Flag kRefresh{"--refresh", "",
                                "replace the regression whose search has found this run"};
 inline constexpr Flag kVary{

@@ -7,6 +7,7 @@
 #include "checkers/registry/registry.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/cost.hpp"
+#include "tools/core/scenario/former_names.hpp"
 #include "tools/core/scenario/load_checks.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/sample.hpp"
@@ -16,22 +17,10 @@
 namespace ordeal::tools {
 namespace {
 
-// Returns the names of the protocol's properties under `settings`. They are only available by
-// constructing the properties, so this builds a world that is never run.
-Strings property_names(const ParseContext& context, const protocols::Settings& settings) {
-  if (context.spec == nullptr || !context.spec->properties || !context.nodes_are_known) return {};
-  sim::World world{sim::WorldOptions{}};
-  protocols::Cluster cluster{world, {}, context.scenario.variant, settings};
-  for (const std::string& node : context.scenario.nodes) world.add_node(node);
-  configure_cluster(context.scenario, cluster);
-  const auto properties = context.spec->properties(cluster);
-  return properties ? spec_names(properties->all()) : Strings();
-}
-
 Strings property_names(const ParseContext& context) {
-  return names_in_every_run(context.scenario, [&](const protocols::Settings& settings) {
-    return property_names(context, settings);
-  });
+  return context.spec != nullptr && context.nodes_are_known
+             ? declared_properties(context.scenario, *context.spec)
+             : Strings();
 }
 
 bool has_clients(const ParseContext& context) {
@@ -386,6 +375,13 @@ std::optional<std::string> read_property(ParseContext& context, const Value& val
   if (!name || context.spec == nullptr || !context.nodes_are_known) return name;
   const Strings known = property_names(context);
   if (contains(known, *name)) return name;
+  // Without its property, a regression could not fail.
+  if (auto successor = successor_of(context, "properties", *name, known);
+      successor && successor->name) {
+    report_successor(context, "property", {*name, value.location}, *successor);
+    context.renamed_properties[*name] = *successor->name;
+    return successor->name;
+  }
   const std::string when =
       context.scenario.randomized_settings.empty() ? "" : "across all combinations of settings, ";
   report_unknown(

@@ -105,9 +105,9 @@ constexpr std::array kCodes = {
     ScenarioCodeSpec{kNoMatchingNode, "With so few nodes the fault's target is always empty."},
     ScenarioCodeSpec{kDurationHasNoEffect,
                      "The key sets a duration, but the fault is instantaneous."},
-    ScenarioCodeSpec{
-        kOutdatedName,
-        "A regression names a message, failpoint, role or service that no longer exists."},
+    ScenarioCodeSpec{kOutdatedName,
+                     "A regression names a message, setting, property, service or the like that no "
+                     "longer exists."},
     ScenarioCodeSpec{kUnmetPrerequisite,
                      "The setting or variant has no effect under the other settings, the workload "
                      "and the steps."},

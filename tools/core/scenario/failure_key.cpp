@@ -57,6 +57,14 @@ FailurePattern FailurePattern::exactly(const FailureKey& key) {
   return pattern;
 }
 
+FailureKey FailurePattern::literal_key() const {
+  const auto unescaped = [](std::string text) {
+    for (std::size_t at = 0; (at = text.find("\\*", at)) != std::string::npos;) text.erase(at++, 1);
+    return text;
+  };
+  return {code, unescaped(check), unescaped(subject), unescaped(cause)};
+}
+
 bool FailurePattern::matches(const FailureKey& key) const {
   const bool has_name = name.empty() || name == key.code || name == key.check ||
                         (name == kBrokenRun && key.check.empty());

@@ -49,6 +49,8 @@ struct FailurePattern {
 
   bool empty() const { return *this == FailurePattern(); }
   bool matches(const FailureKey& key) const;
+  /// Returns the key for which of() gives this pattern.
+  FailureKey literal_key() const;
   /// Returns the pattern in YAML: a word, or a map in flow style.
   std::string text() const;
 };

@@ -3,6 +3,8 @@
 
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
+#include "tools/core/scenario/print.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -82,6 +84,26 @@ Codec hashes_codec(std::map<std::string, std::string>& hashes) {
   });
 }
 
+Codec names_codec(Strings& names) {
+  const auto read = [&names](const Input& in) {
+    for (const Value& item : list_items(in.document, in.value, in.subject + " is a list of names",
+                                        "sim keep writes it; you may also remove it")) {
+      if (require_scalar(in.document, item, "a name")) names.push_back(item.text);
+    }
+  };
+  return as::list(Form::scalar).with(read, [&names] {
+    Strings items;
+    for (const std::string& name : names) items.push_back(yaml_quoted(name));
+    return items.empty() ? "" : '[' + joined(items, ", ") + ']';
+  });
+}
+
+KeySet protocol_name_keys(ProtocolNames& names) {
+  return {key("settings", names_codec(names.settings), "the settings of the protocol"),
+          key("variants", names_codec(names.variants), "its variants"),
+          key("properties", names_codec(names.properties), "its properties")};
+}
+
 KeySet failure_rate_keys(FailureRate& rate) {
   constexpr const char* kShown = "rate: {failed: 10, seeds: 40}";
   return {
@@ -118,6 +140,11 @@ KeySet guard_keys(Scenario& scenario) {
               "the scenario file of the failure, relative to this file"),
           key("source_keys", hashes_codec(guards.source_keys),
               "the hash of each key of `source` that affects a run"),
+          key("idle_faults", names_codec(guards.idle_faults),
+              "the faults of `original` whose events never occurred with the bug"),
+          key("names", as::map(guards.names, protocol_name_keys),
+              "the names that a C++ protocol declared when the failure was kept")
+              .printed_if(guards.names != ProtocolNames()),
           key("original",
               as::dictionary(Form::any).with(
                   check_original, [&] { return guards.original ? original_text(scenario) : ""; }),
@@ -129,8 +156,8 @@ void read_guards(const Input& in) {
   scenario.guards.emplace();
   KeySet keys = guard_keys(scenario);
   if (!scenario.server_traits().hashes_binaries)
-    keys = keys.only(
-        {"breaks", "reached", "runs", "rate", "budget", "source", "source_keys", "original"});
+    keys = keys.only({"breaks", "reached", "runs", "rate", "budget", "source", "source_keys",
+                      "idle_faults", "names", "original"});
   const Fields fields(in.document, in.value, in.subject, keys);
   if (fields.is_map() && (scenario.expect.violation || scenario.expect.inconclusive)) {
     in.error(codes::kExclusiveKeys, "a scenario with \"guards\" must expect a pass",

@@ -11,10 +11,11 @@
 #include "sim/core/hash.hpp"
 #include "tools/core/scenario/backends.hpp"
 #include "tools/core/scenario/codes.hpp"
-#include "tools/core/scenario/compose_edits.hpp"
 #include "tools/core/scenario/find_scenario.hpp"
+#include "tools/core/scenario/former_names.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/print.hpp"
+#include "tools/core/scenario/regression_repair.hpp"
 #include "tools/core/scenario/text_values.hpp"
 #include "tools/core/scenario/values.hpp"
 #include "tools/core/support/log.hpp"
@@ -81,19 +82,21 @@ void read_sections(ParseContext& context, const Fields& fields, bool is_regressi
 }
 
 Scenario read_scenario(Document& document, const protocols::ProtocolCatalog& specs,
-                       LoadOptions options, bool is_regression) {
+                       LoadOptions options, const Value* guards) {
   Scenario scenario;
   scenario.name = stem_of(document.source().name());
   scenario.location = {document.source().name(), 1, 1};
   const Fields fields(document, document.root(), "a scenario", scenario_keys(scenario));
   ParseContext context{document, specs, scenario, nullptr};
   context.renaming = options.renaming;
+  if (guards != nullptr) context.former_names = guards->find("names");
   fields.read(context, "sim");
   context.backend = select_backend(document, fields, options);
   if (context.backend == nullptr) return scenario;
   fields.read(context, "scenario");
   fields.read(context, "about");
-  read_sections(context, fields, is_regression);
+  read_sections(context, fields, guards != nullptr);
+  rename_checks(context.renamed_properties, scenario);
   if (document.error_count() == 0 && context.spec != nullptr) {
     const Value* nodes = fields.find("nodes");
     check_prerequisites(context, nodes ? program_of(*nodes) : Value{});
@@ -115,7 +118,7 @@ Scenario read_original(Document& document, Value root, const protocols::Protocol
   }
   Document inner =
       document.nested(std::move(root), {"guards", "faults", "steps", "override", "seeds"});
-  Scenario original = read_scenario(inner, specs, options, true);
+  Scenario original = read_scenario(inner, specs, options, document.root().find("guards"));
   for (const Diagnostic& found : inner.diagnostics()) {
     if (found.severity == Severity::error || found.code == codes::kOutdatedName)
       document.add(found);
@@ -139,11 +142,12 @@ LoadedScenario finished(const Document& document, std::optional<Scenario> scenar
 LoadedScenario load_document(Document& document, const protocols::ProtocolCatalog& specs,
                              LoadOptions options) {
   const Value* guards = document.root().find("guards");
-  Scenario scenario = read_scenario(document, specs, options, guards != nullptr);
+  Scenario scenario = read_scenario(document, specs, options, guards);
   const Value* original = guards != nullptr ? guards->find("original") : nullptr;
   if (document.error_count() == 0 && original != nullptr) {
     scenario.guards->original =
         std::make_shared<Scenario>(read_original(document, *original, specs, options));
+    scenario.is_repaired |= scenario.guards->original->is_repaired;
   }
   if (document.error_count() == 0) {
     scenario.resolved = resolved_text(scenario);
@@ -173,18 +177,25 @@ LoadedScenario load_scenario_text(const std::string& name, const std::string& te
   if (!document.has_tree()) return finished(document, std::nullopt);
   const bool is_well_formed = document.error_count() == 0;
   LoadedScenario loaded = load_document(document, specs, options);
-  const Value* compose = document.root().find("compose");
-  if (loaded.scenario || !is_well_formed || compose == nullptr ||
+  // Text without a file has no folder to which `guards.source` could refer.
+  if (loaded.scenario || !is_well_formed || name == "-" ||
       document.root().find("guards") == nullptr)
     return loaded;
-  std::optional<Value> tree = follow_compose_edits(document, specs, options);
+  std::optional<Value> tree = repair_regression(document, specs, options);
   if (!tree) return loaded;
   Document edited = document.nested(std::move(*tree), {});
-  edited.warning(
-      codes::kOutdatedName, compose->location,
-      "the compose file has moved or lost a service, so the services of guards.source are used",
-      "update `compose`, `nodes` and the faults in this file");
-  return load_document(edited, specs, options);
+  Diagnostic reason =
+      *std::ranges::find(document.diagnostics(), Severity::error, &Diagnostic::severity);
+  reason.severity = Severity::warning;
+  reason.code = codes::kOutdatedName;
+  reason.help =
+      "the edits of guards.source are used instead; if that is right, `sim keep --adopt` updates "
+      "this file";
+  reason.suggestion.clear();
+  edited.add(reason);
+  loaded = load_document(edited, specs, options);
+  if (loaded.scenario) loaded.scenario->is_repaired = true;
+  return loaded;
 }
 
 LoadedScenario load_scenario(const std::string& name, const protocols::ProtocolCatalog& specs,

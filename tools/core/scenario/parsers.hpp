@@ -34,6 +34,8 @@ struct ParseContext {
   bool accepts_unknown_names = false;
   std::optional<std::uint64_t> renaming = {};       ///< see LoadOptions
   std::map<std::string, std::string> renamed = {};  ///< the replacement of each unknown name
+  const Value* former_names = nullptr;  ///< `guards.names` of a regression; see former_names.hpp
+  std::map<std::string, std::string> renamed_properties = {};  ///< the successor of each
 
   /// Returns the names of the client nodes.
   std::vector<std::string> client_names() const;

@@ -5,6 +5,7 @@
 
 #include "sim/faults/fault_text.hpp"
 #include "tools/core/scenario/codes.hpp"
+#include "tools/core/scenario/former_names.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/support/json.hpp"
 #include "tools/core/support/text.hpp"
@@ -18,6 +19,11 @@ std::string read_variant(ParseContext& context, const Value& value) {
   if (!name || *name == "none" || context.spec == nullptr) return "";
   const Strings known = spec_names(context.spec->variants);
   if (contains(known, *name)) return *name;
+  if (const auto successor = successor_of(context, "variants", *name, known);
+      successor && !successor->is_ambiguous) {
+    report_successor(context, "variant", {*name, value.location}, *successor);
+    return successor->name.value_or("");
+  }
   report_unknown(context.document, codes::kNoSuchVariant, value.location,
                  context.spec->name + " has no variant", *name, known,
                  known.empty() ? "it has no variants"

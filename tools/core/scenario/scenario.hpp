@@ -61,6 +61,15 @@ struct FailureRate {
   std::uint64_t seeds = 0;
 };
 
+/// The names that a C++ protocol declares, in the order of their declarations.
+struct ProtocolNames {
+  std::vector<std::string> settings;
+  std::vector<std::string> variants;
+  std::vector<std::string> properties;
+
+  bool operator==(const ProtocolNames&) const = default;
+};
+
 /// The failure that a regression guards against, and its trigger conditions. See
 /// tools/core/run/regression_conditions.hpp.
 struct RegressionGuard {
@@ -76,6 +85,9 @@ struct RegressionGuard {
   std::string source;
   /// Hashes of its keys that start programs, when the failure was kept; see regression_source.hpp.
   std::map<std::string, std::string> source_keys;
+  /// The ids of the faults of `original` whose events never occurred when the failure was kept.
+  std::vector<std::string> idle_faults;
+  ProtocolNames names;  ///< when the failure was kept
 };
 
 /// An inclusive range of seeds.
@@ -203,6 +215,8 @@ struct Scenario {
   /// A regression may name messages, failpoints and roles that no longer exist. This is the number
   /// of ways to replace them; see LoadOptions::renaming.
   std::uint64_t renamings = 1;
+  /// The regression's file is no longer valid, and the loader has guessed its new meaning (SEM415).
+  bool is_repaired = false;
   BranchOptions branch;
   FuzzOptions fuzz;
   sim::Randomness randomness = sim::Randomness::drawn;

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "tools/core/scenario/codes.hpp"
+#include "tools/core/scenario/former_names.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/values.hpp"
 #include "tools/core/support/text.hpp"
@@ -61,6 +62,21 @@ std::optional<std::string> read_setting(Document& document, const Value& value,
   return read_choice(document, value, "\"" + row.name + "\"", row.choices);
 }
 
+// Returns the present name of a setting, or nullopt if a regression must do without it.
+std::optional<std::string> current_setting(ParseContext& context, const Key& name,
+                                           const Value& given, const Strings& known) {
+  std::optional<Successor> successor = successor_of(context, "settings", name.text, known);
+  if (!successor) return name.text;
+  const auto& rows = context.spec->settings;
+  const auto row =
+      std::ranges::find(rows, successor->name.value_or(""), &protocols::SettingSpec::name);
+  Document trial = context.document;
+  if (row != rows.end() && !read_setting(trial, given.items.empty() ? given : given.items[0], *row))
+    successor->name.reset();
+  report_successor(context, "setting", name, *successor);
+  return successor->name;
+}
+
 }  // namespace
 
 std::vector<std::string> choices_of(const std::string& kind) { return split_at(kind, '|'); }
@@ -77,7 +93,9 @@ void read_settings(ParseContext& context, const Value& value, protocols::Setting
     return;
   }
   for (std::size_t i = 0; i < value.keys.size(); ++i) {
-    const std::string& name = value.keys[i].text;
+    const auto current = current_setting(context, value.keys[i], value.items[i], known);
+    if (!current) continue;
+    const std::string& name = *current;
     const auto row = std::ranges::find(rows, name, &protocols::SettingSpec::name);
     if (row == rows.end()) {
       report_unknown(context.document, codes::kNoSuchSetting, value.keys[i].location,

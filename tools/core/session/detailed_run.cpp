@@ -204,17 +204,21 @@ void DetailedRun::find_counterexample() {
 std::vector<NextCommand> DetailedRun::next_commands() const {
   const NextCommand again = {
       "again", session_.rerun_command(validated_, {requested_.seed, requested_.seed})};
+  std::vector<NextCommand> commands;
+  if (replay_ != nullptr && replay_->can_adopt)
+    commands.push_back({"adopt", sim_command("keep --adopt " + shell_quote(validated_.file))});
   if (passed()) {
-    if (replay_ == nullptr || replay_->longer_budget == 0) return {};
-    return {{"longer",
-             again.command + " --set guards.budget=" + std::to_string(replay_->longer_budget)}};
+    if (replay_ != nullptr && replay_->longer_budget != 0)
+      commands.push_back({"longer", again.command + " --set guards.budget=" +
+                                        std::to_string(replay_->longer_budget)});
+    return commands;
   }
-  if (!folder_ || !folder_->status().ok()) return {again};
+  commands.insert(commands.begin(), again);
+  if (!folder_ || !folder_->status().ok()) return commands;
   const auto on_run = [&](const char* purpose, const char* verb) {
     return NextCommand{purpose, session_.saved_run_command(verb, folder_->reference())};
   };
-  std::vector<NextCommand> commands = {on_run("diagram", "open"), on_run("replay", "replay"),
-                                       again};
+  commands.insert(commands.begin(), {on_run("diagram", "open"), on_run("replay", "replay")});
   if (!counterexample_.empty()) {
     commands.push_back(
         {"smaller",

@@ -21,6 +21,7 @@ struct RegressionResult {
   Scenario scenario;                  ///< the run that failed, or else the stored scenario
   bool is_variation = false;          ///< the search has found that run
   bool can_refresh = false;           ///< and it has the guarded failure
+  bool can_adopt = false;             ///< the outcome depends on edits that the file does not have
   std::vector<CheckResult> evidence;  ///< of all runs, unless one has failed
   std::vector<protocols::Warning> warnings;
   std::uint64_t longer_budget = 0;  ///< if not reproduced: a `guards.budget` worth trying

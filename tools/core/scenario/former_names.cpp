@@ -1,0 +1,118 @@
+#include "tools/core/scenario/former_names.hpp"
+
+#include <algorithm>
+#include <set>
+#include <tuple>
+
+#include "tools/core/scenario/codes.hpp"
+#include "tools/core/scenario/settings.hpp"
+#include "tools/core/support/suggest.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// A name that only one of two lists has. Its position is given by the common names around it.
+struct UnmatchedName {
+  std::string name;
+  std::string before;
+  std::string after = {};
+};
+
+std::vector<UnmatchedName> unmatched_names(const Strings& names, const Strings& others) {
+  std::vector<UnmatchedName> unmatched;
+  std::string common;
+  for (const std::string& name : names) {
+    if (!contains(others, name)) {
+      unmatched.push_back({name, common});
+      continue;
+    }
+    for (UnmatchedName& earlier : unmatched) {
+      if (earlier.before == common) earlier.after = name;
+    }
+    common = name;
+  }
+  return unmatched;
+}
+
+}  // namespace
+
+std::optional<Successor> successor_of(const ParseContext& context, const char* category,
+                                      const std::string& name, const Strings& known) {
+  const Value* listed =
+      context.former_names != nullptr ? context.former_names->find(category) : nullptr;
+  if (listed == nullptr || contains(known, name)) return std::nullopt;
+  Strings former;
+  for (const Value& item : listed->items) former.push_back(item.text);
+  if (!contains(former, name)) return std::nullopt;
+  const std::vector<UnmatchedName> lost = unmatched_names(former, known);
+  const std::vector<UnmatchedName> added = unmatched_names(known, former);
+  // Similar names are paired first, and the others in the order of their declarations.
+  std::set<std::tuple<std::size_t, std::size_t, std::size_t>> pairs;
+  for (std::size_t i = 0; i < lost.size(); ++i) {
+    for (std::size_t k = 0; k < added.size(); ++k) {
+      const std::size_t distance = edit_distance(lost[i].name, added[k].name);
+      if (2 * distance <= std::max(lost[i].name.size(), added[k].name.size())) {
+        pairs.emplace(distance, i, k);
+      } else if (lost[i].before == added[k].before || lost[i].after == added[k].after) {
+        pairs.emplace(SIZE_MAX, i, k);
+      }
+    }
+  }
+  std::set<std::size_t> paired_lost, paired_added;
+  for (const auto& [distance, i, k] : pairs) {
+    if (paired_lost.contains(i) || !paired_added.insert(k).second) continue;
+    if (lost[i].name == name) return Successor{added[k].name};
+    paired_lost.insert(i);
+  }
+  return Successor{std::nullopt, paired_added.size() < added.size()};
+}
+
+void report_successor(ParseContext& context, const std::string& noun, const Key& name,
+                      const Successor& successor) {
+  const std::string missing =
+      context.spec->name + " no longer has the " + noun + " \"" + name.text + '"';
+  if (name.location.set >= 0) {
+    context.document.error(codes::kOutdatedName, name.location, missing);
+    return;
+  }
+  context.scenario.is_repaired = true;
+  context.document.warning(codes::kOutdatedName, name.location,
+                           missing + (!successor.name ? ", so it is left out"
+                                                      : ", so \"" + *successor.name + "\" is used"),
+                           "if that is right, `sim keep --adopt` updates this file");
+}
+
+void rename_checks(const std::map<std::string, std::string>& names, Scenario& scenario) {
+  if (names.empty()) return;
+  const auto rename = [&](FailurePattern& pattern) {
+    if (const auto name = names.find(pattern.literal_key().check); name != names.end())
+      pattern.check = FailurePattern::of({.check = name->second}).check;
+  };
+  if (scenario.guards) rename(scenario.guards->breaks);
+  for (KnownFailure& known : scenario.known_failures) {
+    rename(known.pattern);
+    std::ranges::for_each(known.except, rename);
+  }
+}
+
+// The names are only available by constructing the properties, in a world that is never run.
+Strings declared_properties(const Scenario& scenario, const protocols::ProtocolSpec& spec) {
+  if (!spec.properties) return {};
+  return names_in_every_run(scenario, [&](const protocols::Settings& settings) {
+    sim::World world{sim::WorldOptions{}};
+    protocols::Cluster cluster{world, {}, scenario.variant, settings};
+    for (const std::string& node : scenario.nodes) world.add_node(node);
+    configure_cluster(scenario, cluster);
+    const auto properties = spec.properties(cluster);
+    return properties ? spec_names(properties->all()) : Strings();
+  });
+}
+
+void record_names(Scenario& regression) {
+  if (regression.traits().runs_processes) return;
+  const protocols::ProtocolSpec& spec = regression.backend->spec();
+  regression.guards->names = {spec_names(spec.settings), spec_names(spec.variants),
+                              declared_properties(regression, spec)};
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,40 @@
+#pragma once
+// Lets a regression outlive the renaming or removal of a setting, variant or property of its
+// protocol. `guards.names` distinguishes such a name from a typing error, and shows which of the
+// protocol's names are new.
+
+#include <optional>
+#include <string>
+
+#include "tools/core/scenario/parsers.hpp"
+
+namespace ordeal::tools {
+
+/// Returns the properties that `spec` has in every run of `scenario`.
+Strings declared_properties(const Scenario& scenario, const protocols::ProtocolSpec& spec);
+
+/// Sets `guards.names`, unless the regression runs external programs.
+void record_names(Scenario& regression);
+
+/// The replacement of a name that the protocol has lost.
+struct Successor {
+  std::optional<std::string> name;  ///< Unset if the name seems to have been removed.
+  bool is_ambiguous = false;        ///< It could also have become an unrelated new name.
+};
+
+/// Returns the replacement of `name` among `known`.
+/// Returns nullopt unless `name` is missing from `known` and listed in `guards.names.<category>`.
+/// The replacement is a new name: a similar one, or else one at the same position.
+std::optional<Successor> successor_of(const ParseContext& context, const char* category,
+                                      const std::string& name, const Strings& known);
+
+/// Warns that `successor` is used for `name`, and marks the scenario as
+/// repaired. `noun` is "setting", for example.
+void report_successor(ParseContext& context, const std::string& noun, const Key& name,
+                      const Successor& successor);
+
+/// Makes the guard and the known failures of `scenario` follow the new name of each check in
+/// `names`.
+void rename_checks(const std::map<std::string, std::string>& names, Scenario& scenario);
+
+}  // namespace ordeal::tools
