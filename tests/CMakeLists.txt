@@ -158,7 +158,7 @@ endif()
 if(NOT ORDEAL_SANITIZE)
   ordeal_test(tools/runtime/serve unit ${CMAKE_CURRENT_SOURCE_DIR}/tools/runtime/serve.py)
   ordeal_test(tools/runtime/damage unit ${CMAKE_CURRENT_SOURCE_DIR}/tools/runtime/damage.py)
-  ordeal_test(tools/runtime/kill_loop nightly sim cluster tests/tools/runtime/fixtures/kill_loop.yaml
+  ordeal_test(tools/runtime/kill_loop nightly $<TARGET_FILE:ordeal_cli> cluster tests/tools/runtime/fixtures/kill_loop.yaml
     --runs-dir ${CMAKE_CURRENT_BINARY_DIR}/runs)
 endif()
 ordeal_test(killed_shrink nightly ${CMAKE_CURRENT_SOURCE_DIR}/killed_shrink.sh 20)
