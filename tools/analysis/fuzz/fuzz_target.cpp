@@ -17,6 +17,7 @@
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/print.hpp"
 #include "tools/core/scenario/settings.hpp"
+#include "tools/core/session/fuzzing.hpp"
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/support/suggest.hpp"
 #include "tools/core/workload/commands.hpp"
@@ -296,6 +297,22 @@ Result<ValidatedScenario> read_fuzz_target(RunFlags& flags,
                                            const protocols::ProtocolCatalog& specs,
                                            Environment& env) {
   return FuzzTargetReader(flags, specs, env).read(fault_kinds);
+}
+
+std::shared_ptr<const Fuzzer> fuzzer_like(const Scenario& drawn) {
+  const protocols::ProtocolSpec& spec = drawn.backend->spec();
+  FuzzTemplate base{drawn, &spec};
+  const protocols::FuzzSpec fuzz = fuzz_spec_of(base);
+  if (!drawn.name.ends_with(kDrawnSuffix) || find_mismatch(fuzz, spec)) return nullptr;
+  for (const protocols::SettingSpec& setting : spec.settings) {
+    if (std::ranges::count(fuzz.settings, setting.name, &protocols::FuzzSetting::name) != 0)
+      base.scenario.settings[setting.name] = setting.default_value;
+  }
+  base.scenario.versions.clear();
+  prepare_for_fuzzing(base, {});
+  if (const auto observed = observe_vocabulary(base, RunFlags()); observed.ok())
+    base.observed = *observed;
+  return std::make_shared<Fuzzer>(std::move(base));
 }
 
 }  // namespace ordeal::tools

@@ -266,7 +266,7 @@ Names prepare_for_fuzzing(FuzzTemplate& base, const StatedKeys& stated) {
   base.fixed = stated.set_paths;
   Names warnings = remove_scripted_parts(base);
   fix_load(base, warnings);
-  scenario.name = scenario.name.substr(0, kNameLengthMax - 5) + "-fuzz";
+  scenario.name = scenario.name.substr(0, kNameLengthMax - 5) + kDrawnSuffix;
   scenario.about.clear();
   scenario.expect = {};
   scenario.guards.reset();

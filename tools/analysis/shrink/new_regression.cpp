@@ -13,7 +13,8 @@ namespace ordeal::tools {
 namespace {
 
 // Searches `family` until it has found enough failures to bound their rate.
-SearchTally measure(const Scenario& regression, RunFamily family, SearchBudget budget, int jobs) {
+SearchTally measure(const Scenario& regression, const RunFamily& family, SearchBudget budget,
+                    int jobs) {
   const std::uint64_t wanted = regression.traits().runs_processes ? 8 : 30;
   return search_family(regression, family, 1, budget, jobs,
                        [&](const SearchTally& found) { return found.recurrences >= wanted; });
@@ -127,6 +128,7 @@ std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original
   // A refresh may have found a more frequent bug with the same key, which must not shorten the
   // search.
   if (original.guards && original.guards->original == guards.original) {
+    guards.names = original.guards->names;
     const FailureRate former = original.guards->rate;
     if (former.failed > 0 && former.failed * guards.rate.seeds < guards.rate.failed * former.seeds)
       guards.rate = former;

@@ -242,7 +242,7 @@ SearchBudget search_budget(const Scenario& regression, std::uint64_t divisor) {
   return {std::max<std::uint64_t>(budget.seeds / divisor, 1), budget.events / divisor};
 }
 
-SearchTally search_family(const Scenario& regression, RunFamily family, std::uint64_t first,
+SearchTally search_family(const Scenario& regression, const RunFamily& family, std::uint64_t first,
                           SearchBudget budget, int jobs,
                           const std::function<bool(const SearchTally&)>& is_enough,
                           bool counts_by_key) {
@@ -276,7 +276,7 @@ SearchTally search_family(const Scenario& regression, RunFamily family, std::uin
   return tally;
 }
 
-Scenario failing_run_of(const Scenario& regression, RunFamily family, std::uint64_t k) {
+Scenario failing_run_of(const Scenario& regression, const RunFamily& family, std::uint64_t k) {
   Scenario member = family(regression, k);
   try_member(regression, member, k, nullptr);
   return member;

@@ -62,13 +62,13 @@ SearchBudget search_budget(const Scenario& regression, std::uint64_t divisor = 1
 /// budget is spent, or the user interrupts.
 /// With `counts_by_key`, a failure with the guarded key is a recurrence even if it needs other
 /// kinds of fault. A caller that ignores other failures must set it.
-SearchTally search_family(const Scenario& regression, RunFamily family, std::uint64_t first,
+SearchTally search_family(const Scenario& regression, const RunFamily& family, std::uint64_t first,
                           SearchBudget budget, int jobs,
                           const std::function<bool(const SearchTally&)>& is_enough,
                           bool counts_by_key = false);
 
 /// Returns the run that failed when a search tried the k-th member of `family`.
-Scenario failing_run_of(const Scenario& regression, RunFamily family, std::uint64_t k);
+Scenario failing_run_of(const Scenario& regression, const RunFamily& family, std::uint64_t k);
 
 /// Returns the number of seeds that must pass before a bug with this rate counts as fixed, or
 /// nullopt if the rate may be zero.

@@ -238,8 +238,11 @@ class EditedReplay {
       withdraw_fixed("--set " + set + " does not fit " + edits_.file() +
                          ", so it applies only to the regression's copy",
                      result_);
-    if (fails_ci(result_))
+    if (fails_ci(result_)) {
       result_.can_adopt = !uses_whole_source_ && !untaken(edits_.keys()).empty();
+    } else if (uses_whole_source_) {
+      result_.can_adopt = !edits_.keys().empty();
+    }
     const std::string outdated = "the regression's copy of the scenario is out of date; ";
     if (uses_whole_source_)
       return result_.warnings.push_back(
@@ -299,7 +302,7 @@ RegressionResult follow_source_edits(const Scenario& regression,
   std::error_code ignored;
   if (edits ? std::filesystem::exists(
                   std::filesystem::path(regression.location.file).parent_path() / source, ignored)
-            : source.empty() || !regression.traits().runs_processes)
+            : source.empty())
     return result;
   result.can_adopt |= edits.has_value();
   withdraw_fixed("the scenario " + source +

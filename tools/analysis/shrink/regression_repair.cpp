@@ -110,7 +110,10 @@ std::optional<Value> with_edited_protocol(Value tree, const Scenario& source) {
   if (!is_valid(keys))
     std::erase_if(keys, [](const std::string& key) { return key.ends_with(".ids"); });
   if (!is_valid(keys)) return std::nullopt;
-  keys = fewest_keys(keys, keys, is_valid);
+  // The trials know only this protocol, so they would accept its old name.
+  std::vector<std::string> removable = keys;
+  std::erase(removable, "nodes.run");
+  keys = fewest_keys(keys, removable, is_valid);
   return keys.empty() ? std::nullopt : std::optional(with(keys));
 }
 

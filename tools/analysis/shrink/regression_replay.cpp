@@ -10,6 +10,7 @@
 #include "tools/analysis/shrink/regression_edits.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/run/program_events.hpp"
+#include "tools/core/scenario/former_names.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -33,7 +34,7 @@ class RegressionReplay {
 
   // Edits may hide the bug, so they can show a recurrence but no fix.
   RegressionResult run_with_edits() {
-    doubt_ = "the scenario's edits may hide the bug; if they do not, adopt them";
+    doubt_ = "the scenario's edits may hide the bug";
     outcome_.can_adopt = true;
     return run();
   }
@@ -55,6 +56,7 @@ class RegressionReplay {
       search_at_drawn_times();
     if (near_.recurrences + wide_.recurrences == 0) search_longer_episodes();
     if (!near_.failing && !wide_.failing) search_whole_tests();
+    if (!near_.failing && !wide_.failing) search_new_declarations();
     if (near_.failing || wide_.failing) {
       report_search_failure();
     } else if (const std::string reason = reason_for_staleness(); !reason.empty()) {
@@ -165,11 +167,18 @@ class RegressionReplay {
     if (wide_.recurrences == 0) wide_.failing.reset();
     wide_.unevaluated += std::exchange(wide_.passed, 0);
     wide_.missing = "the event that begins one of its faults no longer occurs";
-    wide_family_ = at_drawn_times;
+    take_search(at_drawn_times, wide_);
+  }
+
+  // Reports the search of `family` in place of that of the original scenario.
+  void take_search(const RunFamily& family, const SearchTally& tally) {
+    wide_ = tally;
+    wide_family_ = family;
+    is_in_original_ = false;
   }
 
   // Searches `family` for the guarded key, with about `seeds` seeds.
-  SearchTally search_in(RunFamily family, std::uint64_t seeds) const {
+  SearchTally search_in(const RunFamily& family, std::uint64_t seeds) const {
     const auto is_enough = [&](const SearchTally& found) {
       return found.recurrences > 0 || found.seeds >= std::max<std::uint64_t>(seeds, 4);
     };
@@ -197,12 +206,35 @@ class RegressionReplay {
       return;
     if (const SearchTally tally = search_in(in_later_episodes, wide_.seeds / 5);
         tally.recurrences > 0) {
-      wide_ = tally;
-      wide_family_ = in_later_episodes;
+      take_search(in_later_episodes, tally);
     } else if (search_in(in_longer_episodes, wide_.seeds / 10).recurrences > 0) {
       doubt_ =
           "it recurs if the faults last up to twice as long; run `sim fuzz` on the scenario again";
     }
+  }
+
+  // The guarded property may have been split. A new setting or default may keep the original
+  // scenario
+  // from reaching the bug, although `sim fuzz` still does.
+  void search_new_declarations() {
+    if (!guards_.original || guards_.names.digest.empty()) return;
+    const bool guards_property = std::ranges::any_of(regression_.checks, &Check::is<PropertyCheck>);
+    if (const RunFamily added = guards_property ? with_added_properties(regression_) : nullptr) {
+      if (const SearchTally tally = search_in(added, wide_.seeds); tally.failing)
+        return take_search(added, tally);
+    }
+    const RunFamily drawn = has_changed_settings(regression_) ? in_new_draws(regression_) : nullptr;
+    constexpr std::uint64_t kDraws = 300;
+    const SearchTally tally = drawn ? search_in(drawn, kDraws) : SearchTally();
+    if (tally.recurrences == 0) return;
+    // Only a FuzzSpec says that the protocol must work in all drawn configurations.
+    const auto is_setting = [](const std::string& set) {
+      return set.find(".settings") != std::string::npos;
+    };
+    if (regression_.backend->spec().fuzz != nullptr &&
+        std::ranges::none_of(options_.sets, is_setting))
+      return take_search(drawn, tally);
+    doubt_ = "it recurs in another configuration; run `sim fuzz` again";
   }
 
   void report_failure(bool is_guarded) {
@@ -225,8 +257,7 @@ class RegressionReplay {
       warn_of_no_replay(tally.recurrences > 0 ? "found the same failure" : "found another failure");
     } else {
       warn("", std::string("the saved run passes after an edit, but this ") +
-                   (is_near || wide_family_ != in_original ? "similar run"
-                                                           : "run of the original scenario") +
+                   (is_near || !is_in_original_ ? "similar run" : "run of the original scenario") +
                    " fails");
     }
     report_failure(tally.recurrences > 0);
@@ -311,6 +342,7 @@ class RegressionReplay {
   bool is_unchanged_ = false;         // The programs are known to be those that failed.
   std::optional<std::string> doubt_;  // Why no number of passing seeds shows a fix.
   RunFamily wide_family_ = guards_.original ? in_original : in_rebuilt_original;
+  bool is_in_original_ = guards_.original != nullptr;
   SearchTally near_;  // Around the saved run.
   SearchTally wide_;  // In the original scenario, or in its stand-in.
   RegressionResult outcome_;

@@ -65,6 +65,22 @@ std::vector<std::string> changed_keys(const Scenario& regression, const Scenario
   return differing_keys(recorded, hash_keys(source));
 }
 
+// A regression follows a changed default. If the source now states the former one, that is an edit,
+// although the hash of the value is the same.
+void add_former_defaults(const Scenario& regression, const Scenario& source,
+                         std::vector<std::string>& keys) {
+  if (!has_changed_settings(regression)) return;
+  const Scenario& original = original_or_saved(regression);
+  for (const std::string& key :
+       differing_keys(key_texts(tree_of(original)), key_texts(tree_of(source)))) {
+    for (const protocols::SettingSpec& setting : regression.backend->spec().settings) {
+      if (key.ends_with(".settings." + setting.name) && !contains(keys, key) &&
+          original.settings.at(setting.name) == setting.default_value)
+        keys.push_back(key);
+    }
+  }
+}
+
 // Applies an option that `original` already has. Returns false if it does not fit `scenario`.
 bool apply_set(const std::string& set, const Scenario& original, const Renaming& groups,
                Scenario& scenario) {
@@ -88,13 +104,15 @@ bool apply_set(const std::string& set, const Scenario& original, const Renaming&
   return true;
 }
 
-// Returns a nearby scenario with all recorded keys, or the only one with most and with like faults.
+// Returns a nearby scenario with all recorded keys, or else the closest one that has most of them
+// and like faults.
 std::optional<Scenario> find_moved_source(const Scenario& regression) {
   const std::map<std::string, std::string>& recorded = regression.guards->source_keys;
   const std::set<std::string> kinds = listed_fault_kinds(original_or_saved(regression));
   // The parent of a folder that also held the source may be outside the project.
   const bool was_above = regression.guards->source.starts_with("../");
-  std::vector<Scenario> matches;
+  std::optional<Scenario> closest;
+  std::size_t fewest = (recorded.size() + 1) / 2;
   for (const auto& file : scenarios_with_like_nodes(
            tree_of(regression), folder_of_file(regression) / (was_above ? ".." : "."))) {
     const std::optional<Scenario> other = reload_scenario(file, regression.backend->spec());
@@ -102,11 +120,13 @@ std::optional<Scenario> find_moved_source(const Scenario& regression) {
     const Renaming groups = find_renamed_groups(tree_of(regression), tree_of(*other));
     const std::size_t differences = changed_keys(regression, *other, groups).size();
     if (differences == 0) return other;
-    if (std::ranges::includes(kinds, listed_fault_kinds(*other)) &&
-        2 * differences < recorded.size())
-      matches.push_back(*other);
+    if (std::ranges::includes(kinds, listed_fault_kinds(*other)) && differences < fewest &&
+        (other->variant.empty() || other->variant == regression.variant)) {
+      closest = other;
+      fewest = differences;
+    }
   }
-  return matches.size() == 1 ? std::optional(matches.front()) : std::nullopt;
+  return closest;
 }
 
 // Returns `source` with the faults of the original scenario or, if they do not fit, with random
@@ -150,6 +170,14 @@ void adopt_known_failures(Scenario& regression, const Scenario& source) {
       return own.pattern == known.pattern && own.needs == known.needs;
     };
     if (std::ranges::none_of(entries, is_same)) entries.push_back(known);
+  }
+}
+
+// Edited faults and conditions are not adopted, so a replay must still notice them.
+void restore_unadopted_hashes(const RegressionGuard& former, RegressionGuard& guards) {
+  std::erase_if(guards.source_keys, [](const auto& entry) { return !is_system_key(entry.first); });
+  for (const auto& entry : former.source_keys) {
+    if (!is_system_key(entry.first)) guards.source_keys.insert(entry);
   }
 }
 
@@ -198,6 +226,7 @@ SourceEdits::SourceEdits(const Scenario& regression, Scenario source,
   renamed_groups_ = find_renamed_groups(tree_of(regression), tree_of(source_));
   if (!regression.guards->source_keys.empty())
     keys_ = changed_keys(regression, source_, renamed_groups_);
+  add_former_defaults(regression, source_, keys_);
   is_edited_ = !keys_.empty();
   if (!is_edited_) return;
   // The failure may have been found with `--set`, and a fix may have been made in the regression.
@@ -319,12 +348,7 @@ Result<Adoption> adopt_source_edits(const Scenario& regression) {
   if (adoption.is_whole_source) {
     guards.rate = {};
   } else {
-    // Edited faults and conditions are not adopted, so a replay must still notice them.
-    std::erase_if(guards.source_keys,
-                  [](const auto& entry) { return !is_system_key(entry.first); });
-    for (const auto& entry : former.source_keys) {
-      if (!is_system_key(entry.first)) guards.source_keys.insert(entry);
-    }
+    restore_unadopted_hashes(former, guards);
   }
   if (adoption.changes.empty() && guards.source_keys != former.source_keys)
     adoption.changes.emplace_back("guards.source_keys");

@@ -53,6 +53,7 @@ class SourceEdits {
   /// the source has no faults, as is usual with `sim fuzz`, it gets those of the regression,
   /// or random ones of their kinds. Returns nullopt if neither fits.
   std::optional<Scenario> whole_source() const;
+  const Scenario& source() const { return source_; }
   bool has_source_faults() const { return has_faults(source_); }
   /// Returns the `--set` options that do not fit the edited source.
   const std::vector<std::string>& unfit_sets() const { return unfit_sets_; }

@@ -5,8 +5,12 @@
 
 #include "sim/core/hash.hpp"
 #include "tools/analysis/shrink/explicit_run.hpp"
+#include "tools/analysis/shrink/regression.hpp"
+#include "tools/analysis/shrink/regression_source.hpp"
+#include "tools/core/scenario/former_names.hpp"
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/scenario/print.hpp"
+#include "tools/core/session/fuzzing.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -226,6 +230,41 @@ Scenario in_rebuilt_original(const Scenario& regression, std::uint64_t k) {
   if (rebuilt.workload.operations_per_minute == 0) rebuilt.workload.operations_per_minute = 30 * 60;
   if (!rebuilt.traits().runs_processes) repeat_faults(rebuilt, 3);
   return reloaded(std::move(rebuilt), k).value_or(near);
+}
+
+RunFamily with_added_properties(const Scenario& regression) {
+  std::vector<std::string> added = added_properties(regression);
+  if (const auto edits = added.empty() ? std::nullopt : SourceEdits::load(regression, {})) {
+    std::erase_if(added, [&](const std::string& name) {
+      return std::ranges::none_of(edits->source().checks, [&](const Check& check) {
+        return check.is<AllPropertiesCheck>() || check.name == name;
+      });
+    });
+  }
+  if (added.empty()) return nullptr;
+  return [added](const Scenario& kept, std::uint64_t k) {
+    Scenario scenario = in_original(kept, k);
+    for (const std::string& name : added)
+      scenario.checks.emplace_back(name, PropertyCheck{}, kept.location);
+    return scenario;
+  };
+}
+
+RunFamily in_new_draws(const Scenario& regression) {
+  const std::shared_ptr<const Fuzzer> fuzzer = fuzzer_like(*regression.guards->original);
+  if (!fuzzer) return nullptr;
+  return [fuzzer](const Scenario& kept, std::uint64_t k) {
+    const Scenario original = in_original(kept, 0);
+    Scenario drawn =
+        without_faults(drawn_scenario(*fuzzer, k), [&](const sim::PlannedFault& planned) {
+          return !has_fault_like(original, planned.fault->kind());
+        });
+    drawn.name = original.name;
+    drawn.known_failures = original.known_failures;
+    drawn.guards = original.guards;
+    // Other settings may lack the guarded property.
+    return reloaded(std::move(drawn), 0).value_or(original);
+  };
 }
 
 }  // namespace ordeal::tools

@@ -4,13 +4,14 @@
 // `guards`. REQUIRES, for all functions: `regression.guards` is set.
 
 #include <cstdint>
+#include <functional>
 
 #include "tools/core/scenario/scenario.hpp"
 
 namespace ordeal::tools {
 
 /// Returns the k-th run of a family, as the first seed of a scenario.
-using RunFamily = Scenario (*)(const Scenario& regression, std::uint64_t k);
+using RunFamily = std::function<Scenario(const Scenario& regression, std::uint64_t k)>;
 
 /// The saved run for k = 0. The others have another seed, and may have later faults, half or double
 /// speed, pauses between steps, extra clients, and random thread pauses instead of the listed ones.
@@ -40,5 +41,15 @@ Scenario over_whole_run(const Scenario& regression, std::uint64_t k);
 /// Stands in for the original scenario of a file that lacks it: the operations that shrinking has
 /// listed are drawn again, and the faults repeat.
 Scenario in_rebuilt_original(const Scenario& regression, std::uint64_t k);
+
+/// Returns the family of the original scenario with those properties that are newer than the
+/// regression and that its source checks, or null if there are none. REQUIRES: `guards->original`
+/// is set.
+RunFamily with_added_properties(const Scenario& regression);
+
+/// Returns the family of the scenarios that `sim fuzz` draws now, with only the kinds of fault of
+/// the original scenario. Returns null if that one was not drawn. REQUIRES: `guards->original` is
+/// set.
+RunFamily in_new_draws(const Scenario& regression);
 
 }  // namespace ordeal::tools

@@ -39,6 +39,7 @@ Definitions system_names(const Value& scenario) {
   const Value* nodes = scenario.find("nodes");
   if (nodes != nullptr && nodes->find("exec") != nullptr) names["nodes.exec"];
   if (scenario.find("compose") != nullptr) names["compose"];
+  if (nodes != nullptr && nodes->find("run") != nullptr) names["nodes.run"];
   for (const Value& group : list_at(&scenario, "nodes")) {
     if (const Value* image = group.find("image")) names["image " + image->text];
     const std::span<const Value> command = list_at(&group, "command");

@@ -32,9 +32,10 @@ void rename_groups(const Renaming& groups, Value& scenario);
 /// Makes the guard and the known failures of `regression` follow the new names.
 void rename_patterns(const Renaming& groups, const Renaming& tests, Scenario& regression);
 
-/// Returns the scenario files within two levels of `folder` that share `nodes.exec`, `compose`, or
-/// the name or program of a group with `scenario`, sorted. Skips hidden folders, saved runs,
-/// regressions, and scenarios with `expect`. It does not load them, which could pull their images.
+/// Returns the scenario files within two levels of `folder` that share `nodes.exec`, `nodes.run`,
+/// `compose`, or the name or program of a group with `scenario`, sorted. Skips hidden folders,
+/// saved runs, regressions, and scenarios with `expect`. It does not load them, which could pull
+/// their images.
 std::vector<std::filesystem::path> scenarios_with_like_nodes(const Value& scenario,
                                                              const std::filesystem::path& folder);
 

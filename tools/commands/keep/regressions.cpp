@@ -85,7 +85,8 @@ Result<SavedRegression> save_regression(const fs::path& folder, Scenario regress
   const std::string wanted = run_alone(regression);
   for (const fs::path& file : list_scenario_files(folder)) {
     const std::optional<Scenario> loaded = reload_scenario(file, spec);
-    if (loaded && loaded->guards && loaded->guards->original && run_alone(*loaded) == wanted)
+    if (loaded && loaded->guards && !loaded->is_repaired && loaded->guards->original &&
+        run_alone(*loaded) == wanted)
       return SavedRegression{file, true};
   }
   std::error_code error;

@@ -380,6 +380,7 @@ std::optional<std::string> read_property(ParseContext& context, const Value& val
       successor && successor->name) {
     report_successor(context, "property", {*name, value.location}, *successor);
     context.renamed_properties[*name] = *successor->name;
+    context.has_unrelated_property |= successor->is_unrelated;
     return successor->name;
   }
   const std::string when =

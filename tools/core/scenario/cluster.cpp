@@ -2,6 +2,7 @@
 
 #include "tools/core/scenario/backends.hpp"
 #include "tools/core/scenario/codes.hpp"
+#include "tools/core/scenario/former_names.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/values.hpp"
 #include "tools/core/support/text.hpp"
@@ -64,6 +65,14 @@ void read_protocol(ParseContext& context, const Value& value) {
   }
   context.scenario.protocol = name;
   if (context.spec != nullptr) return;
+  // The only protocol of a project may have been renamed since a regression was kept.
+  const protocols::ProtocolSpec* only =
+      known.size() == 1 ? find_protocol(context.specs, known[0]) : nullptr;
+  if (only != nullptr && value.text == name && has_former_names(context, *only)) {
+    context.spec = only;
+    context.scenario.protocol = only->name;
+    return report_successor(context, "name", {name, value.location}, {only->name});
+  }
   report_unknown(context.document, codes::kNoSuchProtocol, value.location, "there is no protocol",
                  name, known, "built-in protocols: " + comma_list(known));
 }

@@ -4,9 +4,13 @@
 #include <set>
 #include <tuple>
 
+#include "protocols/api/fuzz_spec.hpp"
+#include "sim/core/hash.hpp"
+#include "sim/trace/trace.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/settings.hpp"
 #include "tools/core/support/suggest.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -34,15 +38,39 @@ std::vector<UnmatchedName> unmatched_names(const Strings& names, const Strings& 
   return unmatched;
 }
 
+std::string settings_digest(const protocols::ProtocolSpec& spec) {
+  std::string text;
+  for (const protocols::SettingSpec& setting : spec.settings)
+    text += setting.name + '=' + setting.default_value + '\n';
+  if (spec.fuzz != nullptr) {
+    for (const protocols::FuzzSetting& setting : spec.fuzz().settings)
+      text += setting.name + '=' + joined(setting.values, ",") + '\n';
+  }
+  return sim::digest_text(sim::hash_bytes(text));
+}
+
+// Shrinking may have changed a setting on which a property depends.
+Strings original_properties(const Scenario& regression) {
+  const Scenario* original = regression.guards->original.get();
+  return declared_properties(original != nullptr ? *original : regression,
+                             regression.backend->spec());
+}
+
+Strings former_names(const ParseContext& context, const char* category) {
+  const Value* listed =
+      context.former_names != nullptr ? context.former_names->find(category) : nullptr;
+  if (listed == nullptr) return {};
+  Strings names;
+  for (const Value& item : listed->items) names.push_back(item.text);
+  return names;
+}
+
 }  // namespace
 
 std::optional<Successor> successor_of(const ParseContext& context, const char* category,
                                       const std::string& name, const Strings& known) {
-  const Value* listed =
-      context.former_names != nullptr ? context.former_names->find(category) : nullptr;
-  if (listed == nullptr || contains(known, name)) return std::nullopt;
-  Strings former;
-  for (const Value& item : listed->items) former.push_back(item.text);
+  if (contains(known, name)) return std::nullopt;
+  const Strings former = former_names(context, category);
   if (!contains(former, name)) return std::nullopt;
   const std::vector<UnmatchedName> lost = unmatched_names(former, known);
   const std::vector<UnmatchedName> added = unmatched_names(known, former);
@@ -64,7 +92,10 @@ std::optional<Successor> successor_of(const ParseContext& context, const char* c
     if (lost[i].name == name) return Successor{added[k].name};
     paired_lost.insert(i);
   }
-  return Successor{std::nullopt, paired_added.size() < added.size()};
+  for (std::size_t k = 0; k < added.size(); ++k) {
+    if (!paired_added.contains(k)) return Successor{added[k].name, true};
+  }
+  return Successor{};
 }
 
 void report_successor(ParseContext& context, const std::string& noun, const Key& name,
@@ -111,8 +142,34 @@ Strings declared_properties(const Scenario& scenario, const protocols::ProtocolS
 void record_names(Scenario& regression) {
   if (regression.traits().runs_processes) return;
   const protocols::ProtocolSpec& spec = regression.backend->spec();
-  regression.guards->names = {spec_names(spec.settings), spec_names(spec.variants),
-                              declared_properties(regression, spec)};
+  ProtocolNames& names = regression.guards->names;
+  names.settings = spec_names(spec.settings);
+  names.variants = spec_names(spec.variants);
+  const Strings added = added_properties(regression);
+  names.properties = original_properties(regression);
+  std::erase_if(names.properties, [&](const std::string& name) { return contains(added, name); });
+  if (names.digest.empty()) names.digest = settings_digest(spec);
+}
+
+Strings added_properties(const Scenario& regression) {
+  const Strings& former = regression.guards->names.properties;
+  if (former.empty()) return {};
+  Strings added = original_properties(regression);
+  std::erase_if(added, [&](const std::string& name) {
+    return contains(former, name) || name == regression.guards->breaks.check;
+  });
+  return added;
+}
+
+bool has_changed_settings(const Scenario& regression) {
+  const std::string& digest = regression.guards->names.digest;
+  return !digest.empty() && digest != settings_digest(regression.backend->spec());
+}
+
+bool has_former_names(const ParseContext& context, const protocols::ProtocolSpec& spec) {
+  return context.former_names != nullptr &&
+         former_names(context, "settings") == spec_names(spec.settings) &&
+         former_names(context, "variants") == spec_names(spec.variants);
 }
 
 }  // namespace ordeal::tools

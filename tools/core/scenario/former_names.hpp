@@ -13,18 +13,27 @@ namespace ordeal::tools {
 /// Returns the properties that `spec` has in every run of `scenario`.
 Strings declared_properties(const Scenario& scenario, const protocols::ProtocolSpec& spec);
 
-/// Sets `guards.names`, unless the regression runs external programs.
+/// Updates `guards.names`, unless the regression runs external programs. The results of the next
+/// two functions do not change.
 void record_names(Scenario& regression);
+/// Returns the properties that are newer than the regression, except for the guarded one.
+Strings added_properties(const Scenario& regression);
+/// Returns true if the protocol's settings, their defaults or their fuzzed values are newer than
+/// it.
+bool has_changed_settings(const Scenario& regression);
+
+/// Returns true if `spec` has exactly the settings and variants of `guards.names`.
+bool has_former_names(const ParseContext& context, const protocols::ProtocolSpec& spec);
 
 /// The replacement of a name that the protocol has lost.
 struct Successor {
   std::optional<std::string> name;  ///< Unset if the name seems to have been removed.
-  bool is_ambiguous = false;        ///< It could also have become an unrelated new name.
+  bool is_unrelated = false;  ///< `name` is new, but neither similar nor at the same position.
 };
 
 /// Returns the replacement of `name` among `known`.
 /// Returns nullopt unless `name` is missing from `known` and listed in `guards.names.<category>`.
-/// The replacement is a new name: a similar one, or else one at the same position.
+/// The replacement is a new name: a similar one, one at the same position, or else any.
 std::optional<Successor> successor_of(const ParseContext& context, const char* category,
                                       const std::string& name, const Strings& known);
 

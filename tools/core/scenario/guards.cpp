@@ -3,8 +3,6 @@
 
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
-#include "tools/core/scenario/print.hpp"
-#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -84,24 +82,12 @@ Codec hashes_codec(std::map<std::string, std::string>& hashes) {
   });
 }
 
-Codec names_codec(Strings& names) {
-  const auto read = [&names](const Input& in) {
-    for (const Value& item : list_items(in.document, in.value, in.subject + " is a list of names",
-                                        "sim keep writes it; you may also remove it")) {
-      if (require_scalar(in.document, item, "a name")) names.push_back(item.text);
-    }
-  };
-  return as::list(Form::scalar).with(read, [&names] {
-    Strings items;
-    for (const std::string& name : names) items.push_back(yaml_quoted(name));
-    return items.empty() ? "" : '[' + joined(items, ", ") + ']';
-  });
-}
-
 KeySet protocol_name_keys(ProtocolNames& names) {
-  return {key("settings", names_codec(names.settings), "the settings of the protocol"),
-          key("variants", names_codec(names.variants), "its variants"),
-          key("properties", names_codec(names.properties), "its properties")};
+  return {key("settings", texts_codec(names.settings, {}), "the settings of the protocol"),
+          key("variants", texts_codec(names.variants, {}), "its variants"),
+          key("properties", texts_codec(names.properties, {}), "its properties"),
+          key("digest", as::quoted(as::text(names.digest)),
+              "a hash of its settings, their defaults, and the values that the fuzzer draws")};
 }
 
 KeySet failure_rate_keys(FailureRate& rate) {
@@ -140,7 +126,7 @@ KeySet guard_keys(Scenario& scenario) {
               "the scenario file of the failure, relative to this file"),
           key("source_keys", hashes_codec(guards.source_keys),
               "the hash of each key of `source` that affects a run"),
-          key("idle_faults", names_codec(guards.idle_faults),
+          key("idle_faults", texts_codec(guards.idle_faults, {}),
               "the faults of `original` whose events never occurred with the bug"),
           key("names", as::map(guards.names, protocol_name_keys),
               "the names that a C++ protocol declared when the failure was kept")

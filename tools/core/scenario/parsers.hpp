@@ -36,6 +36,7 @@ struct ParseContext {
   std::map<std::string, std::string> renamed = {};  ///< the replacement of each unknown name
   const Value* former_names = nullptr;  ///< `guards.names` of a regression; see former_names.hpp
   std::map<std::string, std::string> renamed_properties = {};  ///< the successor of each
+  bool has_unrelated_property = false;                         ///< see Successor::is_unrelated
 
   /// Returns the names of the client nodes.
   std::vector<std::string> client_names() const;
@@ -52,6 +53,8 @@ KeySet time_keys(Scenario& scenario);
 KeySpec shrunk_key(Shrunk& shrunk);
 
 // search_sections.cpp
+/// Accepts a list of `choices`, or of any texts if there are none.
+Codec texts_codec(Strings& texts, const Strings& choices);
 Codec branch_codec(BranchOptions& branch);
 Codec fuzz_codec(FuzzOptions& fuzz);
 

@@ -20,7 +20,7 @@ std::string read_variant(ParseContext& context, const Value& value) {
   const Strings known = spec_names(context.spec->variants);
   if (contains(known, *name)) return *name;
   if (const auto successor = successor_of(context, "variants", *name, known);
-      successor && !successor->is_ambiguous) {
+      successor && !successor->is_unrelated) {
     report_successor(context, "variant", {*name, value.location}, *successor);
     return successor->name.value_or("");
   }

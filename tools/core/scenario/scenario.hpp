@@ -66,6 +66,7 @@ struct ProtocolNames {
   std::vector<std::string> settings;
   std::vector<std::string> variants;
   std::vector<std::string> properties;
+  std::string digest;  ///< Of the settings, their defaults and their fuzzed values.
 
   bool operator==(const ProtocolNames&) const = default;
 };

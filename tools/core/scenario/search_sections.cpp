@@ -88,20 +88,6 @@ void read_counts(const Input& in, FuzzOptions& fuzz) {
   }
 }
 
-// Accepts any texts if `choices` is empty.
-Codec texts_codec(Strings& texts, const Strings& choices) {
-  const auto read = [&texts, choices](const Input& in) {
-    for (const Value& item : list_items(in.document, in.value, "expected a list", "write [A, B]")) {
-      const auto text = choices.empty() ? read_text(in.document, item, in.subject)
-                                        : read_choice(in.document, item, in.subject, choices);
-      if (text) texts.push_back(*text);
-    }
-  };
-  return as::list(choices.empty() ? Form::text : as::choice({}, choices)).with(read, [&texts] {
-    return texts.empty() ? "" : '[' + joined(texts, ", ", yaml_quoted) + ']';
-  });
-}
-
 template <class Map, class Print>
 std::string map_text(const Map& map, Print print) {
   const auto entry = [&](const auto& each) { return each.first + ": " + print(each.second); };
@@ -162,6 +148,19 @@ Codec fuzz_codec(FuzzOptions& fuzz) {
   };
   codec.print = [&fuzz] { return fuzz_keys(fuzz).text().empty() ? "" : fuzz_keys(fuzz).flow(); };
   return codec;
+}
+
+Codec texts_codec(Strings& texts, const Strings& choices) {
+  const auto read = [&texts, choices](const Input& in) {
+    for (const Value& item : list_items(in.document, in.value, "expected a list", "write [A, B]")) {
+      const auto text = choices.empty() ? read_text(in.document, item, in.subject)
+                                        : read_choice(in.document, item, in.subject, choices);
+      if (text) texts.push_back(*text);
+    }
+  };
+  return as::list(choices.empty() ? Form::text : as::choice({}, choices)).with(read, [&texts] {
+    return texts.empty() ? "" : '[' + joined(texts, ", ", yaml_quoted) + ']';
+  });
 }
 
 }  // namespace ordeal::tools

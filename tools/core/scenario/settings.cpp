@@ -71,7 +71,8 @@ std::optional<std::string> current_setting(ParseContext& context, const Key& nam
   const auto row =
       std::ranges::find(rows, successor->name.value_or(""), &protocols::SettingSpec::name);
   Document trial = context.document;
-  if (row != rows.end() && !read_setting(trial, given.items.empty() ? given : given.items[0], *row))
+  if (row == rows.end() || successor->is_unrelated ||
+      !read_setting(trial, given.items.empty() ? given : given.items[0], *row))
     successor->name.reset();
   report_successor(context, "setting", name, *successor);
   return successor->name;

@@ -10,6 +10,10 @@
 
 namespace ordeal::tools {
 
+/// Returns a fuzzer for the C++ protocol and variant of `drawn` that draws its settings anew.
+/// Returns null if no fuzzer has drawn that scenario, or if the FuzzSpec is invalid.
+std::shared_ptr<const Fuzzer> fuzzer_like(const Scenario& drawn);
+
 /// Returns the scenario that `fuzzer` draws for `seed`.
 Scenario drawn_scenario(const Fuzzer& fuzzer, std::uint64_t seed);
 
