@@ -213,20 +213,36 @@ class RegressionReplay {
     }
   }
 
+  // Another property may have taken over the guarded rule. It may also have a bug of its own, so
+  // its
+  // violation only prevents FIXED. A shrunk run need not leave enough time for liveness.
+  void check_other_properties() {
+    const RunFamily family =
+        with_properties(near_saved_run, regression_,
+                        declared_properties(regression_, regression_.backend->spec(), true));
+    if (family && (has_failed(run_first_seed(family(regression_, 0))) ||
+                   search_in(family, near_.seeds / 4).failing))
+      doubt_ = "runs like the saved one violate another property, which may be the same bug";
+  }
+
   // The guarded property may have been split. A new setting or default may keep the original
   // scenario
   // from reaching the bug, although `sim fuzz` still does.
   void search_new_declarations() {
     if (!guards_.original || guards_.names.digest.empty()) return;
     const bool guards_property = std::ranges::any_of(regression_.checks, &Check::is<PropertyCheck>);
-    if (const RunFamily added = guards_property ? with_added_properties(regression_) : nullptr) {
+    if (guards_property) check_other_properties();
+    const Strings names = guards_property ? added_properties(regression_) : Strings();
+    if (const RunFamily added = with_properties(in_original, regression_, names)) {
       if (const SearchTally tally = search_in(added, wide_.seeds); tally.failing)
         return take_search(added, tally);
     }
-    const RunFamily drawn = has_changed_settings(regression_) ? in_new_draws(regression_) : nullptr;
+    RunFamily drawn = has_changed_settings(regression_) ? in_new_draws(regression_) : nullptr;
+    if (!drawn) return;
+    if (const RunFamily added = with_properties(drawn, regression_, names)) drawn = added;
     constexpr std::uint64_t kDraws = 300;
-    const SearchTally tally = drawn ? search_in(drawn, kDraws) : SearchTally();
-    if (tally.recurrences == 0) return;
+    const SearchTally tally = search_in(drawn, kDraws);
+    if (!tally.failing) return;
     // Only a FuzzSpec says that the protocol must work in all drawn configurations.
     const auto is_setting = [](const std::string& set) {
       return set.find(".settings") != std::string::npos;
@@ -234,7 +250,7 @@ class RegressionReplay {
     if (regression_.backend->spec().fuzz != nullptr &&
         std::ranges::none_of(options_.sets, is_setting))
       return take_search(drawn, tally);
-    doubt_ = "it recurs in another configuration; run `sim fuzz` again";
+    if (tally.recurrences > 0) doubt_ = "it recurs in another configuration; run `sim fuzz` again";
   }
 
   void report_failure(bool is_guarded) {

@@ -232,20 +232,23 @@ Scenario in_rebuilt_original(const Scenario& regression, std::uint64_t k) {
   return reloaded(std::move(rebuilt), k).value_or(near);
 }
 
-RunFamily with_added_properties(const Scenario& regression) {
-  std::vector<std::string> added = added_properties(regression);
-  if (const auto edits = added.empty() ? std::nullopt : SourceEdits::load(regression, {})) {
-    std::erase_if(added, [&](const std::string& name) {
+RunFamily with_properties(const RunFamily& family, const Scenario& regression,
+                          std::vector<std::string> names) {
+  std::erase(names, regression.guards->breaks.check);
+  if (const auto edits = names.empty() ? std::nullopt : SourceEdits::load(regression, {})) {
+    std::erase_if(names, [&](const std::string& name) {
       return std::ranges::none_of(edits->source().checks, [&](const Check& check) {
         return check.is<AllPropertiesCheck>() || check.name == name;
       });
     });
   }
-  if (added.empty()) return nullptr;
-  return [added](const Scenario& kept, std::uint64_t k) {
-    Scenario scenario = in_original(kept, k);
-    for (const std::string& name : added)
-      scenario.checks.emplace_back(name, PropertyCheck{}, kept.location);
+  if (names.empty()) return nullptr;
+  return [family, names](const Scenario& kept, std::uint64_t k) {
+    Scenario scenario = family(kept, k);
+    for (const std::string& name : declared_properties(scenario, scenario.backend->spec())) {
+      if (contains(names, name) && std::ranges::count(scenario.checks, name, &Check::name) == 0)
+        scenario.checks.emplace_back(name, PropertyCheck{}, kept.location);
+    }
     return scenario;
   };
 }
@@ -259,6 +262,11 @@ RunFamily in_new_draws(const Scenario& regression) {
         without_faults(drawn_scenario(*fuzzer, k), [&](const sim::PlannedFault& planned) {
           return !has_fault_like(original, planned.fault->kind());
         });
+    std::erase_if(drawn.checks, [&](const Check& check) {
+      return std::ranges::count(kept.checks, check.name, &Check::name) == 0;
+    });
+    if (drawn.checks.empty() && std::ranges::all_of(kept.checks, &Check::is<PropertyCheck>))
+      drawn.checks = kept.checks;
     drawn.name = original.name;
     drawn.known_failures = original.known_failures;
     drawn.guards = original.guards;

@@ -42,10 +42,10 @@ Scenario over_whole_run(const Scenario& regression, std::uint64_t k);
 /// listed are drawn again, and the faults repeat.
 Scenario in_rebuilt_original(const Scenario& regression, std::uint64_t k);
 
-/// Returns the family of the original scenario with those properties that are newer than the
-/// regression and that its source checks, or null if there are none. REQUIRES: `guards->original`
-/// is set.
-RunFamily with_added_properties(const Scenario& regression);
+/// Returns `family` with those of the further properties `names` that the regression's source
+/// checks, or null if there are none.
+RunFamily with_properties(const RunFamily& family, const Scenario& regression,
+                          std::vector<std::string> names);
 
 /// Returns the family of the scenarios that `sim fuzz` draws now, with only the kinds of fault of
 /// the original scenario. Returns null if that one was not drawn. REQUIRES: `guards->original` is

@@ -375,11 +375,11 @@ std::optional<std::string> read_property(ParseContext& context, const Value& val
   if (!name || context.spec == nullptr || !context.nodes_are_known) return name;
   const Strings known = property_names(context);
   if (contains(known, *name)) return name;
-  // Without its property, a regression could not fail.
-  if (auto successor = successor_of(context, "properties", *name, known);
-      successor && successor->name) {
+  if (auto successor = successor_of(context, "properties", *name, known)) {
+    // The property may have been merged into another one, or have become an assertion.
+    if (successor->name) context.renamed_properties[*name] = *successor->name;
+    if (!successor->name) successor = {kAllProperties, true};
     report_successor(context, "property", {*name, value.location}, *successor);
-    context.renamed_properties[*name] = *successor->name;
     context.has_unrelated_property |= successor->is_unrelated;
     return successor->name;
   }

@@ -41,9 +41,14 @@ std::vector<UnmatchedName> unmatched_names(const Strings& names, const Strings& 
 std::string settings_digest(const protocols::ProtocolSpec& spec) {
   std::string text;
   for (const protocols::SettingSpec& setting : spec.settings)
-    text += setting.name + '=' + setting.default_value + '\n';
+    text += setting.name + '=' + setting.default_value + ' ' + joined(setting.choices, ",") + '\n';
   if (spec.fuzz != nullptr) {
-    for (const protocols::FuzzSetting& setting : spec.fuzz().settings)
+    const protocols::FuzzSpec fuzz = spec.fuzz();
+    text += sim::duration_text(fuzz.run_time) + ' ' + joined(spec_names(fuzz.commands), ",");
+    for (const std::size_t count : fuzz.nodes) text += ' ' + std::to_string(count);
+    for (const protocols::FuzzFault& fault : fuzz.faults) text += ' ' + fault.kind;
+    for (const protocols::FuzzWorkload& workload : fuzz.workloads) text += ' ' + workload.kind;
+    for (const protocols::FuzzSetting& setting : fuzz.settings)
       text += setting.name + '=' + joined(setting.values, ",") + '\n';
   }
   return sim::digest_text(sim::hash_bytes(text));
@@ -127,7 +132,8 @@ void rename_checks(const std::map<std::string, std::string>& names, Scenario& sc
 }
 
 // The names are only available by constructing the properties, in a world that is never run.
-Strings declared_properties(const Scenario& scenario, const protocols::ProtocolSpec& spec) {
+Strings declared_properties(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                            bool only_safety) {
   if (!spec.properties) return {};
   return names_in_every_run(scenario, [&](const protocols::Settings& settings) {
     sim::World world{sim::WorldOptions{}};
@@ -135,7 +141,13 @@ Strings declared_properties(const Scenario& scenario, const protocols::ProtocolS
     for (const std::string& node : scenario.nodes) world.add_node(node);
     configure_cluster(scenario, cluster);
     const auto properties = spec.properties(cluster);
-    return properties ? spec_names(properties->all()) : Strings();
+    Strings names;
+    if (!properties) return names;
+    for (const protocols::Property& property : properties->all()) {
+      if (!only_safety || property.kind == protocols::PropertyKind::always)
+        names.push_back(property.name);
+    }
+    return names;
   });
 }
 
@@ -166,10 +178,35 @@ bool has_changed_settings(const Scenario& regression) {
   return !digest.empty() && digest != settings_digest(regression.backend->spec());
 }
 
+bool has_changed_settings(const ParseContext& context) {
+  const Value* digest =
+      context.former_names != nullptr ? context.former_names->find("digest") : nullptr;
+  return digest != nullptr && digest->text != settings_digest(*context.spec);
+}
+
 bool has_former_names(const ParseContext& context, const protocols::ProtocolSpec& spec) {
   return context.former_names != nullptr &&
          former_names(context, "settings") == spec_names(spec.settings) &&
          former_names(context, "variants") == spec_names(spec.variants);
+}
+
+// A shrunk run need not leave enough time for liveness.
+void follow_property_successors(ParseContext& context) {
+  Scenario& scenario = context.scenario;
+  rename_checks(context.renamed_properties, scenario);
+  if (!context.has_unrelated_property) return;
+  if (scenario.guards) {
+    scenario.guards->rate = {};
+    scenario.guards->reached.clear();
+  }
+  if (std::erase_if(scenario.checks, [](const Check& check) {
+        return check.is<PropertyCheck>() && check.name == kAllProperties;
+      }) == 0)
+    return;
+  for (const std::string& name : declared_properties(scenario, *context.spec, true)) {
+    if (std::ranges::count(scenario.checks, name, &Check::name) == 0)
+      scenario.checks.emplace_back(name, PropertyCheck{}, scenario.location);
+  }
 }
 
 }  // namespace ordeal::tools

@@ -10,20 +10,24 @@
 
 namespace ordeal::tools {
 
-/// Returns the properties that `spec` has in every run of `scenario`.
-Strings declared_properties(const Scenario& scenario, const protocols::ProtocolSpec& spec);
+/// Returns the properties that `spec` has in every run of `scenario`, or only those of safety.
+Strings declared_properties(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                            bool only_safety = false);
 
 /// Updates `guards.names`, unless the regression runs external programs. The results of the next
 /// two functions do not change.
 void record_names(Scenario& regression);
 /// Returns the properties that are newer than the regression, except for the guarded one.
 Strings added_properties(const Scenario& regression);
-/// Returns true if the protocol's settings, their defaults or their fuzzed values are newer than
-/// it.
+/// Returns true if the protocol's settings or its FuzzSpec have changed since the failure was kept.
 bool has_changed_settings(const Scenario& regression);
+bool has_changed_settings(const ParseContext& context);
 
 /// Returns true if `spec` has exactly the settings and variants of `guards.names`.
 bool has_former_names(const ParseContext& context, const protocols::ProtocolSpec& spec);
+
+/// Stands for all safety properties, which replace a property without a successor.
+inline constexpr const char* kAllProperties = "invariants";
 
 /// The replacement of a name that the protocol has lost.
 struct Successor {
@@ -41,6 +45,9 @@ std::optional<Successor> successor_of(const ParseContext& context, const char* c
 /// repaired. `noun` is "setting", for example.
 void report_successor(ParseContext& context, const std::string& noun, const Key& name,
                       const Successor& successor);
+
+/// Updates the guard and the checks of a parsed regression whose properties have been replaced.
+void follow_property_successors(ParseContext& context);
 
 /// Makes the guard and the known failures of `scenario` follow the new name of each check in
 /// `names`.

@@ -83,11 +83,11 @@ Codec hashes_codec(std::map<std::string, std::string>& hashes) {
 }
 
 KeySet protocol_name_keys(ProtocolNames& names) {
-  return {key("settings", texts_codec(names.settings, {}), "the settings of the protocol"),
-          key("variants", texts_codec(names.variants, {}), "its variants"),
-          key("properties", texts_codec(names.properties, {}), "its properties"),
-          key("digest", as::quoted(as::text(names.digest)),
-              "a hash of its settings, their defaults, and the values that the fuzzer draws")};
+  return {
+      key("settings", texts_codec(names.settings, {}), "the settings of the protocol"),
+      key("variants", texts_codec(names.variants, {}), "its variants"),
+      key("properties", texts_codec(names.properties, {}), "its properties"),
+      key("digest", as::quoted(as::text(names.digest)), "a hash of its settings and its FuzzSpec")};
 }
 
 KeySet failure_rate_keys(FailureRate& rate) {

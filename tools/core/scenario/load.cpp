@@ -96,8 +96,7 @@ Scenario read_scenario(Document& document, const protocols::ProtocolCatalog& spe
   fields.read(context, "scenario");
   fields.read(context, "about");
   read_sections(context, fields, guards != nullptr);
-  rename_checks(context.renamed_properties, scenario);
-  if (context.has_unrelated_property && scenario.guards) scenario.guards->rate = {};
+  follow_property_successors(context);
   if (document.error_count() == 0 && context.spec != nullptr) {
     const Value* nodes = fields.find("nodes");
     check_prerequisites(context, nodes ? program_of(*nodes) : Value{});

@@ -65,14 +65,23 @@ std::optional<std::string> read_setting(Document& document, const Value& value,
 // Returns the present name of a setting, or nullopt if a regression must do without it.
 std::optional<std::string> current_setting(ParseContext& context, const Key& name,
                                            const Value& given, const Strings& known) {
+  const auto accepts_value = [&](const std::string& setting) {
+    const auto row =
+        std::ranges::find(context.spec->settings, setting, &protocols::SettingSpec::name);
+    Document trial = context.document;
+    return std::ranges::all_of(
+        given.items.empty() ? std::vector<Value>{given} : given.items,
+        [&](const Value& item) { return read_setting(trial, item, *row).has_value(); });
+  };
+  if (contains(known, name.text) && given.location.set < 0 && has_changed_settings(context) &&
+      !accepts_value(name.text)) {
+    report_successor(context, name.text, {given.is_list() ? "[...]" : given.text, given.location},
+                     {});
+    return std::nullopt;
+  }
   std::optional<Successor> successor = successor_of(context, "settings", name.text, known);
   if (!successor) return name.text;
-  const auto& rows = context.spec->settings;
-  const auto row =
-      std::ranges::find(rows, successor->name.value_or(""), &protocols::SettingSpec::name);
-  Document trial = context.document;
-  if (row == rows.end() || successor->is_unrelated ||
-      !read_setting(trial, given.items.empty() ? given : given.items[0], *row))
+  if (successor->name && (successor->is_unrelated || !accepts_value(*successor->name)))
     successor->name.reset();
   report_successor(context, "setting", name, *successor);
   return successor->name;
