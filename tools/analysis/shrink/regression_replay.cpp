@@ -57,6 +57,7 @@ class RegressionReplay {
     if (near_.recurrences + wide_.recurrences == 0) search_longer_episodes();
     if (!near_.failing && !wide_.failing) search_whole_tests();
     if (!near_.failing && !wide_.failing) search_new_declarations();
+    if (!near_.failing && !wide_.failing) search_plain_sweep();
     if (near_.failing || wide_.failing) {
       report_search_failure();
     } else if (const std::string reason = reason_for_staleness(); !reason.empty()) {
@@ -211,6 +212,17 @@ class RegressionReplay {
       doubt_ =
           "it recurs if the faults last up to twice as long; run `sim fuzz` on the scenario again";
     }
+  }
+
+  // The search gives each seed a start-up of its own, whereas a sweep shares one. FIXED must not
+  // contradict the first seeds of the user's own sweep.
+  void search_plain_sweep() {
+    const Scenario* original = guards_.original.get();
+    if (original == nullptr || !has_trunk(*original) || original->branch.from ||
+        original->each_fault)
+      return;
+    if (const SearchTally tally = search_in(in_plain_sweep, wide_.seeds / 4); tally.recurrences > 0)
+      take_search(in_plain_sweep, tally);
   }
 
   // Another property may have taken over the guarded rule. It may also have a bug of its own, so

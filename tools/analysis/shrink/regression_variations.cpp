@@ -183,6 +183,12 @@ Scenario in_original(const Scenario& regression, std::uint64_t k) {
   return is_scripted && k % 2 == 0 ? varied(std::move(original), k / 2) : original;
 }
 
+Scenario in_plain_sweep(const Scenario& regression, std::uint64_t k) {
+  Scenario original = in_original(regression, 0);
+  original.seeds = {original.seeds.first + k, original.seeds.first + k};
+  return original;
+}
+
 Scenario at_drawn_times(const Scenario& regression, std::uint64_t k) {
   const Scenario original = in_original(regression, k);
   Scenario timed = original;
