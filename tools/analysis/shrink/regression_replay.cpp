@@ -226,20 +226,20 @@ class RegressionReplay {
   }
 
   // Another property may have taken over the guarded rule. It may also have a bug of its own, so
-  // its
-  // violation only prevents FIXED. A shrunk run need not leave enough time for liveness.
+  // its violation only prevents FIXED. A shrunk run need not leave enough time for liveness.
   void check_other_properties() {
-    const RunFamily family =
-        with_properties(near_saved_run, regression_,
-                        declared_properties(regression_, regression_.backend->spec(), true));
-    if (family && (has_failed(run_first_seed(family(regression_, 0))) ||
-                   search_in(family, near_.seeds / 4).failing))
-      doubt_ = "runs like the saved one violate another property, which may be the same bug";
+    const Strings names = declared_properties(regression_, regression_.backend->spec(), true);
+    const RunFamily near = with_properties(near_saved_run, regression_, names);
+    if (!near) return;
+    if (has_failed(run_first_seed(near(regression_, 0))) ||
+        search_in(with_properties(in_original, regression_, names),
+                  std::min(wide_.seeds, wide_needed().value_or(0)) / 5)
+            .failing)
+      doubt_ = "another property is violated, which may be the same bug";
   }
 
   // The guarded property may have been split. A new setting or default may keep the original
-  // scenario
-  // from reaching the bug, although `sim fuzz` still does.
+  // scenario from reaching the bug, although `sim fuzz` still does.
   void search_new_declarations() {
     if (!guards_.original || guards_.names.digest.empty()) return;
     const bool guards_property = std::ranges::any_of(regression_.checks, &Check::is<PropertyCheck>);
@@ -262,7 +262,7 @@ class RegressionReplay {
     if (regression_.backend->spec().fuzz != nullptr &&
         std::ranges::none_of(options_.sets, is_setting))
       return take_search(drawn, tally);
-    if (tally.recurrences > 0) doubt_ = "it recurs in another configuration; run `sim fuzz` again";
+    doubt_ = "another configuration fails; run `sim fuzz` again";
   }
 
   void report_failure(bool is_guarded) {

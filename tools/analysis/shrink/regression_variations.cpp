@@ -185,7 +185,9 @@ Scenario in_original(const Scenario& regression, std::uint64_t k) {
 
 Scenario in_plain_sweep(const Scenario& regression, std::uint64_t k) {
   Scenario original = in_original(regression, 0);
-  original.seeds = {original.seeds.first + k, original.seeds.first + k};
+  const std::uint64_t first = original.seeds.first;
+  const std::uint64_t seed = first == 1 ? 1 + k : k % 2 == 0 ? first + k / 2 : 1 + k / 2;
+  original.seeds = {seed, seed};
   return original;
 }
 

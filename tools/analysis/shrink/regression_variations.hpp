@@ -23,8 +23,8 @@ Scenario near_saved_run(const Scenario& regression, std::uint64_t k);
 /// REQUIRES: `guards->original` is set.
 Scenario in_original(const Scenario& regression, std::uint64_t k);
 
-/// The k-th seed after the first of the original scenario, exactly as `sim run` runs it.
-/// REQUIRES: `guards->original` is set.
+/// The original scenario exactly as `sim run` runs it, with the seeds from 1 and after its own in
+/// turn. REQUIRES: `guards->original` is set.
 Scenario in_plain_sweep(const Scenario& regression, std::uint64_t k);
 
 /// Like in_original(), but each fault that waits for an event begins at a drawn time instead.
