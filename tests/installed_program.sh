@@ -29,7 +29,7 @@ completes() {  # WORD... := EXPECTED: the expected completion of the last word
   local expected=${*: -1}
   COMP_WORDS=("${@:1:$#-1}") COMP_CWORD=$(($# - 2)) COMPREPLY=()
   _sim
-  printf '%s\n' "${COMPREPLY[@]}" | grep -qx -- "$expected"
+  grep -qx -- "$expected" <<<"$(printf '%s\n' "${COMPREPLY[@]}")"
 }
 
 check 'runs a bundled scenario by name' sim run raft/quiet_cluster
