@@ -300,8 +300,7 @@ RegressionResult follow_source_edits(const Scenario& regression,
                                 : std::move(unedited);
   const std::string& source = regression.guards->source;
   std::error_code ignored;
-  if (edits ? std::filesystem::exists(
-                  std::filesystem::path(regression.location.file).parent_path() / source, ignored)
+  if (edits ? std::filesystem::exists(folder_of_file(regression) / source, ignored)
             : source.empty())
     return result;
   result.can_adopt |= edits.has_value();

@@ -64,7 +64,8 @@ std::optional<std::string> read_setting(Document& document, const Value& value,
 
 // Returns the present name of a setting, or nullopt if a regression must do without it.
 std::optional<std::string> current_setting(ParseContext& context, const Key& name,
-                                           const Value& given, const Strings& known) {
+                                           const Value& given, const Strings& known,
+                                           bool have_changed) {
   const auto accepts_value = [&](const std::string& setting) {
     const auto row =
         std::ranges::find(context.spec->settings, setting, &protocols::SettingSpec::name);
@@ -73,7 +74,7 @@ std::optional<std::string> current_setting(ParseContext& context, const Key& nam
         given.items.empty() ? std::vector<Value>{given} : given.items,
         [&](const Value& item) { return read_setting(trial, item, *row).has_value(); });
   };
-  if (contains(known, name.text) && given.location.set < 0 && has_changed_settings(context) &&
+  if (contains(known, name.text) && given.location.set < 0 && have_changed &&
       !accepts_value(name.text)) {
     report_successor(context, name.text, {given.is_list() ? "[...]" : given.text, given.location},
                      {});
@@ -102,8 +103,10 @@ void read_settings(ParseContext& context, const Value& value, protocols::Setting
     const Fields checked_keys(context.document, value, "\"settings\"", keys);
     return;
   }
+  const bool have_changed = has_changed_settings(context);
   for (std::size_t i = 0; i < value.keys.size(); ++i) {
-    const auto current = current_setting(context, value.keys[i], value.items[i], known);
+    const auto current =
+        current_setting(context, value.keys[i], value.items[i], known, have_changed);
     if (!current) continue;
     const std::string& name = *current;
     const auto row = std::ranges::find(rows, name, &protocols::SettingSpec::name);
