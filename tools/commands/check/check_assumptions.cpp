@@ -240,12 +240,6 @@ bool downgrade_without_update(const checkers::HistoryChecker& history_checker,
                               checkers::Report& report) {
   const checkers::History& history = history_checker.history();
   if (report.verdict != Verdict::valid || checkers::has_users_model(report)) return false;
-  const auto reads_value = [](const checkers::Operation& operation) {
-    return operation.function == checkers::Function::read && !operation.output.is_nil();
-  };
-  if (history_checker.options().semantics.is_initial_specified &&
-      !checkers::has_timestamps(history) && std::ranges::all_of(history.operations(), reads_value))
-    return false;
   if (report.checker == "bank"
           ? has_transfer(history)
           : checkers::observations_of(history, history_checker.options().semantics).has_data())

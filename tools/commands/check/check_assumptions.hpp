@@ -49,9 +49,8 @@ void warn_about_assumptions(checkers::HistoryChecker& history_checker,
 bool downgrade_guessed_verdict(checkers::HistoryChecker& history_checker,
                                const checkers::CheckerSpec& checker, checkers::Report& report);
 
-/// Changes a valid verdict to unknown if no update succeeded or was read. An example without
-/// timestamps is exempt if it only reads the values of `--initial`. Returns whether it changed the
-/// verdict.
+/// Changes a valid verdict to unknown if no update succeeded or was read. Returns whether it
+/// changed the verdict.
 bool downgrade_without_update(const checkers::HistoryChecker& history_checker,
                               checkers::Report& report);
 
