@@ -194,7 +194,12 @@ SettingSpec Setting::spec(const std::vector<Setting>& table) const {
   for (const Choice& choice : choices_) result.choices.emplace_back(choice.name);
   result.is_tunable = is_tunable_;
   result.prerequisites = prerequisites(needs_, table);
-  sim::require(result.accepts(result.default_value), "the default of a setting is a valid value");
+  if (!result.accepts(result.default_value)) {
+    const std::string rule =
+        "the default of a setting is a valid value, and counts and timeouts are positive; " +
+        result.name + " is \"" + result.default_value + '"';
+    sim::require(false, rule.c_str());
+  }
   return result;
 }
 
