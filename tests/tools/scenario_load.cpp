@@ -166,7 +166,7 @@ TEST_CASE("--set is validated like the file and has its own source location") {
         "   = keys of a scenario: sim, scenario, about, nodes, services, requests, project, "
         "source_root, settings, compose, tests, clients, "
         "network, disk, clocks, workload, time, faults, thread_pauses, steps, check, expect, "
-        "known_failures, focus, guards, seeds, branch, fuzz, "
+        "known_failures, focus, guards, seeds, branch, fuzz, drawn, "
         "randomness, override, limits, evidence, shrunk\n");
   CHECK(diagnostics_of("workload.keys=many") ==
         "error[YAML204]: the number of keys must be a whole number, not \"many\"\n"

@@ -299,17 +299,23 @@ Result<ValidatedScenario> read_fuzz_target(RunFlags& flags,
   return FuzzTargetReader(flags, specs, env).read(fault_kinds);
 }
 
-std::shared_ptr<const Fuzzer> fuzzer_like(const Scenario& drawn) {
+std::shared_ptr<const Fuzzer> fuzzer_like(const Scenario& drawn, std::vector<std::string> fixed) {
+  if (!drawn.drawn) return nullptr;
   const protocols::ProtocolSpec& spec = drawn.backend->spec();
-  FuzzTemplate base{drawn, &spec};
+  FuzzTemplate base{drawn, &spec, std::move(fixed), drawn.drawn->faults};
+  for (const auto& [name, values] : drawn.drawn->settings) {
+    if (!contains(base.fixed, setting_path(name))) base.scenario.randomized_settings[name] = values;
+  }
+  base.fixed.insert(base.fixed.end(), drawn.drawn->fixed.begin(), drawn.drawn->fixed.end());
   const protocols::FuzzSpec fuzz = fuzz_spec_of(base);
-  if (!drawn.name.ends_with(kDrawnSuffix) || find_mismatch(fuzz, spec)) return nullptr;
+  if (find_mismatch(fuzz, spec)) return nullptr;
   for (const protocols::SettingSpec& setting : spec.settings) {
-    if (std::ranges::count(fuzz.settings, setting.name, &protocols::FuzzSetting::name) != 0)
+    if (contains(spec_names(fuzz.settings), setting.name) &&
+        !base.is_fixed(setting_path(setting.name)))
       base.scenario.settings[setting.name] = setting.default_value;
   }
-  base.scenario.versions.clear();
-  prepare_for_fuzzing(base, {});
+  if (!base.is_fixed("nodes.versions")) base.scenario.versions.clear();
+  prepare_for_fuzzing(base, {base.fixed, {}});
   if (const auto observed = observe_vocabulary(base, RunFlags()); observed.ok())
     base.observed = *observed;
   return std::make_shared<Fuzzer>(std::move(base));

@@ -205,7 +205,7 @@ void fix_guarantee(FuzzTemplate& base) {
   }
   for (const protocols::FuzzWorkload& workload : fuzz.workloads) {
     for (const protocols::FuzzCondition& condition : workload.when) {
-      base.fixed.push_back("nodes.settings." + condition.key);
+      base.fixed.push_back(setting_path(condition.key));
     }
   }
 }
@@ -266,14 +266,14 @@ Names prepare_for_fuzzing(FuzzTemplate& base, const StatedKeys& stated) {
   base.fixed = stated.set_paths;
   Names warnings = remove_scripted_parts(base);
   fix_load(base, warnings);
-  scenario.name = scenario.name.substr(0, kNameLengthMax - 5) + kDrawnSuffix;
+  scenario.name = scenario.name.substr(0, kNameLengthMax - 5) + "-fuzz";
   scenario.about.clear();
   scenario.expect = {};
   scenario.guards.reset();
   scenario.seeds = {};
   scenario.randomness = sim::Randomness::drawn;
   if (!base.is_fixed("override")) scenario.overrides.clear();
-  for (const std::string& name : stated.settings) base.fixed.push_back("nodes.settings." + name);
+  for (const std::string& name : stated.settings) base.fixed.push_back(setting_path(name));
   const bool keeps_checks = stated.has_checks && !scenario.checks.empty();
   const bool sets_parameter = std::ranges::any_of(stated.set_paths, [](const std::string& path) {
     return path.starts_with("workload.") && path != "workload.rate";
@@ -299,6 +299,10 @@ Names prepare_for_fuzzing(FuzzTemplate& base, const StatedKeys& stated) {
   const Names nodes = main_nodes(scenario);
   if (stated.has_groups || nodes.back() != 'n' + std::to_string(nodes.size())) {
     base.fixed.emplace_back("nodes.ids");
+  }
+  if (!scenario.traits().runs_processes) {
+    const std::set<std::string> fixed(base.fixed.begin(), base.fixed.end());
+    scenario.drawn = {{fixed.begin(), fixed.end()}, base.fault_kinds, scenario.randomized_settings};
   }
   return warnings;
 }

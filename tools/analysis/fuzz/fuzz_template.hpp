@@ -11,9 +11,6 @@
 
 namespace ordeal::tools {
 
-/// Ends the name of every drawn scenario.
-inline constexpr const char* kDrawnSuffix = "-fuzz";
-
 /// The starting point of all scenarios that one `sim fuzz` draws.
 struct FuzzTemplate {
   Scenario scenario;

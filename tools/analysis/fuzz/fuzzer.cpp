@@ -102,7 +102,7 @@ class ScenarioDraw {
   void draw_settings() {
     std::set<std::string> drawn;
     for (const protocols::FuzzSetting& setting : fuzz_.settings) {
-      if (base_.is_fixed("nodes.settings." + setting.name) || !hold(setting.when)) continue;
+      if (base_.is_fixed(setting_path(setting.name)) || !hold(setting.when)) continue;
       if (!drawn.insert(setting.name).second) continue;
       scenario_.settings[setting.name] = (choose_ / "settings").text(setting.name, setting.values);
     }
@@ -116,7 +116,7 @@ class ScenarioDraw {
     std::vector<const protocols::FuzzUpgrade*> fitting;
     std::vector<std::string> names;
     const auto is_fixed = [&](const auto& setting) {
-      return base_.is_fixed("nodes.settings." + setting.first);
+      return base_.is_fixed(setting_path(setting.first));
     };
     for (const protocols::FuzzUpgrade& upgrade : fuzz_.upgrades) {
       if (!hold(upgrade.when) || std::ranges::any_of(upgrade.from, is_fixed) ||
@@ -133,7 +133,7 @@ class ScenarioDraw {
   void reset_ineffective_settings() {
     for (const protocols::SettingSpec& setting : spec_.settings) {
       if (are_prerequisites_met(scenario_, spec_, setting.name)) continue;
-      if (base_.is_fixed("nodes.settings." + setting.name)) continue;
+      if (base_.is_fixed(setting_path(setting.name))) continue;
       scenario_.settings[setting.name] = setting.default_value;
     }
   }
@@ -349,12 +349,12 @@ Fuzzer::Fuzzer(FuzzTemplate base, sim::Overrides overrides)
       varied_settings_(base_.scenario.randomized_settings) {
   base_.scenario.resolved.clear();
   for (const protocols::FuzzSetting& setting : fuzz_.settings) {
-    if (base_.is_fixed("nodes.settings." + setting.name)) continue;
+    if (base_.is_fixed(setting_path(setting.name))) continue;
     add_missing(setting.values, varied_settings_[setting.name]);
   }
   for (const protocols::FuzzUpgrade& upgrade : fuzz_.upgrades) {
     for (const auto& [name, value] : upgrade.from) {
-      if (!base_.is_fixed("nodes.settings." + name)) add_missing({value}, varied_settings_[name]);
+      if (!base_.is_fixed(setting_path(name))) add_missing({value}, varied_settings_[name]);
     }
   }
 }

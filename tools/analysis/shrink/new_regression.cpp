@@ -4,6 +4,7 @@
 
 #include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/analysis/shrink/fault_events.hpp"
+#include "tools/analysis/shrink/other_properties.hpp"
 #include "tools/core/run/crash_codes.hpp"
 #include "tools/core/run/run_record.hpp"
 #include "tools/core/run/verdict.hpp"
@@ -91,6 +92,7 @@ std::shared_ptr<const Scenario> original_of(const Scenario& regression, Scenario
   const bool fails_alike = has_failed(result) && record_of(run, result).key.check == key.check;
   Scenario original = fails_alike ? guard_against(result, run) : regression;
   original.name = run.name;
+  original.drawn = run.drawn;
   original.guards.reset();
   original.known_failures.clear();  // Those of the regression apply.
   return std::make_shared<Scenario>(std::move(original));
@@ -139,6 +141,8 @@ std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original
       guards.idle_faults.push_back(planned.id);
   }
   record_names(regression);
+  guards.held = find_held_properties(regression, original, jobs);
+  regression.drawn.reset();
   guards.breaks = FailurePattern::of(key);
   return regression;
 }

@@ -46,12 +46,18 @@ std::string missing_evidence(const Scenario& scenario, const RunResult& result) 
 bool may_lack_evidence(const Scenario& scenario, const RunResult& result) {
   if (std::ranges::any_of(result.failures(), &RunFailure::is_known)) return true;
   if (unrun_test(result) != nullptr && result.verdict == RunVerdict::pass) return true;
+  if (result.failure || scenario.server_traits().has_dynamic_properties) return false;
   const auto is_idle = [&](const CheckResult& check) {
     return check.property && check.evidence == 0 && is_guarded_check(scenario, check);
   };
-  return !result.failure && !scenario.server_traits().has_dynamic_properties &&
-         std::ranges::any_of(result.checks, is_idle) &&
-         std::ranges::any_of(result.protocol.properties, &protocols::Property::checks);
+  const bool has_worked =
+      std::ranges::any_of(result.protocol.properties, &protocols::Property::checks);
+  // The property may have become an assertion, which leaves no evidence.
+  const FailureKey guarded = scenario.guards->breaks.literal_key();
+  if (!scenario.traits().runs_processes && !guarded.check.empty() &&
+      std::ranges::count(result.checks, guarded.check, &CheckResult::name) == 0)
+    return has_worked || result.clients.operations_ok > 0;
+  return has_worked && std::ranges::any_of(result.checks, is_idle);
 }
 
 bool fails_regression(const Scenario& regression, const RunResult& result) {
@@ -173,6 +179,7 @@ void add_to_tally(const RunRecord& record, const FailurePattern& guarded, Search
   tally.events += record.events;
   tally.system_calls += record.system_calls;
   for (const RunRecord::FaultSummary& fault : record.faults) tally.begun_faults.insert(fault.id);
+  for (const RunFailure& failure : record.failures) tally.failed_checks.insert(failure.key.check);
   tally.has_test_caveat |=
       std::ranges::count(record.warnings, kTestCaveatCode, &protocols::Warning::code) != 0;
   tally.is_served = tally.is_served || record.ok > 0;

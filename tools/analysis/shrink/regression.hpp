@@ -45,9 +45,13 @@ struct SearchTally {
   std::uint64_t system_calls = 0;
   std::optional<std::uint64_t> failing;  ///< The k of the first recurrence, or else other failure.
   std::set<std::string> begun_faults;    ///< Their ids.
+  std::set<std::string> failed_checks;   ///< Their names, including those of known failures.
   bool is_served = false;                ///< An operation of a client has succeeded.
   std::string missing;                   ///< Why the first seed without evidence gave none.
 };
+
+/// The number of seeds that a search tries even for a frequent bug, as long as they are cheap.
+inline constexpr std::uint64_t kCheapSeeds = 300;
 
 /// The limits of one search. They count no real time, so that the result is deterministic.
 struct SearchBudget {

@@ -6,6 +6,7 @@
 
 #include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/analysis/shrink/fault_events.hpp"
+#include "tools/analysis/shrink/other_properties.hpp"
 #include "tools/analysis/shrink/regression.hpp"
 #include "tools/analysis/shrink/regression_edits.hpp"
 #include "tools/core/crash/watchdog.hpp"
@@ -56,7 +57,8 @@ class RegressionReplay {
       search_at_drawn_times();
     if (near_.recurrences + wide_.recurrences == 0) search_longer_episodes();
     if (!near_.failing && !wide_.failing) search_whole_tests();
-    if (!near_.failing && !wide_.failing) search_new_declarations();
+    if (!near_.failing && !wide_.failing) search_other_properties();
+    if (!near_.failing && !wide_.failing) search_new_draws();
     if (!near_.failing && !wide_.failing) search_plain_sweep();
     if (near_.failing || wide_.failing) {
       report_search_failure();
@@ -100,7 +102,7 @@ class RegressionReplay {
   // A bug that nearly every seed has shown needs few seeds, but a larger buffer can make it rare.
   // The search therefore goes on for as long as that is cheap.
   std::uint64_t seeds_min(const SearchTally& tally) const {
-    constexpr std::uint64_t kSeedsMin = 60, kCheapSeeds = 300;
+    constexpr std::uint64_t kSeedsMin = 60;
     constexpr std::uint64_t kCheapEvents = 50'000, kCheapSystemCalls = 200'000;
     if (!guards_.original || guards_.original->each_fault || tally.passed == 0) return 0;
     if (tally.system_calls > 0 && tally.system_calls < kCheapSystemCalls) return kCheapSeeds;
@@ -179,11 +181,12 @@ class RegressionReplay {
   }
 
   // Searches `family` for the guarded key, with about `seeds` seeds.
-  SearchTally search_in(const RunFamily& family, std::uint64_t seeds) const {
+  SearchTally search_in(const RunFamily& family, std::uint64_t seeds,
+                        std::uint64_t first = 1) const {
     const auto is_enough = [&](const SearchTally& found) {
       return found.recurrences > 0 || found.seeds >= std::max<std::uint64_t>(seeds, 4);
     };
-    return search_family(regression_, family, 1, search_budget(regression_, 2), options_.jobs,
+    return search_family(regression_, family, first, search_budget(regression_, 2), options_.jobs,
                          is_enough, true);
   }
 
@@ -225,44 +228,46 @@ class RegressionReplay {
       take_search(in_plain_sweep, tally);
   }
 
-  // Another property may have taken over the guarded rule. It may also have a bug of its own, so
-  // its violation only prevents FIXED. A shrunk run need not leave enough time for liveness.
-  void check_other_properties() {
-    const Strings names = declared_properties(regression_, regression_.backend->spec(), true);
-    const RunFamily near = with_properties(near_saved_run, regression_, names);
-    if (!near) return;
-    if (has_failed(run_first_seed(near(regression_, 0))) ||
-        search_in(with_properties(in_original, regression_, names),
-                  std::min(wide_.seeds, wide_needed().value_or(0)) / 5)
-            .failing)
+  // The guarded property may have been split or merged.
+  void search_other_properties() {
+    const RunFamily added = with_properties(in_original, others_.added);
+    if (!others_.added.empty() && takes_failure_in(added, wide_.seeds)) return;
+    Strings older = others_.held;
+    older.insert(older.end(), others_.uncertain.begin(), others_.uncertain.end());
+    if (saved_run_violates(regression_, older) ||
+        (!others_.uncertain.empty() &&
+         search_in(with_properties(in_original, others_.uncertain), wide_.seeds / 2, 0).failing))
       doubt_ = "another property is violated, which may be the same bug";
   }
 
-  // The guarded property may have been split. A new setting or default may keep the original
-  // scenario from reaching the bug, although `sim fuzz` still does.
-  void search_new_declarations() {
-    if (!guards_.original || guards_.names.digest.empty()) return;
-    const bool guards_property = std::ranges::any_of(regression_.checks, &Check::is<PropertyCheck>);
-    if (guards_property) check_other_properties();
-    const Strings names = guards_property ? added_properties(regression_) : Strings();
-    if (const RunFamily added = with_properties(in_original, regression_, names)) {
-      if (const SearchTally tally = search_in(added, wide_.seeds); tally.failing)
-        return take_search(added, tally);
-    }
-    RunFamily drawn = has_changed_settings(regression_) ? in_new_draws(regression_) : nullptr;
-    if (!drawn) return;
-    if (const RunFamily added = with_properties(drawn, regression_, names)) drawn = added;
+  // Returns true if a run of `family` fails, which is then reported.
+  bool takes_failure_in(const RunFamily& family, std::uint64_t seeds) {
+    const SearchTally tally = search_in(family, seeds, 0);
+    if (tally.failing) take_search(family, tally);
+    return tally.failing.has_value();
+  }
+
+  // A new setting or default may keep the original scenario from reaching the bug, although
+  // `sim fuzz` still does.
+  void search_new_draws() {
+    if (!guards_.original || !has_changed_settings(regression_)) return;
     constexpr std::uint64_t kDraws = 300;
-    const SearchTally tally = search_in(drawn, kDraws);
-    if (!tally.failing) return;
-    // Only a FuzzSpec says that the protocol must work in all drawn configurations.
-    const auto is_setting = [](const std::string& set) {
-      return set.find(".settings") != std::string::npos;
-    };
-    if (regression_.backend->spec().fuzz != nullptr &&
-        std::ranges::none_of(options_.sets, is_setting))
-      return take_search(drawn, tally);
-    doubt_ = "another configuration fails; run `sim fuzz` again";
+    Strings names = others_.held, fixed;
+    names.insert(names.end(), others_.added.begin(), others_.added.end());
+    for (const std::string& set : options_.sets) {
+      if (SetOption option; read_set_option(set, option)) fixed.push_back(option.path);
+    }
+    // Only a FuzzSpec says that the protocol must work with all drawn sizes, settings and delays.
+    Strings supported = fixed;
+    if (regression_.backend->spec().fuzz == nullptr)
+      supported.insert(supported.end(), {"nodes", "network", "disk"});
+    const RunFamily drawn = in_new_draws(regression_, names, supported);
+    if (!drawn || takes_failure_in(drawn, kDraws) ||
+        (supported == fixed && others_.uncertain.empty()))
+      return;
+    names.insert(names.end(), others_.uncertain.begin(), others_.uncertain.end());
+    if (search_in(in_new_draws(regression_, names, fixed), kDraws).failing)
+      doubt_ = "another configuration fails; run `sim fuzz` again";
   }
 
   void report_failure(bool is_guarded) {
@@ -369,7 +374,9 @@ class RegressionReplay {
   const ReplayOptions options_;
   bool is_unchanged_ = false;         // The programs are known to be those that failed.
   std::optional<std::string> doubt_;  // Why no number of passing seeds shows a fix.
-  RunFamily wide_family_ = guards_.original ? in_original : in_rebuilt_original;
+  const OtherProperties others_ = other_properties(regression_);
+  RunFamily wide_family_ =
+      guards_.original ? with_properties(in_original, others_.held) : in_rebuilt_original;
   bool is_in_original_ = guards_.original != nullptr;
   SearchTally near_;  // Around the saved run.
   SearchTally wide_;  // In the original scenario, or in its stand-in.

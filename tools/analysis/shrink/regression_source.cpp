@@ -9,10 +9,25 @@
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/print.hpp"
+#include "tools/core/scenario/settings.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
+
+// `sim fuzz` draws the settings that its scenario does not state.
+void update_fixed_settings(const Scenario& source, const std::vector<std::string>& edited,
+                           DrawConstraints& drawn) {
+  for (const protocols::SettingSpec& setting : source.backend->spec().settings) {
+    const std::string path = setting_path(setting.name);
+    if (!contains(edited, path)) continue;
+    std::erase(drawn.fixed, path);
+    drawn.settings.erase(setting.name);
+    if (source.settings.at(setting.name) != setting.default_value ||
+        source.randomized_settings.contains(setting.name))
+      drawn.fixed.push_back(path);
+  }
+}
 
 // Reloading loses the source locations, so the unaffected sections are copied.
 std::optional<Scenario> copy_keys(Scenario scenario, const Scenario& source,
@@ -25,6 +40,7 @@ std::optional<Scenario> copy_keys(Scenario scenario, const Scenario& source,
   std::optional<Scenario> result = reload_scenario_text(flow_text(tree), scenario.backend->spec());
   if (!result) return std::nullopt;
   result->guards = guards;
+  if (result->drawn) update_fixed_settings(source, keys, *result->drawn);
   result->location = scenario.location;
   result->known_failures = scenario.known_failures;
   if (groups.empty()) {
@@ -32,11 +48,6 @@ std::optional<Scenario> copy_keys(Scenario scenario, const Scenario& source,
     result->faults = scenario.faults;
   }
   return result;
-}
-
-const Scenario& original_or_saved(const Scenario& regression) {
-  return regression.guards && regression.guards->original ? *regression.guards->original
-                                                          : regression;
 }
 
 // Returns `scenario` with the values of `from` for those of `keys` that fit.
@@ -357,7 +368,7 @@ Result<Adoption> adopt_source_edits(const Scenario& regression) {
   if (adoption.regression.known_failures.size() > regression.known_failures.size())
     adoption.changes.emplace_back("known_failures");
   if (guards.source != former.source) {
-    adoption.is_guessed_source = !edits->keys().empty();
+    adoption.is_guessed_source = edits->is_edited();
     adoption.changes.emplace_back("guards.source");
   }
   record_names(adoption.regression);

@@ -6,7 +6,6 @@
 #include "sim/core/hash.hpp"
 #include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/analysis/shrink/regression.hpp"
-#include "tools/analysis/shrink/regression_source.hpp"
 #include "tools/core/scenario/former_names.hpp"
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/scenario/print.hpp"
@@ -155,6 +154,11 @@ Scenario with_repeated_episode(const Scenario& original, std::uint64_t k) {
   return reloaded(std::move(later), 0).value_or(original);
 }
 
+void add_property(const std::string& name, Scenario& scenario) {
+  if (std::ranges::count(scenario.checks, name, &Check::name) == 0)
+    scenario.checks.emplace_back(name, PropertyCheck{}, scenario.location);
+}
+
 }  // namespace
 
 Scenario near_saved_run(const Scenario& regression, std::uint64_t k) {
@@ -240,45 +244,33 @@ Scenario in_rebuilt_original(const Scenario& regression, std::uint64_t k) {
   return reloaded(std::move(rebuilt), k).value_or(near);
 }
 
-RunFamily with_properties(const RunFamily& family, const Scenario& regression,
-                          std::vector<std::string> names) {
-  std::erase(names, regression.guards->breaks.check);
-  if (const auto edits = names.empty() ? std::nullopt : SourceEdits::load(regression, {})) {
-    std::erase_if(names, [&](const std::string& name) {
-      return std::ranges::none_of(edits->source().checks, [&](const Check& check) {
-        return check.is<AllPropertiesCheck>() || check.name == name;
-      });
-    });
-  }
-  if (names.empty()) return nullptr;
-  return [family, names](const Scenario& kept, std::uint64_t k) {
-    Scenario scenario = family(kept, k);
-    for (const std::string& name : declared_properties(scenario, scenario.backend->spec())) {
-      if (contains(names, name) && std::ranges::count(scenario.checks, name, &Check::name) == 0)
-        scenario.checks.emplace_back(name, PropertyCheck{}, kept.location);
-    }
+RunFamily with_properties(const RunFamily& family, const std::vector<std::string>& names) {
+  return [family, names](const Scenario& regression, std::uint64_t k) {
+    Scenario scenario = family(regression, k);
+    for (const std::string& name : names) add_property(name, scenario);
     return scenario;
   };
 }
 
-RunFamily in_new_draws(const Scenario& regression) {
-  const std::shared_ptr<const Fuzzer> fuzzer = fuzzer_like(*regression.guards->original);
+RunFamily in_new_draws(const Scenario& regression, const std::vector<std::string>& properties,
+                       const std::vector<std::string>& fixed) {
+  const std::shared_ptr<const Fuzzer> fuzzer = fuzzer_like(*regression.guards->original, fixed);
   if (!fuzzer) return nullptr;
-  return [fuzzer](const Scenario& kept, std::uint64_t k) {
+  return [fuzzer, properties](const Scenario& kept, std::uint64_t k) {
     const Scenario original = in_original(kept, 0);
-    Scenario drawn =
-        without_faults(drawn_scenario(*fuzzer, k), [&](const sim::PlannedFault& planned) {
-          return !has_fault_like(original, planned.fault->kind());
-        });
+    Scenario drawn = drawn_scenario(*fuzzer, k);
     std::erase_if(drawn.checks, [&](const Check& check) {
-      return std::ranges::count(kept.checks, check.name, &Check::name) == 0;
+      return check.is<PropertyCheck>() ||
+             std::ranges::count(kept.checks, check.name, &Check::name) == 0;
     });
-    if (drawn.checks.empty() && std::ranges::all_of(kept.checks, &Check::is<PropertyCheck>))
-      drawn.checks = kept.checks;
+    // The properties may depend on the drawn settings.
+    for (const std::string& name : declared_properties(drawn, drawn.backend->spec())) {
+      if (contains(properties, name) || std::ranges::count(kept.checks, name, &Check::name) != 0)
+        add_property(name, drawn);
+    }
     drawn.name = original.name;
     drawn.known_failures = original.known_failures;
     drawn.guards = original.guards;
-    // Other settings may lack the guarded property.
     return reloaded(std::move(drawn), 0).value_or(original);
   };
 }

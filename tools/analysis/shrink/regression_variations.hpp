@@ -46,14 +46,13 @@ Scenario over_whole_run(const Scenario& regression, std::uint64_t k);
 /// listed are drawn again, and the faults repeat.
 Scenario in_rebuilt_original(const Scenario& regression, std::uint64_t k);
 
-/// Returns `family` with those of the further properties `names` that the regression's source
-/// checks, or null if there are none.
-RunFamily with_properties(const RunFamily& family, const Scenario& regression,
-                          std::vector<std::string> names);
+/// Returns `family` with the further properties `names`. REQUIRES: all its runs declare them.
+RunFamily with_properties(const RunFamily& family, const std::vector<std::string>& names);
 
-/// Returns the family of the scenarios that `sim fuzz` draws now, with only the kinds of fault of
-/// the original scenario. Returns null if that one was not drawn. REQUIRES: `guards->original` is
-/// set.
-RunFamily in_new_draws(const Scenario& regression);
+/// Returns the family of the scenarios that the `sim fuzz` command which found the bug draws now,
+/// or null if there was none. They have the regression's checks and the further `properties`, and
+/// keep the keys `fixed` of the original scenario. REQUIRES: `guards->original` is set.
+RunFamily in_new_draws(const Scenario& regression, const std::vector<std::string>& properties,
+                       const std::vector<std::string>& fixed);
 
 }  // namespace ordeal::tools

@@ -32,6 +32,7 @@ std::string run_alone(Scenario scenario) {
   scenario.guards->source_keys.clear();
   scenario.guards->idle_faults.clear();
   scenario.guards->names = {};
+  scenario.guards->held.clear();
   return resolved_text(scenario);
 }
 

@@ -54,11 +54,24 @@ std::string settings_digest(const protocols::ProtocolSpec& spec) {
   return sim::digest_text(sim::hash_bytes(text));
 }
 
-// Shrinking may have changed a setting on which a property depends.
-Strings original_properties(const Scenario& regression) {
-  const Scenario* original = regression.guards->original.get();
-  return declared_properties(original != nullptr ? *original : regression,
-                             regression.backend->spec());
+// Returns the settings of the saved run and the original scenario that are not defaults.
+Strings stated_values(const Scenario& regression) {
+  std::set<std::string> values;
+  for (const Scenario* scenario : {&regression, &original_or_saved(regression)}) {
+    for (const protocols::SettingSpec& setting : regression.backend->spec().settings) {
+      if (const std::string& value = scenario->settings.at(setting.name);
+          value != setting.default_value)
+        values.insert(setting.name + '=' + value);
+    }
+    for (const auto& [name, choices] :
+         scenario->drawn ? scenario->drawn->settings : scenario->randomized_settings) {
+      for (const std::string& value : choices) values.insert(name + '=' + value);
+    }
+    for (const NodeVersion& version : scenario->versions) {
+      for (const auto& [name, value] : version.settings) values.insert(name + '=' + value);
+    }
+  }
+  return {values.begin(), values.end()};
 }
 
 Strings former_names(const ParseContext& context, const char* category) {
@@ -157,8 +170,12 @@ void record_names(Scenario& regression) {
   ProtocolNames& names = regression.guards->names;
   names.settings = spec_names(spec.settings);
   names.variants = spec_names(spec.variants);
+  names.values = stated_values(regression);
+  const auto variant =
+      std::ranges::find(spec.variants, regression.variant, &protocols::VariantSpec::name);
+  names.variant_about = variant != spec.variants.end() ? variant->about : "";
   const Strings added = added_properties(regression);
-  names.properties = original_properties(regression);
+  names.properties = declared_properties(original_or_saved(regression), regression.backend->spec());
   std::erase_if(names.properties, [&](const std::string& name) { return contains(added, name); });
   if (names.digest.empty()) names.digest = settings_digest(spec);
 }
@@ -166,7 +183,7 @@ void record_names(Scenario& regression) {
 Strings added_properties(const Scenario& regression) {
   const Strings& former = regression.guards->names.properties;
   if (former.empty()) return {};
-  Strings added = original_properties(regression);
+  Strings added = declared_properties(original_or_saved(regression), regression.backend->spec());
   std::erase_if(added, [&](const std::string& name) {
     return contains(former, name) || name == regression.guards->breaks.check;
   });
@@ -176,12 +193,6 @@ Strings added_properties(const Scenario& regression) {
 bool has_changed_settings(const Scenario& regression) {
   const std::string& digest = regression.guards->names.digest;
   return !digest.empty() && digest != settings_digest(regression.backend->spec());
-}
-
-bool has_changed_settings(const ParseContext& context) {
-  const Value* digest =
-      context.former_names != nullptr ? context.former_names->find("digest") : nullptr;
-  return digest != nullptr && digest->text != settings_digest(*context.spec);
 }
 
 bool has_former_names(const ParseContext& context, const protocols::ProtocolSpec& spec) {
@@ -207,6 +218,30 @@ void follow_property_successors(ParseContext& context) {
     if (std::ranges::count(scenario.checks, name, &Check::name) == 0)
       scenario.checks.emplace_back(name, PropertyCheck{}, scenario.location);
   }
+}
+
+const Scenario& original_or_saved(const Scenario& regression) {
+  return regression.guards && regression.guards->original ? *regression.guards->original
+                                                          : regression;
+}
+
+bool is_former_value(const ParseContext& context, const std::string& name,
+                     const std::string& value) {
+  return contains(former_names(context, "values"), name + '=' + value);
+}
+
+std::optional<Successor> successor_of_variant(const ParseContext& context,
+                                              const std::string& name) {
+  const std::optional<Successor> successor =
+      successor_of(context, "variants", name, spec_names(context.spec->variants));
+  if (!successor) return std::nullopt;
+  const Value* about = context.former_names->find("variant_about");
+  for (const protocols::VariantSpec& variant : context.spec->variants) {
+    if (about != nullptr && variant.about == about->text &&
+        !contains(former_names(context, "variants"), variant.name))
+      return Successor{variant.name};
+  }
+  return successor->is_unrelated ? Successor{} : successor;
 }
 
 }  // namespace ordeal::tools

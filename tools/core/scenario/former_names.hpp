@@ -10,6 +10,9 @@
 
 namespace ordeal::tools {
 
+/// Returns `guards.original`, or `regression` itself if it has none.
+const Scenario& original_or_saved(const Scenario& regression);
+
 /// Returns the properties that `spec` has in every run of `scenario`, or only those of safety.
 Strings declared_properties(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                             bool only_safety = false);
@@ -21,7 +24,10 @@ void record_names(Scenario& regression);
 Strings added_properties(const Scenario& regression);
 /// Returns true if the protocol's settings or its FuzzSpec have changed since the failure was kept.
 bool has_changed_settings(const Scenario& regression);
-bool has_changed_settings(const ParseContext& context);
+
+/// Returns true if the regression had this value for the setting `name` when it was kept.
+bool is_former_value(const ParseContext& context, const std::string& name,
+                     const std::string& value);
 
 /// Returns true if `spec` has exactly the settings and variants of `guards.names`.
 bool has_former_names(const ParseContext& context, const protocols::ProtocolSpec& spec);
@@ -40,6 +46,10 @@ struct Successor {
 /// The replacement is a new name: a similar one, one at the same position, or else any.
 std::optional<Successor> successor_of(const ParseContext& context, const char* category,
                                       const std::string& name, const Strings& known);
+
+/// Like successor_of(), but prefers a new variant with the same description, and rejects an
+/// unrelated one.
+std::optional<Successor> successor_of_variant(const ParseContext& context, const std::string& name);
 
 /// Warns that `successor` is used for `name`, and marks the scenario as
 /// repaired. `noun` is "setting", for example.

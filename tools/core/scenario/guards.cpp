@@ -87,6 +87,9 @@ KeySet protocol_name_keys(ProtocolNames& names) {
       key("settings", texts_codec(names.settings, {}), "the settings of the protocol"),
       key("variants", texts_codec(names.variants, {}), "its variants"),
       key("properties", texts_codec(names.properties, {}), "its properties"),
+      key("values", texts_codec(names.values, {}), "the settings of the regression, as NAME=VALUE"),
+      key("variant_about", as::quoted(as::text(names.variant_about)),
+          "the description of its variant"),
       key("digest", as::quoted(as::text(names.digest)), "a hash of its settings and its FuzzSpec")};
 }
 
@@ -128,6 +131,8 @@ KeySet guard_keys(Scenario& scenario) {
               "the hash of each key of `source` that affects a run"),
           key("idle_faults", texts_codec(guards.idle_faults, {}),
               "the faults of `original` whose events never occurred with the bug"),
+          key("held", texts_codec(guards.held, {}),
+              "the other safety properties that `original` checked and did not violate"),
           key("names", as::map(guards.names, protocol_name_keys),
               "the names that a C++ protocol declared when the failure was kept")
               .printed_if(guards.names != ProtocolNames()),
@@ -143,7 +148,7 @@ void read_guards(const Input& in) {
   KeySet keys = guard_keys(scenario);
   if (!scenario.server_traits().hashes_binaries)
     keys = keys.only({"breaks", "reached", "runs", "rate", "budget", "source", "source_keys",
-                      "idle_faults", "names", "original"});
+                      "idle_faults", "held", "names", "original"});
   const Fields fields(in.document, in.value, in.subject, keys);
   if (fields.is_map() && (scenario.expect.violation || scenario.expect.inconclusive)) {
     in.error(codes::kExclusiveKeys, "a scenario with \"guards\" must expect a pass",

@@ -57,6 +57,7 @@ KeySpec shrunk_key(Shrunk& shrunk);
 Codec texts_codec(Strings& texts, const Strings& choices);
 Codec branch_codec(BranchOptions& branch);
 Codec fuzz_codec(FuzzOptions& fuzz);
+Codec drawn_codec(DrawConstraints& drawn);
 
 // distribution_value.cpp
 /// The values of the keys of a distribution.

@@ -19,8 +19,7 @@ std::string read_variant(ParseContext& context, const Value& value) {
   if (!name || *name == "none" || context.spec == nullptr) return "";
   const Strings known = spec_names(context.spec->variants);
   if (contains(known, *name)) return *name;
-  if (const auto successor = successor_of(context, "variants", *name, known);
-      successor && !successor->is_unrelated) {
+  if (const auto successor = successor_of_variant(context, *name)) {
     report_successor(context, "variant", {*name, value.location}, *successor);
     return successor->name.value_or("");
   }

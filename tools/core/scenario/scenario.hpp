@@ -66,7 +66,9 @@ struct ProtocolNames {
   std::vector<std::string> settings;
   std::vector<std::string> variants;
   std::vector<std::string> properties;
-  std::string digest;  ///< Of the settings, their defaults and their fuzzed values.
+  std::vector<std::string> values;  ///< The regression's own settings, as "name=value".
+  std::string variant_about;        ///< The description of its variant.
+  std::string digest;               ///< Of the settings, their defaults and their fuzzed values.
 
   bool operator==(const ProtocolNames&) const = default;
 };
@@ -89,6 +91,8 @@ struct RegressionGuard {
   /// The ids of the faults of `original` whose events never occurred when the failure was kept.
   std::vector<std::string> idle_faults;
   ProtocolNames names;  ///< when the failure was kept
+  /// The other safety properties that `original` checked and did not violate.
+  std::vector<std::string> held;
 };
 
 /// An inclusive range of seeds.
@@ -147,6 +151,13 @@ struct FuzzOptions {
   std::map<std::string, std::vector<std::size_t>> counts;  ///< The sizes of groups, by name.
   std::vector<std::string> damage;   ///< Patterns of the files in which a bit may flip.
   std::vector<std::string> without;  ///< Kinds of fault that the servers need not tolerate.
+};
+
+/// The key `drawn`: the constraints under which `sim fuzz` drew a scenario of a C++ protocol.
+struct DrawConstraints {
+  std::vector<std::string> fixed;   ///< The paths of the keys that it did not draw.
+  std::vector<std::string> faults;  ///< The kinds of `--faults`; empty without that flag.
+  RandomizedSettings settings;      ///< The lists of values from which it had to choose.
 };
 
 /// The key `shrunk`: how far the search came that wrote a counterexample file. `zeroed` is minimal
@@ -220,6 +231,7 @@ struct Scenario {
   bool is_repaired = false;
   BranchOptions branch;
   FuzzOptions fuzz;
+  std::optional<DrawConstraints> drawn;
   sim::Randomness randomness = sim::Randomness::drawn;
   sim::Overrides overrides;
   sim::Limits limits;

@@ -101,6 +101,8 @@ KeySet section_keys(Scenario& scenario) {
           "for unmodified servers: the run that this one repeats up to a point, or none"),
       key("fuzz", fuzz_codec(scenario.fuzz),
           "for unmodified servers: what `sim fuzz` may draw besides faults and settings"),
+      key("drawn", as::optional(scenario.drawn, drawn_codec),
+          "written by `sim fuzz`: the constraints under which a regression draws new scenarios"),
       key("randomness", as::enumerator(scenario.randomness, {"seeded", "none"}),
           "with none, every decision that is not overridden takes its default value")
           .printed_if(scenario.randomness == sim::Randomness::none),

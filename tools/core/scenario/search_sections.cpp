@@ -1,13 +1,15 @@
-// Declares the sections `branch` and `fuzz`, which direct the search on unmodified servers.
+// Declares the sections `branch`, `fuzz` and `drawn`, which direct searches.
 
 #include <algorithm>
 
 #include "checkers/registry/registry.hpp"
 #include "sim/faults/registry.hpp"
 #include "tools/core/scenario/codes.hpp"
+#include "tools/core/scenario/former_names.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/print.hpp"
 #include "tools/core/scenario/sample.hpp"
+#include "tools/core/scenario/settings.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
@@ -114,7 +116,45 @@ KeySet fuzz_keys(FuzzOptions& fuzz) {
               "the kinds of fault that are not drawn")};
 }
 
+KeySet drawn_keys(DrawConstraints& drawn) {
+  const auto read = [&drawn](const Input& in) {
+    protocols::Settings first_values;
+    read_settings(in.context, in.value, first_values, &drawn.settings);
+  };
+  const auto print = [&drawn] {
+    return map_text(drawn.settings, [](const Strings& values) {
+      return '[' + joined(values, ", ", yaml_quoted) + ']';
+    });
+  };
+  return {
+      key("fixed", texts_codec(drawn.fixed, {}), "the keys that were not drawn"),
+      key("faults", texts_codec(drawn.faults, {}), "the kinds of fault that `--faults` selected"),
+      key("settings", as::dictionary(Form::any).with(read, print),
+          "the settings that were given as lists")};
+}
+
+void rename_fixed_settings(const ParseContext& context, Strings& paths) {
+  for (std::string& path : paths) {
+    if (!path.starts_with(kSettingPrefix)) continue;
+    const auto successor = successor_of(context, "settings", path.substr(kSettingPrefix.size()),
+                                        spec_names(context.spec->settings));
+    if (successor && successor->name && !successor->is_unrelated)
+      path = setting_path(*successor->name);
+  }
+}
+
 }  // namespace
+
+Codec drawn_codec(DrawConstraints& drawn) {
+  Codec codec = as::map(drawn, drawn_keys);
+  codec.read = [&drawn, read = codec.read](const Input& in) {
+    if (in.context.spec == nullptr) return;
+    read(in);
+    rename_fixed_settings(in.context, drawn.fixed);
+  };
+  codec.print = [&drawn] { return drawn_keys(drawn).flow(); };
+  return codec;
+}
 
 Codec branch_codec(BranchOptions& branch) {
   const auto disable = [&branch](const Input& in) {

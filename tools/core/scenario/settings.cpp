@@ -64,18 +64,20 @@ std::optional<std::string> read_setting(Document& document, const Value& value,
 
 // Returns the present name of a setting, or nullopt if a regression must do without it.
 std::optional<std::string> current_setting(ParseContext& context, const Key& name,
-                                           const Value& given, const Strings& known,
-                                           bool have_changed) {
+                                           const Value& given, const Strings& known) {
+  const std::vector<Value> items = given.items.empty() ? std::vector<Value>{given} : given.items;
+  const auto was_valid = [&](const Value& item) {
+    return is_former_value(context, name.text, item.text);
+  };
   const auto accepts_value = [&](const std::string& setting) {
     const auto row =
         std::ranges::find(context.spec->settings, setting, &protocols::SettingSpec::name);
     Document trial = context.document;
     return std::ranges::all_of(
-        given.items.empty() ? std::vector<Value>{given} : given.items,
-        [&](const Value& item) { return read_setting(trial, item, *row).has_value(); });
+        items, [&](const Value& item) { return read_setting(trial, item, *row).has_value(); });
   };
-  if (contains(known, name.text) && given.location.set < 0 && have_changed &&
-      !accepts_value(name.text)) {
+  if (contains(known, name.text) && given.location.set < 0 &&
+      std::ranges::all_of(items, was_valid) && !accepts_value(name.text)) {
     report_successor(context, name.text, {given.is_list() ? "[...]" : given.text, given.location},
                      {});
     return std::nullopt;
@@ -103,10 +105,8 @@ void read_settings(ParseContext& context, const Value& value, protocols::Setting
     const Fields checked_keys(context.document, value, "\"settings\"", keys);
     return;
   }
-  const bool have_changed = has_changed_settings(context);
   for (std::size_t i = 0; i < value.keys.size(); ++i) {
-    const auto current =
-        current_setting(context, value.keys[i], value.items[i], known, have_changed);
+    const auto current = current_setting(context, value.keys[i], value.items[i], known);
     if (!current) continue;
     const std::string& name = *current;
     const auto row = std::ranges::find(rows, name, &protocols::SettingSpec::name);

@@ -37,4 +37,11 @@ protocols::DefaultChecker default_checker(const Scenario& scenario,
                                           const protocols::ProtocolSpec& spec,
                                           const std::string& workload);
 
+inline constexpr std::string_view kSettingPrefix = "nodes.settings.";
+
+/// Returns the path of the setting `name`, as `--set` takes it.
+inline std::string setting_path(const std::string& name) {
+  return std::string(kSettingPrefix) + name;
+}
+
 }  // namespace ordeal::tools

@@ -10,9 +10,9 @@
 
 namespace ordeal::tools {
 
-/// Returns a fuzzer for the C++ protocol and variant of `drawn` that draws its settings anew.
-/// Returns null if no fuzzer has drawn that scenario, or if the FuzzSpec is invalid.
-std::shared_ptr<const Fuzzer> fuzzer_like(const Scenario& drawn);
+/// Returns a fuzzer with the constraints of the one that drew `drawn`, which also keeps the keys
+/// `fixed`. Returns null if Scenario::drawn is unset, or if the FuzzSpec is invalid.
+std::shared_ptr<const Fuzzer> fuzzer_like(const Scenario& drawn, std::vector<std::string> fixed);
 
 /// Returns the scenario that `fuzzer` draws for `seed`.
 Scenario drawn_scenario(const Fuzzer& fuzzer, std::uint64_t seed);
