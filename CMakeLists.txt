@@ -150,7 +150,7 @@ ordeal_embed(tools/analysis/html/space_time_text.hpp.in space_time_style=space_t
   space_time_script=script/frame.js,script/legend.js,script/details.js,script/input.js,script/save.js,script/start.js)
 ordeal_module(tools/analysis/failure NEEDS analysis/html ENTRY tools::analyze_run/4)
 ordeal_module(tools/analysis/fuzz ENTRY tools::drawn_scenario/2 tools::varies_faults/1 tools::describe_draw/3
-  tools::fuzzer_flags/2 tools::reachable_by/1 tools::reached_in/3 tools::coverage_text/3 tools::fuzzer_like/1)
+  tools::fuzzer_flags/2 tools::reachable_by/1 tools::reached_in/3 tools::coverage_text/3 tools::fuzzer_like/2)
 # The grader cannot load a module in its sandbox, so it needs all that an exercise may use.
 ordeal_module(tools/course/learn
   NEEDS analysis/failure analysis/fuzz course/checks checkers/classification checkers/sessions
