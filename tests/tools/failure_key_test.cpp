@@ -96,6 +96,13 @@ TEST_CASE("failures with the same key are grouped by required faults, not by mes
   CHECK(groups.all()[1].without_other_faults.contains("faults/crash/happens"));
 }
 
+TEST_CASE("a failure that a later fault repeats still needs a fault") {
+  RunRecord run = failed_run({"pause"});  // It ended before the crash.
+  const auto fails = [](const Present& left) { return !left.empty(); };
+  FailureClassifier().classify(run, fake({"pause", "crash"}, fails), {});
+  CHECK(run.failures[0].needs == std::vector<std::string>{"pause"});
+}
+
 // One rule is violated at every start, and the other one at a restart.
 class TwoRules : public protocols::WorldProperties {
  public:

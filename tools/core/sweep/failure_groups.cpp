@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <tuple>
+#include <utility>
 
 #include "tools/core/run/verdict.hpp"
 #include "tools/core/support/text.hpp"
@@ -106,8 +107,14 @@ FailureClassifier::Kinds FailureClassifier::needs_of(RunFailure& failure, const 
     if (kinds.empty()) return true;
     kinds.insert(removed.begin(), removed.end());
     Variation variation;
-    if (run_without_kinds(reproducer, record, kinds, variation) != Recurrence::same_failure)
-      return false;
+    // Without these faults, the run may last until a fault of a new kind causes the same failure.
+    for (std::size_t tried = 0; std::exchange(tried, kinds.size()) < kinds.size();) {
+      if (run_without_kinds(reproducer, record, kinds, variation) != Recurrence::same_failure)
+        return false;
+      for (const std::string& kind : effective_kinds(reproducer.run(variation).record.faults)) {
+        if (!left.contains(kind)) kinds.insert(kind);
+      }
+    }
     removed = kinds;
     std::erase_if(left, [&](const std::string& kind) { return removed.contains(kind); });
     failure.without_other_faults = variation.all_overrides();
