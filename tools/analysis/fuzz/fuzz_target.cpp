@@ -117,6 +117,8 @@ class FuzzTargetReader {
       names.emplace_back(entry.name);
       if (entry.name != argument_) continue;
       write_scenario_for(entry.get());
+      if (std::error_code ignored; std::filesystem::exists(kKnownFailuresFile, ignored))
+        text_ += std::string("known_failures: ") + kKnownFailuresFile + '\n';
       return {};
     }
     const NamedFile named =
@@ -184,10 +186,7 @@ class FuzzTargetReader {
     if (stated.has_groups) return stated;
     const Value& nodes = *document.root().find("nodes");
     stated.has_groups = has_protocol_groups(nodes);
-    const Value program = program_of(nodes);
-    if (const Value* settings = program.is_map() ? program.find("settings") : nullptr) {
-      for (const Key& key : settings->keys) stated.settings.push_back(key.text);
-    }
+    stated.settings = stated_settings(document.root());
     return stated;
   }
 

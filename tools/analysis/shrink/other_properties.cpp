@@ -61,17 +61,16 @@ Strings find_held_properties(const Scenario& regression, const Scenario& found_i
     scenario.checks.clear();
     return scenario;
   };
-  SearchBudget budget = search_budget(regression, 4);
-  budget.seeds = std::min(
-      budget.seeds,
-      std::max(kCheapSeeds, seeds_for_rate(regression, regression.guards->rate).value_or(0)));
+  const SearchBudget budget = search_budget(regression, 4);
+  const std::uint64_t needed = seeds_for_rate(regression, regression.guards->rate).value_or(0);
   for (bool has_changed = true; has_changed && !held.empty();) {
     has_changed = false;
     search_family(regression, with_properties(unchecked, held), 0, budget, jobs,
                   [&](const SearchTally& tally) {
                     for (const std::string& name : tally.failed_checks)
                       has_changed |= std::erase(held, name) != 0;
-                    return has_changed;
+                    return has_changed || (tally.seeds >= needed && (tally.seeds >= kCheapSeeds ||
+                                                                     tally.events >= kCheapEvents));
                   });
   }
   return held;

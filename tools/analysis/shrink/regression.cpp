@@ -178,7 +178,7 @@ void add_to_tally(const RunRecord& record, const FailurePattern& guarded, Search
   ++tally.seeds;
   tally.events += record.events;
   tally.system_calls += record.system_calls;
-  for (const RunRecord::FaultSummary& fault : record.faults) tally.begun_faults.insert(fault.id);
+  for (const RunRecord::FaultSummary& fault : record.faults) ++tally.begun_faults[fault.id];
   for (const RunFailure& failure : record.failures) tally.failed_checks.insert(failure.key.check);
   tally.has_test_caveat |=
       std::ranges::count(record.warnings, kTestCaveatCode, &protocols::Warning::code) != 0;
@@ -300,6 +300,19 @@ std::optional<std::uint64_t> seeds_for_rate(const Scenario& regression, FailureR
   const double spread = kZ * std::sqrt(failed * (seeds - failed) / seeds + kZ * kZ / 4);
   const double bound = (failed + kZ * kZ / 2 - spread) / (seeds + kZ * kZ);
   return static_cast<std::uint64_t>(std::ceil(due / bound));
+}
+
+std::uint64_t cheap_seeds(const Scenario& regression, const SearchTally& tally) {
+  constexpr std::uint64_t kSeedsMin = 60, kProgramEvents = 50'000, kSystemCalls = 200'000;
+  const Scenario* original = regression.guards->original.get();
+  if (original == nullptr || original->each_fault || tally.passed == 0) return 0;
+  if (!regression.traits().runs_processes) return tally.events < kCheapEvents ? kCheapSeeds : 0;
+  if (tally.system_calls > 0 && tally.system_calls < kSystemCalls) return 5 * kSeedsMin;
+  // A test runner takes much longer for each system call than a server does.
+  if (tally.system_calls > 0 && tally.system_calls < 4 * kSystemCalls &&
+      !regression.server_traits().is_application)
+    return 2 * kSeedsMin;
+  return tally.events < kProgramEvents ? kSeedsMin : 0;
 }
 
 }  // namespace ordeal::tools

@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -44,14 +45,17 @@ struct SearchTally {
   std::uint64_t events = 0;
   std::uint64_t system_calls = 0;
   std::optional<std::uint64_t> failing;  ///< The k of the first recurrence, or else other failure.
-  std::set<std::string> begun_faults;    ///< Their ids.
-  std::set<std::string> failed_checks;   ///< Their names, including those of known failures.
-  bool is_served = false;                ///< An operation of a client has succeeded.
-  std::string missing;                   ///< Why the first seed without evidence gave none.
+  std::map<std::string, std::uint64_t> begun_faults;  ///< The number of seeds, by id.
+  std::set<std::string> failed_checks;  ///< Their names, including those of known failures.
+  bool is_served = false;               ///< An operation of a client has succeeded.
+  std::string missing;                  ///< Why the first seed without evidence gave none.
 };
 
 /// The number of seeds that a search tries even for a frequent bug, as long as they are cheap.
-inline constexpr std::uint64_t kCheapSeeds = 300;
+/// Programs get fewer.
+inline constexpr std::uint64_t kCheapSeeds = 1'000;
+/// The events of a C++ protocol that count as cheap: about a second of processor time.
+inline constexpr std::uint64_t kCheapEvents = 2'000'000;
 
 /// The limits of one search. They count no real time, so that the result is deterministic.
 struct SearchBudget {
@@ -77,5 +81,10 @@ Scenario failing_run_of(const Scenario& regression, const RunFamily& family, std
 /// Returns the number of seeds that must pass before a bug with this rate counts as fixed, or
 /// nullopt if the rate may be zero.
 std::optional<std::uint64_t> seeds_for_rate(const Scenario& regression, FailureRate rate);
+
+/// Returns the number of seeds that the search in the original scenario should pass whatever the
+/// rate, given its cost so far. A bug that nearly every seed has shown needs few seeds, but a
+/// larger buffer can make it rare.
+std::uint64_t cheap_seeds(const Scenario& regression, const SearchTally& tally);
 
 }  // namespace ordeal::tools

@@ -211,6 +211,11 @@ class EditedReplay {
     if (has_all_keys && taken_.size() < applicable_.size() &&
         cross_check(edited, is_like_source || !has_own_faults))
       taken_ = applicable_;
+    // The source of a drawn scenario need not show the bug by itself.
+    if (edited.guards->original && edited.guards->original->drawn && !edits_.keys().empty()) {
+      const Keys keys = applicable_keys(edits_, edits_.keys());
+      if (cross_check(*edits_.apply(keys), false)) taken_ = keys;
+    }
     if (whole && !is_like_source && !fails())
       uses_whole_source_ = cross_check(*whole, has_own_faults);
   }

@@ -18,6 +18,8 @@
 namespace ordeal::tools {
 namespace {
 
+constexpr const char* kOtherProperty = "another property is violated, which may be the same bug";
+
 // Returns true if a quarter of the budget is spent, and the rest will not suffice to show a fix.
 bool is_out_of_reach(std::uint64_t needed, const SearchTally& tally, SearchBudget budget) {
   const auto falls_short = [&](std::uint64_t spent, std::uint64_t limit) {
@@ -99,21 +101,6 @@ class RegressionReplay {
     return needed;
   }
 
-  // A bug that nearly every seed has shown needs few seeds, but a larger buffer can make it rare.
-  // The search therefore goes on for as long as that is cheap.
-  std::uint64_t seeds_min(const SearchTally& tally) const {
-    constexpr std::uint64_t kSeedsMin = 60;
-    constexpr std::uint64_t kCheapEvents = 50'000, kCheapSystemCalls = 200'000;
-    if (!guards_.original || guards_.original->each_fault || tally.passed == 0) return 0;
-    if (tally.system_calls > 0 && tally.system_calls < kCheapSystemCalls) return kCheapSeeds;
-    // A test runner takes much longer for each system call than a server does.
-    if (tally.system_calls > 0 && tally.system_calls < 4 * kCheapSystemCalls &&
-        !regression_.server_traits().is_application)
-      return 2 * kSeedsMin;
-    if (tally.events >= kCheapEvents) return 0;
-    return regression_.traits().runs_processes ? kSeedsMin : kCheapSeeds;
-  }
-
   // Another failure does not end the search, because it would hide a recurrence.
   void search() {
     const std::uint64_t fruitless_max = regression_.traits().runs_processes ? 20 : 1'000;
@@ -139,7 +126,7 @@ class RegressionReplay {
     const std::uint64_t needed = wide_needed().value_or(UINT64_MAX);
     wide_ = search_family(
         regression_, wide_family_, 0, wide, options_.jobs, [&](const SearchTally& tally) {
-          return until(std::max(needed, seeds_min(tally)))(tally) ||
+          return until(std::max(needed, cheap_seeds(regression_, tally)))(tally) ||
                  (guards_.original && !guards_.budget && is_out_of_reach(needed, tally, wide));
         });
   }
@@ -180,11 +167,13 @@ class RegressionReplay {
     is_in_original_ = false;
   }
 
-  // Searches `family` for the guarded key, with about `seeds` seeds.
-  SearchTally search_in(const RunFamily& family, std::uint64_t seeds,
-                        std::uint64_t first = 1) const {
+  // Searches `family` for the guarded key, with about `seeds` seeds from `first` on, and up to
+  // `events` events.
+  SearchTally search_in(const RunFamily& family, std::uint64_t seeds, std::uint64_t first = 1,
+                        std::uint64_t events = UINT64_MAX) const {
     const auto is_enough = [&](const SearchTally& found) {
-      return found.recurrences > 0 || found.seeds >= std::max<std::uint64_t>(seeds, 4);
+      return found.recurrences > 0 || found.events >= events ||
+             found.seeds >= std::max<std::uint64_t>(seeds, 4);
     };
     return search_family(regression_, family, first, search_budget(regression_, 2), options_.jobs,
                          is_enough, true);
@@ -236,8 +225,8 @@ class RegressionReplay {
     older.insert(older.end(), others_.uncertain.begin(), others_.uncertain.end());
     if (saved_run_violates(regression_, older) ||
         (!others_.uncertain.empty() &&
-         search_in(with_properties(in_original, others_.uncertain), wide_.seeds / 2, 0).failing))
-      doubt_ = "another property is violated, which may be the same bug";
+         search_in(with_properties(in_original, others_.uncertain), wide_.seeds / 3, 0).failing))
+      doubt_ = kOtherProperty;
   }
 
   // Returns true if a run of `family` fails, which is then reported.
@@ -247,10 +236,9 @@ class RegressionReplay {
     return tally.failing.has_value();
   }
 
-  // A new setting or default may keep the original scenario from reaching the bug, although
-  // `sim fuzz` still does.
+  // An edit may keep the original scenario from reaching the bug, although `sim fuzz` still does.
   void search_new_draws() {
-    if (!guards_.original || !has_changed_settings(regression_)) return;
+    if (!guards_.original) return;
     constexpr std::uint64_t kDraws = 300;
     Strings names = others_.held, fixed;
     names.insert(names.end(), others_.added.begin(), others_.added.end());
@@ -262,8 +250,17 @@ class RegressionReplay {
     if (regression_.backend->spec().fuzz == nullptr)
       supported.insert(supported.end(), {"nodes", "network", "disk"});
     const RunFamily drawn = in_new_draws(regression_, names, supported);
-    if (!drawn || takes_failure_in(drawn, kDraws) ||
-        (supported == fixed && others_.uncertain.empty()))
+    if (!drawn) return;
+    if (!has_changed_settings(regression_)) {
+      const SearchTally tally = search_in(drawn, kDraws, 1, kCheapEvents);
+      if (tally.recurrences > 0) take_search(drawn, tally);
+      if (std::ranges::any_of(names, [&](const std::string& name) {
+            return tally.failing && tally.failed_checks.contains(name);
+          }))
+        doubt_ = kOtherProperty;
+      return;
+    }
+    if (takes_failure_in(drawn, kDraws) || (supported == fixed && others_.uncertain.empty()))
       return;
     names.insert(names.end(), others_.uncertain.begin(), others_.uncertain.end());
     if (search_in(in_new_draws(regression_, names, fixed), kDraws).failing)

@@ -23,8 +23,7 @@ void update_fixed_settings(const Scenario& source, const std::vector<std::string
     if (!contains(edited, path)) continue;
     std::erase(drawn.fixed, path);
     drawn.settings.erase(setting.name);
-    if (source.settings.at(setting.name) != setting.default_value ||
-        source.randomized_settings.contains(setting.name))
+    if (contains(settings_stated_in(source.location.file), setting.name))
       drawn.fixed.push_back(path);
   }
 }
@@ -354,6 +353,7 @@ Result<Adoption> adopt_source_edits(const Scenario& regression) {
     adoption.regression = std::move(*edited);
     adoption.changes = edits->keys();
     record_source(adoption.regression, edits->file(), folder_of_file(regression));
+    record_stated_settings(adoption.regression, settings_stated_in(edits->file()));
   }
   RegressionGuard& guards = *adoption.regression.guards;
   if (adoption.is_whole_source) {

@@ -12,6 +12,7 @@
 #include "tools/core/cli/run_flags.hpp"
 #include "tools/core/run/verdict.hpp"
 #include "tools/core/scenario/find_scenario.hpp"
+#include "tools/core/scenario/former_names.hpp"
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/support/json.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -178,6 +179,8 @@ Result<ExitCode> cmd_keep(const Invocation& call) {
   const std::string folder = call.value(flag::kOutput).value_or("regressions");
   if (call.has(flag::kRefresh)) regression->name = run.scenario.scenario.name;
   const std::filesystem::path source = run.stored ? run.stored->scenario_file : run.scenario.file;
+  record_stated_settings(*regression,
+                         settings_stated_in(source, run.stored ? run.stored->sets : Strings()));
   record_source(*regression, source,
                 call.has(flag::kRefresh) ? source.parent_path().string() : folder);
   const SavedRegression kept = ORDEAL_TRY(

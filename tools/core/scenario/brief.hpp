@@ -9,8 +9,8 @@
 namespace ordeal::tools {
 
 /// Returns the resolved YAML without the sections and lines that the loader fills in by default.
-/// Loading the result yields the same scenario.
-/// REQUIRES: `scenario` uses the protocol `spec`.
+/// Loading the result yields the same scenario. A regression keeps the settings of
+/// `guards.names.values`. REQUIRES: `scenario` uses the protocol `spec`.
 std::string brief_text(const Scenario& scenario, const protocols::ProtocolSpec& spec);
 
 }  // namespace ordeal::tools

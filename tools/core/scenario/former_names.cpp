@@ -9,6 +9,7 @@
 #include "sim/trace/trace.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/settings.hpp"
+#include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/suggest.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -54,13 +55,24 @@ std::string settings_digest(const protocols::ProtocolSpec& spec) {
   return sim::digest_text(sim::hash_bytes(text));
 }
 
-// Returns the settings of the saved run and the original scenario that are not defaults.
+// Returns true if `name` is a new setting, and a lost one had this value.
+bool is_renamed_value(const Scenario& regression, const std::string& name,
+                      const std::string& value) {
+  const Strings& former = regression.guards->names.settings;
+  return !contains(former, name) && std::ranges::any_of(former, [&](const std::string& lost) {
+    return !regression.settings.contains(lost) && is_stated_value(regression, lost, value);
+  });
+}
+
+// Returns the settings of the saved run and the original scenario that are stated or are not
+// defaults.
 Strings stated_values(const Scenario& regression) {
   std::set<std::string> values;
   for (const Scenario* scenario : {&regression, &original_or_saved(regression)}) {
     for (const protocols::SettingSpec& setting : regression.backend->spec().settings) {
-      if (const std::string& value = scenario->settings.at(setting.name);
-          value != setting.default_value)
+      const std::string& value = scenario->settings.at(setting.name);
+      if (value != setting.default_value || is_stated_value(regression, setting.name, value) ||
+          is_renamed_value(regression, setting.name, value))
         values.insert(setting.name + '=' + value);
     }
     for (const auto& [name, choices] :
@@ -68,7 +80,9 @@ Strings stated_values(const Scenario& regression) {
       for (const std::string& value : choices) values.insert(name + '=' + value);
     }
     for (const NodeVersion& version : scenario->versions) {
-      for (const auto& [name, value] : version.settings) values.insert(name + '=' + value);
+      for (const auto& [name, value] : version.settings) {
+        if (value != scenario->settings.at(name)) values.insert(name + '=' + value);
+      }
     }
   }
   return {values.begin(), values.end()};
@@ -168,9 +182,9 @@ void record_names(Scenario& regression) {
   if (regression.traits().runs_processes) return;
   const protocols::ProtocolSpec& spec = regression.backend->spec();
   ProtocolNames& names = regression.guards->names;
+  names.values = stated_values(regression);
   names.settings = spec_names(spec.settings);
   names.variants = spec_names(spec.variants);
-  names.values = stated_values(regression);
   const auto variant =
       std::ranges::find(spec.variants, regression.variant, &protocols::VariantSpec::name);
   names.variant_about = variant != spec.variants.end() ? variant->about : "";
@@ -242,6 +256,31 @@ std::optional<Successor> successor_of_variant(const ParseContext& context,
       return Successor{variant.name};
   }
   return successor->is_unrelated ? Successor{} : successor;
+}
+
+bool is_stated_value(const Scenario& regression, const std::string& name,
+                     const std::string& value) {
+  return regression.guards && contains(regression.guards->names.values, name + '=' + value);
+}
+
+Strings settings_stated_in(const std::string& file, const Strings& sets) {
+  std::vector<SetOption> options;
+  for (const std::string& set : sets) {
+    if (SetOption option; read_set_option(set, option)) options.push_back(option);
+  }
+  const std::string text = read_file_or_empty(file);
+  const Document document(SourceText(file, text.empty() ? "nodes: {}" : text), options);
+  // A drawn scenario lists all its settings.
+  if (!document.has_tree() || document.root().find("drawn") != nullptr) return {};
+  return stated_settings(document.root());
+}
+
+void record_stated_settings(Scenario& regression, const Strings& stated) {
+  if (regression.traits().runs_processes) return;
+  for (const auto& [name, value] : original_or_saved(regression).settings) {
+    if (contains(stated, name)) regression.guards->names.values.push_back(name + '=' + value);
+  }
+  regression.guards->names.values = stated_values(regression);
 }
 
 }  // namespace ordeal::tools

@@ -25,6 +25,13 @@ Strings added_properties(const Scenario& regression);
 /// Returns true if the protocol's settings or its FuzzSpec have changed since the failure was kept.
 bool has_changed_settings(const Scenario& regression);
 
+/// Returns the settings that the scenario `file`, if it exists, or the options `sets` state.
+Strings settings_stated_in(const std::string& file, const Strings& sets = {});
+/// Adds the settings `stated` to `guards.names.values`. The regression keeps their values, whereas
+/// its other settings follow a changed default.
+void record_stated_settings(Scenario& regression, const Strings& stated);
+/// Returns true if `regression` has guards, and they list this value for the setting `name`.
+bool is_stated_value(const Scenario& regression, const std::string& name, const std::string& value);
 /// Returns true if the regression had this value for the setting `name` when it was kept.
 bool is_former_value(const ParseContext& context, const std::string& name,
                      const std::string& value);

@@ -130,7 +130,7 @@ KeySet guard_keys(Scenario& scenario) {
           key("source_keys", hashes_codec(guards.source_keys),
               "the hash of each key of `source` that affects a run"),
           key("idle_faults", texts_codec(guards.idle_faults, {}),
-              "the faults of `original` whose events never occurred with the bug"),
+              "the faults of `original` whose events rarely or never occurred with the bug"),
           key("held", texts_codec(guards.held, {}),
               "the other safety properties that `original` checked and did not violate"),
           key("names", as::map(guards.names, protocol_name_keys),

@@ -180,4 +180,15 @@ protocols::Settings settings_with_optional_features(const Scenario& scenario,
   return settings;
 }
 
+Strings stated_settings(const Value& root) {
+  const Value* nodes = root.find("nodes");
+  if (nodes == nullptr) return {};
+  Strings names;
+  const Value program = program_of(*nodes);
+  if (const Value* settings = program.is_map() ? program.find("settings") : nullptr) {
+    for (const Key& key : settings->keys) names.push_back(key.text);
+  }
+  return names;
+}
+
 }  // namespace ordeal::tools

@@ -44,4 +44,7 @@ inline std::string setting_path(const std::string& name) {
   return std::string(kSettingPrefix) + name;
 }
 
+/// Returns the names of the settings that a valid scenario states, even with their default values.
+std::vector<std::string> stated_settings(const Value& root);
+
 }  // namespace ordeal::tools

@@ -66,6 +66,15 @@ void preserve_added_files(FolderDraft& draft) {
   }
 }
 
+std::vector<std::string> set_options_in(const std::vector<std::string>& argv) {
+  std::vector<std::string> sets;
+  for (std::size_t i = 1; i < argv.size(); ++i) {
+    if (argv[i - 1] == "--set") sets.push_back(argv[i]);
+    if (argv[i].starts_with("--set=")) sets.push_back(argv[i].substr(argv[i].find('=') + 1));
+  }
+  return sets;
+}
+
 }  // namespace
 
 std::string folder_name(const std::string& scenario) {
@@ -184,6 +193,7 @@ Result<StoredRun> read_run(const fs::path& folder) {
   try {
     stored.scenario = json.at("scenario");
     stored.scenario_file = json.at("scenario_file");
+    stored.sets = set_options_in(json.value("argv", std::vector<std::string>()));
     stored.seed = json.at("seed");
     stored.events = json.at("events");
     stored.sim = json.at("sim");
