@@ -299,7 +299,7 @@ Result<ValidatedScenario> read_fuzz_target(RunFlags& flags,
 }
 
 std::shared_ptr<const Fuzzer> fuzzer_like(const Scenario& drawn, std::vector<std::string> fixed) {
-  if (!drawn.drawn) return nullptr;
+  if (!drawn.drawn || drawn.traits().runs_processes) return nullptr;
   const protocols::ProtocolSpec& spec = drawn.backend->spec();
   FuzzTemplate base{drawn, &spec, std::move(fixed), drawn.drawn->faults};
   for (const auto& [name, values] : drawn.drawn->settings) {

@@ -300,10 +300,8 @@ Names prepare_for_fuzzing(FuzzTemplate& base, const StatedKeys& stated) {
   if (stated.has_groups || nodes.back() != 'n' + std::to_string(nodes.size())) {
     base.fixed.emplace_back("nodes.ids");
   }
-  if (!scenario.traits().runs_processes) {
-    const std::set<std::string> fixed(base.fixed.begin(), base.fixed.end());
-    scenario.drawn = {{fixed.begin(), fixed.end()}, base.fault_kinds, scenario.randomized_settings};
-  }
+  const std::set<std::string> fixed(base.fixed.begin(), base.fixed.end());
+  scenario.drawn = {{fixed.begin(), fixed.end()}, base.fault_kinds, scenario.randomized_settings};
   return warnings;
 }
 

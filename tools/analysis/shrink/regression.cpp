@@ -315,4 +315,42 @@ std::uint64_t cheap_seeds(const Scenario& regression, const SearchTally& tally) 
   return tally.events < kProgramEvents ? kSeedsMin : 0;
 }
 
+bool is_out_of_reach(std::uint64_t needed, const SearchTally& tally, SearchBudget budget) {
+  const auto falls_short = [&](std::uint64_t spent, std::uint64_t limit) {
+    return 4 * spent >= limit && tally.passed * limit / spent < needed;
+  };
+  return falls_short(tally.seeds, budget.seeds) || falls_short(tally.events, budget.events);
+}
+
+// Without an original scenario, this is what a pull request can afford.
+std::optional<std::uint64_t> seeds_for_fix(const Scenario& regression) {
+  const RegressionGuard& guards = *regression.guards;
+  if (!guards.original)
+    return guards.budget.value_or(regression.traits().runs_processes ? 40 : 100);
+  const Scenario& original = *guards.original;
+  std::optional<std::uint64_t> needed = seeds_for_rate(regression, guards.rate);
+  if (original.each_fault && original.renamings == 1)
+    return std::min(needed.value_or(UINT64_MAX), original.each_fault->combinations());
+  if (needed) *needed *= original.renamings;
+  return needed;
+}
+
+bool lacks_trigger(const Scenario& regression, const SearchTally& tally) {
+  return std::ranges::any_of(
+      regression.guards->original->faults, [&](const sim::PlannedFault& planned) {
+        return planned.trigger && !tally.begun_faults.contains(planned.id) &&
+               std::ranges::count(regression.guards->idle_faults, planned.id) == 0 &&
+               has_fault_like(regression, planned.fault->kind());
+      });
+}
+
+bool serves_without_faults(const Scenario& regression) {
+  if (regression.clients.count == 0) return true;
+  const ClientResult clients =
+      run_first_seed(
+          without_faults(regression.guards->original ? in_original(regression, 0) : regression))
+          .clients;
+  return !clients.has_requests || std::ranges::any_of(clients.waits, &ClientWait::is_served);
+}
+
 }  // namespace ordeal::tools

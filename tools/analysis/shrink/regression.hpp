@@ -87,4 +87,20 @@ std::optional<std::uint64_t> seeds_for_rate(const Scenario& regression, FailureR
 /// larger buffer can make it rare.
 std::uint64_t cheap_seeds(const Scenario& regression, const SearchTally& tally);
 
+/// Returns the number of seeds of the original scenario, or of its stand-in, that must pass for
+/// FIXED, or nullopt if no number suffices.
+std::optional<std::uint64_t> seeds_for_fix(const Scenario& regression);
+
+/// Returns true if a quarter of `budget` is spent, and the rest will not suffice for `needed`
+/// passing seeds.
+bool is_out_of_reach(std::uint64_t needed, const SearchTally& tally, SearchBudget budget);
+
+/// Returns true if a fault that the bug may need has waited for its event in every seed.
+/// REQUIRES: `guards->original` is set.
+bool lacks_trigger(const Scenario& regression, const SearchTally& tally);
+
+/// Returns true if a client gets a response, even a rejection, in a run without faults, or if there
+/// are no requests.
+bool serves_without_faults(const Scenario& regression);
+
 }  // namespace ordeal::tools

@@ -212,7 +212,7 @@ class EditedReplay {
         cross_check(edited, is_like_source || !has_own_faults))
       taken_ = applicable_;
     // The source of a drawn scenario need not show the bug by itself.
-    if (edited.guards->original && edited.guards->original->drawn && !edits_.keys().empty()) {
+    if (edited.guards->original && edited.guards->original->drawn && edited_ != edits_.keys()) {
       const Keys keys = applicable_keys(edits_, edits_.keys());
       if (cross_check(*edits_.apply(keys), false)) taken_ = keys;
     }

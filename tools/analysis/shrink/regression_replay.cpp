@@ -6,9 +6,11 @@
 
 #include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/analysis/shrink/fault_events.hpp"
+#include "tools/analysis/shrink/fault_model.hpp"
 #include "tools/analysis/shrink/other_properties.hpp"
 #include "tools/analysis/shrink/regression.hpp"
 #include "tools/analysis/shrink/regression_edits.hpp"
+#include "tools/analysis/shrink/scenario_tree.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/run/program_events.hpp"
 #include "tools/core/scenario/former_names.hpp"
@@ -18,15 +20,8 @@
 namespace ordeal::tools {
 namespace {
 
+constexpr std::uint64_t kDraws = 300;
 constexpr const char* kOtherProperty = "another property is violated, which may be the same bug";
-
-// Returns true if a quarter of the budget is spent, and the rest will not suffice to show a fix.
-bool is_out_of_reach(std::uint64_t needed, const SearchTally& tally, SearchBudget budget) {
-  const auto falls_short = [&](std::uint64_t spent, std::uint64_t limit) {
-    return 4 * spent >= limit && tally.passed * limit / spent < needed;
-  };
-  return falls_short(tally.seeds, budget.seeds) || falls_short(tally.events, budget.events);
-}
 
 class RegressionReplay {
  public:
@@ -55,13 +50,7 @@ class RegressionReplay {
     });
     if (is_preempted) doubt_ = "the saved run has a known crash, which may come before the bug";
     search();
-    if (guards_.original && !near_.failing && !wide_.failing && lacks_trigger(wide_))
-      search_at_drawn_times();
-    if (near_.recurrences + wide_.recurrences == 0) search_longer_episodes();
-    if (!near_.failing && !wide_.failing) search_whole_tests();
-    if (!near_.failing && !wide_.failing) search_other_properties();
-    if (!near_.failing && !wide_.failing) search_new_draws();
-    if (!near_.failing && !wide_.failing) search_plain_sweep();
+    search_further();
     if (near_.failing || wide_.failing) {
       report_search_failure();
     } else if (const std::string reason = reason_for_staleness(); !reason.empty()) {
@@ -89,18 +78,6 @@ class RegressionReplay {
   // Only one guess at the new names may be right, so each guess needs its share of the seeds.
   std::uint64_t near_needed() const { return guards_.runs * regression_.renamings; }
 
-  // Without a measured rate, this is what a pull request can afford.
-  std::optional<std::uint64_t> wide_needed() const {
-    if (!guards_.original)
-      return guards_.budget.value_or(regression_.traits().runs_processes ? 40 : 100);
-    const Scenario& original = *guards_.original;
-    std::optional<std::uint64_t> needed = seeds_for_rate(regression_, guards_.rate);
-    if (original.each_fault && original.renamings == 1)
-      return std::min(needed.value_or(UINT64_MAX), original.each_fault->combinations());
-    if (needed) *needed *= original.renamings;
-    return needed;
-  }
-
   // Another failure does not end the search, because it would hide a recurrence.
   void search() {
     const std::uint64_t fruitless_max = regression_.traits().runs_processes ? 20 : 1'000;
@@ -118,12 +95,12 @@ class RegressionReplay {
     if (guards_.original) {
       near.seeds = std::min(near.seeds, near_needed());
     } else {
-      wide.seeds = *wide_needed();
+      wide.seeds = *wide_needed_;
     }
     near_ =
         search_family(regression_, near_saved_run, 1, near, options_.jobs, until(near_needed()));
     if (near_.recurrences > 0) return;
-    const std::uint64_t needed = wide_needed().value_or(UINT64_MAX);
+    const std::uint64_t needed = wide_needed_.value_or(UINT64_MAX);
     wide_ = search_family(
         regression_, wide_family_, 0, wide, options_.jobs, [&](const SearchTally& tally) {
           return until(std::max(needed, cheap_seeds(regression_, tally)))(tally) ||
@@ -131,13 +108,48 @@ class RegressionReplay {
         });
   }
 
-  // Returns true if a fault that the bug may need has waited for its event in every seed.
-  bool lacks_trigger(const SearchTally& tally) const {
-    return std::ranges::any_of(guards_.original->faults, [&](const sim::PlannedFault& planned) {
-      return planned.trigger && !tally.begun_faults.contains(planned.id) &&
-             std::ranges::count(guards_.idle_faults, planned.id) == 0 &&
-             has_fault_like(regression_, planned.fault->kind());
-    });
+  void search_further() {
+    if (guards_.original && !near_.failing && !wide_.failing && lacks_trigger(regression_, wide_))
+      search_at_drawn_times();
+    if (near_.recurrences + wide_.recurrences == 0) search_longer_episodes();
+    if (!near_.failing && !wide_.failing) search_whole_tests();
+    if (!near_.failing && !wide_.failing) search_other_properties();
+    if (!near_.failing && !wide_.failing) search_new_draws();
+    if (!near_.failing && !wide_.failing) search_plain_sweep();
+  }
+
+  // Withdraws a failure under harsher conditions than the user's, if a long search within them
+  // passes.
+  // The conditions that `sim fuzz` draws for programs are not known here.
+  void confirm_in_original(bool is_guarded) {
+    if (!is_in_original_ || is_unchanged_ || !wide_needed_ ||
+        (guards_.original->drawn && regression_.traits().runs_processes))
+      return;
+    const auto harsher = find_harsher_condition(outcome_.scenario, *guards_.original);
+    if (!harsher) return;
+    const RunFamily family = with_properties(in_fault_model, others_.held);
+    const auto is_enough = [&](const SearchTally& tally) {
+      return tally.failing ||
+             tally.seeds >= std::max(4 * *wide_needed_, cheap_seeds(regression_, tally));
+    };
+    near_ = {};
+    take_search(family, search_family(regression_, family, 0, search_budget(regression_),
+                                      options_.jobs, is_enough, true));
+    if (wide_.passed >= *wide_needed_) search_further();
+    if (wide_.recurrences > 0 && !is_guarded) {
+      outcome_ = {};
+      return report_search_failure();
+    }
+    if (wide_.failing || wide_.passed < *wide_needed_ || !serves_clients()) return;
+    if (const RunFamily drawn = in_new_draws(regression_, {}, paths_of_sets(options_.sets));
+        drawn && search_in(drawn, kDraws).failing)
+      return;
+    outcome_ = {};
+    outcome_.scenario = in_original(regression_, 0);
+    doubt_ = "it still fails with " + *harsher +
+             ", which the original scenario does not have. If the system must tolerate that, add "
+             "it to guards.original";
+    report_pass();
   }
 
   // An edit may have removed the event that the faults wait for, such as a line of the log. The
@@ -149,10 +161,10 @@ class RegressionReplay {
           regression_, at_drawn_times, 1, search_budget(regression_, guards_.budget ? 1 : 10),
           options_.jobs,
           [this](const SearchTally& found) {
-            return found.recurrences > 0 || lacks_trigger(found);
+            return found.recurrences > 0 || lacks_trigger(regression_, found);
           },
           true);
-      if (tally.recurrences > 0 || !lacks_trigger(tally)) wide_ = tally;
+      if (tally.recurrences > 0 || !lacks_trigger(regression_, tally)) wide_ = tally;
     }
     if (wide_.recurrences == 0) wide_.failing.reset();
     wide_.unevaluated += std::exchange(wide_.passed, 0);
@@ -219,7 +231,7 @@ class RegressionReplay {
 
   // The guarded property may have been split or merged.
   void search_other_properties() {
-    const RunFamily added = with_properties(in_original, others_.added);
+    const RunFamily added = with_properties(in_fault_model, others_.added);
     if (!others_.added.empty() && takes_failure_in(added, wide_.seeds)) return;
     Strings older = others_.held;
     older.insert(older.end(), others_.uncertain.begin(), others_.uncertain.end());
@@ -239,12 +251,9 @@ class RegressionReplay {
   // An edit may keep the original scenario from reaching the bug, although `sim fuzz` still does.
   void search_new_draws() {
     if (!guards_.original) return;
-    constexpr std::uint64_t kDraws = 300;
-    Strings names = others_.held, fixed;
+    Strings names = others_.held;
     names.insert(names.end(), others_.added.begin(), others_.added.end());
-    for (const std::string& set : options_.sets) {
-      if (SetOption option; read_set_option(set, option)) fixed.push_back(option.path);
-    }
+    const Strings fixed = paths_of_sets(options_.sets);
     // Only a FuzzSpec says that the protocol must work with all drawn sizes, settings and delays.
     Strings supported = fixed;
     if (regression_.backend->spec().fuzz == nullptr)
@@ -270,10 +279,13 @@ class RegressionReplay {
   void report_failure(bool is_guarded) {
     outcome_.regression_status = RegressionStatus::fails;
     outcome_.can_refresh = is_guarded && outcome_.is_variation;
-    if (is_guarded) return;
-    warn(kOtherFailureCode,
-         "this is another failure than the one that the regression guards against; fix it, or list "
-         "it under known_failures. If only a name has changed, update guards.breaks");
+    if (!is_guarded) {
+      warn(kOtherFailureCode,
+           "this is another failure than the one that the regression guards against; fix it, or "
+           "list "
+           "it under known_failures. If only a name has changed, update guards.breaks");
+    }
+    confirm_in_original(is_guarded);
   }
 
   void report_search_failure() {
@@ -302,13 +314,8 @@ class RegressionReplay {
 
   const SearchTally& decisive() const { return guards_.original ? wide_ : near_; }
 
-  // A rejection by the replicated object counts as a response.
   bool serves_clients() const {
-    if (near_.is_served || wide_.is_served || regression_.clients.count == 0) return true;
-    const ClientResult clients =
-        run_first_seed(without_faults(guards_.original ? in_original(regression_, 0) : regression_))
-            .clients;
-    return !clients.has_requests || std::ranges::any_of(clients.waits, &ClientWait::is_served);
+    return near_.is_served || wide_.is_served || serves_without_faults(regression_);
   }
 
   std::string reason_for_staleness() const {
@@ -349,7 +356,7 @@ class RegressionReplay {
                  counted(wide_.passed, "seed") + " passed; " +
                      (guards_.original ? rate : "the file has no original scenario"));
     const SearchTally& tally = decisive();
-    const std::optional<std::uint64_t> needed = guards_.original ? wide_needed() : near_needed();
+    const std::optional<std::uint64_t> needed = guards_.original ? wide_needed_ : near_needed();
     outcome_.regression_status = RegressionStatus::fixed;
     if (!doubt_ && needed && wide_.passed + (guards_.original ? 0 : near_.passed) >= *needed)
       return;
@@ -369,6 +376,7 @@ class RegressionReplay {
   const Scenario& regression_;
   const RegressionGuard& guards_;
   const ReplayOptions options_;
+  const std::optional<std::uint64_t> wide_needed_ = seeds_for_fix(regression_);
   bool is_unchanged_ = false;         // The programs are known to be those that failed.
   std::optional<std::string> doubt_;  // Why no number of passing seeds shows a fix.
   const OtherProperties others_ = other_properties(regression_);

@@ -5,6 +5,7 @@
 
 #include "sim/core/hash.hpp"
 #include "tools/analysis/shrink/explicit_run.hpp"
+#include "tools/analysis/shrink/fault_model.hpp"
 #include "tools/analysis/shrink/regression.hpp"
 #include "tools/core/scenario/former_names.hpp"
 #include "tools/core/scenario/load.hpp"
@@ -159,13 +160,7 @@ void add_property(const std::string& name, Scenario& scenario) {
     scenario.checks.emplace_back(name, PropertyCheck{}, scenario.location);
 }
 
-}  // namespace
-
-Scenario near_saved_run(const Scenario& regression, std::uint64_t k) {
-  return k == 0 ? regression : varied(reseeded(regression, k), k);
-}
-
-Scenario in_original(const Scenario& regression, std::uint64_t k) {
+Scenario in_unvaried_original(const Scenario& regression, std::uint64_t k) {
   Scenario original = *regression.guards->original;
   original.name = regression.name;
   original.known_failures = regression.known_failures;
@@ -181,10 +176,27 @@ Scenario in_original(const Scenario& regression, std::uint64_t k) {
              entry.first.ends_with("/happens");
     });
   }
-  original = reseeded(std::move(original), k);
+  return reseeded(std::move(original), k);
+}
+
+}  // namespace
+
+Scenario near_saved_run(const Scenario& regression, std::uint64_t k) {
+  return k == 0 ? regression : varied(reseeded(regression, k), k);
+}
+
+Scenario in_original(const Scenario& regression, std::uint64_t k) {
+  Scenario original = in_unvaried_original(regression, k);
+  if (k == 0) return original;
   const bool is_scripted = original.random_faults.empty() && !original.each_fault &&
                            !(fault_ids(original).empty() && original.steps.empty());
   return is_scripted && k % 2 == 0 ? varied(std::move(original), k / 2) : original;
+}
+
+Scenario in_fault_model(const Scenario& regression, std::uint64_t k) {
+  const Scenario run = in_original(regression, k);
+  return find_harsher_fault(run, *regression.guards->original) ? in_unvaried_original(regression, k)
+                                                               : run;
 }
 
 Scenario in_plain_sweep(const Scenario& regression, std::uint64_t k) {
@@ -196,7 +208,7 @@ Scenario in_plain_sweep(const Scenario& regression, std::uint64_t k) {
 }
 
 Scenario at_drawn_times(const Scenario& regression, std::uint64_t k) {
-  const Scenario original = in_original(regression, k);
+  const Scenario original = in_fault_model(regression, k);
   Scenario timed = original;
   for (sim::PlannedFault& fault : timed.faults) {
     if (!std::exchange(fault.trigger, std::nullopt)) continue;

@@ -23,6 +23,9 @@ Scenario near_saved_run(const Scenario& regression, std::uint64_t k);
 /// REQUIRES: `guards->original` is set.
 Scenario in_original(const Scenario& regression, std::uint64_t k);
 
+/// Like in_original(), but without the variations that find_harsher_fault() rejects.
+Scenario in_fault_model(const Scenario& regression, std::uint64_t k);
+
 /// The original scenario exactly as `sim run` runs it, with the seeds from 1 and after its own in
 /// turn. REQUIRES: `guards->original` is set.
 Scenario in_plain_sweep(const Scenario& regression, std::uint64_t k);

@@ -151,4 +151,12 @@ std::map<KeyPath, Value> leaves_of(const Value& map) {
   return leaves;
 }
 
+std::vector<std::string> paths_of_sets(const std::vector<std::string>& sets) {
+  std::vector<std::string> paths;
+  for (const std::string& set : sets) {
+    if (SetOption option; read_set_option(set, option)) paths.push_back(option.path);
+  }
+  return paths;
+}
+
 }  // namespace ordeal::tools

@@ -47,4 +47,7 @@ std::vector<std::string> fewest_keys(
     std::vector<std::string> keys, const std::vector<std::string>& removable,
     const std::function<bool(const std::vector<std::string>&)>& suffice);
 
+/// Returns the paths of the keys that the `--set` options `sets` change.
+std::vector<std::string> paths_of_sets(const std::vector<std::string>& sets);
+
 }  // namespace ordeal::tools
