@@ -301,7 +301,8 @@ Names prepare_for_fuzzing(FuzzTemplate& base, const StatedKeys& stated) {
     base.fixed.emplace_back("nodes.ids");
   }
   const std::set<std::string> fixed(base.fixed.begin(), base.fixed.end());
-  scenario.drawn = {{fixed.begin(), fixed.end()}, base.fault_kinds, scenario.randomized_settings};
+  scenario.drawn = {{fixed.begin(), fixed.end()}, base.fault_kinds, {}};
+  if (!scenario.traits().runs_processes) scenario.drawn->settings = scenario.randomized_settings;
   return warnings;
 }
 

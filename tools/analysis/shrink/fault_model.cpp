@@ -59,12 +59,15 @@ std::optional<std::string> find_harsher_fault(const Scenario& run, const Scenari
 }
 
 std::optional<std::string> find_harsher_condition(const Scenario& run, const Scenario& original) {
+  if (original.traits().runs_processes &&
+      (original.drawn || (original.branch.from && original.branch.at)))
+    return std::nullopt;
   if (auto fault = find_harsher_fault(run, original)) return fault;
   if (original.backend->spec().fuzz != nullptr) return std::nullopt;
   for (const std::string& key :
        differing_keys(key_texts(tree_of(run)), key_texts(tree_of(original)))) {
     if (key.starts_with("network.latency") || key == "network.fifo" ||
-        key.starts_with("disk.sync") || key.find(".settings.") != std::string::npos)
+        key.starts_with("disk.sync") || ('.' + key).find(".settings.") != std::string::npos)
       return "another " + key;
   }
   return std::nullopt;

@@ -16,6 +16,8 @@ std::optional<std::string> find_harsher_fault(const Scenario& run, const Scenari
 
 /// Like find_harsher_fault(). Without a FuzzSpec, any other setting, latency or message order may
 /// be harsher too.
+/// Returns nullopt if `sim fuzz` drew `original` for external programs, because other draws may
+/// allow more.
 std::optional<std::string> find_harsher_condition(const Scenario& run, const Scenario& original);
 
 }  // namespace ordeal::tools

@@ -12,6 +12,7 @@
 #include "tools/core/run/further_anomalies.hpp"
 #include "tools/core/run/regression_conditions.hpp"
 #include "tools/core/run/verdict.hpp"
+#include "tools/core/support/numbers.hpp"
 #include "tools/core/sweep/fault_attribution.hpp"
 #include "tools/core/sweep/sweep.hpp"
 
@@ -351,6 +352,11 @@ bool serves_without_faults(const Scenario& regression) {
           without_faults(regression.guards->original ? in_original(regression, 0) : regression))
           .clients;
   return !clients.has_requests || std::ranges::any_of(clients.waits, &ClientWait::is_served);
+}
+
+std::string failure_rate_text(FailureRate rate) {
+  if (rate.seeds == 0) return "the rate of the bug is unknown";
+  return grouped(rate.failed) + " of " + grouped(rate.seeds) + " failed with the bug";
 }
 
 }  // namespace ordeal::tools

@@ -103,4 +103,7 @@ bool lacks_trigger(const Scenario& regression, const SearchTally& tally);
 /// are no requests.
 bool serves_without_faults(const Scenario& regression);
 
+/// Returns a phrase such as "8 of 40 failed with the bug".
+std::string failure_rate_text(FailureRate rate);
+
 }  // namespace ordeal::tools

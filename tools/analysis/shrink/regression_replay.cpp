@@ -42,6 +42,7 @@ class RegressionReplay {
     compare_programs(regression_.backend->hashes_of_run(
         [&] { saved = run_first_seed(regression_); }, guards_.binaries));
     if (has_failed(saved) || has_guarded_failure(regression_, saved)) {
+      has_saved_run_failed_ = true;
       report_failure(has_guarded_failure(regression_, saved));
       return outcome_;
     }
@@ -118,13 +119,15 @@ class RegressionReplay {
     if (!near_.failing && !wide_.failing) search_plain_sweep();
   }
 
+  void forget_failure() {
+    outcome_.is_variation = outcome_.can_refresh = false;
+    std::erase_if(outcome_.warnings, [](const auto& warning) { return warning.code != "EVD022"; });
+  }
+
   // Withdraws a failure under harsher conditions than the user's, if a long search within them
   // passes.
-  // The conditions that `sim fuzz` draws for programs are not known here.
   void confirm_in_original(bool is_guarded) {
-    if (!is_in_original_ || is_unchanged_ || !wide_needed_ ||
-        (guards_.original->drawn && regression_.traits().runs_processes))
-      return;
+    if (!is_in_original_ || is_unchanged_ || !wide_needed_) return;
     const auto harsher = find_harsher_condition(outcome_.scenario, *guards_.original);
     if (!harsher) return;
     const RunFamily family = with_properties(in_fault_model, others_.held);
@@ -137,16 +140,16 @@ class RegressionReplay {
                                       options_.jobs, is_enough, true));
     if (wide_.passed >= *wide_needed_) search_further();
     if (wide_.recurrences > 0 && !is_guarded) {
-      outcome_ = {};
+      forget_failure();
       return report_search_failure();
     }
     if (wide_.failing || wide_.passed < *wide_needed_ || !serves_clients()) return;
     if (const RunFamily drawn = in_new_draws(regression_, {}, paths_of_sets(options_.sets));
         drawn && search_in(drawn, kDraws).failing)
       return;
-    outcome_ = {};
+    forget_failure();
     outcome_.scenario = in_original(regression_, 0);
-    doubt_ = "it still fails with " + *harsher +
+    doubt_ = "a run fails with " + *harsher +
              ", which the original scenario does not have. If the system must tolerate that, add "
              "it to guards.original";
     report_pass();
@@ -279,12 +282,11 @@ class RegressionReplay {
   void report_failure(bool is_guarded) {
     outcome_.regression_status = RegressionStatus::fails;
     outcome_.can_refresh = is_guarded && outcome_.is_variation;
-    if (!is_guarded) {
+    if (!is_guarded)
       warn(kOtherFailureCode,
            "this is another failure than the one that the regression guards against; fix it, or "
            "list "
            "it under known_failures. If only a name has changed, update guards.breaks");
-    }
     confirm_in_original(is_guarded);
   }
 
@@ -297,7 +299,7 @@ class RegressionReplay {
     outcome_.is_variation = true;
     if (is_unchanged_) {
       warn_of_no_replay(tally.recurrences > 0 ? "found the same failure" : "found another failure");
-    } else {
+    } else if (!has_saved_run_failed_) {
       warn("", std::string("the saved run passes after an edit, but this ") +
                    (is_near || !is_in_original_ ? "similar run" : "run of the original scenario") +
                    " fails");
@@ -346,10 +348,7 @@ class RegressionReplay {
   }
 
   void report_pass() {
-    const std::string rate = guards_.rate.seeds == 0
-                                 ? "the rate of the bug is unknown"
-                                 : grouped(guards_.rate.failed) + " of " +
-                                       grouped(guards_.rate.seeds) + " failed with the bug";
+    const std::string rate = failure_rate_text(guards_.rate);
     add_evidence("trigger", near_.passed,
                  "reached by " + grouped(near_.passed) + " of " + counted(near_.seeds, "run"));
     add_evidence(guards_.original ? "original" : "search", wide_.passed,
@@ -377,6 +376,7 @@ class RegressionReplay {
   const RegressionGuard& guards_;
   const ReplayOptions options_;
   const std::optional<std::uint64_t> wide_needed_ = seeds_for_fix(regression_);
+  bool has_saved_run_failed_ = false;
   bool is_unchanged_ = false;         // The programs are known to be those that failed.
   std::optional<std::string> doubt_;  // Why no number of passing seeds shows a fix.
   const OtherProperties others_ = other_properties(regression_);

@@ -312,6 +312,7 @@ std::optional<Scenario> SourceEdits::whole_source() const {
   whole->seeds.last = whole->seeds.first;
   whole->expect = {};
   whole->focus.reset();
+  if (whole->traits().runs_processes) whole->drawn = original_or_saved(regression_).drawn;
   whole->known_failures.clear();
   for (Step& step : whole->steps) step.result.is_any = true;
   if (!regression_.traits().runs_processes) whole->checks = regression_.checks;
