@@ -98,6 +98,18 @@ std::shared_ptr<const Scenario> original_of(const Scenario& regression, Scenario
   return std::make_shared<Scenario>(std::move(original));
 }
 
+// A replay takes a fault that never begins as a sign that an edit has removed its event. A rare
+// event could be missing by chance.
+Strings idle_faults_of(const Scenario& regression, SearchTally tally) {
+  Strings idle;
+  for (const sim::PlannedFault& planned : regression.guards->original->faults) {
+    const std::uint64_t begun = tally.begun_faults[planned.id];
+    const bool is_needed = begun > 0 && contains(fault_ids(regression), planned.id);
+    if (planned.trigger && !is_needed && 2 * begun < tally.recurrences) idle.push_back(planned.id);
+  }
+  return idle;
+}
+
 }  // namespace
 
 std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original, int jobs) {
@@ -125,7 +137,7 @@ std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original
   guards.original = original_of(regression, original, key);
   guards.breaks = FailurePattern::exactly(key);  // Other rules of its property do not count.
   guards.runs = near_runs_for(regression, jobs);
-  SearchTally tally = measure(regression, in_original, search_budget(regression, 2), jobs);
+  const SearchTally tally = measure(regression, in_original, search_budget(regression, 2), jobs);
   guards.rate = rate_of(tally);
   // A refresh may have found a more frequent bug with the same key, which must not shorten the
   // search.
@@ -135,14 +147,7 @@ std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original
     if (former.failed > 0 && former.failed * guards.rate.seeds < guards.rate.failed * former.seeds)
       guards.rate = former;
   }
-  // A replay takes a fault that never begins as a sign that an edit has removed its event. A rare
-  // event could be missing by chance.
-  for (const sim::PlannedFault& planned : guards.original->faults) {
-    const std::uint64_t begun = tally.begun_faults[planned.id];
-    const bool is_needed = begun > 0 && contains(fault_ids(regression), planned.id);
-    if (planned.trigger && !is_needed && 2 * begun < tally.recurrences)
-      guards.idle_faults.push_back(planned.id);
-  }
+  guards.idle_faults = idle_faults_of(regression, tally);
   record_names(regression);
   guards.held = find_held_properties(regression, original, jobs);
   regression.drawn.reset();

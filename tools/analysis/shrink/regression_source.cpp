@@ -357,11 +357,8 @@ Result<Adoption> adopt_source_edits(const Scenario& regression) {
     record_stated_settings(adoption.regression, settings_stated_in(edits->file()));
   }
   RegressionGuard& guards = *adoption.regression.guards;
-  if (adoption.is_whole_source) {
-    guards.rate = {};
-  } else {
-    restore_unadopted_hashes(former, guards);
-  }
+  if (adoption.is_whole_source) guards.rate = {};
+  if (!adoption.is_whole_source) restore_unadopted_hashes(former, guards);
   if (adoption.changes.empty() && guards.source_keys != former.source_keys)
     adoption.changes.emplace_back("guards.source_keys");
   // Unchanged programs no longer imply that the saved run fails.
