@@ -308,9 +308,9 @@ std::shared_ptr<const Fuzzer> fuzzer_like(const Scenario& drawn, std::vector<std
   base.fixed.insert(base.fixed.end(), drawn.drawn->fixed.begin(), drawn.drawn->fixed.end());
   const protocols::FuzzSpec fuzz = fuzz_spec_of(base);
   if (find_mismatch(fuzz, spec)) return nullptr;
+  const Strings varied = spec_names(fuzz.settings);
   for (const protocols::SettingSpec& setting : spec.settings) {
-    if (contains(spec_names(fuzz.settings), setting.name) &&
-        !base.is_fixed(setting_path(setting.name)))
+    if (contains(varied, setting.name) && !base.is_fixed(setting_path(setting.name)))
       base.scenario.settings[setting.name] = setting.default_value;
   }
   if (!base.is_fixed("nodes.versions")) base.scenario.versions.clear();

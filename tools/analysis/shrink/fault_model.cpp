@@ -46,12 +46,14 @@ std::map<std::string, sim::Duration> longest_faults(const Scenario& scenario) {
 
 std::optional<std::string> find_harsher_fault(const Scenario& run, const Scenario& original) {
   const protocols::ProtocolSpec& spec = original.backend->spec();
+  const auto declared =
+      spec.fuzz != nullptr ? spec.fuzz().faults : std::vector<protocols::FuzzFault>();
   std::map<std::string, sim::Duration> allowed = longest_faults(original);
   for (const auto& [kind, lasts] : longest_faults(run)) {
     const auto is_alike = [wanted = kind](const protocols::FuzzFault& form) {
       return general_kind(form.kind) == wanted;
     };
-    if (spec.fuzz != nullptr && std::ranges::any_of(spec.fuzz().faults, is_alike)) continue;
+    if (std::ranges::any_of(declared, is_alike)) continue;
     if (!allowed.contains(kind)) return "a fault of the kind " + kind;
     if (lasts > allowed[kind]) return "a longer " + kind;
   }

@@ -10,7 +10,7 @@
 
 namespace ordeal::tools {
 
-/// Returns a phrase such as "a longer isolate" for the first fault of `run` that neither
+/// Returns a phrase such as "a longer pause" for the first fault of `run` that neither
 /// `original` nor the protocol's FuzzSpec allows, or nullopt if there is none.
 std::optional<std::string> find_harsher_fault(const Scenario& run, const Scenario& original);
 

@@ -82,9 +82,9 @@ Scenario failing_run_of(const Scenario& regression, const RunFamily& family, std
 /// nullopt if the rate may be zero.
 std::optional<std::uint64_t> seeds_for_rate(const Scenario& regression, FailureRate rate);
 
-/// Returns the number of seeds that the search in the original scenario should pass whatever the
-/// rate, given its cost so far. A bug that nearly every seed has shown needs few seeds, but a
-/// larger buffer can make it rare.
+/// Returns the minimum number of passing seeds for the search in the original scenario, given its
+/// cost so far. It is independent of the measured rate, because a larger buffer can make a frequent
+/// bug rare.
 std::uint64_t cheap_seeds(const Scenario& regression, const SearchTally& tally);
 
 /// Returns the number of seeds of the original scenario, or of its stand-in, that must pass for
