@@ -4,6 +4,7 @@
 
 #include "sim/faults/fault_text.hpp"
 #include "tools/core/scenario/parsers.hpp"
+#include "tools/core/scenario/settings.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -182,11 +182,8 @@ class FuzzTargetReader {
     stated.is_file = is_file_;
     const Document document(SourceText(source_, text_), sets_);
     stated.has_checks = document.root().find("check") != nullptr;
-    stated.has_groups = document.root().find("nodes") == nullptr;  // Another section declares them.
-    if (stated.has_groups) return stated;
-    const Value& nodes = *document.root().find("nodes");
-    stated.has_groups = has_protocol_groups(nodes);
-    stated.settings = stated_settings(document.root());
+    const Value* nodes = document.root().find("nodes");  // Another section may declare them.
+    stated.has_groups = nodes == nullptr || has_protocol_groups(*nodes);
     return stated;
   }
 
@@ -299,7 +296,7 @@ Result<ValidatedScenario> read_fuzz_target(RunFlags& flags,
 }
 
 std::shared_ptr<const Fuzzer> fuzzer_like(const Scenario& drawn, std::vector<std::string> fixed) {
-  if (!drawn.drawn || drawn.traits().runs_processes) return nullptr;
+  if (!drawn.drawn) return nullptr;
   const protocols::ProtocolSpec& spec = drawn.backend->spec();
   FuzzTemplate base{drawn, &spec, std::move(fixed), drawn.drawn->faults};
   for (const auto& [name, values] : drawn.drawn->settings) {
@@ -313,8 +310,10 @@ std::shared_ptr<const Fuzzer> fuzzer_like(const Scenario& drawn, std::vector<std
     if (contains(varied, setting.name) && !base.is_fixed(setting_path(setting.name)))
       base.scenario.settings[setting.name] = setting.default_value;
   }
-  if (!base.is_fixed("nodes.versions")) base.scenario.versions.clear();
-  prepare_for_fuzzing(base, {base.fixed, {}});
+  if (!base.is_fixed("nodes.versions") && !drawn.traits().runs_processes)
+    base.scenario.versions.clear();
+  base.scenario.stated_settings.clear();  // They include the drawn ones.
+  prepare_for_fuzzing(base, {base.fixed});
   if (const auto observed = observe_vocabulary(base, RunFlags()); observed.ok())
     base.observed = *observed;
   return std::make_shared<Fuzzer>(std::move(base));

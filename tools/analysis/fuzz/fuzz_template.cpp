@@ -273,7 +273,7 @@ Names prepare_for_fuzzing(FuzzTemplate& base, const StatedKeys& stated) {
   scenario.seeds = {};
   scenario.randomness = sim::Randomness::drawn;
   if (!base.is_fixed("override")) scenario.overrides.clear();
-  for (const std::string& name : stated.settings) base.fixed.push_back(setting_path(name));
+  for (const std::string& name : scenario.stated_settings) base.fixed.push_back(setting_path(name));
   const bool keeps_checks = stated.has_checks && !scenario.checks.empty();
   const bool sets_parameter = std::ranges::any_of(stated.set_paths, [](const std::string& path) {
     return path.starts_with("workload.") && path != "workload.rate";
@@ -327,15 +327,6 @@ FuzzSpec fuzz_spec_of(const FuzzTemplate& base) {
     fuzz.workloads.push_back({kind, chosen.checker, {}, chosen.model});
   }
   return fuzz;
-}
-
-bool conditions_hold(const protocols::FuzzConditions& conditions, const Scenario& scenario,
-                     const protocols::ProtocolSpec& spec) {
-  return std::ranges::all_of(conditions, [&](const protocols::FuzzCondition& condition) {
-    if (condition.key == protocols::kNeedsCommand && condition.values.starts_with('!'))
-      return !can_be(scenario, spec, condition.key, condition.values.substr(1));
-    return can_be(scenario, spec, condition.key, condition.values);
-  });
 }
 
 std::optional<std::string> find_mismatch(const FuzzSpec& fuzz,

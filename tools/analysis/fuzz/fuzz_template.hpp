@@ -29,7 +29,6 @@ struct FuzzTemplate {
 /// The keys that the user wrote, as opposed to defaults.
 struct StatedKeys {
   std::vector<std::string> set_paths;  ///< The paths of the `--set` options.
-  std::vector<std::string> settings;   ///< The keys of `nodes.settings`.
   bool is_file = false;                ///< False if the user named only a protocol.
   bool has_checks = false;
   bool has_groups = false;  ///< `nodes` is a list.
@@ -43,10 +42,6 @@ std::vector<std::string> prepare_for_fuzzing(FuzzTemplate& base, const StatedKey
 /// Returns the protocol's own FuzzSpec or, if it has none, one derived from its other declarations
 /// and from `base.scenario`. Either is then adapted to `base.fault_kinds`.
 protocols::FuzzSpec fuzz_spec_of(const FuzzTemplate& base);
-
-/// Returns true if the settings and the workload of `scenario` meet all `conditions`.
-bool conditions_hold(const protocols::FuzzConditions& conditions, const Scenario& scenario,
-                     const protocols::ProtocolSpec& spec);
 
 /// Returns a message about the first entry of `fuzz` that does not fit `spec`, such as an unknown
 /// setting, or nullopt if all fit.

@@ -64,7 +64,7 @@ class ScenarioDraw {
                   : draw_environment(choose_, base_, fuzz_, scenario_);
     draw_client_timeout(choose_ / "clients", base_, scenario_);
     draw_faults(leave_trunk);
-    scenario_.fuzz = {};
+    if (!base_.is_fixed("fuzz")) scenario_.fuzz = {};  // A regression repeats the user's `--set`.
     adapt_checks(base_, fuzz_, scenario_);
     remove_unsound_liveness_check(scenario_);
     return std::move(scenario_);

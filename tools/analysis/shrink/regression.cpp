@@ -5,6 +5,7 @@
 
 #include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/analysis/shrink/fault_events.hpp"
+#include "tools/analysis/shrink/fault_model.hpp"
 #include "tools/analysis/shrink/needed_faults.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/run/crash_codes.hpp"
@@ -203,17 +204,6 @@ bool has_failed(const RunResult& result) {
   if (result.verdict == RunVerdict::violation) return true;
   return result.verdict == RunVerdict::broken && result.failure &&
          result.failure->kind != sim::FailureKind::script;
-}
-
-std::set<std::string> listed_fault_kinds(const Scenario& scenario) {
-  std::set<std::string> kinds;
-  for (const sim::PlannedFault& planned : scenario.faults) kinds.emplace(planned.fault->kind());
-  for (const Step& step : scenario.steps) {
-    if (step.kind == StepKind::fault) kinds.emplace(step.fault.fault->kind());
-  }
-  for (const sim::RandomFaults& random : scenario.random_faults)
-    kinds.insert(random.kinds.begin(), random.kinds.end());
-  return kinds;
 }
 
 bool has_fault_like(const Scenario& regression, const std::string& kind) {

@@ -27,9 +27,6 @@ bool has_guarded_failure(const Scenario& regression, const RunResult& result);
 /// key that needs other kinds of fault.
 bool is_recurrence(const Scenario& regression, const Scenario& run);
 
-/// Returns the kinds of the faults, fault steps and random faults of `scenario`.
-std::set<std::string> listed_fault_kinds(const Scenario& scenario);
-
 /// Returns true if the saved run of `regression` has a fault of this kind. For C++ protocols, whose
 /// faults shrinking may replace, a similar kind counts too.
 bool has_fault_like(const Scenario& regression, const std::string& kind);

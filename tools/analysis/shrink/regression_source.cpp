@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "tools/analysis/shrink/fault_model.hpp"
 #include "tools/analysis/shrink/new_regression.hpp"
 #include "tools/analysis/shrink/renaming.hpp"
 #include "tools/analysis/shrink/scenario_tree.hpp"
@@ -23,8 +24,7 @@ void update_fixed_settings(const Scenario& source, const std::vector<std::string
     if (!contains(edited, path)) continue;
     std::erase(drawn.fixed, path);
     drawn.settings.erase(setting.name);
-    if (contains(settings_stated_in(source.location.file), setting.name))
-      drawn.fixed.push_back(path);
+    if (contains(source.stated_settings, setting.name)) drawn.fixed.push_back(path);
   }
 }
 
@@ -39,6 +39,7 @@ std::optional<Scenario> copy_keys(Scenario scenario, const Scenario& source,
   std::optional<Scenario> result = reload_scenario_text(flow_text(tree), scenario.backend->spec());
   if (!result) return std::nullopt;
   result->guards = guards;
+  result->stated_settings = scenario.stated_settings;
   if (result->drawn) update_fixed_settings(source, keys, *result->drawn);
   result->location = scenario.location;
   result->known_failures = scenario.known_failures;
@@ -56,6 +57,22 @@ Scenario copy_fitting_keys(Scenario scenario, const Scenario& from,
   for (const std::string& key : keys)
     scenario = copy_keys(scenario, from, {key}, {}).value_or(scenario);
   return scenario;
+}
+
+// Returns `scenario` with those sections of `from` that `paths` lead into and that tracked_keys()
+// leaves out, such as `faults` and `fuzz`. The checks stay. Returns nullopt if the result is
+// invalid.
+std::optional<Scenario> copy_untracked_sections(const Scenario& scenario, const Scenario& from,
+                                                const std::vector<std::string>& paths) {
+  Value tree = tree_of(scenario);
+  const Value sections = tree_of(from);
+  std::set<std::string> skipped = {"check"};
+  for (const auto& [path, value] : tracked_keys(sections)) skipped.insert(path.front());
+  for (const std::string& path : paths) {
+    const std::string name = path.substr(0, path.find('.'));
+    if (skipped.insert(name).second) set_key(tree, KeyPath{name}, sections.find(name));
+  }
+  return reload_scenario_text(flow_text(tree), scenario.backend->spec());
 }
 
 // Returns `key` with the new name of its group.
@@ -81,8 +98,7 @@ void add_former_defaults(const Scenario& regression, const Scenario& source,
                          std::vector<std::string>& keys) {
   if (!has_changed_settings(regression)) return;
   const Scenario& original = original_or_saved(regression);
-  for (const std::string& key :
-       differing_keys(key_texts(tree_of(original)), key_texts(tree_of(source)))) {
+  for (const std::string& key : differing_keys(original, source)) {
     for (const protocols::SettingSpec& setting : regression.backend->spec().settings) {
       if (key.ends_with(".settings." + setting.name) && !contains(keys, key) &&
           original.settings.at(setting.name) == setting.default_value)
@@ -110,6 +126,7 @@ bool apply_set(const std::string& set, const Scenario& original, const Renaming&
   if (!result) return false;
   result->location = scenario.location;
   result->known_failures = scenario.known_failures;
+  result->stated_settings = scenario.stated_settings;
   scenario = std::move(*result);
   return true;
 }
@@ -137,6 +154,15 @@ std::optional<Scenario> find_moved_source(const Scenario& regression) {
     }
   }
   return closest;
+}
+
+std::optional<Scenario> load_source(const Scenario& regression) {
+  if (regression.guards->source.empty()) return std::nullopt;
+  std::error_code ignored;
+  const std::filesystem::path file =
+      std::filesystem::proximate(folder_of_file(regression) / regression.guards->source, ignored);
+  return std::filesystem::exists(file, ignored) ? reload_scenario(file, regression.backend->spec())
+                                                : find_moved_source(regression);
 }
 
 // Returns `source` with the faults of the original scenario or, if they do not fit, with random
@@ -183,19 +209,10 @@ void adopt_known_failures(Scenario& regression, const Scenario& source) {
   }
 }
 
-// Edited faults and conditions are not adopted, so a replay must still notice them.
-void restore_unadopted_hashes(const RegressionGuard& former, RegressionGuard& guards) {
-  std::erase_if(guards.source_keys, [](const auto& entry) { return !is_system_key(entry.first); });
-  for (const auto& entry : former.source_keys) {
-    if (!is_system_key(entry.first)) guards.source_keys.insert(entry);
-  }
-}
-
 }  // namespace
 
 bool has_faults(const Scenario& scenario) {
-  return !listed_fault_kinds(scenario).empty() || !scenario.random_faults.empty() ||
-         scenario.each_fault;
+  return !listed_fault_kinds(scenario).empty() || !scenario.random_faults.empty();
 }
 
 void record_source(Scenario& regression, const std::filesystem::path& file,
@@ -219,13 +236,7 @@ void record_source(Scenario& regression, const std::filesystem::path& file,
 
 std::optional<SourceEdits> SourceEdits::load(const Scenario& regression,
                                              const std::vector<std::string>& sets) {
-  if (regression.guards->source.empty()) return std::nullopt;
-  std::error_code ignored;
-  const std::filesystem::path file =
-      std::filesystem::proximate(folder_of_file(regression) / regression.guards->source, ignored);
-  std::optional<Scenario> source = std::filesystem::exists(file, ignored)
-                                       ? reload_scenario(file, regression.backend->spec())
-                                       : find_moved_source(regression);
+  std::optional<Scenario> source = load_source(regression);
   if (!source) return std::nullopt;
   return SourceEdits(regression, std::move(*source), sets);
 }
@@ -241,8 +252,7 @@ SourceEdits::SourceEdits(const Scenario& regression, Scenario source,
   if (!is_edited_) return;
   // The failure may have been found with `--set`, and a fix may have been made in the regression.
   const Scenario& original = original_or_saved(regression);
-  std::vector<std::string> own =
-      differing_keys(key_texts(tree_of(original)), key_texts(tree_of(source_)));
+  std::vector<std::string> own = differing_keys(original, source_);
   std::erase_if(own, [&](const std::string& key) {
     return contains(keys_, key) ||
            (has_faults(source_) && (key.ends_with(".count") || key.starts_with("time.")));
@@ -334,44 +344,32 @@ std::optional<Scenario> SourceEdits::whole_source() const {
   return whole;
 }
 
-Result<Adoption> adopt_source_edits(const Scenario& regression) {
-  const RegressionGuard& former = *regression.guards;
-  const std::optional<SourceEdits> edits = SourceEdits::load(regression, {});
-  const auto error = [&](const std::string& problem) {
-    return Error{ExitCode::invalid_file, regression.location.file + ": " + problem};
+std::optional<Scenario> fuzzed_scenario(const Scenario& regression,
+                                        std::vector<std::string> fixed) {
+  const Scenario& original = *regression.guards->original;
+  if (!original.drawn) return std::nullopt;
+  if (!original.traits().runs_processes) return original;
+  std::optional<Scenario> source = load_source(regression);
+  if (!source) return std::nullopt;
+  fixed.insert(fixed.end(), original.drawn->fixed.begin(), original.drawn->fixed.end());
+  const auto is_fixed = [&](const std::string& key) {
+    return std::ranges::any_of(
+        fixed, [&](const std::string& path) { return (key + '.').starts_with(path + '.'); });
   };
-  if (!edits && !former.source.empty())
-    return error("the scenario " + former.source +
-                 " is missing or invalid; correct or remove guards.source");
-  Adoption adoption{regression, {}};
-  if (edits) {
-    std::optional<Scenario> edited = edits->apply(edits->keys());
-    adoption.is_whole_source = !edited;
-    if (!edited) edited = edits->whole_source();
-    if (!edited)
-      return error("its faults do not fit " + edits->file() +
-                   "; edit them, or keep the failure again");
-    adoption.regression = std::move(*edited);
-    adoption.changes = edits->keys();
-    record_source(adoption.regression, edits->file(), folder_of_file(regression));
-    record_stated_settings(adoption.regression, settings_stated_in(edits->file()));
-  }
-  RegressionGuard& guards = *adoption.regression.guards;
-  if (adoption.is_whole_source) guards.rate = {};
-  if (!adoption.is_whole_source) restore_unadopted_hashes(former, guards);
-  if (adoption.changes.empty() && guards.source_keys != former.source_keys)
-    adoption.changes.emplace_back("guards.source_keys");
-  // Unchanged programs no longer imply that the saved run fails.
-  if (!adoption.changes.empty() || regression.is_repaired) guards.binaries.clear();
-  if (adoption.regression.known_failures.size() > regression.known_failures.size())
-    adoption.changes.emplace_back("known_failures");
-  if (guards.source != former.source) {
-    adoption.is_guessed_source = edits->is_edited();
-    adoption.changes.emplace_back("guards.source");
-  }
-  record_names(adoption.regression);
-  adoption.is_changed = regression.is_repaired || !adoption.changes.empty();
-  return adoption;
+  // A key of the system that is neither drawn nor edited differs because of `--set`, or of a fix in
+  // the regression.
+  const std::vector<std::string> edited = changed_keys(regression, *source, {});
+  std::vector<std::string> own = differing_keys(original, *source);
+  std::erase_if(own, [&](const std::string& key) {
+    const bool is_drawn = key.ends_with(".count") || key.starts_with("settings.") ||
+                          key == "clients.timeout" || key == "clients.per_node";
+    return !is_fixed(key) && (!is_system_key(key) || is_drawn || contains(edited, key));
+  });
+  source = copy_untracked_sections(copy_fitting_keys(*source, original, own), original, fixed);
+  if (!source) return std::nullopt;
+  if (source->workload.kind == original.workload.kind) source->checks = original.checks;
+  source->drawn = original.drawn;
+  return source;
 }
 
 }  // namespace ordeal::tools

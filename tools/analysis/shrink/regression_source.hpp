@@ -11,7 +11,6 @@
 #include <vector>
 
 #include "tools/core/scenario/scenario.hpp"
-#include "tools/core/support/result.hpp"
 
 namespace ordeal::tools {
 
@@ -20,6 +19,12 @@ namespace ordeal::tools {
 /// is, outside the working directory and the parent of `folder`.
 void record_source(Scenario& regression, const std::filesystem::path& file,
                    const std::filesystem::path& folder);
+
+/// Returns the input of fuzzer_like() that repeats the `sim fuzz` command which found the bug. The
+/// keys `fixed` have the values of the original scenario. Returns nullopt if there was no such
+/// command. External programs also need `guards.source`, from which the fuzzer takes its faults and
+/// its time scale. REQUIRES: `guards->original` is set.
+std::optional<Scenario> fuzzed_scenario(const Scenario& regression, std::vector<std::string> fixed);
 
 /// Returns true if `scenario` has a fault, a generator of faults or a fault step.
 bool has_faults(const Scenario& scenario);
@@ -68,20 +73,5 @@ class SourceEdits {
   std::vector<std::string> unfit_sets_;
   bool is_edited_ = false;
 };
-
-/// The result of adopt_source_edits().
-struct Adoption {
-  Scenario regression;
-  std::vector<std::string>
-      changes;  ///< The changed keys, apart from those that the loader repaired.
-  bool is_changed = false;
-  bool is_guessed_source = false;  ///< The source is missing, and a similar scenario stands in.
-  bool is_whole_source = false;    ///< The saved run did not fit, so it is gone, as is the rate.
-};
-
-/// Returns `regression` with all edited keys of its source. Only the user knows whether such an
-/// edit fixes the bug or hides it. A later edit, including a revert, is noticed again. Fails if the
-/// source cannot be loaded, or if no faults fit it.
-Result<Adoption> adopt_source_edits(const Scenario& regression);
 
 }  // namespace ordeal::tools

@@ -7,6 +7,7 @@
 #include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/analysis/shrink/fault_model.hpp"
 #include "tools/analysis/shrink/regression.hpp"
+#include "tools/analysis/shrink/regression_source.hpp"
 #include "tools/core/scenario/former_names.hpp"
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/scenario/print.hpp"
@@ -155,9 +156,19 @@ Scenario with_repeated_episode(const Scenario& original, std::uint64_t k) {
   return reloaded(std::move(later), 0).value_or(original);
 }
 
-void add_property(const std::string& name, Scenario& scenario) {
-  if (std::ranges::count(scenario.checks, name, &Check::name) == 0)
-    scenario.checks.emplace_back(name, PropertyCheck{}, scenario.location);
+// Leaves `drawn` with the checks of `regression` and the further `properties`, as far as they
+// apply.
+void select_checks(const Scenario& regression, const Strings& properties, Scenario& drawn) {
+  const auto is_kept = [&](const std::string& name) {
+    return std::ranges::count(regression.checks, name, &Check::name) != 0;
+  };
+  std::erase_if(drawn.checks, [&](const Check& check) { return !is_kept(check.name); });
+  if (drawn.traits().runs_processes) return;
+  // The properties may depend on the drawn settings.
+  std::erase_if(drawn.checks, [](const Check& check) { return check.is<PropertyCheck>(); });
+  for (const std::string& name : declared_properties(drawn, drawn.backend->spec())) {
+    if (contains(properties, name) || is_kept(name)) add_property(name, drawn);
+  }
 }
 
 Scenario in_unvaried_original(const Scenario& regression, std::uint64_t k) {
@@ -195,8 +206,9 @@ Scenario in_original(const Scenario& regression, std::uint64_t k) {
 
 Scenario in_fault_model(const Scenario& regression, std::uint64_t k) {
   const Scenario run = in_original(regression, k);
-  return find_harsher_fault(run, *regression.guards->original) ? in_unvaried_original(regression, k)
-                                                               : run;
+  return FaultModel(*regression.guards->original).find_harsher_fault(run)
+             ? in_unvaried_original(regression, k)
+             : run;
 }
 
 Scenario in_plain_sweep(const Scenario& regression, std::uint64_t k) {
@@ -266,20 +278,13 @@ RunFamily with_properties(const RunFamily& family, const std::vector<std::string
 
 RunFamily in_new_draws(const Scenario& regression, const std::vector<std::string>& properties,
                        const std::vector<std::string>& fixed) {
-  const std::shared_ptr<const Fuzzer> fuzzer = fuzzer_like(*regression.guards->original, fixed);
+  const std::optional<Scenario> fuzzed = fuzzed_scenario(regression, fixed);
+  const std::shared_ptr<const Fuzzer> fuzzer = fuzzed ? fuzzer_like(*fuzzed, fixed) : nullptr;
   if (!fuzzer) return nullptr;
   return [fuzzer, properties](const Scenario& kept, std::uint64_t k) {
     const Scenario original = in_original(kept, 0);
     Scenario drawn = drawn_scenario(*fuzzer, k);
-    std::erase_if(drawn.checks, [&](const Check& check) {
-      return check.is<PropertyCheck>() ||
-             std::ranges::count(kept.checks, check.name, &Check::name) == 0;
-    });
-    // The properties may depend on the drawn settings.
-    for (const std::string& name : declared_properties(drawn, drawn.backend->spec())) {
-      if (contains(properties, name) || std::ranges::count(kept.checks, name, &Check::name) != 0)
-        add_property(name, drawn);
-    }
+    select_checks(kept, properties, drawn);
     drawn.name = original.name;
     drawn.known_failures = original.known_failures;
     drawn.guards = original.guards;

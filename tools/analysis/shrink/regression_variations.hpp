@@ -23,7 +23,7 @@ Scenario near_saved_run(const Scenario& regression, std::uint64_t k);
 /// REQUIRES: `guards->original` is set.
 Scenario in_original(const Scenario& regression, std::uint64_t k);
 
-/// Like in_original(), but without the variations that find_harsher_fault() rejects.
+/// Like in_original(), but without the variations that exceed its FaultModel.
 Scenario in_fault_model(const Scenario& regression, std::uint64_t k);
 
 /// The original scenario exactly as `sim run` runs it, with the seeds from 1 and after its own in
@@ -53,8 +53,9 @@ Scenario in_rebuilt_original(const Scenario& regression, std::uint64_t k);
 RunFamily with_properties(const RunFamily& family, const std::vector<std::string>& names);
 
 /// Returns the family of the scenarios that the `sim fuzz` command which found the bug draws now,
-/// or null if there was none. They have the regression's checks and the further `properties`, and
-/// keep the keys `fixed` of the original scenario. REQUIRES: `guards->original` is set.
+/// or null if fuzzed_scenario() fails. They have the regression's checks and the further
+/// `properties`, and keep the keys `fixed` of the original scenario. REQUIRES: `guards->original`
+/// is set.
 RunFamily in_new_draws(const Scenario& regression, const std::vector<std::string>& properties,
                        const std::vector<std::string>& fixed);
 

@@ -74,6 +74,10 @@ std::vector<std::string> differing_keys(const KeyTexts& a, const KeyTexts& b) {
   return keys;
 }
 
+std::vector<std::string> differing_keys(const Scenario& a, const Scenario& b) {
+  return differing_keys(key_texts(tree_of(a)), key_texts(tree_of(b)));
+}
+
 std::string comparable_text(Scenario scenario) {
   scenario.name.clear();
   scenario.about.clear();

@@ -35,6 +35,7 @@ KeyTexts hash_keys(Scenario source);
 bool is_system_key(const std::string& key);
 /// Returns the keys that have different values or that one side lacks, sorted.
 std::vector<std::string> differing_keys(const KeyTexts& a, const KeyTexts& b);
+std::vector<std::string> differing_keys(const Scenario& a, const Scenario& b);
 
 /// Sets the key at `path` below `parent`, or removes it if `value` is null.
 void set_key(Value& parent, std::span<const std::string> path, const Value* value);

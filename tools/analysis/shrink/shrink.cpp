@@ -252,6 +252,7 @@ Scenario focused_on(const RunRecord& failure, const Scenario& run) {
   Scenario focused = with_drawn_settings(run);
   if (failure.crash) focused.expect = {};
   focused.drawn.reset();
+  focused.fuzz = {};
   if (!focused.expect.failure.matches(key)) focused.expect.failure = {key.check};
   focused.focus = FailurePattern::exactly(key);
   if (!is_load_code(key.code)) {

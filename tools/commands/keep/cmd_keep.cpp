@@ -2,6 +2,7 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
+#include "tools/analysis/shrink/adoption.hpp"
 #include "tools/analysis/shrink/counterexample_file.hpp"
 #include "tools/analysis/shrink/fault_events.hpp"
 #include "tools/analysis/shrink/new_regression.hpp"
@@ -86,6 +87,16 @@ ExitCode print_outcome(const SavedRegression& kept, const Scenario& regression, 
         "  This run has not been shrunk; `sim shrink` before `sim keep` gives a smaller file.\n";
   env.out << for_terminal(style, page) << std::flush;
   return ExitCode::ok;
+}
+
+void warn_of_lost_source(const std::filesystem::path& source, const protocols::ProtocolSpec& spec,
+                         Environment& env) {
+  if (!source.has_extension() || reload_scenario(source, spec)) return;  // It may name a protocol.
+  env.err << list_item_line("warning: ",
+                            source.string() +
+                                " is missing or invalid, so the regression will not follow its "
+                                "edits. To follow them, set guards.source and run " +
+                                sim_command("keep --adopt"));
 }
 
 std::string adoption_text(const std::string& file, const Adoption& adoption) {
@@ -179,14 +190,14 @@ Result<ExitCode> cmd_keep(const Invocation& call) {
   const std::string folder = call.value(flag::kOutput).value_or("regressions");
   if (call.has(flag::kRefresh)) regression->name = run.scenario.scenario.name;
   const std::filesystem::path source = run.stored ? run.stored->scenario_file : run.scenario.file;
-  record_stated_settings(*regression,
-                         settings_stated_in(source, run.stored ? run.stored->sets : Strings()));
+  record_stated_settings(*regression, run.scenario.scenario);
   record_source(*regression, source,
                 call.has(flag::kRefresh) ? source.parent_path().string() : folder);
   const SavedRegression kept = ORDEAL_TRY(
       call.has(flag::kRefresh)
           ? write_regression(run.stored->scenario_file, *regression, since, *validated.spec)
           : save_regression(folder, *regression, since, *validated.spec));
+  warn_of_lost_source(source, *validated.spec, call.env);
   return print_outcome(kept, *regression, !run.stored || validated.file != run.scenario.file, call);
 }
 

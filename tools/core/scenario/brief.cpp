@@ -1,11 +1,11 @@
 #include "tools/core/scenario/brief.hpp"
 
+#include <algorithm>
 #include <vector>
 
 #include "tools/core/scenario/former_names.hpp"
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/scenario/print.hpp"
-#include "tools/core/scenario/settings.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
@@ -24,32 +24,22 @@ std::size_t end_of(const Lines& lines, std::size_t begin) {
   return end;
 }
 
-// Counts how often the regression `text` and its original scenario state the settings `names`.
-std::size_t count_stated(const std::string& text, const Strings& names) {
-  if (names.empty()) return 0;
-  const Document document(SourceText("-", text), {});
-  const Value* original = document.root().find("guards")->find("original");
-  std::size_t count = 0;
-  for (const Value* root : {&document.root(), original}) {
-    for (const std::string& name : root != nullptr ? stated_settings(*root) : Strings())
-      count += contains(names, name);
-  }
-  return count;
+// Returns true if `scenario` leaves out a setting whose value `regression` must keep.
+bool omits_stated_value(const Scenario& regression, const Scenario& scenario) {
+  return std::ranges::any_of(scenario.settings, [&](const auto& setting) {
+    return is_stated_value(regression, setting.first, setting.second) &&
+           !contains(scenario.stated_settings, setting.first);
+  });
 }
 
 }  // namespace
 
 std::string brief_text(const Scenario& scenario, const protocols::ProtocolSpec& spec) {
   const std::string resolved = resolved_text(scenario);
-  Strings defaults;
-  for (const protocols::SettingSpec& setting : spec.settings) {
-    if (is_stated_value(scenario, setting.name, setting.default_value))
-      defaults.push_back(setting.name);
-  }
-  const std::size_t stated = count_stated(resolved, defaults);
   const auto is_equivalent = [&](const Lines& lines) {
     const std::optional<Scenario> read = reload_scenario_text(text_of(lines), spec);
-    return read && read->resolved == resolved && count_stated(text_of(lines), defaults) == stated;
+    return read && read->resolved == resolved && !omits_stated_value(*read, *read) &&
+           !omits_stated_value(*read, original_or_saved(*read));
   };
   Lines lines = split_at(resolved.substr(0, resolved.size() - 1), '\n');
   for (std::size_t i = 0; i < lines.size();) {

@@ -9,7 +9,6 @@
 #include "sim/trace/trace.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/settings.hpp"
-#include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/suggest.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -228,10 +227,8 @@ void follow_property_successors(ParseContext& context) {
         return check.is<PropertyCheck>() && check.name == kAllProperties;
       }) == 0)
     return;
-  for (const std::string& name : declared_properties(scenario, *context.spec, true)) {
-    if (std::ranges::count(scenario.checks, name, &Check::name) == 0)
-      scenario.checks.emplace_back(name, PropertyCheck{}, scenario.location);
-  }
+  for (const std::string& name : declared_properties(scenario, *context.spec, true))
+    add_property(name, scenario);
 }
 
 const Scenario& original_or_saved(const Scenario& regression) {
@@ -263,24 +260,19 @@ bool is_stated_value(const Scenario& regression, const std::string& name,
   return regression.guards && contains(regression.guards->names.values, name + '=' + value);
 }
 
-Strings settings_stated_in(const std::string& file, const Strings& sets) {
-  std::vector<SetOption> options;
-  for (const std::string& set : sets) {
-    if (SetOption option; read_set_option(set, option)) options.push_back(option);
-  }
-  const std::string text = read_file_or_empty(file);
-  const Document document(SourceText(file, text.empty() ? "nodes: {}" : text), options);
-  // A drawn scenario lists all its settings.
-  if (!document.has_tree() || document.root().find("drawn") != nullptr) return {};
-  return stated_settings(document.root());
-}
-
-void record_stated_settings(Scenario& regression, const Strings& stated) {
+void record_stated_settings(Scenario& regression, const Scenario& source) {
   if (regression.traits().runs_processes) return;
   for (const auto& [name, value] : original_or_saved(regression).settings) {
-    if (contains(stated, name)) regression.guards->names.values.push_back(name + '=' + value);
+    const bool is_drawn = source.drawn && !contains(source.drawn->fixed, setting_path(name));
+    if (contains(source.stated_settings, name) && !is_drawn)
+      regression.guards->names.values.push_back(name + '=' + value);
   }
   regression.guards->names.values = stated_values(regression);
+}
+
+void add_property(const std::string& name, Scenario& scenario) {
+  if (std::ranges::count(scenario.checks, name, &Check::name) == 0)
+    scenario.checks.emplace_back(name, PropertyCheck{}, scenario.location);
 }
 
 }  // namespace ordeal::tools

@@ -16,6 +16,8 @@ const Scenario& original_or_saved(const Scenario& regression);
 /// Returns the properties that `spec` has in every run of `scenario`, or only those of safety.
 Strings declared_properties(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                             bool only_safety = false);
+/// Adds a check of the property `name` to `scenario`, unless it has one.
+void add_property(const std::string& name, Scenario& scenario);
 
 /// Updates `guards.names`, unless the regression runs external programs. The results of the next
 /// two functions do not change.
@@ -25,11 +27,9 @@ Strings added_properties(const Scenario& regression);
 /// Returns true if the protocol's settings or its FuzzSpec have changed since the failure was kept.
 bool has_changed_settings(const Scenario& regression);
 
-/// Returns the settings that the scenario `file`, if it exists, or the options `sets` state.
-Strings settings_stated_in(const std::string& file, const Strings& sets = {});
-/// Adds the settings `stated` to `guards.names.values`. The regression keeps their values, whereas
-/// its other settings follow a changed default.
-void record_stated_settings(Scenario& regression, const Strings& stated);
+/// Adds the settings that `source` states to `guards.names.values`. The regression keeps their
+/// values, whereas its other settings follow a changed default.
+void record_stated_settings(Scenario& regression, const Scenario& source);
 /// Returns true if `regression` has guards, and they list this value for the setting `name`.
 bool is_stated_value(const Scenario& regression, const std::string& name, const std::string& value);
 /// Returns true if the regression had this value for the setting `name` when it was kept.

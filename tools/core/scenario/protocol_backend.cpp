@@ -169,7 +169,12 @@ void ProtocolBackend::read_options(ParseContext& context, const Fields& fields) 
   const Value* settings = fields.find("settings");
   const std::size_t errors = context.document.error_count();
   if (settings != nullptr) {
-    read_settings(context, *settings, scenario.settings, &scenario.randomized_settings);
+    protocols::Settings stated;
+    read_settings(context, *settings, stated, &scenario.randomized_settings);
+    for (const auto& [name, value] : stated) {
+      scenario.settings[name] = value;
+      scenario.stated_settings.push_back(name);
+    }
   }
   const YamlLocation location = fields.location_of(settings != nullptr ? "settings" : "run");
   if (context.document.error_count() == errors && !accept_settings(context, {}, location)) {

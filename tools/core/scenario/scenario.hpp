@@ -88,7 +88,7 @@ struct RegressionGuard {
   std::string source;
   /// Hashes of its keys that start programs, when the failure was kept; see regression_source.hpp.
   std::map<std::string, std::string> source_keys;
-  /// The ids of the faults of `original` whose events never occurred when the failure was kept.
+  /// The ids of the faults of `original` whose events rarely or never occurred with the bug.
   std::vector<std::string> idle_faults;
   ProtocolNames names;  ///< when the failure was kept
   /// The other safety properties that `original` checked and did not violate.
@@ -153,7 +153,7 @@ struct FuzzOptions {
   std::vector<std::string> without;  ///< Kinds of fault that the servers need not tolerate.
 };
 
-/// The key `drawn`: the constraints under which `sim fuzz` drew a scenario of a C++ protocol.
+/// The key `drawn`: the constraints under which `sim fuzz` drew a scenario.
 struct DrawConstraints {
   std::vector<std::string> fixed;   ///< The paths of the keys that it did not draw.
   std::vector<std::string> faults;  ///< The kinds of `--faults`; empty without that flag.
@@ -188,6 +188,8 @@ struct Scenario {
   std::string variant;
   protocols::Settings settings;  ///< all settings; a randomized one has its first value
   RandomizedSettings randomized_settings;
+  /// The settings that the file or `--set` names, even with their defaults. Not part of `resolved`.
+  std::vector<std::string> stated_settings;
   std::vector<NodeVersion> versions;
   std::vector<std::string> nodes;  ///< the names of all nodes; a node's id is its index
   /// Consecutive parts of `nodes`, in the order of ProtocolSpec::groups. Several groups may have

@@ -180,15 +180,13 @@ protocols::Settings settings_with_optional_features(const Scenario& scenario,
   return settings;
 }
 
-Strings stated_settings(const Value& root) {
-  const Value* nodes = root.find("nodes");
-  if (nodes == nullptr) return {};
-  Strings names;
-  const Value program = program_of(*nodes);
-  if (const Value* settings = program.is_map() ? program.find("settings") : nullptr) {
-    for (const Key& key : settings->keys) names.push_back(key.text);
-  }
-  return names;
+bool conditions_hold(const protocols::FuzzConditions& conditions, const Scenario& scenario,
+                     const protocols::ProtocolSpec& spec) {
+  return std::ranges::all_of(conditions, [&](const protocols::FuzzCondition& condition) {
+    if (condition.key == protocols::kNeedsCommand && condition.values.starts_with('!'))
+      return !can_be(scenario, spec, condition.key, condition.values.substr(1));
+    return can_be(scenario, spec, condition.key, condition.values);
+  });
 }
 
 }  // namespace ordeal::tools

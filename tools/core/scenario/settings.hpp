@@ -1,6 +1,7 @@
 #pragma once
 // Combines protocol settings that vary between runs or between nodes.
 
+#include "protocols/api/fuzz_spec.hpp"
 #include "tools/core/scenario/scenario.hpp"
 
 namespace ordeal::tools {
@@ -26,6 +27,10 @@ void add_protocol_names(const Scenario& scenario, const protocols::ProtocolSpec&
 bool can_be(const Scenario& scenario, const protocols::ProtocolSpec& spec, const std::string& key,
             std::string accepted);
 
+/// Returns true if the settings and the workload of `scenario` meet all `conditions`.
+bool conditions_hold(const protocols::FuzzConditions& conditions, const Scenario& scenario,
+                     const protocols::ProtocolSpec& spec);
+
 /// Returns true if, in some run of `scenario`, each prerequisite of `name` holds. `name` is as in
 /// protocols::prerequisites_of().
 bool are_prerequisites_met(const Scenario& scenario, const protocols::ProtocolSpec& spec,
@@ -43,8 +48,5 @@ inline constexpr std::string_view kSettingPrefix = "nodes.settings.";
 inline std::string setting_path(const std::string& name) {
   return std::string(kSettingPrefix) + name;
 }
-
-/// Returns the names of the settings that a valid scenario states, even with their default values.
-std::vector<std::string> stated_settings(const Value& root);
 
 }  // namespace ordeal::tools

@@ -11,8 +11,8 @@
 namespace ordeal::tools {
 
 /// Returns a fuzzer with the constraints of the one that drew `drawn`, which also keeps the keys
-/// `fixed`. Returns null if Scenario::drawn is unset, for external programs, or if the FuzzSpec is
-/// invalid.
+/// `fixed`. Returns null if Scenario::drawn is unset, or if the FuzzSpec is invalid. For external
+/// programs, `drawn` must be the scenario that was fuzzed, with the constraints of a draw.
 std::shared_ptr<const Fuzzer> fuzzer_like(const Scenario& drawn, std::vector<std::string> fixed);
 
 /// Returns the scenario that `fuzzer` draws for `seed`.

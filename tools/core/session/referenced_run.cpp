@@ -88,7 +88,11 @@ Result<ReferencedRun> referenced_run(const std::string& text,
   run.scenario = validated.front();
   const Scenario& scenario = run.scenario.scenario;
   run.seed = reference.seed.value_or(scenario.seeds.first);
-  if (run.stored && sets.empty()) return run;
+  if (run.stored && sets.empty()) {
+    // The saved copy of the scenario lists every setting.
+    run.scenario.scenario.stated_settings = run.stored->stated_settings;
+    return run;
+  }
   const std::filesystem::path folder =
       run_folder(runs, single_run_scenario(scenario, run.seed, {}));
   const Result<StoredRun> stored = read_run(folder);

@@ -32,6 +32,7 @@ Json manifest_of(const Scenario& scenario, const RunToSave& run, const FolderDra
   for (const auto& [name, value] : scenario.overrides) manifest["overrides"][name] = value;
   for (const auto& [name, hash] : scenario.backend->binary_hashes())
     manifest["binaries"][name] = hash;
+  if (!scenario.stated_settings.empty()) manifest["stated_settings"] = scenario.stated_settings;
   manifest.update(to_json(run.record));
   if (run.before_failure)
     manifest["before_failure_ns"] = run.before_failure->time_since_epoch().count();
@@ -64,15 +65,6 @@ void preserve_added_files(FolderDraft& draft) {
     if (is_generated || fs::exists(draft.file(name), ignored)) continue;
     fs::copy(entry.path(), draft.file(name), kOptions, ignored);
   }
-}
-
-std::vector<std::string> set_options_in(const std::vector<std::string>& argv) {
-  std::vector<std::string> sets;
-  for (std::size_t i = 1; i < argv.size(); ++i) {
-    if (argv[i - 1] == "--set") sets.push_back(argv[i]);
-    if (argv[i].starts_with("--set=")) sets.push_back(argv[i].substr(argv[i].find('=') + 1));
-  }
-  return sets;
 }
 
 }  // namespace
@@ -193,7 +185,7 @@ Result<StoredRun> read_run(const fs::path& folder) {
   try {
     stored.scenario = json.at("scenario");
     stored.scenario_file = json.at("scenario_file");
-    stored.sets = set_options_in(json.value("argv", std::vector<std::string>()));
+    stored.stated_settings = json.value("stated_settings", std::vector<std::string>());
     stored.seed = json.at("seed");
     stored.events = json.at("events");
     stored.sim = json.at("sim");

@@ -122,7 +122,7 @@ struct StoredRun {
   std::filesystem::path folder;
   std::string scenario;
   std::string scenario_file;
-  std::vector<std::string> sets;  ///< The `--set` options of the command that saved the run.
+  std::vector<std::string> stated_settings;  ///< Those of `scenario_file` and of `--set`.
   std::uint64_t seed = 0;
   std::uint64_t digest = 0;
   std::uint64_t scenario_hash = 0;  ///< hash of scenario.yaml; see single_run_scenario()
