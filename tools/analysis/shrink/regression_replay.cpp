@@ -57,14 +57,17 @@ class RegressionReplay {
   }
 
   void report_harsher(const std::string& condition) {
-const std::string text = "a run fails with " + condition + ", which the original scenario does not have. ";
-if (found_.failure)
-return warn("", text + "Too few of its seeds have passed to show a fix; if the system need not tolerate that, increase guards.budget");
-outcome_.scenario = in_original(regression_, 0);
-doubt_ = text + "If the system must tolerate that, add it to guards.original";
-}
+    const std::string text =
+        "a run fails with " + condition + ", which the original scenario does not have. ";
+    if (found_.failure)
+      return warn("", text +
+                          "Too few of its seeds have passed to show a fix; if the system need not "
+                          "tolerate that, increase guards.budget");
+    outcome_.scenario = in_original(regression_, 0);
+    doubt_ = text + "If the system must tolerate that, add it to guards.original";
+  }
 
-void report_failure(const FailingRun& failure, bool has_saved_run_failed) {
+  void report_failure(const FailingRun& failure, bool has_saved_run_failed) {
     outcome_.regression_status = RegressionStatus::fails;
     outcome_.scenario = failure.scenario;
     outcome_.is_variation = failure.origin != FailingRun::Origin::saved;

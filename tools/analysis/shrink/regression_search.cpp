@@ -25,8 +25,9 @@ class RegressionSearch {
     const std::optional<std::string> harsher =
         failure && may_withdraw ? find_harsher_condition(failure->scenario) : std::nullopt;
     if (harsher && passes_in_fault_model()) {
-failure.reset();
-    } else if (harsher && !failure->is_guarded && wide_.recurrences > 0) {
+      failure.reset();
+    } else if (harsher && wide_.recurrences > 0 &&
+               (!failure->is_guarded || failure->origin != FailingRun::Origin::saved)) {
       failure = failure_of_search();
     }
     return {failure, wide_.failing ? std::nullopt : harsher, doubt_, near_, wide_};
@@ -50,10 +51,12 @@ failure.reset();
     const bool is_near = near_.failing && wide_.recurrences == 0;
     const SearchTally& tally = is_near ? near_ : wide_;
     if (!tally.failing) return std::nullopt;
-    return FailingRun{
-        failing_run_of(regression_, is_near ? near_saved_run : wide_family_, *tally.failing),
-        is_near || !is_in_original_ ? FailingRun::Origin::similar : FailingRun::Origin::original,
-        tally.recurrences > 0};
+    const Scenario run =
+        failing_run_of(regression_, is_near ? near_saved_run : wide_family_, *tally.failing);
+    const bool is_original =
+        !is_near && is_in_original_ && differing_keys(run, *guards_.original).empty();
+    return FailingRun{run, is_original ? FailingRun::Origin::original : FailingRun::Origin::similar,
+                      tally.recurrences > 0};
   }
 
   // A search can run only few draws of external programs, so the model includes the faults of many
@@ -90,7 +93,7 @@ failure.reset();
     if (!drawn) return true;
     const SearchTally tally = search_in(drawn, kDraws);
     if (tally.failing) take_search(drawn, tally);
-return !tally.failing && tally.passed > 0;
+    return !tally.failing && tally.passed > 0;
   }
 
   // Another failure does not end the search, because it would hide a recurrence.
@@ -116,10 +119,13 @@ return !tally.failing && tally.passed > 0;
                           until(near_runs_needed(regression_)));
     if (near_.recurrences > 0) return;
     const std::uint64_t needed = wide_needed_.value_or(UINT64_MAX);
+    // A quarter of the budget of external programs is too few seeds for a rare bug.
+    const bool may_give_up =
+        guards_.original && !guards_.budget && !regression_.traits().runs_processes;
     wide_ = search_family(
         regression_, wide_family_, 0, wide, options_.jobs, [&](const SearchTally& tally) {
           return until(std::max(needed, cheap_seeds(regression_, tally)))(tally) ||
-                 (guards_.original && !guards_.budget && is_out_of_reach(needed, tally, wide));
+                 (may_give_up && is_out_of_reach(needed, tally, wide));
         });
   }
 

@@ -21,8 +21,8 @@ struct FailingRun {
 struct RegressionEvidence {
   std::optional<FailingRun> failure;
   /// The condition outside the FaultModel under which a run has failed, if no run within it did.
-/// `failure` is then set only if the search was too short.
-std::optional<std::string> harsher;
+  /// `failure` is then set only if the search was too short.
+  std::optional<std::string> harsher;
   std::optional<std::string> doubt;  ///< Why no number of passing seeds shows a fix.
   SearchTally near;                  ///< Around the saved run.
   SearchTally wide;                  ///< In the original scenario, or in its stand-in.

@@ -82,6 +82,10 @@ ExitCode print_outcome(const SavedRegression& kept, const Scenario& regression, 
       "  " + padded("rate", 9),
       grouped(rate.failed) + " of " + counted(rate.seeds, "seed") + " of the original scenario");
   page += command_lines("  " + padded("replay", 9), sim_command("run " + shell_quote(kept.file)));
+  if (seeds_for_fix(regression).value_or(UINT64_MAX) > search_budget(regression).seeds)
+    page += hanging("  ",
+                    "This bug is too rare for guards.budget, so a replay may miss it and cannot "
+                    "show a fix. If you can, keep a run of a scenario that fails more often.");
   if (!is_shrunk)
     page +=
         "  This run has not been shrunk; `sim shrink` before `sim keep` gives a smaller file.\n";
