@@ -1,7 +1,8 @@
 #include "sim/process/code/go_functions.hpp"
 
 #include <algorithm>
-#include <cstring>
+
+#include "sim/process/object_bytes.hpp"
 
 namespace ordeal::sim::process {
 namespace {
@@ -21,10 +22,8 @@ struct GoTableEntry {
 // Returns zeros if `bytes` is too short.
 template <class T>
 T value_at(std::string_view bytes, std::uint64_t offset) {
-  T value{};
-  if (offset <= bytes.size() && sizeof value <= bytes.size() - offset)
-    std::memcpy(&value, bytes.data() + offset, sizeof value);
-  return value;
+  const bool fits = offset <= bytes.size() && sizeof(T) <= bytes.size() - offset;
+  return fits ? object_from<T>(bytes.substr(offset)) : T{};
 }
 
 // The header has the address of the first function only for some versions and linkers. That

@@ -17,7 +17,10 @@ Inotify::Inotify(FileSystem& file_system) : File(file_system.kernel), file_syste
   file_system.inotify_instances.push_back(this);
 }
 
-Inotify::~Inotify() { std::erase(file_system_.inotify_instances, this); }
+Inotify::~Inotify() {
+  const std::size_t erased = std::erase(file_system_.inotify_instances, this);
+  require(erased == 1, "an inotify instance must be listed once");
+}
 
 Result Inotify::add_watch(const FileRecord& file, dev_t device, std::uint32_t mask) {
   const auto [entry, is_new] = watches_.try_emplace(file.number, Watch{last_id_ + 1, 0, device});

@@ -101,6 +101,7 @@ void InetSocket::occupy_port() {
     if (other != this && conflicts_with(*other)) throw CallError{EADDRINUSE};
   }
   if (!entry_) entry_ = network().ports.bound.emplace(local_.port, this);
+  require((*entry_)->first == local_.port, "a bound socket must keep its port");
 }
 
 std::uint16_t InetSocket::free_port() const {
@@ -112,7 +113,9 @@ std::uint16_t InetSocket::free_port() const {
 }
 
 void InetSocket::release_port() {
-  if (entry_) network().ports.bound.erase(*entry_);
+  if (!entry_) return;
+  require((*entry_)->second == this, "a socket must release only its own port");
+  network().ports.bound.erase(*entry_);
 }
 
 bool InetSocket::accepts(const IpAddress& address) const {

@@ -20,6 +20,7 @@ namespace ordeal::sim::process {
 /// The defaults of socket options.
 inline constexpr int kKeepAliveIdleSeconds = 7200, kKeepAliveIntervalSeconds = 75,
                      kKeepAliveProbes = 9;
+inline constexpr int kMaximumSegmentBytes = 1448;
 inline constexpr int kSocketBufferBytes = 256 * 1024;
 
 /// The name of a socket. `bytes` is the `struct sockaddr` of the program.

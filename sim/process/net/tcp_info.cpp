@@ -5,11 +5,11 @@
 #include <cstring>
 
 #include "sim/process/net/interfaces.hpp"
+#include "sim/process/net/socket.hpp"
 
 namespace ordeal::sim::process {
 namespace {
 
-constexpr std::uint32_t kMaximumSegmentBytes = 1448;  // The default of TCP_MAXSEG.
 constexpr std::uint32_t kRetransmissionTimeoutUs = 200'000;
 
 // The fields after tcpi_total_retrans, which older versions of the C library do not declare.

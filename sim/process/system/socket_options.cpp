@@ -107,7 +107,7 @@ constexpr OptionSpec kSocketOptions[] = {
     {IPPROTO_TCP, TCP_KEEPCNT, OptionForm::positive, kKeepAliveProbes},
     {IPPROTO_TCP, TCP_KEEPIDLE, OptionForm::positive, kKeepAliveIdleSeconds},
     {IPPROTO_TCP, TCP_KEEPINTVL, OptionForm::positive, kKeepAliveIntervalSeconds},
-    {IPPROTO_TCP, TCP_MAXSEG, OptionForm::integer, 1448},
+    {IPPROTO_TCP, TCP_MAXSEG, OptionForm::integer, kMaximumSegmentBytes},
     {IPPROTO_TCP, TCP_NODELAY},
     {IPPROTO_TCP, TCP_NOTSENT_LOWAT, OptionForm::integer},
     {IPPROTO_TCP, TCP_QUICKACK, OptionForm::boolean, 1},

@@ -8,6 +8,7 @@
 #include "tools/backends/record/stderr_capture.hpp"
 #include "tools/core/scenario/text_values.hpp"
 #include "tools/core/support/log.hpp"
+#include "tools/core/workload/poll_offsets.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -47,11 +48,9 @@ class RealClient final : public protocols::Client, SocketWait {
     Operation operation = requested;
     operation.key += shared_.key_suffix;
     for (protocols::MicroOperation& part : operation.parts) part.key += shared_.key_suffix;
-    const bool is_poll = operation.function == protocols::Function::poll;
-    if (is_poll) operation.value = poll_offsets_[operation.key];
+    poll_offsets_.seek(operation);
     Outcome outcome = perform_with_retries(operation);
-    if (is_poll && !outcome.parts.empty())
-      poll_offsets_[operation.key] = outcome.parts.back().front() + 1;
+    poll_offsets_.advance(operation, outcome);
     conclude(requested, outcome);
     return outcome;
   }
@@ -174,7 +173,7 @@ class RealClient final : public protocols::Client, SocketWait {
   bool is_connection_new_ = true;     // it has had no definite response
   sim::Time deadline_{};
   sim::Time responded_at_{};
-  std::map<std::string, std::int64_t> poll_offsets_;  // the next offset of each log
+  PollOffsets poll_offsets_;
 };
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include "tools/core/support/text.hpp"
 #include "tools/core/workload/commands.hpp"
 #include "tools/core/workload/line_protocol.hpp"
+#include "tools/core/workload/poll_offsets.hpp"
 #include "tools/core/workload/workload_spec.hpp"
 
 namespace ordeal::tools {
@@ -77,13 +78,10 @@ class LineClient final : public protocols::Client {
 
   Outcome perform(const protocols::Operation& requested) override {
     protocols::Operation operation = requested;
-    const bool is_poll = operation.function == protocols::Function::poll;
-    if (is_poll) operation.value = poll_offsets_[operation.key];
+    poll_offsets_.seek(operation);
     Outcome outcome = exchange(operation);
     const bool is_ok = outcome.type == protocols::OutcomeType::ok;
-    if (is_poll && is_ok && !outcome.parts.empty()) {
-      poll_offsets_[operation.key] = outcome.parts.back().front() + 1;
-    }
+    poll_offsets_.advance(operation, outcome);
     // A reason after `fail`, such as "connection refused", must not count as service.
     if (outcome.type == protocols::OutcomeType::fail) {
       outcome.is_refusal =
@@ -168,7 +166,7 @@ class LineClient final : public protocols::Client {
   std::unique_ptr<Generator> encoder_;  // Only encodes operations.
   sim::Condition changed_;
   Arguments arguments_;
-  std::map<std::string, std::int64_t> poll_offsets_;  // The next offset of each log.
+  PollOffsets poll_offsets_;
   sim::process::JobId job_ = 0;
   std::optional<sim::process::ExitStatus> status_;  // Set once the program has ended.
   std::vector<std::string> responses_;

@@ -105,8 +105,6 @@ int RequestProcess::serve(const Descriptor& socket) {
   return 0;
 }
 
-std::string RequestProcess::buffer_path() const {
-  return "/proc/self/fd/" + std::to_string(buffer_.number());
-}
+std::string RequestProcess::buffer_path() const { return reopening_path(buffer_); }
 
 }  // namespace ordeal::tools
