@@ -30,6 +30,17 @@ std::vector<std::string> lines_of(ChildProcess& child) {
   return lines;
 }
 
+TEST_CASE("a program that is stopped at its output gets more input than its pipe holds") {
+  ChildProcess child = shell("exec cat");
+  child.stop_at_output();
+  const std::string sent(1'000, 'x');
+  for (int i = 0; i < 500; ++i) child.write_line(sent);
+  while (child.settle(std::chrono::seconds(10)) != Activity::idle) child.resume();
+  int count = 0;
+  for (std::string line; child.take_line(line);) count += line == sent;
+  CHECK(count == 500);
+}
+
 TEST_CASE("a program that waits for input has written all its output") {
   ChildProcess child = shell("while read -r line; do echo $line 1; sleep 0.05; echo $line 2; done");
   for (int i = 0; i < 3; ++i) {

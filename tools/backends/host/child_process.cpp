@@ -68,20 +68,28 @@ ChildProcess::~ChildProcess() {
 }
 
 void ChildProcess::write_line(std::string line) {
-  line += '\n';
-  std::string_view rest = line;
-  while (!rest.empty() && !has_ended_) {
-    const ssize_t written = ::write(input_.number(), rest.data(), rest.size());
+  unwritten_ += line;
+  unwritten_ += '\n';
+  while (!flush_input() && !stops_at_output_) {  // it may be blocked until we read its output
+    wait_for_output(microseconds(100));
+    read_output();
+    poll_exit();
+  }
+}
+
+// Returns false if the pipe is full.
+bool ChildProcess::flush_input() {
+  while (!unwritten_.empty() && !has_ended_) {
+    const ssize_t written = ::write(input_.number(), unwritten_.data(), unwritten_.size());
     if (written >= 0) {
-      rest.remove_prefix(static_cast<std::size_t>(written));
-    } else if (errno == EAGAIN) {  // it may be blocked until we read its output
-      wait_for_output(microseconds(100));
-      read_output();
-      poll_exit();
+      unwritten_.erase(0, static_cast<std::size_t>(written));
+    } else if (errno == EAGAIN) {
+      return false;
     } else if (errno != EINTR) {
       throw std::system_error(errno, std::generic_category(), "writing to a program");
     }
   }
+  return true;
 }
 
 // Polls with exponential backoff. A program that has just written is usually almost done, so it is
@@ -120,13 +128,14 @@ Activity ChildProcess::settle(std::chrono::nanoseconds settle_timeout,
 }
 
 Activity ChildProcess::sample(std::chrono::nanoseconds wait) {
+  const bool is_flushed = flush_input();
   if (wait > std::chrono::nanoseconds::zero()) wait_for_output(wait);
   Activity activity = threads_->sample_activity();
   // If stdin has unread data, the program is blocked on something else, as wrapper scripts are, and
   // is not idle.
   if (activity == Activity::idle && has_unread(stdin_read_end_)) activity = Activity::busy;
   read_output();  // must follow sample_activity(): an idle program has written all its output
-  return has_stopped_ ? Activity::busy : activity;
+  return has_stopped_ || !is_flushed ? Activity::busy : activity;
 }
 
 void ChildProcess::wait_for_output(std::chrono::nanoseconds span) const {
@@ -206,6 +215,7 @@ std::string ChildProcess::exit_description() const {
 }
 
 void ChildProcess::close_input() {
+  unwritten_.clear();
   input_.close();
   stdin_read_end_.close();
 }
