@@ -43,6 +43,17 @@ TEST_CASE("the output of each test runner names its failed tests") {
   }
 }
 
+TEST_CASE("a skipped test that has failed counts, unless Node.js expects the failure") {
+  const auto failures = [](const std::string& type) {
+    return read_test_output("<testsuite><testcase name='a'><skipped type='" + type +
+                            "'/><error/></testcase></testsuite>")
+        .failed.size();
+  };
+  CHECK(failures("pytest.skip") == 1);
+  CHECK(failures("skipped") == 1);
+  CHECK(failures("todo") == 0);
+}
+
 TEST_CASE("lines of a log are not taken for failed tests") {
   CHECK(
       read_test_output("ERROR client.py:12 retrying\na failing disk\n    1) open").failed.empty());

@@ -18,7 +18,8 @@ std::string nested_name(const std::string& outer, const std::string& inner) {
   return outer.empty() || inner.empty() ? outer + inner : outer + " > " + inner;
 }
 
-// Node.js gives every test the class "test", and marks an expected failure as skipped too.
+// Node.js gives every test the class "test", and marks an expected failure as skipped too. Other
+// runners do so if a skipped test has really failed, for example in its tear-down.
 ReportedTest junit_case(const ptree& element, const std::string& suite) {
   const std::string owner = element.get("<xmlattr>.classname", "");
   ReportedTest test{element.get("<xmlattr>.name", ""),
@@ -30,6 +31,8 @@ ReportedTest junit_case(const ptree& element, const std::string& suite) {
       test.name += kTeardownSuffix;
     test.details += child.get("<xmlattr>.message", "") + '\n' + child.data() + '\n';
   }
+  const std::string reason = element.get("skipped.<xmlattr>.type", "");
+  if (test.result == CaseResult::failed && reason != "todo") return test;
   const std::string status = element.get("<xmlattr>.status", "");
   if (element.count("skipped") != 0 || status == "notrun" || status == "disabled")
     test.result = CaseResult::skipped;

@@ -40,6 +40,13 @@ struct FramePatterns {
       "^(0x|ld-|(lib)?(c|m|pthread|stdc\\+\\+|c\\+\\+(abi)?|gcc_s|[a-z]*san|python|node|uv|ruby|"
       "perl|php|lua|"
       "java|jvm|jli|beam|coreclr|dotnet|(ba|da|z)?sh|busybox)([-.0-9][^+]*)?\\+0x)"};
+  // A static executable contains the C library, whose internal names are mostly reserved ones.
+  LogPattern c_library_function{
+      "^(__|_IO_|_int_|tcache_|_Unwind_|operator (new|delete))|"
+      "^(gsignal|pthread_kill|kill|malloc_printerr(_tail)?|malloc_consolidate|sysmalloc|munmap_"
+      "chunk|unlink_chunk|c?free|(m|c|re)alloc|"
+      "v?(f|s|sn|d|as)?printf|f?puts|fgets|f(read|write|close|flush)|ato(i|l|ll)|strn?dup|v?errx?)"
+      "$"};
   // Matches names in lower case.
   LogPattern foreign_function{
       "^(<?(std|core|alloc)::|(runtime|syscall|os|java|jdk|sun)\\.|__(libc|gi|cxa|cxx|gnu|"
@@ -114,6 +121,21 @@ std::optional<SourceFrame> own_frame(const std::vector<SourceFrame>& frames) {
   return std::nullopt;
 }
 
+// Returns the frames of `stack` that are outside runtimes and the C library.
+std::vector<SourceFrame> native_frames(const std::vector<sim::process::Frame>& stack) {
+  const bool is_static = std::ranges::none_of(
+      stack, [](const auto& each) { return each.site.starts_with("libc.so"); });
+  std::vector<SourceFrame> native;
+  for (const sim::process::Frame& each : stack) {
+    const std::string function = bare_function(each.function);
+    if (frame_patterns().foreign_binary.match(each.site) ||
+        (is_static && frame_patterns().c_library_function.match(function)))
+      continue;
+    native.push_back({function, each.line.empty() ? each.site : each.line});
+  }
+  return native;
+}
+
 // Returns e.g. " from KeyError in push" if Python's last exception was raised `from` another one.
 std::string chained_exception(std::string_view output) {
   output = output.substr(0, output.rfind("\n\nTraceback (most recent call last)"));
@@ -144,14 +166,7 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
   std::optional<SourceFrame> frame = own_frame(traceback.frames);
   if (frame && frame->function.empty())
     frame->function = frame->location.substr(0, frame->location.find(':'));
-  if (!frame) {
-    std::vector<SourceFrame> native;
-    for (const sim::process::Frame& each : stack) {
-      if (!frame_patterns().foreign_binary.match(each.site))
-        native.push_back({bare_function(each.function), each.line.empty() ? each.site : each.line});
-    }
-    frame = own_frame(native);
-  }
+  if (!frame) frame = own_frame(native_frames(stack));
   if (frame && !frame->function.empty()) cause += " in " + frame->function;
   std::string detail = traceback.exception;
   if (!detail.empty()) detail += chained_exception(output);
