@@ -168,7 +168,8 @@ std::string coverage_text(const Fuzzer& fuzzer, const Coverage& coverage,
   }
   if (!constant.empty()) gaps += hanging("  settings not varied: ", comma_list(constant));
   const auto& faults = fuzzer.fuzz_spec().faults;
-  if (is_external && base.fault_kinds.empty() && !base.is_fixed("faults") &&
+  if (is_external && base.fault_kinds.empty() && !contains(base.scenario.fuzz.without, "crash") &&
+      !base.is_fixed("faults") &&
       std::ranges::count(faults, "crash", &protocols::FuzzFault::kind) == 0) {
     const std::string reason = base.scenario.server_traits().has_twin
                                    ? "a twin gets only the faults that are named"

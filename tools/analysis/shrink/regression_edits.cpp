@@ -6,6 +6,7 @@
 
 #include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/analysis/shrink/fault_events.hpp"
+#include "tools/analysis/shrink/own_values.hpp"
 #include "tools/analysis/shrink/regression.hpp"
 #include "tools/analysis/shrink/regression_source.hpp"
 #include "tools/analysis/shrink/scenario_tree.hpp"
@@ -92,6 +93,7 @@ class EditedReplay {
       if (fails_ci(result_) && may_be_unsuitable()) replace_unusable_copy();
     }
     if (edits_.is_edited() && !uses_whole_source_) search_with_all_edits();
+    warn_of_own_values();
     list_edits();
     return result_;
   }
@@ -236,6 +238,22 @@ class EditedReplay {
           result_);
     }
     return is_better;
+  }
+
+  // Only the user knows whether the programs must still accept a value from `--set`.
+  void warn_of_own_values() {
+    for (const std::string& key : edits_.unclear_keys())
+      withdraw_fixed(
+          "the regression has its own value of " + key + ", which " + edits_.file() +
+              " no longer has; if the key was renamed, adopt the edit and set the value again",
+          result_);
+    if (!regression_.traits().runs_processes || !is_obstructed(result_) || uses_whole_source_)
+      return;
+    const Keys own = untaken(keys_with_own_values(regression_, edits_.source()));
+    if (own.empty() || controls_with(taken_).failures.empty()) return;
+    result_.warnings.push_back(
+        {"", "these keys have values from --set or from sim fuzz: " + joined(own, ", ") +
+                 ". If the programs need no longer accept them, change them in the regression"});
   }
 
   void list_edits() {

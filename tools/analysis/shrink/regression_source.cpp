@@ -4,6 +4,7 @@
 
 #include "tools/analysis/shrink/fault_model.hpp"
 #include "tools/analysis/shrink/new_regression.hpp"
+#include "tools/analysis/shrink/own_values.hpp"
 #include "tools/analysis/shrink/renaming.hpp"
 #include "tools/analysis/shrink/scenario_tree.hpp"
 #include "tools/core/scenario/former_names.hpp"
@@ -250,6 +251,12 @@ SourceEdits::SourceEdits(const Scenario& regression, Scenario source,
   add_former_defaults(regression, source_, keys_);
   is_edited_ = !keys_.empty();
   if (!is_edited_) return;
+  if (regression.traits().runs_processes) {
+    unclear_keys_ = move_own_values(regression, source_);
+    for (const std::string& key : withdrawn_counts(regression, source_)) {
+      if (renamed_groups_.empty() && !contains(keys_, key)) keys_.push_back(key);
+    }
+  }
   // The failure may have been found with `--set`, and a fix may have been made in the regression.
   const Scenario& original = original_or_saved(regression);
   std::vector<std::string> own = differing_keys(original, source_);
@@ -261,9 +268,13 @@ SourceEdits::SourceEdits(const Scenario& regression, Scenario source,
   for (const std::string& set : sets) {
     if (!apply_set(set, original, renamed_groups_, source_)) unfit_sets_.push_back(set);
   }
-  // The user may have repeated an edit in both copies.
+  remove_current_keys();
+}
+
+// The user may have repeated an edit in both copies.
+void SourceEdits::remove_current_keys() {
   std::set<std::string> outdated;
-  for (const Scenario* copy : {&regression, regression.guards->original.get()}) {
+  for (const Scenario* copy : {&regression_, regression_.guards->original.get()}) {
     if (copy == nullptr) continue;
     Value tree = tree_of(*copy);
     rename_groups(renamed_groups_, tree);
@@ -351,6 +362,7 @@ std::optional<Scenario> fuzzed_scenario(const Scenario& regression,
   if (!original.traits().runs_processes) return original;
   std::optional<Scenario> source = load_source(regression);
   if (!source) return std::nullopt;
+  move_own_values(regression, *source);
   fixed.insert(fixed.end(), original.drawn->fixed.begin(), original.drawn->fixed.end());
   const auto is_fixed = [&](const std::string& key) {
     return std::ranges::any_of(

@@ -62,15 +62,20 @@ class SourceEdits {
   bool has_source_faults() const { return has_faults(source_); }
   /// Returns the `--set` options that do not fit the edited source.
   const std::vector<std::string>& unfit_sets() const { return unfit_sets_; }
+  /// Returns the result of move_own_values().
+  const std::vector<std::string>& unclear_keys() const { return unclear_keys_; }
 
  private:
   SourceEdits(const Scenario& regression, Scenario source, const std::vector<std::string>& sets);
+
+  void remove_current_keys();
 
   const Scenario& regression_;
   Scenario source_;
   std::map<std::string, std::string> renamed_groups_;  // The new name for each old one.
   std::vector<std::string> keys_;
   std::vector<std::string> unfit_sets_;
+  std::vector<std::string> unclear_keys_;
   bool is_edited_ = false;
 };
 
