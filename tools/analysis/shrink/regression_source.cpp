@@ -254,7 +254,7 @@ SourceEdits::SourceEdits(const Scenario& regression, Scenario source,
   if (regression.traits().runs_processes) {
     unclear_keys_ = move_own_values(regression, source_);
     for (const std::string& key : withdrawn_counts(regression, source_)) {
-      if (renamed_groups_.empty() && !contains(keys_, key)) keys_.push_back(key);
+      if (renamed_key(renamed_groups_, key) == key && !contains(keys_, key)) keys_.push_back(key);
     }
   }
   // The failure may have been found with `--set`, and a fix may have been made in the regression.

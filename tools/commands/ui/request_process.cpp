@@ -105,6 +105,8 @@ int RequestProcess::serve(const Descriptor& socket) {
   return 0;
 }
 
-std::string RequestProcess::buffer_path() const { return reopening_path(buffer_); }
+std::string RequestProcess::buffer_path() const {
+  return "/proc/self/fd/" + std::to_string(buffer_.number());
+}
 
 }  // namespace ordeal::tools
