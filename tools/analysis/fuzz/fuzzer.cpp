@@ -65,6 +65,7 @@ class ScenarioDraw {
     draw_client_timeout(choose_ / "clients", base_, scenario_);
     draw_faults(leave_trunk);
     if (!base_.is_fixed("fuzz")) scenario_.fuzz = {};  // A regression repeats the user's `--set`.
+    scenario_.fuzz.workloads.erase(scenario_.workload.kind);
     adapt_checks(base_, fuzz_, scenario_);
     remove_unsound_liveness_check(scenario_);
     return std::move(scenario_);

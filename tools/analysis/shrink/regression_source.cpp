@@ -379,7 +379,15 @@ std::optional<Scenario> fuzzed_scenario(const Scenario& regression,
   });
   source = copy_untracked_sections(copy_fitting_keys(*source, original, own), original, fixed);
   if (!source) return std::nullopt;
-  if (source->workload.kind == original.workload.kind) source->checks = original.checks;
+  if (source->workload.kind == original.workload.kind) {
+    source->checks = original.checks;
+  } else if (std::ranges::any_of(fixed,
+                                 [](const auto& path) { return path.starts_with("fuzz"); })) {
+    // The copied section `fuzz` does not offer the workload that was drawn.
+    const auto checker = std::ranges::find_if(original.checks, &Check::is<HistoryCheck>);
+    source->fuzz.workloads[original.workload.kind] =
+        checker != original.checks.end() ? checker->name : "";
+  }
   source->drawn = original.drawn;
   return source;
 }

@@ -18,7 +18,8 @@ std::string nested_name(const std::string& outer, const std::string& inner) {
   return outer.empty() || inner.empty() ? outer + inner : outer + " > " + inner;
 }
 
-// Node.js gives every test the class "test", and marks an expected failure as skipped too. Any other skipped test with a failure has really failed, for example in its tear-down.
+// Node.js gives every test the class "test", and marks an expected failure as skipped too. Any
+// other skipped test with a failure has really failed, for example in its tear-down.
 ReportedTest junit_case(const ptree& element, const std::string& suite) {
   const std::string owner = element.get("<xmlattr>.classname", "");
   ReportedTest test{element.get("<xmlattr>.name", ""),
