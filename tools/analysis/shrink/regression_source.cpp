@@ -76,6 +76,16 @@ std::optional<Scenario> copy_untracked_sections(const Scenario& scenario, const 
   return reload_scenario_text(flow_text(tree), scenario.backend->spec());
 }
 
+// The section `fuzz` of `drawn` lacks the workload that was drawn. If the regression guards no
+// checker, any will do, because new draws leave it out.
+void offer_workload_of(const Scenario& drawn, FuzzOptions& fuzz) {
+  const auto& suitable = find_workload(drawn.workload.kind)->checkers;
+  if (suitable.empty()) return;
+  const auto guarded = std::ranges::find_if(drawn.checks, &Check::is<HistoryCheck>);
+  fuzz.workloads[drawn.workload.kind] =
+      guarded != drawn.checks.end() ? guarded->name : std::string(suitable.front());
+}
+
 // Returns `key` with the new name of its group.
 std::string renamed_key(const Renaming& groups, const std::string& key) {
   KeyPath path = split_at(key, '.');
@@ -383,10 +393,7 @@ std::optional<Scenario> fuzzed_scenario(const Scenario& regression,
     source->checks = original.checks;
   } else if (std::ranges::any_of(fixed,
                                  [](const auto& path) { return path.starts_with("fuzz"); })) {
-    // The copied section `fuzz` does not offer the workload that was drawn.
-    const auto checker = std::ranges::find_if(original.checks, &Check::is<HistoryCheck>);
-    source->fuzz.workloads[original.workload.kind] =
-        checker != original.checks.end() ? checker->name : "";
+    offer_workload_of(original, source->fuzz);
   }
   source->drawn = original.drawn;
   return source;
