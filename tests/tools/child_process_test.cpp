@@ -6,6 +6,7 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <chrono>
 #include <csignal>
 #include <cstdlib>
@@ -36,9 +37,7 @@ TEST_CASE("a program that is stopped at its output gets more input than its pipe
   const std::string sent(1'000, 'x');
   for (int i = 0; i < 500; ++i) child.write_line(sent);
   while (child.settle(std::chrono::seconds(10)) != Activity::idle) child.resume();
-  int count = 0;
-  for (std::string line; child.take_line(line);) count += line == sent;
-  CHECK(count == 500);
+  CHECK(std::ranges::count(lines_of(child), sent) == 500);
 }
 
 TEST_CASE("a program that waits for input has written all its output") {

@@ -59,6 +59,12 @@ class RegressionSearch {
                       tally.recurrences > 0};
   }
 
+  // Creating the family loads the source and performs trial runs, so it happens at most once.
+  const RunFamily& new_draws() {
+    if (!new_draws_) new_draws_ = in_new_draws(regression_, {}, fixed_);
+    return *new_draws_;
+  }
+
   // A search can run only few draws of external programs, so the model includes the faults of many
   // more. If the draws cannot be repeated, no condition is known to be harsher.
   std::optional<std::string> find_harsher_condition(const Scenario& run) {
@@ -69,7 +75,7 @@ class RegressionSearch {
     if (!harsher || !original.traits().runs_processes ||
         !(original.drawn || (original.branch.from && original.branch.at)))
       return harsher;
-    const RunFamily drawn = in_new_draws(regression_, {}, fixed_);
+    const RunFamily& drawn = new_draws();
     if (!drawn) return std::nullopt;
     for (std::uint64_t k = 1; k <= kDraws && model.find_harsher_condition(run); ++k)
       model.allow_draw(drawn(regression_, k));
@@ -89,7 +95,7 @@ class RegressionSearch {
     if (wide_.failing || wide_.passed < *wide_needed_ ||
         !(wide_.is_served || serves_without_faults(regression_)))
       return false;
-    const RunFamily drawn = in_new_draws(regression_, {}, fixed_);
+    const RunFamily& drawn = new_draws();
     if (!drawn) return true;
     const SearchTally tally = search_in(drawn, kDraws);
     if (tally.failing) take_search(drawn, tally);
@@ -266,7 +272,7 @@ class RegressionSearch {
   // Failures with other keys do not count. The guarded key fails the regression even if it needs
   // another kind of fault, because a partial fix may have left another way to the same bug.
   void search_new_draws_of_programs() {
-    const RunFamily drawn = in_new_draws(regression_, {}, fixed_);
+    const RunFamily& drawn = new_draws();
     if (!drawn) return;
     SearchTally tally = search_in(drawn, wide_.seeds / 2);
     if (tally.recurrences == 0) return;
@@ -284,6 +290,7 @@ class RegressionSearch {
   RunFamily wide_family_ =
       guards_.original ? with_properties(in_original, others_.held) : in_rebuilt_original;
   bool is_in_original_ = guards_.original != nullptr;
+  std::optional<RunFamily> new_draws_;
   SearchTally near_;
   SearchTally wide_;
   std::optional<std::string> doubt_;

@@ -31,7 +31,7 @@ class ChildProcess {
   ~ChildProcess();
 
   /// Writes `line` and a newline to the program's stdin. After `stop_at_output()`, it does not wait
-  /// for room in the pipe, because only the caller can resume the program; `settle()` and
+  /// for a full pipe to drain, because only the caller can resume the program; `settle()` and
   /// `sample()` write the rest.
   void write_line(std::string line);
   /// Reads the program's output until the program is idle (`idle`), waits for a timer (`sleeping`),
@@ -83,7 +83,7 @@ class ChildProcess {
   Descriptor output_;
   std::unique_ptr<ThreadMonitor> threads_;
   std::vector<char> buffer_;  // on the heap: the caller's stack may be small
-  std::string unwritten_;     // input for which the pipe had no room
+  std::string unwritten_;     // input that did not fit into the pipe
   std::string output_buffer_;
   std::size_t consumed_ = 0;  // bytes of `output_buffer_` already consumed
   bool stops_at_output_ = false;
