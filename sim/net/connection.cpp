@@ -39,6 +39,7 @@ void Connection::set_options(const ConnectionOptions& options) {
 
 void Connection::consume(std::size_t count) {
   received_.erase(0, count);
+  if (count > 0) transport_.record_read(peer_.node);
   const std::size_t half = options_.receive_buffer_bytes / 2;
   const bool is_window_low = advertised_end_ < next_expected_ + half;
   const bool has_space = received_.size() < half;

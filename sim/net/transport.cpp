@@ -186,6 +186,13 @@ void Transport::crash() {
 
 bool Transport::is_paused() const { return kernel_.machine(node_).paused; }
 
+void Transport::record_read(NodeId peer) { last_reads_[peer] = kernel_.now(); }
+
+std::optional<Time> Transport::last_read(NodeId peer) const {
+  const auto found = last_reads_.find(peer);
+  return found == last_reads_.end() ? std::nullopt : std::optional(found->second);
+}
+
 void Transport::send(NodeId to, Segment segment) {
   const Machine& machine = kernel_.machine(node_);
   if (!machine.up && !machine.refuses_calls) return;

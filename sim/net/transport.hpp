@@ -11,6 +11,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -75,6 +76,11 @@ class Transport {
   /// then, and the rest after `delay_max`, so that the backlogs of connections interleave.
   void stagger(Duration delay_max, const std::string& name);
 
+  /// Records that the application has read data that `peer` sent.
+  void record_read(NodeId peer);
+  /// Returns the time of the latest record_read() for `peer`, in any incarnation of this node.
+  std::optional<Time> last_read(NodeId peer) const;
+
   // For the World
   void receive(NodeId from, const Segment& segment);
   /// Closes all ports and connections when the node crashes.
@@ -101,6 +107,7 @@ class Transport {
   std::map<std::uint64_t, std::vector<std::pair<NodeId, Segment>>> deferred_;  // Likewise.
   std::multimap<std::uint16_t, std::weak_ptr<Listener>> listeners_;
   std::multimap<std::uint16_t, std::weak_ptr<DatagramPort>> datagram_ports_;
+  std::map<NodeId, Time> last_reads_;
 };
 
 }  // namespace ordeal::sim

@@ -26,6 +26,7 @@ struct UdpPacket {
   int hop_limit = 64;  // This and the traffic class are carried only within a node.
   int traffic_class = 0;
   Duration arrival{};  // The time of day.
+  NodeId remote_sender = kNoNode;
 };
 
 // Returns the route of a packet that the Transport has brought to `port` of `host`.
@@ -87,6 +88,8 @@ class UdpSocket final : public InetSocket {
     const std::size_t size = readable_bytes();
     out = queued_.front().bytes.substr(0, limit);
     describe(queued_.front());
+    if (const NodeId sender = queued_.front().remote_sender; sender != kNoNode)
+      transport().record_read(sender);
     if (!peek) queued_.pop_front();
     return static_cast<Result>(size);
   }
@@ -161,6 +164,7 @@ class UdpSocket final : public InetSocket {
                              DatagramPort::Datagram datagram) {
     const SocketAddress& from = datagram.from;
     UdpPacket packet{route_from(host, from, port), std::move(datagram.bytes)};
+    packet.remote_sender = from.node;
     if (deliver(host, IPPROTO_UDP, packet)) return;
     host.kernel.node.transport().send(
         from.node, {SegmentKind::reset, 0, port, from.port, from.is_loopback, 0, 0, 0, ""});

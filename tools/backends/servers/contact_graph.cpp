@@ -4,16 +4,17 @@
 
 #include "sim/net/network.hpp"
 #include "sim/net/segment.hpp"
+#include "sim/net/transport.hpp"
 
 namespace ordeal::tools {
 
-ContactGraph::ContactGraph(sim::World& world, const Deployment& deployment) {
+ContactGraph::ContactGraph(sim::World& world, const Deployment& deployment) : world_(world) {
   std::map<std::string, std::vector<sim::NodeId>> users;  // By volume.
   for (sim::NodeId id{0}; id.value < deployment.server_count(); ++id.value) {
     for (const VolumeSpec& volume : deployment.group_of(id.value).volumes) {
       if (volume.is_of_host() || volume.source.empty()) continue;
       for (const sim::NodeId other : users[volume.source])
-        contacts_[{id, other}] = contacts_[{other, id}] = {sim::kEndOfTime, true};
+        contacts_[{id, other}] = contacts_[{other, id}] = {sim::kEndOfTime, sim::kEndOfTime, true};
       users[volume.source].push_back(id);
     }
   }
@@ -25,23 +26,33 @@ ContactGraph::ContactGraph(sim::World& world, const Deployment& deployment) {
     if (from == to || kind == ack || kind == fin || kind == reset) return;
     Contact &sender = contacts_[{from, to}], &receiver = contacts_[{to, from}];
     sender.last_use = receiver.last_use = std::max(sender.last_use, world.now());
-    if (phase != sim::MessagePhase::delivered) return;
-    receiver.is_established |= kind == bytes || kind == datagram;
-    sender.is_established |= kind == bytes;
+    if (phase == sim::MessagePhase::sent && kind != syn_ack)
+      sender.last_sent = std::max(sender.last_sent, std::optional(world.now()));
+    if (phase == sim::MessagePhase::delivered)
+      receiver.has_received |= kind == bytes || kind == datagram;
   });
 }
 
-std::set<ContactGraph::Link> ContactGraph::links_from(sim::NodeId origin, sim::Time since,
-                                                      bool counts_attempts) const {
+bool ContactGraph::has_carried_data(const Link& link) const {
+  return contacts_.at(link).has_received || contacts_.at({link.second, link.first}).has_received;
+}
+
+// Returns true if a program of the first node has sent to the second, or read from it, since
+// `since`.
+bool ContactGraph::has_acted(const Link& link, sim::Time since) const {
+  return contacts_.at(link).last_sent >= since ||
+         world_.node(link.first).transport().last_read(link.second) >= since;
+}
+
+std::set<ContactGraph::Link> ContactGraph::links_from(sim::NodeId origin,
+                                                      const LinkFilter& may_begin,
+                                                      const LinkFilter& may_continue) const {
   std::set<Link> links;
   std::vector<sim::NodeId> nodes = {origin};
   for (std::size_t next = 0; next < nodes.size(); ++next) {
     for (const auto& [link, contact] : contacts_) {
       if (link.first != nodes[next] || link.second == origin) continue;
-      const bool is_established =
-          contact.is_established ||
-          (next > 0 && contacts_.at({link.second, link.first}).is_established);
-      if ((next == 0 && contact.last_use < since) || !(is_established || counts_attempts)) continue;
+      if (!(next == 0 ? may_begin(link) : may_continue(link))) continue;
       links.insert(link);
       if (std::ranges::count(nodes, link.second) == 0) nodes.push_back(link.second);
     }
@@ -53,7 +64,15 @@ std::set<ContactGraph::Link> ContactGraph::links_from(sim::NodeId origin, sim::T
 bool ContactGraph::reaches(sim::NodeId origin, const sim::FaultRecord& fault) const {
   const sim::Victims& victims = fault.victims;
   if (std::ranges::count(victims.nodes, origin) != 0) return true;
-  return std::ranges::any_of(links_from(origin, fault.began, false), [&](const Link& link) {
+  const auto is_answered = [&](const Link& link) {
+    const sim::Time last_use = contacts_.at(link).last_use;
+    const bool is_after_fault = fault.ended && last_use > *fault.ended;
+    return last_use >= fault.began && has_carried_data(link) &&
+           has_acted({link.second, link.first}, is_after_fault ? fault.began : sim::Time{});
+  };
+  const auto links =
+      links_from(origin, is_answered, std::bind_front(&ContactGraph::has_carried_data, this));
+  return std::ranges::any_of(links, [&](const Link& link) {
     const auto has_link = [&](const sim::LinkSet& set) {
       return set.contains(link.first, link.second) || set.contains(link.second, link.first);
     };
@@ -64,8 +83,16 @@ bool ContactGraph::reaches(sim::NodeId origin, const sim::FaultRecord& fault) co
 }
 
 bool ContactGraph::depends_on(sim::NodeId origin, sim::NodeId server, sim::Time since) const {
-  return origin == server ||
-         std::ranges::count(links_from(origin, since, true), server, &Link::second) != 0;
+  const auto is_used = [&](const Link& link) { return contacts_.at(link).last_use >= since; };
+  const auto links = links_from(origin, is_used, [](const Link&) { return true; });
+  return origin == server || std::ranges::count(links, server, &Link::second) != 0;
+}
+
+bool ContactGraph::is_active(sim::NodeId node, sim::Time since) const {
+  return std::ranges::any_of(contacts_, [&](const auto& entry) {
+    const Link& link = entry.first;
+    return link.first == node && has_carried_data(link) && has_acted(link, since);
+  });
 }
 
 }  // namespace ordeal::tools

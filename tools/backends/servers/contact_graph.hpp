@@ -2,7 +2,9 @@
 // Records which nodes of a deployment communicate, to decide whether a fault or a failed server can
 // have affected a test.
 
+#include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <utility>
 
@@ -12,8 +14,9 @@
 
 namespace ordeal::tools {
 
-/// Two nodes are in contact if one has received data from the other, or if they share a volume. A
-/// datagram may go to a closed port, so a chain of contacts cannot begin by merely sending one.
+/// Two nodes are in contact if one has received data from the other, or if they share a volume. The
+/// kernel also accepts data for a program that hangs, so a chain of contacts begins only with a
+/// peer that has sent data or has read some.
 class ContactGraph {
  public:
   ContactGraph(sim::World& world, const Deployment& deployment);
@@ -21,26 +24,32 @@ class ContactGraph {
   ContactGraph& operator=(const ContactGraph&) = delete;
 
   /// Returns true if a chain of contacts leads from `origin` to a node or over a link that `fault`
-  /// affected. The first contact must have been used since the fault began.
+  /// affected. The first contact must have been used since the fault began. If it was used after
+  /// the fault ended, the peer's program must have taken part since the fault began.
   bool reaches(sim::NodeId origin, const sim::FaultRecord& fault) const;
   /// Returns true if a chain of contacts, or of attempts at one, leads from `origin` to `server`.
   /// The first must have been used since `since`.
   bool depends_on(sim::NodeId origin, sim::NodeId server, sim::Time since) const;
-  /// Returns true if `node` has exchanged data with another node, and has used that contact since
-  /// `since`.
-  bool is_active(sim::NodeId node, sim::Time since) const {
-    return !links_from(node, since, false).empty();
-  }
+  /// Returns true if `node` has exchanged data with another node, and its program has used that
+  /// contact since `since`.
+  bool is_active(sim::NodeId node, sim::Time since) const;
 
  private:
   using Link = std::pair<sim::NodeId, sim::NodeId>;
+  // The view of the first node of a link.
   struct Contact {
-    sim::Time last_use{};
-    bool is_established = false;
+    sim::Time last_use{};                     // By either node. Attempts to connect count.
+    std::optional<sim::Time> last_sent = {};  // A request to connect, or data.
+    bool has_received = false;
   };
+  using LinkFilter = std::function<bool(const Link&)>;
 
-  std::set<Link> links_from(sim::NodeId origin, sim::Time since, bool counts_attempts) const;
+  bool has_carried_data(const Link& link) const;
+  bool has_acted(const Link& link, sim::Time since) const;
+  std::set<Link> links_from(sim::NodeId origin, const LinkFilter& may_begin,
+                            const LinkFilter& may_continue) const;
 
+  sim::World& world_;
   std::map<Link, Contact> contacts_;  // In both directions.
 };
 
