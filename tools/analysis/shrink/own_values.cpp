@@ -2,10 +2,8 @@
 
 #include <algorithm>
 
-#include "tools/analysis/shrink/renaming.hpp"
 #include "tools/analysis/shrink/scenario_tree.hpp"
 #include "tools/core/scenario/former_names.hpp"
-#include "tools/core/scenario/load.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
@@ -43,11 +41,9 @@ Strings move_own_values(const Scenario& regression, Scenario& source) {
     std::optional<Scenario> moved;
     if (alike.size() == 1) {
       set_key(tree, alike.front(), &value);
-      moved = reload_scenario_text(flow_text(tree), source.backend->spec());
+      moved = load_edited_tree(tree, source);
     }
     if (moved) {
-      moved->location = source.location;
-      moved->known_failures = source.known_failures;
       source = std::move(*moved);
     } else if (has_new_key) {
       unclear.push_back(lost);
@@ -56,7 +52,8 @@ Strings move_own_values(const Scenario& regression, Scenario& source) {
   return unclear;
 }
 
-Strings withdrawn_counts(const Scenario& regression, const Scenario& source) {
+Strings withdrawn_counts(const Scenario& regression, const Scenario& source,
+                         const Renaming& groups) {
   const Scenario& original = original_or_saved(regression);
   const auto sets_count = [](const std::string& path) {
     return path.ends_with(".count") || path.starts_with("fuzz");
@@ -66,11 +63,12 @@ Strings withdrawn_counts(const Scenario& regression, const Scenario& source) {
   Strings keys;
   for (const auto& [path, value] : tracked_keys(tree_of(original))) {
     if (path.size() != 3 || path[2] != "count" || !contains(own, joined(path, "."))) continue;
-    const auto offered = source.fuzz.counts.find(path[1]);
+    const std::string& group = groups.contains(path[1]) ? groups.at(path[1]) : path[1];
+    const auto offered = source.fuzz.counts.find(group);
     if (offered == source.fuzz.counts.end() ||
         std::ranges::count(offered->second, value.text,
                            [](std::size_t size) { return std::to_string(size); }) == 0)
-      keys.push_back(joined(path, "."));
+      keys.push_back("nodes." + group + ".count");
   }
   return keys;
 }

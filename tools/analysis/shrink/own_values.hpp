@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "tools/analysis/shrink/renaming.hpp"
 #include "tools/core/scenario/scenario.hpp"
 
 namespace ordeal::tools {
@@ -18,7 +19,9 @@ std::vector<std::string> keys_with_own_values(const Scenario& regression, const 
 /// the other lost keys with own values, which may have been renamed too.
 std::vector<std::string> move_own_values(const Scenario& regression, Scenario& source);
 
-/// Returns the key `count` of each group whose drawn size `source` no longer offers.
-std::vector<std::string> withdrawn_counts(const Scenario& regression, const Scenario& source);
+/// Returns the key `count` of each group whose drawn size `source` no longer offers. A group
+/// appears under its new name in `groups`.
+std::vector<std::string> withdrawn_counts(const Scenario& regression, const Scenario& source,
+                                          const Renaming& groups);
 
 }  // namespace ordeal::tools

@@ -86,8 +86,9 @@ class RegressionReplay {
     }
     if (failure.is_guarded) return;
     warn(kOtherFailureCode,
-         "this is another failure than the one that the regression guards against; fix it, or list "
-         "it under known_failures. If only a name has changed, update guards.breaks");
+         "this failure differs from the guarded one, in its key or in the faults that it needs. It "
+         "may be another symptom of the same bug. Fix it, or list it under known_failures. If only "
+         "a name has changed, update guards.breaks");
   }
 
   void warn_of_no_replay(const std::string& result) {

@@ -37,13 +37,10 @@ std::optional<Scenario> copy_keys(Scenario scenario, const Scenario& source,
   Value tree = tree_of(scenario);
   rename_groups(groups, tree);
   copy_tree_keys(tree_of(source), keys, tree);
-  std::optional<Scenario> result = reload_scenario_text(flow_text(tree), scenario.backend->spec());
+  std::optional<Scenario> result = load_edited_tree(tree, scenario);
   if (!result) return std::nullopt;
   result->guards = guards;
-  result->stated_settings = scenario.stated_settings;
   if (result->drawn) update_fixed_settings(source, keys, *result->drawn);
-  result->location = scenario.location;
-  result->known_failures = scenario.known_failures;
   if (groups.empty()) {
     result->checks = scenario.checks;
     result->faults = scenario.faults;
@@ -132,14 +129,9 @@ bool apply_set(const std::string& set, const Scenario& original, const Renaming&
   option.path = renamed_key(groups, option.path);
   const Document document(SourceText("-", resolved_text(scenario)), {option});
   if (document.error_count() != 0) return false;
-  std::optional<Scenario> result =
-      reload_scenario_text(flow_text(document.root()), scenario.backend->spec());
-  if (!result) return false;
-  result->location = scenario.location;
-  result->known_failures = scenario.known_failures;
-  result->stated_settings = scenario.stated_settings;
-  scenario = std::move(*result);
-  return true;
+  std::optional<Scenario> result = load_edited_tree(document.root(), scenario);
+  if (result) scenario = std::move(*result);
+  return result.has_value();
 }
 
 // Returns a nearby scenario with all recorded keys, or else the closest one that has most of them
@@ -263,8 +255,8 @@ SourceEdits::SourceEdits(const Scenario& regression, Scenario source,
   if (!is_edited_) return;
   if (regression.traits().runs_processes) {
     unclear_keys_ = move_own_values(regression, source_);
-    for (const std::string& key : withdrawn_counts(regression, source_)) {
-      if (renamed_key(renamed_groups_, key) == key && !contains(keys_, key)) keys_.push_back(key);
+    for (const std::string& key : withdrawn_counts(regression, source_, renamed_groups_)) {
+      if (!contains(keys_, key)) keys_.push_back(key);
     }
   }
   // The failure may have been found with `--set`, and a fix may have been made in the regression.

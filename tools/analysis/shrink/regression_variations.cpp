@@ -288,7 +288,7 @@ RunFamily in_new_draws(const Scenario& regression, const std::vector<std::string
     drawn.name = original.name;
     drawn.known_failures = original.known_failures;
     drawn.guards = original.guards;
-    return reloaded(std::move(drawn), 0).value_or(original);
+    return drawn;
   };
 }
 

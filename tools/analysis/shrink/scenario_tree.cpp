@@ -49,6 +49,15 @@ Value tree_of(const Scenario& scenario) {
   return Document(SourceText("-", resolved_text(scenario)), {}).root();
 }
 
+std::optional<Scenario> load_edited_tree(const Value& tree, const Scenario& scenario) {
+  std::optional<Scenario> result = reload_scenario_text(flow_text(tree), scenario.backend->spec());
+  if (!result) return std::nullopt;
+  result->location = scenario.location;
+  result->known_failures = scenario.known_failures;
+  result->stated_settings = scenario.stated_settings;
+  return result;
+}
+
 std::map<KeyPath, Value> tracked_keys(const Value& scenario) {
   std::map<KeyPath, Value> leaves;
   for (const Key* key : scenario.keys_among(

@@ -21,6 +21,9 @@ using KeyTexts = std::map<std::string, std::string>;
 std::filesystem::path folder_of_file(const Scenario& scenario);
 /// Returns the tree of the resolved scenario, that is, with all defaults.
 Value tree_of(const Scenario& scenario);
+/// Loads `tree`, an edited tree_of() `scenario`. The result keeps the location, the known failures
+/// and the stated settings of `scenario`. Returns nullopt if it is invalid.
+std::optional<Scenario> load_edited_tree(const Value& tree, const Scenario& scenario);
 /// Returns a text that is equal for two scenarios if they run alike.
 std::string comparable_text(Scenario scenario);
 

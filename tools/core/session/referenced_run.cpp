@@ -6,7 +6,10 @@
 
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/scenario/find_scenario.hpp"
+#include "tools/core/scenario/load.hpp"
+#include "tools/core/scenario/parsers.hpp"
 #include "tools/core/store/run_reference.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 
@@ -20,6 +23,24 @@ void report_ambiguous_reference(const std::string& text, const RunReference& ref
   env.err << list_item_line("note: ", "of " + std::to_string(reference.matching_runs) +
                                           " runs that are kept as " + text +
                                           " this is the first; @last is the newest of all");
+}
+
+// Returns the settings that the user stated. The saved copy `scenario` lists all of them. If
+// neither the manifest nor the user's file is available, all count, so that no changed default
+// hides a bug.
+std::vector<std::string> stated_settings_of(const StoredRun& stored, const Scenario& scenario) {
+  if (stored.stated_settings) return *stored.stated_settings;
+  std::vector<std::string> names = scenario.stated_settings;
+  const std::optional<Scenario> source =
+      names.empty() ? std::nullopt
+                    : reload_scenario(stored.scenario_file, scenario.backend->spec());
+  const std::string arguments = joined(stored.arguments, " ");
+  std::erase_if(names, [&](const std::string& name) {
+    return source && !contains(source->stated_settings, name) &&
+           arguments.find("settings." + name + '=') == std::string::npos &&
+           arguments.find(name + ':') == std::string::npos;
+  });
+  return names;
 }
 
 }  // namespace
@@ -89,8 +110,7 @@ Result<ReferencedRun> referenced_run(const std::string& text,
   const Scenario& scenario = run.scenario.scenario;
   run.seed = reference.seed.value_or(scenario.seeds.first);
   if (run.stored && sets.empty()) {
-    // The saved copy of the scenario lists every setting.
-    run.scenario.scenario.stated_settings = run.stored->stated_settings;
+    run.scenario.scenario.stated_settings = stated_settings_of(*run.stored, scenario);
     return run;
   }
   const std::filesystem::path folder =

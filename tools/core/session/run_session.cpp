@@ -193,9 +193,9 @@ void RunSession::count_known_failures(const Scenario& scenario, const RunRecord&
     if (!scenario.guards && use.runs++ == 0) use.entry = known;
     use.test_case = cases_.size();
     for (const RunFailure& failure : record.failures) {
+      // If the failure also occurs without that kind, another bug may have hidden the known one.
       const bool has_cause =
-          known.needs.empty() ||
-          (failure.is_known && effective_kinds(record.faults).contains(known.needs));
+          known.needs.empty() || effective_kinds(record.faults).contains(known.needs);
       use.has_matched |= has_cause && known.matches(failure.key);
     }
   }

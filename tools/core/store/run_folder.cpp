@@ -32,7 +32,7 @@ Json manifest_of(const Scenario& scenario, const RunToSave& run, const FolderDra
   for (const auto& [name, value] : scenario.overrides) manifest["overrides"][name] = value;
   for (const auto& [name, hash] : scenario.backend->binary_hashes())
     manifest["binaries"][name] = hash;
-  if (!scenario.stated_settings.empty()) manifest["stated_settings"] = scenario.stated_settings;
+  if (!scenario.settings.empty()) manifest["stated_settings"] = scenario.stated_settings;
   manifest.update(to_json(run.record));
   if (run.before_failure)
     manifest["before_failure_ns"] = run.before_failure->time_since_epoch().count();
@@ -185,7 +185,9 @@ Result<StoredRun> read_run(const fs::path& folder) {
   try {
     stored.scenario = json.at("scenario");
     stored.scenario_file = json.at("scenario_file");
-    stored.stated_settings = json.value("stated_settings", std::vector<std::string>());
+    stored.arguments = json.value("argv", std::vector<std::string>());
+    if (const auto stated = json.find("stated_settings"); stated != json.end())
+      stored.stated_settings = stated->get<std::vector<std::string>>();
     stored.seed = json.at("seed");
     stored.events = json.at("events");
     stored.sim = json.at("sim");

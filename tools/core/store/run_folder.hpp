@@ -122,7 +122,9 @@ struct StoredRun {
   std::filesystem::path folder;
   std::string scenario;
   std::string scenario_file;
-  std::vector<std::string> stated_settings;  ///< Those of `scenario_file` and of `--set`.
+  std::vector<std::string> arguments;  ///< The command line that produced the run.
+  /// Those of `scenario_file` and of `--set`. Version 0.3 did not record them.
+  std::optional<std::vector<std::string>> stated_settings;
   std::uint64_t seed = 0;
   std::uint64_t digest = 0;
   std::uint64_t scenario_hash = 0;  ///< hash of scenario.yaml; see single_run_scenario()
