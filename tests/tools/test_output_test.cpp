@@ -248,6 +248,7 @@ TEST_CASE("failed assertions and last messages distinguish exits") {
   frame.site = "db+0x10";
   CHECK(exit_cause({1}, "fatal: stale lock", {frame}, true).cause == "exit 1 in main (stale lock)");
   CHECK(exit_message_pattern("Mon Jan 01 00:00 UTC fatal: missing key pear") == "missing key");
+  CHECK(exit_message_pattern("no such slot\nwhile handling {\"src\": \"c1\"}\n") == "no such slot");
   CHECK(exit_message_pattern("INFO served a request").empty());
 }
 
@@ -270,6 +271,8 @@ TEST_CASE("the cause of an exit has the innermost own frame of the final traceba
        "+0x1\n"
        "main.(*Log).load(0x2)\n\t/app/log.go:3 +0x2",
        "exit 1 in main.(*Log).load"},
+      {"a.py:9 in serve\n    load()\na.py:3 in load\n    x\nKeyError: 1\nwhile handling {} from c1",
+       "exit 1 in load (KeyError)"},
       {"a.rb:3:in `load': x (KeyError)\n\tfrom a.rb:9:in `<main>'", "exit 1 in load"},
       {"thread 'main' panicked at src/log.rs:3:4:\nx", "exit 1 in log.rs"},
       {"  File \"/a.py\", line 3, in handled\nKeyError: 1\na\nb\nc\nd\ne\nf", "exit 1"}};

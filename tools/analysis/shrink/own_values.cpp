@@ -21,6 +21,8 @@ Strings move_own_values(const Scenario& regression, Scenario& source) {
   const KeyTexts& before = regression.guards->source_keys;
   const KeyTexts after = hash_keys(source);
   const Strings own = keys_with_own_values(regression, source);
+  const Strings withdrawn = withdrawn_counts(
+      regression, source, find_renamed_groups(tree_of(regression), tree_of(source)));
   Strings unclear;
   for (const auto& [path, value] : tracked_keys(tree_of(original_or_saved(regression)))) {
     const std::string lost = joined(path, ".");
@@ -40,6 +42,7 @@ Strings move_own_values(const Scenario& regression, Scenario& source) {
     }
     std::optional<Scenario> moved;
     if (alike.size() == 1) {
+      if (contains(withdrawn, joined(alike.front(), "."))) continue;
       set_key(tree, alike.front(), &value);
       moved = load_edited_tree(tree, source);
     }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/analysis/shrink/fault_events.hpp"
@@ -62,11 +63,25 @@ bool may_lack_evidence(const Scenario& scenario, const RunResult& result) {
   return has_worked && std::ranges::any_of(result.checks, is_idle);
 }
 
+// Returns true if the run is inconclusive because its service or its comparison has stopped.
+bool is_cut_short(const RunResult& result) {
+  const auto has_stopped = [](const CheckResult& check) {
+    const bool is_required =
+        check.property && check.property->required_in == protocols::RequiredIn::every_run;
+    return check.verdict == RunVerdict::inconclusive &&
+           (is_required || check.code == kNoFinalStateCode || check.code == kPartlyCheckedCode ||
+            check.code == kUnreadyProgramCode || check.code == kNoResponseCode);
+  };
+  return result.verdict == RunVerdict::inconclusive &&
+         (result.failure || std::ranges::any_of(result.checks, has_stopped));
+}
+
 bool fails_regression(const Scenario& regression, const RunResult& result) {
   return has_failed(result) || has_guarded_failure(regression, result);
 }
 
-// Returns a record with the status that this seed alone supports.
+// Returns a record with the status that this seed alone supports. Its verdict is inconclusive
+// only if the run was cut short.
 RunRecord record_of_member(const Scenario& regression, const Scenario& scenario,
                            const RunResult& result, std::uint64_t k, std::uint64_t events) {
   RunRecord record = record_of(scenario, result);
@@ -74,12 +89,17 @@ RunRecord record_of_member(const Scenario& regression, const Scenario& scenario,
                                               result.failure->kind == sim::FailureKind::spin);
   record.seed = k;
   record.events = events + (has_stalled ? kStallEvents : 0);
-  record.title = missing_evidence(scenario, result);
+  const std::string reason = std::exchange(record.title, missing_evidence(scenario, result));
+  if (record.verdict == RunVerdict::inconclusive && !is_cut_short(result))
+    record.verdict = RunVerdict::pass;
   using enum RegressionStatus;
   record.regression_status = fails_regression(regression, result)  ? fails
                              : record.title.empty()                ? fixed
                              : may_lack_evidence(scenario, result) ? not_reproduced
                                                                    : stale;
+  if (record.verdict == RunVerdict::inconclusive &&
+      (record.title.empty() || suggests_hang(record.key.code)))
+    record.title = reason;
   return record;
 }
 
@@ -184,6 +204,8 @@ void add_to_tally(const RunRecord& record, const FailurePattern& guarded, Search
   for (const RunFailure& failure : record.failures) tally.failed_checks.insert(failure.key.check);
   tally.has_test_caveat |=
       std::ranges::count(record.warnings, kTestCaveatCode, &protocols::Warning::code) != 0;
+  if (record.verdict == RunVerdict::inconclusive && tally.cut_short++ == 0)
+    tally.cut_short_reason = record.title;
   tally.is_served = tally.is_served || record.ok > 0;
   if (record.regression_status == RegressionStatus::fixed) {
     ++tally.passed;

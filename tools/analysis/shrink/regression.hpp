@@ -37,6 +37,7 @@ struct SearchTally {
   std::uint64_t passed = 0;       ///< The seeds that could have shown the failure, and did not.
   bool has_test_caveat = false;   ///< A run has the warning kTestCaveatCode.
   std::uint64_t unevaluated = 0;  ///< Those that may rightly lack evidence after a fix.
+  std::uint64_t cut_short = 0;    ///< Those whose service or comparison stopped without a failure.
   std::uint64_t recurrences = 0;
   std::uint64_t other_failures = 0;
   std::uint64_t events = 0;
@@ -46,6 +47,7 @@ struct SearchTally {
   std::set<std::string> failed_checks;  ///< Their names, including those of known failures.
   bool is_served = false;               ///< An operation of a client has succeeded.
   std::string missing;                  ///< Why the first seed without evidence gave none.
+  std::string cut_short_reason;         ///< That of the first such seed.
 };
 
 /// The number of seeds that a search tries even for a frequent bug, as long as they are cheap.

@@ -132,6 +132,17 @@ class RegressionReplay {
     check.summary = summary;
   }
 
+  // An edit may stop exactly the runs that would reach the bug, so that all others pass. As in
+  // seeds_for_rate(), it may also have lowered the rate to a quarter.
+  void account_for_stopped_runs() {
+    const SearchTally& tally = found_.wide;
+    if (doubt_ || !guards_.original || tally.cut_short == 0 ||
+        4 * tally.cut_short * guards_.rate.seeds < guards_.rate.failed * tally.seeds)
+      return;
+    doubt_ = counted(tally.cut_short, "inconclusive seed") + " could hide it (" +
+             tally.cut_short_reason + ')';
+  }
+
   void report_pass() {
     const std::string rate = failure_rate_text(guards_.rate);
     add_evidence(
@@ -140,6 +151,7 @@ class RegressionReplay {
     add_evidence(guards_.original ? "original" : "search", found_.wide.passed,
                  counted(found_.wide.passed, "seed") + " passed; " +
                      (guards_.original ? rate : "the file has no original scenario"));
+    if (found_.wide.passed > 0) account_for_stopped_runs();
     const SearchTally& tally = decisive();
     const std::optional<std::uint64_t> needed =
         guards_.original ? seeds_for_fix(regression_) : near_runs_needed(regression_);

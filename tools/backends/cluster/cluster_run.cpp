@@ -10,6 +10,8 @@
 #include "sim/real/gateway.hpp"
 #include "tools/backends/cluster/served_scenario.hpp"
 #include "tools/backends/cluster/server_process.hpp"
+#include "tools/core/run/crash_codes.hpp"
+#include "tools/core/run/verdict.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/stop_signal.hpp"
 
@@ -50,9 +52,9 @@ class LocalCluster {
       throw sim::real::SetupError(sim::real::kBadDataDirectory, written.error().message);
     proxy_spec_.properties = nullptr;
     proxy_spec_.boot = [this](const protocols::Cluster& version, sim::NodeId) {
-      return sim::runs<ServerProcess>(ServerProcess::Options{command_of(version), options_.folder,
-                                                             &reactor_, options_.start_timeout,
-                                                             options_.notices});
+      return sim::runs<ServerProcess>(ServerProcess::Options{
+          command_of(version), options_.folder, &reactor_, options_.start_timeout, options_.notices,
+          std::bind_front(&LocalCluster::excuse_exit, this)});
     };
   }
 
@@ -76,10 +78,21 @@ class LocalCluster {
     });
     RunResult result = loop.finish();
     loop.account_for_stall(result);
+    if (known_exit_ && !result.failure) {  // Any earlier, it would have disabled checks.
+      result.failure = known_exit_;
+      result.is_failure_known = true;
+    }
     return result;
   }
 
  private:
+  // An entry with `needs` requires a control run, so it does not let the run go on.
+  bool excuse_exit(const sim::Failure& exit) {
+    if (matching_known_failures(scenario_, failure_key(exit), {}).empty()) return false;
+    if (!known_exit_) known_exit_ = exit;
+    return true;
+  }
+
   void wait() {
     reactor_->wait();
     const sim::Duration elapsed = std::min(reactor_->now() - reactor_->world().now(), kStall);
@@ -154,6 +167,7 @@ class LocalCluster {
   protocols::runtime::ClusterConfig config_;
   protocols::ProtocolSpec proxy_spec_;
   std::vector<Descriptor> ports_;
+  std::optional<sim::Failure> known_exit_;  // The first.
   std::optional<sim::real::Reactor> reactor_;
   std::optional<sim::real::Gateway> gateway_;
 };

@@ -39,6 +39,7 @@ ServerProcess::ServerProcess(sim::Node& node, const Options& options)
       reactor_(**options.reactor),
       log_(options.folder / (node.name() + ".log")),
       start_timeout_(options.start_timeout),
+      excuses_exit_(options.excuses_exit),
       notices_(options.notices) {
   const std::filesystem::path directory = options.folder / node.name();
   // Only a crash with `disk: wipe` removes this file from the simulated disk.
@@ -168,7 +169,12 @@ void ServerProcess::on_exit() {
   failure.code = kServerExitedCode;
   failure.details = last_log_lines(log_);
   failure.requirement = exit_text(status);  // the cause in its key
-  kernel.abort(std::move(failure));
+  if (!is_ready_ || is_before_scenario() || !excuses_exit_(failure))
+    return kernel.abort(std::move(failure));
+  in_world([stays_down = is_stopping_](sim::Node& node) {
+    node.world().kill(node.id());
+    if (!stays_down) node.world().start(node.id());
+  });
 }
 
 }  // namespace ordeal::tools

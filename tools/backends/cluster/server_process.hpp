@@ -30,9 +30,11 @@ class ServerProcess {
     std::optional<sim::real::Reactor>* reactor = nullptr;
     sim::Duration start_timeout{};    ///< The time that each incarnation has to become ready.
     std::ostream* notices = nullptr;  ///< Gets a line when a start takes long. May be null.
+    /// Called when a ready server exits unasked. If it returns true, the server starts again.
+    std::function<bool(const sim::Failure&)> excuses_exit;
   };
 
-  /// Starts the process. If that fails or the process exits unasked, the World fails.
+  /// Starts the process. If that fails or the process exits without an excuse, the World fails.
   ServerProcess(sim::Node& node, const Options& options);
   ServerProcess(const ServerProcess&) = delete;
   ServerProcess& operator=(const ServerProcess&) = delete;
@@ -61,6 +63,7 @@ class ServerProcess {
   sim::real::Reactor& reactor_;
   std::filesystem::path log_;
   sim::Duration start_timeout_;
+  std::function<bool(const sim::Failure&)> excuses_exit_;
   mutable std::ostream* notices_;  // Null once the notice has been printed.
   mutable sim::Duration start_time_{};
   pid_t pid_ = -1;

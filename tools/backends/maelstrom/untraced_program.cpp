@@ -151,7 +151,7 @@ void UntracedProgram::take_output() {
 void UntracedProgram::require_alive() {
   if (!child_->has_ended()) return;
   const auto [code, signal] = child_->exit_status();
-  fail_ended(child_->exit_description(), exit_cause({code, signal}, log_.text()));
+  fail_ended(child_->exit_description(), exit_cause({code, signal}, log_.text(), {}, true));
 }
 
 void UntracedProgram::follow_pause(bool is_paused) const {

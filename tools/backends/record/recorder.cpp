@@ -222,7 +222,7 @@ class Recorder {
     const auto error = [](const std::string& text) { return Error{ExitCode::inconclusive, text}; };
     if (!history_.is_written())
       return Error{ExitCode::output_lost, "cannot write " + options_.file};
-    if (world_.failure()) return error(world_.failure()->full_message());
+    if (world_.failure()) return Error{ExitCode::broken, world_.failure()->full_message()};
     if (nemesis_.is_history_tainted) return error(nemesis_.failures.back());
     if (workload_.ok_count() > 0) return {};
     return error((clients_.is_set_up ? "no operation succeeded" : "cannot set up the workload") +
@@ -232,6 +232,7 @@ class Recorder {
   void collect(RunResult result) {
     result.faults = nemesis_.records();
     recording_.missing_update = missing_update_reason(scenario_, result.clients);
+    const auto missing_service = missing_service_reason(scenario_, result.clients);
     if (recording_.status.ok()) check_service(result);
     recording_.operations = result.history.operations().size();
     recording_.history.history = std::move(result.history);
@@ -241,6 +242,7 @@ class Recorder {
     recording_.signal = StopSignal::first();
     recording_.is_server_lost = nemesis_.is_server_lost;
     if (!nemesis_.is_history_tainted) recording_.fault_failures = nemesis_.failures;
+    if (missing_service) recording_.fault_failures.push_back(*missing_service);
     if (has_run_as_planned_) check_overrides(result.choices);
   }
 

@@ -3,9 +3,11 @@
 #include <algorithm>
 
 #include "tools/core/run/evidence.hpp"
+#include "tools/core/run/further_anomalies.hpp"
 #include "tools/core/run/program_events.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/support/numbers.hpp"
+#include "tools/core/support/text.hpp"
 #include "tools/core/workload/commands.hpp"
 
 namespace ordeal::tools {
@@ -27,6 +29,25 @@ std::string excerpt_around(const std::string& text, std::size_t focus = 0) {
   const std::size_t end = character_start(begin + kQuotedBytesMax);
   return (begin > 0 ? "... " : "") + text.substr(begin, end - begin) +
          (end < text.size() ? " ..." : "");
+}
+
+// Replaces the numbers of a command, which the workload varies, by N. The name of a command or of a
+// function keeps its digits, as in "sha256". The workload's pattern cannot serve as the key,
+// because a shrunk run has none.
+std::string shape_of_command(const std::string& command) {
+  static const LogPattern number("[0-9]+"), name("^[A-Za-z_]{2}");
+  std::string shape;
+  for (auto begin = command.begin(); begin != command.end();) {
+    const auto end =
+        std::find_if(begin, command.end(), [](char c) { return !is_word_character(c, "_"); });
+    const char next = end == command.end() ? '\0' : *end;
+    const std::string token(begin, end == begin ? end + 1 : end);
+    const bool is_name =
+        (next == '(' || (next == ' ' && begin == command.begin())) && name.match(token);
+    shape += is_name ? token : number.replace_all(token, "N");
+    begin += std::ssize(token);
+  }
+  return shape;
 }
 
 std::string timed_line(sim::Time time, const std::string& text) {
@@ -102,6 +123,7 @@ sim::Time TwinCheck::last_start() const {
 void TwinCheck::begin(const std::string& command) {
   if (pending_) abandon("was pending when the client's node went down");
   if (is_comparing()) pending_ = {world_.now(), command};
+  responded_at_ = {};
 }
 
 void TwinCheck::abandon(const std::string& reason) {
@@ -123,11 +145,8 @@ std::string TwinCheck::masked_response(const protocols::Outcome& outcome) const 
   return "ok " + text;
 }
 
-// The workload varies only the numbers of a command. The key cannot use the workload's pattern,
-// because a shrunk run has none.
 void TwinCheck::report_difference(const std::string& original, const std::string& twin) {
-  static const LogPattern number("[0-9]+");
-  const std::string shape = number.replace_all(pending_->command, "N");
+  const std::string shape = shape_of_command(pending_->command);
   const protocols::ViolationKey key{shape, "", ""};
   const auto at =
       static_cast<std::size_t>(std::ranges::mismatch(original, twin).in1 - original.begin());
@@ -140,11 +159,13 @@ void TwinCheck::report_difference(const std::string& original, const std::string
       "the twin and the original responded differently to `" + excerpt_around(shape) + '`',
       {{"The first difference, after the commands and faults that led to it", lines,
         SectionKind::commands}});
+  has_difference_ = true;
   has_unknown_difference_ |= !state_.failures().is_known(kTwinsAgree, key);
 }
 
 void TwinCheck::complete(const OutcomePair& outcomes) {
   constexpr std::size_t kExchangesMax = 10'000;
+  if (pending_) one_sided_ = one_sided_text({});
   for (std::size_t side = 0; side < outcomes.size(); ++side) {
     if (outcomes[side].type != OutcomeType::info) continue;
     abandon(std::string("has an unknown outcome on ") + kSystemNames[side] + " (" +
@@ -154,9 +175,8 @@ void TwinCheck::complete(const OutcomePair& outcomes) {
   const std::string original = masked_response(outcomes[0]), twin = masked_response(outcomes[1]);
   const bool have_failed =
       outcomes[0].type == OutcomeType::fail && outcomes[1].type == OutcomeType::fail;
-  if (!have_failed && original != twin) {
-    report_difference(original, twin);
-  } else if (!have_failed) {
+  if (!have_failed && original != twin) report_difference(original, twin);
+  if (outcomes[0].type == OutcomeType::ok && outcomes[1].type == OutcomeType::ok) {
     have_responses_varied_ |= successes_++ > 0 && original != last_success_.response;
     last_success_ = {pending_->time, "", original};
     skipped_faults_ =
@@ -227,8 +247,33 @@ bool TwinCheck::are_systems_alike() const {
   return std::ranges::all_of(deployment.groups, has_counterpart);
 }
 
+bool TwinCheck::is_complete() const {
+  return is_comparing() && !is_command_overdue() && !missing_evidence();
+}
+
+// Describes the pending command if only one system has responded, at least `wait_min` ago, and no
+// fault or restart has overlapped it.
+std::optional<std::string> TwinCheck::one_sided_text(sim::Duration wait_min) const {
+  const std::size_t side = responded_at_[0] ? 0 : 1;
+  if (!responded_at_[side] || responded_at_[1 - side] ||
+      world_.now() - *responded_at_[side] < wait_min)
+    return std::nullopt;
+  const auto overlaps = [&](const sim::FaultRecord& fault) {
+    return fault.began >= pending_->time || fault.ended > pending_->time;
+  };
+  if (is_fault_active() || !is_calm_for({}) || last_start() > pending_->time ||
+      (faults_ != nullptr && std::ranges::any_of(faults_->records(), overlaps)))
+    return std::nullopt;
+  return std::string("only ") + kSystemNames[side] + " responded to `" +
+         excerpt_around(shape_of_command(pending_->command)) +
+         "`, although no fault was active; if " + kSystemNames[1 - side] +
+         " is merely slow, raise " +
+         (wait_min > sim::Duration{} ? "time.recover" : "clients.timeout");
+}
+
 void TwinCheck::finish() {
-  if (is_comparing() && !is_command_overdue() && !missing_evidence()) properties_.held(property_);
+  if (pending_) one_sided_ = one_sided_text(std::chrono::milliseconds(500));
+  if (is_complete()) properties_.held(property_);
 }
 
 void TwinCheck::add_warnings(std::vector<protocols::Warning>& warnings) const {
@@ -238,6 +283,11 @@ void TwinCheck::add_warnings(std::vector<protocols::Warning>& warnings) const {
   const auto warn = [&](const std::string& text) {
     warnings.push_back({kWeakComparisonCode, text});
   };
+  if (one_sided_) warnings.push_back({kNoResponseCode, *one_sided_});
+  // A violated property has evidence, even if the violation is known.
+  if (has_difference_ && !is_complete())
+    warnings.push_back(
+        {kPartlyCheckedCode, "the comparison has a known difference, and is incomplete"});
   if (end_reason_) warn(*end_reason_);
   if (is_command_overdue()) {
     warn('`' + excerpt_around(pending_->command) + "` was sent at " + instant_text(pending_->time) +

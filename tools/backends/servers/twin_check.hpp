@@ -50,6 +50,8 @@ class TwinCheck {
   bool is_comparing() const { return !end_reason_; }
   /// Records that `command` is being sent to both systems.
   void begin(const std::string& command);
+  /// Records that one system has responded to it. `side` is an index into OutcomePair.
+  void record_response(std::size_t side) { responded_at_[side] = world_.now(); }
   /// Compares the outcomes of that command. Two failures are equal, even with different reasons.
   void complete(const OutcomePair& outcomes);
   /// Ends the comparison at that command. `reason` follows it in the warning.
@@ -77,6 +79,8 @@ class TwinCheck {
   std::optional<sim::Time> first_fault() const;
   std::optional<std::string> missing_evidence() const;
   bool is_command_overdue() const;
+  bool is_complete() const;
+  std::optional<std::string> one_sided_text(sim::Duration wait_min) const;
   bool are_systems_alike() const;
 
   sim::World& world_;
@@ -88,13 +92,16 @@ class TwinCheck {
   sim::Duration faults_origin_{};
   std::map<sim::NodeId, sim::Time> down_at_;  // When each node last went down.
   std::optional<Exchange> pending_;
-  std::deque<Exchange> exchanges_;  // The latest commands.
-  std::size_t successes_ = 0;       // The number of commands that succeeded on both systems.
+  std::array<std::optional<sim::Time>, 2> responded_at_;  // To the pending command.
+  std::deque<Exchange> exchanges_;                        // The latest commands.
+  std::size_t successes_ = 0;  // The number of commands that succeeded on both systems.
   Exchange last_success_{};
   std::size_t faults_at_success_ = 0;  // fault_count() at that time.
   std::size_t skipped_faults_ = 0;     // The most faults between two successes.
   bool have_responses_varied_ = false;
   std::optional<std::string> end_reason_;
+  std::optional<std::string> one_sided_;  // The text of the warning kNoResponseCode.
+  bool has_difference_ = false;
   bool has_unknown_difference_ = false;
 };
 

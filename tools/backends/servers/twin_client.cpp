@@ -71,10 +71,16 @@ class TwinClient final : public protocols::Client {
            check().is_calm_for(2 * longest.value_or(kFirstGuess));
   }
 
+  Outcome perform_on(std::size_t side, const protocols::Operation& operation) {
+    Outcome outcome = clients_[side]->perform(operation);
+    if (outcome.type != OutcomeType::info) check().record_response(side);
+    return outcome;
+  }
+
   OutcomePair perform_on_both(const protocols::Operation& operation) {
     const auto twin = std::make_shared<sim::Future<Outcome>>(machine_);
-    machine_.spawn("twin", [twin, operation, this] { twin->set(clients_[1]->perform(operation)); });
-    Outcome original = clients_[0]->perform(operation);
+    machine_.spawn("twin", [twin, operation, this] { twin->set(perform_on(1, operation)); });
+    Outcome original = perform_on(0, operation);
     return {std::move(original), twin->get()};
   }
 

@@ -23,6 +23,7 @@ struct Traceback {
 
 struct FramePatterns {
   LogPattern python{"^[ |]+File \"(.+)\", line ([0-9]+), in (.+)$"};
+  LogPattern node_library{"^([^ ]+\\.py):([0-9]+) in ([^ ]+)$"};  // The short form of node.py.
   LogPattern named_call{"^[ \t]+at (async |new )?([^ (]+)[^(]*\\((.*)\\)"};  // Java and Node.js
   LogPattern unnamed_call{"^ +at (async )?([^ ]+:[0-9]+):[0-9]+"};
   LogPattern ruby{"^(\tfrom )?([^ ]+:[0-9]+):in [`']([^']+)'"};
@@ -81,7 +82,7 @@ Traceback final_traceback(std::string_view output) {
     const auto is = [&](const LogPattern& pattern) {
       return !(parts = pattern.groups(line)).empty();
     };
-    if (is(patterns.python)) {
+    if (is(patterns.python) || is(patterns.node_library)) {
       add({parts[3], parts[1] + ':' + parts[2]}, gap > 0, true);
     } else if (is(patterns.named_call)) {
       add({parts[2], parts[3]}, gap > 0);
@@ -186,6 +187,10 @@ std::string exit_message_pattern(std::string_view output) {
           "^(.?|fatal|error|critical|root|level|time|msg|message|utc|gmt|mon|tue|wed|thu|fri|sat|"
           "sun|jan|feb|mar|apr|jun|jul|aug|sep|oct|nov|dec)$");
   output = output.substr(0, output.find_last_not_of(" \r\n") + 1);
+  // node.hpp prints the request after the error.
+  if (const std::size_t last = output.rfind('\n');
+      output.substr(last + 1).starts_with("while handling {"))
+    output = output.substr(0, last);
   const std::string line(output.substr(output.rfind('\n') + 1, 500));
   if (routine.match(line)) return "";
   std::vector<std::string> words =

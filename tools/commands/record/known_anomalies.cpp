@@ -19,6 +19,7 @@ checkers::Report KnownAnomalies::set_aside(const std::string& check, const Anoma
     const FailureKey key{report.code, check};
     keys_.insert(key);
     const auto entries = matching_known_failures(scenario_, key, kinds);
+    matched_.insert(entries.begin(), entries.end());
     const auto needs = kinds_to_confirm(scenario_, key, kinds);
     const Recurrence outcome =
         control_ && !needs.empty() ? control_(key, needs) : Recurrence::no_failure;
@@ -28,7 +29,7 @@ checkers::Report KnownAnomalies::set_aside(const std::string& check, const Anoma
       if (!first_new) first_new = report;
       continue;
     }
-    matched_.insert(entries.begin(), entries.end());
+    has_known_ = true;
     known_codes.insert(report.code);
     occurred_.push_back(known_failure_text(scenario_, key, report.title));
   }

@@ -28,13 +28,14 @@ class KnownAnomalies {
   std::vector<std::string> warnings() const;
   /// Returns the keys of all anomalies so far, known or not.
   const std::set<FailureKey>& keys() const { return keys_; }
-  bool has_known() const { return !matched_.empty(); }
+  bool has_known() const { return has_known_; }
 
  private:
   const Scenario& scenario_;
   const Control control_;
   std::set<FailureKey> keys_;
-  std::set<const KnownFailure*> matched_;
+  std::set<const KnownFailure*> matched_;  // Including those that another bug may have hidden.
+  bool has_known_ = false;
   std::vector<std::string> occurred_;
 };
 

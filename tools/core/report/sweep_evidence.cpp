@@ -3,18 +3,15 @@
 #include <nlohmann/json.hpp>
 
 #include "tools/core/report/sweep_summary.hpp"
-#include "tools/core/run/crash_codes.hpp"
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 
-// An inconclusive run whose thread spins, or that does not end, is a finding.
 bool SweepSummary::sets_aside(RunVerdict verdict, const std::string& code) const {
   const bool expects_passes = !scenario_.expect.violation && !scenario_.expect.inconclusive;
-  return expects_passes && is_sweep_ && verdict == RunVerdict::inconclusive && code != kSpinCode &&
-         code != kRunawayCode;
+  return expects_passes && is_sweep_ && verdict == RunVerdict::inconclusive && !suggests_hang(code);
 }
 
 bool SweepSummary::sets_aside(const RunRecord& record) const {

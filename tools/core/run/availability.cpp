@@ -91,4 +91,18 @@ Availability availability_of(const std::vector<ClientWait>& waits, sim::Time end
   return found;
 }
 
+std::optional<Outage> final_outage(const std::vector<ClientWait>& waits) {
+  sim::Time served{};
+  for (const ClientWait& wait : waits) {
+    if (wait.is_served) served = std::max(served, wait.ended);
+  }
+  Outage outage{sim::kEndOfTime, served};
+  for (const ClientWait& wait : waits) {
+    if (wait.ended <= served) continue;
+    outage = {std::min(outage.began, std::max(served, wait.began)),
+              std::max(outage.ended, wait.ended)};
+  }
+  return outage.ended > served ? std::optional(outage) : std::nullopt;
+}
+
 }  // namespace ordeal::tools

@@ -32,6 +32,10 @@ struct Outage {
   sim::Duration length() const { return ended - began; }
 };
 
+/// Returns the outage in which `waits` end, however short it is, or nullopt if no client waited in
+/// vain after the last one was served.
+std::optional<Outage> final_outage(const std::vector<ClientWait>& waits);
+
 /// The availability of one run. `measured` is the length of the run, excluding startup.
 struct Availability {
   sim::Duration measured{};

@@ -4,7 +4,11 @@
 
 #include "checkers/core/codes.hpp"
 #include "tools/core/run/check_availability.hpp"
+#include "tools/core/run/crash_codes.hpp"
+#include "tools/core/run/further_anomalies.hpp"
+#include "tools/core/run/run_record.hpp"
 #include "tools/core/support/numbers.hpp"
+#include "tools/core/workload/commands.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -53,6 +57,7 @@ void require_decided_checks(const Scenario& scenario, RunResult& result) {
       scenario.evidence.needs_operations && !scenario.workload.is_script_only();
   const auto is_reason = [&](const protocols::Warning& warning) {
     return warning.code == kUnreadyProgramCode || warning.code == kUncheckedRefusalsCode ||
+           warning.code == kPartlyCheckedCode ||
            (warning.code == kFailingCommandCode && needs_commands);
   };
   for (const protocols::Warning& warning : result.warnings) {
@@ -84,6 +89,10 @@ void require_evaluated_checks(const Scenario& scenario, RunResult& result) {
   }
 }
 
+std::string last_error_text(const RecoveryService& service) {
+  return service.last_error.empty() ? "" : " (last error: " + service.last_error + ')';
+}
+
 void require_final_reads(RunResult& result) {
   const RecoveryService& service = result.clients.recovery;
   const auto explains_it = [](const CheckResult& check) {
@@ -93,10 +102,47 @@ void require_final_reads(RunResult& result) {
   const sim::Duration waited = sim::Time{} + result.simulated - service.waiting_since;
   add_inconclusive_reason(
       kNoFinalStateCode,
-      "the final reads did not succeed in " + sim::seconds_text(waited) +
-          (service.last_error.empty() ? "" : " (last error: " + service.last_error + ')') +
+      "the final reads did not succeed in " + sim::seconds_text(waited) + last_error_text(service) +
           ", so the cluster may never have recovered; raise time.recover, or check `progress`",
       result);
+}
+
+// Puts the reason first, so that it gives the run its code.
+void report_hang(std::string title, RunResult& result) {
+  add_inconclusive_reason(kNoResponseCode, std::move(title), result);
+  std::rotate(result.checks.begin(), result.checks.end() - 1, result.checks.end());
+}
+
+// TwinCheck knows the faults, but not the other conditions that can explain a timeout.
+void require_both_responses(const Scenario& scenario, RunResult& result) {
+  const auto warning =
+      std::ranges::find(result.warnings, kNoResponseCode, &protocols::Warning::code);
+  if (warning == result.warnings.end()) return;
+  if (scenario.network.loss.is_never() && !draws_thread_pauses(scenario) &&
+      scenario.thread_pauses.empty())
+    report_hang(warning->text, result);
+  result.warnings.erase(warning);
+}
+
+// Reports a run that ends in a long outage which nothing in the scenario explains or checks.
+void require_undisturbed_service(const Scenario& scenario, RunResult& result) {
+  const RecoveryService& service = result.clients.recovery;
+  const bool is_undisturbed = result.faults.empty() && scenario.steps.empty() &&
+                              scenario.network.loss.is_never() && !scenario.workload.arrivals;
+  const bool is_checked =
+      has_check<AvailabilityCheck>(scenario) || has_check<ProgressCheck>(scenario);
+  const bool may_be_rejections =
+      scenario.workload.kind == kCommandsWorkload && !service.is_update_pending;
+  if (!is_undisturbed || is_checked || may_be_rejections || service.served > 0 ||
+      !needs_final_service(scenario))
+    return;
+  const std::optional<Outage> outage = final_outage(result.clients.waits);
+  if (!outage || outage->length() <=
+                     std::max<sim::Duration>(2 * scenario.clients.timeout, std::chrono::seconds(1)))
+    return;
+  report_hang("no request was served after " + sim::seconds_text(outage->began.time_since_epoch()) +
+                  ", although the run has no fault",
+              result);
 }
 
 // The loss of messages may end with the final reads, which alone say nothing about a lossy network.
@@ -212,12 +258,32 @@ std::optional<std::string> missing_fault_reason(const Scenario& scenario, bool w
   return "no requested fault was noticed; if that is intended, set `evidence: {faults: applied}`";
 }
 
+// A twin run has its own rule; see TwinCheck.
+bool needs_final_service(const Scenario& scenario) {
+  return scenario.evidence.needs_operations && !scenario.workload.is_script_only() &&
+         scenario.workload.final_reads != FinalReads::none && !scenario.server_traits().has_twin;
+}
+
+std::optional<std::string> missing_service_reason(const Scenario& scenario,
+                                                  const ClientResult& clients) {
+  const RecoveryService& service = clients.recovery;
+  if (!service.is_update_pending || service.served > 0 || has_check<ProgressCheck>(scenario))
+    return std::nullopt;
+  return "no request was served after the workload" + last_error_text(service) +
+         ", so the service may have stopped; check `progress` to make that a violation";
+}
+
+bool suggests_hang(std::string_view code) {
+  return code == kSpinCode || code == kRunawayCode || code == kNoResponseCode;
+}
+
 bool depends_on_seed(const CheckResult& check) {
   return check.code == kNoFaultCode || check.code == kNoUpdateCode ||
          check.code == kUnreadyProgramCode || check.code == kUncheckedRefusalsCode;
 }
 
 void require_evidence(const Scenario& scenario, RunResult& result) {
+  require_both_responses(scenario, result);
   if (has_nothing_succeeded(scenario, result)) {
     return add_inconclusive_reason(kNoEvidenceCode,
                                    nothing_succeeded_text(result.clients.operations), result);
@@ -228,6 +294,9 @@ void require_evidence(const Scenario& scenario, RunResult& result) {
   require_operations(scenario, result);
   require_evaluated_checks(scenario, result);
   require_final_reads(result);
+  if (const auto reason = missing_service_reason(scenario, result.clients))
+    add_inconclusive_reason(kNoFinalStateCode, *reason, result);
+  require_undisturbed_service(scenario, result);
   require_service_under_loss(scenario, result);
   require_fault_effect(scenario, result);
   require_decided_checks(scenario, result);

@@ -2,7 +2,7 @@
 // Decides whether a run that violated nothing gave enough evidence to pass. `sim run`, `sim fuzz`,
 // `sim cluster`, `sim record` and the grader all use these rules. A run is inconclusive if:
 // - a check that the scenario names was not evaluated or not decided, or none of its checks was;
-// - no operation succeeded, a checker saw no update, or the final reads failed;
+// - no operation succeeded, a checker saw no update, or the service was down at the end;
 // - none of the requested faults acted, or none could reach the protocol's main nodes.
 // Only the scenario can ask for less; see RequiredEvidence.
 
@@ -31,6 +31,8 @@ inline constexpr const char* kInexactSnapshotCode = "EVD045";  ///< a snapshot c
 inline constexpr const char* kFailingCommandCode = "EVD027";     ///< a command never succeeded
 inline constexpr const char* kUnreadyProgramCode = "EVD029";     ///< a restart was not seen to work
 inline constexpr const char* kUncheckedRefusalsCode = "EVD040";  ///< the search budget ran out
+/// The service, or one system of a twin run, stopped responding although no fault was active.
+inline constexpr const char* kNoResponseCode = "EVD053";
 /// Ends the title of a result that more time would decide.
 inline constexpr const char* kLongerRecoveryAdvice = "; raise time.recover, or remove it";
 
@@ -50,6 +52,13 @@ void require_evidence(const Scenario& scenario, RunResult& result);
 std::optional<std::string> missing_update_reason(const Scenario& scenario,
                                                  const ClientResult& clients);
 
+/// Returns true if a run of `scenario` must show that its clients are still served at the end.
+bool needs_final_service(const Scenario& scenario);
+
+/// Returns the reason for doubt if none of the requests that replace the final reads was served.
+std::optional<std::string> missing_service_reason(const Scenario& scenario,
+                                                  const ClientResult& clients);
+
 /// Returns the reason why the run says nothing about the requested faults, or nullopt if the
 /// scenario is satisfied. The flags indicate whether any fault was applied or noticed.
 std::optional<std::string> missing_fault_reason(const Scenario& scenario, bool was_applied,
@@ -58,6 +67,10 @@ std::optional<std::string> missing_fault_reason(const Scenario& scenario, bool w
 /// Returns true if a correct system that serves its clients can get this inconclusive result with
 /// an unlucky seed.
 bool depends_on_seed(const CheckResult& check);
+
+/// Returns true if an inconclusive run with this code suggests a hang. A sweep does not set it
+/// aside.
+bool suggests_hang(std::string_view code);
 
 /// Adds a reason why the run as a whole is inconclusive, and updates `result.verdict`.
 void add_inconclusive_reason(const std::string& code, std::string title, RunResult& result);

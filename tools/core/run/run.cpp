@@ -267,9 +267,7 @@ class OngoingRun::Run {
   NextPhase extend() {
     const sim::Duration extension = properties_ ? properties_->extend_run() : sim::Duration{};
     if (extension != sim::Duration::zero()) return Phase{world_.now() + extension, &Run::extend};
-    const bool checks_updates = has_check<ProgressCheck>(scenario_) &&
-                                !scenario_.workload.is_script_only() && !service().is_stalled();
-    if (!checks_updates) return std::nullopt;
+    if (!workload_ || !workload_->needs_progress_updates()) return std::nullopt;
     check_final_state();
     workload_->start_progress_updates();
     return await_progress();

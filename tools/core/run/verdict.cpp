@@ -11,13 +11,14 @@
 namespace ordeal::tools {
 namespace {
 
-// Returns true if a known failure has stopped the service, which explains a lack of evidence.
-bool has_known_outage(const RunResult& result) {
+// Returns true if a known failure has stopped the service, which explains why `reason` is
+// inconclusive. Too long an outage is another bug than a service that never recovers.
+bool has_known_outage(const RunResult& result, const CheckResult& reason) {
   return result.is_failure_known ||
-         std::ranges::any_of(result.checks, [](const CheckResult& check) {
+         std::ranges::any_of(result.checks, [&](const CheckResult& check) {
            return check.is_known &&
                   (check.name == kNoCrashProperty || check.check.is<ProgressCheck>() ||
-                   check.check.is<AvailabilityCheck>() ||
+                   (check.check.is<AvailabilityCheck>() && reason.code != kNoFinalStateCode) ||
                    (check.property && check.property->kind == protocols::PropertyKind::eventually));
          });
 }
@@ -97,10 +98,18 @@ void mark_known_failures(const Scenario& scenario, RunResult& result) {
   const auto says_anything = [](const CheckResult& check) {
     return check.evidence > 0 || check.code == kPartlyCheckedCode;
   };
-  if (result.is_failure_known && result.clients.operations_ok == 0 &&
-      std::ranges::none_of(result.checks, says_anything))
+  if (!result.is_failure_known) return;
+  const auto is_requested = [](const FaultEffect& effect) {
+    return effect.outcome != FaultOutcome::disabled;
+  };
+  if (result.clients.operations_ok == 0 && std::ranges::none_of(result.checks, says_anything)) {
     add_inconclusive_reason(kPartlyCheckedCode,
                             "a known failure ended the run before anything was checked", result);
+  } else if (result.faults.empty() && std::ranges::any_of(result.fault_effects, is_requested) &&
+             scenario.evidence.faults != RequiredEvidence::Faults::optional) {
+    add_inconclusive_reason(kPartlyCheckedCode,
+                            "a known failure ended the run before its first fault", result);
+  }
 }
 
 void settle_verdict(const Scenario& scenario, RunResult& result) {
@@ -108,9 +117,9 @@ void settle_verdict(const Scenario& scenario, RunResult& result) {
       scenario.focus.value_or(scenario.guards ? scenario.guards->breaks : FailurePattern());
   // A part of a run cannot pass.
   result.verdict = result.ended_by.empty() ? RunVerdict::pass : RunVerdict::inconclusive;
-  const bool has_outage = has_known_outage(result);
   for (const CheckResult& check : result.checks) {
-    if (has_outage && check.verdict == RunVerdict::inconclusive && may_follow_outage(check, result))
+    if (check.verdict == RunVerdict::inconclusive && has_known_outage(result, check) &&
+        may_follow_outage(check, result))
       continue;
     result.verdict = std::max(result.verdict, check.verdict);
   }

@@ -239,7 +239,8 @@ Outcome WorkloadDriver::perform(Process& process, Operation requested) {
   process.busy = false;
   generator_->on_completion(context, operation, outcome);
   const bool is_served = outcome.is_served();
-  if (is_recording_waits_ && (is_served || process.waits_since)) {
+  if (!is_recording_waits_ && is_served) waits_.clear();  // The rest suffices for final_outage().
+  if (is_served || process.waits_since) {
     waits_.push_back({process.waits_since.value_or(world_.now()), world_.now(), is_served});
   }
   process.waits_since.reset();

@@ -87,6 +87,9 @@ class WorkloadDriver {
   /// the others. The reads then begin in a new process, and continue in another after a failure or
   /// before a repetition.
   void start_final_reads(std::function<bool(const protocols::Operation&)> is_repeated = {});
+  /// Returns true if the scenario checks `progress`, or if a workload without final reads has ended
+  /// in an outage.
+  bool needs_progress_updates() const;
   /// Ends the history and the final reads, and lets the first client issue updates until two are
   /// served. They come last and are not recorded, because they would overwrite the state that the
   /// checks examine, and would repair replicas that lag.

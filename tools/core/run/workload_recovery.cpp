@@ -3,7 +3,9 @@
 
 #include <algorithm>
 
+#include "tools/core/run/evidence.hpp"
 #include "tools/core/run/workload.hpp"
+#include "tools/core/workload/commands.hpp"
 #include "tools/core/workload/line_protocol.hpp"
 
 namespace ordeal::tools {
@@ -129,11 +131,22 @@ void WorkloadDriver::note_recovery(Process& process, const Outcome& outcome, boo
     recovery_.waiting_since = world_.now();
     return;
   }
-  if (has_check<ProgressCheck>(scenario_) && double_timeout(process)) renew(process);
+  if ((has_check<ProgressCheck>(scenario_) || recovery_.is_update_pending) &&
+      double_timeout(process))
+    renew(process);
   process.machine->sleep(kRetryDelay);
 }
 
+bool WorkloadDriver::needs_progress_updates() const {
+  if (has_check<ProgressCheck>(scenario_))
+    return !scenario_.workload.is_script_only() && !recovery().is_stalled();
+  return needs_final_service(scenario_) && operations_ok_ > 0 && recovery_.served == 0 &&
+         recovery_.final_readers == 0 && final_outage(waits());
+}
+
 void WorkloadDriver::start_progress_updates() {
+  if (!scenario_.network.loss.is_never() && !checks_service_after_healing(scenario_))
+    world_.network().stop_loss();
   is_history_over_ = recovery_.is_update_pending = true;
   recovery_.waiting_since = world_.now();
   backlog_.clear();
@@ -169,7 +182,10 @@ void WorkloadDriver::perform_until_updated() {
     if (is_set_up_)
       generator_->on_completion({*first.machine, 0, first.request_count}, operation, outcome);
     is_set_up_ |= outcome.type == OutcomeType::ok;
-    const bool is_served = outcome.is_served() || first.was_blocked;
+    // A user's command may rightly fail from some point on, for example when a stock is sold out.
+    const bool is_answered = is_user_command(operation) && outcome.type == OutcomeType::fail &&
+                             !has_check<ProgressCheck>(scenario_);
+    const bool is_served = outcome.is_served() || first.was_blocked || is_answered;
     ++(is_served ? updates : failures);
     if (outcome.type == OutcomeType::info) renew(first);
     note_recovery(first, outcome, is_served);

@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "tools/core/run/evidence.hpp"
 #include "tools/core/run/program_events.hpp"
 #include "tools/core/session/fuzzing.hpp"
 #include "tools/core/store/run_folder.hpp"
@@ -99,9 +100,14 @@ void CampaignState::update_failures(const RunRecord& record) {
   Descriptions kept;
   for (const RunFailure& failure : record.failures) {
     lost.erase(lasting_identity(failure));
-    if (failure.is_known || stored_keys_.size() == kStoredKeysMax) continue;
+    if (failure.is_known || stored_keys_.size() >= kStoredKeysMax) continue;
     if (stored_keys_.emplace(failure.key, failure.needs).second)
       kept[lasting_identity(failure)] = failure.description;
+  }
+  if (suggests_hang(record.key.code) && !record.has(record.key)) {
+    const std::string identity = FailurePattern::of(record.key).text();
+    lost.erase(identity);
+    if (stored_keys_.emplace(record.key, std::nullopt).second) kept[identity] = record.title;
   }
   // A run that another failure or a lack of evidence has cut short says nothing about the others.
   const auto is_crash = [](const RunFailure& failure) {
@@ -129,7 +135,8 @@ void CampaignState::update_failures(const RunRecord& record) {
 void CampaignState::add(const RunRecord& record) {
   if (!position_) return;
   const bool is_repeated = earlier_.contains(record.seed);
-  if (!record.failures.empty() || (is_repeated && !record.died)) update_failures(record);
+  if (!record.failures.empty() || suggests_hang(record.key.code) || (is_repeated && !record.died))
+    update_failures(record);
   // The merge ignores a whole block of results if an earlier output has one of its seeds.
   if (std::exchange(was_repeated_, is_repeated)) session_.commit();
   if (is_repeated) return;

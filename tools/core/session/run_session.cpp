@@ -87,19 +87,6 @@ std::string RunSession::overrides_text() const {
   return text;
 }
 
-// The seeds of the day are not those of any shard with `--seeds`, so its results count too.
-std::vector<std::uint64_t> RunSession::merged_seeds(const Scenario& scenario) {
-  if (flags_.seeds || flags_.results.empty()) return {};
-  std::vector<std::uint64_t> seeds = shard_results_.seeds(origin_of(scenario), true);
-  if (!seeds.empty() || !flags_.time ||
-      flags_.seeds_for(scenario).range.first != flags_.daily_seeds.first)
-    return seeds;
-  seeds = shard_results_.seeds(origin_of(scenario), false);
-  if (!seeds.empty() && seeds.back() - seeds.front() >= seeds.size())
-    warn("--results lacks some seeds of " + scenario.name + "; repeat --seeds to run those");
-  return seeds;
-}
-
 const RunOrigin& RunSession::origin_of(const Scenario& scenario) {
   const auto [entry, is_new] = origins_.try_emplace(scenario.hash);
   if (!is_new) return entry->second;
@@ -109,39 +96,6 @@ const RunOrigin& RunSession::origin_of(const Scenario& scenario) {
   }
   return entry->second = {sim::digest_text(scenario.hash), overrides_text(), sim_version(),
                           programs.empty() ? "" : sim::digest_text(sim::hash_bytes(programs))};
-}
-
-void RunSession::check_results(const std::vector<ValidatedScenario>& scenarios) {
-  if (flags_.seeds) return;  // The command runs the missing seeds itself.
-  for (const ValidatedScenario& each : scenarios) {
-    if (flags_.results.empty() || flags_.time || !merged_seeds(each.scenario).empty()) continue;
-    const std::vector<std::uint64_t> seeds = shard_results_.seeds(origin_of(each.scenario), false);
-    const SeedRange range = flags_.seeds_for(each.scenario).range;
-    if (seeds.empty() || flags_.replays(each.scenario) ||
-        (seeds.front() >= range.first && seeds.back() <= range.last))
-      continue;
-    report_unchecked(each.file, "--results has other seeds of " + each.scenario.name +
-                                    " than the scenario lists; repeat the shards' --seeds");
-  }
-  for (const auto& [origin, source] : shard_results_.sources()) {
-    const ValidatedScenario* namesake = nullptr;
-    bool is_used = false;
-    for (const ValidatedScenario& each : scenarios) {
-      if (each.scenario.name == source.scenario) namesake = &each;
-      is_used |= origin_of(each.scenario) == origin;
-    }
-    if (namesake == nullptr || source.timed_shards.empty()) continue;
-    if (is_used && !source.missing_shards().empty()) {
-      report_unchecked(namesake->file, "--results has no run of " + source.scenario +
-                                           " from shard " + joined(source.missing_shards(), ", "));
-    } else if (!is_used && source.failures > 0) {
-      report_unchecked(namesake->file,
-                       source.first_file.string() + " has results of " + source.scenario +
-                           " with other flags, programs or another scenario, including " +
-                           counted(source.failures, "failure") +
-                           "; merge them separately, or remove them");
-    }
-  }
 }
 
 std::string RunSession::rerun_command(const ValidatedScenario& validated, SeedRange seeds) const {
@@ -205,7 +159,7 @@ void RunSession::count_known_failures(const Scenario& scenario, const RunRecord&
 Json RunSession::report_unmatched_known_failures() {
   Json unmatched = Json::array();
   for (const auto& [name, use] : known_failures_) {
-    if (use.has_matched || use.runs == 0 || flags_.shard) continue;
+    if (use.has_matched || use.runs == 0 || flags_.shard || has_unchecked_input_) continue;
     const KnownFailure& known = use.entry;
     const std::string text = unmatched_text(known, use.runs);
     warn(text);
@@ -322,6 +276,7 @@ void RunSession::report_empty(const std::string& folder) {
 // Makes the command inconclusive, and adds a test case that gives the reason.
 void RunSession::report_unchecked(const std::string& path, const std::string& text) {
   warn(text);
+  has_unchecked_input_ = true;
   end_with(ExitCode::inconclusive);
   TestCase& test = cases_.emplace_back();
   test.folder = test.name = test.file = path;

@@ -106,6 +106,7 @@ class RunSession {
   void add_to_database(const ValidatedScenario& validated, const RunRecord& record);
   TestCase& add_case(const ValidatedScenario& validated, TestCase::Status status);
   void report_cases();
+  bool lacks_results(const Scenario& scenario);
   void report_unchecked(const std::string& path, const std::string& text);
   void count_known_failures(const Scenario& scenario, const RunRecord& record);
   Json report_unmatched_known_failures();
@@ -116,6 +117,7 @@ class RunSession {
   Style style_;
   std::unique_ptr<ResultsDatabase> database_;
   ShardResults shard_results_;
+  bool has_unchecked_input_ = false;
   ShardWriter shard_writer_;
   std::map<std::uint64_t, RunOrigin> origins_;  // By the hash of the scenario.
   std::set<std::string> warned_;
