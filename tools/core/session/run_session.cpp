@@ -8,6 +8,7 @@
 #include "sim/trace/trace.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/report/run_report.hpp"
+#include "tools/core/run/evidence.hpp"
 #include "tools/core/run/verdict.hpp"
 #include "tools/core/session/fuzzing.hpp"
 #include "tools/core/session/referenced_run.hpp"
@@ -146,6 +147,7 @@ void RunSession::count_known_failures(const Scenario& scenario, const RunRecord&
     // Only one run of a regression is seen here, and it is about another bug.
     if (!scenario.guards && use.runs++ == 0) use.entry = known;
     use.test_case = cases_.size();
+    use.has_matched |= record.key.code == kNoResponseCode && known.matches({kNoResponseCode});
     for (const RunFailure& failure : record.failures) {
       // If the failure also occurs without that kind, another bug may have hidden the known one.
       const bool has_cause =
