@@ -25,7 +25,8 @@ constexpr std::uint64_t kSearchedEventsMax = 100'000'000;  // about 30 s of simu
 
 // Returns "violates linearizable" or "crashes with CRS001".
 std::string failure_text(const RunRecord& record) {
-  return record.crash ? "crashes with " + record.key.code : "violates " + record.key.check;
+  return record.verdict == RunVerdict::broken ? "crashes with " + record.key.code
+                                              : "violates " + record.key.check;
 }
 
 std::string heading_comment(const ShrinkResult& counterexample) {

@@ -6,6 +6,7 @@
 #include "tools/analysis/shrink/fault_events.hpp"
 #include "tools/analysis/shrink/other_properties.hpp"
 #include "tools/core/run/crash_codes.hpp"
+#include "tools/core/run/node_errors.hpp"
 #include "tools/core/run/run_record.hpp"
 #include "tools/core/run/verdict.hpp"
 #include "tools/core/scenario/former_names.hpp"
@@ -64,7 +65,9 @@ Scenario guard_against(const RunResult& failure, const Scenario& run) {
   any.is_any = true;
   for (Step& step : out.steps) step.result = any;
   if (failure.verdict == RunVerdict::broken) {
-    out.about = failure.has_crashed() ? failure_title(*failure.failure) : failure.failure->text();
+    out.about = failure.has_crashed() || is_runtime_error(key.code)
+                    ? failure_title(*failure.failure)
+                    : failure.failure->text();
     out.name = name_of(system, out.about);
     return out;
   }

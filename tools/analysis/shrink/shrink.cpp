@@ -250,7 +250,7 @@ std::optional<ShrinkResult> shrink_by_kind(CandidateRunner& runner, const Scenar
 Scenario focused_on(const RunRecord& failure, const Scenario& run) {
   const FailureKey& key = failure.key;
   Scenario focused = with_drawn_settings(run);
-  if (failure.crash) focused.expect = {};
+  if (failure.verdict == RunVerdict::broken) focused.expect = {};
   focused.drawn.reset();
   focused.fuzz = {};
   if (!focused.expect.failure.matches(key)) focused.expect.failure = {key.check};

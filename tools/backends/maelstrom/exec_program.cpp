@@ -10,6 +10,7 @@
 #include "sim/world.hpp"
 #include "tools/backends/maelstrom/services.hpp"
 #include "tools/backends/maelstrom/topology.hpp"
+#include "tools/core/run/crash_codes.hpp"
 #include "tools/core/support/comma_list.hpp"
 #include "tools/core/support/numbers.hpp"
 
@@ -54,6 +55,7 @@ void ExecProgram::start() {
     log_.append("--- starts again at " + instant_text(node_.kernel().now()) + '\n');
   }
   session_ = {};
+  options_.state->exited.erase(node_.id());
   try {
     launch();
   } catch (const std::system_error& error) {
@@ -77,7 +79,7 @@ void ExecProgram::start() {
 // while initializing. Other messages are queued. So are the responses that arrive before `init` has
 // been written, which were meant for an earlier process.
 void ExecProgram::on(const WireMessage& message, sim::NodeId /*from*/) {
-  if (launches_ == 0) return;
+  if (launches_ == 0 || options_.state->exited.contains(node_.id())) return;
   if (const auto& observe = options_.state->on_message) {
     observe(node_, message.source, Json::parse(message.body), false);
   }
@@ -230,16 +232,31 @@ void ExecProgram::fail_child(const std::string& event, const ExitCause& cause,
   fail_with_log(event, event, cause, advice);
 }
 
+// After a known exit, any further error of this incarnation is a consequence.
+void ExecProgram::block_if_exited() {
+  if (!options_.state->exited.contains(node_.id())) return;
+  for (;;) node_.sleep(std::chrono::hours(1));
+}
+
 // Shows the end of the log, which then gets `event` as its last line.
 void ExecProgram::fail_with_log(const std::string& title, const std::string& event,
                                 const ExitCause& cause, const std::vector<std::string>& advice) {
+  block_if_exited();
   std::vector<std::string> details = log_tail();
   details.insert(details.end(), advice.begin(), advice.end());
   log_.append("--- " + event + '\n');
-  fail_at_exit(node_.kernel(),
-               node_error_text(NodeError::ended, "the program of " + node_.name() + ' ' + title,
-                               details, options_.command),
-               "", cause);
+  const sim::FailureMessage message = node_error_text(
+      NodeError::ended, "the program of " + node_.name() + ' ' + title, details, options_.command);
+  const sim::Failure failure = failure_of_exit(node_.kernel(), message, "", cause);
+  ExecState& state = *options_.state;
+  state.exited.insert(node_.id());
+  // A restart would lose the node's memory, which the scenario may not require it to survive.
+  if (state.is_known && state.is_known(failure_key(failure)) &&
+      state.exited.size() < names_.size()) {
+    if (!state.known_exit) state.known_exit = failure;
+    block_if_exited();
+  }
+  fail_at_exit(node_.kernel(), message, "", cause);
   throw std::logic_error("a fiber continued after its run was aborted");
 }
 
@@ -251,6 +268,7 @@ void ExecProgram::fail_not_reading(const std::string& observation,
 
 void ExecProgram::fail(NodeError error_kind, const std::string& title,
                        const std::vector<std::string>& details) {
+  block_if_exited();
   node_.kernel().fail(sim::FailureKind::program,
                       node_error_text(error_kind, title, details, options_.command));
   throw std::logic_error("a fiber continued after its run was aborted");

@@ -26,6 +26,7 @@
 #include "tools/backends/supervisor/launcher.hpp"
 #include "tools/backends/supervisor/supervision.hpp"
 #include "tools/core/run/node_errors.hpp"
+#include "tools/core/scenario/failure_key.hpp"
 
 namespace ordeal::tools {
 
@@ -60,6 +61,10 @@ struct ExecState {
       on_message;
   /// The nodes that sent each text with error code 10, "not supported".
   std::map<std::string, std::set<std::string>> unsupported;
+  /// Returns true if the other nodes may go on after an exit with this key, until the faults end.
+  std::function<bool(const FailureKey&)> is_known;
+  std::optional<sim::Failure> known_exit;  ///< The first.
+  std::set<sim::NodeId> exited;            ///< The nodes that have been silent since such an exit.
 };
 
 /// Configures the external program that a node runs.
@@ -149,6 +154,7 @@ class ExecProgram {
   void on_report(const std::string& line, const Json& body);
   void set_timer(const Json& body);
   void send_topology();
+  void block_if_exited();
   [[noreturn]] void fail(NodeError error_kind, const std::string& title,
                          const std::vector<std::string>& details);
   [[noreturn]] void fail_with_log(const std::string& title, const std::string& event,

@@ -86,6 +86,9 @@ class ExecProperties final : public protocols::Properties {
   void before_healing() override {
     selected_->before_healing();
     supervised_.before_healing();
+    ExecState& state = *ExecState::of(cluster_);
+    state.is_known = nullptr;
+    if (state.known_exit) cluster_.world.kernel().abort(*state.known_exit);
   }
 
   sim::Duration extend_run() override {

@@ -9,6 +9,7 @@
 #include "tools/backends/maelstrom/exec_program.hpp"
 #include "tools/backends/maelstrom/exec_protocol.hpp"
 #include "tools/backends/maelstrom/program_properties.hpp"
+#include "tools/core/run/verdict.hpp"
 #include "tools/core/scenario/backends.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
@@ -183,6 +184,9 @@ class MaelstromBackend final : public ProtocolBackend {
     const auto state = std::make_shared<ExecState>();
     state->command_lines = commands_;
     state->workload = scenario.workload.kind;
+    state->is_known = [&scenario](const FailureKey& key) {
+      return scenario.steps.empty() && !matching_known_failures(scenario, key, {}).empty();
+    };
     cluster.shared_by_versions[sim::kNoNode] = state;
   }
 

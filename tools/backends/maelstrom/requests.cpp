@@ -5,7 +5,6 @@
 #include <charconv>
 #include <span>
 
-#include "sim/core/hash.hpp"
 #include "tools/backends/maelstrom/response_field.hpp"
 
 namespace ordeal::tools {
@@ -142,12 +141,16 @@ Json id_request(const Operation& /*operation*/, const Offsets& /*next*/) {
   return {{"type", "generate"}};
 }
 
-// An ID may be any JSON value. Non-integer IDs are represented by a hash of their text.
+// An ID may be any JSON value. The workload takes one that is no integer from `error`.
 void read_id(const Operation& /*operation*/, const Json& response, Outcome& outcome,
              Offsets& /*next*/) {
   const Json id = ResponseField(response, "id", "a unique value of any type").json();
-  const std::uint64_t hash = sim::hash_bytes(compact_json(id)) >> 1;
-  outcome.value = id.is_number_integer() ? id.get<std::int64_t>() : static_cast<std::int64_t>(hash);
+  if (id.is_number_integer()) {
+    outcome.value = id.get<std::int64_t>();
+  } else {
+    const bool is_plain = id.is_string() && id != "" && !Json::accept(id.get<std::string>());
+    outcome.error = is_plain ? id.get<std::string>() : compact_json(id);
+  }
 }
 
 Json echo_request(const Operation& operation, const Offsets& /*next*/) {

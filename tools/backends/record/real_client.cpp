@@ -156,7 +156,7 @@ class RealClient final : public protocols::Client, SocketWait {
       shared_.rotation = is_ok ? 0 : shared_.rotation + 1;
     } else if (is_ok) {
       shared_.on_success(operation, outcome);
-    } else if (!outcome.is_refusal) {
+    } else if (!outcome.is_refusal || operation.function == protocols::Function::acquire) {
       const auto backoff = 1ms * (1 << std::min(slot_.consecutive_failures++, 7));
       slot_.backoff_end = responded_at_ + std::min(backoff, 100ms);
     }

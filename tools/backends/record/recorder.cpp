@@ -232,7 +232,7 @@ class Recorder {
   void collect(RunResult result) {
     result.faults = nemesis_.records();
     recording_.missing_update = missing_update_reason(scenario_, result.clients);
-    const auto missing_service = missing_service_reason(scenario_, result.clients);
+    const auto missing_service = missing_service_reason(result.clients);
     if (recording_.status.ok()) check_service(result);
     recording_.operations = result.history.operations().size();
     recording_.history.history = std::move(result.history);

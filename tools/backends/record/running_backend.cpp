@@ -70,6 +70,7 @@ class RunningBackend final : public NodeBackend {
   RunningBackend() {
     static const protocols::ProtocolSpec shared_spec = running_protocol();
     spec_ = &shared_spec;
+    traits_.rewinding = Rewinding::none;
   }
 
   KeySet node_keys() const override { return running_node_keys(defaults<RunningNode>()); }

@@ -84,10 +84,7 @@ class LineClient final : public protocols::Client {
     poll_offsets_.advance(operation, outcome);
     // A reason after `fail`, such as "connection refused", must not count as service.
     if (outcome.type == protocols::OutcomeType::fail) {
-      outcome.is_refusal =
-          outcome.value ||
-          (outcome.error.empty() &&
-           (outcome.is_refusal || operation.function == protocols::Function::acquire));
+      outcome.is_refusal = outcome.value || (outcome.error.empty() && outcome.is_refusal);
       if (outcome.error.empty()) outcome.error = "refused";
       // A program that fails at once must not get a request every few microseconds.
       if (!outcome.is_refusal) machine_.sleep(std::chrono::milliseconds(1));

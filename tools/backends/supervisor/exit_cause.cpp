@@ -203,15 +203,20 @@ std::string exit_message_pattern(std::string_view output) {
   return joined(words, " ");
 }
 
-void fail_at_exit(sim::Kernel& kernel, const sim::FailureMessage& message,
-                  const std::string& subject, const ExitCause& exit) {
+sim::Failure failure_of_exit(const sim::Kernel& kernel, const sim::FailureMessage& message,
+                             const std::string& subject, const ExitCause& exit) {
   sim::Failure failure = kernel.describe_failure(sim::FailureKind::program, message.title);
   failure.code = message.code;
   failure.details = message.details;
   failure.function = subject;
   failure.requirement = exit.cause;
   failure.location = exit.site;
-  if (!kernel.failure()) kernel.abort(std::move(failure));
+  return failure;
+}
+
+void fail_at_exit(sim::Kernel& kernel, const sim::FailureMessage& message,
+                  const std::string& subject, const ExitCause& exit) {
+  if (!kernel.failure()) kernel.abort(failure_of_exit(kernel, message, subject, exit));
   kernel.fail(sim::FailureKind::program, message);  // Blocks the fiber.
 }
 

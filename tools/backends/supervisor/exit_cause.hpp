@@ -27,6 +27,10 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
 /// errors of one function, or of a script without a stack.
 std::string exit_message_pattern(std::string_view output);
 
+/// Returns the failure that fail_at_exit() reports.
+sim::Failure failure_of_exit(const sim::Kernel& kernel, const sim::FailureMessage& message,
+                             const std::string& subject, const ExitCause& exit);
+
 /// Like Kernel::fail(), for the exit of a program. The failure's key has `subject` and `exit`.
 void fail_at_exit(sim::Kernel& kernel, const sim::FailureMessage& message,
                   const std::string& subject, const ExitCause& exit);

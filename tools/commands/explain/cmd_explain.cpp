@@ -30,7 +30,9 @@ constexpr std::uint64_t kContinuedEvents = 1'000'000;  // per resume point; at m
 // instant before a crash.
 sim::Time broken_at(const RunResult& result) {
   const sim::Time end = result.failure ? result.failure->time - sim::Duration(1) : sim::kEndOfTime;
-  return result.has_crashed() ? end : std::min(end, window_of(result, *result.leading_check()).end);
+  return result.verdict == RunVerdict::broken
+             ? end
+             : std::min(end, window_of(result, *result.leading_check()).end);
 }
 
 // Interrupts this process after a wall-clock time, unless that is zero.

@@ -107,6 +107,8 @@ std::string faults_text_of(const Invocation& call, std::size_t nodes, double tim
             ", for: " + milliseconds_text(interval / 2) + ".." +
             milliseconds_text(interval * 3 / 2) + ", max_down: all}\n";
   }
+  // A correct solution may send no message between its nodes, so that a partition drops nothing.
+  if (call.value(flag::kNemesis) == "partition") text += "evidence: {faults: optional}\n";
   return text.empty() ? text : "faults:\n" + text;
 }
 
@@ -133,7 +135,7 @@ std::string checks_text_of(const Invocation& call, const ExecWorkload& workload,
   if (call.has(flag::kAvailability)) {
     const double share =
         *call.value(flag::kAvailability) == "total" ? 1 : args.number(flag::kAvailability, 0);
-    text += "  - available: {at_least: " + std::to_string(std::lround(share * 100)) + "%}\n";
+    text += "  - goodput: {at_least: " + std::to_string(std::lround(share * 100)) + "%}\n";
   }
   return "check:\n" + text + "  - cost\n";
 }

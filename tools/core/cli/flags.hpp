@@ -327,7 +327,7 @@ inline constexpr Flag kTopology{"--topology",
 inline constexpr Flag kKeyCount{"--key-count", "N", "number of keys in use at a time"};
 inline constexpr Flag kMaxTxnLength{"--max-txn-length", "N", "maximum operations per transaction"};
 inline constexpr Flag kAvailability{"--availability", "SHARE",
-                                    "required availability: total, or a fraction of the time"};
+                                    "required share of served requests: total, or a fraction"};
 inline constexpr Flag kConsistencyModels{"--consistency-models", "NAMES",
                                          "models that transactions must satisfy"};
 inline constexpr Flag kTestCount{"--test-count", "N", "number of runs, each with a different seed"};

@@ -301,6 +301,21 @@ CheckResult check_limit(const Scenario& scenario, const Check& check, const RunR
   return outcome;
 }
 
+// External programs do not say when they have converged, so time.recover is their deadline.
+void note_convergence_time(const Scenario& scenario, RunResult& result) {
+  const auto misses_update = [](const CheckResult& check) {
+    return check.verdict == RunVerdict::violation && relies_on_final_reads(check.check) &&
+           is_missing_update(check.code);
+  };
+  if (!scenario.traits().runs_processes || !result.faults.empty() ||
+      longest_recovery(scenario) == scenario.recovery_time ||
+      std::ranges::none_of(result.checks, misses_update))
+    return;
+  result.warnings.push_back(
+      {"", "the system had " + sim::duration_text(scenario.recovery_time / 2) +
+               " to converge before the final reads; if it may take longer, raise time.recover"});
+}
+
 // Records that the run discarded its history or was ended early.
 void note_long_run(RunResult& result) {
   if (result.clients.streamed_report) {
@@ -332,8 +347,13 @@ void check_run(const Scenario& scenario, RunResult& result) {
     } else if (check.is<AllPropertiesCheck>() || check.is<PropertyCheck>()) {
       check_properties(check, ended_early, result);
     } else if (check.is<AvailabilityCheck>()) {
-      result.checks.push_back(ended_early ? not_checked(check, "available")
-                                          : check_availability(scenario, check, result));
+      // An outage after a known exit is its consequence.
+      const bool has_outlasted_exit = result.failure &&
+                                      result.failure->time < sim::Time{result.simulated} &&
+                                      scenario.traits().runs_processes;
+      result.checks.push_back(ended_early || has_outlasted_exit
+                                  ? not_checked(check, "available")
+                                  : check_availability(scenario, check, result));
     } else if (!check.is<CostReport>()) {
       result.checks.push_back(check_limit(scenario, check, result));
     } else if (!result.failure) {
@@ -343,6 +363,7 @@ void check_run(const Scenario& scenario, RunResult& result) {
   mark_known_failures(scenario, result);
   require_evidence(scenario, result);
   explain_load(scenario, result);
+  note_convergence_time(scenario, result);
   note_long_run(result);
   settle_verdict(scenario, result);
 }

@@ -8,12 +8,13 @@
 #include "tools/core/run/further_anomalies.hpp"
 #include "tools/core/run/run_record.hpp"
 #include "tools/core/support/numbers.hpp"
-#include "tools/core/workload/commands.hpp"
 
 namespace ordeal::tools {
 namespace {
 
 constexpr const char* kSparedNodesCode = "EVD017";
+constexpr const char* kOptionalAdvice =
+    "; if that is intended, set `evidence: {operations: optional}`";
 
 // Returns true if clients were meant to issue operations and none succeeded. An operation that
 // failed exactly as the script specified counts as evidence too.
@@ -124,25 +125,38 @@ void require_both_responses(const Scenario& scenario, RunResult& result) {
   result.warnings.erase(warning);
 }
 
-// Reports a run that ends in a long outage which nothing in the scenario explains or checks.
-void require_undisturbed_service(const Scenario& scenario, RunResult& result) {
+// Returns the final outage from the end of the last fault on, if it is too long to be latency or a
+// failover.
+std::optional<Outage> unexplained_outage(const Scenario& scenario, const RunResult& result) {
+  std::optional<Outage> outage = final_outage(result.clients.waits);
+  if (!outage) return std::nullopt;
+  for (const sim::FaultRecord& fault : result.faults) {
+    if (fault.affected_any_node)
+      outage->began = std::max(outage->began, fault.ended.value_or(outage->ended));
+  }
+  const sim::Duration usual = std::chrono::seconds(result.faults.empty() ? 1 : 5);
+  return outage->length() > std::max(2 * scenario.clients.timeout, usual) ? outage : std::nullopt;
+}
+
+// Reports a service that has stopped. If nothing in the scenario explains or checks that, it is a
+// hang.
+void require_final_service(const Scenario& scenario, RunResult& result) {
   const RecoveryService& service = result.clients.recovery;
-  const bool is_undisturbed = result.faults.empty() && scenario.steps.empty() &&
-                              scenario.network.loss.is_never() && !scenario.workload.arrivals;
-  const bool is_checked =
-      has_check<AvailabilityCheck>(scenario) || has_check<ProgressCheck>(scenario);
-  const bool may_be_rejections =
-      scenario.workload.kind == kCommandsWorkload && !service.is_update_pending;
-  if (!is_undisturbed || is_checked || may_be_rejections || service.served > 0 ||
-      !needs_final_service(scenario))
-    return;
-  const std::optional<Outage> outage = final_outage(result.clients.waits);
-  if (!outage || outage->length() <=
-                     std::max<sim::Duration>(2 * scenario.clients.timeout, std::chrono::seconds(1)))
-    return;
-  report_hang("no request was served after " + sim::seconds_text(outage->began.time_since_epoch()) +
-                  ", although the run has no fault",
-              result);
+  const bool is_plain = scenario.steps.empty() && scenario.network.loss.is_never() &&
+                        !scenario.workload.arrivals && !has_check<AvailabilityCheck>(scenario) &&
+                        !has_check<ProgressCheck>(scenario);
+  std::optional<std::string> reason = missing_service_reason(result.clients);
+  const bool is_untested = !service.has_probed && service.served == 0 &&
+                           (result.faults.empty() || service.final_readers == 0);
+  if (is_plain && is_untested && needs_final_service(scenario)) {
+    if (const std::optional<Outage> outage = unexplained_outage(scenario, result))
+      reason = "no request was served after " +
+               sim::seconds_text(outage->began.time_since_epoch()) +
+               ", although no fault was active" + kOptionalAdvice;
+  }
+  if (!reason) return;
+  if (is_plain && result.faults.empty()) return report_hang(*reason, result);
+  add_inconclusive_reason(kNoFinalStateCode, *reason, result);
 }
 
 // The loss of messages may end with the final reads, which alone say nothing about a lossy network.
@@ -264,13 +278,10 @@ bool needs_final_service(const Scenario& scenario) {
          scenario.workload.final_reads != FinalReads::none && !scenario.server_traits().has_twin;
 }
 
-std::optional<std::string> missing_service_reason(const Scenario& scenario,
-                                                  const ClientResult& clients) {
-  const RecoveryService& service = clients.recovery;
-  if (!service.is_update_pending || service.served > 0 || has_check<ProgressCheck>(scenario))
-    return std::nullopt;
-  return "no request was served after the workload" + last_error_text(service) +
-         ", so the service may have stopped; check `progress` to make that a violation";
+std::optional<std::string> missing_service_reason(const ClientResult& clients) {
+  if (clients.recovery.missing_probes == 0) return std::nullopt;
+  return "a client's updates were no longer served at the end" + last_error_text(clients.recovery) +
+         kOptionalAdvice;
 }
 
 bool suggests_hang(std::string_view code) {
@@ -294,9 +305,7 @@ void require_evidence(const Scenario& scenario, RunResult& result) {
   require_operations(scenario, result);
   require_evaluated_checks(scenario, result);
   require_final_reads(result);
-  if (const auto reason = missing_service_reason(scenario, result.clients))
-    add_inconclusive_reason(kNoFinalStateCode, *reason, result);
-  require_undisturbed_service(scenario, result);
+  require_final_service(scenario, result);
   require_service_under_loss(scenario, result);
   require_fault_effect(scenario, result);
   require_decided_checks(scenario, result);

@@ -55,9 +55,8 @@ std::optional<std::string> missing_update_reason(const Scenario& scenario,
 /// Returns true if a run of `scenario` must show that its clients are still served at the end.
 bool needs_final_service(const Scenario& scenario);
 
-/// Returns the reason for doubt if none of the requests that replace the final reads was served.
-std::optional<std::string> missing_service_reason(const Scenario& scenario,
-                                                  const ClientResult& clients);
+/// Returns the reason for doubt if the requests of WorkloadDriver::start_probes() were not served.
+std::optional<std::string> missing_service_reason(const ClientResult& clients);
 
 /// Returns the reason why the run says nothing about the requested faults, or nullopt if the
 /// scenario is satisfied. The flags indicate whether any fault was applied or noticed.

@@ -96,4 +96,14 @@ sim::FailureMessage node_error_text(NodeError error_kind, const std::string& tit
           text.erase(0, 1)};
 }
 
+bool is_runtime_error(std::string_view code) {
+  using enum NodeError;
+  return std::ranges::any_of(kNodeErrorCodes, [&](const NodeErrorCode& each) {
+    const NodeError kind = each.error_kind;
+    return each.code == code &&
+           (kind == ended || kind == not_json || kind == no_destination || kind == invalid_report ||
+            kind == invalid_record || kind == wrong_response);
+  });
+}
+
 }  // namespace ordeal::tools

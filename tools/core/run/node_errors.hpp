@@ -32,4 +32,8 @@ sim::FailureMessage node_error_text(NodeError error_kind, const std::string& tit
                                     const std::vector<std::string>& details,
                                     const std::vector<std::string>& command);
 
+/// Returns true for the code of an error that a request or a fault can cause in a running program,
+/// such as an exit or a malformed response.
+bool is_runtime_error(std::string_view code);
+
 }  // namespace ordeal::tools

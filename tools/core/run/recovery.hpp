@@ -34,8 +34,11 @@ struct RecoveryService {
   std::uint64_t served = 0;
   std::uint64_t open_operations = 0;  ///< The number of operations that clients are waiting for.
   bool is_update_pending = false;     ///< `progress` still waits for its updates.
-  std::uint64_t final_readers = 0;    ///< The number of clients that have final reads left to do.
-  bool has_final_reads = false;       ///< Some client has completed all of its final reads.
+  /// The number of clients that WorkloadDriver::start_probes() still needs to see served.
+  std::uint64_t missing_probes = 0;
+  bool has_probed = false;
+  std::uint64_t final_readers = 0;  ///< The number of clients that have final reads left to do.
+  bool has_final_reads = false;     ///< Some client has completed all of its final reads.
   /// True if every client that does final reads had its last one served.
   bool was_last_final_read_served = false;
   sim::Time waiting_since{};  ///< When the clients began to wait for the next of these operations.

@@ -267,14 +267,17 @@ class OngoingRun::Run {
   NextPhase extend() {
     const sim::Duration extension = properties_ ? properties_->extend_run() : sim::Duration{};
     if (extension != sim::Duration::zero()) return Phase{world_.now() + extension, &Run::extend};
-    if (!workload_ || !workload_->needs_progress_updates()) return std::nullopt;
+    if (!workload_ || scenario_.workload.is_script_only() || service().is_stalled())
+      return std::nullopt;
     check_final_state();
-    workload_->start_progress_updates();
+    has_check<ProgressCheck>(scenario_) ? workload_->start_progress_updates()
+                                        : workload_->start_probes();
     return await_progress();
   }
   NextPhase await_progress() {
     const RecoveryService now = service();
-    if (!now.is_update_pending || world_.now() - now.waiting_since >= kProgressTimeout) return {};
+    const bool is_pending = now.is_update_pending || now.missing_probes > 0;
+    if (!is_pending || world_.now() - now.waiting_since >= kProgressTimeout) return {};
     return Phase{world_.now() + std::chrono::milliseconds(50), &Run::await_progress};
   }
   sim::Time healing_time() const { return sim::Time{setup_time_} + scenario_.run_time; }

@@ -6,6 +6,7 @@
 #include "sim/trace/trace.hpp"
 #include "tools/core/run/crash_codes.hpp"
 #include "tools/core/run/failure_sections.hpp"
+#include "tools/core/run/node_errors.hpp"
 #include "tools/core/run/operation_cells.hpp"
 #include "tools/core/support/numbers.hpp"
 
@@ -157,7 +158,8 @@ std::optional<FailurePattern> focus_for(const RunRecord& record, const FailureKe
 }
 
 bool is_shrinkable(const RunRecord& record) {
-  return record.verdict == RunVerdict::violation || record.crash.has_value();
+  return record.verdict == RunVerdict::violation || record.crash.has_value() ||
+         (record.verdict == RunVerdict::broken && is_runtime_error(record.key.code));
 }
 
 void merge_coverage(const Coverage& coverage, Coverage& total) {

@@ -94,6 +94,7 @@ void WorkloadDriver::on_lifecycle_change(sim::NodeId id) {
     for (Process* process : pool.members) process->waits_since.reset();
   }
   const bool was_down = std::exchange(pool.is_down, !world_.is_up(id));
+  may_have_abandoned_lock_ |= pool.is_down;
   if (pool.is_down && !was_down) abandon_requests(pool);
   if (was_down && !pool.is_down) {
     pool.idle.assign(pool.members.rbegin(), pool.members.rend() - 1);
@@ -148,20 +149,21 @@ void WorkloadDriver::resume(std::size_t client) {
   }
 }
 
-Outcome WorkloadDriver::perform_unrecorded(const Operation& operation) {
-  Process& first = processes_.front();
-  first.busy = true;
-  first.machine->emit(Invoked{first.id, generator_->text(operation)});
-  Outcome outcome = first.client->perform(operation);
-  first.machine->emit(Completed{first.id, outcome_text(outcome)});
-  first.busy = false;
+Outcome WorkloadDriver::perform_unrecorded(Process& process, const Operation& operation) {
+  process.busy = true;
+  process.machine->emit(Invoked{process.id, generator_->text(operation)});
+  Outcome outcome = process.client->perform(operation);
+  process.machine->emit(Completed{process.id, outcome_text(outcome)});
+  process.busy = false;
+  note_response(process, operation, outcome);
   return outcome;
 }
 
 void WorkloadDriver::set_up_and_run() {
   while (!is_stopping_) {
-    const Outcome outcome = perform_unrecorded(*generator_->setup_operation(++setup_attempts_));
     Process& first = processes_.front();
+    const Outcome outcome =
+        perform_unrecorded(first, *generator_->setup_operation(++setup_attempts_));
     if (outcome.type == OutcomeType::info) replace_after_timeout(first);
     is_set_up_ = first.has_seen_setup = outcome.type == OutcomeType::ok;
     if (is_set_up_) break;
@@ -243,6 +245,7 @@ Outcome WorkloadDriver::perform(Process& process, Operation requested) {
   if (is_served || process.waits_since) {
     waits_.push_back({process.waits_since.value_or(world_.now()), world_.now(), is_served});
   }
+  note_response(process, operation, outcome);
   process.waits_since.reset();
   count_outcome(process, operation, outcome);
   if (outcome.type == OutcomeType::info) replace_after_timeout(process);
@@ -330,6 +333,7 @@ void WorkloadDriver::renew(Process& process) {
   process.name = session == 0 ? checkers::Value::integer(process.id.number)
                               : history_.values().string(checkers::extra_process_name(
                                     process.machine->name(), static_cast<std::uint64_t>(session)));
+  may_have_abandoned_lock_ |= generator_->holds_resource(process.index);
   generator_->on_new_process(process.index);
   process.has_seen_setup = false;
   const auto on_blocked = [this, &process] {

@@ -87,13 +87,15 @@ class WorkloadDriver {
   /// the others. The reads then begin in a new process, and continue in another after a failure or
   /// before a repetition.
   void start_final_reads(std::function<bool(const protocols::Operation&)> is_repeated = {});
-  /// Returns true if the scenario checks `progress`, or if a workload without final reads has ended
-  /// in an outage.
-  bool needs_progress_updates() const;
   /// Ends the history and the final reads, and lets the first client issue updates until two are
   /// served. They come last and are not recorded, because they would overwrite the state that the
   /// checks examine, and would repair replicas that lag.
   void start_progress_updates();
+  /// Does nothing unless the workload has ended without service, or without service for updates,
+  /// which no final read refutes. Then ends the history, and lets all clients issue unrecorded
+  /// updates until one is served. With `final_reads: all` and nothing to read, each client must be
+  /// served. With nothing to read, a client whose external node has fallen silent needs a response.
+  void start_probes();
   RecoveryService recovery() const;
 
   std::size_t client_count() const { return pools_.size(); }
@@ -147,9 +149,13 @@ class WorkloadDriver {
     bool is_suspended = false;
     bool is_at_final_reads = false;
     bool is_final_read_unserved = false;  // the last one, or none has ended yet
-    bool was_blocked = false;             // see ClientOptions::on_blocked
-    bool began_before_healing = false;    // its latest operation did
-    bool has_seen_setup = false;          // an operation of this session has succeeded
+    bool is_probing = false;
+    bool was_answered = false;          // any of its operations was
+    bool is_unanswered = false;         // its last operation has an unknown outcome
+    bool is_unserved = false;           // its last operation was
+    bool was_blocked = false;           // see ClientOptions::on_blocked
+    bool began_before_healing = false;  // its latest operation did
+    bool has_seen_setup = false;        // an operation of this session has succeeded
     // start of the pending operation; cleared if the node pauses or crashes
     std::optional<sim::Time> waits_since;
     std::optional<std::size_t> request;  // the index of the current request in the log
@@ -164,6 +170,8 @@ class WorkloadDriver {
     bool is_down = false;
   };
 
+  enum class ProbeGoal : std::uint8_t { any_service, own_service, own_response };
+
   Process& add_process(sim::Node& node, std::size_t client);
   void abandon_requests(Pool& pool);
   protocols::Operation next_operation(Process& process);
@@ -171,10 +179,13 @@ class WorkloadDriver {
   void end_request(Process& process, LoggedRequest::State state);
   void on_lifecycle_change(sim::NodeId id);
   void resume(std::size_t client);
-  protocols::Outcome perform_unrecorded(const protocols::Operation& operation);
+  protocols::Outcome perform_unrecorded(Process& process, const protocols::Operation& operation);
   void set_up_and_run();
   void run(std::size_t client);
-  protocols::Operation next_update();
+  protocols::Operation next_update(Process& process);
+  void probe(Process& process, ProbeGoal goal);
+  void note_response(Process& process, const protocols::Operation& operation,
+                     const protocols::Outcome& outcome);
   void perform_until_updated();
   void perform_final_reads(std::size_t client);
   void note_recovery(Process& process, const protocols::Outcome& outcome, bool is_served);
@@ -183,6 +194,8 @@ class WorkloadDriver {
   void count_invocation(const protocols::Operation& operation);
   void count_outcome(const Process& process, const protocols::Operation& operation,
                      const protocols::Outcome& outcome);
+  bool shows_service(const protocols::Operation& operation,
+                     const protocols::Outcome& outcome) const;
   bool must_hold_new_operations();
   bool must_preserve_data() const;
   void pace(Process& process);
@@ -215,6 +228,8 @@ class WorkloadDriver {
   std::uint64_t operations_ = 0;
   std::uint64_t operations_ok_ = 0;
   std::uint64_t updates_ok_ = 0;
+  std::uint64_t unserved_updates_ = 0;  // since the last one that was served
+  bool seems_read_only_ = false;        // a read has succeeded after several of those
   UpdateCounts updates_;
   std::vector<ClientWait> waits_;
   int setup_attempts_ = 0;
@@ -223,6 +238,7 @@ class WorkloadDriver {
   bool is_backing_off_ = false;
   sim::Time healed_at_{};  // Set when the backoff starts.
   bool has_tried_update_ = false;
+  bool may_have_abandoned_lock_ = false;
   bool has_data_at_risk_ = false;  // an operation from before the healing wrote or read data
   bool is_history_over_ = false;
   RecoveryService recovery_;

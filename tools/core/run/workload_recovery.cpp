@@ -5,7 +5,6 @@
 
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/run/workload.hpp"
-#include "tools/core/workload/commands.hpp"
 #include "tools/core/workload/line_protocol.hpp"
 
 namespace ordeal::tools {
@@ -16,6 +15,7 @@ using protocols::Outcome;
 using protocols::OutcomeType;
 
 constexpr sim::Duration kRetryDelay = std::chrono::milliseconds(100);
+constexpr std::uint64_t kUnservedUpdatesMin = 3;  // Fewer in a row are usual under faults.
 
 // A client program's single number is also in `values`, and an untouched counter reads as 0.
 bool returns_data(const Outcome& outcome) {
@@ -36,6 +36,11 @@ Operation with_node_after(std::size_t failures, const Scenario& scenario, Operat
   if (failures > 0 && scenario.traits().has_pinned_clients)
     operation.through = scenario.nodes[failures % scenario.nodes.size()];
   return operation;
+}
+
+// Returns false for a C++ protocol, and true for programs and running systems.
+bool is_external(const Scenario& scenario) {
+  return scenario.traits().rewinding != Rewinding::snapshot;
 }
 
 bool checks_service_after_healing(const Scenario& scenario) {
@@ -65,6 +70,11 @@ void WorkloadDriver::count_outcome(const Process& process, const Operation& oper
   const bool is_update = !is_read_only(operation);
   has_tried_update_ |= is_update;
   updates_.failed += outcome.type == OutcomeType::fail && stores_data(operation);
+  if (stores_data(operation))
+    unserved_updates_ = shows_service(operation, outcome) ? 0 : unserved_updates_ + 1;
+  const bool is_read_served = outcome.is_served() && (!is_stopping_ || is_external(scenario_));
+  seems_read_only_ =
+      unserved_updates_ >= kUnservedUpdatesMin && (seems_read_only_ || is_read_served);
   if (outcome.type != OutcomeType::ok) return;
   if (!updates_.has_taken_effect && updates_.invoked > updates_.failed) {
     updates_.has_taken_effect = stores_data(operation) ||
@@ -73,6 +83,27 @@ void WorkloadDriver::count_outcome(const Process& process, const Operation& oper
   ++operations_ok_;
   updates_ok_ += is_update;
   if (process.began_before_healing) has_data_at_risk_ |= is_update || returns_data(outcome);
+}
+
+void WorkloadDriver::note_response(Process& process, const Operation& operation,
+                                   const Outcome& outcome) {
+  const bool is_acquire = operation.function == protocols::Function::acquire;
+  const bool is_missing = outcome.type == OutcomeType::info;
+  process.is_unserved = !outcome.is_served();
+  process.is_unanswered = is_missing && !is_acquire;
+  process.was_answered |= !is_missing;
+  may_have_abandoned_lock_ |= is_missing || (outcome.type == OutcomeType::fail && !is_acquire);
+}
+
+// A refused lock is no service if no client can hold one. The client of a C++ protocol may hold one
+// unknowingly, because it can send a request twice.
+bool WorkloadDriver::shows_service(const Operation& operation, const Outcome& outcome) const {
+  if (operation.function != protocols::Function::acquire || !outcome.is_refusal)
+    return outcome.is_served();
+  return may_have_abandoned_lock_ || !is_external(scenario_) ||
+         std::ranges::any_of(processes_, [this](const Process& process) {
+           return generator_->holds_resource(process.index);
+         });
 }
 
 // New updates could overwrite the evidence that a fault has destroyed data.
@@ -131,22 +162,11 @@ void WorkloadDriver::note_recovery(Process& process, const Outcome& outcome, boo
     recovery_.waiting_since = world_.now();
     return;
   }
-  if ((has_check<ProgressCheck>(scenario_) || recovery_.is_update_pending) &&
-      double_timeout(process))
-    renew(process);
+  if (has_check<ProgressCheck>(scenario_) && double_timeout(process)) renew(process);
   process.machine->sleep(kRetryDelay);
 }
 
-bool WorkloadDriver::needs_progress_updates() const {
-  if (has_check<ProgressCheck>(scenario_))
-    return !scenario_.workload.is_script_only() && !recovery().is_stalled();
-  return needs_final_service(scenario_) && operations_ok_ > 0 && recovery_.served == 0 &&
-         recovery_.final_readers == 0 && final_outage(waits());
-}
-
 void WorkloadDriver::start_progress_updates() {
-  if (!scenario_.network.loss.is_never() && !checks_service_after_healing(scenario_))
-    world_.network().stop_loss();
   is_history_over_ = recovery_.is_update_pending = true;
   recovery_.waiting_since = world_.now();
   backlog_.clear();
@@ -154,14 +174,17 @@ void WorkloadDriver::start_progress_updates() {
 }
 
 // Returns the next operation that changes data, or any operation if the workload has hardly any.
-Operation WorkloadDriver::next_update() {
+Operation WorkloadDriver::next_update(Process& process) {
   constexpr int kDrawsMax = 200;
-  Process& first = processes_.front();
   if (!is_set_up_) return *generator_->setup_operation(++setup_attempts_);
-  first.request_count = std::max(first.request_count, pools_.front().started);
-  Operation operation = next_operation(first);
-  for (int i = 1; i < kDrawsMax && is_read_only(operation); ++i) operation = next_operation(first);
-  return generator_->with_client_state({*first.machine, 0, first.request_count}, operation);
+  process.request_count = std::max(process.request_count, pools_[process.home].started);
+  const auto is_wanted = [this](const Operation& operation) {
+    return recovery_.has_probed ? stores_data(operation) : !is_read_only(operation);
+  };
+  Operation operation = next_operation(process);
+  for (int i = 1; i < kDrawsMax && !is_wanted(operation); ++i) operation = next_operation(process);
+  return generator_->with_client_state({*process.machine, process.index, process.request_count},
+                                       operation);
 }
 
 // The second update shows that the first has not blocked the service.
@@ -175,22 +198,75 @@ void WorkloadDriver::perform_until_updated() {
     recovery_.waiting_since = std::min(world_.now(), timed_out_at);
   }
   for (std::size_t updates = 0, failures = 0; updates < 2;) {
-    const Operation operation = with_node_after(failures, scenario_, next_update());
+    const Operation operation = with_node_after(failures, scenario_, next_update(first));
     first.was_blocked = false;
     first.client->await_service();
-    const Outcome outcome = perform_unrecorded(operation);
+    const Outcome outcome = perform_unrecorded(first, operation);
     if (is_set_up_)
       generator_->on_completion({*first.machine, 0, first.request_count}, operation, outcome);
     is_set_up_ |= outcome.type == OutcomeType::ok;
-    // A user's command may rightly fail from some point on, for example when a stock is sold out.
-    const bool is_answered = is_user_command(operation) && outcome.type == OutcomeType::fail &&
-                             !has_check<ProgressCheck>(scenario_);
-    const bool is_served = outcome.is_served() || first.was_blocked || is_answered;
+    const bool is_served = shows_service(operation, outcome) || first.was_blocked;
     ++(is_served ? updates : failures);
     if (outcome.type == OutcomeType::info) renew(first);
     note_recovery(first, outcome, is_served);
   }
   recovery_.is_update_pending = false;
+}
+
+void WorkloadDriver::start_probes() {
+  if (!needs_final_service(scenario_) || operations_ok_ == 0 || recovery_.final_readers > 0) return;
+  const bool has_read = recovery_.served > 0;
+  const bool needs_all = !has_read && scenario_.workload.final_reads == FinalReads::all;
+  const auto has_lost_its_node = [&](const Process& process) {
+    return !has_read && is_external(scenario_) && process.was_answered && process.is_unanswered;
+  };
+  // The last timeout of such a client looks like an outage of all.
+  const bool is_partly_down = std::ranges::any_of(processes_, has_lost_its_node) &&
+                              !std::ranges::all_of(processes_, &Process::is_unserved);
+  const bool is_in_doubt = seems_read_only_ ||
+                           (!has_read && !is_partly_down && final_outage(waits())) ||
+                           (needs_all && std::ranges::any_of(processes_, &Process::is_unserved));
+  if (!is_in_doubt && !is_partly_down) return;
+  const ProbeGoal goal = !is_in_doubt ? ProbeGoal::own_response
+                         : needs_all  ? ProbeGoal::own_service
+                                      : ProbeGoal::any_service;
+  is_history_over_ = recovery_.has_probed = true;
+  recovery_.waiting_since = world_.now();
+  if (recovery().open_operations > 0) recovery_.waiting_since += scenario_.clients.timeout;
+  backlog_.clear();
+  if (!scenario_.network.loss.is_never()) world_.network().stop_loss();
+  for (std::size_t client = 0; client < client_count(); ++client) {
+    if (pools_[client].is_down || !(is_in_doubt || has_lost_its_node(processes_[client]))) continue;
+    recovery_.missing_probes = goal == ProbeGoal::any_service ? 1 : recovery_.missing_probes + 1;
+    machine(client).spawn("probe", [=, this] { probe(processes_[client], goal); });
+  }
+}
+
+// A recorded operation must not observe the updates, so it is awaited first.
+void WorkloadDriver::probe(Process& process, ProbeGoal goal) {
+  const auto is_recording = [](const Process& each) { return each.busy && !each.is_probing; };
+  while (std::ranges::any_of(processes_, is_recording)) process.machine->sleep(kRetryDelay);
+  process.is_probing = true;
+  for (std::size_t failures = 0; recovery_.missing_probes > 0;
+       failures += goal == ProbeGoal::any_service) {
+    const Operation operation = with_node_after(failures, scenario_, next_update(process));
+    process.was_blocked = false;
+    process.client->await_service();
+    const Outcome outcome = perform_unrecorded(process, operation);
+    generator_->on_completion({*process.machine, process.index, process.request_count}, operation,
+                              outcome);
+    if (shows_service(operation, outcome) || process.was_blocked ||
+        (goal == ProbeGoal::own_response && outcome.type == OutcomeType::fail)) {
+      if (recovery_.missing_probes > 0) --recovery_.missing_probes;
+      return;
+    }
+    recovery_.last_error = outcome.error;
+    if (outcome.type == OutcomeType::info) {
+      double_timeout(process);
+      renew(process);
+    }
+    process.machine->sleep(kRetryDelay);
+  }
 }
 
 void WorkloadDriver::start_final_reads(std::function<bool(const Operation&)> is_repeated) {

@@ -227,7 +227,7 @@ std::vector<NextCommand> DetailedRun::next_commands() const {
   if (validated_.fuzzer && is_shrinkable(record())) {
     commands.insert(commands.end(), {on_run("shrink", "shrink"), on_run("keep", "keep")});
   } else if (validated_.scenario.traits().runs_processes && !is_nondeterministic() &&
-             record().verdict == RunVerdict::violation) {
+             is_shrinkable(record())) {
     commands.push_back(on_run("smaller", "shrink"));
   }
   if (replay_ != nullptr && replay_->can_refresh)

@@ -241,6 +241,10 @@ void RunSession::close(const ValidatedScenario& validated, const SweepSummary& s
   };
   for (const FailureGroup& kind : summary.failures()) test.failures.push_back(with_command(kind));
   for (FailureGroup kind : summary.kinds()) {
+    if (kind.verdict == RunVerdict::inconclusive && status == passed && !kind.expected) {
+      test.warnings += "inconclusive in " + counted(kind.seeds, "seed") + ", first in " +
+                       std::to_string(kind.first_seed) + ": " + kind.title + '\n';
+    }
     if (!kind.is_known) continue;
     kind.title = known_failure_text(validated.scenario, kind.key, kind.title);
     test.known_failures.push_back(with_command(kind));
@@ -251,7 +255,8 @@ void RunSession::close(const ValidatedScenario& validated, const SweepSummary& s
   passed_ += summary.passed() - std::min(summary.passed(), summary.not_reproduced());
   std::uint64_t runaways = 0;
   for (const FailureGroup& kind : summary.failures()) {
-    if (kind.key.code == kRunawayCode) runaways = std::min(kind.seeds, summary.failed());
+    if (kind.key.code == kRunawayCode || kind.key.code == kNoResponseCode)
+      runaways = std::min(runaways + kind.seeds, summary.failed());
   }
   failed_ += summary.failed() - runaways;
   skipped_ += std::min(summary.skipped(), UINT64_MAX - skipped_);

@@ -36,6 +36,7 @@ WorkloadSpec echo_workload() {
           .about = "sends a value and expects the same value back",
           .records = "echo",
           .functions = {Function::other},
+          .checkers = {"echo"},
           .mix = {{"echo", 100}},
           .make = &make_generator<Echo>};
 }

@@ -248,6 +248,8 @@ Outcome parse_response(const protocols::Operation& operation, checkers::Function
     outcome.type = protocols::OutcomeType::fail;
     outcome.is_refusal = function == checkers::Function::cas || is_bank_transfer(operation);
     outcome.error = rest.substr(std::min(rest.find_first_not_of(kBetween), rest.size()));
+    outcome.is_refusal |=
+        operation.function == protocols::Function::acquire && outcome.error.empty();
     constexpr std::string_view kCompacted = "compacted ";
     if (is_of_watch_workload(operation) && outcome.error.starts_with(kCompacted)) {
       const auto oldest = parse_reported(std::string_view(outcome.error).substr(kCompacted.size()));

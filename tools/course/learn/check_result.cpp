@@ -55,8 +55,9 @@ ExerciseCheckResult run_check(const ValidatedScenario& ready, const ExerciseChec
   sim::StackPool stacks(ready.scenario.stack_size);
   const std::uint64_t count = seed_count(ready.scenario.seeds);
   std::uint64_t inconclusive = 0;
+  std::uint64_t unaffected = 0;  // A solution that sends few messages escapes most drawn faults.
   while (part.runs < count) {
-    const std::uint64_t seed = ready.scenario.seeds.first + part.runs + inconclusive;
+    const std::uint64_t seed = ready.scenario.seeds.first + part.runs + inconclusive + unaffected;
     const OrphanReaper reaper;
     const FinishedRun run = execute_run(ready.for_seed(seed), {seed, {}, false, false}, stacks);
     if (Watchdog::interrupted()) return part;
@@ -64,6 +65,11 @@ ExerciseCheckResult run_check(const ValidatedScenario& ready, const ExerciseChec
     const bool may_be_chance = !has_passed && run.record.verdict == RunVerdict::inconclusive &&
                                !run.result.failure &&
                                (ready.fuzzer || depends_on_seed(*run.result.leading_check()));
+    if (may_be_chance && ready.fuzzer && run.record.key.code == kNoFaultCode &&
+        unaffected < kSampleMin * (part.runs + 2)) {
+      ++unaffected;
+      continue;
+    }
     inconclusive += may_be_chance;
     if (may_be_chance &&
         !are_too_many_inconclusive(inconclusive, std::max(count + inconclusive, kSampleMin)))
