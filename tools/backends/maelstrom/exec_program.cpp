@@ -99,6 +99,7 @@ void ExecProgram::deliver(const WireMessage& message) {
 }
 
 void ExecProgram::take_line(const std::string& line) {
+  block_if_exited();
   ++session_.lines_read;
   const Json message = Json::parse(line, nullptr, false);
   const bool is_message = message.is_object() && message.contains("dest") &&

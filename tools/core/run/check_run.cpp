@@ -301,6 +301,17 @@ CheckResult check_limit(const Scenario& scenario, const Check& check, const RunR
   return outcome;
 }
 
+// A run of `exec` nodes goes on after a known exit. A later outage is its consequence.
+CheckResult check_availability_until_failure(const Scenario& scenario, const Check& check,
+                                             RunResult& result) {
+  const sim::Duration simulated = result.simulated;
+  if (result.failure && scenario.traits().runs_processes)
+    result.simulated = result.failure->time.time_since_epoch();
+  CheckResult outcome = check_availability(scenario, check, result);
+  result.simulated = simulated;
+  return outcome;
+}
+
 // External programs do not say when they have converged, so time.recover is their deadline.
 void note_convergence_time(const Scenario& scenario, RunResult& result) {
   const auto misses_update = [](const CheckResult& check) {
@@ -347,13 +358,9 @@ void check_run(const Scenario& scenario, RunResult& result) {
     } else if (check.is<AllPropertiesCheck>() || check.is<PropertyCheck>()) {
       check_properties(check, ended_early, result);
     } else if (check.is<AvailabilityCheck>()) {
-      // An outage after a known exit is its consequence.
-      const bool has_outlasted_exit = result.failure &&
-                                      result.failure->time < sim::Time{result.simulated} &&
-                                      scenario.traits().runs_processes;
-      result.checks.push_back(ended_early || has_outlasted_exit
+      result.checks.push_back(ended_early
                                   ? not_checked(check, "available")
-                                  : check_availability(scenario, check, result));
+                                  : check_availability_until_failure(scenario, check, result));
     } else if (!check.is<CostReport>()) {
       result.checks.push_back(check_limit(scenario, check, result));
     } else if (!result.failure) {

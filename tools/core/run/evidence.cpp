@@ -7,6 +7,7 @@
 #include "tools/core/run/crash_codes.hpp"
 #include "tools/core/run/further_anomalies.hpp"
 #include "tools/core/run/run_record.hpp"
+#include "tools/core/scenario/load_checks.hpp"
 #include "tools/core/support/numbers.hpp"
 
 namespace ordeal::tools {
@@ -272,10 +273,12 @@ std::optional<std::string> missing_fault_reason(const Scenario& scenario, bool w
   return "no requested fault was noticed; if that is intended, set `evidence: {faults: applied}`";
 }
 
-// A twin run has its own rule; see TwinCheck.
+// A twin run has its own rule; see TwinCheck. So does a scenario that checks its service under
+// load.
 bool needs_final_service(const Scenario& scenario) {
   return scenario.evidence.needs_operations && !scenario.workload.is_script_only() &&
-         scenario.workload.final_reads != FinalReads::none && !scenario.server_traits().has_twin;
+         scenario.workload.final_reads != FinalReads::none && !scenario.server_traits().has_twin &&
+         !has_load_check(scenario);
 }
 
 std::optional<std::string> missing_service_reason(const ClientResult& clients) {

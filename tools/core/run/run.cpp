@@ -270,8 +270,9 @@ class OngoingRun::Run {
     if (!workload_ || scenario_.workload.is_script_only() || service().is_stalled())
       return std::nullopt;
     check_final_state();
-    has_check<ProgressCheck>(scenario_) ? workload_->start_progress_updates()
-                                        : workload_->start_probes();
+    const bool checks_progress = has_check<ProgressCheck>(scenario_);
+    if (checks_progress) workload_->start_progress_updates();
+    if (!checks_progress && !final_violation()) workload_->start_probes();
     return await_progress();
   }
   NextPhase await_progress() {

@@ -2,7 +2,9 @@
 // reads and the updates that test progress.
 
 #include <algorithm>
+#include <utility>
 
+#include "tools/core/run/check_availability.hpp"
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/run/workload.hpp"
 #include "tools/core/workload/line_protocol.hpp"
@@ -221,18 +223,21 @@ void WorkloadDriver::start_probes() {
     return !has_read && is_external(scenario_) && process.was_answered && process.is_unanswered;
   };
   // The last timeout of such a client looks like an outage of all.
-  const bool is_partly_down = std::ranges::any_of(processes_, has_lost_its_node) &&
+  const std::optional<Outage> outage = has_read ? std::nullopt : final_outage(waits());
+  const bool is_partly_down = (!outage || outage->length() <= 2 * scenario_.clients.timeout) &&
+                              std::ranges::any_of(processes_, has_lost_its_node) &&
                               !std::ranges::all_of(processes_, &Process::is_unserved);
-  const bool is_in_doubt = seems_read_only_ ||
-                           (!has_read && !is_partly_down && final_outage(waits())) ||
+  const bool is_in_doubt = (seems_read_only_ && updates_ok_ > 0) || (outage && !is_partly_down) ||
                            (needs_all && std::ranges::any_of(processes_, &Process::is_unserved));
   if (!is_in_doubt && !is_partly_down) return;
   const ProbeGoal goal = !is_in_doubt ? ProbeGoal::own_response
                          : needs_all  ? ProbeGoal::own_service
                                       : ProbeGoal::any_service;
   is_history_over_ = recovery_.has_probed = true;
-  recovery_.waiting_since = world_.now();
-  if (recovery().open_operations > 0) recovery_.waiting_since += scenario_.clients.timeout;
+  // The run ends kProgressTimeout after `waiting_since`.
+  const sim::Duration limit =
+      std::max({kProgressTimeout, 4 * scenario_.clients.timeout, longest_recovery(scenario_)});
+  recovery_.waiting_since = world_.now() + limit - kProgressTimeout;
   backlog_.clear();
   if (!scenario_.network.loss.is_never()) world_.network().stop_loss();
   for (std::size_t client = 0; client < client_count(); ++client) {
@@ -247,6 +252,7 @@ void WorkloadDriver::probe(Process& process, ProbeGoal goal) {
   const auto is_recording = [](const Process& each) { return each.busy && !each.is_probing; };
   while (std::ranges::any_of(processes_, is_recording)) process.machine->sleep(kRetryDelay);
   process.is_probing = true;
+  bool has_failed = false;
   for (std::size_t failures = 0; recovery_.missing_probes > 0;
        failures += goal == ProbeGoal::any_service) {
     const Operation operation = with_node_after(failures, scenario_, next_update(process));
@@ -261,7 +267,9 @@ void WorkloadDriver::probe(Process& process, ProbeGoal goal) {
       return;
     }
     recovery_.last_error = outcome.error;
-    if (outcome.type == OutcomeType::info) {
+    // The first failure may be due to a broken session.
+    if (outcome.type == OutcomeType::info ||
+        (!outcome.is_refusal && !std::exchange(has_failed, true))) {
       double_timeout(process);
       renew(process);
     }

@@ -196,9 +196,12 @@ std::string checker_rejection_reason(const checkers::History& sample, const Scen
     return step.operation.function == Function::acquire;
   });
   if (is_of_locks) return "";
-  // The reference object cannot predict the results of protocol-specific operations.
+  // The reference object cannot predict the results of protocol-specific operations. An echo needs
+  // none.
   const auto& functions = find_workload(scenario.workload.kind)->functions;
-  if (std::ranges::find(functions, Function::other) != functions.end()) return "";
+  if (std::ranges::find(functions, Function::other) != functions.end() &&
+      scenario.workload.kind != "echo")
+    return "";
   checkers::HistoryChecker history_checker(sample, check_options_of(check, scenario.workload));
   const checkers::Report report = history_checker.check(*checkers::find_checker(check.name));
   if (report.verdict == checkers::Verdict::valid || report.exhausted) return "";
