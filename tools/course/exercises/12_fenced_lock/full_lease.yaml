@@ -14,3 +14,4 @@ steps:
   - {perform: acquire x, client: c2, result: fail}
 check:
   - mutex: {model: fenced-lock}
+evidence: {operations: optional}  # The steps decide. Only later checks require fencing tokens.

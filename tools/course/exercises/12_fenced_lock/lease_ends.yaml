@@ -15,3 +15,4 @@ steps:
   - {perform: acquire x, client: c2}
 check:
   - mutex: {model: fenced-lock}
+evidence: {operations: optional}  # The steps decide. Only later checks require fencing tokens.
