@@ -325,4 +325,14 @@ History HistoryBuilder::finish() {
   return done;
 }
 
+History HistoryBuilder::snapshot() const {
+  HistoryBuilder copy = *this;
+  copy.names_ = std::make_shared<History::Names>(*names_);
+  return copy.finish();
+}
+
+void HistoryBuilder::unmark_final_reads() {
+  for (Operation& operation : history_.operations_) operation.is_final = false;
+}
+
 }  // namespace ordeal::checkers

@@ -231,6 +231,9 @@ class HistoryBuilder {
   /// Marks these operations as indeterminate (info).
   void mark_indeterminate(std::span<const OperationId> ids);
 
+  /// Turns the final reads so far into ordinary reads.
+  void unmark_final_reads();
+
   /// Discards all times and the real-time order.
   void forget_times();
 
@@ -262,6 +265,8 @@ class HistoryBuilder {
 
   /// Returns the history and resets the builder. Operations without a completion remain pending.
   History finish();
+  /// Returns a copy of the history so far, as finish() would.
+  History snapshot() const;
 
  private:
   class NewOrder;

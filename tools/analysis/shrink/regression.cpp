@@ -70,7 +70,7 @@ bool is_cut_short(const RunResult& result) {
         check.property && check.property->required_in == protocols::RequiredIn::every_run;
     return check.verdict == RunVerdict::inconclusive &&
            (is_required || check.code == kNoFinalStateCode || check.code == kPartlyCheckedCode ||
-            check.code == kUnreadyProgramCode || check.code == kNoResponseCode);
+            check.code == kUnreadyProgramCode || is_stopped_service(check.code));
   };
   return result.verdict == RunVerdict::inconclusive &&
          (result.failure || std::ranges::any_of(result.checks, has_stopped));

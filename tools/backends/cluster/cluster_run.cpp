@@ -78,10 +78,7 @@ class LocalCluster {
     });
     RunResult result = loop.finish();
     loop.account_for_stall(result);
-    if (known_exit_ && !result.failure) {  // Any earlier, it would have disabled checks.
-      result.failure = known_exit_;
-      result.is_failure_known = true;
-    }
+    result.known_exits = known_exits_;
     return result;
   }
 
@@ -89,7 +86,7 @@ class LocalCluster {
   // An entry with `needs` requires a control run, so it does not let the run go on.
   bool excuse_exit(const sim::Failure& exit) {
     if (matching_known_failures(scenario_, failure_key(exit), {}).empty()) return false;
-    if (!known_exit_) known_exit_ = exit;
+    known_exits_.push_back(exit);
     return true;
   }
 
@@ -167,7 +164,7 @@ class LocalCluster {
   protocols::runtime::ClusterConfig config_;
   protocols::ProtocolSpec proxy_spec_;
   std::vector<Descriptor> ports_;
-  std::optional<sim::Failure> known_exit_;  // The first.
+  std::vector<sim::Failure> known_exits_;
   std::optional<sim::real::Reactor> reactor_;
   std::optional<sim::real::Gateway> gateway_;
 };

@@ -41,6 +41,16 @@ const Libmariadb& libmariadb() {
   return functions;
 }
 
+bool is_sql_data_error(unsigned error) {
+  constexpr unsigned kErrors[] = {ER_DUP_ENTRY,           ER_BAD_NULL_ERROR,
+                                  ER_NO_REFERENCED_ROW_2, ER_ROW_IS_REFERENCED_2,
+                                  ER_TABLE_EXISTS_ERROR,  ER_CONSTRAINT_FAILED,
+                                  ER_DUP_FIELDNAME,       ER_DUP_KEYNAME,
+                                  ER_BAD_TABLE_ERROR,     ER_CANT_DROP_FIELD_OR_KEY,
+                                  ER_SIGNAL_EXCEPTION,    ER_DATA_OUT_OF_RANGE};
+  return std::ranges::find(kErrors, error) != std::end(kErrors);
+}
+
 // Returns true if `error` guarantees that the statement, even a commit, had no effect.
 bool is_sql_refusal(unsigned error) {
   constexpr unsigned kKnown[] = {ER_LOCK_DEADLOCK,  // also a conflict between Galera nodes
@@ -48,15 +58,10 @@ bool is_sql_refusal(unsigned error) {
                                  ER_UNKNOWN_COM_ERROR,  // Galera: the node is not ready
                                  ER_OPTION_PREVENTS_STATEMENT,
                                  ER_CANT_EXECUTE_IN_READ_ONLY_TRANSACTION,
-                                 ER_DUP_ENTRY,
-                                 ER_BAD_NULL_ERROR,
-                                 ER_NO_REFERENCED_ROW_2,
-                                 ER_ROW_IS_REFERENCED_2,
-                                 ER_TABLE_EXISTS_ERROR,
                                  ER_PARSE_ERROR,
                                  ER_NO_SUCH_TABLE,
                                  ER_NO_DB_ERROR};
-  return std::ranges::find(kKnown, error) != std::end(kKnown);
+  return is_sql_data_error(error) || std::ranges::find(kKnown, error) != std::end(kKnown);
 }
 
 class MariadbConnection final : public SqlConnection {
@@ -92,6 +97,7 @@ class MariadbConnection final : public SqlConnection {
     if (const unsigned error = libmariadb().error_number(link_); error != 0) {
       response.end = is_sql_refusal(error) ? SqlResult::End::refused : SqlResult::End::unknown;
       response.error = libmariadb().error_text(link_);
+      response.is_data_error = is_sql_data_error(error);
       is_usable_ = response.end == SqlResult::End::refused &&
                    error != ER_OPTION_PREVENTS_STATEMENT && error != ER_UNKNOWN_COM_ERROR;
     }

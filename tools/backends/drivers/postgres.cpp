@@ -7,6 +7,8 @@
 #include <libpq-fe.h>
 #include <poll.h>
 
+#include <algorithm>
+#include <array>
 #include <cstring>
 #include <utility>
 
@@ -57,6 +59,14 @@ bool is_refusal(std::string_view state) {
     if (state.starts_with(known)) return state != kCompletionUnknown;
   }
   return false;
+}
+
+// Invalid data, a violated constraint, an exception of a procedure, or an object that exists.
+bool is_data_error(std::string_view state) {
+  constexpr std::array kPrefixes = {"21",    "22",    "23",    "P0",   "42701",
+                                    "42710", "42723", "42P06", "42P07"};
+  return std::ranges::any_of(kPrefixes,
+                             [state](const char* each) { return state.starts_with(each); });
 }
 
 class PostgresConnection final : public SqlConnection {
@@ -128,6 +138,7 @@ class PostgresConnection final : public SqlConnection {
       constexpr std::string_view kReadOnly = "25006";
       response.end = is_refusal(state) ? SqlResult::End::refused : SqlResult::End::unknown;
       response.error = libpq().result_error_field(&result, PG_DIAG_MESSAGE_PRIMARY);
+      response.is_data_error = is_data_error(state);
       if (state == kReadOnly) is_usable_ = false;
     }
     for (int row = 0; row < libpq().ntuples(&result); ++row) {

@@ -4,6 +4,7 @@
 // sets are read at the master, because only lost elements count there.
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <sstream>
 #include <utility>
@@ -99,8 +100,19 @@ class RedisDriver final : public Driver {
     return Outcome::failed("too many redirects");
   }
 
+  // The prefix ERR is also used for errors about the condition of the server.
+  static bool is_data_error(const std::string& error) {
+    constexpr std::array kPhrases = {"WRONGTYPE",      "already exists",  "no such key",
+                                     "out of range",   "not an integer",  "not a valid float",
+                                     "would overflow", "equal or smaller"};
+    return std::ranges::any_of(kPhrases,
+                               [&](const char* each) { return error.find(each) != error.npos; });
+  }
+
   static Outcome outcome_of(const Operation& operation, const RedisReply& reply) {
     if (!reply.is_error()) return redis_outcome(operation, reply);
+    if (is_user_command(operation) && is_data_error(reply.text))
+      return failed_precondition(reply.text);
     // No checker reads the outcome of a user's command, and a twin run needs a definite one.
     return did_nothing(reply) || is_user_command(operation) ? Outcome::failed(reply.text)
                                                             : Outcome::in_doubt(reply.text);

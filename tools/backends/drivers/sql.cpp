@@ -1,6 +1,7 @@
 #include "tools/backends/drivers/sql.hpp"
 
 #include "tools/backends/drivers/sql_operation.hpp"
+#include "tools/core/workload/commands.hpp"
 #include "tools/core/workload/line_protocol.hpp"
 
 namespace ordeal::tools {
@@ -11,9 +12,15 @@ using protocols::Outcome;
 using End = SqlResult::End;
 
 // The outcome after an error in a statement that commits. A read has no effect either way.
-Outcome not_done(const SqlResult& response, bool is_read) {
-  return response.end == End::unknown && !is_read ? Outcome::in_doubt(response.error)
-                                                  : Outcome::failed(response.error);
+Outcome failure_of(const Operation& operation, const SqlResult& response) {
+  return is_user_command(operation) && response.is_data_error ? failed_precondition(response.error)
+                                                              : Outcome::failed(response.error);
+}
+
+Outcome not_done(const Operation& operation, const SqlResult& response) {
+  return response.end == End::unknown && !is_read_only(operation)
+             ? Outcome::in_doubt(response.error)
+             : failure_of(operation, response);
 }
 
 class SqlDriver final : public Driver {
@@ -105,7 +112,7 @@ class SqlDriver final : public Driver {
         !has_several_statements(operation)) {
       Outcome outcome = statements.run(operation, id);
       const SqlResult& response = statements.last_result();
-      return response.end == End::done ? outcome : not_done(response, is_read);
+      return response.end == End::done ? outcome : not_done(operation, response);
     }
     SqlResult response = begin(node);
     Outcome outcome;
@@ -113,13 +120,13 @@ class SqlDriver final : public Driver {
       outcome = deduplicates ? statements.run_once(operation, id) : statements.run(operation, id);
       response = statements.last_result();
     }
-    if (response.end != End::done) outcome = Outcome::failed(response.error);
+    if (response.end != End::done) outcome = failure_of(operation, response);
     if (outcome.type != protocols::OutcomeType::ok) {
       if (node.link->is_usable()) node.link->execute("rollback");
       return outcome;
     }
     response = node.link->execute("commit");
-    return response.end == End::done ? outcome : not_done(response, is_read);
+    return response.end == End::done ? outcome : not_done(operation, response);
   }
 
   DriverContext context_;

@@ -25,6 +25,7 @@ struct SqlResult {
   std::vector<std::string> values{};  ///< the first column of each row
   std::string error{};
   bool has_changed_rows = false;
+  bool is_data_error = false;  ///< The data forbids the statement, as with a duplicate key.
 };
 
 /// A connection to a SQL database.

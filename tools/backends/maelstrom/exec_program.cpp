@@ -30,6 +30,17 @@ std::string excerpt(const std::string& line) {
   return line.size() <= kShownMax ? line : line.substr(0, kShownMax) + " ...";
 }
 
+constexpr int kKnownExitsMax = 10;  // After that many restarts, a node stays down.
+
+// A fiber cannot kill its own node.
+void restart_at_once(sim::Node& node) {
+  node.kernel().at(node.kernel().now(), [&world = node.world(), id = node.id()] {
+    if (!world.is_up(id)) return;
+    world.kill(id);
+    world.start(id);
+  });
+}
+
 // Returns advice for a program that failed to start with errno `error`.
 std::string advice_on(const std::string& program, int error) {
   if (error == EACCES) return "the file must be executable: chmod +x FILE";
@@ -250,12 +261,14 @@ void ExecProgram::fail_with_log(const std::string& title, const std::string& eve
       NodeError::ended, "the program of " + node_.name() + ' ' + title, details, options_.command);
   const sim::Failure failure = failure_of_exit(node_.kernel(), message, "", cause);
   ExecState& state = *options_.state;
-  state.exited.insert(node_.id());
-  // A restart would lose the node's memory, which the scenario may not require it to survive.
-  if (state.is_known && state.is_known(failure_key(failure)) &&
-      state.exited.size() < names_.size()) {
-    if (!state.known_exit) state.known_exit = failure;
-    block_if_exited();
+  state.exited.emplace(node_.id(), failure);
+  if (state.is_known && state.is_known(failure_key(failure))) {
+    state.known_exits.push_back(failure);
+    // Only a node that has been restarted before is known to survive the loss of its memory.
+    const bool restarts =
+        state.launches[node_.id()] > 1 && state.restarts[node_.id()]++ < kKnownExitsMax;
+    if (restarts) restart_at_once(node_);
+    if (restarts || (!state.is_healed && state.exited.size() < names_.size())) block_if_exited();
   }
   fail_at_exit(node_.kernel(), message, "", cause);
   throw std::logic_error("a fiber continued after its run was aborted");

@@ -61,10 +61,12 @@ struct ExecState {
       on_message;
   /// The nodes that sent each text with error code 10, "not supported".
   std::map<std::string, std::set<std::string>> unsupported;
-  /// Returns true if the other nodes may go on after an exit with this key, until the faults end.
+  /// Returns true if the run may go on after an exit with this key.
   std::function<bool(const FailureKey&)> is_known;
-  std::optional<sim::Failure> known_exit;  ///< The first.
-  std::set<sim::NodeId> exited;            ///< The nodes that have been silent since such an exit.
+  std::vector<sim::Failure> known_exits;
+  std::map<sim::NodeId, int> restarts;  ///< The number of restarts after known exits.
+  bool is_healed = false;
+  std::map<sim::NodeId, sim::Failure> exited;  ///< The nodes that are silent after an exit.
 };
 
 /// Configures the external program that a node runs.

@@ -87,8 +87,8 @@ class ExecProperties final : public protocols::Properties {
     selected_->before_healing();
     supervised_.before_healing();
     ExecState& state = *ExecState::of(cluster_);
-    state.is_known = nullptr;
-    if (state.known_exit) cluster_.world.kernel().abort(*state.known_exit);
+    state.is_healed = true;
+    if (!state.exited.empty()) cluster_.world.kernel().abort(state.exited.begin()->second);
   }
 
   sim::Duration extend_run() override {

@@ -190,6 +190,10 @@ class MaelstromBackend final : public ProtocolBackend {
     cluster.shared_by_versions[sim::kNoNode] = state;
   }
 
+  void finish_run(const protocols::Cluster& cluster, RunResult& result) const override {
+    result.known_exits = ExecState::of(cluster)->known_exits;
+  }
+
   protocols::Determinism determinism(const Scenario& scenario) const override {
     using enum protocols::Determinism;
     return is_traced(scenario.settings) ? same_machine : unchecked;

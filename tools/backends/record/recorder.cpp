@@ -78,6 +78,7 @@ class Recorder {
       nemesis_.check_effects();
       read_everything();
       nemesis_.check_recovery();
+      workload_.add_faults(nemesis_.records());
       run_.end_recovery();
       wait_while([] { return true; });
     }

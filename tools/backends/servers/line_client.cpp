@@ -84,7 +84,8 @@ class LineClient final : public protocols::Client {
     poll_offsets_.advance(operation, outcome);
     // A reason after `fail`, such as "connection refused", must not count as service.
     if (outcome.type == protocols::OutcomeType::fail) {
-      outcome.is_refusal = outcome.value || (outcome.error.empty() && outcome.is_refusal);
+      outcome.is_refusal &=
+          outcome.value || outcome.error.empty() || is_failed_precondition(outcome);
       if (outcome.error.empty()) outcome.error = "refused";
       // A program that fails at once must not get a request every few microseconds.
       if (!outcome.is_refusal) machine_.sleep(std::chrono::milliseconds(1));
@@ -92,9 +93,8 @@ class LineClient final : public protocols::Client {
     state_->clients.has_succeeded |= is_ok;
     if (!is_ok) state_->clients.last_error = outcome.error;
     if (is_user_command(operation)) {
-      auto& error = state_->clients.command_errors
-                        .try_emplace(operation.key.substr(0, operation.key.find(' ')), "")
-                        .first->second;
+      auto& error =
+          state_->clients.command_errors.try_emplace(command_name(operation), "").first->second;
       if (error) error = is_ok ? std::nullopt : std::optional(outcome.error);
     }
     return outcome;

@@ -70,6 +70,7 @@ constexpr CodeText kRunAndCommandCodes[] = {
     {"EVD051", "a run or its check was still going on when the search ended"},
     {"EVD052", "a known failure kept the run from showing whether it has another one"},
     {"EVD053", "a system stopped responding, although no fault was active"},
+    {"EVD054", "the service, or a part of it, did not return after the faults were healed"},
     {"EVD060", "a regression's failure did not recur, but the search does not show a fix"},
     {"EVD061", "a regression has another failure than the one that it guards against"},
     {"EVD062", "the test that a regression guards was skipped or is not in the results"},

@@ -11,7 +11,7 @@ namespace ordeal::tools {
 
 bool SweepSummary::sets_aside(RunVerdict verdict, const std::string& code) const {
   const bool expects_passes = !scenario_.expect.violation && !scenario_.expect.inconclusive;
-  const bool is_known_hang = code == kNoResponseCode && is_known(scenario_.known_failures, {code});
+  const bool is_known_hang = is_stopped_service(code) && is_known(scenario_.known_failures, {code});
   return expects_passes && is_sweep_ && verdict == RunVerdict::inconclusive &&
          (!suggests_hang(code) || is_known_hang);
 }

@@ -175,10 +175,18 @@ std::vector<ClientWait> without_hold(std::vector<ClientWait> waits, sim::Time he
   return waits;
 }
 
+// A run of `exec` nodes goes on after a known exit. A later outage is its consequence.
+sim::Duration measured_time(const Scenario& scenario, const RunResult& result) {
+  if (!result.known_exits.empty()) return result.known_exits.front().time.time_since_epoch();
+  return result.failure && scenario.traits().runs_processes
+             ? result.failure->time.time_since_epoch()
+             : result.simulated;
+}
+
 void check_liveness(const Scenario& scenario, sim::Duration within, const RunResult& result,
                     CheckResult& outcome) {
   const ClusterSize machines{scenario.nodes.size(), result.node_names.size()};
-  const sim::Time end = sim::Time{} + result.simulated;
+  const sim::Time end{measured_time(scenario, result)};
   const Availability found = availability_of(
       without_hold(waits_split_at_final_reads(result), result.clients.recovery.held_from), end,
       within, result.clients.ready_at);
@@ -225,8 +233,8 @@ CheckResult check_progress(const Check& check, const RunResult& result) {
   const Outage outage{service.waiting_since, sim::Time{} + result.simulated};
   outcome.title = std::string(service.is_update_pending ? "no update" : "no final read") +
                   " was served for " + sim::seconds_text(outage.length()) + ", from " +
-                  instant_text(outage.began) + " on, although all faults were healed";
-  if (!service.last_error.empty()) outcome.title += " (last error: " + service.last_error + ')';
+                  instant_text(outage.began) + " on, although all faults were healed" +
+                  last_error_text(service.last_error);
   if (outage.length() < kProgressTimeout) {
     set_verdict(outcome, RunVerdict::inconclusive, kUndecidedCode,
                 outcome.title + kLongerRecoveryAdvice);
@@ -247,7 +255,7 @@ CheckResult check_availability(const Scenario& scenario, const Check& check,
                 "no client sent a request, so availability is unknown");
     return outcome;
   }
-  const sim::Time end = sim::Time{} + std::min(scenario.run_time, result.simulated);
+  const sim::Time end{std::min(scenario.run_time, measured_time(scenario, result))};
   AvailabilityCheck limits = std::get<AvailabilityCheck>(check.kind);
   const Availability found =
       availability_of(result.clients.waits, end, limits.outage_at_most, result.clients.ready_at);
@@ -255,7 +263,7 @@ CheckResult check_availability(const Scenario& scenario, const Check& check,
   outcome.evidence = static_cast<std::uint64_t>(
       std::ranges::count_if(result.clients.waits, &ClientWait::is_served));
   // The share applies to all of time.run, so it is unknown if the run ended earlier.
-  if (result.simulated < scenario.run_time) limits.at_least_percent = 0;
+  if (end < sim::Time{scenario.run_time}) limits.at_least_percent = 0;
   outcome.title = describe_slow_recovery(limits, found, outcome.summary);
   if (!outcome.title.empty()) {
     outcome.verdict = RunVerdict::violation;

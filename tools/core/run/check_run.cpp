@@ -301,32 +301,6 @@ CheckResult check_limit(const Scenario& scenario, const Check& check, const RunR
   return outcome;
 }
 
-// A run of `exec` nodes goes on after a known exit. A later outage is its consequence.
-CheckResult check_availability_until_failure(const Scenario& scenario, const Check& check,
-                                             RunResult& result) {
-  const sim::Duration simulated = result.simulated;
-  if (result.failure && scenario.traits().runs_processes)
-    result.simulated = result.failure->time.time_since_epoch();
-  CheckResult outcome = check_availability(scenario, check, result);
-  result.simulated = simulated;
-  return outcome;
-}
-
-// External programs do not say when they have converged, so time.recover is their deadline.
-void note_convergence_time(const Scenario& scenario, RunResult& result) {
-  const auto misses_update = [](const CheckResult& check) {
-    return check.verdict == RunVerdict::violation && relies_on_final_reads(check.check) &&
-           is_missing_update(check.code);
-  };
-  if (!scenario.traits().runs_processes || !result.faults.empty() ||
-      longest_recovery(scenario) == scenario.recovery_time ||
-      std::ranges::none_of(result.checks, misses_update))
-    return;
-  result.warnings.push_back(
-      {"", "the system had " + sim::duration_text(scenario.recovery_time / 2) +
-               " to converge before the final reads; if it may take longer, raise time.recover"});
-}
-
 // Records that the run discarded its history or was ended early.
 void note_long_run(RunResult& result) {
   if (result.clients.streamed_report) {
@@ -350,6 +324,17 @@ bool needs_end_of_run(const Check& check, const checkers::Report& report) {
          (report.verdict != checkers::Verdict::invalid || finds_only_missing_updates(report));
 }
 
+bool may_converge_later(const Scenario& scenario, const checkers::HistoryBuilder& builder) {
+  if (std::ranges::none_of(scenario.checks, &relies_on_final_reads)) return false;
+  const checkers::History history = builder.snapshot();
+  return std::ranges::any_of(scenario.checks, [&](const Check& check) {
+    if (!relies_on_final_reads(check)) return false;
+    const checkers::Report report = recheck(scenario, check, history);
+    return (report.verdict == checkers::Verdict::unknown && !report.exhausted) ||
+           finds_only_missing_updates(report);
+  });
+}
+
 void check_run(const Scenario& scenario, RunResult& result) {
   const bool ended_early = !result.ended_by.empty();
   for (const Check& check : scenario.checks) {
@@ -358,9 +343,8 @@ void check_run(const Scenario& scenario, RunResult& result) {
     } else if (check.is<AllPropertiesCheck>() || check.is<PropertyCheck>()) {
       check_properties(check, ended_early, result);
     } else if (check.is<AvailabilityCheck>()) {
-      result.checks.push_back(ended_early
-                                  ? not_checked(check, "available")
-                                  : check_availability_until_failure(scenario, check, result));
+      result.checks.push_back(ended_early ? not_checked(check, "available")
+                                          : check_availability(scenario, check, result));
     } else if (!check.is<CostReport>()) {
       result.checks.push_back(check_limit(scenario, check, result));
     } else if (!result.failure) {
@@ -370,7 +354,6 @@ void check_run(const Scenario& scenario, RunResult& result) {
   mark_known_failures(scenario, result);
   require_evidence(scenario, result);
   explain_load(scenario, result);
-  note_convergence_time(scenario, result);
   note_long_run(result);
   settle_verdict(scenario, result);
 }

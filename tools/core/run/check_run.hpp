@@ -13,6 +13,9 @@ void check_run(const Scenario& scenario, RunResult& result);
 /// Returns true if the verdict holds only for a run that has reached its final state.
 bool needs_end_of_run(const Check& check, const checkers::Report& report);
 
+/// Returns true if the final reads so far only miss updates, or leave a checker undecided.
+bool may_converge_later(const Scenario& scenario, const checkers::HistoryBuilder& builder);
+
 /// Adds the strongest satisfied and weakest violated consistency models to the report of each
 /// checker that found a violation or has `classify` set. Unless `classify` is set, the search is
 /// limited in operations and steps (see `checkers::ModelBoundsLimits`).

@@ -3,10 +3,12 @@
 #include <algorithm>
 
 #include "checkers/core/codes.hpp"
+#include "sim/faults/registry.hpp"
 #include "tools/core/run/check_availability.hpp"
 #include "tools/core/run/crash_codes.hpp"
 #include "tools/core/run/further_anomalies.hpp"
 #include "tools/core/run/run_record.hpp"
+#include "tools/core/run/service_monitor.hpp"
 #include "tools/core/scenario/load_checks.hpp"
 #include "tools/core/support/numbers.hpp"
 
@@ -91,27 +93,9 @@ void require_evaluated_checks(const Scenario& scenario, RunResult& result) {
   }
 }
 
-std::string last_error_text(const RecoveryService& service) {
-  return service.last_error.empty() ? "" : " (last error: " + service.last_error + ')';
-}
-
-void require_final_reads(RunResult& result) {
-  const RecoveryService& service = result.clients.recovery;
-  const auto explains_it = [](const CheckResult& check) {
-    return check.code == kNoFinalStateCode || check.check.is<ProgressCheck>();
-  };
-  if (!service.are_final_reads_stalled() || std::ranges::any_of(result.checks, explains_it)) return;
-  const sim::Duration waited = sim::Time{} + result.simulated - service.waiting_since;
-  add_inconclusive_reason(
-      kNoFinalStateCode,
-      "the final reads did not succeed in " + sim::seconds_text(waited) + last_error_text(service) +
-          ", so the cluster may never have recovered; raise time.recover, or check `progress`",
-      result);
-}
-
 // Puts the reason first, so that it gives the run its code.
-void report_hang(std::string title, RunResult& result) {
-  add_inconclusive_reason(kNoResponseCode, std::move(title), result);
+void report_hang(const char* code, std::string title, RunResult& result) {
+  add_inconclusive_reason(code, std::move(title), result);
   std::rotate(result.checks.begin(), result.checks.end() - 1, result.checks.end());
 }
 
@@ -122,7 +106,7 @@ void require_both_responses(const Scenario& scenario, RunResult& result) {
   if (warning == result.warnings.end()) return;
   if (scenario.network.loss.is_never() && !draws_thread_pauses(scenario) &&
       scenario.thread_pauses.empty())
-    report_hang(warning->text, result);
+    report_hang(kNoResponseCode, warning->text, result);
   result.warnings.erase(warning);
 }
 
@@ -139,25 +123,63 @@ std::optional<Outage> unexplained_outage(const Scenario& scenario, const RunResu
   return outage->length() > std::max(2 * scenario.clients.timeout, usual) ? outage : std::nullopt;
 }
 
-// Reports a service that has stopped. If nothing in the scenario explains or checks that, it is a
-// hang.
+// A correct system may stay down after damage to a disk, or a permanent clock fault.
+bool may_stop_service(const sim::FaultRecord& fault) {
+  const sim::FaultSpec* spec = sim::find_fault(fault.kind);
+  if (spec == nullptr) return fault.has_acted;
+  const bool damages_disk =
+      spec->facility == sim::Facility::disk && spec->gray_failure != sim::GrayFailure::degradation;
+  return fault.has_acted &&
+         (damages_disk || (spec->facility == sim::Facility::clock && !fault.ended));
+}
+
+// Reports a service that has had enough time to recover. If nothing in the scenario explains that,
+// it is a hang.
+void report_stopped_service(const Scenario& scenario, std::string title, RunResult& result) {
+  const bool is_explained = was_operated(scenario, result.faults) ||
+                            std::ranges::any_of(result.faults, &may_stop_service);
+  if (is_explained) return add_inconclusive_reason(kNoFinalStateCode, std::move(title), result);
+  const bool had_faults = !result.faults.empty() || !scenario.network.loss.is_never();
+  report_hang(had_faults ? kNoRecoveryCode : kNoResponseCode, std::move(title), result);
+}
+
+void require_final_reads(const Scenario& scenario, RunResult& result) {
+  const RecoveryService& service = result.clients.recovery;
+  if (!service.are_final_reads_stalled() || has_check<ProgressCheck>(scenario) ||
+      service.missing_service)
+    return;
+  const sim::Duration waited =
+      service.probes_began.value_or(sim::Time{result.simulated}) - service.waiting_since;
+  const std::string title =
+      "the final reads did not succeed in " + sim::seconds_text(waited) +
+      last_error_text(service.last_error) +
+      ", so the cluster may never have recovered; raise time.recover, or check `progress`";
+  if (waited >= kProgressTimeout && needs_final_service(scenario))
+    return report_stopped_service(scenario, title, result);
+  if (std::ranges::count(result.checks, kNoFinalStateCode, &CheckResult::code) == 0)
+    add_inconclusive_reason(kNoFinalStateCode, title, result);
+}
+
+// Without a recovery phase, there are no probes, and only the end of the workload shows a hang.
 void require_final_service(const Scenario& scenario, RunResult& result) {
   const RecoveryService& service = result.clients.recovery;
+  if (std::ranges::count(result.warnings, kFailingCommandCode, &protocols::Warning::code) != 0)
+    return;
+  if (const auto reason = missing_service_reason(result.clients))
+    return report_stopped_service(scenario, *reason, result);
   const bool is_plain = scenario.steps.empty() && scenario.network.loss.is_never() &&
-                        !scenario.workload.arrivals && !has_check<AvailabilityCheck>(scenario) &&
+                        !measures_load(scenario) && !has_check<AvailabilityCheck>(scenario) &&
                         !has_check<ProgressCheck>(scenario);
-  std::optional<std::string> reason = missing_service_reason(result.clients);
-  const bool is_untested = !service.has_probed && service.served == 0 &&
-                           (result.faults.empty() || service.final_readers == 0);
-  if (is_plain && is_untested && needs_final_service(scenario)) {
-    if (const std::optional<Outage> outage = unexplained_outage(scenario, result))
-      reason = "no request was served after " +
-               sim::seconds_text(outage->began.time_since_epoch()) +
-               ", although no fault was active" + kOptionalAdvice;
-  }
-  if (!reason) return;
-  if (is_plain && result.faults.empty()) return report_hang(*reason, result);
-  add_inconclusive_reason(kNoFinalStateCode, *reason, result);
+  const bool is_untested =
+      !service.probes_began && service.served == 0 && service.final_readers == 0;
+  if (!is_plain || !is_untested || !needs_final_service(scenario)) return;
+  const std::optional<Outage> outage = unexplained_outage(scenario, result);
+  if (!outage) return;
+  const std::string reason = "no request was served after " +
+                             sim::seconds_text(outage->began.time_since_epoch()) +
+                             ", although no fault was active" + kOptionalAdvice;
+  if (result.faults.empty()) return report_hang(kNoResponseCode, reason, result);
+  add_inconclusive_reason(kNoFinalStateCode, reason, result);
 }
 
 // The loss of messages may end with the final reads, which alone say nothing about a lossy network.
@@ -273,22 +295,19 @@ std::optional<std::string> missing_fault_reason(const Scenario& scenario, bool w
   return "no requested fault was noticed; if that is intended, set `evidence: {faults: applied}`";
 }
 
-// A twin run has its own rule; see TwinCheck. So does a scenario that checks its service under
-// load.
+// A twin run has its own rule; see TwinCheck.
 bool needs_final_service(const Scenario& scenario) {
   return scenario.evidence.needs_operations && !scenario.workload.is_script_only() &&
-         scenario.workload.final_reads != FinalReads::none && !scenario.server_traits().has_twin &&
-         !has_load_check(scenario);
+         scenario.workload.final_reads != FinalReads::none && !scenario.server_traits().has_twin;
 }
 
 std::optional<std::string> missing_service_reason(const ClientResult& clients) {
-  if (clients.recovery.missing_probes == 0) return std::nullopt;
-  return "a client's updates were no longer served at the end" + last_error_text(clients.recovery) +
-         kOptionalAdvice;
+  if (!clients.recovery.missing_service) return std::nullopt;
+  return *clients.recovery.missing_service + kOptionalAdvice;
 }
 
 bool suggests_hang(std::string_view code) {
-  return code == kSpinCode || code == kRunawayCode || code == kNoResponseCode;
+  return code == kSpinCode || code == kRunawayCode || is_stopped_service(code);
 }
 
 bool depends_on_seed(const CheckResult& check) {
@@ -307,7 +326,7 @@ void require_evidence(const Scenario& scenario, RunResult& result) {
   if (has_failed) return;
   require_operations(scenario, result);
   require_evaluated_checks(scenario, result);
-  require_final_reads(result);
+  require_final_reads(scenario, result);
   require_final_service(scenario, result);
   require_service_under_loss(scenario, result);
   require_fault_effect(scenario, result);

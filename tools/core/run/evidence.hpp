@@ -33,6 +33,8 @@ inline constexpr const char* kUnreadyProgramCode = "EVD029";     ///< a restart 
 inline constexpr const char* kUncheckedRefusalsCode = "EVD040";  ///< the search budget ran out
 /// The service, or one system of a twin run, stopped responding although no fault was active.
 inline constexpr const char* kNoResponseCode = "EVD053";
+/// The service, or a part of it, did not return after the faults were healed.
+inline constexpr const char* kNoRecoveryCode = "EVD054";
 /// Ends the title of a result that more time would decide.
 inline constexpr const char* kLongerRecoveryAdvice = "; raise time.recover, or remove it";
 
@@ -55,7 +57,7 @@ std::optional<std::string> missing_update_reason(const Scenario& scenario,
 /// Returns true if a run of `scenario` must show that its clients are still served at the end.
 bool needs_final_service(const Scenario& scenario);
 
-/// Returns the reason for doubt if the requests of WorkloadDriver::start_probes() were not served.
+/// Returns the reason for doubt if the requests of WorkloadDriver::test_service() were not served.
 std::optional<std::string> missing_service_reason(const ClientResult& clients);
 
 /// Returns the reason why the run says nothing about the requested faults, or nullopt if the
@@ -66,6 +68,11 @@ std::optional<std::string> missing_fault_reason(const Scenario& scenario, bool w
 /// Returns true if a correct system that serves its clients can get this inconclusive result with
 /// an unlucky seed.
 bool depends_on_seed(const CheckResult& check);
+
+/// Returns true for the codes of a hang that `known_failures` can list.
+inline bool is_stopped_service(std::string_view code) {
+  return code == kNoResponseCode || code == kNoRecoveryCode;
+}
 
 /// Returns true if an inconclusive run with this code suggests a hang. A sweep does not set it
 /// aside.

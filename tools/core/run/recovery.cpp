@@ -86,4 +86,8 @@ std::optional<sim::Time> next_recovery_step(sim::Time healed_at, sim::Time now, 
   return std::min(limit, now + std::max<sim::Duration>(step, kStepMin));
 }
 
+std::string last_error_text(const std::string& error) {
+  return error.empty() ? "" : " (last error: " + error + ')';
+}
+
 }  // namespace ordeal::tools

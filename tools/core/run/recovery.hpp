@@ -34,11 +34,12 @@ struct RecoveryService {
   std::uint64_t served = 0;
   std::uint64_t open_operations = 0;  ///< The number of operations that clients are waiting for.
   bool is_update_pending = false;     ///< `progress` still waits for its updates.
-  /// The number of clients that WorkloadDriver::start_probes() still needs to see served.
-  std::uint64_t missing_probes = 0;
-  bool has_probed = false;
-  std::uint64_t final_readers = 0;  ///< The number of clients that have final reads left to do.
-  bool has_final_reads = false;     ///< Some client has completed all of its final reads.
+  std::optional<sim::Time> probes_began;  ///< See WorkloadDriver::test_service().
+  std::optional<std::string>
+      missing_service;               ///< Describes the requests that the probes never got served.
+  std::uint64_t final_readers = 0;   ///< The number of clients that have final reads left to do.
+  bool has_final_reads = false;      ///< Some client has completed all of its final reads.
+  bool has_retracted_reads = false;  ///< See WorkloadDriver::retract_final_reads().
   /// True if every client that does final reads had its last one served.
   bool was_last_final_read_served = false;
   sim::Time waiting_since{};  ///< When the clients began to wait for the next of these operations.
@@ -48,6 +49,9 @@ struct RecoveryService {
   bool are_final_reads_stalled() const { return final_readers > 0 && !was_last_final_read_served; }
   bool is_stalled() const { return is_update_pending || are_final_reads_stalled(); }
 };
+
+/// Returns " (last error: ERROR)", or an empty string if `error` is empty.
+std::string last_error_text(const std::string& error);
 
 /// Ends the fault phase: heals all faults, resumes paused nodes and restarts crashed nodes.
 void heal_all_faults(sim::World& world, sim::FaultDriver& faults,

@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "sim/world.hpp"
-#include "tools/core/run/check_availability.hpp"
 #include "tools/core/run/check_cost.hpp"
 #include "tools/core/run/check_load.hpp"
 #include "tools/core/run/check_run.hpp"
@@ -145,6 +144,7 @@ class OngoingRun::Run {
     check_final_state();
     if (properties_) collect_properties(*properties_, *had_time_to_converge_, result);
     result.failure = world_.failure();
+    scenario_.backend->finish_run(cluster_, result);
     if (result.failure) storm_detector_.explain_livelock(*result.failure);
     warn_of_unhandled(world_, result);
     warn_of_damage(world_, result);
@@ -262,24 +262,21 @@ class OngoingRun::Run {
     const auto later = recovery_step(longest_recovery(scenario_));
     if (later && is_liveness_undecided(scenario_, service(), properties_.get()))
       return Phase{*later, &Run::end_recovery};
-    return extend();
+    const sim::Time latest = workload_end_ + longest_recovery(scenario_) / 2;
+    const bool repeats = world_.now() < latest && workload_ && workload_->retract_final_reads();
+    return repeats ? Phase{latest, &Run::start_final_reads} : extend();
   }
   NextPhase extend() {
     const sim::Duration extension = properties_ ? properties_->extend_run() : sim::Duration{};
     if (extension != sim::Duration::zero()) return Phase{world_.now() + extension, &Run::extend};
-    if (!workload_ || scenario_.workload.is_script_only() || service().is_stalled())
-      return std::nullopt;
+    if (!workload_ || scenario_.workload.is_script_only()) return std::nullopt;
     check_final_state();
-    const bool checks_progress = has_check<ProgressCheck>(scenario_);
-    if (checks_progress) workload_->start_progress_updates();
-    if (!checks_progress && !final_violation()) workload_->start_probes();
-    return await_progress();
+    workload_->add_faults(faults());
+    return test_service();
   }
-  NextPhase await_progress() {
-    const RecoveryService now = service();
-    const bool is_pending = now.is_update_pending || now.missing_probes > 0;
-    if (!is_pending || world_.now() - now.waiting_since >= kProgressTimeout) return {};
-    return Phase{world_.now() + std::chrono::milliseconds(50), &Run::await_progress};
+  NextPhase test_service() {
+    if (!workload_->test_service([this] { return !final_violation(); })) return std::nullopt;
+    return Phase{world_.now() + std::chrono::milliseconds(50), &Run::test_service};
   }
   sim::Time healing_time() const { return sim::Time{setup_time_} + scenario_.run_time; }
   std::optional<sim::Time> recovery_step(sim::Duration limit) const {

@@ -232,7 +232,9 @@ struct RunResult {
   std::vector<CheckResult> checks;
   std::optional<sim::Failure> failure;  ///< set if the run is broken
   bool is_failure_known = false;  ///< `failure` is a known one, and does not affect the verdict
-  FailurePattern focus;           ///< the scenario's `focus`, or else `guards.breaks`; may be empty
+  /// The known exits of nodes after which the run went on, in chronological order.
+  std::vector<sim::Failure> known_exits;
+  FailurePattern focus;  ///< the scenario's `focus`, or else `guards.breaks`; may be empty
   std::vector<protocols::Warning> warnings;
   protocols::Determinism determinism = protocols::Determinism::full;
   sim::Duration simulated{};

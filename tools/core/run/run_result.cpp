@@ -85,6 +85,11 @@ std::vector<RunFailure> RunResult::failures() const {
     all.push_back({failure_key(*failure), RunVerdict::broken, failure_title(*failure),
                    failure->time.time_since_epoch().count(), 0, is_failure_known});
   }
+  for (const sim::Failure& exit : known_exits) {
+    if (std::ranges::count(all, failure_key(exit), &RunFailure::key) != 0) continue;
+    all.push_back({failure_key(exit), RunVerdict::broken, failure_title(exit),
+                   exit.time.time_since_epoch().count(), 0, true});
+  }
   return all;
 }
 

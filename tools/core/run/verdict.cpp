@@ -18,7 +18,8 @@ bool has_known_outage(const RunResult& result, const CheckResult& reason) {
          std::ranges::any_of(result.checks, [&](const CheckResult& check) {
            return check.is_known &&
                   (check.name == kNoCrashProperty || check.check.is<ProgressCheck>() ||
-                   (check.check.is<AvailabilityCheck>() && reason.code != kNoFinalStateCode) ||
+                   (check.check.is<AvailabilityCheck>() && reason.code != kNoFinalStateCode &&
+                    !is_stopped_service(reason.code)) ||
                    (check.property && check.property->kind == protocols::PropertyKind::eventually));
          });
 }
@@ -109,6 +110,10 @@ void mark_known_failures(const Scenario& scenario, RunResult& result) {
              scenario.evidence.faults != RequiredEvidence::Faults::optional) {
     add_inconclusive_reason(kPartlyCheckedCode,
                             "a known failure ended the run before its first fault", result);
+  } else if (result.clients.recovery.has_retracted_reads &&
+             !result.clients.recovery.has_final_reads) {
+    add_inconclusive_reason(kPartlyCheckedCode,
+                            "a known failure ended the run while updates were missing", result);
   }
 }
 

@@ -94,7 +94,6 @@ void WorkloadDriver::on_lifecycle_change(sim::NodeId id) {
     for (Process* process : pool.members) process->waits_since.reset();
   }
   const bool was_down = std::exchange(pool.is_down, !world_.is_up(id));
-  may_have_abandoned_lock_ |= pool.is_down;
   if (pool.is_down && !was_down) abandon_requests(pool);
   if (was_down && !pool.is_down) {
     pool.idle.assign(pool.members.rbegin(), pool.members.rend() - 1);
@@ -114,6 +113,7 @@ void WorkloadDriver::abandon_requests(Pool& pool) {
   for (Process* process : pool.members) {
     end_request(*process, LoggedRequest::State::indeterminate);
     process->is_serving = false;
+    if (!process->lock.empty()) monitor_.abandon_lock(process->lock, world_.now());
   }
   outstanding_ -= std::exchange(pool.outstanding, 0);
 }
@@ -152,10 +152,9 @@ void WorkloadDriver::resume(std::size_t client) {
 Outcome WorkloadDriver::perform_unrecorded(Process& process, const Operation& operation) {
   process.busy = true;
   process.machine->emit(Invoked{process.id, generator_->text(operation)});
-  Outcome outcome = process.client->perform(operation);
+  Outcome outcome = call(process, operation);
   process.machine->emit(Completed{process.id, outcome_text(outcome)});
   process.busy = false;
-  note_response(process, operation, outcome);
   return outcome;
 }
 
@@ -229,7 +228,7 @@ Outcome WorkloadDriver::perform(Process& process, Operation requested) {
   record_request(process, operation);
   record_invocation(process, operation);
   count_invocation(operation);
-  Outcome outcome = process.client->perform(operation);
+  Outcome outcome = call(process, operation);
   // The set-up is not in the history, and a store with stale reads may show a new session the state
   // before it. The same result later in a session, or from a final read, means that data was lost.
   const bool may_precede_opening = !process.has_seen_setup && !process.is_at_final_reads;
@@ -245,7 +244,6 @@ Outcome WorkloadDriver::perform(Process& process, Operation requested) {
   if (is_served || process.waits_since) {
     waits_.push_back({process.waits_since.value_or(world_.now()), world_.now(), is_served});
   }
-  note_response(process, operation, outcome);
   process.waits_since.reset();
   count_outcome(process, operation, outcome);
   if (outcome.type == OutcomeType::info) replace_after_timeout(process);
@@ -333,7 +331,7 @@ void WorkloadDriver::renew(Process& process) {
   process.name = session == 0 ? checkers::Value::integer(process.id.number)
                               : history_.values().string(checkers::extra_process_name(
                                     process.machine->name(), static_cast<std::uint64_t>(session)));
-  may_have_abandoned_lock_ |= generator_->holds_resource(process.index);
+  if (generator_->holds_resource(process.index)) monitor_.abandon_lock(process.lock, world_.now());
   generator_->on_new_process(process.index);
   process.has_seen_setup = false;
   const auto on_blocked = [this, &process] {

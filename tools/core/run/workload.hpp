@@ -19,6 +19,7 @@
 #include "tools/core/run/availability.hpp"
 #include "tools/core/run/recovery.hpp"
 #include "tools/core/run/request_log.hpp"
+#include "tools/core/run/service_monitor.hpp"
 #include "tools/core/scenario/scenario.hpp"
 #include "tools/core/workload/workload_spec.hpp"
 
@@ -87,15 +88,17 @@ class WorkloadDriver {
   /// the others. The reads then begin in a new process, and continue in another after a failure or
   /// before a repetition.
   void start_final_reads(std::function<bool(const protocols::Operation&)> is_repeated = {});
-  /// Ends the history and the final reads, and lets the first client issue updates until two are
-  /// served. They come last and are not recorded, because they would overwrite the state that the
-  /// checks examine, and would repair replicas that lag.
-  void start_progress_updates();
-  /// Does nothing unless the workload has ended without service, or without service for updates,
-  /// which no final read refutes. Then ends the history, and lets all clients issue unrecorded
-  /// updates until one is served. With `final_reads: all` and nothing to read, each client must be
-  /// served. With nothing to read, a client whose external node has fallen silent needs a response.
-  void start_probes();
+  /// Returns true if the final reads of an external program may have come before it converged. They
+  /// then no longer count as final, and the caller must start them again.
+  bool retract_final_reads();
+  /// Notes the faults of the run. Call this before test_service().
+  void add_faults(const std::vector<sim::FaultRecord>& faults) { monitor_.add_faults(faults); }
+  /// Advances the last test of a run, and returns false when it is over. If `progress` is checked,
+  /// the first client issues updates until two are served. Then, if `may_probe` returns true, the
+  /// clients issue requests until the ServiceMonitor has no suspicion left. Neither are recorded,
+  /// because they would overwrite the state that the checks examine, and would repair replicas that
+  /// lag.
+  bool test_service(const std::function<bool()>& may_probe);
   RecoveryService recovery() const;
 
   std::size_t client_count() const { return pools_.size(); }
@@ -150,9 +153,7 @@ class WorkloadDriver {
     bool is_at_final_reads = false;
     bool is_final_read_unserved = false;  // the last one, or none has ended yet
     bool is_probing = false;
-    bool was_answered = false;          // any of its operations was
-    bool is_unanswered = false;         // its last operation has an unknown outcome
-    bool is_unserved = false;           // its last operation was
+    std::string lock;                   // the key of its latest acquire
     bool was_blocked = false;           // see ClientOptions::on_blocked
     bool began_before_healing = false;  // its latest operation did
     bool has_seen_setup = false;        // an operation of this session has succeeded
@@ -170,7 +171,7 @@ class WorkloadDriver {
     bool is_down = false;
   };
 
-  enum class ProbeGoal : std::uint8_t { any_service, own_service, own_response };
+  enum class ServiceTest : std::uint8_t { not_begun, progress, probes };
 
   Process& add_process(sim::Node& node, std::size_t client);
   void abandon_requests(Pool& pool);
@@ -182,10 +183,15 @@ class WorkloadDriver {
   protocols::Outcome perform_unrecorded(Process& process, const protocols::Operation& operation);
   void set_up_and_run();
   void run(std::size_t client);
-  protocols::Operation next_update(Process& process);
-  void probe(Process& process, ProbeGoal goal);
-  void note_response(Process& process, const protocols::Operation& operation,
-                     const protocols::Outcome& outcome);
+  protocols::Operation draw_operation(
+      Process& process, const std::function<bool(const protocols::Operation&)>& is_wanted);
+  protocols::Outcome perform_probe(Process& process, const protocols::Operation& operation);
+  void start_progress_updates();
+  void release_locks();
+  void start_probes();
+  void probe(Process& process);
+  protocols::Outcome call(Process& process, const protocols::Operation& operation);
+  bool is_held(const std::string& lock) const;
   void perform_until_updated();
   void perform_final_reads(std::size_t client);
   void note_recovery(Process& process, const protocols::Outcome& outcome, bool is_served);
@@ -194,8 +200,6 @@ class WorkloadDriver {
   void count_invocation(const protocols::Operation& operation);
   void count_outcome(const Process& process, const protocols::Operation& operation,
                      const protocols::Outcome& outcome);
-  bool shows_service(const protocols::Operation& operation,
-                     const protocols::Outcome& outcome) const;
   bool must_hold_new_operations();
   bool must_preserve_data() const;
   void pace(Process& process);
@@ -228,8 +232,6 @@ class WorkloadDriver {
   std::uint64_t operations_ = 0;
   std::uint64_t operations_ok_ = 0;
   std::uint64_t updates_ok_ = 0;
-  std::uint64_t unserved_updates_ = 0;  // since the last one that was served
-  bool seems_read_only_ = false;        // a read has succeeded after several of those
   UpdateCounts updates_;
   std::vector<ClientWait> waits_;
   int setup_attempts_ = 0;
@@ -238,10 +240,13 @@ class WorkloadDriver {
   bool is_backing_off_ = false;
   sim::Time healed_at_{};  // Set when the backoff starts.
   bool has_tried_update_ = false;
-  bool may_have_abandoned_lock_ = false;
   bool has_data_at_risk_ = false;  // an operation from before the healing wrote or read data
   bool is_history_over_ = false;
   RecoveryService recovery_;
+  ServiceMonitor monitor_{scenario_};
+  ServiceTest service_test_ = ServiceTest::not_begun;
+  std::size_t probing_clients_ = 0;
+  sim::Time probes_advanced_at_{};  // when they began or last refuted a suspicion
   std::function<bool(const protocols::Operation&)> is_read_repeated_;
   bool is_recording_requests_ = false;
   bool is_recording_waits_ = true;

@@ -1,10 +1,11 @@
 // The part of WorkloadDriver that concerns the recovery phase: the prolonged workload, the final
-// reads and the updates that test progress.
+// reads, the updates that test progress, and the probes.
 
 #include <algorithm>
 #include <utility>
 
 #include "tools/core/run/check_availability.hpp"
+#include "tools/core/run/check_run.hpp"
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/run/workload.hpp"
 #include "tools/core/workload/line_protocol.hpp"
@@ -17,7 +18,6 @@ using protocols::Outcome;
 using protocols::OutcomeType;
 
 constexpr sim::Duration kRetryDelay = std::chrono::milliseconds(100);
-constexpr std::uint64_t kUnservedUpdatesMin = 3;  // Fewer in a row are usual under faults.
 
 // A client program's single number is also in `values`, and an untouched counter reads as 0.
 bool returns_data(const Outcome& outcome) {
@@ -26,23 +26,12 @@ bool returns_data(const Outcome& outcome) {
          std::ranges::any_of(outcome.parts, [](const auto& part) { return !part.empty(); });
 }
 
-// Deleting and dequeuing succeed even if nothing was ever stored.
-bool stores_data(const Operation& operation) {
-  return !is_read_only(operation) && operation.function != protocols::Function::remove &&
-         operation.function != protocols::Function::dequeue;
-}
-
 // A pinned client calls only its own node, which need not be the one that serves.
 // After a failure, it therefore tries the nodes in turn.
 Operation with_node_after(std::size_t failures, const Scenario& scenario, Operation operation) {
   if (failures > 0 && scenario.traits().has_pinned_clients)
     operation.through = scenario.nodes[failures % scenario.nodes.size()];
   return operation;
-}
-
-// Returns false for a C++ protocol, and true for programs and running systems.
-bool is_external(const Scenario& scenario) {
-  return scenario.traits().rewinding != Rewinding::snapshot;
 }
 
 bool checks_service_after_healing(const Scenario& scenario) {
@@ -72,11 +61,6 @@ void WorkloadDriver::count_outcome(const Process& process, const Operation& oper
   const bool is_update = !is_read_only(operation);
   has_tried_update_ |= is_update;
   updates_.failed += outcome.type == OutcomeType::fail && stores_data(operation);
-  if (stores_data(operation))
-    unserved_updates_ = shows_service(operation, outcome) ? 0 : unserved_updates_ + 1;
-  const bool is_read_served = outcome.is_served() && (!is_stopping_ || is_external(scenario_));
-  seems_read_only_ =
-      unserved_updates_ >= kUnservedUpdatesMin && (seems_read_only_ || is_read_served);
   if (outcome.type != OutcomeType::ok) return;
   if (!updates_.has_taken_effect && updates_.invoked > updates_.failed) {
     updates_.has_taken_effect = stores_data(operation) ||
@@ -87,25 +71,26 @@ void WorkloadDriver::count_outcome(const Process& process, const Operation& oper
   if (process.began_before_healing) has_data_at_risk_ |= is_update || returns_data(outcome);
 }
 
-void WorkloadDriver::note_response(Process& process, const Operation& operation,
-                                   const Outcome& outcome) {
+Outcome WorkloadDriver::call(Process& process, const Operation& operation) {
   const bool is_acquire = operation.function == protocols::Function::acquire;
-  const bool is_missing = outcome.type == OutcomeType::info;
-  process.is_unserved = !outcome.is_served();
-  process.is_unanswered = is_missing && !is_acquire;
-  process.was_answered |= !is_missing;
-  may_have_abandoned_lock_ |= is_missing || (outcome.type == OutcomeType::fail && !is_acquire);
+  if (is_acquire) process.lock = operation.key;
+  const sim::Time began = world_.now();
+  process.was_blocked = false;
+  Outcome outcome = process.client->perform(operation);
+  const bool is_served =
+      process.was_blocked ||
+      (is_acquire && outcome.is_refusal ? is_held(operation.key) : outcome.is_served());
+  if (is_set_up_) {
+    monitor_.add({process.home, operation, outcome, world_.now(),
+                  world_.now() - began >= process.timeout, is_served});
+  }
+  return outcome;
 }
 
-// A refused lock is no service if no client can hold one. The client of a C++ protocol may hold one
-// unknowingly, because it can send a request twice.
-bool WorkloadDriver::shows_service(const Operation& operation, const Outcome& outcome) const {
-  if (operation.function != protocols::Function::acquire || !outcome.is_refusal)
-    return outcome.is_served();
-  return may_have_abandoned_lock_ || !is_external(scenario_) ||
-         std::ranges::any_of(processes_, [this](const Process& process) {
-           return generator_->holds_resource(process.index);
-         });
+bool WorkloadDriver::is_held(const std::string& lock) const {
+  return std::ranges::any_of(processes_, [&](const Process& process) {
+    return process.lock == lock && generator_->holds_resource(process.index);
+  });
 }
 
 // New updates could overwrite the evidence that a fault has destroyed data.
@@ -140,6 +125,7 @@ bool WorkloadDriver::needs_more_updates() const {
 
 void WorkloadDriver::stop_new_operations() {
   is_stopping_ = true;
+  monitor_.end_workload();
   recovery_.workload_end = world_.now();
 }
 
@@ -175,18 +161,44 @@ void WorkloadDriver::start_progress_updates() {
   machine(0).spawn("progress", [this] { perform_until_updated(); });
 }
 
-// Returns the next operation that changes data, or any operation if the workload has hardly any.
-Operation WorkloadDriver::next_update(Process& process) {
+// Returns the next operation that is wanted, or another one if the workload has hardly any.
+Operation WorkloadDriver::draw_operation(Process& process,
+                                         const std::function<bool(const Operation&)>& is_wanted) {
   constexpr int kDrawsMax = 200;
   if (!is_set_up_) return *generator_->setup_operation(++setup_attempts_);
   process.request_count = std::max(process.request_count, pools_[process.home].started);
-  const auto is_wanted = [this](const Operation& operation) {
-    return recovery_.has_probed ? stores_data(operation) : !is_read_only(operation);
-  };
   Operation operation = next_operation(process);
   for (int i = 1; i < kDrawsMax && !is_wanted(operation); ++i) operation = next_operation(process);
   return generator_->with_client_state({*process.machine, process.index, process.request_count},
                                        operation);
+}
+
+Outcome WorkloadDriver::perform_probe(Process& process, const Operation& operation) {
+  process.client->await_service();
+  const Outcome outcome = perform_unrecorded(process, operation);
+  if (is_set_up_)
+    generator_->on_completion({*process.machine, process.index, process.request_count}, operation,
+                              outcome);
+  is_set_up_ |= outcome.type == OutcomeType::ok;
+  return outcome;
+}
+
+// A program may report a held lock with any error, or wait for it. Blocks the first client.
+void WorkloadDriver::release_locks() {
+  const auto is_release = [](const Operation& each) {
+    return each.function == protocols::Function::release;
+  };
+  for (Process& process : processes_) {
+    if (!generator_->holds_resource(process.index) || !process.client ||
+        pools_[process.home].is_down)
+      continue;
+    process.busy = true;
+    process.machine->spawn("release", [=, this, &process] {
+      if (perform_probe(process, draw_operation(process, is_release)).type == OutcomeType::info)
+        renew(process);
+    });
+  }
+  while (recovery().open_operations > 0) machine(0).sleep(std::chrono::milliseconds(10));
 }
 
 // The second update shows that the first has not blocked the service.
@@ -199,15 +211,15 @@ void WorkloadDriver::perform_until_updated() {
     first.machine->sleep(std::chrono::milliseconds(10));
     recovery_.waiting_since = std::min(world_.now(), timed_out_at);
   }
+  if (scenario_.traits().is_external()) release_locks();
   for (std::size_t updates = 0, failures = 0; updates < 2;) {
-    const Operation operation = with_node_after(failures, scenario_, next_update(first));
-    first.was_blocked = false;
-    first.client->await_service();
-    const Outcome outcome = perform_unrecorded(first, operation);
-    if (is_set_up_)
-      generator_->on_completion({*first.machine, 0, first.request_count}, operation, outcome);
-    is_set_up_ |= outcome.type == OutcomeType::ok;
-    const bool is_served = shows_service(operation, outcome) || first.was_blocked;
+    const Operation operation =
+        with_node_after(failures, scenario_, draw_operation(first, std::not_fn(&is_read_only)));
+    const Outcome outcome = perform_probe(first, operation);
+    bool is_served = outcome.is_served() || first.was_blocked;
+    if (operation.function == protocols::Function::acquire && outcome.is_refusal &&
+        scenario_.traits().is_external())
+      is_served = monitor_.may_be_orphaned(operation.key);
     ++(is_served ? updates : failures);
     if (outcome.type == OutcomeType::info) renew(first);
     note_recovery(first, outcome, is_served);
@@ -215,66 +227,94 @@ void WorkloadDriver::perform_until_updated() {
   recovery_.is_update_pending = false;
 }
 
-void WorkloadDriver::start_probes() {
-  if (!needs_final_service(scenario_) || operations_ok_ == 0 || recovery_.final_readers > 0) return;
-  const bool has_read = recovery_.served > 0;
-  const bool needs_all = !has_read && scenario_.workload.final_reads == FinalReads::all;
-  const auto has_lost_its_node = [&](const Process& process) {
-    return !has_read && is_external(scenario_) && process.was_answered && process.is_unanswered;
-  };
-  // The last timeout of such a client looks like an outage of all.
-  const std::optional<Outage> outage = has_read ? std::nullopt : final_outage(waits());
-  const bool is_partly_down = (!outage || outage->length() <= 2 * scenario_.clients.timeout) &&
-                              std::ranges::any_of(processes_, has_lost_its_node) &&
-                              !std::ranges::all_of(processes_, &Process::is_unserved);
-  const bool is_in_doubt = (seems_read_only_ && updates_ok_ > 0) || (outage && !is_partly_down) ||
-                           (needs_all && std::ranges::any_of(processes_, &Process::is_unserved));
-  if (!is_in_doubt && !is_partly_down) return;
-  const ProbeGoal goal = !is_in_doubt ? ProbeGoal::own_response
-                         : needs_all  ? ProbeGoal::own_service
-                                      : ProbeGoal::any_service;
-  is_history_over_ = recovery_.has_probed = true;
-  // The run ends kProgressTimeout after `waiting_since`.
+bool WorkloadDriver::test_service(const std::function<bool()>& may_probe) {
+  if (service_test_ == ServiceTest::not_begun && has_check<ProgressCheck>(scenario_)) {
+    if (recovery().are_final_reads_stalled()) return false;
+    service_test_ = ServiceTest::progress;
+    start_progress_updates();
+  }
+  if (recovery_.is_update_pending) return world_.now() - recovery_.waiting_since < kProgressTimeout;
+  if (std::exchange(service_test_, ServiceTest::probes) != ServiceTest::probes && may_probe())
+    start_probes();
+  if (probing_clients_ == 0 || monitor_.suspicion_count() == 0) return false;
   const sim::Duration limit =
       std::max({kProgressTimeout, 4 * scenario_.clients.timeout, longest_recovery(scenario_)});
-  recovery_.waiting_since = world_.now() + limit - kProgressTimeout;
+  if (world_.now() - probes_advanced_at_ < limit) return true;
+  recovery_.missing_service = monitor_.suspicion_text();
+  return false;
+}
+
+// If the final reads have stalled only briefly, the probes distinguish a hang from a slow recovery.
+void WorkloadDriver::start_probes() {
+  if (!needs_final_service(scenario_) || operations_ok_ == 0) return;
+  const bool is_stalled = recovery().are_final_reads_stalled();
+  if (is_stalled && world_.now() - recovery_.waiting_since >= kProgressTimeout) return;
+  if (updates_.has_taken_effect || updates_.invoked == 0)
+    monitor_.suspect_unserved(!generator_->final_reads().empty());
+  if (is_stalled || (recovery_.served == 0 && final_outage(waits()))) monitor_.suspect_outage();
+  if (monitor_.suspicion_count() == 0) return;
+  is_history_over_ = true;
+  recovery_.probes_began = probes_advanced_at_ = world_.now();
   backlog_.clear();
   if (!scenario_.network.loss.is_never()) world_.network().stop_loss();
-  for (std::size_t client = 0; client < client_count(); ++client) {
-    if (pools_[client].is_down || !(is_in_doubt || has_lost_its_node(processes_[client]))) continue;
-    recovery_.missing_probes = goal == ProbeGoal::any_service ? 1 : recovery_.missing_probes + 1;
-    machine(client).spawn("probe", [=, this] { probe(processes_[client], goal); });
+  for (Process& process : processes_) {
+    const bool takes_part =
+        process.index < client_count() || generator_->holds_resource(process.index);
+    if (!takes_part || !process.client || pools_[process.home].is_down) continue;
+    ++probing_clients_;
+    process.machine->spawn("probe", [this, &process] {
+      probe(process);
+      --probing_clients_;
+    });
   }
 }
 
-// A recorded operation must not observe the updates, so it is awaited first.
-void WorkloadDriver::probe(Process& process, ProbeGoal goal) {
+// A request may need an earlier one to succeed, as a release needs an acquire. A failed probe is
+// therefore followed by an ordinary request. Returns if the workload no longer offers a probe.
+void WorkloadDriver::probe(Process& process) {
+  constexpr int kMissesMax = 5;
+  // A recorded operation must not observe the probes.
   const auto is_recording = [](const Process& each) { return each.busy && !each.is_probing; };
   while (std::ranges::any_of(processes_, is_recording)) process.machine->sleep(kRetryDelay);
   process.is_probing = true;
-  bool has_failed = false;
-  for (std::size_t failures = 0; recovery_.missing_probes > 0;
-       failures += goal == ProbeGoal::any_service) {
-    const Operation operation = with_node_after(failures, scenario_, next_update(process));
-    process.was_blocked = false;
-    process.client->await_service();
-    const Outcome outcome = perform_unrecorded(process, operation);
-    generator_->on_completion({*process.machine, process.index, process.request_count}, operation,
-                              outcome);
-    if (shows_service(operation, outcome) || process.was_blocked ||
-        (goal == ProbeGoal::own_response && outcome.type == OutcomeType::fail)) {
-      if (recovery_.missing_probes > 0) --recovery_.missing_probes;
-      return;
-    }
-    recovery_.last_error = outcome.error;
-    // The first failure may be due to a broken session.
-    if (outcome.type == OutcomeType::info ||
-        (!outcome.is_refusal && !std::exchange(has_failed, true))) {
+  std::size_t failures = 0;
+  bool is_ordinary = false;
+  for (int misses = 0; monitor_.suspicion_count() > 0;) {
+    const bool is_needed = monitor_.needs(process.home) && misses < kMissesMax;
+    if (!is_needed && !generator_->holds_resource(process.index)) return;
+    Operation operation = draw_operation(process, [&](const Operation& each) {
+      return is_ordinary || !is_needed || monitor_.needs(process.home, each);
+    });
+    if (const Operation* failed = monitor_.failed_update(); failed && misses > 1)
+      operation = *failed;
+    const bool is_probe = monitor_.needs(process.home, operation);
+    misses = is_probe ? 0 : misses + 1;
+    // Two requests in a row go to each node, so that one of them is a probe.
+    if (!monitor_.needs_own_node(process.home, operation))
+      operation = with_node_after(failures / 2, scenario_, operation);
+    const std::size_t suspicions = monitor_.suspicion_count();
+    const Outcome outcome = perform_probe(process, operation);
+    if (monitor_.suspicion_count() < suspicions) probes_advanced_at_ = world_.now();
+    is_ordinary = !is_ordinary && !outcome.is_served();
+    if (outcome.type == OutcomeType::ok || monitor_.suspicion_count() == 0) continue;
+    // A new session replaces a broken one, and may reach another server.
+    if (!outcome.is_refusal && (failures++ % 4 == 0 || outcome.type == OutcomeType::info)) {
       double_timeout(process);
       renew(process);
     }
     process.machine->sleep(kRetryDelay);
   }
+}
+
+bool WorkloadDriver::retract_final_reads() {
+  if (!scenario_.traits().runs_processes || !updates_.has_taken_effect ||
+      !recovery_.has_final_reads || recovery_.final_readers > 0 ||
+      !may_converge_later(scenario_, history_))
+    return false;
+  history_.unmark_final_reads();
+  recovery_.has_final_reads = false;
+  recovery_.has_retracted_reads = true;
+  return true;
 }
 
 void WorkloadDriver::start_final_reads(std::function<bool(const Operation&)> is_repeated) {

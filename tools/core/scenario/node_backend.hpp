@@ -60,6 +60,9 @@ struct BackendTraits {
 
   /// Why `sim cluster` and `sim serve` cannot run the nodes, with advice; empty if they can.
   std::string_view simulation_only_reason = {};
+
+  /// Returns false for a C++ protocol, and true for programs and running systems.
+  bool is_external() const { return rewinding != Rewinding::snapshot; }
 };
 
 /// The names that a scenario declares for its nodes, in addition to those of the ProtocolSpec.
@@ -146,6 +149,8 @@ class NodeBackend {
   /// Passes the configuration to the callbacks of spec(), in Cluster::shared_by_versions. Called
   /// before any of them sees `cluster`. Starts nothing.
   virtual void prepare_run(const Scenario&, protocols::Cluster& /*cluster*/) const {}
+  /// Adds the state that the callbacks of spec() cannot report to the result of a run.
+  virtual void finish_run(const protocols::Cluster&, RunResult&) const {}
   /// Returns true once the start-up is over. REQUIRES: ServerTraits::has_start_up.
   virtual bool has_started_up(const protocols::Cluster&) const { return true; }
   /// Called after that, once the seed has changed, unless the scenario states a branch point.

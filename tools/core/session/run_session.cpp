@@ -147,7 +147,7 @@ void RunSession::count_known_failures(const Scenario& scenario, const RunRecord&
     // Only one run of a regression is seen here, and it is about another bug.
     if (!scenario.guards && use.runs++ == 0) use.entry = known;
     use.test_case = cases_.size();
-    use.has_matched |= record.key.code == kNoResponseCode && known.matches({kNoResponseCode});
+    use.has_matched |= is_stopped_service(record.key.code) && known.matches({record.key.code});
     for (const RunFailure& failure : record.failures) {
       // If the failure also occurs without that kind, another bug may have hidden the known one.
       const bool has_cause =
@@ -255,7 +255,7 @@ void RunSession::close(const ValidatedScenario& validated, const SweepSummary& s
   passed_ += summary.passed() - std::min(summary.passed(), summary.not_reproduced());
   std::uint64_t runaways = 0;
   for (const FailureGroup& kind : summary.failures()) {
-    if (kind.key.code == kRunawayCode || kind.key.code == kNoResponseCode)
+    if (kind.key.code == kRunawayCode || is_stopped_service(kind.key.code))
       runaways = std::min(runaways + kind.seeds, summary.failed());
   }
   failed_ += summary.failed() - runaways;

@@ -14,6 +14,7 @@ namespace {
 
 using protocols::Outcome;
 
+constexpr std::string_view kPrecondition = "precondition";
 constexpr std::string_view kBetween = " \t,";
 
 // One item of a response: a value, a list, or nil.
@@ -250,6 +251,7 @@ Outcome parse_response(const protocols::Operation& operation, checkers::Function
     outcome.error = rest.substr(std::min(rest.find_first_not_of(kBetween), rest.size()));
     outcome.is_refusal |=
         operation.function == protocols::Function::acquire && outcome.error.empty();
+    outcome.is_refusal |= is_failed_precondition(outcome);
     constexpr std::string_view kCompacted = "compacted ";
     if (is_of_watch_workload(operation) && outcome.error.starts_with(kCompacted)) {
       const auto oldest = parse_reported(std::string_view(outcome.error).substr(kCompacted.size()));
@@ -280,6 +282,14 @@ bool is_read_only(const protocols::Operation& operation) {
   return std::ranges::all_of(operation.parts, [](const protocols::MicroOperation& part) {
     return part.function == protocols::MicroFunction::read;
   });
+}
+
+Outcome failed_precondition(const std::string& reason) {
+  return Outcome::refused(std::string(kPrecondition) + ": " + reason);
+}
+
+bool is_failed_precondition(const Outcome& outcome) {
+  return outcome.error.starts_with(kPrecondition);
 }
 
 }  // namespace ordeal::tools

@@ -67,4 +67,10 @@ bool is_bank_transfer(const protocols::Operation& operation);
 /// Returns true if `operation` changes no data, so that a read-only replica can serve it.
 bool is_read_only(const protocols::Operation& operation);
 
+/// Returns the refusal of a request that the data does not allow, such as a duplicate key. Its
+/// response is `fail precondition: REASON`.
+protocols::Outcome failed_precondition(const std::string& reason);
+/// Returns true if the error of `outcome` has that form. The reason is optional.
+bool is_failed_precondition(const protocols::Outcome& outcome);
+
 }  // namespace ordeal::tools

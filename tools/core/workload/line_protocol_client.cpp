@@ -98,10 +98,11 @@ std::optional<protocols::Operation> parse_request(const std::string& line,
 
 std::string response_line(const protocols::Operation& operation, const protocols::Outcome& outcome,
                           bool explains_refusal) {
+  const bool is_bare = outcome.is_refusal && !explains_refusal && !is_failed_precondition(outcome);
   std::string line = outcome.type == protocols::OutcomeType::ok
                          ? "ok" + result_items(operation, outcome)
                      : outcome.type == protocols::OutcomeType::info ? "unknown " + outcome.error
-                     : outcome.is_refusal && !explains_refusal      ? "fail"
+                     : is_bare                                      ? "fail"
                                                                     : "fail " + outcome.error;
   std::ranges::replace(line, '\n', ' ');
   return outcome.served_by.empty() ? line : line + " @" + outcome.served_by;

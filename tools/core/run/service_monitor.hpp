@@ -1,0 +1,117 @@
+#pragma once
+// Finds the parts of a service that may have stopped: all updates, one function, the updates of one
+// key, or the responses to one client. No checker sees that, because an operation that fails or
+// times out violates no consistency model. See docs/reference/scenario.md, "Service at the end".
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "protocols/api/operation.hpp"
+#include "sim/faults/plan.hpp"
+#include "tools/core/scenario/scenario.hpp"
+
+namespace ordeal::tools {
+
+/// Returns true for an update that needs storage. Deleting and dequeuing succeed without any.
+bool stores_data(const protocols::Operation& operation);
+
+/// Returns true if an operator's command ran, which may have removed or stopped a node.
+bool was_operated(const Scenario& scenario, const std::vector<sim::FaultRecord>& faults);
+
+/// Observes the operations of a run. At its end, it suspects each class of requests whose last ones
+/// were not served. A suspicion lasts until such a request is served.
+class ServiceMonitor {
+ public:
+  /// A completed operation.
+  struct Response {
+    std::size_t client;  ///< The 0-based index of the client node.
+    const protocols::Operation& operation;
+    const protocols::Outcome& outcome;
+    sim::Time time;
+    bool has_timed_out;
+    bool is_served;  ///< False for the refusal of a lock that no client holds.
+  };
+
+  explicit ServiceMonitor(const Scenario& scenario) : scenario_(scenario) {}
+
+  void add(const Response& response);
+  /// Notes that a process that has ended may still hold the lock `key`.
+  void abandon_lock(const std::string& key, sim::Time now);
+  void end_workload() { has_workload_ended_ = true; }
+  /// Notes the faults of the run, after they were healed.
+  void add_faults(const std::vector<sim::FaultRecord>& faults);
+  /// Returns true if the lock `key` may rightly have a holder that never releases it.
+  bool may_be_orphaned(const std::string& key) const;
+
+  /// Suspects the classes of requests that have not been served lately. Call at most once.
+  /// `has_state` is true if the workload has final reads.
+  void suspect_unserved(bool has_state);
+  /// Suspects all updates, or all requests if the workload has tried no update.
+  void suspect_outage();
+
+  std::size_t suspicion_count() const { return suspicions_.size(); }
+  /// Returns true if some request of `client` could refute a suspicion.
+  bool needs(std::size_t client) const;
+  /// Returns true if this request could.
+  bool needs(std::size_t client, const protocols::Operation& operation) const;
+  /// Returns true if the request must go to the client's own node for that.
+  bool needs_own_node(std::size_t client, const protocols::Operation& operation) const;
+  /// Returns the last failed update of a suspected key of an external program, or null. It serves
+  /// as a probe if the workload has moved on to other keys.
+  const protocols::Operation* failed_update() const;
+  /// Describes the widest suspicion with its last error.
+  /// REQUIRES: suspicion_count() > 0.
+  std::string suspicion_text() const;
+
+ private:
+  enum class Scope : std::uint8_t { all, updates, function, client, key };
+  struct RequestClass {
+    Scope scope = Scope::all;
+    std::string name = {};  // Of the key or the function.
+    std::size_t client = 0;
+
+    auto operator<=>(const RequestClass&) const = default;
+  };
+  // The requests of a class since the last one that was served. The last fields describe the last.
+  struct Streak {
+    std::uint64_t length = 0;
+    std::uint64_t served_before = 0;  // `served_` when the streak became unusually long.
+    std::string error;
+    std::optional<std::string> busy_lock;        // The key, if a held lock can explain the outcome.
+    std::optional<protocols::Operation> update;  // See failed_update().
+    bool has_timed_out = false;
+    bool is_indeterminate = false;
+    bool is_refusal = false;
+  };
+  struct Lock {
+    std::optional<sim::Time> abandoned_at;
+    sim::Time granted_at{};
+    bool has_release_failed = false;  // That is why it was abandoned.
+  };
+  struct Disruption {
+    sim::Time began;
+    sim::Time settled;  // When a request that it delayed has arrived.
+  };
+
+  std::vector<RequestClass> classes_of(std::size_t client,
+                                       const protocols::Operation& operation) const;
+  void track_lock(const Response& response);
+  bool is_excused(const RequestClass& requests, const Streak& streak) const;
+
+  const Scenario& scenario_;
+  std::map<RequestClass, Streak> streaks_;
+  std::set<RequestClass> suspicions_;
+  std::map<std::string, Lock> locks_;
+  std::vector<Disruption> disruptions_;
+  std::uint64_t served_ = 0;
+  bool has_workload_ended_ = false;
+  bool has_updates_ = false;
+  bool has_state_ = false;
+  bool has_operator_ = false;
+  bool refuses_locks_ = false;  // Otherwise an acquire may wait until it times out.
+};
+
+}  // namespace ordeal::tools
