@@ -15,5 +15,6 @@ check:
   - strict-serializable
   - invariants
   - invariant: aborted-by-no-vote
+evidence: {operations: optional}  # The writes are meant to stop.
 expect: pass
 seeds: 1..20

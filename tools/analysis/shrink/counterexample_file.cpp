@@ -9,6 +9,7 @@
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/run/check_cost.hpp"
 #include "tools/core/run/crash_codes.hpp"
+#include "tools/core/run/evidence.hpp"
 #include "tools/core/scenario/brief.hpp"
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/scenario/load_checks.hpp"
@@ -53,7 +54,8 @@ Result<RunRecord> failure_of(const ReferencedRun& run, const std::string& refere
   if (is_shrinkable(failure.record)) return std::move(failure.record);
   return Error{ExitCode::usage,
                reference + " ends in " + run_verdict_text(failure.record.verdict) +
-                   ": there is no violation or crash to shrink",
+                   ": there is no violation or crash to shrink" +
+                   violation_advice(failure.record.key.code),
                "RUN002"};
 }
 

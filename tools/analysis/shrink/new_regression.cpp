@@ -72,7 +72,7 @@ Scenario guard_against(const RunResult& failure, const Scenario& run) {
     return out;
   }
   const CheckResult& broken = *failure.leading_check();
-  out.name = name_of(system, broken.title);
+  out.name = name_of(system, broken.check.is<ProgressCheck>() ? "no progress" : broken.title);
   out.about = broken.property ? broken.title : broken.name + ": " + broken.title;
   out.checks = {broken.check};
   if (run.server_traits().checks_all_properties) {

@@ -268,7 +268,7 @@ void ExecProgram::fail_with_log(const std::string& title, const std::string& eve
     const bool restarts =
         state.launches[node_.id()] > 1 && state.restarts[node_.id()]++ < kKnownExitsMax;
     if (restarts) restart_at_once(node_);
-    if (restarts || (!state.is_healed && state.exited.size() < names_.size())) block_if_exited();
+    if (restarts || !state.is_healed) block_if_exited();
   }
   fail_at_exit(node_.kernel(), message, "", cause);
   throw std::logic_error("a fiber continued after its run was aborted");

@@ -93,8 +93,9 @@ class LineClient final : public protocols::Client {
     state_->clients.has_succeeded |= is_ok;
     if (!is_ok) state_->clients.last_error = outcome.error;
     if (is_user_command(operation)) {
-      auto& error =
-          state_->clients.command_errors.try_emplace(command_name(operation), "").first->second;
+      auto& error = state_->clients.command_errors
+                        .try_emplace(operation.key.substr(0, operation.key.find(' ')), "")
+                        .first->second;
       if (error) error = is_ok ? std::nullopt : std::optional(outcome.error);
     }
     return outcome;

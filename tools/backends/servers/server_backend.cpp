@@ -8,6 +8,7 @@
 #include "tools/backends/servers/server_settings.hpp"
 #include "tools/backends/servers/server_timeline.hpp"
 #include "tools/backends/servers/twin_check.hpp"
+#include "tools/core/run/run.hpp"
 #include "tools/core/scenario/backends.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/print.hpp"
@@ -170,6 +171,15 @@ class ServerBackend final : public NodeBackend {
   void prepare_run(const Scenario& scenario, protocols::Cluster& cluster) const override {
     cluster.shared_by_versions[sim::kNoNode] = std::make_shared<DeploymentState>(
         deployment_, scenario, Variables(cluster.settings.begin(), cluster.settings.end()));
+  }
+
+  void finish_run(const protocols::Cluster& cluster, RunResult& result) const override {
+    result.have_servers_recovered = std::ranges::none_of(
+        DeploymentState::of(cluster)->supervision().nodes, [&](const auto& entry) {
+          const SupervisedNode& node = entry.second;
+          return node.has_failed || node.unready_since || node.lost_child ||
+                 node.unreplaced_child || node.failed_at >= result.clients.recovery.workload_end;
+        });
   }
 
   void prepare_command(const protocols::Cluster& cluster, sim::Node& node,

@@ -57,6 +57,7 @@ struct SupervisedNode {
   /// After a failure or a fault, a program with `restart` is watched until this time. If it is
   /// still running then, the series of failures ends.
   sim::Time stable_at{};
+  sim::Time failed_at{};  ///< When one of its processes last ended without an excuse.
 };
 
 struct Supervision {

@@ -184,6 +184,7 @@ void Supervisor::keep_output(std::string_view bytes) {
 
 // Returns true if the failure is known.
 bool Supervisor::fail(ProcessFailure failure, ExitStatus status) {
+  state_.failed_at = node_.kernel().now();
   if (has_had_disk_error_) failure.advice.emplace_back(kDiskAdvice);
   const auto thread = host_->take_crash().value_or(sim::process::CrashedThread());
   keep_output("");

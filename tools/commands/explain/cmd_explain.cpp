@@ -14,6 +14,7 @@
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/report/violation_context.hpp"
 #include "tools/core/run/crash_codes.hpp"
+#include "tools/core/run/evidence.hpp"
 #include "tools/core/run/program_events.hpp"
 #include "tools/core/scenario/load_checks.hpp"
 #include "tools/core/session/progress.hpp"
@@ -210,7 +211,8 @@ Result<ExitCode> cmd_explain(const Invocation& call) {
   if (!is_shrinkable(explainer.record())) {
     return Error{ExitCode::usage,
                  reference + " ends in " + run_verdict_text(explainer.record().verdict) +
-                     ": there is no violation or crash to explain",
+                     ": there is no violation or crash to explain" +
+                     violation_advice(explainer.record().key.code),
                  "RUN002"};
   }
   const Style style = call.out_style();

@@ -11,6 +11,7 @@
 #include "tools/commands/reference/read_reference.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/run_flags.hpp"
+#include "tools/core/run/evidence.hpp"
 #include "tools/core/run/verdict.hpp"
 #include "tools/core/scenario/find_scenario.hpp"
 #include "tools/core/scenario/former_names.hpp"
@@ -185,7 +186,10 @@ Result<ExitCode> cmd_keep(const Invocation& call) {
       validated.scenario, single_run_scenario(run.scenario.scenario, run.seed, {}), flags.jobs);
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
   if (!regression) {
-    return Error{ExitCode::usage, call.positionals[0] + " does not fail: there is nothing to keep",
+    const RunRecord record = record_of(validated.scenario, run_first_seed(validated.scenario));
+    return Error{ExitCode::usage,
+                 call.positionals[0] + " does not fail: there is nothing to keep" +
+                     violation_advice(record.key.code),
                  "RUN002"};
   }
   const auto today = std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now());

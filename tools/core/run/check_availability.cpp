@@ -225,10 +225,14 @@ void check_liveness(const Scenario& scenario, sim::Duration within, const RunRes
 
 }  // namespace
 
-CheckResult check_progress(const Check& check, const RunResult& result) {
+CheckResult check_progress(const Scenario& scenario, const Check& check, const RunResult& result) {
   const RecoveryService& service = result.clients.recovery;
   CheckResult outcome = check_result(check);
   outcome.evidence = service.served;
+  if (service.missing_service && !may_stay_down(scenario, result)) {
+    set_verdict(outcome, RunVerdict::violation, kNoProgressCode, *service.missing_service);
+    outcome.outage = {*service.probes_began, sim::Time{result.simulated}};
+  }
   if (!service.is_stalled()) return outcome;
   const Outage outage{service.waiting_since, sim::Time{} + result.simulated};
   outcome.title = std::string(service.is_update_pending ? "no update" : "no final read") +

@@ -293,7 +293,7 @@ void check_properties(const Check& check, bool ended_early, RunResult& result) {
 
 CheckResult check_limit(const Scenario& scenario, const Check& check, const RunResult& result) {
   if (!result.ended_by.empty() || result.failure) return not_checked(check, check.name);
-  if (check.is<ProgressCheck>()) return check_progress(check, result);
+  if (check.is<ProgressCheck>()) return check_progress(scenario, check, result);
   CheckResult outcome = (check.is<CostCheck>() ? check_cost : check_load)(scenario, check, result);
   // These checks are inconclusive if they have no sample.
   if (outcome.verdict != RunVerdict::inconclusive)

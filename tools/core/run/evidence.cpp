@@ -136,9 +136,8 @@ bool may_stop_service(const sim::FaultRecord& fault) {
 // Reports a service that has had enough time to recover. If nothing in the scenario explains that,
 // it is a hang.
 void report_stopped_service(const Scenario& scenario, std::string title, RunResult& result) {
-  const bool is_explained = was_operated(scenario, result.faults) ||
-                            std::ranges::any_of(result.faults, &may_stop_service);
-  if (is_explained) return add_inconclusive_reason(kNoFinalStateCode, std::move(title), result);
+  if (may_stay_down(scenario, result))
+    return add_inconclusive_reason(kNoFinalStateCode, std::move(title), result);
   const bool had_faults = !result.faults.empty() || !scenario.network.loss.is_never();
   report_hang(had_faults ? kNoRecoveryCode : kNoResponseCode, std::move(title), result);
 }
@@ -277,6 +276,8 @@ std::optional<std::string> missing_update_reason(const Scenario& scenario,
                                                  const ClientResult& clients) {
   const std::uint64_t invoked = clients.updates.invoked;
   const bool is_scripted = scenario.workload.is_script_only() && (invoked > 0 || scenario.guards);
+  if (clients.updates.are_invisible)
+    return "updates were acknowledged, but every read showed the initial state";
   if (clients.updates.has_taken_effect || is_scripted) return std::nullopt;
   if (invoked == 0)
     return "nothing was written, so there is nothing to check; add updates to the workload";
@@ -295,15 +296,21 @@ std::optional<std::string> missing_fault_reason(const Scenario& scenario, bool w
   return "no requested fault was noticed; if that is intended, set `evidence: {faults: applied}`";
 }
 
-// A twin run has its own rule; see TwinCheck.
+// A twin run has its own rule; see TwinCheck. So does the check `recovery`.
 bool needs_final_service(const Scenario& scenario) {
   return scenario.evidence.needs_operations && !scenario.workload.is_script_only() &&
-         scenario.workload.final_reads != FinalReads::none && !scenario.server_traits().has_twin;
+         scenario.workload.final_reads != FinalReads::none && !scenario.server_traits().has_twin &&
+         !has_check<RecoveryTimeCheck>(scenario);
 }
 
 std::optional<std::string> missing_service_reason(const ClientResult& clients) {
   if (!clients.recovery.missing_service) return std::nullopt;
   return *clients.recovery.missing_service + kOptionalAdvice;
+}
+
+bool may_stay_down(const Scenario& scenario, const RunResult& result) {
+  return was_operated(scenario, result.faults) ||
+         std::ranges::any_of(result.faults, &may_stop_service);
 }
 
 bool suggests_hang(std::string_view code) {

@@ -57,6 +57,9 @@ std::optional<std::string> missing_update_reason(const Scenario& scenario,
 /// Returns true if a run of `scenario` must show that its clients are still served at the end.
 bool needs_final_service(const Scenario& scenario);
 
+/// Returns true if the run had a fault or a command after which a correct system may stay down.
+bool may_stay_down(const Scenario& scenario, const RunResult& result);
+
 /// Returns the reason for doubt if the requests of WorkloadDriver::test_service() were not served.
 std::optional<std::string> missing_service_reason(const ClientResult& clients);
 
@@ -72,6 +75,13 @@ bool depends_on_seed(const CheckResult& check);
 /// Returns true for the codes of a hang that `known_failures` can list.
 inline bool is_stopped_service(std::string_view code) {
   return code == kNoResponseCode || code == kNoRecoveryCode;
+}
+
+/// Returns advice on how to turn a run with this code into a violation, or an empty string.
+inline std::string violation_advice(std::string_view code) {
+  return is_stopped_service(code)
+             ? "; add `progress` to the checks to make a stopped service a violation"
+             : "";
 }
 
 /// Returns true if an inconclusive run with this code suggests a hang. A sweep does not set it

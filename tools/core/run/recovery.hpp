@@ -20,6 +20,7 @@ struct UpdateCounts {
   std::uint64_t failed = 0;
   /// An update succeeded, or a read returned data while an update had an unknown outcome.
   bool has_taken_effect = false;
+  bool are_invisible = false;  ///< Many have succeeded, but all reads show the initial state.
 };
 
 /// The service that the clients have received since the faults were healed.

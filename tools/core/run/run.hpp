@@ -234,6 +234,8 @@ struct RunResult {
   bool is_failure_known = false;  ///< `failure` is a known one, and does not affect the verdict
   /// The known exits of nodes after which the run went on, in chronological order.
   std::vector<sim::Failure> known_exits;
+  /// True if all servers were up, and none crashed, once the workload had ended.
+  bool have_servers_recovered = false;
   FailurePattern focus;  ///< the scenario's `focus`, or else `guards.breaks`; may be empty
   std::vector<protocols::Warning> warnings;
   protocols::Determinism determinism = protocols::Determinism::full;

@@ -14,10 +14,15 @@ constexpr std::uint64_t kUnusualStreak = 3;  // Fewer failures in a row are usua
 constexpr std::size_t kStreaksMax = 10'000;  // A long run may use ever new keys.
 
 std::string request_name(const protocols::Operation& operation) {
-  if (is_user_command(operation)) return command_name(operation);
+  if (is_user_command(operation)) return command_shape(operation);
+  if (is_bank_transfer(operation)) return "transfer";
   if (operation.function != protocols::Function::transaction)
     return std::string(protocols::function_spec(operation).name);
   return is_read_only(operation) ? "read-only transaction" : "transaction";
+}
+
+bool is_conditional(const protocols::Operation& operation) {
+  return operation.function == protocols::Function::cas || is_bank_transfer(operation);
 }
 
 }  // namespace
@@ -42,6 +47,7 @@ std::vector<ServiceMonitor::RequestClass> ServiceMonitor::classes_of(
     classes.push_back({Scope::client, name, client});
   if (!stores_data(operation)) return classes;
   classes.push_back({Scope::updates});
+  if (is_conditional(operation)) classes.push_back({Scope::success, name});
   if (operation.parts.empty() && !is_user_command(operation))
     classes.push_back({Scope::key, operation.key});
   for (const protocols::MicroOperation& part : operation.parts) {
@@ -68,14 +74,44 @@ void ServiceMonitor::track_lock(const Response& response) {
   }
 }
 
+// If all clients are served in turn, no node is a follower that turns its clients away.
+void ServiceMonitor::track_rounds(const Response& response) {
+  constexpr int kRoundsMin = 3;
+  if (serves_every_client_ || !scenario_.traits().is_external() || scenario_.clients.count < 2 ||
+      !response.operation.through.empty())
+    return;
+  if (!response.outcome.is_served()) {
+    round_.clear();
+    rounds_ = 0;
+  } else if (response.outcome.type == protocols::OutcomeType::ok &&
+             stores_data(response.operation)) {
+    round_.insert(response.client);
+    if (std::ssize(round_) < scenario_.clients.count) return;
+    round_.clear();
+    serves_every_client_ = ++rounds_ == kRoundsMin;
+  }
+}
+
+void ServiceMonitor::track_refusals(const Response& response) {
+  if (!is_conditional(response.operation)) return;
+  if (response.outcome.is_refusal && refusals_++ == 0)
+    refused_function_ = request_name(response.operation);
+  if (response.outcome.type != protocols::OutcomeType::ok) return;
+  refusals_ = 0;
+  suspicions_.erase({Scope::success, refused_function_});
+}
+
 void ServiceMonitor::add(const Response& response) {
   const protocols::Outcome& outcome = response.outcome;
   track_lock(response);
+  track_rounds(response);
+  track_refusals(response);
   has_updates_ = has_updates_ || stores_data(response.operation);
   served_ += outcome.is_served() && !has_workload_ended_;
   if (response.is_served && streaks_.empty()) return;
   const bool is_acquire = response.operation.function == protocols::Function::acquire;
   for (const RequestClass& requests : classes_of(response.client, response.operation)) {
+    if (requests.scope == Scope::success) continue;
     if (response.is_served) {
       streaks_.erase(requests);
       suspicions_.erase(requests);
@@ -125,13 +161,14 @@ bool ServiceMonitor::may_be_orphaned(const std::string& key) const {
 // A node that does not serve, such as a follower, need only respond. A client program may report
 // such a response as indeterminate.
 bool ServiceMonitor::is_excused(const RequestClass& requests, const Streak& streak) const {
-  const bool may_have_waited = !refuses_locks_ && requests.scope > Scope::updates;
+  const bool may_have_waited = !refuses_locks_ && requests.scope == Scope::key;
   if (streak.busy_lock && (streak.is_refusal || may_have_waited) &&
       may_be_orphaned(*streak.busy_lock))
     return true;
   if (requests.scope != Scope::client) return false;
   if (!has_state_ && scenario_.workload.final_reads == FinalReads::all) return false;
   if (has_operator_ || !scenario_.traits().is_external()) return true;
+  if (serves_every_client_) return false;
   const bool is_error_definite = !has_state_ || scenario_.traits().has_pinned_clients;
   return !streak.has_timed_out && !(streak.is_indeterminate && is_error_definite);
 }
@@ -148,10 +185,11 @@ void ServiceMonitor::suspect_unserved(bool has_state) {
                                           : is_unusual && served_ > streak.served_before);
     if (is_suspect && !is_excused(requests, streak)) suspicions_.insert(requests);
   }
+  if (refusals_ >= (scenario_.traits().is_external() ? 5U : 30U))
+    suspect({Scope::success, refused_function_});
 }
 
-void ServiceMonitor::suspect_outage() {
-  const RequestClass requests{has_updates_ ? Scope::updates : Scope::all};
+void ServiceMonitor::suspect(const RequestClass& requests) {
   streaks_.try_emplace(requests);
   suspicions_.insert(requests);
 }
@@ -182,6 +220,7 @@ const protocols::Operation* ServiceMonitor::failed_update() const {
 
 std::string ServiceMonitor::suspicion_text() const {
   const RequestClass& requests = *suspicions_.begin();
+  if (requests.scope == Scope::success) return "every " + requests.name + " was refused at the end";
   std::string subject = "a client's " + std::string(has_updates_ ? "updates" : "requests");
   if (requests.scope == Scope::key) subject = "updates of " + requests.name;
   if (requests.scope == Scope::function || requests.scope == Scope::client)

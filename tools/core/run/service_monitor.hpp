@@ -50,7 +50,7 @@ class ServiceMonitor {
   /// `has_state` is true if the workload has final reads.
   void suspect_unserved(bool has_state);
   /// Suspects all updates, or all requests if the workload has tried no update.
-  void suspect_outage();
+  void suspect_outage() { suspect({has_updates_ ? Scope::updates : Scope::all}); }
 
   std::size_t suspicion_count() const { return suspicions_.size(); }
   /// Returns true if some request of `client` could refute a suspicion.
@@ -67,7 +67,8 @@ class ServiceMonitor {
   std::string suspicion_text() const;
 
  private:
-  enum class Scope : std::uint8_t { all, updates, function, client, key };
+  // `success` is a cas or a transfer that is not refused.
+  enum class Scope : std::uint8_t { all, updates, function, success, client, key };
   struct RequestClass {
     Scope scope = Scope::all;
     std::string name = {};  // Of the key or the function.
@@ -98,7 +99,10 @@ class ServiceMonitor {
 
   std::vector<RequestClass> classes_of(std::size_t client,
                                        const protocols::Operation& operation) const;
+  void suspect(const RequestClass& requests);
   void track_lock(const Response& response);
+  void track_rounds(const Response& response);
+  void track_refusals(const Response& response);
   bool is_excused(const RequestClass& requests, const Streak& streak) const;
 
   const Scenario& scenario_;
@@ -107,6 +111,11 @@ class ServiceMonitor {
   std::map<std::string, Lock> locks_;
   std::vector<Disruption> disruptions_;
   std::uint64_t served_ = 0;
+  std::uint64_t refusals_ = 0;  // Of conditional updates, since the last one that succeeded.
+  std::string refused_function_;
+  std::set<std::size_t> round_;  // The clients that have had an update served in this round.
+  int rounds_ = 0;               // The number of complete rounds since the last failure.
+  bool serves_every_client_ = false;
   bool has_workload_ended_ = false;
   bool has_updates_ = false;
   bool has_state_ = false;

@@ -16,6 +16,8 @@ namespace {
 bool has_known_outage(const RunResult& result, const CheckResult& reason) {
   return result.is_failure_known ||
          std::ranges::any_of(result.checks, [&](const CheckResult& check) {
+           if (result.have_servers_recovered && is_stopped_service(reason.code) && check.property)
+             return false;
            return check.is_known &&
                   (check.name == kNoCrashProperty || check.check.is<ProgressCheck>() ||
                    (check.check.is<AvailabilityCheck>() && reason.code != kNoFinalStateCode &&
@@ -31,6 +33,16 @@ bool may_follow_outage(const CheckResult& check, const RunResult& result) {
   return check.code != kNoFaultCode && check.code != kPartlyCheckedCode && !is_required &&
          !(check.report && check.report->exhausted) &&
          (result.clients.operations_ok > 0 || !result.clients.has_requests);
+}
+
+// The faults go on after the exit of an `exec` node, because one of them may restart it.
+bool has_ended_before_faults(const RunResult& result) {
+  if (result.faults.empty()) return true;
+  const sim::Time first = result.faults.front().began;
+  return result.failure->time < first &&
+         std::ranges::none_of(result.clients.waits, [first](const ClientWait& wait) {
+           return wait.is_served && wait.ended > first;
+         });
 }
 
 }  // namespace
@@ -106,7 +118,8 @@ void mark_known_failures(const Scenario& scenario, RunResult& result) {
   if (result.clients.operations_ok == 0 && std::ranges::none_of(result.checks, says_anything)) {
     add_inconclusive_reason(kPartlyCheckedCode,
                             "a known failure ended the run before anything was checked", result);
-  } else if (result.faults.empty() && std::ranges::any_of(result.fault_effects, is_requested) &&
+  } else if (has_ended_before_faults(result) &&
+             std::ranges::any_of(result.fault_effects, is_requested) &&
              scenario.evidence.faults != RequiredEvidence::Faults::optional) {
     add_inconclusive_reason(kPartlyCheckedCode,
                             "a known failure ended the run before its first fault", result);

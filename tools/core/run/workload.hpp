@@ -240,6 +240,7 @@ class WorkloadDriver {
   bool is_backing_off_ = false;
   sim::Time healed_at_{};  // Set when the backoff starts.
   bool has_tried_update_ = false;
+  bool has_read_change_ = false;   // a read has differed from the state after the setup
   bool has_data_at_risk_ = false;  // an operation from before the healing wrote or read data
   bool is_history_over_ = false;
   RecoveryService recovery_;

@@ -66,6 +66,11 @@ void WorkloadDriver::count_outcome(const Process& process, const Operation& oper
     updates_.has_taken_effect = stores_data(operation) ||
                                 (returns_data(outcome) && !generator_->shows_setup_state(outcome));
   }
+  if (!is_update && returns_data(outcome) && !has_read_change_) {
+    constexpr std::uint64_t kUpdatesMin = 10;  // Fewer transfers may cancel each other out.
+    has_read_change_ = !generator_->shows_setup_state(outcome);
+    updates_.are_invisible = !has_read_change_ && updates_ok_ >= kUpdatesMin;
+  }
   ++operations_ok_;
   updates_ok_ += is_update;
   if (process.began_before_healing) has_data_at_risk_ |= is_update || returns_data(outcome);
@@ -295,7 +300,7 @@ void WorkloadDriver::probe(Process& process) {
     const std::size_t suspicions = monitor_.suspicion_count();
     const Outcome outcome = perform_probe(process, operation);
     if (monitor_.suspicion_count() < suspicions) probes_advanced_at_ = world_.now();
-    is_ordinary = !is_ordinary && !outcome.is_served();
+    is_ordinary = !is_ordinary && outcome.type != OutcomeType::ok;
     if (outcome.type == OutcomeType::ok || monitor_.suspicion_count() == 0) continue;
     // A new session replaces a broken one, and may reach another server.
     if (!outcome.is_refusal && (failures++ % 4 == 0 || outcome.type == OutcomeType::info)) {

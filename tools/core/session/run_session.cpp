@@ -145,7 +145,10 @@ void RunSession::count_known_failures(const Scenario& scenario, const RunRecord&
     KnownFailureUse& use =
         known_failures_[known.location.text() + known.pattern.text() + known.needs];
     // Only one run of a regression is seen here, and it is about another bug.
-    if (!scenario.guards && use.runs++ == 0) use.entry = known;
+    // A run with a violation does not report a stopped service.
+    const bool is_hidden = record.verdict > RunVerdict::inconclusive &&
+                           (known.matches({kNoResponseCode}) || known.matches({kNoRecoveryCode}));
+    if (!scenario.guards && !is_hidden && use.runs++ == 0) use.entry = known;
     use.test_case = cases_.size();
     use.has_matched |= is_stopped_service(record.key.code) && known.matches({record.key.code});
     for (const RunFailure& failure : record.failures) {

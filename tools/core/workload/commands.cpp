@@ -93,6 +93,17 @@ bool is_user_command(const protocols::Operation& operation) {
   return operation.function == protocols::Function::other && operation.name == "command";
 }
 
+std::string command_shape(const protocols::Operation& command) {
+  std::string shape;
+  bool was_digit = false;
+  for (const char c : command.key) {
+    const bool is_digit = c >= '0' && c <= '9';
+    if (!is_digit || !was_digit) shape += is_digit ? 'N' : c;
+    was_digit = is_digit;
+  }
+  return shape;
+}
+
 bool mentions_key_of(const std::string& line, const std::string& other) {
   const std::vector<std::string> keys = numbered_words(other);
   return !keys.empty() && std::ranges::count(numbered_words(line), keys.front()) != 0;

@@ -30,9 +30,7 @@ void add_user_command(Workload& workload, const std::string& pattern);
 /// Returns the added commands in alphabetical order, each as often as it was added.
 std::vector<std::string> user_commands(const Workload& workload);
 
-/// Returns the first word of a user's command.
-inline std::string command_name(const protocols::Operation& command) {
-  return command.key.substr(0, command.key.find(' '));
-}
+/// Returns the line of a user's command with N in place of each number.
+std::string command_shape(const protocols::Operation& command);
 
 }  // namespace ordeal::tools
