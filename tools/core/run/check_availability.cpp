@@ -223,13 +223,22 @@ void check_liveness(const Scenario& scenario, sim::Duration within, const RunRes
                   " are allowed";
 }
 
+// Returns true if failed probes are left to the rule of evidence.
+bool has_other_explanation(const Scenario& scenario, const RunResult& result) {
+  return may_stay_down(scenario, result) ||
+         std::ranges::any_of(result.protocol.properties, &protocols::Property::is_violated) ||
+         std::ranges::count(result.warnings, kFailingCommandCode, &protocols::Warning::code) != 0 ||
+         is_known(scenario.known_failures,
+                  {result.faults.empty() ? kNoResponseCode : kNoRecoveryCode});
+}
+
 }  // namespace
 
 CheckResult check_progress(const Scenario& scenario, const Check& check, const RunResult& result) {
   const RecoveryService& service = result.clients.recovery;
   CheckResult outcome = check_result(check);
   outcome.evidence = service.served;
-  if (service.missing_service && !may_stay_down(scenario, result)) {
+  if (service.missing_service && !has_other_explanation(scenario, result)) {
     set_verdict(outcome, RunVerdict::violation, kNoProgressCode, *service.missing_service);
     outcome.outage = {*service.probes_began, sim::Time{result.simulated}};
   }

@@ -296,11 +296,10 @@ std::optional<std::string> missing_fault_reason(const Scenario& scenario, bool w
   return "no requested fault was noticed; if that is intended, set `evidence: {faults: applied}`";
 }
 
-// A twin run has its own rule; see TwinCheck. So does the check `recovery`.
+// A twin run has its own rule; see TwinCheck.
 bool needs_final_service(const Scenario& scenario) {
   return scenario.evidence.needs_operations && !scenario.workload.is_script_only() &&
-         scenario.workload.final_reads != FinalReads::none && !scenario.server_traits().has_twin &&
-         !has_check<RecoveryTimeCheck>(scenario);
+         scenario.workload.final_reads != FinalReads::none && !scenario.server_traits().has_twin;
 }
 
 std::optional<std::string> missing_service_reason(const ClientResult& clients) {
@@ -309,7 +308,11 @@ std::optional<std::string> missing_service_reason(const ClientResult& clients) {
 }
 
 bool may_stay_down(const Scenario& scenario, const RunResult& result) {
-  return was_operated(scenario, result.faults) ||
+  const auto promises_nothing = [](const NodesNeeded& kind) {
+    return kind.count > kind.nodes.size();
+  };
+  return std::ranges::any_of(result.cluster.nodes_needed, promises_nothing) ||
+         was_operated(scenario, result.faults) ||
          std::ranges::any_of(result.faults, &may_stop_service);
 }
 

@@ -57,7 +57,8 @@ std::optional<std::string> missing_update_reason(const Scenario& scenario,
 /// Returns true if a run of `scenario` must show that its clients are still served at the end.
 bool needs_final_service(const Scenario& scenario);
 
-/// Returns true if the run had a fault or a command after which a correct system may stay down.
+/// Returns true if the run had settings, a fault or a command with which a correct system may stay
+/// down.
 bool may_stay_down(const Scenario& scenario, const RunResult& result);
 
 /// Returns the reason for doubt if the requests of WorkloadDriver::test_service() were not served.

@@ -13,8 +13,8 @@ namespace {
 constexpr std::uint64_t kUnusualStreak = 3;  // Fewer failures in a row are usual under faults.
 constexpr std::size_t kStreaksMax = 10'000;  // A long run may use ever new keys.
 
-std::string request_name(const protocols::Operation& operation) {
-  if (is_user_command(operation)) return command_shape(operation);
+std::string request_name(const Workload& workload, const protocols::Operation& operation) {
+  if (is_user_command(operation)) return command_pattern(workload, operation);
   if (is_bank_transfer(operation)) return "transfer";
   if (operation.function != protocols::Function::transaction)
     return std::string(protocols::function_spec(operation).name);
@@ -40,7 +40,7 @@ bool was_operated(const Scenario& scenario, const std::vector<sim::FaultRecord>&
 // The client of a C++ protocol chooses among the nodes itself.
 std::vector<ServiceMonitor::RequestClass> ServiceMonitor::classes_of(
     std::size_t client, const protocols::Operation& operation) const {
-  const std::string name = request_name(operation);
+  const std::string name = request_name(scenario_.workload, operation);
   std::vector<RequestClass> classes = {{Scope::all}, {Scope::function, name}};
   if (operation.through.empty() &&
       (scenario_.traits().is_external() || scenario_.workload.final_reads == FinalReads::all))
@@ -95,7 +95,7 @@ void ServiceMonitor::track_rounds(const Response& response) {
 void ServiceMonitor::track_refusals(const Response& response) {
   if (!is_conditional(response.operation)) return;
   if (response.outcome.is_refusal && refusals_++ == 0)
-    refused_function_ = request_name(response.operation);
+    refused_function_ = request_name(scenario_.workload, response.operation);
   if (response.outcome.type != protocols::OutcomeType::ok) return;
   refusals_ = 0;
   suspicions_.erase({Scope::success, refused_function_});
@@ -161,7 +161,9 @@ bool ServiceMonitor::may_be_orphaned(const std::string& key) const {
 // A node that does not serve, such as a follower, need only respond. A client program may report
 // such a response as indeterminate.
 bool ServiceMonitor::is_excused(const RequestClass& requests, const Streak& streak) const {
-  const bool may_have_waited = !refuses_locks_ && requests.scope == Scope::key;
+  const bool may_have_waited =
+      !refuses_locks_ &&
+      (requests.scope == Scope::key || (requests.scope > Scope::updates && locks_.size() > 1));
   if (streak.busy_lock && (streak.is_refusal || may_have_waited) &&
       may_be_orphaned(*streak.busy_lock))
     return true;
@@ -208,7 +210,7 @@ bool ServiceMonitor::needs(std::size_t client, const protocols::Operation& opera
 
 bool ServiceMonitor::needs_own_node(std::size_t client,
                                     const protocols::Operation& operation) const {
-  return suspicions_.contains({Scope::client, request_name(operation), client});
+  return suspicions_.contains({Scope::client, request_name(scenario_.workload, operation), client});
 }
 
 const protocols::Operation* ServiceMonitor::failed_update() const {

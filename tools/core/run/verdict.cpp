@@ -14,10 +14,11 @@ namespace {
 // Returns true if a known failure has stopped the service, which explains why `reason` is
 // inconclusive. Too long an outage is another bug than a service that never recovers.
 bool has_known_outage(const RunResult& result, const CheckResult& reason) {
+  const bool is_lasting = is_stopped_service(reason.code) || reason.code == kFailingCommandCode ||
+                          (reason.code == kNoUpdateCode && result.clients.updates.are_invisible);
   return result.is_failure_known ||
          std::ranges::any_of(result.checks, [&](const CheckResult& check) {
-           if (result.have_servers_recovered && is_stopped_service(reason.code) && check.property)
-             return false;
+           if (result.have_servers_recovered && is_lasting && check.property) return false;
            return check.is_known &&
                   (check.name == kNoCrashProperty || check.check.is<ProgressCheck>() ||
                    (check.check.is<AvailabilityCheck>() && reason.code != kNoFinalStateCode &&

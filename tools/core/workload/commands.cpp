@@ -60,6 +60,17 @@ std::vector<std::string> numbered_words(std::string line) {
   return words;
 }
 
+bool is_expansion(std::string_view line, std::string_view pattern) {
+  while (!line.empty() && !pattern.empty()) {
+    const std::size_t digits = std::min(line.find_first_not_of("0123456789"), line.size());
+    const bool is_placeholder = digits > 0 && pattern[0] == '{';
+    if (!is_placeholder && line[0] != pattern[0]) return false;
+    line.remove_prefix(is_placeholder ? digits : 1);
+    pattern.remove_prefix(is_placeholder ? std::min(pattern.find('}'), pattern.size() - 1) + 1 : 1);
+  }
+  return line.empty() && pattern.empty();
+}
+
 class UserCommands final : public Generator {
  public:
   UserCommands(const Workload& workload, std::size_t clients)
@@ -93,15 +104,11 @@ bool is_user_command(const protocols::Operation& operation) {
   return operation.function == protocols::Function::other && operation.name == "command";
 }
 
-std::string command_shape(const protocols::Operation& command) {
-  std::string shape;
-  bool was_digit = false;
-  for (const char c : command.key) {
-    const bool is_digit = c >= '0' && c <= '9';
-    if (!is_digit || !was_digit) shape += is_digit ? 'N' : c;
-    was_digit = is_digit;
+std::string command_pattern(const Workload& workload, const protocols::Operation& command) {
+  for (const std::string& pattern : user_commands(workload)) {
+    if (is_expansion(command.key, pattern)) return pattern;
   }
-  return shape;
+  return command.key.substr(0, command.key.find(' '));
 }
 
 bool mentions_key_of(const std::string& line, const std::string& other) {
