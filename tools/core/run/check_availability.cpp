@@ -225,11 +225,15 @@ void check_liveness(const Scenario& scenario, sim::Duration within, const RunRes
 
 // Returns true if failed probes are left to the rule of evidence.
 bool has_other_explanation(const Scenario& scenario, const RunResult& result) {
+  const auto is_reported = [&](const protocols::Property& property) {
+    return property.is_violated() && std::ranges::any_of(scenario.checks, [&](const Check& check) {
+             return selects_property(check, property);
+           });
+  };
   return may_stay_down(scenario, result) ||
-         std::ranges::any_of(result.protocol.properties, &protocols::Property::is_violated) ||
+         std::ranges::any_of(result.protocol.properties, is_reported) ||
          std::ranges::count(result.warnings, kFailingCommandCode, &protocols::Warning::code) != 0 ||
-         is_known(scenario.known_failures,
-                  {result.faults.empty() ? kNoResponseCode : kNoRecoveryCode});
+         is_known(scenario.known_failures, {hang_code(scenario, result)});
 }
 
 }  // namespace

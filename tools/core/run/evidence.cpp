@@ -138,8 +138,7 @@ bool may_stop_service(const sim::FaultRecord& fault) {
 void report_stopped_service(const Scenario& scenario, std::string title, RunResult& result) {
   if (may_stay_down(scenario, result))
     return add_inconclusive_reason(kNoFinalStateCode, std::move(title), result);
-  const bool had_faults = !result.faults.empty() || !scenario.network.loss.is_never();
-  report_hang(had_faults ? kNoRecoveryCode : kNoResponseCode, std::move(title), result);
+  report_hang(hang_code(scenario, result), std::move(title), result);
 }
 
 void require_final_reads(const Scenario& scenario, RunResult& result) {
@@ -314,6 +313,11 @@ bool may_stay_down(const Scenario& scenario, const RunResult& result) {
   return std::ranges::any_of(result.cluster.nodes_needed, promises_nothing) ||
          was_operated(scenario, result.faults) ||
          std::ranges::any_of(result.faults, &may_stop_service);
+}
+
+const char* hang_code(const Scenario& scenario, const RunResult& result) {
+  return result.faults.empty() && scenario.network.loss.is_never() ? kNoResponseCode
+                                                                   : kNoRecoveryCode;
 }
 
 bool suggests_hang(std::string_view code) {

@@ -78,6 +78,9 @@ inline bool is_stopped_service(std::string_view code) {
   return code == kNoResponseCode || code == kNoRecoveryCode;
 }
 
+/// Returns the one of those codes that applies to this run.
+const char* hang_code(const Scenario& scenario, const RunResult& result);
+
 /// Returns advice on how to turn a run with this code into a violation, or an empty string.
 inline std::string violation_advice(std::string_view code) {
   return is_stopped_service(code)

@@ -71,7 +71,7 @@ class ServiceMonitor {
   enum class Scope : std::uint8_t { all, updates, function, success, client, key };
   struct RequestClass {
     Scope scope = Scope::all;
-    std::string name = {};  // Of the key or the function.
+    std::string name = {};  // The key or the function.
     std::size_t client = 0;
 
     auto operator<=>(const RequestClass&) const = default;
@@ -111,7 +111,7 @@ class ServiceMonitor {
   std::map<std::string, Lock> locks_;
   std::vector<Disruption> disruptions_;
   std::uint64_t served_ = 0;
-  std::uint64_t refusals_ = 0;  // Of conditional updates, since the last one that succeeded.
+  std::uint64_t refusals_ = 0;  // The conditional updates refused since one succeeded.
   std::string refused_function_;
   std::set<std::size_t> round_;  // The clients that have had an update served in this round.
   int rounds_ = 0;               // The number of complete rounds since the last failure.

@@ -252,11 +252,13 @@ bool WorkloadDriver::test_service(const std::function<bool()>& may_probe) {
 // If the final reads have stalled only briefly, the probes distinguish a hang from a slow recovery.
 void WorkloadDriver::start_probes() {
   if (!needs_final_service(scenario_) || operations_ok_ == 0) return;
-  // That check reports an outage itself, and probes would distort the figures that explain it.
-  const auto checks_recovery = [](const Check& check) {
-    return check.is<RecoveryTimeCheck>() && !check.load()->to;
+  // `recovery` reports such an outage itself, and probes would distort the figures that explain it.
+  const auto reports_outage = [this](const Check& check) {
+    const auto* recovery = check.get_if<RecoveryTimeCheck>();
+    return recovery && !recovery->to &&
+           final_outage(waits()).value_or(Outage{}).length() > recovery->within;
   };
-  if (std::ranges::any_of(scenario_.checks, checks_recovery) && final_outage(waits())) return;
+  if (std::ranges::any_of(scenario_.checks, reports_outage)) return;
   const bool is_stalled = recovery().are_final_reads_stalled();
   if (is_stalled && world_.now() - recovery_.waiting_since >= kProgressTimeout) return;
   if (updates_.has_taken_effect || updates_.invoked == 0)

@@ -108,7 +108,9 @@ std::string command_pattern(const Workload& workload, const protocols::Operation
   for (const std::string& pattern : user_commands(workload)) {
     if (is_expansion(command.key, pattern)) return pattern;
   }
-  return command.key.substr(0, command.key.find(' '));
+  std::string shape = command.key;
+  std::erase_if(shape, [](char c) { return c >= '0' && c <= '9'; });
+  return shape;
 }
 
 bool mentions_key_of(const std::string& line, const std::string& other) {
