@@ -255,8 +255,8 @@ void WorkloadDriver::start_probes() {
   // `recovery` reports such an outage itself, and probes would distort the figures that explain it.
   const auto reports_outage = [this](const Check& check) {
     const auto* recovery = check.get_if<RecoveryTimeCheck>();
-    return recovery && !recovery->to &&
-           final_outage(waits()).value_or(Outage{}).length() > recovery->within;
+    const auto outage = recovery && !recovery->to ? final_outage(waits()) : std::nullopt;
+    return outage && outage->began + recovery->within < sim::Time{scenario_.run_time};
   };
   if (std::ranges::any_of(scenario_.checks, reports_outage)) return;
   const bool is_stalled = recovery().are_final_reads_stalled();
