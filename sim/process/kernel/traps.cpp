@@ -13,8 +13,6 @@
 namespace ordeal::sim::process {
 namespace {
 
-constexpr std::uint64_t kResumeFlag = 0x10000;
-
 // Without a handler, it is unknown whether SIGTRAP was blocked. It is taken to be if the signals of
 // other faults are, as after sigfillset(3).
 //

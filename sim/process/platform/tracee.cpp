@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <climits>
 #include <csignal>
+#include <utility>
 
 #include "sim/process/platform/tracer_thread.hpp"
 #include "sim/process/platform/vdso.hpp"
@@ -100,8 +101,25 @@ Tracee::Stop Tracee::resume(int signal, Duration processor_time) {
   const int status = continue_to_stop(signal);
   const Duration computed = TracerThread::end_watch();
   Stop stop = stop_of(status);
+  if (computed != Duration::zero() && stop.kind == Stop::Kind::system_call) stop = reenter_call();
   stop.computed = computed;
   return stop;
+}
+
+// The watchdog's interrupt may have arrived just after this stop. It would then make the kernel
+// restart a call such as clone(2), at a time that differs between runs. The thread therefore leaves
+// the call, which consumes the interrupt, and enters it again.
+Tracee::Stop Tracee::reenter_call() {
+  constexpr Address kVsyscallPage = 0xffff'ffff'ff60'0000;  // Its calls are emulated.
+  if (registers_.rip >= kVsyscallPage) return {Stop::Kind::system_call};
+  registers_.rip -= 2;  // The length of the `syscall` instruction.
+  if (has_hardware_breakpoint(registers_.rip)) registers_.eflags |= kResumeFlag;
+  registers_.rax = std::exchange(registers_.orig_rax, kNoCall);
+  store_registers();
+  while (true) {
+    ::ptrace(PTRACE_CONT, id_, 0, 0);
+    if (const Stop stop = stop_of(wait()); stop.kind != Stop::Kind::interrupt) return stop;
+  }
 }
 
 std::optional<Tracee::Stop> Tracee::step_instruction() {

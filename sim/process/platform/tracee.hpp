@@ -24,6 +24,9 @@
 
 namespace ordeal::sim::process {
 
+/// The bit of EFLAGS that suppresses a hardware breakpoint for one instruction.
+inline constexpr std::uint64_t kResumeFlag = 0x10000;
+
 /// The registers of a system call at its entry.
 struct CallRequest {
   std::uint64_t number = 0;
@@ -221,6 +224,7 @@ class Tracee {
   int step() const;
   void enter_call(std::uint64_t number);
   Stop stop_of(int status);
+  Stop reenter_call();
   std::int64_t run_to_call_exit();
 
   pid_t id_;
