@@ -8,13 +8,14 @@ trap 'rm -rf "$folder"' EXIT
 skip() { echo "SKIPPED: install $1"; exit 0; }
 
 kinds=(register set log unique-ids bank list-append rw-register commands)
-commands='["insert into sim_sets values (1, {value})"]'
+# A command that the data soon forbids for good is no outage.
+commands='["insert into sim_sets values (1, {value})", "create table once (a int)", "alter table sim_registers drop column v"]'
 case $1 in
   redis)
     command -v redis-server >/dev/null || skip redis-server
     server='command: [redis-server, --protected-mode, "no"], ready: {port: 6379}'
     client='connect: "redis://{db.address}"'
-    commands='["SET \"k {key}\" {value}", "GET missing"]'
+    commands='["SET \"k {key}\" {value}", "GET missing", "INCRBY full 9000000000000000000"]'
     kinds+=('register, values: text')
     run=1s
     ;;

@@ -1,6 +1,9 @@
 #include "tools/backends/drivers/sql.hpp"
 
+#include <algorithm>
+
 #include "tools/backends/drivers/sql_operation.hpp"
+#include "tools/core/support/text.hpp"
 #include "tools/core/workload/commands.hpp"
 #include "tools/core/workload/line_protocol.hpp"
 
@@ -11,10 +14,21 @@ using protocols::Operation;
 using protocols::Outcome;
 using End = SqlResult::End;
 
+// Only for a statement that removes an object is it normal that the object does not exist.
+bool is_failed_precondition(const Operation& command, const SqlResult& response) {
+  const auto removes = [](const std::string& token) {
+    return token == "drop" || token == "rename";
+  };
+  return response.is_data_error ||
+         (response.is_object_missing &&
+          std::ranges::any_of(split_at(lower_case(command.key), ' '), removes));
+}
+
 // The outcome after an error in a statement that commits. A read has no effect either way.
 Outcome failure_of(const Operation& operation, const SqlResult& response) {
-  return is_user_command(operation) && response.is_data_error ? failed_precondition(response.error)
-                                                              : Outcome::failed(response.error);
+  return is_user_command(operation) && is_failed_precondition(operation, response)
+             ? failed_precondition(response.error)
+             : Outcome::failed(response.error);
 }
 
 Outcome not_done(const Operation& operation, const SqlResult& response) {

@@ -25,7 +25,8 @@ struct SqlResult {
   std::vector<std::string> values{};  ///< the first column of each row
   std::string error{};
   bool has_changed_rows = false;
-  bool is_data_error = false;  ///< The data forbids the statement, as with a duplicate key.
+  bool is_data_error = false;      ///< The data forbids the statement, as with a duplicate key.
+  bool is_object_missing = false;  ///< A table, column or similar object does not exist.
 };
 
 /// A connection to a SQL database.
