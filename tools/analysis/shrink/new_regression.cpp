@@ -153,6 +153,8 @@ std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original
   guards.idle_faults = idle_faults_of(regression, tally);
   record_names(regression);
   guards.held = find_held_properties(regression, original, jobs);
+  for (const std::string& name : find_held_checks(regression, original, jobs))
+    guards.held.push_back(name);
   regression.drawn.reset();
   guards.breaks = FailurePattern::of(key);
   return regression;

@@ -29,6 +29,33 @@ Strings other_safety_properties(const Scenario& regression) {
   return names;
 }
 
+// Returns the checks of `scenario` that find_held_checks() considers.
+std::vector<Check> dropped_checks(const Scenario& regression, const Scenario& scenario) {
+  const Scenario& original = *regression.guards->original;
+  if (scenario.workload.kind != original.workload.kind) return {};
+  std::vector<Check> checks = scenario.checks;
+  std::erase_if(checks, [&](const Check& check) {
+    return !check.is<HistoryCheck>() ||
+           std::ranges::count(original.checks, check.name, &Check::name) != 0;
+  });
+  if (guards_property(regression) || regression.traits().runs_processes) return checks;
+  for (const std::string& name : other_safety_properties(regression)) {
+    if (checks_property(scenario, name))
+      checks.emplace_back(name, PropertyCheck{}, original.location);
+  }
+  return checks;
+}
+
+// The guarded check is left out, because its violation could end a run early.
+RunFamily with_only(const std::vector<Check>& checks) {
+  return [checks](const Scenario& regression, std::uint64_t k) {
+    Scenario scenario = in_fault_model(regression, k);
+    if (!scenario.server_traits().checks_all_properties) scenario.checks.clear();
+    scenario.checks.insert(scenario.checks.end(), checks.begin(), checks.end());
+    return scenario;
+  };
+}
+
 }  // namespace
 
 OtherProperties other_properties(const Scenario& regression) {
@@ -74,6 +101,34 @@ Strings find_held_properties(const Scenario& regression, const Scenario& found_i
                   });
   }
   return held;
+}
+
+Strings find_held_checks(const Scenario& regression, const Scenario& found_in, int jobs) {
+  const std::optional<SourceEdits> edits =
+      found_in.guards ? SourceEdits::load(found_in, {}) : std::nullopt;
+  std::vector<Check> checks = dropped_checks(regression, edits ? edits->source() : found_in);
+  const auto is_enough = [](const SearchTally& tally) { return tally.seeds >= kOtherCheckSeeds; };
+  while (!checks.empty()) {  // One violation may hide another.
+    const SearchTally tally = search_family(regression, with_only(checks), 0,
+                                            search_budget(regression, 2), jobs, is_enough, true);
+    if (std::erase_if(checks, [&](const Check& check) {
+          return tally.failed_checks.contains(check.name);
+        }) == 0)
+      break;
+  }
+  Strings held;
+  for (const Check& check : checks) held.push_back(check.name);
+  return held;
+}
+
+RunFamily with_held_checks(const Scenario& regression) {
+  if (!regression.guards->original || regression.guards->held.empty()) return nullptr;
+  const std::optional<SourceEdits> edits = SourceEdits::load(regression, {});
+  if (!edits) return nullptr;
+  std::vector<Check> checks = dropped_checks(regression, edits->source());
+  std::erase_if(checks,
+                [&](const Check& check) { return !contains(regression.guards->held, check.name); });
+  return checks.empty() ? nullptr : with_only(checks);
 }
 
 bool saved_run_violates(const Scenario& regression, Strings names) {

@@ -1,13 +1,17 @@
 #pragma once
-// Selects the further properties that a regression of a C++ protocol checks. An edit can move the
-// guarded rule to any of them, by splitting or merging properties.
+// Selects the further properties and checkers that a regression evaluates. An edit can move the
+// guarded rule to another property, by splitting or merging them. A wrong fix can trade the guarded
+// failure for another, as in ending a hang by discarding writes.
 
 #include <string>
 #include <vector>
 
+#include "tools/analysis/shrink/regression_variations.hpp"
 #include "tools/core/scenario/scenario.hpp"
 
 namespace ordeal::tools {
+
+inline constexpr std::uint64_t kOtherCheckSeeds = 12;
 
 /// The properties of the original scenario, apart from the guarded one.
 struct OtherProperties {
@@ -26,6 +30,16 @@ OtherProperties other_properties(const Scenario& regression);
 /// `guards.rate` and `guards.names` are set.
 std::vector<std::string> find_held_properties(const Scenario& regression, const Scenario& found_in,
                                               int jobs);
+
+/// Returns the names of the checkers of `found_in` that the regression lacks and that the first
+/// kOtherCheckSeeds of the original scenario do not violate. Unless a property is guarded, the
+/// safety properties count too.
+std::vector<std::string> find_held_checks(const Scenario& regression, const Scenario& found_in,
+                                          int jobs);
+
+/// Returns the family of the original scenario with those of these checks that the source still
+/// has, or null if there are none.
+RunFamily with_held_checks(const Scenario& regression);
 
 /// Returns true if the saved run of `regression` fails when it also checks the properties `names`.
 bool saved_run_violates(const Scenario& regression, std::vector<std::string> names);

@@ -143,6 +143,7 @@ class RegressionSearch {
     if (!near_.failing && !wide_.failing) search_other_properties();
     if (!near_.failing && !wide_.failing) search_new_draws();
     if (!near_.failing && !wide_.failing) search_plain_sweep();
+    if (!near_.failing && !wide_.failing) search_held_checks();
   }
 
   // An edit may have removed the event that the faults wait for, such as a line of the log. The
@@ -232,6 +233,18 @@ class RegressionSearch {
         (!others_.uncertain.empty() &&
          search_in(with_properties(in_original, others_.uncertain), wide_.seeds / 3, 0).failing))
       doubt_ = kOtherProperty;
+  }
+
+  // These seeds passed the other checks while they had the bug. A few failures may still be an
+  // older, rare bug.
+  void search_held_checks() {
+    const RunFamily family = with_held_checks(regression_);
+    if (!family) return;
+    const SearchTally tally = search_in(family, kOtherCheckSeeds, 0);
+    if (!tally.failing) return;
+    if (tally.recurrences > 0 || 3 * tally.other_failures >= kOtherCheckSeeds)
+      return take_search(family, tally);
+    doubt_ = "another check of the scenario now fails; run " + guards_.source;
   }
 
   // Returns true if a run of `family` fails, which is then reported.

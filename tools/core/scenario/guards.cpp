@@ -132,7 +132,7 @@ KeySet guard_keys(Scenario& scenario) {
           key("idle_faults", texts_codec(guards.idle_faults, {}),
               "the faults of `original` whose events rarely or never occurred with the bug"),
           key("held", texts_codec(guards.held, {}),
-              "the other safety properties that `original` checked and did not violate"),
+              "the other properties and checkers that `original` checked and did not violate"),
           key("names", as::map(guards.names, protocol_name_keys),
               "the names that a C++ protocol declared when the failure was kept")
               .printed_if(guards.names != ProtocolNames()),
