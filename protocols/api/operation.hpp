@@ -83,6 +83,8 @@ struct Operation {
   /// always nil unless ClientSupport::accepts_text_values is set.
   Value argument{};
   Value expected_argument{};
+  /// The pattern of the workload's `commands` from which the operation was drawn, if any.
+  std::string pattern{};
 
   /// Return the argument and the expected value, whether or not they are integers.
   Value any_value() const { return argument.is_nil() ? Value(value) : argument; }

@@ -79,6 +79,7 @@ class LocalCluster {
     RunResult result = loop.finish();
     loop.account_for_stall(result);
     result.known_exits = known_exits_;
+    result.known_downtimes = known_downtimes_;
     return result;
   }
 
@@ -87,6 +88,7 @@ class LocalCluster {
   bool excuse_exit(const sim::Failure& exit) {
     if (matching_known_failures(scenario_, failure_key(exit), {}).empty()) return false;
     known_exits_.push_back(exit);
+    known_downtimes_.push_back({exit.time, sim::kEndOfTime});
     return true;
   }
 
@@ -95,6 +97,10 @@ class LocalCluster {
     const sim::Duration elapsed = std::min(reactor_->now() - reactor_->world().now(), kStall);
     for (const ServerProcess* server : servers()) {
       if (!server->is_paused()) server->count_start_time(elapsed);
+    }
+    for (Outage& down : known_downtimes_) {
+      if (down.ended == sim::kEndOfTime && std::ranges::all_of(servers(), &ServerProcess::is_ready))
+        down.ended = reactor_->now();
     }
   }
 
@@ -165,6 +171,7 @@ class LocalCluster {
   protocols::ProtocolSpec proxy_spec_;
   std::vector<Descriptor> ports_;
   std::vector<sim::Failure> known_exits_;
+  std::vector<Outage> known_downtimes_;
   std::optional<sim::real::Reactor> reactor_;
   std::optional<sim::real::Gateway> gateway_;
 };

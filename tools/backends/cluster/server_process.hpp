@@ -43,6 +43,8 @@ class ServerProcess {
 
   /// Returns true while the process exists and is not listening yet.
   bool is_starting() const { return pid_ > 0 && !is_ready_; }
+  /// Returns true while the process exists and is listening.
+  bool is_ready() const { return pid_ > 0 && is_ready_; }
   /// Returns true if a fault has paused the node.
   bool is_paused() const { return node_.world().is_paused(node_.id()); }
   /// Adds `elapsed` to the duration of the start, if that is still in progress. Prints a notice

@@ -66,7 +66,8 @@ void ExecProgram::start() {
     log_.append("--- starts again at " + instant_text(node_.kernel().now()) + '\n');
   }
   session_ = {};
-  options_.state->exited.erase(node_.id());
+  if (const auto exit = options_.state->exited.extract(node_.id()))
+    options_.state->downtimes.push_back({exit.mapped().time, node_.kernel().now()});
   try {
     launch();
   } catch (const std::system_error& error) {

@@ -25,6 +25,7 @@
 #include "tools/backends/supervisor/exit_cause.hpp"
 #include "tools/backends/supervisor/launcher.hpp"
 #include "tools/backends/supervisor/supervision.hpp"
+#include "tools/core/run/availability.hpp"
 #include "tools/core/run/node_errors.hpp"
 #include "tools/core/scenario/failure_key.hpp"
 
@@ -64,6 +65,7 @@ struct ExecState {
   /// Returns true if the run may go on after an exit with this key.
   std::function<bool(const FailureKey&)> is_known;
   std::vector<sim::Failure> known_exits;
+  std::vector<Outage> downtimes;        ///< From an exit to the next start of its node.
   std::map<sim::NodeId, int> restarts;  ///< The number of restarts after known exits.
   bool is_healed = false;
   std::map<sim::NodeId, sim::Failure> exited;  ///< The nodes that are silent after an exit.

@@ -191,7 +191,12 @@ class MaelstromBackend final : public ProtocolBackend {
   }
 
   void finish_run(const protocols::Cluster& cluster, RunResult& result) const override {
-    result.known_exits = ExecState::of(cluster)->known_exits;
+    const ExecState& state = *ExecState::of(cluster);
+    result.known_exits = state.known_exits;
+    result.known_downtimes = state.downtimes;
+    for (const auto& [node, exit] : state.exited)
+      result.known_downtimes.push_back({exit.time, sim::kEndOfTime});
+    result.have_servers_recovered = state.exited.empty();
   }
 
   protocols::Determinism determinism(const Scenario& scenario) const override {

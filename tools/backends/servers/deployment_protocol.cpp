@@ -98,10 +98,6 @@ class DeploymentProperties final : public PropertyRecorder {
  private:
   std::vector<protocols::Warning> check_warnings() const {
     std::vector<protocols::Warning> warnings;
-    for (const auto& [name, error] : state_->clients.command_errors) {
-      if (error)
-        warnings.push_back({kFailingCommandCode, "no " + name + " command succeeded: " + *error});
-    }
     assertions_.add_warnings(warnings);
     phases_.notify(&DeploymentPhase::add_warnings, warnings);
     if (twin_) twin_->add_warnings(warnings);

@@ -42,9 +42,6 @@ struct ClientRecords {
   bool has_responded = false;
   bool has_succeeded = false;
   std::string last_error;  ///< Of the last operation that did not succeed.
-  /// By the first word of the user's commands: nothing if one has succeeded, or else the last
-  /// error.
-  std::map<std::string, std::optional<std::string>> command_errors;
 };
 
 class DeploymentState final : public DeploymentControl {

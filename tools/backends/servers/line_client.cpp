@@ -6,7 +6,6 @@
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/support/exit_code.hpp"
 #include "tools/core/support/text.hpp"
-#include "tools/core/workload/commands.hpp"
 #include "tools/core/workload/line_protocol.hpp"
 #include "tools/core/workload/poll_offsets.hpp"
 #include "tools/core/workload/workload_spec.hpp"
@@ -92,12 +91,6 @@ class LineClient final : public protocols::Client {
     }
     state_->clients.has_succeeded |= is_ok;
     if (!is_ok) state_->clients.last_error = outcome.error;
-    if (is_user_command(operation)) {
-      auto& error = state_->clients.command_errors
-                        .try_emplace(operation.key.substr(0, operation.key.find(' ')), "")
-                        .first->second;
-      if (error) error = is_ok ? std::nullopt : std::optional(outcome.error);
-    }
     return outcome;
   }
 

@@ -175,9 +175,40 @@ std::vector<ClientWait> without_hold(std::vector<ClientWait> waits, sim::Time he
   return waits;
 }
 
-// A run of `exec` nodes goes on after a known exit. A later outage is its consequence.
+// Returns the disjoint periods from a known exit to the first response after the node's restart.
+std::vector<Outage> known_outages(const RunResult& result) {
+  std::vector<Outage> downtimes = result.known_downtimes, outages;
+  std::ranges::stable_sort(downtimes, {}, &Outage::began);
+  for (const Outage& down : downtimes) {
+    sim::Time returned = sim::kEndOfTime;
+    for (const ClientWait& wait : result.clients.waits) {
+      if (wait.is_served && wait.began >= down.ended) returned = std::min(returned, wait.ended);
+    }
+    if (outages.empty() || outages.back().ended < down.began) outages.push_back(down);
+    outages.back().ended = std::max(outages.back().ended, returned);
+  }
+  return outages;
+}
+
+// Like availability_of(), but leaves out the known_outages().
+Availability measure_availability(std::vector<ClientWait> waits, sim::Time end,
+                                  std::optional<sim::Duration> allowed, const RunResult& result) {
+  const std::vector<Outage> known = known_outages(result);
+  for (const Outage& outage : known) {
+    std::erase_if(waits, [&](const ClientWait& wait) {
+      return outage.began <= wait.began && wait.began < outage.ended;
+    });
+    waits = without_hold(std::move(waits), outage.began);
+  }
+  Availability found = availability_of(waits, end, allowed, result.clients.ready_at);
+  const sim::Time begin = std::min(end - found.measured, end);
+  for (const Outage& outage : known)
+    found.measured -= std::clamp(outage.ended, begin, end) - std::clamp(outage.began, begin, end);
+  return found;
+}
+
+// A run of `exec` nodes goes on after the exit that ends it. A later outage is its consequence.
 sim::Duration measured_time(const Scenario& scenario, const RunResult& result) {
-  if (!result.known_exits.empty()) return result.known_exits.front().time.time_since_epoch();
   return result.failure && scenario.traits().runs_processes
              ? result.failure->time.time_since_epoch()
              : result.simulated;
@@ -187,9 +218,9 @@ void check_liveness(const Scenario& scenario, sim::Duration within, const RunRes
                     CheckResult& outcome) {
   const ClusterSize machines{scenario.nodes.size(), result.node_names.size()};
   const sim::Time end{measured_time(scenario, result)};
-  const Availability found = availability_of(
+  const Availability found = measure_availability(
       without_hold(waits_split_at_final_reads(result), result.clients.recovery.held_from), end,
-      within, result.clients.ready_at);
+      within, result);
   std::vector<std::string> requirements;
   for (const NodesNeeded& group : result.cluster.nodes_needed) {
     requirements.push_back(
@@ -230,9 +261,12 @@ bool has_other_explanation(const Scenario& scenario, const RunResult& result) {
              return selects_property(check, property);
            });
   };
-  return may_stay_down(scenario, result) ||
+  const bool rejects_command =
+      !result.clients.recovery.is_silent &&
+      std::ranges::count(result.warnings, kFailingCommandCode, &protocols::Warning::code) != 0;
+  return may_stay_down(scenario, result) || rejects_command ||
          std::ranges::any_of(result.protocol.properties, is_reported) ||
-         std::ranges::count(result.warnings, kFailingCommandCode, &protocols::Warning::code) != 0 ||
+
          is_known(scenario.known_failures, {hang_code(scenario, result)});
 }
 
@@ -275,7 +309,7 @@ CheckResult check_availability(const Scenario& scenario, const Check& check,
   const sim::Time end{std::min(scenario.run_time, measured_time(scenario, result))};
   AvailabilityCheck limits = std::get<AvailabilityCheck>(check.kind);
   const Availability found =
-      availability_of(result.clients.waits, end, limits.outage_at_most, result.clients.ready_at);
+      measure_availability(result.clients.waits, end, limits.outage_at_most, result);
   outcome.outage = found.longest();
   outcome.evidence = static_cast<std::uint64_t>(
       std::ranges::count_if(result.clients.waits, &ClientWait::is_served));

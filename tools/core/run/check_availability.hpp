@@ -21,8 +21,9 @@ inline constexpr sim::Duration kProgressTimeout = std::chrono::seconds(20);
 
 /// Evaluates the check `progress`: once all faults are healed, the final reads and then two updates
 /// must be served, and so must the probes. The result is inconclusive if the run ended before
-/// kProgressTimeout had passed. REQUIRES: `check` has kind `progress`, and the run was not cut
-/// short.
+/// kProgressTimeout had passed.
+///
+/// REQUIRES: `check` has kind `progress`, and the run was not cut short.
 CheckResult check_progress(const Scenario& scenario, const Check& check, const RunResult& result);
 
 /// Evaluates `check` on a finished run. The result is inconclusive if no client issued a request.

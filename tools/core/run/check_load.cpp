@@ -318,6 +318,25 @@ void watch_amplification(sim::World& world, const Scenario& scenario,
   }
 }
 
+// This is conservative: the check counts from the latest of these times, or from an earlier one.
+bool violates_recovery_check(const Scenario& scenario, const std::vector<sim::FaultRecord>& faults,
+                             const Outage& outage) {
+  sim::Duration start = outage.began.time_since_epoch();
+  for (const sim::FaultRecord& fault : faults) {
+    const bool has_ended = fault.ended && *fault.ended < sim::Time{scenario.run_time};
+    start = std::max(start, (has_ended ? *fault.ended : fault.began).time_since_epoch());
+  }
+  if (const std::optional<Arrivals>& arrivals = scenario.workload.arrivals)
+    start = std::max(start, last_load_change(*arrivals, scenario.run_time).value_or(start));
+  return std::ranges::any_of(scenario.checks, [&](const Check& check) {
+    const auto* recovery = check.get_if<RecoveryTimeCheck>();
+    if (recovery == nullptr || recovery->to) return false;
+    return std::max({start, recovery->after.value_or(start), recovery->from.value_or(start)}) +
+               recovery->within <
+           scenario.run_time;
+  });
+}
+
 CheckResult check_load(const Scenario& scenario, const Check& check, const RunResult& result) {
   const LoadMeter meter(scenario, check, result);
   const auto* latency = check.get_if<LatencyCheck>();

@@ -14,6 +14,11 @@ namespace ordeal::tools {
 void watch_amplification(sim::World& world, const Scenario& scenario,
                          std::vector<std::uint64_t>& counts);
 
+/// Returns true if `outage`, in which a run with these `faults` ends, is too long for a check
+/// `recovery`.
+bool violates_recovery_check(const Scenario& scenario, const std::vector<sim::FaultRecord>& faults,
+                             const Outage& outage);
+
 /// Compares one figure of a finished run with its limit. The result is inconclusive if the run has
 /// no sample for the figure.
 /// REQUIRES: `check` is a load check in `scenario.checks`.

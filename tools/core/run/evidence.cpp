@@ -123,18 +123,19 @@ std::optional<Outage> unexplained_outage(const Scenario& scenario, const RunResu
   return outage->length() > std::max(2 * scenario.clients.timeout, usual) ? outage : std::nullopt;
 }
 
-// A correct system may stay down after damage to a disk, or a permanent clock fault.
-bool may_stop_service(const sim::FaultRecord& fault) {
+// A correct system may stay down after damage to a disk, or a permanent clock fault. After damage,
+// a program may exit or return errors, but must not fall silent.
+bool may_stop_service(const sim::FaultRecord& fault, const RunResult& result) {
   const sim::FaultSpec* spec = sim::find_fault(fault.kind);
   if (spec == nullptr) return fault.has_acted;
   const bool damages_disk =
       spec->facility == sim::Facility::disk && spec->gray_failure != sim::GrayFailure::degradation;
+  const bool is_silent = result.have_servers_recovered && result.clients.recovery.is_silent;
   return fault.has_acted &&
-         (damages_disk || (spec->facility == sim::Facility::clock && !fault.ended));
+         ((damages_disk && !is_silent) || (spec->facility == sim::Facility::clock && !fault.ended));
 }
 
-// Reports a service that has had enough time to recover. If nothing in the scenario explains that,
-// it is a hang.
+// Reports a service that has had enough time to recover.
 void report_stopped_service(const Scenario& scenario, std::string title, RunResult& result) {
   if (may_stay_down(scenario, result))
     return add_inconclusive_reason(kNoFinalStateCode, std::move(title), result);
@@ -161,8 +162,6 @@ void require_final_reads(const Scenario& scenario, RunResult& result) {
 // Without a recovery phase, there are no probes, and only the end of the workload shows a hang.
 void require_final_service(const Scenario& scenario, RunResult& result) {
   const RecoveryService& service = result.clients.recovery;
-  if (std::ranges::count(result.warnings, kFailingCommandCode, &protocols::Warning::code) != 0)
-    return;
   if (const auto reason = missing_service_reason(result.clients))
     return report_stopped_service(scenario, *reason, result);
   const bool is_plain = scenario.steps.empty() && scenario.network.loss.is_never() &&
@@ -307,12 +306,14 @@ std::optional<std::string> missing_service_reason(const ClientResult& clients) {
 }
 
 bool may_stay_down(const Scenario& scenario, const RunResult& result) {
+  if (scenario.evidence.clients == RequiredEvidence::Clients::all) return false;
   const auto promises_nothing = [](const NodesNeeded& kind) {
     return kind.count > kind.nodes.size();
   };
   return std::ranges::any_of(result.cluster.nodes_needed, promises_nothing) ||
          was_operated(scenario, result.faults) ||
-         std::ranges::any_of(result.faults, &may_stop_service);
+         std::ranges::any_of(result.faults,
+                             [&](const auto& fault) { return may_stop_service(fault, result); });
 }
 
 const char* hang_code(const Scenario& scenario, const RunResult& result) {
@@ -332,8 +333,10 @@ bool depends_on_seed(const CheckResult& check) {
 void require_evidence(const Scenario& scenario, RunResult& result) {
   require_both_responses(scenario, result);
   if (has_nothing_succeeded(scenario, result)) {
-    return add_inconclusive_reason(kNoEvidenceCode,
-                                   nothing_succeeded_text(result.clients.operations), result);
+    const std::string title = nothing_succeeded_text(result.clients.operations);
+    if (result.clients.recovery.missing_service && !may_stay_down(scenario, result))
+      return report_hang(hang_code(scenario, result), title, result);
+    return add_inconclusive_reason(kNoEvidenceCode, title, result);
   }
   const bool has_failed = result.failure || std::ranges::count(result.checks, RunVerdict::violation,
                                                                &CheckResult::verdict) != 0;

@@ -36,8 +36,9 @@ struct RecoveryService {
   std::uint64_t open_operations = 0;  ///< The number of operations that clients are waiting for.
   bool is_update_pending = false;     ///< `progress` still waits for its updates.
   std::optional<sim::Time> probes_began;  ///< See WorkloadDriver::test_service().
-  std::optional<std::string>
-      missing_service;               ///< Describes the requests that the probes never got served.
+  /// Describes the requests that the probes never got served.
+  std::optional<std::string> missing_service;
+  bool is_silent = false;            ///< The last request that was not served has timed out.
   std::uint64_t final_readers = 0;   ///< The number of clients that have final reads left to do.
   bool has_final_reads = false;      ///< Some client has completed all of its final reads.
   bool has_retracted_reads = false;  ///< See WorkloadDriver::retract_final_reads().

@@ -234,6 +234,8 @@ struct RunResult {
   bool is_failure_known = false;  ///< `failure` is a known one, and does not affect the verdict
   /// The known exits of nodes after which the run went on, in chronological order.
   std::vector<sim::Failure> known_exits;
+  /// For each of them, the time until its node was started again, which may be kEndOfTime.
+  std::vector<Outage> known_downtimes;
   /// True if all servers were up, and none crashed, once the workload had ended.
   bool have_servers_recovered = false;
   FailurePattern focus;  ///< the scenario's `focus`, or else `guards.breaks`; may be empty

@@ -10,15 +10,22 @@
 namespace ordeal::tools {
 namespace {
 
+using ServedClients = RequiredEvidence::Clients;
+
 constexpr std::uint64_t kUnusualStreak = 3;  // Fewer failures in a row are usual under faults.
 constexpr std::size_t kStreaksMax = 10'000;  // A long run may use ever new keys.
 
-std::string request_name(const Workload& workload, const protocols::Operation& operation) {
-  if (is_user_command(operation)) return command_pattern(workload, operation);
+std::string request_name(const protocols::Operation& operation) {
+  if (is_user_command(operation)) return operation.pattern;
   if (is_bank_transfer(operation)) return "transfer";
   if (operation.function != protocols::Function::transaction)
     return std::string(protocols::function_spec(operation).name);
   return is_read_only(operation) ? "read-only transaction" : "transaction";
+}
+
+// Distinguishes the final reads of a workload.
+std::string read_name(const protocols::Operation& read) {
+  return request_name(read) + ' ' + (read.parts.empty() ? read.key : read.parts.front().key);
 }
 
 bool is_conditional(const protocols::Operation& operation) {
@@ -40,11 +47,13 @@ bool was_operated(const Scenario& scenario, const std::vector<sim::FaultRecord>&
 // The client of a C++ protocol chooses among the nodes itself.
 std::vector<ServiceMonitor::RequestClass> ServiceMonitor::classes_of(
     std::size_t client, const protocols::Operation& operation) const {
-  const std::string name = request_name(scenario_.workload, operation);
+  const std::string name = request_name(operation);
   std::vector<RequestClass> classes = {{Scope::all}, {Scope::function, name}};
-  if (operation.through.empty() &&
-      (scenario_.traits().is_external() || scenario_.workload.final_reads == FinalReads::all))
+  if (operation.through.empty() && scenario_.evidence.clients != ServedClients::any &&
+      (scenario_.traits().is_external() || scenario_.workload.final_reads == FinalReads::all ||
+       scenario_.evidence.clients == ServedClients::all))
     classes.push_back({Scope::client, name, client});
+  if (!suspicions_.empty()) classes.push_back({Scope::final_read, read_name(operation)});
   if (!stores_data(operation)) return classes;
   classes.push_back({Scope::updates});
   if (is_conditional(operation)) classes.push_back({Scope::success, name});
@@ -95,10 +104,18 @@ void ServiceMonitor::track_rounds(const Response& response) {
 void ServiceMonitor::track_refusals(const Response& response) {
   if (!is_conditional(response.operation)) return;
   if (response.outcome.is_refusal && refusals_++ == 0)
-    refused_function_ = request_name(scenario_.workload, response.operation);
+    refused_function_ = request_name(response.operation);
   if (response.outcome.type != protocols::OutcomeType::ok) return;
   refusals_ = 0;
   suspicions_.erase({Scope::success, refused_function_});
+}
+
+void ServiceMonitor::track_command(const Response& response) {
+  if (!is_user_command(response.operation)) return;
+  const std::string& line = response.operation.key;
+  auto& error = command_errors_.try_emplace(line.substr(0, line.find(' ')), "").first->second;
+  if (response.outcome.type == protocols::OutcomeType::ok) error.reset();
+  if (error) error = response.outcome.error;
 }
 
 void ServiceMonitor::add(const Response& response) {
@@ -106,6 +123,7 @@ void ServiceMonitor::add(const Response& response) {
   track_lock(response);
   track_rounds(response);
   track_refusals(response);
+  track_command(response);
   has_updates_ = has_updates_ || stores_data(response.operation);
   served_ += outcome.is_served() && !has_workload_ended_;
   if (response.is_served && streaks_.empty()) return;
@@ -123,8 +141,8 @@ void ServiceMonitor::add(const Response& response) {
     Streak& streak = streaks_[requests];
     if (++streak.length == kUnusualStreak) streak.served_before = served_;
     streak.error = outcome.error;
-    if (requests.scope == Scope::key && locks_.empty() && scenario_.traits().is_external())
-      streak.update = response.operation;
+    if (requests.scope == Scope::key && locks_.empty() && streak.length >= kUnusualStreak)
+      streak.request = response.operation;
     streak.has_timed_out = response.has_timed_out;
     streak.is_indeterminate = outcome.type == protocols::OutcomeType::info;
     streak.is_refusal = outcome.is_refusal;
@@ -168,6 +186,7 @@ bool ServiceMonitor::is_excused(const RequestClass& requests, const Streak& stre
       may_be_orphaned(*streak.busy_lock))
     return true;
   if (requests.scope != Scope::client) return false;
+  if (scenario_.evidence.clients == ServedClients::all) return false;
   if (!has_state_ && scenario_.workload.final_reads == FinalReads::all) return false;
   if (has_operator_ || !scenario_.traits().is_external()) return true;
   if (serves_every_client_) return false;
@@ -196,6 +215,12 @@ void ServiceMonitor::suspect(const RequestClass& requests) {
   suspicions_.insert(requests);
 }
 
+void ServiceMonitor::suspect_final_read(const protocols::Operation& read) {
+  const RequestClass requests{Scope::final_read, read_name(read)};
+  suspect(requests);
+  streaks_[requests].request = read;
+}
+
 bool ServiceMonitor::needs(std::size_t client) const {
   return std::ranges::any_of(suspicions_, [client](const RequestClass& requests) {
     return requests.scope != Scope::client || requests.client == client;
@@ -210,12 +235,12 @@ bool ServiceMonitor::needs(std::size_t client, const protocols::Operation& opera
 
 bool ServiceMonitor::needs_own_node(std::size_t client,
                                     const protocols::Operation& operation) const {
-  return suspicions_.contains({Scope::client, request_name(scenario_.workload, operation), client});
+  return suspicions_.contains({Scope::client, request_name(operation), client});
 }
 
-const protocols::Operation* ServiceMonitor::failed_update() const {
+const protocols::Operation* ServiceMonitor::failed_request() const {
   for (const RequestClass& requests : suspicions_) {
-    if (const auto& update = streaks_.at(requests).update) return &*update;
+    if (const auto& request = streaks_.at(requests).request) return &*request;
   }
   return nullptr;
 }
@@ -224,6 +249,7 @@ std::string ServiceMonitor::suspicion_text() const {
   const RequestClass& requests = *suspicions_.begin();
   if (requests.scope == Scope::success) return "every " + requests.name + " was refused at the end";
   std::string subject = "a client's " + std::string(has_updates_ ? "updates" : "requests");
+  if (requests.scope == Scope::final_read) subject = "the final reads";
   if (requests.scope == Scope::key) subject = "updates of " + requests.name;
   if (requests.scope == Scope::function || requests.scope == Scope::client)
     subject = requests.name + " requests";

@@ -35,6 +35,9 @@ class ServiceMonitor {
     bool is_served;  ///< False for the refusal of a lock that no client holds.
   };
 
+  /// By the first word of the user's commands: the last error, or nullopt if one has succeeded.
+  using CommandErrors = std::map<std::string, std::optional<std::string>>;
+
   explicit ServiceMonitor(const Scenario& scenario) : scenario_(scenario) {}
 
   void add(const Response& response);
@@ -45,12 +48,15 @@ class ServiceMonitor {
   void add_faults(const std::vector<sim::FaultRecord>& faults);
   /// Returns true if the lock `key` may rightly have a holder that never releases it.
   bool may_be_orphaned(const std::string& key) const;
+  const CommandErrors& command_errors() const { return command_errors_; }
 
   /// Suspects the classes of requests that have not been served lately. Call at most once.
   /// `has_state` is true if the workload has final reads.
   void suspect_unserved(bool has_state);
   /// Suspects all updates, or all requests if the workload has tried no update.
   void suspect_outage() { suspect({has_updates_ ? Scope::updates : Scope::all}); }
+  /// Suspects a final read that has not succeeded.
+  void suspect_final_read(const protocols::Operation& read);
 
   std::size_t suspicion_count() const { return suspicions_.size(); }
   /// Returns true if some request of `client` could refute a suspicion.
@@ -59,16 +65,18 @@ class ServiceMonitor {
   bool needs(std::size_t client, const protocols::Operation& operation) const;
   /// Returns true if the request must go to the client's own node for that.
   bool needs_own_node(std::size_t client, const protocols::Operation& operation) const;
-  /// Returns the last failed update of a suspected key of an external program, or null. It serves
-  /// as a probe if the workload has moved on to other keys.
-  const protocols::Operation* failed_update() const;
+  /// Returns the last failed update of a suspected key, a suspected final read, or null. It serves
+  /// as a probe if the workload no longer offers one.
+  const protocols::Operation* failed_request() const;
   /// Describes the widest suspicion with its last error.
   /// REQUIRES: suspicion_count() > 0.
   std::string suspicion_text() const;
+  /// Returns true if the last request of that class has timed out.
+  bool is_silent() const { return streaks_.at(*suspicions_.begin()).has_timed_out; }
 
  private:
   // `success` is a cas or a transfer that is not refused.
-  enum class Scope : std::uint8_t { all, updates, function, success, client, key };
+  enum class Scope : std::uint8_t { all, updates, function, success, client, key, final_read };
   struct RequestClass {
     Scope scope = Scope::all;
     std::string name = {};  // The key or the function.
@@ -81,8 +89,8 @@ class ServiceMonitor {
     std::uint64_t length = 0;
     std::uint64_t served_before = 0;  // `served_` when the streak became unusually long.
     std::string error;
-    std::optional<std::string> busy_lock;        // The key, if a held lock can explain the outcome.
-    std::optional<protocols::Operation> update;  // See failed_update().
+    std::optional<std::string> busy_lock;  // The key, if a held lock can explain the outcome.
+    std::optional<protocols::Operation> request;  // See failed_request().
     bool has_timed_out = false;
     bool is_indeterminate = false;
     bool is_refusal = false;
@@ -103,12 +111,14 @@ class ServiceMonitor {
   void track_lock(const Response& response);
   void track_rounds(const Response& response);
   void track_refusals(const Response& response);
+  void track_command(const Response& response);
   bool is_excused(const RequestClass& requests, const Streak& streak) const;
 
   const Scenario& scenario_;
   std::map<RequestClass, Streak> streaks_;
   std::set<RequestClass> suspicions_;
   std::map<std::string, Lock> locks_;
+  CommandErrors command_errors_;
   std::vector<Disruption> disruptions_;
   std::uint64_t served_ = 0;
   std::uint64_t refusals_ = 0;  // The conditional updates refused since one succeeded.

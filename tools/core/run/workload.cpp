@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "protocols/api/fuzz_spec.hpp"
+#include "tools/core/run/evidence.hpp"
 #include "tools/core/run/refused_cas.hpp"
 #include "tools/core/scenario/arrivals.hpp"
 #include "tools/core/scenario/cost.hpp"
@@ -262,6 +263,15 @@ void WorkloadDriver::record_request(const Process& process, const Operation& ope
 void WorkloadDriver::discard_history() {
   history_.discard_operations();
   is_recording_waits_ = has_check<AvailabilityCheck>(scenario_);
+}
+
+std::vector<protocols::Warning> WorkloadDriver::warnings() const {
+  std::vector<protocols::Warning> warnings = generator_->warnings();
+  for (const auto& [name, error] : monitor_.command_errors()) {
+    if (error)
+      warnings.push_back({kFailingCommandCode, "no " + name + " command succeeded: " + *error});
+  }
+  return warnings;
 }
 
 std::vector<ClientWait> WorkloadDriver::waits() const {

@@ -92,7 +92,7 @@ class WorkloadDriver {
   /// then no longer count as final, and the caller must start them again.
   bool retract_final_reads();
   /// Notes the faults of the run. Call this before test_service().
-  void add_faults(const std::vector<sim::FaultRecord>& faults) { monitor_.add_faults(faults); }
+  void add_faults(const std::vector<sim::FaultRecord>& faults);
   /// Advances the last test of a run, and returns false when it is over. If `progress` is checked,
   /// the first client issues updates until two are served. Then, if `may_probe` returns true, the
   /// clients issue requests until the ServiceMonitor has no suspicion left. Neither are recorded,
@@ -123,7 +123,7 @@ class WorkloadDriver {
 
   std::uint64_t operation_count() const { return operations_; }
   std::uint64_t ok_count() const { return operations_ok_; }
-  std::vector<protocols::Warning> warnings() const { return generator_->warnings(); }
+  std::vector<protocols::Warning> warnings() const;
   /// Returns true if any client issued a request, including the setup operation.
   bool has_requests() const { return operations_ > 0 || setup_attempts_ > 0; }
   /// Returns the waiting intervals of all operations, including pending ones. Waits during which
@@ -152,6 +152,7 @@ class WorkloadDriver {
     bool is_suspended = false;
     bool is_at_final_reads = false;
     bool is_final_read_unserved = false;  // the last one, or none has ended yet
+    protocols::Operation final_read;      // the latest one
     bool is_probing = false;
     std::string lock;                   // the key of its latest acquire
     bool was_blocked = false;           // see ClientOptions::on_blocked
@@ -243,6 +244,7 @@ class WorkloadDriver {
   bool has_read_change_ = false;   // a read has differed from the state after the setup
   bool has_data_at_risk_ = false;  // an operation from before the healing wrote or read data
   bool is_history_over_ = false;
+  bool is_outage_reported_ = false;  // by a check `recovery`
   RecoveryService recovery_;
   ServiceMonitor monitor_{scenario_};
   ServiceTest service_test_ = ServiceTest::not_begun;

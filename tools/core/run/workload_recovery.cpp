@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "tools/core/run/check_availability.hpp"
+#include "tools/core/run/check_load.hpp"
 #include "tools/core/run/check_run.hpp"
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/run/workload.hpp"
@@ -85,10 +86,10 @@ Outcome WorkloadDriver::call(Process& process, const Operation& operation) {
   const bool is_served =
       process.was_blocked ||
       (is_acquire && outcome.is_refusal ? is_held(operation.key) : outcome.is_served());
-  if (is_set_up_) {
-    monitor_.add({process.home, operation, outcome, world_.now(),
-                  world_.now() - began >= process.timeout, is_served});
-  }
+  const bool has_timed_out = world_.now() - began >= process.timeout;
+  if (process.is_at_final_reads && !is_served) recovery_.is_silent = has_timed_out;
+  if (is_set_up_)
+    monitor_.add({process.home, operation, outcome, world_.now(), has_timed_out, is_served});
   return outcome;
 }
 
@@ -232,6 +233,15 @@ void WorkloadDriver::perform_until_updated() {
   recovery_.is_update_pending = false;
 }
 
+// Probes would distort the figures that explain a violation of `recovery`. If that may be a known
+// failure, they must still distinguish a slow recovery from none.
+void WorkloadDriver::add_faults(const std::vector<sim::FaultRecord>& faults) {
+  monitor_.add_faults(faults);
+  if (!has_check<RecoveryTimeCheck>(scenario_) || !scenario_.known_failures.empty()) return;
+  const std::optional<Outage> outage = final_outage(waits());
+  is_outage_reported_ = outage && violates_recovery_check(scenario_, faults, *outage);
+}
+
 bool WorkloadDriver::test_service(const std::function<bool()>& may_probe) {
   if (service_test_ == ServiceTest::not_begun && has_check<ProgressCheck>(scenario_)) {
     if (recovery().are_final_reads_stalled()) return false;
@@ -246,24 +256,28 @@ bool WorkloadDriver::test_service(const std::function<bool()>& may_probe) {
       std::max({kProgressTimeout, 4 * scenario_.clients.timeout, longest_recovery(scenario_)});
   if (world_.now() - probes_advanced_at_ < limit) return true;
   recovery_.missing_service = monitor_.suspicion_text();
+  recovery_.is_silent = monitor_.is_silent();
   return false;
 }
 
 // If the final reads have stalled only briefly, the probes distinguish a hang from a slow recovery.
 void WorkloadDriver::start_probes() {
-  if (!needs_final_service(scenario_) || operations_ok_ == 0) return;
-  // `recovery` reports such an outage itself, and probes would distort the figures that explain it.
-  const auto reports_outage = [this](const Check& check) {
-    const auto* recovery = check.get_if<RecoveryTimeCheck>();
-    const auto outage = recovery && !recovery->to ? final_outage(waits()) : std::nullopt;
-    return outage && outage->began + recovery->within < sim::Time{scenario_.run_time};
-  };
-  if (std::ranges::any_of(scenario_.checks, reports_outage)) return;
+  if (!needs_final_service(scenario_) || is_outage_reported_) return;
+  // Such a run is inconclusive in any case. Only a sweep needs to know whether it was unlucky.
+  const bool has_never_served =
+      operations_ok_ == 0 || (!updates_.has_taken_effect && updates_.invoked > 0);
+  const bool is_recording = scenario_.traits().is_external() && !scenario_.traits().runs_processes;
+  if (has_never_served && is_recording) return;
   const bool is_stalled = recovery().are_final_reads_stalled();
-  if (is_stalled && world_.now() - recovery_.waiting_since >= kProgressTimeout) return;
-  if (updates_.has_taken_effect || updates_.invoked == 0)
-    monitor_.suspect_unserved(!generator_->final_reads().empty());
-  if (is_stalled || (recovery_.served == 0 && final_outage(waits()))) monitor_.suspect_outage();
+  if (is_stalled && operations_ok_ > 0 &&
+      world_.now() - recovery_.waiting_since >= kProgressTimeout)
+    return;
+  monitor_.suspect_unserved(!generator_->final_reads().empty());
+  if (has_never_served || is_stalled || (recovery_.served == 0 && final_outage(waits())))
+    monitor_.suspect_outage();
+  for (const Process& process : processes_) {
+    if (process.is_final_read_unserved) monitor_.suspect_final_read(process.final_read);
+  }
   if (monitor_.suspicion_count() == 0) return;
   is_history_over_ = true;
   recovery_.probes_began = probes_advanced_at_ = world_.now();
@@ -297,7 +311,7 @@ void WorkloadDriver::probe(Process& process) {
     Operation operation = draw_operation(process, [&](const Operation& each) {
       return is_ordinary || !is_needed || monitor_.needs(process.home, each);
     });
-    if (const Operation* failed = monitor_.failed_update(); failed && misses > 1)
+    if (const Operation* failed = monitor_.failed_request(); failed && misses > 1)
       operation = *failed;
     const bool is_probe = monitor_.needs(process.home, operation);
     misses = is_probe ? 0 : misses + 1;
@@ -340,12 +354,14 @@ void WorkloadDriver::start_final_reads(std::function<bool(const Operation&)> is_
   const FinalReads readers = scenario_.workload.final_reads;
   if (readers == FinalReads::none) return;
   const std::size_t count = std::min(readers == FinalReads::one ? 1 : SIZE_MAX, client_count());
-  const bool has_reads = !generator_->final_reads().empty();
+  const std::vector<Operation> reads = generator_->final_reads();
+  const bool has_reads = !reads.empty();
   if (has_reads) backlog_.clear();  // A request that started later would make a final read stale.
   recovery_.final_readers = has_reads ? count : 0;
   recovery_.waiting_since = world_.now();
   for (std::size_t client = 0; client < count; ++client) {
     processes_[client].is_final_read_unserved = has_reads;
+    if (has_reads) processes_[client].final_read = reads.front();
     machine(client).spawn("final reads", [this, client] { perform_final_reads(client); });
   }
 }
@@ -365,6 +381,7 @@ void WorkloadDriver::perform_final_reads(std::size_t client) {
   for (std::size_t next = 0; next < reads.size();) {
     if (is_history_over_) return;
     const Operation read = reads[next];
+    process.final_read = read;
     const Outcome outcome = perform(client, with_node_after(failures, scenario_, read));
     if (is_history_over_) return;
     process.is_final_read_unserved = outcome.type != OutcomeType::ok;

@@ -91,7 +91,7 @@ struct RegressionGuard {
   /// The ids of the faults of `original` whose events rarely or never occurred with the bug.
   std::vector<std::string> idle_faults;
   ProtocolNames names;  ///< when the failure was kept
-  /// The other safety properties that `original` checked and did not violate.
+  /// The other safety properties and the checkers that `original` checked and did not violate.
   std::vector<std::string> held;
 };
 
@@ -174,6 +174,9 @@ struct RequiredEvidence {
   Faults faults = Faults::noticed;
   /// If false, a checker that lacks a successful update or read is merely not evaluated.
   bool needs_operations = true;
+  /// Which clients must be served at the end; see ServiceMonitor.
+  enum class Clients : std::uint8_t { automatic, any, all };
+  Clients clients = Clients::automatic;
 
   bool operator==(const RequiredEvidence&) const = default;
 };

@@ -56,7 +56,10 @@ KeySet evidence_keys(RequiredEvidence& evidence) {
           "whether some requested fault must be noticed by the system, or only be applied to it"),
       key("operations", as::flag(evidence.needs_operations, "required", "optional"),
           "whether each checker needs a successful update and read, and each of the workload's "
-          "`commands` a success")};
+          "`commands` a success"),
+      key("clients", as::enumerator(evidence.clients, {"auto", "any", "all"}),
+          "whether any client or all clients must be served at the end")
+          .printed_if(evidence.clients != RequiredEvidence::Clients::automatic)};
 }
 
 KeySet header_keys(Scenario& scenario) {

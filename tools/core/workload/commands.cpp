@@ -60,17 +60,6 @@ std::vector<std::string> numbered_words(std::string line) {
   return words;
 }
 
-bool is_expansion(std::string_view line, std::string_view pattern) {
-  while (!line.empty() && !pattern.empty()) {
-    const std::size_t digits = std::min(line.find_first_not_of("0123456789"), line.size());
-    const bool is_placeholder = digits > 0 && pattern[0] == '{';
-    if (!is_placeholder && line[0] != pattern[0]) return false;
-    line.remove_prefix(is_placeholder ? digits : 1);
-    pattern.remove_prefix(is_placeholder ? std::min(pattern.find('}'), pattern.size() - 1) + 1 : 1);
-  }
-  return line.empty() && pattern.empty();
-}
-
 class UserCommands final : public Generator {
  public:
   UserCommands(const Workload& workload, std::size_t clients)
@@ -85,7 +74,9 @@ class UserCommands final : public Generator {
          {"value", unique_value(context.issued + 1, context.index, clients_)},
          {"client", static_cast<std::int64_t>(context.index) + 1}},
         [&node](std::uint64_t count) { return node.draw_below("range", count); }};
-    return user_command(expand_command(pattern, values));
+    protocols::Operation command = user_command(expand_command(pattern, values));
+    command.pattern = pattern;
+    return command;
   }
 
  private:
@@ -102,15 +93,6 @@ protocols::Operation user_command(std::string line) {
 
 bool is_user_command(const protocols::Operation& operation) {
   return operation.function == protocols::Function::other && operation.name == "command";
-}
-
-std::string command_pattern(const Workload& workload, const protocols::Operation& command) {
-  for (const std::string& pattern : user_commands(workload)) {
-    if (is_expansion(command.key, pattern)) return pattern;
-  }
-  std::string shape = command.key;
-  std::erase_if(shape, [](char c) { return c >= '0' && c <= '9'; });
-  return shape;
 }
 
 bool mentions_key_of(const std::string& line, const std::string& other) {

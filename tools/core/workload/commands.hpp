@@ -30,7 +30,4 @@ void add_user_command(Workload& workload, const std::string& pattern);
 /// Returns the added commands in alphabetical order, each as often as it was added.
 std::vector<std::string> user_commands(const Workload& workload);
 
-/// Returns the pattern of `workload` that yields `command`, or else its line without digits.
-std::string command_pattern(const Workload& workload, const protocols::Operation& command);
-
 }  // namespace ordeal::tools
