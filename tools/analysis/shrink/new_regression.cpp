@@ -153,8 +153,7 @@ std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original
   guards.idle_faults = idle_faults_of(regression, tally);
   record_names(regression);
   guards.held = find_held_properties(regression, original, jobs);
-  for (const std::string& name : find_held_checks(regression, original, jobs))
-    guards.held.push_back(name);
+  std::ranges::move(find_held_checks(regression, original, jobs), std::back_inserter(guards.held));
   regression.drawn.reset();
   guards.breaks = FailurePattern::of(key);
   return regression;

@@ -48,6 +48,8 @@ std::string missing_evidence(const Scenario& scenario, const RunResult& result) 
 // evidence.
 bool may_lack_evidence(const Scenario& scenario, const RunResult& result) {
   if (std::ranges::any_of(result.failures(), &RunFailure::is_known)) return true;
+  if (std::ranges::count(result.checks, kUnconfirmedFailureCode, &CheckResult::code) != 0)
+    return true;
   if (unrun_test(result) != nullptr && result.verdict == RunVerdict::pass) return true;
   if (result.failure || scenario.server_traits().has_dynamic_properties) return false;
   const auto is_idle = [&](const CheckResult& check) {
@@ -70,7 +72,7 @@ bool is_cut_short(const RunResult& result) {
         check.property && check.property->required_in == protocols::RequiredIn::every_run;
     return check.verdict == RunVerdict::inconclusive &&
            (is_required || check.code == kNoFinalStateCode || check.code == kPartlyCheckedCode ||
-            check.code == kUnreadyProgramCode || is_stopped_service(check.code));
+            check.code == kUnreadyProgramCode || is_suspected_failure(check.code));
   };
   return result.verdict == RunVerdict::inconclusive &&
          (result.failure || std::ranges::any_of(result.checks, has_stopped));
@@ -98,7 +100,7 @@ RunRecord record_of_member(const Scenario& regression, const Scenario& scenario,
                              : may_lack_evidence(scenario, result) ? not_reproduced
                                                                    : stale;
   if (record.verdict == RunVerdict::inconclusive &&
-      (record.title.empty() || suggests_hang(record.key.code)))
+      (record.title.empty() || suggests_bug(record.key.code)))
     record.title = reason;
   return record;
 }

@@ -7,6 +7,7 @@
 #include "sim/process/inspection.hpp"
 #include "tools/backends/servers/server.hpp"
 #include "tools/backends/servers/shell_utilities.hpp"
+#include "tools/core/run/program_events.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -28,6 +29,14 @@ bool is_child_failure(const sim::process::ChildExit& child, bool has_probe) {
   const auto [code, signal] = child.status;
   if (has_probe && (child.was_terminated || signal != 0)) return false;
   return (code != 0 && code != 128 + SIGTERM) || (signal != 0 && signal != SIGTERM);
+}
+
+// The rest of the cause is known only for a main process.
+bool is_guarded_exit(const FailurePattern& guarded, const NodeGroup& group,
+                     const sim::process::ChildExit& child) {
+  const FailureKey key = guarded.literal_key();
+  return key.check == kNoCrashProperty && key.subject == group.name && !child.status.is_crash() &&
+         (key.cause + ' ').starts_with(exit_cause(child.status, "").cause + ' ');
 }
 
 std::string name_of(const sim::process::ListedProcess& process) {
@@ -153,6 +162,8 @@ void Server::note_lost_server(const sim::process::ChildExit& child) {
   if (has_failed && !supervised.is_shutting_down && !child.ports.empty()) {
     node_.spawn("wrapper", [this, text, closed = child.ports] { await_successor(closed, text); });
     if (!is_helper && !is_any_open(child.ports)) supervisor_.count_child_failure(child);
+    if (is_guarded_exit(state_->failures().guarded, group_, child))
+      supervisor_.note_guarded_child_exit(child.status);
   }
   if (is_probed) return;
   if (is_helper) return void(lost_helpers_[*child.ports.begin()] = child.status);
@@ -167,6 +178,7 @@ void Server::await_successor(const std::set<std::uint16_t>& ports, const std::st
   sim::process::Host& host = state_->host(node_);
   const sim::process::JobId job = supervisor_.job();
   supervised.unreplaced_child = text;
+  supervised.unreplaced_since = node_.kernel().now();
   while (supervised.unreplaced_child && host.is_running(job) && !is_any_open(ports))
     node_.sleep(std::chrono::milliseconds(10));
   supervised.unreplaced_child.reset();

@@ -4,6 +4,7 @@
 
 #include "sim/sync.hpp"
 #include "tools/backends/servers/phase_list.hpp"
+#include "tools/core/run/check_availability.hpp"
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/run/node_errors.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -40,6 +41,10 @@ TestRunner::TestRunner(const PhaseContext& context)
       properties_(context.properties),
       contacts_(world_, control_.deployment()) {
   world_.watch<ServerFailed>([this](const ServerFailed&, sim::Node& node) {
+    for (const std::shared_ptr<Execution>& execution : running_) {
+      if (execution->output_before_outage.empty() && !follows_server_failure(*execution))
+        execution->output_before_outage = execution->output;
+    }
     outage_ends_[node.id()] =
         control_.supervision().nodes.at(node.id()).has_failed ? sim::kEndOfTime : world_.now();
   });
@@ -154,7 +159,7 @@ void TestRunner::before_healing() {
 PhaseStep TestRunner::advance() {
   if (is_blocked()) return PhaseStep::finished();
   if (!running_.empty() || !queue_.empty()) return PhaseStep::wait(kTestPollInterval);
-  if (stage_ == Stage::last) return PhaseStep::finished();
+  if (stage_ == Stage::last) return repeat_unrecovered_tests();
   if (!idle_since_) idle_since_ = world_.now();
   control_.recheck_readiness(true);
   if (are_servers_ready(control_.supervision())) {
@@ -165,8 +170,43 @@ PhaseStep TestRunner::advance() {
   return PhaseStep::wait(kTestPollInterval);
 }
 
+// Without clients and final commands, only the commands that `may_fail` has excused can show that
+// the service has returned.
+std::vector<TestRunner::Test*> TestRunner::unrecovered_tests() {
+  const auto is_final = [](const Test& test) { return test.kind >= Kind::eventually; };
+  if (!control_.deployment().client.command.empty() || std::ranges::any_of(tests_, is_final))
+    return {};
+  std::vector<Test*> tests = tests_of(Kind::repeated);
+  std::erase_if(tests, [this](const Test* test) {
+    return !test->is_failing || !world_.is_up(test->node->id());
+  });
+  return tests;
+}
+
+// The pauses double, and the last repetition begins after kProgressTimeout.
+PhaseStep TestRunner::repeat_unrecovered_tests() {
+  const std::vector<Test*> tests = unrecovered_tests();
+  if (tests.empty() || !repetition_at_) return PhaseStep::finished();
+  const sim::Duration waited = *repetition_at_ - last_stage_at_;
+  if (waited >= kProgressTimeout) {
+    for (const Test* test : tests)
+      suspicions_.emplace(
+          test->name + " still fails " + sim::seconds_text(waited) +
+              " after the recovery; if it cannot be repeated after a failure, add tests.finally",
+          kNoRecoveryCode);
+    return PhaseStep::finished();
+  }
+  if (world_.now() >= last_stage_at_ + std::min(2 * waited, kProgressTimeout)) {
+    repetition_at_ = world_.now();
+    queue_.assign(tests.begin(), tests.end());
+    step_at(world_.now());
+  }
+  return PhaseStep::wait(std::chrono::seconds(1));
+}
+
 void TestRunner::begin_last_commands() {
   stage_ = Stage::last;
+  repetition_at_ = last_stage_at_ = world_.now();
   if (has_killed_command_)
     std::ranges::copy(tests_of(Kind::eventually), std::back_inserter(queue_));
   for (Test* test : tests_of(Kind::finally)) {
@@ -332,6 +372,7 @@ void TestRunner::on_lifecycle(sim::NodeId node) {
 
 void TestRunner::add_warnings(std::vector<protocols::Warning>& warnings) const {
   for (const std::string& caveat : caveats_) warnings.push_back({kTestCaveatCode, caveat});
+  for (const auto& [text, code] : suspicions_) warnings.push_back({code, text});
   if (!has_guarded_test_passed_ && !has_failed_ &&
       std::ranges::any_of(tests_, std::bind_front(&TestRunner::is_guarded, this))) {
     warnings.push_back(

@@ -51,6 +51,7 @@ class TestRunner final : public DeploymentPhase {
     bool has_passed = false;
     bool has_passed_since_fault = false;
     bool has_excused_failure = false;  // See TestPlan::may_fail.
+    bool is_failing = false;           // The latest execution was such a failure.
   };
   struct Execution {
     Test* test;
@@ -60,6 +61,7 @@ class TestRunner final : public DeploymentPhase {
     bool is_over = false;
     bool is_truncated = false;  // The beginning of `output` has been dropped.
     std::set<std::string> reports = {};
+    std::string output_before_outage = {};              // Set at the first failure of a server.
     std::vector<protocols::Diagnostic> diagnosis = {};  // Set if the test timed out.
     std::optional<TestSteps> steps = {};                // Set if the scenario has known failures.
   };
@@ -77,6 +79,8 @@ class TestRunner final : public DeploymentPhase {
   void add(std::vector<TestCommand> commands);
   void begin_first_commands();
   void begin_last_commands();
+  std::vector<Test*> unrecovered_tests();
+  PhaseStep repeat_unrecovered_tests();
   void step_at(sim::Time time);
   void step();
   void start_driver();
@@ -87,6 +91,10 @@ class TestRunner final : public DeploymentPhase {
   TestOutput read_output(const Test& test, std::string_view text,
                          const std::set<std::string>& reports) const;
   void evaluate(const Execution& execution, std::optional<sim::process::ExitStatus> status);
+  void excuse_by_outage(const Execution& execution, TestOutput output,
+                        std::optional<sim::process::ExitStatus> status);
+  bool has_only_known_failures(const Test& test, const TestOutput& output) const;
+  void note_ignored_failure(const Execution& execution, const TestOutput& output, bool is_excused);
   bool report_failures(const Execution& execution, const TestOutput& output,
                        std::optional<sim::process::ExitStatus> status,
                        const std::optional<ExitCause>& other_failure);
@@ -117,6 +125,9 @@ class TestRunner final : public DeploymentPhase {
   bool has_failed_ = false;       // A test has failed, and that is not a known failure.
   bool has_lost_result_ = false;  // See follows_server_failure().
   std::set<std::string> caveats_;
+  std::map<std::string, const char*> suspicions_;  // The codes of warnings, by their text.
+  sim::Time last_stage_at_{};
+  std::optional<sim::Time> repetition_at_;  // See repeat_unrecovered_tests().
 };
 
 }  // namespace ordeal::tools

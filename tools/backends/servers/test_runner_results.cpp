@@ -5,6 +5,7 @@
 
 #include "tools/backends/servers/test_runner.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
+#include "tools/core/run/evidence.hpp"
 #include "tools/core/run/node_errors.hpp"
 #include "tools/core/support/numbers.hpp"
 
@@ -27,6 +28,21 @@ bool runs_all_tests(const Arguments& line) {
            return argument.starts_with('-') && argument != "-s" && argument != "-q" &&
                   argument != "-b";
          });
+}
+
+// Counts the failures in the progress lines of pytest, such as "test_a.py ..F.  [ 50%]". Stops at
+// an error, because the summary lists errors last.
+std::size_t count_failure_marks(const std::vector<std::string>& lines) {
+  static const LogPattern progress("^([^ ]+\\.py )?([.FEsxX]+)( +\\[ *[0-9]+%])?$");
+  std::size_t count = 0;
+  for (const std::string& line : lines) {
+    const std::vector<std::string> parts = progress.groups(line);
+    for (const char mark : parts.empty() ? std::string() : parts[2]) {
+      if (mark == 'E') return count;
+      count += mark == 'F';
+    }
+  }
+  return count;
 }
 
 }  // namespace
@@ -114,6 +130,50 @@ void TestRunner::follow_steps(Execution& execution, sim::process::Command& comma
   };
 }
 
+// Handles a command that has succeeded although its report has a failed test or is incomplete.
+void TestRunner::note_ignored_failure(const Execution& execution, const TestOutput& output,
+                                      bool is_excused) {
+  Test& test = *execution.test;
+  const ReportedTest* failed = output.failed.empty() ? nullptr : &output.failed.front();
+  const std::string text = test.name + " succeeded, but reports that " +
+                           (failed != nullptr ? failed->name + " failed" : "it stopped early") +
+                           "; it must exit with the test runner's status";
+  test.is_failing = is_excused;
+  if (!is_excused) unmet_.insert(test.name + ", without a failed test");
+  if (is_excused || follows_server_failure(execution) || has_only_known_failures(test, output))
+    return void(caveats_.insert(text));
+  suspicions_.emplace(text, kUnconfirmedFailureCode);
+}
+
+bool TestRunner::has_only_known_failures(const Test& test, const TestOutput& output) const {
+  return !output.failed.empty() &&
+         std::ranges::all_of(output.failed, [&](const ReportedTest& failed) {
+           return control_.failures().is_known(test.name, key_of_test(failed));
+         });
+}
+
+// Reports only the tests that had failed before the server did. A report file lists the tests in
+// the order of their progress marks.
+void TestRunner::excuse_by_outage(const Execution& execution, TestOutput output,
+                                  std::optional<ExitStatus> status) {
+  has_lost_result_ = true;
+  const TestOutput early = read_output(*execution.test, execution.output_before_outage, {});
+  const std::size_t marked = execution.reports.size() != 1 ? 0 : count_failure_marks(early.lines);
+  const std::vector<ReportedTest> all = std::exchange(output.failed, {});
+  std::vector<std::string> excused;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    if (i < marked || has_test(early.failed, all[i])) {
+      output.failed.push_back(all[i]);
+    } else {
+      excused.push_back(all[i].name);
+    }
+  }
+  has_failed_ |= !report_failures(execution, output, status, std::nullopt);
+  if (excused.empty() || control_.failures().known.empty()) return;
+  caveats_.insert("the failure of a server is taken to explain that of " + excused.front() +
+                  (excused.size() > 1 ? " and " + counted(excused.size() - 1, "other test") : ""));
+}
+
 void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> status) {
   Test& test = *execution.test;
   TestOutput output = read_output(test, execution.output, execution.reports);
@@ -128,7 +188,8 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
   output.is_incomplete &= !execution.is_truncated;
   const ReportedTest* first = output.failed.empty() || !status ? nullptr : &output.failed.front();
   const bool is_under_faults = test.kind < Kind::eventually && has_faults_begun();
-  const bool has_passed = status && status->is_success();
+  const bool has_passed = status && status->is_success() &&
+                          !(is_guarded(test) && has_test(output.failed, guarded_test()));
   if (is_guarded(test))
     has_guarded_test_passed_ = output.has_passed(guarded_test(), runs_all_tests(test.arguments)) &&
                                (has_passed || !output.cases.empty());
@@ -140,18 +201,18 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
         sim::FailureKind::program,
         node_error_text(NodeError::no_tests, test.name + " ran no test", output.excerpt(), {}));
   } else if (has_passed && (first != nullptr || output.is_incomplete)) {
-    caveats_.insert(test.name + " succeeded, but reports that " +
-                    (first != nullptr ? first->name + " failed" : "it stopped early") +
-                    "; it must exit with the test runner's status");
-    if (!is_under_faults || !plan_.may_fail) unmet_.insert(test.name + ", without a failed test");
+    note_ignored_failure(execution, output, is_under_faults && plan_.may_fail);
   } else if (!has_passed && is_under_faults && plan_.may_fail) {
     caveats_.insert(test.name + " failed under faults, which tests.may_fail allows");
     test.has_excused_failure = true;
+    test.is_failing = !status || other_failure || !output.explains_exit(status->code) ||
+                      !has_only_known_failures(test, output);
   } else if (!has_passed && follows_server_failure(execution)) {
-    has_lost_result_ = true;
+    excuse_by_outage(execution, output, status);
   } else if (has_passed || report_failures(execution, output, status, other_failure)) {
     test.has_passed = true;
     test.has_passed_since_fault |= has_faults_begun();
+    test.is_failing = false;
     if (!has_passed && (output.has_failed_fast || is_undecided)) {
       unmet_.insert(test.name + ", past its known failure");
       caveats_.insert(
@@ -201,6 +262,7 @@ bool TestRunner::report_failures(const Execution& execution, const TestOutput& o
     are_known = are_known && control_.failures().is_known(test.name, key);
   };
   for (const ReportedTest& failed : output.failed) report(&failed, key_of_test(failed));
+  if (follows_server_failure(execution) || (status && status->is_success())) return are_known;
   if (!status) {
     report(nullptr, {"", "timeout", ""});
   } else if (other_failure || !output.explains_exit(status->code) || status->signal != 0) {

@@ -228,7 +228,7 @@ std::optional<std::string> TwinCheck::missing_evidence() const {
 }
 
 bool TwinCheck::is_command_overdue() const {
-  return pending_ && world_.now() - pending_->time > std::chrono::milliseconds(100);
+  return pending_ && world_.now() - pending_->time > kTwinCommandTimeMax;
 }
 
 // Files such as scripts may differ although the commands do not, so this gives only a warning.
@@ -273,6 +273,12 @@ std::optional<std::string> TwinCheck::one_sided_text(sim::Duration wait_min) con
 
 void TwinCheck::finish() {
   if (pending_) one_sided_ = one_sided_text(std::chrono::milliseconds(500));
+  if (is_command_overdue()) {
+    end_reason_ = '`' + excerpt_around(pending_->command) + "` was sent at " +
+                  instant_text(pending_->time) +
+                  ", and one system had not served it when the run ended; raise time.recover";
+    pending_.reset();
+  }
   if (is_complete()) properties_.held(property_);
 }
 
@@ -289,10 +295,6 @@ void TwinCheck::add_warnings(std::vector<protocols::Warning>& warnings) const {
     warnings.push_back(
         {kPartlyCheckedCode, "the comparison has a known difference, and is incomplete"});
   if (end_reason_) warn(*end_reason_);
-  if (is_command_overdue()) {
-    warn('`' + excerpt_around(pending_->command) + "` was sent at " + instant_text(pending_->time) +
-         ", and one system had not served it when the run ended; raise time.recover");
-  }
   if (const auto missing = missing_evidence()) return warn(*missing);
   if (successes_ >= kUniformMin && !have_responses_varied_) {
     warn("every compared response was `" + excerpt_around(last_success_.response) +

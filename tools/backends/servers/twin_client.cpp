@@ -39,7 +39,7 @@ class TwinClient final : public protocols::Client {
       clients_ = {make_client_(state_->deployment().client),
                   make_client_(state_->deployment().twin->client)};
     }
-    if (!check().is_comparing()) return clients_[0]->perform(operation);
+    if (!check().is_comparing()) return reported_outcome(perform_on_both(operation));
     check().begin(operation.key);
     const sim::Time began = now();
     OutcomePair outcomes = perform_on_both(operation);
@@ -52,11 +52,19 @@ class TwinClient final : public protocols::Client {
     if (std::ranges::all_of(outcomes, is_ok) && !check().is_fault_active())
       served_after_ = disturbance;
     check().complete(outcomes);
-    return outcomes[0];
+    return reported_outcome(outcomes);
   }
 
  private:
   using Disturbance = std::pair<std::size_t, sim::Time>;  // Changes with each fault and restart.
+
+  // Returns the outcome of the original, unless the comparison has ended and only the twin fails.
+  Outcome reported_outcome(OutcomePair outcomes) const {
+    if (check().is_comparing() || outcomes[0].type == OutcomeType::info || outcomes[1].is_served())
+      return outcomes[0];
+    outcomes[1].error = "the twin: " + outcomes[1].error;
+    return outcomes[1];
+  }
 
   Disturbance latest_disturbance() const { return {check().fault_count(), check().last_start()}; }
   sim::Time now() const { return machine_.kernel().now(); }

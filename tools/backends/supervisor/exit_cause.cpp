@@ -153,6 +153,13 @@ std::string failed_assertion(std::string_view output) {
   return message.match(std::string(output.substr(last))).value_or("");
 }
 
+// A test script prints a line such as "FAIL: money lost" to either stream.
+bool ends_with_verdict(std::string_view output) {
+  output = output.substr(0, output.find_last_not_of(" \r\n") + 1);
+  const std::string line = lower_case(output.substr(output.rfind('\n') + 1));
+  return line.starts_with("fail: ") || line.starts_with("failed: ");
+}
+
 }  // namespace
 
 ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
@@ -172,7 +179,8 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
   std::string detail = traceback.exception;
   if (!detail.empty()) detail += chained_exception(output);
   if (detail.empty() && status.signal == SIGABRT) detail = failed_assertion(output);
-  if (traceback.frames.empty() && status.code != 0 && ends_with_message)
+  if (traceback.frames.empty() && status.code != 0 &&
+      (ends_with_message || ends_with_verdict(output)))
     detail = exit_message_pattern(output);
   if (!detail.empty()) cause += " (" + detail + ')';
   return {cause, frame ? frame->location : ""};

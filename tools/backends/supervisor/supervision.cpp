@@ -28,10 +28,11 @@ void SupervisionCheck::on_lifecycle(sim::NodeId id) {
   const std::optional<sim::Time>& since = found->second.unready_since;
   if (world_.is_up(id) || found->second.has_failed) return;
   if (const auto& child = found->second.unreplaced_child) {
-    warnings_.push_back(
-        {kUnreadyProgramCode, world_.node(id).name() +
-                                  " was dead behind its wrapper when it went down at " +
-                                  instant_text(world_.now()) + ": " + *child});
+    const bool may_respawn = world_.now() - found->second.unreplaced_since < kReadyTimeout / 2;
+    warnings_.push_back({may_respawn ? kUnreadyProgramCode : kUnconfirmedFailureCode,
+                         world_.node(id).name() +
+                             " was dead behind its wrapper when it went down at " +
+                             instant_text(world_.now()) + ": " + *child});
   }
   if (!since || world_.now() - *since < kReadyTimeout) return;
   warnings_.push_back({kUnreadyProgramCode, world_.node(id).name() + " was not ready from " +
@@ -150,7 +151,8 @@ void SupervisionCheck::warn_of(const UnreadyNode& node) {
 }
 
 void SupervisionCheck::warn_of(sim::NodeId node, const FailedChild& child) {
-  warnings_.push_back({kUnreadyProgramCode,
+  const bool is_recent = world_.now() - child.at < kStableUptime / 2;
+  warnings_.push_back({is_recent ? kUnreadyProgramCode : kUnconfirmedFailureCode,
                        world_.node(node).name() +
                            " shows no sign of life since a child process ended with " +
                            child.status + "; check it with ready.command, a client or a test"});
@@ -158,6 +160,12 @@ void SupervisionCheck::warn_of(sim::NodeId node, const FailedChild& child) {
 
 std::vector<protocols::Warning> SupervisionCheck::warnings() const {
   std::vector<protocols::Warning> warnings = warnings_;
+  for (const auto& [id, node] : supervision_.nodes) {
+    if (node.has_guarded_child_exit)
+      warnings.push_back({kUnconfirmedFailureCode,
+                          "the server of " + world_.node(id).name() +
+                              " still exits with the same code, but now behind a wrapper"});
+  }
   if (supervision_.disk_error_exits > 0) {
     warnings.push_back(
         {"EVD028", "disk errors excused " + counted(supervision_.disk_error_exits, "exit")});

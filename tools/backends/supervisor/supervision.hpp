@@ -46,6 +46,9 @@ struct SupervisedNode {
   std::optional<std::string> lost_child;
   /// Describes the failure of a child process for as long as its ports stay closed.
   std::optional<std::string> unreplaced_child;
+  sim::Time unreplaced_since{};
+  /// In a regression of an exit, a child process that served has exited in the same way.
+  bool has_guarded_child_exit = false;
   /// The latest one, until its command succeeds or the first process executes another program.
   std::optional<FailedChild> failed_child;
   /// The command lines of the child processes that have done their work and exited with 0.

@@ -102,6 +102,12 @@ void Supervisor::count_child_failure(const sim::process::ChildExit& child) {
   state_.stable_at = *child_failed_at_ + kStableUptime;
 }
 
+void Supervisor::note_guarded_child_exit(ExitStatus status) {
+  if (is_excused_by_disk(status, true)) return;
+  node_.after(kExcuseStep,
+              [this, job = job_] { state_.has_guarded_child_exit |= host_->is_running(job); });
+}
+
 void Supervisor::count_exit(ExitStatus status, sim::Duration uptime) {
   if (status.is_success() || uptime >= kStableUptime) state_.failed_exits.clear();
   if (status.is_success()) return;

@@ -69,6 +69,9 @@ class Supervisor {
   bool revoke_readiness();
   /// Counts the failure of a server behind a wrapper toward a crash loop, as with `restart`.
   void count_child_failure(const sim::process::ChildExit& child);
+  /// Sets SupervisedNode::has_guarded_child_exit, unless a disk error excuses the exit or the
+  /// wrapper ends too.
+  void note_guarded_child_exit(sim::process::ExitStatus status);
   /// Sends `signal` to the main process, and kills the node when that has ended, or after 30 s.
   /// Blocks. `host` is the node's.
   void shut_down(sim::process::Host& host, int signal);

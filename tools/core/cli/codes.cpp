@@ -71,6 +71,7 @@ constexpr CodeText kRunAndCommandCodes[] = {
     {"EVD052", "a known failure kept the run from showing whether it has another one"},
     {"EVD053", "a system stopped responding, although no fault was active"},
     {"EVD054", "the service, or a part of it, did not return after the faults were healed"},
+    {"EVD055", "a test, a process or the updates appear to have failed, but no check confirms it"},
     {"EVD060", "a regression's failure did not recur, but the search does not show a fix"},
     {"EVD061", "a regression has another failure than the one that it guards against"},
     {"EVD062", "the test that a regression guards was skipped or is not in the results"},

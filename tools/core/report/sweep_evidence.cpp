@@ -11,9 +11,10 @@ namespace ordeal::tools {
 
 bool SweepSummary::sets_aside(RunVerdict verdict, const std::string& code) const {
   const bool expects_passes = !scenario_.expect.violation && !scenario_.expect.inconclusive;
-  const bool is_known_hang = is_stopped_service(code) && is_known(scenario_.known_failures, {code});
+  const bool is_known_hang =
+      is_suspected_failure(code) && is_known(scenario_.known_failures, {code});
   return expects_passes && is_sweep_ && verdict == RunVerdict::inconclusive &&
-         (!suggests_hang(code) || is_known_hang);
+         (!suggests_bug(code) || is_known_hang);
 }
 
 bool SweepSummary::sets_aside(const RunRecord& record) const {

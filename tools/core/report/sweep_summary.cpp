@@ -129,10 +129,14 @@ void SweepSummary::stop() {
 std::optional<std::uint64_t> SweepSummary::reported_seed() const {
   if (unexpected_) return unexpected_;
   if (found_) return found_;
-  // A runaway run has nothing to show, so any other failure comes first.
-  const std::vector<Kind> all = failures();
-  if (all.size() > 1 && all[0].key.code == kRunawayCode && all[1].verdict >= RunVerdict::broken)
-    return all[1].first_seed;
+  // An inconclusive run can be neither shrunk nor kept, so any other failure comes first.
+  std::optional<std::uint64_t> failed;
+  for (const Kind& kind : failures()) {
+    if (kind.verdict >= RunVerdict::broken)
+      failed = std::min(failed.value_or(UINT64_MAX), kind.first_seed);
+  }
+  if (failed && !scenario_.expect.violation && with(RunVerdict::inconclusive) > set_aside_)
+    return failed;
   return first_failed_ || !lacks_evidence() ? first_failed_ : first_set_aside_;
 }
 

@@ -281,7 +281,9 @@ CheckResult check_progress(const Scenario& scenario, const Check& check, const R
     outcome.outage = {*service.probes_began, sim::Time{result.simulated}};
   }
   if (!service.is_stalled()) return outcome;
-  const Outage outage{service.waiting_since, sim::Time{} + result.simulated};
+  const bool is_refuted = service.probes_began && outcome.verdict == RunVerdict::pass;
+  const Outage outage{service.waiting_since,
+                      is_refuted ? *service.probes_began : sim::Time{result.simulated}};
   outcome.title = std::string(service.is_update_pending ? "no update" : "no final read") +
                   " was served for " + sim::seconds_text(outage.length()) + ", from " +
                   instant_text(outage.began) + " on, although all faults were healed" +

@@ -39,6 +39,13 @@ std::string nothing_succeeded_text(std::uint64_t operations) {
   return reason + ": the run is inconclusive";
 }
 
+// With few reads, the transfers may have canceled each other out.
+bool has_ignored_updates(const ClientResult& clients) {
+  constexpr std::uint64_t kReadsMin = 10;
+  return clients.updates.are_invisible && clients.recovery.has_final_reads &&
+         clients.operations_ok >= clients.updates.invoked - clients.updates.failed + kReadsMin;
+}
+
 // Withdraws the pass of each checker that saw no update. If the scenario allows it, a checker that
 // lacks operations is merely not evaluated.
 void require_operations(const Scenario& scenario, RunResult& result) {
@@ -49,6 +56,8 @@ void require_operations(const Scenario& scenario, RunResult& result) {
       set_verdict(check, RunVerdict::inconclusive, kNoUpdateCode, *reason);
     const bool lacks_operations =
         check.code == kNoUpdateCode || check.code == checkers::kTooLittleEvidence;
+    if (check.code == kNoUpdateCode && has_ignored_updates(result.clients))
+      check.code = kUnconfirmedFailureCode;
     if (!lacks_operations || scenario.evidence.needs_operations) continue;
     set_verdict(check, RunVerdict::pass, "", "");
     check.evidence = 0;
@@ -93,12 +102,6 @@ void require_evaluated_checks(const Scenario& scenario, RunResult& result) {
   }
 }
 
-// Puts the reason first, so that it gives the run its code.
-void report_hang(const char* code, std::string title, RunResult& result) {
-  add_inconclusive_reason(code, std::move(title), result);
-  std::rotate(result.checks.begin(), result.checks.end() - 1, result.checks.end());
-}
-
 // TwinCheck knows the faults, but not the other conditions that can explain a timeout.
 void require_both_responses(const Scenario& scenario, RunResult& result) {
   const auto warning =
@@ -106,7 +109,7 @@ void require_both_responses(const Scenario& scenario, RunResult& result) {
   if (warning == result.warnings.end()) return;
   if (scenario.network.loss.is_never() && !draws_thread_pauses(scenario) &&
       scenario.thread_pauses.empty())
-    report_hang(kNoResponseCode, warning->text, result);
+    add_inconclusive_reason(kNoResponseCode, warning->text, result);
   result.warnings.erase(warning);
 }
 
@@ -123,23 +126,31 @@ std::optional<Outage> unexplained_outage(const Scenario& scenario, const RunResu
   return outage->length() > std::max(2 * scenario.clients.timeout, usual) ? outage : std::nullopt;
 }
 
-// A correct system may stay down after damage to a disk, or a permanent clock fault. After damage,
-// a program may exit or return errors, but must not fall silent.
-bool may_stop_service(const sim::FaultRecord& fault, const RunResult& result) {
+// A correct system may stay down after damage to a disk, or a permanent clock fault.
+bool may_stop_service(const sim::FaultRecord& fault, bool excuses_damage) {
   const sim::FaultSpec* spec = sim::find_fault(fault.kind);
   if (spec == nullptr) return fault.has_acted;
   const bool damages_disk =
       spec->facility == sim::Facility::disk && spec->gray_failure != sim::GrayFailure::degradation;
-  const bool is_silent = result.have_servers_recovered && result.clients.recovery.is_silent;
-  return fault.has_acted &&
-         ((damages_disk && !is_silent) || (spec->facility == sim::Facility::clock && !fault.ended));
+  return fault.has_acted && ((damages_disk && excuses_damage) ||
+                             (spec->facility == sim::Facility::clock && !fault.ended));
 }
 
 // Reports a service that has had enough time to recover.
 void report_stopped_service(const Scenario& scenario, std::string title, RunResult& result) {
   if (may_stay_down(scenario, result))
     return add_inconclusive_reason(kNoFinalStateCode, std::move(title), result);
-  report_hang(hang_code(scenario, result), std::move(title), result);
+  add_inconclusive_reason(hang_code(scenario, result), std::move(title), result);
+}
+
+// Turns the warnings with which a backend reports a suspected failure into reasons.
+void report_suspicions(const Scenario& scenario, RunResult& result) {
+  for (const protocols::Warning& warning : result.warnings) {
+    if (warning.code == kNoRecoveryCode) report_stopped_service(scenario, warning.text, result);
+    if (warning.code == kUnconfirmedFailureCode)
+      add_inconclusive_reason(warning.code, warning.text, result);
+  }
+  std::erase_if(result.warnings, [](const auto& each) { return is_suspected_failure(each.code); });
 }
 
 void require_final_reads(const Scenario& scenario, RunResult& result) {
@@ -165,7 +176,8 @@ void require_final_service(const Scenario& scenario, RunResult& result) {
   if (const auto reason = missing_service_reason(result.clients))
     return report_stopped_service(scenario, *reason, result);
   const bool is_plain = scenario.steps.empty() && scenario.network.loss.is_never() &&
-                        !measures_load(scenario) && !has_check<AvailabilityCheck>(scenario) &&
+                        !measures_load(scenario) && !scenario.server_traits().has_twin &&
+                        !has_check<AvailabilityCheck>(scenario) &&
                         !has_check<ProgressCheck>(scenario);
   const bool is_untested =
       !service.probes_began && service.served == 0 && service.final_readers == 0;
@@ -175,7 +187,7 @@ void require_final_service(const Scenario& scenario, RunResult& result) {
   const std::string reason = "no request was served after " +
                              sim::seconds_text(outage->began.time_since_epoch()) +
                              ", although no fault was active" + kOptionalAdvice;
-  if (result.faults.empty()) return report_hang(kNoResponseCode, reason, result);
+  if (result.faults.empty()) return add_inconclusive_reason(kNoResponseCode, reason, result);
   add_inconclusive_reason(kNoFinalStateCode, reason, result);
 }
 
@@ -294,10 +306,9 @@ std::optional<std::string> missing_fault_reason(const Scenario& scenario, bool w
   return "no requested fault was noticed; if that is intended, set `evidence: {faults: applied}`";
 }
 
-// A twin run has its own rule; see TwinCheck.
 bool needs_final_service(const Scenario& scenario) {
   return scenario.evidence.needs_operations && !scenario.workload.is_script_only() &&
-         scenario.workload.final_reads != FinalReads::none && !scenario.server_traits().has_twin;
+         scenario.workload.final_reads != FinalReads::none;
 }
 
 std::optional<std::string> missing_service_reason(const ClientResult& clients) {
@@ -307,13 +318,16 @@ std::optional<std::string> missing_service_reason(const ClientResult& clients) {
 
 bool may_stay_down(const Scenario& scenario, const RunResult& result) {
   if (scenario.evidence.clients == RequiredEvidence::Clients::all) return false;
+  // A program with a damaged disk may exit, return errors or wait for its peers.
+  const bool is_silent = scenario.nodes.size() == 1 && result.have_servers_recovered &&
+                         result.clients.recovery.is_silent;
   const auto promises_nothing = [](const NodesNeeded& kind) {
     return kind.count > kind.nodes.size();
   };
   return std::ranges::any_of(result.cluster.nodes_needed, promises_nothing) ||
          was_operated(scenario, result.faults) ||
-         std::ranges::any_of(result.faults,
-                             [&](const auto& fault) { return may_stop_service(fault, result); });
+         std::ranges::any_of(
+             result.faults, [&](const auto& fault) { return may_stop_service(fault, !is_silent); });
 }
 
 const char* hang_code(const Scenario& scenario, const RunResult& result) {
@@ -321,8 +335,8 @@ const char* hang_code(const Scenario& scenario, const RunResult& result) {
                                                                    : kNoRecoveryCode;
 }
 
-bool suggests_hang(std::string_view code) {
-  return code == kSpinCode || code == kRunawayCode || is_stopped_service(code);
+bool suggests_bug(std::string_view code) {
+  return code == kSpinCode || code == kRunawayCode || is_suspected_failure(code);
 }
 
 bool depends_on_seed(const CheckResult& check) {
@@ -332,14 +346,15 @@ bool depends_on_seed(const CheckResult& check) {
 
 void require_evidence(const Scenario& scenario, RunResult& result) {
   require_both_responses(scenario, result);
-  if (has_nothing_succeeded(scenario, result)) {
-    const std::string title = nothing_succeeded_text(result.clients.operations);
-    if (result.clients.recovery.missing_service && !may_stay_down(scenario, result))
-      return report_hang(hang_code(scenario, result), title, result);
-    return add_inconclusive_reason(kNoEvidenceCode, title, result);
-  }
   const bool has_failed = result.failure || std::ranges::count(result.checks, RunVerdict::violation,
                                                                &CheckResult::verdict) != 0;
+  if (!has_failed) report_suspicions(scenario, result);
+  if (has_nothing_succeeded(scenario, result)) {
+    const bool is_hang =
+        result.clients.recovery.missing_service && !may_stay_down(scenario, result);
+    return add_inconclusive_reason(is_hang ? hang_code(scenario, result) : kNoEvidenceCode,
+                                   nothing_succeeded_text(result.clients.operations), result);
+  }
   if (has_failed) return;
   require_operations(scenario, result);
   require_evaluated_checks(scenario, result);

@@ -35,6 +35,10 @@ inline constexpr const char* kUncheckedRefusalsCode = "EVD040";  ///< the search
 inline constexpr const char* kNoResponseCode = "EVD053";
 /// The service, or a part of it, did not return after the faults were healed.
 inline constexpr const char* kNoRecoveryCode = "EVD054";
+/// The run shows a failure that no check confirms, such as a failed test of a successful command.
+inline constexpr const char* kUnconfirmedFailureCode = "EVD055";
+/// A command of a twin run that is pending for longer at its end leaves the comparison incomplete.
+inline constexpr sim::Duration kTwinCommandTimeMax = std::chrono::milliseconds(100);
 /// Ends the title of a result that more time would decide.
 inline constexpr const char* kLongerRecoveryAdvice = "; raise time.recover, or remove it";
 
@@ -73,24 +77,25 @@ std::optional<std::string> missing_fault_reason(const Scenario& scenario, bool w
 /// an unlucky seed.
 bool depends_on_seed(const CheckResult& check);
 
-/// Returns true for the codes of a hang that `known_failures` can list.
-inline bool is_stopped_service(std::string_view code) {
-  return code == kNoResponseCode || code == kNoRecoveryCode;
+/// Returns true for the codes of inconclusive runs that point to a bug. `known_failures` can list
+/// them. A warning with such a code makes a run inconclusive.
+inline bool is_suspected_failure(std::string_view code) {
+  return code == kNoResponseCode || code == kNoRecoveryCode || code == kUnconfirmedFailureCode;
 }
 
-/// Returns the one of those codes that applies to this run.
+/// Returns the code of a stopped service in this run.
 const char* hang_code(const Scenario& scenario, const RunResult& result);
 
 /// Returns advice on how to turn a run with this code into a violation, or an empty string.
 inline std::string violation_advice(std::string_view code) {
-  return is_stopped_service(code)
+  return code == kNoResponseCode || code == kNoRecoveryCode
              ? "; add `progress` to the checks to make a stopped service a violation"
              : "";
 }
 
-/// Returns true if an inconclusive run with this code suggests a hang. A sweep does not set it
+/// Returns true if an inconclusive run with this code suggests a bug. A sweep does not set it
 /// aside.
-bool suggests_hang(std::string_view code);
+bool suggests_bug(std::string_view code);
 
 /// Adds a reason why the run as a whole is inconclusive, and updates `result.verdict`.
 void add_inconclusive_reason(const std::string& code, std::string title, RunResult& result);

@@ -53,7 +53,7 @@ std::vector<ServiceMonitor::RequestClass> ServiceMonitor::classes_of(
       (scenario_.traits().is_external() || scenario_.workload.final_reads == FinalReads::all ||
        scenario_.evidence.clients == ServedClients::all))
     classes.push_back({Scope::client, name, client});
-  if (!suspicions_.empty()) classes.push_back({Scope::final_read, read_name(operation)});
+  if (!suspicions_.empty()) classes.push_back({Scope::final_read, read_name(operation), client});
   if (!stores_data(operation)) return classes;
   classes.push_back({Scope::updates});
   if (is_conditional(operation)) classes.push_back({Scope::success, name});
@@ -179,6 +179,11 @@ bool ServiceMonitor::may_be_orphaned(const std::string& key) const {
 // A node that does not serve, such as a follower, need only respond. A client program may report
 // such a response as indeterminate.
 bool ServiceMonitor::is_excused(const RequestClass& requests, const Streak& streak) const {
+  // An error on both systems of a twin run is a valid result, unless no command succeeds any more.
+  constexpr std::uint64_t kTwinErrorsMax = 20;
+  if (scenario_.server_traits().has_twin && !streak.is_indeterminate)
+    return requests.scope > Scope::updates ||
+           (streak.length < kTwinErrorsMax && !suspicions_.contains(requests));
   const bool may_have_waited =
       !refuses_locks_ &&
       (requests.scope == Scope::key || (requests.scope > Scope::updates && locks_.size() > 1));
@@ -215,16 +220,15 @@ void ServiceMonitor::suspect(const RequestClass& requests) {
   suspicions_.insert(requests);
 }
 
-void ServiceMonitor::suspect_final_read(const protocols::Operation& read) {
-  const RequestClass requests{Scope::final_read, read_name(read)};
+void ServiceMonitor::suspect_final_read(std::size_t client, const protocols::Operation& read) {
+  const RequestClass requests{Scope::final_read, read_name(read), client};
   suspect(requests);
   streaks_[requests].request = read;
 }
 
 bool ServiceMonitor::needs(std::size_t client) const {
-  return std::ranges::any_of(suspicions_, [client](const RequestClass& requests) {
-    return requests.scope != Scope::client || requests.client == client;
-  });
+  return std::ranges::any_of(
+      suspicions_, [client](const RequestClass& requests) { return requests.includes(client); });
 }
 
 bool ServiceMonitor::needs(std::size_t client, const protocols::Operation& operation) const {
@@ -235,12 +239,15 @@ bool ServiceMonitor::needs(std::size_t client, const protocols::Operation& opera
 
 bool ServiceMonitor::needs_own_node(std::size_t client,
                                     const protocols::Operation& operation) const {
-  return suspicions_.contains({Scope::client, request_name(operation), client});
+  return suspicions_.contains({Scope::client, request_name(operation), client}) ||
+         (scenario_.workload.final_reads == FinalReads::all &&
+          suspicions_.contains({Scope::final_read, read_name(operation), client}));
 }
 
-const protocols::Operation* ServiceMonitor::failed_request() const {
+const protocols::Operation* ServiceMonitor::failed_request(std::size_t client) const {
   for (const RequestClass& requests : suspicions_) {
-    if (const auto& request = streaks_.at(requests).request) return &*request;
+    if (const auto& request = streaks_.at(requests).request; request && requests.includes(client))
+      return &*request;
   }
   return nullptr;
 }

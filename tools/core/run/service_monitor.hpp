@@ -56,7 +56,7 @@ class ServiceMonitor {
   /// Suspects all updates, or all requests if the workload has tried no update.
   void suspect_outage() { suspect({has_updates_ ? Scope::updates : Scope::all}); }
   /// Suspects a final read that has not succeeded.
-  void suspect_final_read(const protocols::Operation& read);
+  void suspect_final_read(std::size_t client, const protocols::Operation& read);
 
   std::size_t suspicion_count() const { return suspicions_.size(); }
   /// Returns true if some request of `client` could refute a suspicion.
@@ -65,9 +65,9 @@ class ServiceMonitor {
   bool needs(std::size_t client, const protocols::Operation& operation) const;
   /// Returns true if the request must go to the client's own node for that.
   bool needs_own_node(std::size_t client, const protocols::Operation& operation) const;
-  /// Returns the last failed update of a suspected key, a suspected final read, or null. It serves
-  /// as a probe if the workload no longer offers one.
-  const protocols::Operation* failed_request() const;
+  /// Returns the last failed update of a suspected key, a suspected final read of `client`, or
+  /// null. It serves as a probe if the workload no longer offers one.
+  const protocols::Operation* failed_request(std::size_t client) const;
   /// Describes the widest suspicion with its last error.
   /// REQUIRES: suspicion_count() > 0.
   std::string suspicion_text() const;
@@ -82,6 +82,9 @@ class ServiceMonitor {
     std::string name = {};  // The key or the function.
     std::size_t client = 0;
 
+    bool includes(std::size_t other) const {
+      return (scope != Scope::client && scope != Scope::final_read) || client == other;
+    }
     auto operator<=>(const RequestClass&) const = default;
   };
   // The requests of a class since the last one that was served. The last fields describe the last.

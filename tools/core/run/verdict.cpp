@@ -14,7 +14,7 @@ namespace {
 // Returns true if a known failure has stopped the service, which explains why `reason` is
 // inconclusive. Too long an outage is another bug than a service that never recovers.
 bool has_known_outage(const RunResult& result, const CheckResult& reason) {
-  const bool is_lasting = is_stopped_service(reason.code) || reason.code == kFailingCommandCode ||
+  const bool is_lasting = is_suspected_failure(reason.code) || reason.code == kFailingCommandCode ||
                           (reason.code == kNoUpdateCode && result.clients.updates.are_invisible);
   return result.is_failure_known ||
          std::ranges::any_of(result.checks, [&](const CheckResult& check) {
@@ -22,7 +22,7 @@ bool has_known_outage(const RunResult& result, const CheckResult& reason) {
            return check.is_known &&
                   (check.name == kNoCrashProperty || check.check.is<ProgressCheck>() ||
                    (check.check.is<AvailabilityCheck>() && reason.code != kNoFinalStateCode &&
-                    !is_stopped_service(reason.code)) ||
+                    !is_suspected_failure(reason.code)) ||
                    (check.property && check.property->kind == protocols::PropertyKind::eventually));
          });
 }
@@ -44,6 +44,22 @@ bool has_ended_before_faults(const RunResult& result) {
          std::ranges::none_of(result.clients.waits, [first](const ClientWait& wait) {
            return wait.is_served && wait.ended > first;
          });
+}
+
+bool is_excused(const CheckResult& check, const RunResult& result) {
+  return check.verdict == RunVerdict::inconclusive && has_known_outage(result, check) &&
+         may_follow_outage(check, result);
+}
+
+// The first inconclusive check gives the run its code, by which a sweep may set it aside. A
+// suspected failure therefore comes first, and an unknown one before a known one.
+void lead_with_suspicion(const Scenario& scenario, RunResult& result) {
+  const auto rank = [&](const CheckResult& check) {
+    if (!is_suspected_failure(check.code) || is_excused(check, result)) return 0;
+    return is_known(scenario.known_failures, {check.code}) ? 1 : 2;
+  };
+  const auto first = std::ranges::max_element(result.checks, {}, rank);
+  if (first != result.checks.end()) std::rotate(result.checks.begin(), first, first + 1);
 }
 
 }  // namespace
@@ -137,11 +153,9 @@ void settle_verdict(const Scenario& scenario, RunResult& result) {
   // A part of a run cannot pass.
   result.verdict = result.ended_by.empty() ? RunVerdict::pass : RunVerdict::inconclusive;
   for (const CheckResult& check : result.checks) {
-    if (check.verdict == RunVerdict::inconclusive && has_known_outage(result, check) &&
-        may_follow_outage(check, result))
-      continue;
-    result.verdict = std::max(result.verdict, check.verdict);
+    if (!is_excused(check, result)) result.verdict = std::max(result.verdict, check.verdict);
   }
+  lead_with_suspicion(scenario, result);
   if (!result.failure || result.is_failure_known) return;
   const bool spins = result.failure->kind == sim::FailureKind::spin;
   result.verdict = std::max(result.verdict, spins ? RunVerdict::inconclusive : RunVerdict::broken);

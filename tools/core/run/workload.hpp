@@ -189,6 +189,7 @@ class WorkloadDriver {
   protocols::Outcome perform_probe(Process& process, const protocols::Operation& operation);
   void start_progress_updates();
   void release_locks();
+  void raise_suspicions();
   void start_probes();
   void probe(Process& process);
   protocols::Outcome call(Process& process, const protocols::Operation& operation);

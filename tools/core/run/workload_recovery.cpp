@@ -88,7 +88,7 @@ Outcome WorkloadDriver::call(Process& process, const Operation& operation) {
       (is_acquire && outcome.is_refusal ? is_held(operation.key) : outcome.is_served());
   const bool has_timed_out = world_.now() - began >= process.timeout;
   if (process.is_at_final_reads && !is_served) recovery_.is_silent = has_timed_out;
-  if (is_set_up_)
+  if (is_set_up_ || (process.is_probing && !is_served))
     monitor_.add({process.home, operation, outcome, world_.now(), has_timed_out, is_served});
   return outcome;
 }
@@ -243,8 +243,8 @@ void WorkloadDriver::add_faults(const std::vector<sim::FaultRecord>& faults) {
 }
 
 bool WorkloadDriver::test_service(const std::function<bool()>& may_probe) {
-  if (service_test_ == ServiceTest::not_begun && has_check<ProgressCheck>(scenario_)) {
-    if (recovery().are_final_reads_stalled()) return false;
+  if (service_test_ == ServiceTest::not_begun && has_check<ProgressCheck>(scenario_) &&
+      !recovery().are_final_reads_stalled()) {
     service_test_ = ServiceTest::progress;
     start_progress_updates();
   }
@@ -261,23 +261,32 @@ bool WorkloadDriver::test_service(const std::function<bool()>& may_probe) {
 }
 
 // If the final reads have stalled only briefly, the probes distinguish a hang from a slow recovery.
-void WorkloadDriver::start_probes() {
-  if (!needs_final_service(scenario_) || is_outage_reported_) return;
+void WorkloadDriver::raise_suspicions() {
   // Such a run is inconclusive in any case. Only a sweep needs to know whether it was unlucky.
   const bool has_never_served =
       operations_ok_ == 0 || (!updates_.has_taken_effect && updates_.invoked > 0);
   const bool is_recording = scenario_.traits().is_external() && !scenario_.traits().runs_processes;
   if (has_never_served && is_recording) return;
   const bool is_stalled = recovery().are_final_reads_stalled();
-  if (is_stalled && operations_ok_ > 0 &&
-      world_.now() - recovery_.waiting_since >= kProgressTimeout)
+  const bool is_stall_reported = operations_ok_ > 0 || has_check<ProgressCheck>(scenario_);
+  if (is_stalled && is_stall_reported && world_.now() - recovery_.waiting_since >= kProgressTimeout)
     return;
   monitor_.suspect_unserved(!generator_->final_reads().empty());
-  if (has_never_served || is_stalled || (recovery_.served == 0 && final_outage(waits())))
+  if (scenario_.server_traits().has_twin) {
+    if (world_.now() - processes_.front().waits_since.value_or(world_.now()) > kTwinCommandTimeMax)
+      monitor_.suspect_outage();
+  } else if (has_never_served || is_stalled || (recovery_.served == 0 && final_outage(waits()))) {
     monitor_.suspect_outage();
-  for (const Process& process : processes_) {
-    if (process.is_final_read_unserved) monitor_.suspect_final_read(process.final_read);
   }
+  for (const Process& process : processes_) {
+    if (process.is_final_read_unserved)
+      monitor_.suspect_final_read(process.home, process.final_read);
+  }
+}
+
+void WorkloadDriver::start_probes() {
+  if (!needs_final_service(scenario_) || is_outage_reported_ || processes_.empty()) return;
+  raise_suspicions();
   if (monitor_.suspicion_count() == 0) return;
   is_history_over_ = true;
   recovery_.probes_began = probes_advanced_at_ = world_.now();
@@ -311,7 +320,7 @@ void WorkloadDriver::probe(Process& process) {
     Operation operation = draw_operation(process, [&](const Operation& each) {
       return is_ordinary || !is_needed || monitor_.needs(process.home, each);
     });
-    if (const Operation* failed = monitor_.failed_request(); failed && misses > 1)
+    if (const Operation* failed = monitor_.failed_request(process.home); failed && misses > 1)
       operation = *failed;
     const bool is_probe = monitor_.needs(process.home, operation);
     misses = is_probe ? 0 : misses + 1;

@@ -104,7 +104,7 @@ void CampaignState::update_failures(const RunRecord& record) {
     if (stored_keys_.emplace(failure.key, failure.needs).second)
       kept[lasting_identity(failure)] = failure.description;
   }
-  if (suggests_hang(record.key.code) && !record.has(record.key)) {
+  if (suggests_bug(record.key.code) && !record.has(record.key)) {
     const std::string identity = FailurePattern::of(record.key).text();
     lost.erase(identity);
     if (stored_keys_.emplace(record.key, std::nullopt).second) kept[identity] = record.title;
@@ -135,7 +135,7 @@ void CampaignState::update_failures(const RunRecord& record) {
 void CampaignState::add(const RunRecord& record) {
   if (!position_) return;
   const bool is_repeated = earlier_.contains(record.seed);
-  if (!record.failures.empty() || suggests_hang(record.key.code) || (is_repeated && !record.died))
+  if (!record.failures.empty() || suggests_bug(record.key.code) || (is_repeated && !record.died))
     update_failures(record);
   // The merge ignores a whole block of results if an earlier output has one of its seeds.
   if (std::exchange(was_repeated_, is_repeated)) session_.commit();

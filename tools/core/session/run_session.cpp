@@ -147,10 +147,11 @@ void RunSession::count_known_failures(const Scenario& scenario, const RunRecord&
     // Only one run of a regression is seen here, and it is about another bug.
     // A run with a violation does not report a stopped service.
     const bool is_hidden = record.verdict > RunVerdict::inconclusive &&
-                           (known.matches({kNoResponseCode}) || known.matches({kNoRecoveryCode}));
+                           (known.matches({kNoResponseCode}) || known.matches({kNoRecoveryCode}) ||
+                            known.matches({kUnconfirmedFailureCode}));
     if (!scenario.guards && !is_hidden && use.runs++ == 0) use.entry = known;
     use.test_case = cases_.size();
-    use.has_matched |= is_stopped_service(record.key.code) && known.matches({record.key.code});
+    use.has_matched |= is_suspected_failure(record.key.code) && known.matches({record.key.code});
     for (const RunFailure& failure : record.failures) {
       // If the failure also occurs without that kind, another bug may have hidden the known one.
       const bool has_cause =
@@ -184,8 +185,8 @@ void RunSession::add_run(const ValidatedScenario& validated, const RunRecord& re
   if (is_human()) return;
   if (flags_.shard) {
     const std::uint64_t seeds = seed_count(flags_.seeds_for(validated.scenario).range);
-    if (flags_.time)
-      shard_writer_.set_timed({flags_.shard->number, std::min(flags_.shard->count, seeds)});
+    shard_writer_.set_shard({flags_.shard->number, std::min(flags_.shard->count, seeds)},
+                            flags_.time.has_value());
     return shard_writer_.add(origin_of(validated.scenario), record,
                              validated.scenario.each_fault.has_value());
   }
@@ -258,7 +259,7 @@ void RunSession::close(const ValidatedScenario& validated, const SweepSummary& s
   passed_ += summary.passed() - std::min(summary.passed(), summary.not_reproduced());
   std::uint64_t runaways = 0;
   for (const FailureGroup& kind : summary.failures()) {
-    if (kind.key.code == kRunawayCode || is_stopped_service(kind.key.code))
+    if (kind.key.code == kRunawayCode || is_suspected_failure(kind.key.code))
       runaways = std::min(runaways + kind.seeds, summary.failed());
   }
   failed_ += summary.failed() - runaways;

@@ -107,6 +107,7 @@ class RunSession {
   TestCase& add_case(const ValidatedScenario& validated, TestCase::Status status);
   void report_cases();
   bool lacks_results(const Scenario& scenario);
+  void check_shards(const std::vector<ValidatedScenario>& scenarios);
   void report_unchecked(const std::string& path, const std::string& text);
   void count_known_failures(const Scenario& scenario, const RunRecord& record);
   Json report_unmatched_known_failures();

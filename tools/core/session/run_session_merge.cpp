@@ -16,10 +16,7 @@ std::vector<std::uint64_t> RunSession::merged_seeds(const Scenario& scenario) {
   if (!seeds.empty() || !flags_.time ||
       flags_.seeds_for(scenario).range.first != flags_.daily_seeds.first)
     return seeds;
-  seeds = shard_results_.seeds(origin_of(scenario), false);
-  if (!seeds.empty() && seeds.back() - seeds.front() >= seeds.size())
-    warn("--results lacks some seeds of " + scenario.name + "; repeat --seeds to run those");
-  return seeds;
+  return shard_results_.seeds(origin_of(scenario), false);
 }
 
 // Returns true if the shards have no results of `scenario`, and its own seeds cannot replace them.
@@ -58,6 +55,10 @@ void RunSession::check_results(const std::vector<ValidatedScenario>& scenarios) 
     report_unchecked(each.file, "--results has other seeds of " + each.scenario.name +
                                     " than the scenario lists; repeat the shards' --seeds");
   }
+  check_shards(scenarios);
+}
+
+void RunSession::check_shards(const std::vector<ValidatedScenario>& scenarios) {
   for (const auto& [origin, source] : shard_results_.sources()) {
     const ValidatedScenario* namesake = nullptr;
     bool is_used = false;
@@ -65,7 +66,13 @@ void RunSession::check_results(const std::vector<ValidatedScenario>& scenarios) 
       if (each.scenario.name == source.scenario) namesake = &each;
       is_used |= origin_of(each.scenario) == origin;
     }
-    if (namesake == nullptr || source.timed_shards.empty()) continue;
+    if (namesake == nullptr) continue;
+    const bool supplies_seeds = is_used && !merged_seeds(namesake->scenario).empty();
+    if (source.timed_shards.empty() && !supplies_seeds) continue;
+    const std::vector<std::uint64_t> seeds = shard_results_.seeds(origin, false);
+    if (source.timed_shards.empty() && !seeds.empty() &&
+        seeds.back() - seeds.front() >= seeds.size())
+      warn("--results lacks some seeds of " + source.scenario + "; repeat --seeds to run those");
     if (is_used && !source.missing_shards().empty()) {
       report_unchecked(namesake->file, "--results has no run of " + source.scenario +
                                            " from shard " + joined(source.missing_shards(), ", "));

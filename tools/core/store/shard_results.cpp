@@ -79,7 +79,8 @@ void add_origin(const RunOrigin& origin, Json& line) {
 
 void ShardWriter::write(const RunOrigin& origin, Json line) {
   add_origin(origin, line);
-  if (timed_) line.update({{"timed", true}, {"shard", timed_->number}, {"shards", timed_->count}});
+  if (is_timed_) line["timed"] = true;
+  if (shard_) line.update({{"shard", shard_->number}, {"shards", shard_->count}});
   out_ << compact_json(line) << '\n' << std::flush;
 }
 
@@ -105,7 +106,7 @@ void ShardWriter::flush() {
 std::vector<std::string> ShardResults::Source::missing_shards() const {
   constexpr std::size_t kNamedMax = 20;
   std::vector<std::string> missing;
-  for (const auto& [count, numbers] : timed_shards) {
+  for (const auto& [count, numbers] : timed_shards.empty() ? other_shards : timed_shards) {
     if (numbers.size() >= count) return {};
     for (std::uint64_t number = 1; number <= count && missing.size() < kNamedMax; ++number) {
       if (!numbers.contains(number))
@@ -154,15 +155,16 @@ void ShardResults::add_line(const Json& json, Line line) {
   for (const Json& run : json.value("runs", Json::array())) seeds.push_back(run.at(0));
   Source& source = sources_.try_emplace(origin_of(json), Source{json.at("scenario"), files_.back()})
                        .first->second;
+  line.is_timed = json.value("timed", false);
+  auto& shards = line.is_timed ? source.timed_shards : source.other_shards;
   if (json.contains("shard"))
-    source.timed_shards[json.at("shards")].insert(json.at("shard").get<std::uint64_t>());
+    shards[json.at("shards")].insert(json.at("shard").get<std::uint64_t>());
   source.failures += json.contains("failures") && !json.value("expected", false);
   auto& known = runs_[origin_of(json)];
   const auto is_known = [&](std::uint64_t seed) { return known.contains(seed); };
   if (seeds.empty() || std::ranges::any_of(seeds, is_known)) return;
   for (const std::uint64_t seed : seeds) known.emplace(seed, lines_.size());
   line.seeds = {std::ranges::min(seeds), std::ranges::max(seeds)};
-  line.is_timed = json.value("timed", false);
   lines_.push_back(line);
 }
 

@@ -45,8 +45,11 @@ class ShardWriter {
  public:
   explicit ShardWriter(std::ostream& out) : out_(out) {}
 
-  /// Marks the following results as those of `shard` in a sweep with `--for`.
-  void set_timed(Shard shard) { timed_ = shard; }
+  /// Marks the following results as those of `shard`. A timed sweep is one with `--for`.
+  void set_shard(Shard shard, bool is_timed) {
+    shard_ = shard;
+    is_timed_ = is_timed;
+  }
 
   /// Writes `record`, or adds it to the current block unless `needs_details` is set.
   void add(const RunOrigin& origin, const RunRecord& record, bool needs_details);
@@ -57,7 +60,8 @@ class ShardWriter {
   void write(const RunOrigin& origin, Json line);
 
   std::ostream& out_;
-  std::optional<Shard> timed_;
+  std::optional<Shard> shard_;
+  bool is_timed_ = false;
   RunOrigin origin_;  // of the current block
   std::vector<RunRecord> block_;
 };
@@ -70,10 +74,11 @@ class ShardResults {
     std::string scenario;
     std::filesystem::path first_file;
     std::map<std::uint64_t, std::set<std::uint64_t>> timed_shards = {};  ///< Numbers by count.
+    std::map<std::uint64_t, std::set<std::uint64_t>> other_shards = {};
     std::uint64_t failures = 0;
 
-    /// Returns the shards with `--for` that have no results, e.g. "2/3". A campaign may have been
-    /// continued with another count, so one complete set suffices.
+    /// Returns the shards that have no results, e.g. "2/3": those with `--for`, if there are any. A
+    /// campaign may have been continued with another count, so one complete set suffices.
     std::vector<std::string> missing_shards() const;
   };
 
