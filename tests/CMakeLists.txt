@@ -252,6 +252,9 @@ if(ORDEAL_MODULES)
   # A replica that has become slower makes a script miss its bug.
   ordeal_test(regressions/slower_node unit tests/regressions/run tests/regressions/independent
     --build ${PROJECT_BINARY_DIR} --no-build --parts edits --bugs "abd_stale_read$" --edits admission_delays)
+  # After this fix, a fifth of the seeds recover too slowly for their final reads.
+  ordeal_test(regressions/late_final_reads unit tests/regressions/run
+    --build ${PROJECT_BINARY_DIR} --no-build --parts fixes --bugs "two_phase_commit_agreement_5$")
 endif()
 ordeal_test(test_setup unit ${CMAKE_CURRENT_SOURCE_DIR}/test_setup.sh)
 ordeal_test(installed_program unit

@@ -65,14 +65,19 @@ bool may_lack_evidence(const Scenario& scenario, const RunResult& result) {
   return has_worked && std::ranges::any_of(result.checks, is_idle);
 }
 
-// Returns true if the run is inconclusive because its service or its comparison has stopped.
-bool is_cut_short(const RunResult& result) {
-  const auto has_stopped = [](const CheckResult& check) {
+// Returns true if the run is inconclusive because its service or its comparison has stopped. Final
+// reads that are merely late hide nothing from a property.
+bool is_cut_short(const Scenario& scenario, const RunResult& result) {
+  const RecoveryService& service = result.clients.recovery;
+  const bool is_only_late = service.probes_began && !service.missing_service &&
+                            std::ranges::all_of(scenario.checks, &Check::is<PropertyCheck>);
+  const auto has_stopped = [is_only_late](const CheckResult& check) {
     const bool is_required =
         check.property && check.property->required_in == protocols::RequiredIn::every_run;
     return check.verdict == RunVerdict::inconclusive &&
-           (is_required || check.code == kNoFinalStateCode || check.code == kPartlyCheckedCode ||
-            check.code == kUnreadyProgramCode || is_suspected_failure(check.code));
+           (is_required || (check.code == kNoFinalStateCode && !is_only_late) ||
+            check.code == kPartlyCheckedCode || check.code == kUnreadyProgramCode ||
+            is_suspected_failure(check.code));
   };
   return result.verdict == RunVerdict::inconclusive &&
          (result.failure || std::ranges::any_of(result.checks, has_stopped));
@@ -92,7 +97,7 @@ RunRecord record_of_member(const Scenario& regression, const Scenario& scenario,
   record.seed = k;
   record.events = events + (has_stalled ? kStallEvents : 0);
   const std::string reason = std::exchange(record.title, missing_evidence(scenario, result));
-  if (record.verdict == RunVerdict::inconclusive && !is_cut_short(result))
+  if (record.verdict == RunVerdict::inconclusive && !is_cut_short(scenario, result))
     record.verdict = RunVerdict::pass;
   using enum RegressionStatus;
   record.regression_status = fails_regression(regression, result)  ? fails
