@@ -61,7 +61,7 @@ constexpr CodeText kRunAndCommandCodes[] = {
     {"EVD040", "the search budget ran out before refused cas operations were checked"},
     {"EVD041", "a run did not reach or satisfy an assertion that a sweep requires"},
     {"EVD042", "a test's failure under faults was excused, or the test showed less than it seems"},
-    {"EVD043", "an application's set-up record or test templates had no effect"},
+    {"EVD043", "a set-up record, test templates or evidence.clients had no effect"},
     {"EVD044", "a sweep could not use a snapshot, and repeated the start-up"},
     {"EVD045", "a run from a snapshot differed from the same run without it"},
     {"EVD047", "a twin run ended its comparison early, or compared too little"},

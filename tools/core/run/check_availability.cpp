@@ -207,7 +207,8 @@ Availability measure_availability(std::vector<ClientWait> waits, sim::Time end,
   return found;
 }
 
-// A run of `exec` nodes goes on after the exit that ends it. A later outage is its consequence.
+// After the exit of an `exec` node, the run may last until the faults end. A later outage is its
+// consequence.
 sim::Duration measured_time(const Scenario& scenario, const RunResult& result) {
   return result.failure && scenario.traits().runs_processes
              ? result.failure->time.time_since_epoch()
@@ -266,7 +267,6 @@ bool has_other_explanation(const Scenario& scenario, const RunResult& result) {
       std::ranges::count(result.warnings, kFailingCommandCode, &protocols::Warning::code) != 0;
   return may_stay_down(scenario, result) || rejects_command ||
          std::ranges::any_of(result.protocol.properties, is_reported) ||
-
          is_known(scenario.known_failures, {hang_code(scenario, result)});
 }
 

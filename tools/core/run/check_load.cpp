@@ -331,9 +331,9 @@ bool violates_recovery_check(const Scenario& scenario, const std::vector<sim::Fa
   return std::ranges::any_of(scenario.checks, [&](const Check& check) {
     const auto* recovery = check.get_if<RecoveryTimeCheck>();
     if (recovery == nullptr || recovery->to) return false;
-    return std::max({start, recovery->after.value_or(start), recovery->from.value_or(start)}) +
-               recovery->within <
-           scenario.run_time;
+    const sim::Duration counted_from =
+        std::max({start, recovery->after.value_or(start), recovery->from.value_or(start)});
+    return counted_from + recovery->within < scenario.run_time;
   });
 }
 

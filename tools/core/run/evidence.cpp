@@ -173,6 +173,13 @@ void require_final_reads(const Scenario& scenario, RunResult& result) {
 // Without a recovery phase, there are no probes, and only the end of the workload shows a hang.
 void require_final_service(const Scenario& scenario, RunResult& result) {
   const RecoveryService& service = result.clients.recovery;
+  const bool may_probe = needs_final_service(scenario) && scenario.recovery_time > sim::Duration{};
+  if (!may_probe && !scenario.guards &&
+      scenario.evidence.clients != RequiredEvidence::Clients::automatic) {
+    result.warnings.push_back({kUnusedSetupCode,
+                               "evidence.clients has no effect: it needs a workload and a recovery "
+                               "phase, without `final_reads: none` and `operations: optional`"});
+  }
   if (const auto reason = missing_service_reason(result.clients))
     return report_stopped_service(scenario, *reason, result);
   const bool is_plain = scenario.steps.empty() && scenario.network.loss.is_never() &&
