@@ -132,6 +132,10 @@ void Server::note_announcement() {
 void Server::on_child_exit(const sim::process::ChildExit& child) {
   const SupervisedNode& supervised = state_->supervision().nodes.at(node_.id());
   note_last_program(child);
+  const FailurePattern& guarded = state_->failures().guarded;
+  if (is_guarded_exit(guarded, group_, child) &&
+      supervisor_.has_printed(guarded.literal_key().cause, child.status))
+    supervisor_.note_guarded_child_exit(child.status);
   if (!supervised.unready_since || supervised.is_rechecked) return note_lost_server(child);
   if (child.ports.empty() || !is_child_failure(child, true)) return;
   sim::process::Host& host = state_->host(node_);
@@ -162,7 +166,7 @@ void Server::note_lost_server(const sim::process::ChildExit& child) {
   if (has_failed && !supervised.is_shutting_down && !child.ports.empty()) {
     node_.spawn("wrapper", [this, text, closed = child.ports] { await_successor(closed, text); });
     if (!is_helper && !is_any_open(child.ports)) supervisor_.count_child_failure(child);
-    if (is_guarded_exit(state_->failures().guarded, group_, child))
+    if (!is_helper && is_guarded_exit(state_->failures().guarded, group_, child))
       supervisor_.note_guarded_child_exit(child.status);
   }
   if (is_probed) return;

@@ -91,10 +91,12 @@ class TestRunner final : public DeploymentPhase {
   TestOutput read_output(const Test& test, std::string_view text,
                          const std::set<std::string>& reports) const;
   void evaluate(const Execution& execution, std::optional<sim::process::ExitStatus> status);
+  std::vector<ReportedTest> failures_before_outage(const Execution& execution,
+                                                   const TestOutput& output) const;
   void excuse_by_outage(const Execution& execution, TestOutput output,
                         std::optional<sim::process::ExitStatus> status);
   bool has_only_known_failures(const Test& test, const TestOutput& output) const;
-  void note_ignored_failure(const Execution& execution, const TestOutput& output, bool is_excused);
+  void note_ignored_failure(const Execution& execution, TestOutput output, bool is_excused);
   bool report_failures(const Execution& execution, const TestOutput& output,
                        std::optional<sim::process::ExitStatus> status,
                        const std::optional<ExitCause>& other_failure);

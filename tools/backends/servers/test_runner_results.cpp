@@ -30,19 +30,17 @@ bool runs_all_tests(const Arguments& line) {
          });
 }
 
-// Counts the failures in the progress lines of pytest, such as "test_a.py ..F.  [ 50%]". Stops at
-// an error, because the summary lists errors last.
-std::size_t count_failure_marks(const std::vector<std::string>& lines) {
-  static const LogPattern progress("^([^ ]+\\.py )?([.FEsxX]+)( +\\[ *[0-9]+%])?$");
-  std::size_t count = 0;
-  for (const std::string& line : lines) {
-    const std::vector<std::string> parts = progress.groups(line);
-    for (const char mark : parts.empty() ? std::string() : parts[2]) {
-      if (mark == 'E') return count;
-      count += mark == 'F';
-    }
+// Returns a letter for each test in the progress lines of pytest, such as "test_a.py ..F.  [ 50%]".
+std::string progress_marks(const TestOutput& output) {
+  static const LogPattern brief("^([^ ]+\\.py )?([.FEsxX]+)( +\\[ *[0-9]+%])?$"),
+      verbose("^([^ ]+\\.py::.*) ([FE])(AILED|RROR)( +\\[ *[0-9]+%])?$");
+  std::string marks;
+  for (const std::string& line : output.lines) {
+    std::vector<std::string> parts = brief.groups(line);
+    if (parts.empty()) parts = verbose.groups(line);
+    if (!parts.empty()) marks += parts[2];
   }
-  return count;
+  return marks;
 }
 
 }  // namespace
@@ -131,7 +129,7 @@ void TestRunner::follow_steps(Execution& execution, sim::process::Command& comma
 }
 
 // Handles a command that has succeeded although its report has a failed test or is incomplete.
-void TestRunner::note_ignored_failure(const Execution& execution, const TestOutput& output,
+void TestRunner::note_ignored_failure(const Execution& execution, TestOutput output,
                                       bool is_excused) {
   Test& test = *execution.test;
   const ReportedTest* failed = output.failed.empty() ? nullptr : &output.failed.front();
@@ -139,8 +137,12 @@ void TestRunner::note_ignored_failure(const Execution& execution, const TestOutp
                            (failed != nullptr ? failed->name + " failed" : "it stopped early") +
                            "; it must exit with the test runner's status";
   test.is_failing = is_excused;
+  test.has_excused_failure |= is_excused;
   if (!is_excused) unmet_.insert(test.name + ", without a failed test");
-  if (is_excused || follows_server_failure(execution) || has_only_known_failures(test, output))
+  const bool follows_outage = follows_server_failure(execution);
+  if (follows_outage) output.failed = failures_before_outage(execution, output);
+  if (is_excused || (follows_outage && output.failed.empty()) ||
+      has_only_known_failures(test, output))
     return void(caveats_.insert(text));
   suspicions_.emplace(text, kUnconfirmedFailureCode);
 }
@@ -152,25 +154,38 @@ bool TestRunner::has_only_known_failures(const Test& test, const TestOutput& out
          });
 }
 
-// Reports only the tests that had failed before the server did. A report file lists the tests in
-// the order of their progress marks.
+// A report file lists the failures in the order of their progress marks. The summary of pytest does
+// so too, but with the errors last.
+std::vector<ReportedTest> TestRunner::failures_before_outage(const Execution& execution,
+                                                             const TestOutput& output) const {
+  const TestOutput early = read_output(*execution.test, execution.output_before_outage, {});
+  const auto summaries = std::ranges::count_if(output.lines, [](const std::string& line) {
+    return line.find("= short test summary info =") != line.npos;
+  });
+  const bool is_ordered = summaries == 1 || (summaries == 0 && execution.reports.size() == 1);
+  const std::string marks = is_ordered ? progress_marks(early) : "";
+  const auto failures = std::ranges::count(marks, 'F'), errors = std::ranges::count(marks, 'E');
+  const auto first_error =
+      summaries == 1 ? std::ranges::count(progress_marks(output), 'F') : failures;
+  std::vector<ReportedTest> found;
+  for (std::ptrdiff_t i = 0; const ReportedTest& failed : output.failed) {
+    if (i < failures || (first_error <= i && i < first_error + errors) ||
+        has_test(early.failed, failed))
+      found.push_back(failed);
+    ++i;
+  }
+  return found;
+}
+
 void TestRunner::excuse_by_outage(const Execution& execution, TestOutput output,
                                   std::optional<ExitStatus> status) {
   has_lost_result_ = true;
-  const TestOutput early = read_output(*execution.test, execution.output_before_outage, {});
-  const std::size_t marked = execution.reports.size() != 1 ? 0 : count_failure_marks(early.lines);
-  const std::vector<ReportedTest> all = std::exchange(output.failed, {});
-  std::vector<std::string> excused;
-  for (std::size_t i = 0; i < all.size(); ++i) {
-    if (i < marked || has_test(early.failed, all[i])) {
-      output.failed.push_back(all[i]);
-    } else {
-      excused.push_back(all[i].name);
-    }
-  }
+  std::vector<ReportedTest> excused =
+      std::exchange(output.failed, failures_before_outage(execution, output));
+  std::erase_if(excused, [&](const ReportedTest& each) { return has_test(output.failed, each); });
   has_failed_ |= !report_failures(execution, output, status, std::nullopt);
   if (excused.empty() || control_.failures().known.empty()) return;
-  caveats_.insert("the failure of a server is taken to explain that of " + excused.front() +
+  caveats_.insert("the failure of a server is taken to explain that of " + excused.front().name +
                   (excused.size() > 1 ? " and " + counted(excused.size() - 1, "other test") : ""));
 }
 

@@ -102,6 +102,12 @@ void Supervisor::count_child_failure(const sim::process::ChildExit& child) {
   state_.stable_at = *child_failed_at_ + kStableUptime;
 }
 
+bool Supervisor::has_printed(const std::string& cause, ExitStatus status) const {
+  const std::string detail = exit_cause(status, last_output_, {}, is_last_output_error_)
+                                 .cause.substr(exit_cause(status, "").cause.size());
+  return !detail.empty() && cause.ends_with(detail);
+}
+
 void Supervisor::note_guarded_child_exit(ExitStatus status) {
   if (is_excused_by_disk(status, true)) return;
   node_.after(kExcuseStep,

@@ -174,7 +174,7 @@ void require_final_reads(const Scenario& scenario, RunResult& result) {
 void require_final_service(const Scenario& scenario, RunResult& result) {
   const RecoveryService& service = result.clients.recovery;
   const bool may_probe = needs_final_service(scenario) && scenario.recovery_time > sim::Duration{};
-  if (!may_probe && !scenario.guards &&
+  if (!may_probe && !scenario.guards && scenario.clients.count > 0 &&
       scenario.evidence.clients != RequiredEvidence::Clients::automatic) {
     result.warnings.push_back({kUnusedSetupCode,
                                "evidence.clients has no effect: it needs a workload and a recovery "
