@@ -133,7 +133,7 @@ void Server::on_child_exit(const sim::process::ChildExit& child) {
   const SupervisedNode& supervised = state_->supervision().nodes.at(node_.id());
   note_last_program(child);
   const FailurePattern& guarded = state_->failures().guarded;
-  if (is_guarded_exit(guarded, group_, child) &&
+  if (is_guarded_exit(guarded, group_, child) && !is_shell_utility(child.program.name) &&
       supervisor_.has_printed(guarded.literal_key().cause, child.status))
     supervisor_.note_guarded_child_exit(child.status);
   if (!supervised.unready_since || supervised.is_rechecked) return note_lost_server(child);

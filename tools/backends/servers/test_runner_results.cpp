@@ -43,6 +43,25 @@ std::string progress_marks(const TestOutput& output) {
   return marks;
 }
 
+bool is_summary_title(const std::string& line) {
+  return line.find("= short test summary info =") != line.npos;
+}
+
+// Returns the entries of pytest's summary that belong to its first progress `marks`. Failures and
+// errors are listed separately, each in the order of execution.
+std::vector<std::string> summary_entries(const TestOutput& output, std::string marks) {
+  std::vector<std::string> entries;
+  for (auto line = std::ranges::find_if(output.lines, &is_summary_title);
+       line != output.lines.end(); ++line) {
+    if (!line->starts_with("FAILED ") && !line->starts_with("ERROR ")) continue;
+    const std::size_t mark = marks.find(line->front());
+    if (mark == marks.npos) continue;
+    marks.erase(mark, 1);
+    entries.push_back(line->substr(line->find(' ') + 1));
+  }
+  return entries;
+}
+
 }  // namespace
 
 bool TestRunner::has_reached_fault() const {
@@ -154,25 +173,23 @@ bool TestRunner::has_only_known_failures(const Test& test, const TestOutput& out
          });
 }
 
-// A report file lists the failures in the order of their progress marks. The summary of pytest does
-// so too, but with the errors last.
+// A report file lists the failures in the order of their progress marks.
 std::vector<ReportedTest> TestRunner::failures_before_outage(const Execution& execution,
                                                              const TestOutput& output) const {
   const TestOutput early = read_output(*execution.test, execution.output_before_outage, {});
-  const auto summaries = std::ranges::count_if(output.lines, [](const std::string& line) {
-    return line.find("= short test summary info =") != line.npos;
-  });
-  const bool is_ordered = summaries == 1 || (summaries == 0 && execution.reports.size() == 1);
-  const std::string marks = is_ordered ? progress_marks(early) : "";
-  const auto failures = std::ranges::count(marks, 'F'), errors = std::ranges::count(marks, 'E');
-  const auto first_error =
-      summaries == 1 ? std::ranges::count(progress_marks(output), 'F') : failures;
+  const auto summaries = std::ranges::count_if(output.lines, &is_summary_title);
+  const std::string marks = progress_marks(early);
+  const std::vector<std::string> entries = summary_entries(output, summaries == 1 ? marks : "");
+  auto left = summaries == 0 && execution.reports.size() == 1
+                  ? std::ranges::count(marks, 'F') + std::ranges::count(marks, 'E')
+                  : 0;
   std::vector<ReportedTest> found;
-  for (std::ptrdiff_t i = 0; const ReportedTest& failed : output.failed) {
-    if (i < failures || (first_error <= i && i < first_error + errors) ||
-        has_test(early.failed, failed))
+  for (const ReportedTest& failed : output.failed) {
+    const auto names = [&](const std::string& entry) {
+      return entry == failed.name || entry.starts_with(failed.name + " - ");
+    };
+    if (left-- > 0 || std::ranges::any_of(entries, names) || has_test(early.failed, failed))
       found.push_back(failed);
-    ++i;
   }
   return found;
 }

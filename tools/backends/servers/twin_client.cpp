@@ -61,7 +61,8 @@ class TwinClient final : public protocols::Client {
   // Returns the outcome of the original, unless the comparison has ended and only the twin fails.
   Outcome reported_outcome(OutcomePair outcomes) const {
     if (check().is_comparing() || outcomes[0].type == OutcomeType::info ||
-        outcomes[1].is_served() || outcomes[0].type == outcomes[1].type)
+        outcomes[1].is_served() ||
+        (!outcomes[0].is_served() && outcomes[0].type == outcomes[1].type))
       return outcomes[0];
     outcomes[1].error = "the twin: " + outcomes[1].error;
     return outcomes[1];

@@ -103,6 +103,7 @@ void Supervisor::count_child_failure(const sim::process::ChildExit& child) {
 }
 
 bool Supervisor::has_printed(const std::string& cause, ExitStatus status) const {
+  if (node_.kernel().now() - last_output_at_ > kTracebackAgeMax) return false;
   const std::string detail = exit_cause(status, last_output_, {}, is_last_output_error_)
                                  .cause.substr(exit_cause(status, "").cause.size());
   return !detail.empty() && cause.ends_with(detail);
