@@ -164,7 +164,7 @@ void require_final_reads(const Scenario& scenario, RunResult& result) {
       "the final reads did not succeed in " + sim::seconds_text(waited) +
       last_error_text(service.last_error) +
       ", so the cluster may never have recovered; raise time.recover, or check `progress`";
-  if (waited >= kProgressTimeout && needs_final_service(scenario))
+  if (waited >= kProgressTimeout && !service.probes_began && needs_final_service(scenario))
     return report_stopped_service(scenario, title, result);
   if (std::ranges::count(result.checks, kNoFinalStateCode, &CheckResult::code) == 0)
     add_inconclusive_reason(kNoFinalStateCode, title, result);

@@ -268,7 +268,8 @@ void WorkloadDriver::raise_suspicions() {
   const bool is_recording = scenario_.traits().is_external() && !scenario_.traits().runs_processes;
   if (has_never_served && is_recording) return;
   const bool is_stalled = recovery().are_final_reads_stalled();
-  const bool is_stall_reported = operations_ok_ > 0 || has_check<ProgressCheck>(scenario_);
+  const bool is_stall_reported = (operations_ok_ > 0 && scenario_.network.loss.is_never()) ||
+                                 has_check<ProgressCheck>(scenario_);
   if (is_stalled && is_stall_reported && world_.now() - recovery_.waiting_since >= kProgressTimeout)
     return;
   monitor_.suspect_unserved(!generator_->final_reads().empty());
@@ -291,7 +292,10 @@ void WorkloadDriver::start_probes() {
   is_history_over_ = true;
   recovery_.probes_began = probes_advanced_at_ = world_.now();
   backlog_.clear();
-  if (!scenario_.network.loss.is_never()) world_.network().stop_loss();
+  if (!scenario_.network.loss.is_never()) {
+    recovery_.has_loss_ended_unserved |= operations_ok_ == 0;
+    world_.network().stop_loss();
+  }
   for (Process& process : processes_) {
     const bool takes_part =
         process.index < client_count() || generator_->holds_resource(process.index);
