@@ -43,6 +43,44 @@ TEST_CASE("the output of each test runner names its failed tests") {
   }
 }
 
+TEST_CASE("a failed assertion has a site, and another exception has none") {
+  const std::pair<const char*, const char*> outputs[] = {
+      {"= FAILURES =\n_ A.test_x _\nE  assert 0\nt/a.py:3: AssertionError\n_ B.test_x _\nt/a.py:9: "
+       "\n_ _ _\nE  assert 0\nt/b.py:5: AssertionError\n"
+       "_ test_x_io _\nt/a.py:12: OSError\nFAILED t/a.py::A::test_x\nFAILED "
+       "t/a.py::B::test_x\nFAILED t/a.py::test_x_io",
+       "a.py:3,b.py:5,"},
+      {"= FAILURES =\n_ test_x _\na.py:3: in test_x\n    assert 0\nE   assert 0", "a.py:3"},
+      {"FAIL: test_x (a.A.test_x)\n  File \"/p/a.py\", line 6, in test_x\n  File "
+       "\"/usr/lib/python3.11/unittest/mock.py\", line 9, in f\nAssertionError",
+       "a.py:6"},
+      {"not ok 1 - pays twice\n  location: '/p/a.js:2:1'\n  code: 'ERR_ASSERTION'\n    f "
+       "(/p/a.js:3:9)\nnot ok 2 - pays\n    f (/p/a.js:7:9)",
+       "a.js:3,"},
+      {"  ● shop › pays\n    expect(received).toBe(expected)\n      at Object.toBe "
+       "(t/a.test.ts:4:5)",
+       "a.test.ts:4"},
+      {" FAIL  a.test.ts > pays\nAssertionError: expected 1\n ❯ a.test.ts:4:5", "a.test.ts:4"},
+      {"  1 failing\n  1) shop\n       pays:\n   AssertionError: x\n  at f "
+       "(node_modules/chai/c.js:1:1)\n  at g (test/a.js:8:2)",
+       "a.js:8"},
+      {"=== RUN   TestA\n    a_test.go:5: begin\n    a_test.go:9: lost\n--- FAIL: TestA (0s)\n=== "
+       "RUN   TestB\n    a_test.go:20: begin\n--- PASS: TestB (0s)",
+       "a_test.go:9"},
+      {"test shop::pays ... FAILED\n---- shop::pays stdout ----\nthread 'shop::pays' panicked at "
+       "src/lib.rs:5:9:",
+       "lib.rs:5"},
+      {"<testsuite><testcase name='a'><failure>java.lang.AssertionError\n at "
+       "org.junit.Assert.fail(Assert.java:89)\n at A.a(A.java:7)</failure></testcase></testsuite>",
+       "A.java:7"}};
+  for (const auto& output : outputs) {
+    CAPTURE(output.first);
+    std::string sites;
+    for (const ReportedTest& test : read_test_output(output.first).failed) sites += test.site + ',';
+    CHECK(sites == std::string(output.second) + ',');
+  }
+}
+
 TEST_CASE("a skipped test that has failed counts, unless Node.js expects the failure") {
   const auto failures = [](const std::string& type) {
     return read_test_output("<testsuite><testcase name='a'><skipped type='" + type +

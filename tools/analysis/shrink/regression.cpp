@@ -107,6 +107,12 @@ RunRecord record_of_member(const Scenario& regression, const Scenario& scenario,
   if (record.verdict == RunVerdict::inconclusive &&
       (record.title.empty() || suggests_bug(record.key.code)))
     record.title = reason;
+  if (const auto doubt = doubt_about_site(regression, result);
+      doubt && record.regression_status != fails) {
+    record.verdict = RunVerdict::inconclusive;
+    record.regression_status = not_reproduced;
+    record.title = *doubt;
+  }
   return record;
 }
 
@@ -246,7 +252,8 @@ bool has_guarded_failure(const Scenario& regression, const RunResult& result) {
   const bool has_left_script = result.failure && result.failure->kind == sim::FailureKind::script;
   // An entry that needs a kind of fault that the saved run lacks describes another bug.
   const auto is_own = [&](const KnownFailure* known) {
-    return known->needs.empty() || has_fault_like(regression, known->needs);
+    return known->pattern.site.empty() &&
+           (known->needs.empty() || has_fault_like(regression, known->needs));
   };
   return !has_left_script && std::ranges::any_of(result.failures(), [&](const RunFailure& failure) {
     const auto entries =
@@ -254,6 +261,18 @@ bool has_guarded_failure(const Scenario& regression, const RunResult& result) {
     return regression.guards->breaks.matches(failure.key) &&
            (!failure.is_known || entries.empty() || std::ranges::any_of(entries, is_own));
   });
+}
+
+std::optional<std::string> doubt_about_site(const Scenario& regression, const RunResult& result) {
+  for (const RunFailure& failure : result.failures()) {
+    const auto names_site = [&](const KnownFailure& known) {
+      return !known.pattern.site.empty() && known.matches(failure.key);
+    };
+    if (failure.is_known && regression.guards->breaks.matches(failure.key) &&
+        std::ranges::any_of(regression.known_failures, names_site))
+      return "the known failure at " + failure.key.site + " may be this bug, or come before it";
+  }
+  return std::nullopt;
 }
 
 bool is_recurrence(const Scenario& regression, const Scenario& run) {

@@ -22,6 +22,9 @@ bool has_failed(const RunResult& result);
 
 /// Returns true if `result` has the failure that `regression` guards against, even as a known one.
 bool has_guarded_failure(const Scenario& regression, const RunResult& result);
+/// Returns the reason for doubt if the run has the guarded key at a site that `known_failures`
+/// lists. Edits move sites, so such a failure shows neither a recurrence nor a fix.
+std::optional<std::string> doubt_about_site(const Scenario& regression, const RunResult& result);
 
 /// Returns true if the first seed of `run` has the guarded failure, and not another bug with that
 /// key that needs other kinds of fault.

@@ -41,6 +41,7 @@ class RegressionSearch {
     const bool is_preempted = std::ranges::any_of(saved.failures(), [](const RunFailure& known) {
       return known.key.check == kNoCrashProperty || (known.is_known && known.key.check.empty());
     });
+    doubt_ = doubt_about_site(regression_, saved);
     if (is_preempted) doubt_ = "the saved run has a known crash, which may come before the bug";
     search();
     search_further();

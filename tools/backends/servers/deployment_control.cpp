@@ -7,9 +7,13 @@
 
 namespace ordeal::tools {
 
+FailureKey property_failure(const std::string& check, const protocols::ViolationKey& key) {
+  return {kPropertyCode, check, key.subject, key.cause, key.site};
+}
+
 bool ExpectedFailures::is_known(const std::string& check,
                                 const protocols::ViolationKey& key) const {
-  return tools::is_known(known, {kPropertyCode, check, key.subject, key.cause, key.site});
+  return tools::is_known(known, property_failure(check, key));
 }
 
 bool DeploymentControl::has_started(const std::string& group) const {

@@ -27,6 +27,9 @@ struct ServerFailed {
 };
 BOOST_DESCRIBE_STRUCT(ServerFailed, (), (reason))
 
+/// Returns the key of a violation of the property `check`.
+FailureKey property_failure(const std::string& check, const protocols::ViolationKey& key);
+
 /// The failures that a scenario names.
 struct ExpectedFailures {
   /// Returns true if `known` lists this violation of the property `check`.

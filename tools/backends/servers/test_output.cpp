@@ -5,6 +5,7 @@
 #include <functional>
 #include <optional>
 
+#include "tools/backends/servers/assertion_sites.hpp"
 #include "tools/backends/servers/test_endings.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -225,6 +226,8 @@ std::vector<ReportedTest> failures_in_text(const Lines& lines) {
       std::erase_if(failed,
                     [&](const ReportedTest& each) { return name->ends_with("› " + each.name); });
       failed.push_back({*name});
+      if (line.starts_with("FAILED ") || line.starts_with("ERROR "))
+        failed.back().progress_mark = line.front();
     };
     std::ranges::for_each(patterns.failed_tests, add_failure);
     if (const Lines parts = patterns.unittest_failure.groups(line); !parts.empty()) {
@@ -235,7 +238,40 @@ std::vector<ReportedTest> failures_in_text(const Lines& lines) {
   return failed;
 }
 
+// Returns a letter for each test in the progress lines of pytest, such as "test_a.py ..F.  [ 50%]".
+std::string progress_marks(const TestOutput& output) {
+  static const LogPattern brief("^([^ ]+\\.py )?([.FEsxX]+)( +\\[ *[0-9]+%])?$"),
+      verbose("^([^ ]+\\.py::.*) ([FE])(AILED|RROR)( +\\[ *[0-9]+%])?$");
+  std::string marks;
+  for (const std::string& line : output.lines) {
+    std::vector<std::string> parts = brief.groups(line);
+    if (parts.empty()) parts = verbose.groups(line);
+    if (!parts.empty()) marks += parts[2];
+  }
+  return marks;
+}
+
+bool is_summary_title(const std::string& line) {
+  return line.find("= short test summary info =") != line.npos;
+}
+
 }  // namespace
+
+// The summary of pytest lists failures and errors separately, and a report file lists them
+// together. Both follow the order of the progress marks.
+std::vector<ReportedTest> TestOutput::failures_within(const TestOutput& prefix) const {
+  const auto summaries = std::ranges::count_if(lines, &is_summary_title);
+  std::string marks = progress_marks(prefix);
+  std::vector<ReportedTest> found;
+  for (const ReportedTest& test : failed) {
+    std::size_t mark = marks.npos;
+    if (summaries == 1) mark = marks.find(test.progress_mark);
+    if (summaries == 0 && report_files == 1) mark = marks.find_first_of("FE");
+    if (mark != marks.npos) marks.erase(mark, 1);
+    if (mark != marks.npos || has_test(prefix.failed, test)) found.push_back(test);
+  }
+  return found;
+}
 
 Lines TestOutput::excerpt(const ReportedTest* test) const {
   const auto first = std::ranges::find_if(lines, [](const std::string& line) {
@@ -347,6 +383,8 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
     output.failed.push_back(test);
     report.cases.push_back(test);
   }
+  locate_assertions(output.lines, output.failed);
+  output.report_files = files.reports.size();
   output.is_incomplete = report.is_incomplete;
   output.has_failed_fast = has_stopped_early(output.lines);
   output.cases = report.cases;

@@ -26,13 +26,17 @@ struct TestOutput {
   /// does not list its tests, none may have been skipped, and none have failed unless `runs_all` is
   /// set.
   bool has_passed(const ReportedTest& wanted, bool runs_all = false) const;
+  /// Returns the tests of `failed` whose failure is evident from `prefix`, a beginning of this
+  /// output.
+  std::vector<ReportedTest> failures_within(const TestOutput& prefix) const;
 
   std::vector<ReportedTest> cases;   ///< All results that are listed.
   std::vector<ReportedTest> failed;  ///< Without repetitions.
   bool has_run_nothing = false;      ///< The runner found no test, or skipped or cached all.
   bool is_incomplete = false;        ///< See TestReport.
   bool has_failed_fast = false;      ///< The runner has stopped at a failure, as with `pytest -x`.
-  std::vector<std::string> lines;    ///< Without colors and empty lines.
+  std::size_t report_files = 0;
+  std::vector<std::string> lines;  ///< Without colors and empty lines.
 };
 
 /// Returns the contents of a file, or nullopt if it cannot be read.

@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "tools/backends/supervisor/log_pattern.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -95,6 +96,16 @@ void check_tap_plans(const std::vector<std::string>& lines, TestReport& report) 
 }
 
 }  // namespace
+
+bool has_word(const std::string& line, const std::string& word) {
+  const std::string padded = ' ' + line + ' ';
+  for (std::size_t at = 0; !word.empty() && (at = padded.find(word, at + 1)) != padded.npos;) {
+    if (!is_word_character(padded[at - 1], "_") &&
+        !is_word_character(padded[at + word.size()], "_"))
+      return true;
+  }
+  return false;
+}
 
 void read_junit(const std::string& text, TestReport& report) {
   const std::size_t begin = text.find("<testsuite");

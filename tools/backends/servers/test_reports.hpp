@@ -19,7 +19,12 @@ struct ReportedTest {
   std::string suite = {};  ///< Its class, or the tests that contain it. May be empty.
   Result result = Result::failed;
   std::string details = {};  ///< The message of a failure, if only the report has it.
+  std::string site = {};     ///< The failed assertion, e.g. "test_a.py:12". May be empty.
+  char progress_mark = 0;    ///< 'F' or 'E' if the summary of pytest lists the test.
 };
+
+/// Returns true if `line` contains `word`, and not only as a part of an identifier.
+bool has_word(const std::string& line, const std::string& word);
 
 /// The functions below add to a report, and ignore text in other formats.
 struct TestReport {

@@ -39,19 +39,8 @@ TestRunner::TestRunner(const PhaseContext& context)
       control_(context.control),
       plan_(*control_.deployment().tests),
       properties_(context.properties),
-      contacts_(world_, control_.deployment()) {
-  world_.watch<ServerFailed>([this](const ServerFailed&, sim::Node& node) {
-    for (const std::shared_ptr<Execution>& execution : running_) {
-      if (execution->output_before_outage.empty() && !follows_server_failure(*execution))
-        execution->output_before_outage = execution->output;
-    }
-    outage_ends_[node.id()] =
-        control_.supervision().nodes.at(node.id()).has_failed ? sim::kEndOfTime : world_.now();
-  });
-  world_.watch<ServerEvent>([this](const ServerEvent& event, sim::Node& node) {
-    if (event.kind == ServerEvent::Kind::ready && outage_ends_.contains(node.id()))
-      outage_ends_[node.id()] = std::min(outage_ends_[node.id()], world_.now());
-  });
+      contacts_(world_, control_.deployment()),
+      outages_(world_, control_, contacts_) {
   add(listed_commands(plan_, world_.find(kTestRunner)));
   world_.watch_lifecycle([this](sim::NodeId node) { on_lifecycle(node); });
 }
@@ -322,7 +311,10 @@ void TestRunner::execute(Execution& execution) {
   if (execution.is_over) return;
   sim::Node& node = *execution.test->node;
   sim::process::Command command = control_.command(node, execution.test->arguments);
-  command.on_output = [&execution, log = command.on_output](int stream, std::string_view bytes) {
+  command.on_output = [this, &execution, log = command.on_output](int stream,
+                                                                  std::string_view bytes) {
+    if (!execution.output_before_outage && follows_server_failure(execution))
+      execution.output_before_outage = execution.output;
     if (execution.output.size() > kOutputBytesMax) {
       execution.output.erase(0, kOutputBytesMax / 2);
       execution.is_truncated = true;
@@ -346,6 +338,8 @@ void TestRunner::execute(Execution& execution) {
   if (execution.is_over) return;
   control_.log_unfinished_lines(node);
   if (status == nullptr) execution.diagnosis = control_.explain_start({node.id()}, world_);
+  if (execution.steps)
+    note_unaffected_step(execution, execution.steps->last_writer(), execution.last_exec);
   control_.kill(node, execution.job);
   evaluate(execution, status != nullptr ? std::optional(*status) : std::nullopt);
   end(execution);

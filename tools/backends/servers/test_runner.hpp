@@ -19,6 +19,7 @@
 #include "sim/faults/plan.hpp"
 #include "tools/backends/servers/contact_graph.hpp"
 #include "tools/backends/servers/phase.hpp"
+#include "tools/backends/servers/server_outages.hpp"
 #include "tools/backends/servers/test_commands.hpp"
 #include "tools/backends/servers/test_output.hpp"
 #include "tools/backends/servers/test_steps.hpp"
@@ -61,7 +62,9 @@ class TestRunner final : public DeploymentPhase {
     bool is_over = false;
     bool is_truncated = false;  // The beginning of `output` has been dropped.
     std::set<std::string> reports = {};
-    std::string output_before_outage = {};              // Set at the first failure of a server.
+    std::optional<std::string> output_before_outage = {};  // Set at the first output after one.
+    sim::Time last_exec = began;                // When the first process began its current program.
+    std::vector<ReportedTest> unaffected = {};  // See note_unaffected_step().
     std::vector<protocols::Diagnostic> diagnosis = {};  // Set if the test timed out.
     std::optional<TestSteps> steps = {};                // Set if the scenario has known failures.
   };
@@ -70,7 +73,8 @@ class TestRunner final : public DeploymentPhase {
   std::vector<Test*> tests_of(Kind kind);
   bool is_running(const std::function<bool(const Test&)>& selects) const;
   bool is_blocked() const;
-  bool follows_server_failure(const Execution& execution) const;
+  bool follows_server_failure(const Execution& execution,
+                              const protocols::ViolationKey& key = {}) const;
   bool has_reached_fault() const;
   bool has_faults_begun() const;
   bool has_evidence_since_fault() const;
@@ -88,11 +92,12 @@ class TestRunner final : public DeploymentPhase {
   void execute(Execution& execution);
   void end(Execution& execution);
   void follow_steps(Execution& execution, sim::process::Command& command);
+  void note_unaffected_step(Execution& execution, int process, sim::Time began);
   TestOutput read_output(const Test& test, std::string_view text,
                          const std::set<std::string>& reports) const;
   void evaluate(const Execution& execution, std::optional<sim::process::ExitStatus> status);
-  std::vector<ReportedTest> failures_before_outage(const Execution& execution,
-                                                   const TestOutput& output) const;
+  std::vector<ReportedTest> unexplained_failures(const Execution& execution,
+                                                 const TestOutput& output) const;
   void excuse_by_outage(const Execution& execution, TestOutput output,
                         std::optional<sim::process::ExitStatus> status);
   bool has_only_known_failures(const Test& test, const TestOutput& output) const;
@@ -109,8 +114,7 @@ class TestRunner final : public DeploymentPhase {
   const TestPlan& plan_;
   PropertyRecorder& properties_;
   ContactGraph contacts_;
-  // When each server that has failed was ready again, or kEndOfTime.
-  std::map<sim::NodeId, sim::Time> outage_ends_;
+  ServerOutages outages_;
   const sim::FaultDriver* faults_ = nullptr;
   Stage stage_ = Stage::starting;
   sim::Time began_at_{};  // The end of the set-up.

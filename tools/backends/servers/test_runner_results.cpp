@@ -4,7 +4,6 @@
 #include <cstring>
 
 #include "tools/backends/servers/test_runner.hpp"
-#include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/run/node_errors.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -18,7 +17,7 @@ namespace {
 constexpr const char* kSuitePrefix = "in ";  // Precedes the suite name in FailureKey::cause.
 
 protocols::ViolationKey key_of_test(const ReportedTest& test) {
-  return {test.name, test.suite.empty() ? "" : kSuitePrefix + test.suite, ""};
+  return {test.name, test.suite.empty() ? "" : kSuitePrefix + test.suite, test.site};
 }
 
 // Returns true for a direct call of unittest that is known to go on after a failure.
@@ -28,38 +27,6 @@ bool runs_all_tests(const Arguments& line) {
            return argument.starts_with('-') && argument != "-s" && argument != "-q" &&
                   argument != "-b";
          });
-}
-
-// Returns a letter for each test in the progress lines of pytest, such as "test_a.py ..F.  [ 50%]".
-std::string progress_marks(const TestOutput& output) {
-  static const LogPattern brief("^([^ ]+\\.py )?([.FEsxX]+)( +\\[ *[0-9]+%])?$"),
-      verbose("^([^ ]+\\.py::.*) ([FE])(AILED|RROR)( +\\[ *[0-9]+%])?$");
-  std::string marks;
-  for (const std::string& line : output.lines) {
-    std::vector<std::string> parts = brief.groups(line);
-    if (parts.empty()) parts = verbose.groups(line);
-    if (!parts.empty()) marks += parts[2];
-  }
-  return marks;
-}
-
-bool is_summary_title(const std::string& line) {
-  return line.find("= short test summary info =") != line.npos;
-}
-
-// Returns the entries of pytest's summary that belong to its first progress `marks`. Failures and
-// errors are listed separately, each in the order of execution.
-std::vector<std::string> summary_entries(const TestOutput& output, std::string marks) {
-  std::vector<std::string> entries;
-  for (auto line = std::ranges::find_if(output.lines, &is_summary_title);
-       line != output.lines.end(); ++line) {
-    if (!line->starts_with("FAILED ") && !line->starts_with("ERROR ")) continue;
-    const std::size_t mark = marks.find(line->front());
-    if (mark == marks.npos) continue;
-    marks.erase(mark, 1);
-    entries.push_back(line->substr(line->find(' ') + 1));
-  }
-  return entries;
 }
 
 }  // namespace
@@ -89,12 +56,22 @@ ReportedTest TestRunner::guarded_test() const {
   return {guarded.subject, suite};
 }
 
-// A test that fails because a server has crashed does not show another bug.
-bool TestRunner::follows_server_failure(const Execution& execution) const {
-  return std::ranges::any_of(outage_ends_, [&](const auto& entry) {
-    return entry.second >= execution.began &&
-           contacts_.depends_on(execution.test->node->id(), entry.first, execution.began);
-  });
+bool TestRunner::follows_server_failure(const Execution& execution,
+                                        const protocols::ViolationKey& key) const {
+  const Test& test = *execution.test;
+  return !outages_.empty() &&
+         outages_.explain(property_failure(test.name, key), test.node->id(), execution.began);
+}
+
+// Records the failed tests of a process that has used only healthy servers. A process without any
+// contact may merely print the results of an earlier step.
+void TestRunner::note_unaffected_step(Execution& execution, int process, sim::Time began) {
+  const Test& test = *execution.test;
+  if (outages_.empty() || !contacts_.is_active(test.node->id(), began) ||
+      outages_.explain(property_failure(test.name, {}), test.node->id(), began))
+    return;
+  std::ranges::move(execution.steps->failures_of(process),
+                    std::back_inserter(execution.unaffected));
 }
 
 // Returns e.g. `the test "pays once" failed (exit code 1)`. `test` is null for the whole command.
@@ -132,11 +109,15 @@ void TestRunner::follow_steps(Execution& execution, sim::process::Command& comma
     steps.on_output(bytes, host.last_writer());
     next(stream, bytes);
   };
-  command.on_exec = std::bind_front(&TestSteps::on_exec, &steps);
+  command.on_exec = [&](const sim::process::ExecutedProgram& program) {
+    execution.last_exec = world_.now();
+    steps.on_exec(program);
+  };
   command.on_redirected_output = std::bind_front(&TestSteps::on_redirected_output, &steps);
   command.on_piped_input = std::bind_front(&TestSteps::on_piped_input, &steps);
   command.on_file_read = std::bind_front(&TestSteps::on_file_read, &steps);
   command.on_child_exit = [&](const sim::process::ChildExit& child) {
+    note_unaffected_step(execution, child.id, world_.now() - (child.ended - child.started));
     const std::optional<int> code = steps.on_exit(child);
     if (!code) return;
     host.mask_exit_code(child.id, *code);
@@ -159,7 +140,7 @@ void TestRunner::note_ignored_failure(const Execution& execution, TestOutput out
   test.has_excused_failure |= is_excused;
   if (!is_excused) unmet_.insert(test.name + ", without a failed test");
   const bool follows_outage = follows_server_failure(execution);
-  if (follows_outage) output.failed = failures_before_outage(execution, output);
+  if (follows_outage) output.failed = unexplained_failures(execution, output);
   if (is_excused || (follows_outage && output.failed.empty()) ||
       has_only_known_failures(test, output))
     return void(caveats_.insert(text));
@@ -173,37 +154,30 @@ bool TestRunner::has_only_known_failures(const Test& test, const TestOutput& out
          });
 }
 
-// A report file lists the failures in the order of their progress marks.
-std::vector<ReportedTest> TestRunner::failures_before_outage(const Execution& execution,
-                                                             const TestOutput& output) const {
-  const TestOutput early = read_output(*execution.test, execution.output_before_outage, {});
-  const auto summaries = std::ranges::count_if(output.lines, &is_summary_title);
-  const std::string marks = progress_marks(early);
-  const std::vector<std::string> entries = summary_entries(output, summaries == 1 ? marks : "");
-  auto left = summaries == 0 && execution.reports.size() == 1
-                  ? std::ranges::count(marks, 'F') + std::ranges::count(marks, 'E')
-                  : 0;
-  std::vector<ReportedTest> found;
-  for (const ReportedTest& failed : output.failed) {
-    const auto names = [&](const std::string& entry) {
-      return entry == failed.name || entry.starts_with(failed.name + " - ");
-    };
-    if (left-- > 0 || std::ranges::any_of(entries, names) || has_test(early.failed, failed))
-      found.push_back(failed);
-  }
-  return found;
+// Returns the failed tests that no outage of a server explains.
+std::vector<ReportedTest> TestRunner::unexplained_failures(const Execution& execution,
+                                                           const TestOutput& output) const {
+  const std::vector<ReportedTest> early = output.failures_within(
+      read_output(*execution.test, execution.output_before_outage.value_or(execution.output), {}));
+  std::vector<ReportedTest> failed = output.failed;
+  std::erase_if(failed, [&](const ReportedTest& test) {
+    return !has_test(early, test) && !has_test(execution.unaffected, test) &&
+           follows_server_failure(execution, key_of_test(test));
+  });
+  return failed;
 }
 
 void TestRunner::excuse_by_outage(const Execution& execution, TestOutput output,
                                   std::optional<ExitStatus> status) {
   has_lost_result_ = true;
   std::vector<ReportedTest> excused =
-      std::exchange(output.failed, failures_before_outage(execution, output));
+      std::exchange(output.failed, unexplained_failures(execution, output));
   std::erase_if(excused, [&](const ReportedTest& each) { return has_test(output.failed, each); });
   has_failed_ |= !report_failures(execution, output, status, std::nullopt);
   if (excused.empty() || control_.failures().known.empty()) return;
   caveats_.insert("the failure of a server is taken to explain that of " + excused.front().name +
-                  (excused.size() > 1 ? " and " + counted(excused.size() - 1, "other test") : ""));
+                  (excused.size() > 1 ? " and " + counted(excused.size() - 1, "other test") : "") +
+                  "; list the tests that must survive it under `except`");
 }
 
 void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> status) {

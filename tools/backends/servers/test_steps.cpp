@@ -34,16 +34,6 @@ bool is_lost_worker(const ChildExit& child, const std::string& events) {
          (!has("duration_ms ") || child.status.code > 1 || child.status.signal != 0);
 }
 
-bool has_word(const std::string& line, const std::string& word) {
-  const std::string padded = ' ' + line + ' ';
-  for (std::size_t at = 0; !word.empty() && (at = padded.find(word, at + 1)) != padded.npos;) {
-    if (!is_word_character(padded[at - 1], "_") &&
-        !is_word_character(padded[at + word.size()], "_"))
-      return true;
-  }
-  return false;
-}
-
 // Returns true if `line` names one of `tests`, or is a runner's summary of its failures.
 bool is_about_failures(const std::string& line, const std::vector<ReportedTest>& tests) {
   static const LogPattern summary(
@@ -117,6 +107,20 @@ std::string TestSteps::results_read_by(const Process& process) const {
     }
   }
   return results;
+}
+
+std::vector<ReportedTest> TestSteps::failures_of(int id) const {
+  if (!processes_.contains(id)) return {};
+  const Process& process = processes_.at(id);
+  const auto has_failure = [this](const std::string& text) {
+    return !read_(text, {}).failed.empty();
+  };
+  const auto is_input = [&](const std::string& path) {
+    return created_files_.contains(path) && has_failure(read_file_(path).value_or(""));
+  };
+  if (has_failure(process.piped_input) || std::ranges::any_of(process.paths_read, is_input))
+    return {};
+  return read_(process.output + process.redirected_output, process.reports).failed;
 }
 
 void TestSteps::add_results(const std::string& text) {

@@ -39,6 +39,13 @@ class TestSteps {
   /// Returns the exit code that the parent of `child` must see instead of the real one, if any.
   std::optional<int> on_exit(const sim::process::ChildExit& child);
 
+  /// Returns the failed tests that a running process has reported, unless it may have read them
+  /// from
+  /// another step.
+  std::vector<ReportedTest> failures_of(int process) const;
+  /// Returns the id of the process that has written the latest output.
+  int last_writer() const { return last_writer_; }
+
   /// Adds the masked tests to `output`, in case a later step has replaced their report. Sets
   /// `has_failed_fast` if a runner had a fail-fast setting.
   void complete(TestOutput& output) const;

@@ -11,6 +11,7 @@
 
 #include "protocols/api/property.hpp"
 #include "sim/world.hpp"
+#include "tools/backends/supervisor/exit_cause.hpp"
 
 namespace ordeal::tools {
 
@@ -61,6 +62,7 @@ struct SupervisedNode {
   /// still running then, the series of failures ends.
   sim::Time stable_at{};
   sim::Time failed_at{};  ///< When one of its processes last ended without an excuse.
+  ExitCause failure;      ///< The cause of that end.
 };
 
 struct Supervision {

@@ -201,7 +201,8 @@ bool Supervisor::fail(ProcessFailure failure, ExitStatus status) {
   if (has_had_disk_error_) failure.advice.emplace_back(kDiskAdvice);
   const auto thread = host_->take_crash().value_or(sim::process::CrashedThread());
   keep_output("");
-  failure.cause = exit_cause(status, last_output_, thread.stack, is_last_output_error_);
+  state_.failure = failure.cause =
+      exit_cause(status, last_output_, thread.stack, is_last_output_error_);
   if (status.is_crash() && !thread.stack.empty()) failure.crash = thread;
   options_.on_failure(failure);
   return options_.is_known && options_.is_known(failure.cause);

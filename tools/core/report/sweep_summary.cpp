@@ -233,9 +233,15 @@ std::string SweepSummary::kinds_table(const Style& style) const {
   std::string out =
       style.painted(Tint::dim, lead("kind", "seeds", "first seed") + "description") + '\n';
   for (const Kind& kind : kinds()) {
-    out += hanging(lead(kind.label(), grouped(kind.seeds), std::to_string(kind.first_seed)),
-                   kind.is_known ? known_failure_text(scenario_, kind.key, kind.title)
-                                 : kind.title + kind.needs_text());
+    const bool is_ambiguous = std::ranges::any_of(kinds(), [&](const Kind& other) {
+      return other.title == kind.title && other.key.located_name() != kind.key.located_name();
+    });
+    const FailureKey detail{.cause = kind.key.cause, .site = kind.key.site};
+    const std::string title = kind.title + (is_ambiguous && !detail.cause.empty() ? ": " : "") +
+                              (is_ambiguous ? detail.located_name() : "");
+    out += hanging(
+        lead(kind.label(), grouped(kind.seeds), std::to_string(kind.first_seed)),
+        kind.is_known ? known_failure_text(scenario_, kind.key, title) : title + kind.needs_text());
   }
   return out;
 }

@@ -1,0 +1,16 @@
+#pragma once
+// Finds the assertion at which a test has failed, because two assertions of one test usually detect
+// different bugs. Other exceptions have no site: one outage can raise them at any line.
+
+#include <string>
+#include <vector>
+
+#include "tools/backends/servers/test_reports.hpp"
+
+namespace ordeal::tools {
+
+/// Sets the `site` of each of `failed` from its `details`, or from its section of the output
+/// `lines`. Reads the failures of Python, JavaScript, Java, Go and Rust.
+void locate_assertions(const std::vector<std::string>& lines, std::vector<ReportedTest>& failed);
+
+}  // namespace ordeal::tools
