@@ -22,7 +22,7 @@ struct AssertionFormat {
 // Returns the site of the first of `lines` that is a frame outside libraries, or an empty string.
 std::string first_own_site(const LogPattern& frame, const std::ranges::range auto& lines) {
   static const LogPattern library(
-      "[/( ](lib/python[0-9.]*|node_modules|\\.cargo|rustc)/|node:|at "
+      "[/( ](lib/python[0-9.]*|node_modules)/|node:|at "
       "(org\\.(junit|assertj|hamcrest|testng)|junit|java)\\.");
   for (const std::string& line : lines) {
     const Lines parts = frame.groups(line);
@@ -38,9 +38,7 @@ std::string assertion_site(const Lines& section) {
       {LogPattern("^E +(AssertionError|assert |Failed:)"), LogPattern(kPytestFrame), false},
       {LogPattern("^AssertionError"), LogPattern("^ +File \"(.*/)?([^/]+)\", line ([0-9]+)"),
        false},
-      {LogPattern("^ *--- FAIL: "), LogPattern("^ +([^ ]+_test\\.go):([0-9]+):"), false},
-      {LogPattern("^ *--- FAIL: "), LogPattern("^ +([^ ]+_test\\.go):([0-9]+):"), true},
-      {LogPattern("^thread .* panicked at "), LogPattern("([^ /]+\\.rs):([0-9]+)"), true},
+
       {LogPattern("Assertion(Failed)?Error|ERR_ASSERTION|ComparisonFailure|^ *(Error: )?expect\\("),
        LogPattern("([^ /(]+\\.[cm]?[jt]sx?|[^ /(]+\\.java|[^ /(]+\\.kt):([0-9]+)"), true}};
   for (const AssertionFormat& format : kFormats) {
@@ -76,8 +74,7 @@ std::size_t resemblance(const std::string& heading, const ReportedTest& test) {
 void locate_assertions(const Lines& lines, std::vector<ReportedTest>& failed) {
   if (failed.empty()) return;
   static const LogPattern heading(
-      "^_+ .*[a-z].* _+$|^---- .* stdout|^(FAIL|ERROR): [^ ]+ \\(|^ *(not ok|✖|●|FAIL |--- "
-      "[A-Z]+:|=== (RUN|NAME|CONT)) |^  [0-9]+\\) ");
+      "^_+ .*[a-z].* _+$|^(FAIL|ERROR): [^ ]+ \\(|^ *(not ok|✖|●|FAIL ) |^  [0-9]+\\) ");
   std::map<const ReportedTest*, Lines> sections;
   const ReportedTest* current = nullptr;
   for (const std::string& line : lines) {

@@ -110,7 +110,7 @@ void TestRunner::follow_steps(Execution& execution, sim::process::Command& comma
     next(stream, bytes);
   };
   command.on_exec = [&](const sim::process::ExecutedProgram& program) {
-    execution.last_exec = world_.now();
+    if (read_output(test, execution.output, {}).failed.empty()) execution.last_exec = world_.now();
     steps.on_exec(program);
   };
   command.on_redirected_output = std::bind_front(&TestSteps::on_redirected_output, &steps);
@@ -245,6 +245,7 @@ bool TestRunner::report_failures(const Execution& execution, const TestOutput& o
                                                       : "";
   bool are_known = true;
   const auto report = [&](const ReportedTest* failed, const protocols::ViolationKey& key) {
+    if (failed == nullptr && follows_server_failure(execution, key)) return;
     const Arguments excerpt = output.excerpt(failed);
     std::vector<protocols::Diagnostic> sections = {
         {"The output of " + test.name + ", which began at " + instant_text(execution.began),
@@ -268,7 +269,7 @@ bool TestRunner::report_failures(const Execution& execution, const TestOutput& o
     are_known = are_known && control_.failures().is_known(test.name, key);
   };
   for (const ReportedTest& failed : output.failed) report(&failed, key_of_test(failed));
-  if (follows_server_failure(execution) || (status && status->is_success())) return are_known;
+  if (status && status->is_success()) return are_known;
   if (!status) {
     report(nullptr, {"", "timeout", ""});
   } else if (other_failure || !output.explains_exit(status->code) || status->signal != 0) {

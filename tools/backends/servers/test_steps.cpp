@@ -151,7 +151,11 @@ std::optional<int> TestSteps::mask_result_check(const ChildExit& child, const Pr
   const std::string results = results_read_by(process);
   if (results.empty()) return std::nullopt;
   const std::string output = process.output + process.redirected_output;
-  if (!std::ranges::all_of(read_(output, {}).failed, is_known_)) return std::nullopt;
+  // A quotation of a known failure may lack its site.
+  const auto is_covered = [this](const ReportedTest& test) {
+    return is_known_(test) || (test.site.empty() && has_test(masked_tests_, test));
+  };
+  if (!std::ranges::all_of(read_(output, {}).failed, is_covered)) return std::nullopt;
   const std::optional<int> code = is_grep ? mask_grep(child, results) : std::nullopt;
   add_results(process.redirected_output);
   // A `grep` that prints may be only a filter, so the exit code 1 may itself fail the script.
@@ -210,8 +214,10 @@ std::optional<int> TestSteps::mask_runner(const ChildExit& child, const Process&
     failed_step_ = {child, text};
   const bool quotes_results = masked_status_ && process.is_script && is_result(process.piped_input);
   if (child.status.signal != 0 || is_in_failed_pipeline || quotes_results ||
-      !own.explains_exit(child.status.code) || !are_known(own))
+      !own.explains_exit(child.status.code) || !are_known(own)) {
+    unmasked_tests_.insert(unmasked_tests_.end(), own.failed.begin(), own.failed.end());
     return std::nullopt;
+  }
   last_failure = {};
   stops_at_failure_ |= own.has_failed_fast;
   masked_status_ = child.status;
@@ -227,6 +233,10 @@ void TestSteps::complete(TestOutput& output) const {
         return is_fail_fast(command_, each.second.paths_read, read_file_);
       });
   for (const ReportedTest& test : masked_tests_) {
+    for (ReportedTest& quoted : output.failed) {
+      if (quoted.site.empty() && has_test({quoted}, test) && !has_test(unmasked_tests_, test))
+        quoted.site = test.site;
+    }
     if (has_test(output.failed, test)) continue;
     output.failed.push_back(test);
     output.cases.push_back(test);

@@ -40,8 +40,7 @@ class TestSteps {
   std::optional<int> on_exit(const sim::process::ChildExit& child);
 
   /// Returns the failed tests that a running process has reported, unless it may have read them
-  /// from
-  /// another step.
+  /// from another step.
   std::vector<ReportedTest> failures_of(int process) const;
   /// Returns the id of the process that has written the latest output.
   int last_writer() const { return last_writer_; }
@@ -97,6 +96,7 @@ class TestSteps {
   bool has_unexplained_check_ = false;  // A masked step has not mentioned a failed test.
   std::optional<sim::process::ExitStatus> masked_status_;
   std::vector<ReportedTest> masked_tests_;
+  std::vector<ReportedTest> unmasked_tests_;  // The failures of the other runners.
   std::set<std::string> result_lines_;  // Written by masked runners, or derived from their output.
   bool has_script_read_results_ = false;  // By a failed script or a `grep` that prints.
   std::optional<Step> failed_step_;  // The last program, if it has failed and reported no test.

@@ -85,12 +85,7 @@ class SweepRunner {
       return session_.shard_results().find(origin_, seed, seeds_.range);
     };
     many.repeated = [this](RunRecord& record, const WorkerDeath& death) {
-      const auto is_known_crash = [](const RunFailure& each) {
-        return each.is_known && each.key.check.empty();
-      };
-      if (record.verdict > RunVerdict::inconclusive ||
-          std::ranges::any_of(record.failures, is_known_crash))
-        return;
+      if (explains_worker_death(record)) return;
       const std::string text = "the process that ran it " + death.text;
       if (!death.was_killed)
         return mark_unrepeatable(validated_.scenario, sweep_, record, record, "it crashed");

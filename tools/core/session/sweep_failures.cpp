@@ -70,6 +70,13 @@ void report_each_failure(RunSession& session, const ValidatedScenario& validated
   if (!flags.quiet) session.report([&](const Style&) { return text; });
 }
 
+bool explains_worker_death(const RunRecord& record) {
+  return record.verdict > RunVerdict::inconclusive ||
+         std::ranges::any_of(record.failures, [](const RunFailure& each) {
+           return each.is_known && each.key.check.empty();
+         });
+}
+
 void mark_unrepeatable(const Scenario& scenario, const SweepOptions& sweep, RunRecord& record,
                        const RunRecord& alone, const std::string& title) {
   const std::optional<RunRecord> again = run_alone(sweep, record.seed);

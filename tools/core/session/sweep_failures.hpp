@@ -22,4 +22,7 @@ void report_each_failure(RunSession& session, const ValidatedScenario& validated
 void mark_unrepeatable(const Scenario& scenario, const SweepOptions& sweep, RunRecord& record,
                        const RunRecord& alone, const std::string& title);
 
+/// Returns true if the repetition of a seed whose worker died has failed, or has a known crash.
+bool explains_worker_death(const RunRecord& record);
+
 }  // namespace ordeal::tools
