@@ -81,7 +81,7 @@ void locate_assertions(const Lines& lines, std::vector<ReportedTest>& failed) {
     // Mocha puts the name of a test below those of its suites.
     if (heading.match(line) ||
         (current == nullptr && line.starts_with("   ") && line.ends_with(':'))) {
-      // Of two namesakes, the first has the earlier section.
+      // Tests with the same name have their sections in the order of `failed`.
       current = &*std::ranges::max_element(failed, {}, [&](const ReportedTest& test) {
         return std::pair(resemblance(line, test), !sections.contains(&test));
       });
