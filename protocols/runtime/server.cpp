@@ -146,6 +146,7 @@ class Server {
       write_log(Severity::error, failure->kind == sim::FailureKind::program
                                      ? failure->message
                                      : failure->reason() + " (fiber " + failure->fiber + ')');
+      if (supervisor_) Supervisor::report(*failure);
       return kFailureExitCode;
     }
     directory_.sync_all();

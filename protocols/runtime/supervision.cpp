@@ -2,7 +2,14 @@
 
 #include <sys/socket.h>
 
+#include <array>
+#include <charconv>
+#include <cstdlib>
 #include <sstream>
+
+#include "sim/core/loaded_objects.hpp"
+#include "sim/core/terminating_exception.hpp"
+#include "sim/real/fatal_signals.hpp"
 
 namespace ordeal::protocols::runtime {
 namespace {
@@ -13,6 +20,58 @@ std::string read_available(int socket) {
   for (char byte = 0; ::recv(socket, &byte, 1, MSG_DONTWAIT) == 1;) bytes += byte;
   return bytes;
 }
+
+pid_t supervised_process = 0;  // 0 without a Supervisor. A forked child has another id.
+
+// Like send_control_line(), but async-signal-safe.
+void send_number(std::string_view keyword, std::uint64_t number) {
+  std::array<char, 64> line{};
+  char* end = line.data() + keyword.copy(line.data(), 16);
+  *end++ = ' ';
+  end = std::to_chars(end, &line.back(), number).ptr;
+  *end++ = '\n';
+  ::send(STDIN_FILENO, line.data(), static_cast<std::size_t>(end - line.data()),
+         MSG_DONTWAIT | MSG_NOSIGNAL);
+}
+
+// Reports the first crash only. Without `stack`, captures the current one. That comes last, because
+// the unwinder may fault on a corrupt stack.
+void send_crash(sim::FailureKind kind, const sim::Backtrace* stack = nullptr) {
+  if (std::exchange(supervised_process, 0) != ::getpid()) return;
+  send_number("crash", static_cast<std::uint64_t>(kind));
+  const sim::Backtrace frames = stack != nullptr ? *stack : sim::Backtrace::capture();
+  for (std::size_t i = 0; i < frames.size; ++i) send_number("frame", frames.addresses[i]);
+}
+
+void send_message(const std::string& message) {
+  constexpr int kLinesMax = 20;  // The socket must have space for the rest of the report.
+  std::istringstream lines(message);
+  std::string line;
+  for (int i = 0; i < kLinesMax && std::getline(lines, line); ++i)
+    send_control_line(STDIN_FILENO, "message " + line);
+}
+
+std::terminate_handler previous_terminate = nullptr;
+
+void send_terminating_exception() {
+  if (supervised_process == ::getpid() && std::current_exception()) {
+    send_message(sim::terminating_exception_text());
+    send_crash(sim::FailureKind::exception);
+  }
+  previous_terminate();
+}
+
+void send_fatal_signal(const siginfo_t& signal, bool is_stack_overflow) {
+  if (supervised_process != ::getpid()) return;
+  if (is_stack_overflow) return send_crash(sim::FailureKind::stack_overflow);
+  send_number("signal", static_cast<std::uint64_t>(signal.si_signo));
+  if ((signal.si_signo == SIGSEGV || signal.si_signo == SIGBUS) && signal.si_code > 0 &&
+      signal.si_code != SI_KERNEL)
+    send_number("address", reinterpret_cast<std::uintptr_t>(signal.si_addr));
+  send_crash(sim::FailureKind::signal);
+}
+
+void send_exit() { send_crash(sim::FailureKind::exit); }
 
 }  // namespace
 
@@ -32,7 +91,21 @@ Supervisor::Supervisor(Host& host) {
     send_control_line(STDIN_FILENO,
                       "role " + node.role() + ' ' + std::to_string(node.role_number()));
   });
+  for (const auto& [bias, path] : sim::loaded_objects())
+    send_control_line(STDIN_FILENO, "object " + std::to_string(bias) + ' ' + path);
+  supervised_process = ::getpid();
+  sim::real::observe_fatal_signals(&send_fatal_signal);
+  std::atexit(&send_exit);
+  if (previous_terminate == nullptr)
+    previous_terminate = std::set_terminate(&send_terminating_exception);
   send_control_line(STDIN_FILENO, "ready");
+}
+
+Supervisor::~Supervisor() { supervised_process = 0; }
+
+void Supervisor::report(const sim::Failure& failure) {
+  send_message(failure.requirement.empty() ? failure.message : failure.requirement);
+  send_crash(failure.kind, &failure.backtrace);
 }
 
 void Supervisor::on_line(const std::optional<std::string>& line) {

@@ -19,11 +19,14 @@ struct FatalSignal {
   struct sigaction previous = {};
 };
 
-std::array<FatalSignal, 5> fatal_signals = {{{SIGSEGV, "SIGSEGV"},
+std::array<FatalSignal, 6> fatal_signals = {{{SIGSEGV, "SIGSEGV"},
                                              {SIGBUS, "SIGBUS"},
                                              {SIGILL, "SIGILL"},
                                              {SIGFPE, "SIGFPE"},
+                                             {SIGTRAP, "SIGTRAP"},
                                              {SIGABRT, "SIGABRT"}}};
+
+FatalSignalObserver fatal_signal_observer = nullptr;
 
 // spdlog is not async-signal-safe.
 void write_unformatted(std::string_view text) {
@@ -44,10 +47,14 @@ void on_fatal_signal(int number, siginfo_t* info, void*) {
   }
   write_unformatted(is_overflow ? "; raise limits.stack or --stack\n" : "\n");
   ::sigaction(number, &signal.previous, nullptr);
-  if (info->si_code <= 0) ::raise(number);  // A fault recurs by itself.
+  if (fatal_signal_observer != nullptr) fatal_signal_observer(*info, is_overflow);
+
+  if (info->si_code <= 0 || number == SIGTRAP) ::raise(number);  // A fault recurs by itself.
 }
 
 }  // namespace
+
+void observe_fatal_signals(FatalSignalObserver observer) { fatal_signal_observer = observer; }
 
 void log_fatal_signals() {
   static bool is_installed = false;
@@ -61,7 +68,7 @@ void log_fatal_signals() {
   }
   struct sigaction action {};
   action.sa_sigaction = &on_fatal_signal;
-  action.sa_flags = SA_ONSTACK | SA_SIGINFO;
+  action.sa_flags = SA_ONSTACK | SA_SIGINFO | SA_NODEFER;  // The observer may fault too.
   for (FatalSignal& signal : fatal_signals) ::sigaction(signal.number, &action, &signal.previous);
 }
 

@@ -6,6 +6,7 @@
 
 #include "protocols/api/world_properties.hpp"
 #include "tests/tools/cli_fixtures.hpp"
+#include "tools/core/run/crash_codes.hpp"
 #include "tools/core/sweep/failure_groups.hpp"
 #include "tools/core/sweep/fault_attribution.hpp"
 
@@ -139,6 +140,13 @@ TEST_CASE("two rules of one property are listed, shrunk and kept apart") {
   CHECK(run({"runs/latest/minimal.yaml", "--keep", "none"})["runs"][0]["key"] == second);
   CHECK(folder.sim({"keep", "@last"}).exit == 0);
   CHECK(run({"regressions"})["runs"][0]["failures"].back()["key"] == second);
+}
+
+TEST_CASE("the key of an exception has no number and no key of the workload") {
+  sim::Failure failure;
+  failure.kind = sim::FailureKind::exception;
+  failure.message = "a box for x and k4 has 17 items";
+  CHECK(failure_key(failure).cause == "a box for N and N has N items");
 }
 
 TEST_CASE("a known crash is counted, and another crash fails") {

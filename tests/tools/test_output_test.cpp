@@ -311,6 +311,10 @@ TEST_CASE("the cause of an exit has the innermost own frame of the final traceba
        "exit 1 in main.(*Log).load"},
       {"a.py:9 in serve\n    load()\na.py:3 in load\n    x\nKeyError: 1\nwhile handling {} from c1",
        "exit 1 in load (KeyError)"},
+      {"a.py:9 in vote\n    lookup(state, \"term\")\na.py:3 in lookup\n    d[k]\nKeyError: 'term'",
+       "exit 1 in lookup from vote (KeyError)"},
+      {"a.py:9 in vote\n    load('term')\na.py:3 in load\n    d['term']\nKeyError: 'term'",
+       "exit 1 in load (KeyError)"},
       {"a.rb:3:in `load': x (KeyError)\n\tfrom a.rb:9:in `<main>'", "exit 1 in load"},
       {"thread 'main' panicked at src/log.rs:3:4:\nx", "exit 1 in log.rs"},
       {"  File \"/a.py\", line 3, in handled\nKeyError: 1\na\nb\nc\nd\ne\nf", "exit 1"}};

@@ -71,6 +71,7 @@ SweepOptions CandidateRunner::sweep_of(std::uint64_t count) const {
 void CandidateRunner::each(std::uint64_t count, const Make& make,
                            const std::function<bool(const Failure&)>& take,
                            std::uint64_t events_max) {
+  constexpr std::uint64_t kProbeEvents = 2'000;  // The cost of forking a probe.
   if (count == 0 || is_over() || events_ >= events_max) return;
   const Scenario sample = make(0);
   sim::StackPool stacks(sample.stack_size);
@@ -87,6 +88,7 @@ void CandidateRunner::each(std::uint64_t count, const Make& make,
       return true;
     const bool has_run = record.events != 0 || record.verdict != RunVerdict::pass;
     if (has_run) ++runs_;
+    if (has_run && many.probes) events_ += kProbeEvents;
     events_ += cost_factor_ * record.events + (record.key.code == kStallCode ? kStallEvents : 0);
     if (reproduces && !take({record.seed, record})) return false;
     return events_ < limits_.events_max && events_ < events_max && runs_ < limits_.runs_max;

@@ -59,6 +59,7 @@ Scenario guard_against(const RunResult& failure, const Scenario& run) {
   if (system.empty()) system = run.protocol;
   const FailureKey key = record_of(run, failure).key;
   out.guards.emplace().breaks = FailurePattern::of(key);
+  out.guards->site = key.site;
   out.focus.reset();
   exclude_from_known(key, effective_kinds(failure.faults), out.known_failures);
   ExpectedResult any;

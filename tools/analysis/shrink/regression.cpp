@@ -250,9 +250,10 @@ bool has_fault_like(const Scenario& regression, const std::string& kind) {
 
 bool has_guarded_failure(const Scenario& regression, const RunResult& result) {
   const bool has_left_script = result.failure && result.failure->kind == sim::FailureKind::script;
-  // An entry that needs a kind of fault that the saved run lacks describes another bug.
+  // An entry describes another bug if it names another site, or needs a kind of fault that the
+  // saved run lacks.
   const auto is_own = [&](const KnownFailure* known) {
-    return known->pattern.site.empty() &&
+    return FailurePattern{.site = known->pattern.site}.matches({.site = regression.guards->site}) &&
            (known->needs.empty() || has_fault_like(regression, known->needs));
   };
   return !has_left_script && std::ranges::any_of(result.failures(), [&](const RunFailure& failure) {

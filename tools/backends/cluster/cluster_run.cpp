@@ -10,6 +10,7 @@
 #include "sim/real/gateway.hpp"
 #include "tools/backends/cluster/served_scenario.hpp"
 #include "tools/backends/cluster/server_process.hpp"
+#include "tools/core/crash/symbolizer.hpp"
 #include "tools/core/run/crash_codes.hpp"
 #include "tools/core/run/verdict.hpp"
 #include "tools/core/support/atomic_file.hpp"
@@ -182,6 +183,8 @@ ClusterRun run_cluster(const Scenario& scenario, const protocols::ProtocolSpec& 
                        const ClusterRunOptions& options) {
   const StopSignal handlers;      // They also cover the checks and the teardown.
   std::signal(SIGQUIT, SIG_DFL);  // Ends a stuck run. The servers die with this process.
+  if (!scenario.known_failures.empty())
+    load_symbols();  // A known crash must not stall the clients.
   RunResult result = LocalCluster(scenario, spec, options).run();
   result.determinism = protocols::Determinism::nondeterministic;
   return {std::move(result), StopSignal::first()};

@@ -51,6 +51,7 @@ ServerProcess::ServerProcess(sim::Node& node, const Options& options)
   control_ = Descriptor(ends[0]);
   const Descriptor input(ends[1]);
   const Descriptor log(::open(log_.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666));
+  log_start_ = static_cast<std::size_t>(::lseek(log.number(), 0, SEEK_END));
   update_cuts();
   SubprocessOptions process{.argv = options.command,
                             .stdio = {input.number(), log.number(), log.number()},
@@ -129,6 +130,7 @@ sim::EventHandle ServerProcess::in_world(std::function<void(sim::Node&)> action)
 void ServerProcess::on_line(const std::optional<std::string>& line) {
   if (!line) return on_exit();
   is_ready_ |= line == "ready";
+  crash_.add_line(*line);
   std::istringstream tokens(*line);
   std::string report, role;
   std::uint64_t number = 0;
@@ -152,6 +154,17 @@ void ServerProcess::on_line(const std::optional<std::string>& line) {
   }
 }
 
+sim::Failure ServerProcess::failure_of_exit(int status) const {
+  sim::Failure failure = node_.kernel().describe_failure(
+      sim::FailureKind::program, node_.name() + ' ' + exit_text(status) + "; its log ends with:");
+  failure.node = node_.name();
+  if (crash_.describe(read_file_or_empty(log_).erase(0, log_start_), failure)) return failure;
+  failure.code = kServerExitedCode;
+  failure.details = last_log_lines(log_);
+  failure.requirement = exit_text(status);  // the cause in its key
+  return failure;
+}
+
 // The control socket has been closed, normally because the process is exiting.
 void ServerProcess::on_exit() {
   for (int waited_ms = 0; waited_ms < 10'000 && !has_exited(pid_); ++waited_ms) ::usleep(1'000);
@@ -164,11 +177,7 @@ void ServerProcess::on_exit() {
   }
   sim::Kernel& kernel = node_.kernel();
   if (kernel.failure()) return;
-  sim::Failure failure = kernel.describe_failure(
-      sim::FailureKind::program, node_.name() + ' ' + exit_text(status) + "; its log ends with:");
-  failure.code = kServerExitedCode;
-  failure.details = last_log_lines(log_);
-  failure.requirement = exit_text(status);  // the cause in its key
+  sim::Failure failure = failure_of_exit(status);
   if (!is_ready_ || is_before_scenario() || !excuses_exit_(failure))
     return kernel.abort(std::move(failure));
   in_world([stays_down = is_stopping_](sim::Node& node) {

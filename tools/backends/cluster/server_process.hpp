@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "sim/real/reactor.hpp"
+#include "tools/backends/cluster/server_crash.hpp"
 #include "tools/core/support/descriptor.hpp"
 
 namespace ordeal::tools {
@@ -58,6 +59,7 @@ class ServerProcess {
  private:
   void on_line(const std::optional<std::string>& line);
   void on_exit();
+  sim::Failure failure_of_exit(int status) const;
   bool is_before_scenario() const { return reactor_.now() == sim::Time{}; }
   sim::EventHandle in_world(std::function<void(sim::Node&)> action);
 
@@ -68,6 +70,8 @@ class ServerProcess {
   std::function<bool(const sim::Failure&)> excuses_exit_;
   mutable std::ostream* notices_;  // Null once the notice has been printed.
   mutable sim::Duration start_time_{};
+  std::size_t log_start_ = 0;  // The offset of the output of this incarnation.
+  ServerCrash crash_;
   pid_t pid_ = -1;
   Descriptor control_;
   std::optional<sim::real::LineReader> reader_;

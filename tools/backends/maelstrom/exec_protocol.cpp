@@ -61,6 +61,13 @@ std::vector<protocols::Setting> exec_settings(ExecSettings& settings) {
   };
 }
 
+// An uncaught exception ends only its thread in Python, Java and Ruby, which a program may
+// tolerate.
+bool reports_dead_thread(std::string_view log) {
+  return log.find("Exception in thread ") != log.npos ||
+         log.find("> terminated with exception") != log.npos;
+}
+
 // Collects the programs' logs and warnings. Tracks whether untraced programs stay in lockstep with
 // simulated time, and forwards pauses to them.
 class ExecProperties final : public protocols::Properties {
@@ -139,6 +146,10 @@ class ExecProperties final : public protocols::Properties {
       warnings.push_back(*std::move(stale));
     }
     add_thread_warnings(cluster_.world, warnings);
+    if (std::ranges::any_of(ExecState::of(cluster_)->logs, [](const auto& each) {
+          return reports_dead_thread(each.second.text());
+        }))
+      warnings.push_back({"", "a thread ended with an uncaught exception; see the nodes' logs"});
     std::ranges::move(supervised_.warnings(), std::back_inserter(warnings));
     std::ranges::move(selected_->warnings(), std::back_inserter(warnings));
     return warnings;

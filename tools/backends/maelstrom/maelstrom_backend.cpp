@@ -2,13 +2,16 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <fstream>
 #include <nlohmann/json.hpp>
 
 #include "sim/faults/fault_spec.hpp"
 #include "sim/process/host.hpp"
+#include "tools/backends/host/search_path.hpp"
 #include "tools/backends/maelstrom/exec_program.hpp"
 #include "tools/backends/maelstrom/exec_protocol.hpp"
 #include "tools/backends/maelstrom/program_properties.hpp"
+#include "tools/backends/supervisor/project_files.hpp"
 #include "tools/core/run/verdict.hpp"
 #include "tools/core/scenario/backends.hpp"
 #include "tools/core/scenario/codes.hpp"
@@ -103,6 +106,30 @@ void load_selected_properties(const Scenario& scenario) {
   for (const std::string& name : names) {
     if (name != kNoProperties) find_program_properties(name);
   }
+}
+
+bool is_native_program(const std::string& file) {
+  std::string magic(4, '\0');
+  std::ifstream(file, std::ios::binary).read(magic.data(), std::ssize(magic));
+  return magic == "\177ELF";
+}
+
+// Hashes the files that `command` names and, unless it is a single native program, the sources
+// around them. `folder` has the scenario.
+std::uint64_t hash_command_files(std::vector<std::string> command,
+                                 const std::filesystem::path& folder) {
+  const bool is_own_binary = is_native_program(command.front()) &&
+                             !command.front().starts_with("/usr/") &&
+                             !command.front().starts_with("/bin/");
+  if (!is_host_file(command.front()))
+    command.front() = find_program(command.front(), search_path().text);
+  std::erase_if(command, std::not_fn(&is_host_file));
+  std::uint64_t hash = 0;
+  for (const std::string& file : command) hash = fold_file(hash, file);
+  std::erase_if(command, &is_native_program);
+  if (command.empty() && is_own_binary) return hash;
+  return sim::fold(hash, hash_source_root(command.empty() ? (folder / ".").string()
+                                                          : find_source_root(command, folder)));
 }
 
 class MaelstromBackend final : public ProtocolBackend {
@@ -204,11 +231,19 @@ class MaelstromBackend final : public ProtocolBackend {
     return is_traced(scenario.settings) ? same_machine : unchecked;
   }
 
+  BinaryHashes code_hashes() const override {
+    BinaryHashes hashes;
+    for (const auto& [version, command] : commands_)
+      hashes[version] = sim::digest_text(hash_command_files(command, folder_));
+    return hashes;
+  }
+
  private:
   void read_program(ParseContext& context, const Fields& nodes) override {
     if (nodes.reject_both(kExec, "run") || nodes.reject_both(kExec, "variant")) return;
     commands_[""] = read_command_line(context.document, *nodes.find(kExec));
     if (commands_[""].empty()) return;
+    folder_ = std::filesystem::path(context.document.source().name()).parent_path();
     context.spec = spec_;
     context.scenario.protocol = kExec;
   }
@@ -221,6 +256,7 @@ class MaelstromBackend final : public ProtocolBackend {
   }
 
   ExecCommands commands_;
+  std::filesystem::path folder_;  // of the scenario
 };
 
 }  // namespace

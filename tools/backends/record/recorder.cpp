@@ -79,8 +79,7 @@ class Recorder {
       read_everything();
       nemesis_.check_recovery();
       workload_.add_faults(nemesis_.records());
-      run_.end_recovery();
-      wait_while([] { return true; });
+      test_service();
     }
     history_.flush();
     recording_.status = status();
@@ -191,6 +190,14 @@ class Recorder {
     if (!recording_.lacks_final_reads) return;
     world_.kernel().stop();
     record_failed_drains();
+  }
+
+  // The probes of a failing service go on for half a minute, which is too long after a signal.
+  void test_service() {
+    run_.end_recovery();
+    const sim::Time limit = now() + 2s;
+    wait_while([&] { return StopSignal::first() == 0 || now() < limit; });
+    has_run_as_planned_ &= !is_running_ || StopSignal::first() == 0;
   }
 
   // Records an indeterminate drain, as Jepsen does, so that the checker allows remaining elements.

@@ -7,10 +7,6 @@
 
 namespace ordeal::tools {
 
-FailureKey property_failure(const std::string& check, const protocols::ViolationKey& key) {
-  return {kPropertyCode, check, key.subject, key.cause, key.site};
-}
-
 bool ExpectedFailures::is_known(const std::string& check,
                                 const protocols::ViolationKey& key) const {
   return tools::is_known(known, property_failure(check, key));

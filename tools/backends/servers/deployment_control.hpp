@@ -12,6 +12,7 @@
 #include "tools/backends/servers/deployment.hpp"
 #include "tools/backends/supervisor/exit_cause.hpp"
 #include "tools/backends/supervisor/supervision.hpp"
+#include "tools/core/run/early_end.hpp"
 #include "tools/core/run/program_events.hpp"
 #include "tools/core/scenario/failure_key.hpp"
 
@@ -26,9 +27,6 @@ struct ServerFailed {
   std::string reason;  ///< E.g. "ended with exit code 1".
 };
 BOOST_DESCRIBE_STRUCT(ServerFailed, (), (reason))
-
-/// Returns the key of a violation of the property `check`.
-FailureKey property_failure(const std::string& check, const protocols::ViolationKey& key);
 
 /// The failures that a scenario names.
 struct ExpectedFailures {

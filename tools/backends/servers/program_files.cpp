@@ -1,7 +1,7 @@
 #include "tools/backends/servers/program_files.hpp"
 
 #include <algorithm>
-#include <fstream>
+#include <climits>
 #include <functional>
 #include <set>
 #include <sstream>
@@ -11,8 +11,8 @@
 #include "sim/trace/trace.hpp"
 #include "tools/backends/host/search_path.hpp"
 #include "tools/backends/servers/node_files.hpp"
-#include "tools/backends/servers/project_files.hpp"
 #include "tools/backends/supervisor/launcher.hpp"
+#include "tools/backends/supervisor/project_files.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -62,21 +62,9 @@ std::string file_argument(const std::filesystem::path& file, const std::filesyst
   return is_in_search_path(path) ? "./" + path : path;
 }
 
-// Folds the file's contents into `hash`. If the file exceeds 256 MiB, as a disk image may, only its
-// size and evenly spaced samples are hashed.
-std::uint64_t fold_file(std::uint64_t hash, const std::string& path) {
-  constexpr std::streamoff kChunkBytes = 1 << 16;
-  constexpr std::streamoff kChunksMax = 1 << 12;
-  std::ifstream file(path, std::ios::binary | std::ios::ate);
-  const std::streamoff size = file.tellg();
-  const std::streamoff stride = std::max(kChunkBytes, size / kChunksMax);
-  if (stride > kChunkBytes) hash = sim::fold(hash, static_cast<std::uint64_t>(size));
-  std::string chunk(kChunkBytes, '\0');
-  for (std::streamoff at = 0; at < size && file; at += stride) {
-    const auto count = file.seekg(at).read(chunk.data(), kChunkBytes).gcount();
-    hash = sim::fold(hash, sim::hash_bytes({chunk.data(), static_cast<std::size_t>(count)}));
-  }
-  return hash;
+// Returns the folder_entries() that the nodes see of a project.
+PathList project_entries(const std::filesystem::path& project, DotFolders dot_folders) {
+  return folder_entries(project, hidden_paths(project), INT_MAX, dot_folders);
 }
 
 // Folds the names and the contents of a project's files into a hash.
@@ -89,34 +77,10 @@ std::uint64_t hash_project(const std::filesystem::path& project) {
   return hash;
 }
 
-// Returns a hash of the scripts of installed packages. Their other files can hold paths of the
-// machine.
-std::uint64_t hash_dependencies(const std::filesystem::path& root) {
-  std::uint64_t sum = 0;  // independent of the order of the entries
-  for (const char* folder : {"node_modules", "venv/lib", ".venv/lib"}) {
-    std::error_code error;
-    for (std::filesystem::recursive_directory_iterator next(root / folder, error), end;
-         !error && next != end; next.increment(error)) {
-      const std::string name = next->path().filename();
-      if (name.starts_with('.') && name != ".pnpm") next.disable_recursion_pending();  // caches
-      if ((name.ends_with("js") || name.ends_with(".py")) && is_host_file(next->path()))
-        sum += fold_file(sim::hash_bytes(name), next->path());
-    }
-  }
-  return sum;
-}
-
-// A source root may be any folder, so only three levels of it are searched.
 std::uint64_t hash_inputs(const Deployment& deployment) {
-  const std::string& root =
-      deployment.project.empty() ? deployment.source_root : deployment.project;
-  std::uint64_t hash = root.empty() ? 0 : hash_dependencies(root);
-  for (const std::filesystem::path& path :
-       input_files(deployment.project.empty()
-                       ? folder_entries(deployment.source_root, {"runs"}, 3, DotFolders::list)
-                       : project_entries(deployment.project, DotFolders::list)))
-    hash = fold_file(sim::fold(hash, sim::hash_bytes(path.filename().native())), path);
-  return hash;
+  const std::string& project = deployment.project;
+  return project.empty() ? hash_source_root(deployment.source_root)
+                         : hash_sources(project, project_entries(project, DotFolders::list));
 }
 
 // Returns true for caches and installed dependencies.
@@ -225,7 +189,6 @@ BinaryHashes hash_files_of_run(const Deployment& deployment, const std::function
   return hashes;
 }
 
-// The source root is the scenario's folder, or its parent, if that holds a file of the commands.
 void locate_program_files(Deployment& deployment, const std::filesystem::path& folder) {
   if (!deployment.project.empty()) return;
   std::vector<std::string> files;
@@ -237,15 +200,8 @@ void locate_program_files(Deployment& deployment, const std::filesystem::path& f
         files.push_back(path = file_argument(folder / path, "."));
     }
   });
-  if (files.empty() || !deployment.source_root.empty()) return;
-  for (const std::filesystem::path& root :
-       {folder / ".", folder / "..", std::filesystem::path(files.front()).parent_path() / "."}) {
-    deployment.source_root = relative_path(root, ".");
-    const auto is_inside = [&](const std::string& file) {
-      return !relative_file(file, root).starts_with("../");
-    };
-    if (std::ranges::any_of(files, is_inside)) return;
-  }
+  if (!files.empty() && deployment.source_root.empty())
+    deployment.source_root = find_source_root(files, folder);
 }
 
 void relocate_program_files(Deployment& deployment, const std::filesystem::path& folder) {

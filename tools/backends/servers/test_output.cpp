@@ -262,8 +262,11 @@ bool is_summary_title(const std::string& line) {
 std::vector<ReportedTest> TestOutput::failures_within(const TestOutput& prefix) const {
   const auto summaries = std::ranges::count_if(lines, &is_summary_title);
   std::string marks = progress_marks(prefix);
-  std::vector<ReportedTest> found;
-  for (const ReportedTest& test : failed) {
+  // A test that the prefix names must not leave its mark to a test of a later runner's report.
+  std::vector<ReportedTest> ordered = failed, found;
+  std::stable_partition(ordered.begin(), ordered.end(),
+                        [&](const ReportedTest& test) { return has_test(prefix.failed, test); });
+  for (const ReportedTest& test : ordered) {
     std::size_t mark = marks.npos;
     if (summaries == 1) mark = marks.find(test.progress_mark);
     if (summaries == 0 && report_files == 1) mark = marks.find_first_of("FE");

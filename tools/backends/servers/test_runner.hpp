@@ -63,8 +63,9 @@ class TestRunner final : public DeploymentPhase {
     bool is_truncated = false;  // The beginning of `output` has been dropped.
     std::set<std::string> reports = {};
     std::optional<std::string> output_before_outage = {};  // Set at the first output after one.
-    sim::Time last_exec = began;                // When the first process began its current program.
-    std::vector<ReportedTest> unaffected = {};  // See note_unaffected_step().
+    sim::Time last_exec = began;  // When the first process began its current program.
+    std::vector<ReportedTest> failed_before_exec = {};
+    std::vector<ReportedTest> unaffected = {};          // See note_unaffected_step().
     std::vector<protocols::Diagnostic> diagnosis = {};  // Set if the test timed out.
     std::optional<TestSteps> steps = {};                // Set if the scenario has known failures.
   };

@@ -70,8 +70,9 @@ void TestRunner::note_unaffected_step(Execution& execution, int process, sim::Ti
   if (outages_.empty() || !contacts_.is_active(test.node->id(), began) ||
       outages_.explain(property_failure(test.name, {}), test.node->id(), began))
     return;
-  std::ranges::move(execution.steps->failures_of(process),
-                    std::back_inserter(execution.unaffected));
+  std::ranges::copy_if(
+      execution.steps->failures_of(process), std::back_inserter(execution.unaffected),
+      [&](const ReportedTest& failed) { return !has_test(execution.failed_before_exec, failed); });
 }
 
 // Returns e.g. `the test "pays once" failed (exit code 1)`. `test` is null for the whole command.
@@ -110,7 +111,8 @@ void TestRunner::follow_steps(Execution& execution, sim::process::Command& comma
     next(stream, bytes);
   };
   command.on_exec = [&](const sim::process::ExecutedProgram& program) {
-    if (read_output(test, execution.output, {}).failed.empty()) execution.last_exec = world_.now();
+    execution.last_exec = world_.now();
+    execution.failed_before_exec = read_output(test, execution.output, {}).failed;
     steps.on_exec(program);
   };
   command.on_redirected_output = std::bind_front(&TestSteps::on_redirected_output, &steps);

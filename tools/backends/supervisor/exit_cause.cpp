@@ -12,13 +12,15 @@ namespace ordeal::tools {
 namespace {
 
 struct SourceFrame {
-  std::string function;  // Empty if it has no name.
-  std::string location;  // A path and a line, or a binary and an address.
+  std::string function;     // Empty if it has no name.
+  std::string location;     // A path and a line, or a binary and an address.
+  std::string source = {};  // The text of that line, if Python has printed it.
 };
 
 struct Traceback {
   std::vector<SourceFrame> frames;  // The innermost is first.
   std::string exception;
+  std::string message = {};  // Only from Python.
 };
 
 struct FramePatterns {
@@ -33,6 +35,7 @@ struct FramePatterns {
   LogPattern exception{
       "^(Exception in thread \".*\" |Caused by: "
       ")?([A-Za-z0-9_$]+\\.)*([A-Za-z0-9_$]*(Error|Exception))(:| \\[|$)"};
+  LogPattern message{"^[^ ]+: '?(.*[^'])'?$"};
   LogPattern foreign_location{
       "^(node:|<|/rustc/|library/|index "
       ")|/(lib/python[0-9.]*|node_modules|lib/ruby|gems|pkg/mod|\\.cargo)/|"
@@ -95,9 +98,12 @@ Traceback final_traceback(std::string_view output) {
     } else if (is(patterns.rust)) {
       add({"", parts[2]}, true);
     } else if (line.find_first_not_of(" \t") == 0) {
+      if (is_python && gap == 0 && is(patterns.message)) traceback.message = parts[1];
       if (is(patterns.exception))
         (is_python && gap == 0 ? traceback.exception : exception) = parts[3];
       if (++gap > kTrailingLinesMax || is(patterns.go_start)) traceback = {};
+    } else if (is_python && gap == 0 && !traceback.frames.empty()) {
+      traceback.frames.front().source += line;
     }
     previous = line;
   }
@@ -120,6 +126,21 @@ std::optional<SourceFrame> own_frame(const std::vector<SourceFrame>& frames) {
       return SourceFrame{frame.function, frame.location.substr(frame.location.rfind('/') + 1)};
   }
   return std::nullopt;
+}
+
+// A helper such as `ensure(ok, "table full")` fails for many reasons. The result therefore also
+// names the caller that has the message as a literal.
+std::optional<SourceFrame> responsible_frame(const Traceback& traceback) {
+  const std::string& message = traceback.message;
+  std::vector<SourceFrame> quoting = traceback.frames;
+  std::erase_if(quoting, [&](const SourceFrame& frame) {
+    return message.empty() || (frame.source.find('"' + message + '"') == std::string::npos &&
+                               frame.source.find('\'' + message + '\'') == std::string::npos);
+  });
+  const std::optional<SourceFrame> inner = own_frame(traceback.frames), caller = own_frame(quoting);
+  if (!caller || caller->location == inner->location) return inner;
+  return SourceFrame{inner->function + " from " + caller->function,
+                     inner->location + " from " + caller->location};
 }
 
 // Returns the frames of `stack` that are outside runtimes and the C library.
@@ -171,7 +192,7 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
   output.remove_prefix(output.size() - std::min(output.size(), kTailBytesMax));
   const Traceback traceback =
       final_traceback(status.code != 0 || status.signal == SIGABRT ? output : "");
-  std::optional<SourceFrame> frame = own_frame(traceback.frames);
+  std::optional<SourceFrame> frame = responsible_frame(traceback);
   if (frame && frame->function.empty())
     frame->function = frame->location.substr(0, frame->location.find(':'));
   if (!frame) frame = own_frame(native_frames(stack));

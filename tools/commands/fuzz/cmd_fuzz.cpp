@@ -22,6 +22,7 @@ Status read_fuzz_flags(Invocation call, RunFlags& flags) {
   if (prints && flags.format != Format::human) {
     return usage_error("CLI007", "--print and --json exclude each other");
   }
+  if (prints && flags.junit) return usage_error("CLI007", "--print and --junit exclude each other");
   const auto faults = call.value(flag::kFaults);
   if (!faults || !split_at_commas(*faults).empty()) return {};
   return usage_error("CLI006", "--faults takes kinds such as crash,partition");
@@ -41,6 +42,7 @@ Result<ValidatedScenario> read_watched_target(const Invocation& call, RunFlags& 
 }  // namespace
 
 Result<ExitCode> cmd_fuzz(const Invocation& call) {
+  if (!call.has(flag::kPrint)) invalidate_junit_report(call);
   RunFlags flags;
   ORDEAL_TRY(read_fuzz_flags(call, flags));
   ValidatedScenarios target(1);

@@ -24,6 +24,7 @@ std::string run_alone(Scenario scenario) {
   scenario.name = "run";
   scenario.about.clear();
   scenario.known_failures.clear();
+  scenario.guards->site.clear();
   scenario.guards->reached.clear();
   scenario.guards->runs = 1;
   scenario.guards->rate = {};

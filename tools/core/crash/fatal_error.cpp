@@ -39,18 +39,19 @@ bool read_assertion(const std::string& output, sim::Failure& failure) {
 
 }  // namespace
 
-void describe(const FatalError& error, std::string output, sim::Failure& failure) {
+void describe(const FatalError& error, std::string output, sim::Failure& failure,
+              const sim::LoadedObjects* objects) {
   constexpr std::uintptr_t kNullPageEnd = 64 * 1024;
   failure.kind = error.kind;
   failure.message = error.message.data();
   failure.backtrace = error.backtrace;
-  symbolize(failure);
   if (error.location.front() != '\0') failure.location = base_name(error.location.data());
   if (error.signal != 0 && !(error.signal == SIGABRT && read_assertion(output, failure))) {
     failure.message = signal_text(error.signal);
     // Other addresses differ between processes.
     if (error.address && *error.address < kNullPageEnd) failure.message += ", null pointer access";
   }
+  symbolize(failure, objects);
   if (error.is_after_last_event) failure.message += ", after the last event of the run";
   failure.output = std::move(output);
 }

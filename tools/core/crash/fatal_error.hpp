@@ -10,9 +10,14 @@
 
 #include "sim/core/backtrace.hpp"
 #include "sim/core/failure.hpp"
+#include "sim/core/loaded_objects.hpp"
 #include "tools/core/support/forked_task.hpp"
 
 namespace ordeal::tools {
+
+/// The cause in the key of a call of exit().
+inline constexpr const char* kExitCause =
+    "the code under test exited the process that it shares with the simulator";
 
 /// The facts that a signal handler can record without allocating. Trivially copyable, so that a
 /// dying process can leave it in shared memory.
@@ -29,8 +34,9 @@ struct FatalError {
 
 /// Sets the kind, message, stack and location of `failure` from `error`. `output` is the text that
 /// the code wrote just before the error, which includes the message of a failed assertion.
-/// REQUIRES: `error` comes from this process or from a fork of it.
-void describe(const FatalError& error, std::string output, sim::Failure& failure);
+/// For `objects`, see symbolize().
+void describe(const FatalError& error, std::string output, sim::Failure& failure,
+              const sim::LoadedObjects* objects = nullptr);
 
 /// Describes `end`, e.g. "was killed by signal 9 (Killed)" or "ended with exit code 1".
 std::string process_end_text(ProcessEnd end);

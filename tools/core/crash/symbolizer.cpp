@@ -1,15 +1,18 @@
 #include "tools/core/crash/symbolizer.hpp"
 
-#include <dlfcn.h>
+#include <sys/auxv.h>
 
 #include <algorithm>
 #include <array>
 #include <boost/core/demangle.hpp>
 #include <charconv>
 #include <filesystem>
+#include <map>
 #include <span>
 #include <string>
 #include <vector>
+
+#include "tools/core/support/text.hpp"
 
 #include ORDEAL_BACKTRACE_HEADER
 
@@ -29,9 +32,39 @@ struct Frame {
 
 void ignore_error(void*, const char*, int) {}
 
-backtrace_state* debug_information() {
-  static backtrace_state* const state = backtrace_create_state(nullptr, 0, &ignore_error, nullptr);
-  return state;
+// `program` is empty for this process.
+backtrace_state* debug_information(const std::string& program) {
+  static auto& states = *new std::map<std::string, backtrace_state*>;  // also used during exit()
+  const auto [entry, is_new] = states.try_emplace(program);
+  if (is_new) {
+    entry->second = backtrace_create_state(program.empty() ? nullptr : entry->first.c_str(), 0,
+                                           &ignore_error, nullptr);
+  }
+  return entry->second;
+}
+
+// An address in the code of a process, in the form that libbacktrace needs.
+struct CodeAddress {
+  backtrace_state* state;
+  std::uintptr_t address;
+  std::string module;
+  std::uintptr_t offset;
+};
+
+// Translates an address of the process that has loaded `objects`. libbacktrace reads a file that
+// this process has not loaded as if it were this executable, and so gives it that load bias.
+CodeAddress locate_code(std::uintptr_t address, const sim::LoadedObjects& objects,
+                        const sim::LoadedObjects& own) {
+  const auto next = objects.upper_bound(address);
+  if (next == objects.begin()) return {debug_information(""), address, "", address};
+  const auto& [bias, path] = *std::prev(next);
+  const std::uintptr_t offset = address - bias;
+  const std::string module = fs::path(path).filename();
+  for (const auto& [own_bias, own_path] : own) {
+    if (own_path == path) return {debug_information(""), own_bias + offset, module, offset};
+  }
+  const std::uintptr_t program_bias = std::prev(own.upper_bound(::getauxval(AT_ENTRY)))->first;
+  return {debug_information(path), bias == 0 ? offset : program_bias + offset, module, offset};
 }
 
 // Removes the return type and all parameters and template arguments from a function's name.
@@ -64,30 +97,29 @@ std::string short_name(const char* symbol) {
   return name;
 }
 
-// Returns the frames at `address`, innermost first. There are several if functions were inlined.
-std::vector<Frame> frames_at(std::uintptr_t address) {
+// Returns the frames at `code`, innermost first. There are several if functions were inlined.
+std::vector<Frame> frames_at(const CodeAddress& code) {
   std::vector<Frame> frames;
   const auto add = [](void* out, std::uintptr_t, const char* file, int line, const char* function) {
     static_cast<std::vector<Frame>*>(out)->push_back(
         {function != nullptr ? short_name(function) : "", file != nullptr ? file : "", line, ""});
     return 0;
   };
-  backtrace_pcinfo(debug_information(), address, add, &ignore_error, &frames);
+  backtrace_pcinfo(code.state, code.address, add, &ignore_error, &frames);
   if (frames.empty()) frames.emplace_back();
   // The symbol table has qualified names even where the debug information does not.
   const auto rename = [](void* out, std::uintptr_t, const char* symbol, std::uintptr_t,
                          std::uintptr_t) {
     if (symbol != nullptr) static_cast<Frame*>(out)->function = short_name(symbol);
   };
-  backtrace_syminfo(debug_information(), address, rename, &ignore_error, &frames.back());
-  Dl_info module{};
-  ::dladdr(reinterpret_cast<void*>(address), &module);
+  backtrace_syminfo(code.state, code.address, rename, &ignore_error, &frames.back());
+
   for (Frame& frame : frames) {
-    frame.module = fs::path(module.dli_fname != nullptr ? module.dli_fname : "").filename();
+    frame.module = code.module;
     if (!frame.function.empty()) continue;
     std::array<char, 16> digits{};
-    const std::uintptr_t offset = address - reinterpret_cast<std::uintptr_t>(module.dli_fbase);
-    char* const end = std::to_chars(digits.begin(), digits.end(), offset, 16).ptr;
+
+    char* const end = std::to_chars(digits.begin(), digits.end(), code.offset, 16).ptr;
     frame.function = frame.module + "+0x" + std::string(digits.begin(), end);
   }
   return frames;
@@ -100,13 +132,41 @@ bool starts_with_any(std::string_view text, std::span<const std::string_view> pr
 bool is_runtime(const Frame& frame) {
   constexpr std::string_view kModules[] = {"libc.so",    "libstdc++.so", "libgcc_s.so",
                                            "libasan.so", "libubsan.so",  "linux-vdso.so"};
-  constexpr std::string_view kFunctions[] = {
-      "ordeal::sim::", "ordeal::tools::", "boost::context::", "make_fcontext", "std::",
-      "__gnu_cxx::",   "__asan",          "__ubsan",          "__sanitizer",   "__interceptor_"};
+  constexpr std::string_view kFunctions[] = {"ordeal::sim::",   "ordeal::protocols::runtime::",
+                                             "ordeal::tools::", "boost::context::",
+                                             "make_fcontext",   "std::",
+                                             "__gnu_cxx::",     "__asan",
+                                             "__ubsan",         "__sanitizer",
+                                             "__interceptor_"};
   if (starts_with_any(frame.module, kModules) || is_system_header(frame.file)) return true;
   if (frame.function == "main" || frame.function == "_start") return true;
   const bool is_ordeal_header = frame.file.find("/include/ordeal/") != std::string::npos;
   return is_ordeal_header || starts_with_any(frame.function, kFunctions);
+}
+
+// Returns true for a function that probably fails on behalf of its callers. The site names both, so
+// a wrong guess can split the failures of one bug, but cannot merge two bugs.
+bool is_assertion_helper(const Frame& frame) {
+  constexpr std::string_view kParts[] = {"assertfail", "assertionfail", "fatal",
+                                         "panic",      "unreachable",   "ordie"};
+  constexpr std::string_view kVerbs[] = {"assert", "bail",    "bugon", "check",     "die",
+                                         "ensure", "expect",  "fail",  "invariant", "must",
+                                         "raise",  "require", "throw", "verify"};
+  constexpr std::string_view kSuffixes[] = {"",     "eq", "error", "fail", "failed", "if",
+                                            "impl", "ok", "that",  "true", "unless"};
+  std::string name = lower_case(frame.function.substr(frame.function.rfind(':') + 1));
+  std::erase(name, '_');
+  return name.ends_with("assert") ||
+         std::ranges::any_of(kParts, [&](auto part) { return name.find(part) != name.npos; }) ||
+         std::ranges::any_of(kVerbs, [&](auto verb) {
+           return name.starts_with(verb) &&
+                  std::ranges::count(kSuffixes, name.substr(verb.size())) != 0;
+         });
+}
+
+std::string frame_location(const Frame& frame) {
+  if (frame.file.empty()) return frame.function;
+  return fs::path(frame.file).filename().string() + ':' + std::to_string(frame.line);
 }
 
 std::string frame_text(const Frame& frame) {
@@ -127,21 +187,28 @@ bool is_system_header(std::string_view path) {
          path.find("-linux-gnu/bits/") != std::string_view::npos;
 }
 
-void load_symbols() { frames_at(reinterpret_cast<std::uintptr_t>(&load_symbols)); }
+void load_symbols() {
+  frames_at({debug_information(""), reinterpret_cast<std::uintptr_t>(&load_symbols), "", 0});
+}
 
-void symbolize(sim::Failure& failure) {
+void symbolize(sim::Failure& failure, const sim::LoadedObjects* objects) {
+  if (failure.backtrace.size == 0 || !failure.stack.empty()) return;
+  const sim::LoadedObjects own = sim::loaded_objects();
   std::vector<Frame> frames;
   for (std::size_t i = 0; i < failure.backtrace.size; ++i) {
-    for (Frame& frame : frames_at(failure.backtrace.addresses[i]))
+    for (Frame& frame : frames_at(
+             locate_code(failure.backtrace.addresses[i], objects != nullptr ? *objects : own, own)))
       frames.push_back(std::move(frame));
   }
-  if (frames.empty()) return;
+
   if (!std::ranges::all_of(frames, &is_runtime)) std::erase_if(frames, &is_runtime);
-  const Frame& top = frames.front();
-  failure.location = top.file.empty()
-                         ? top.function
-                         : fs::path(top.file).filename().string() + ':' + std::to_string(top.line);
-  failure.function = top.function;
+  if (failure.location.empty()) failure.location = frame_location(frames.front());
+  failure.function = frames.front().function;
+  const auto caller = std::ranges::find_if_not(frames, &is_assertion_helper);
+  if (caller != frames.begin() && caller != frames.end()) {
+    failure.location += " from " + frame_location(*caller);
+    failure.function = caller->function;
+  }
   failure.stack.clear();
   for (auto frame = frames.begin(); frame != frames.end();) {
     const auto next =

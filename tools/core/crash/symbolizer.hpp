@@ -5,13 +5,16 @@
 #include <string_view>
 
 #include "sim/core/failure.hpp"
+#include "sim/core/loaded_objects.hpp"
 
 namespace ordeal::tools {
 
-/// Sets `failure.stack` and `failure.location` from `failure.backtrace`. Frames of the simulator
-/// and of the C and C++ runtimes are left out, unless there are no others. The first call reads the
+/// Sets the stack and function of `failure` from its backtrace, and its location unless that is
+/// known. The location in a helper such as `check` includes the caller. Frames of the simulator and
+/// of the C and C++ runtimes are left out, unless there are no others. The first call reads the
 /// debug information of the whole process, which takes up to a second.
-void symbolize(sim::Failure& failure);
+/// `objects` are those of the process that failed, or null for this process and its forks.
+void symbolize(sim::Failure& failure, const sim::LoadedObjects* objects = nullptr);
 
 /// Reads the debug information now, so that processes forked later need not do so.
 void load_symbols();

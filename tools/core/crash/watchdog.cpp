@@ -17,6 +17,7 @@
 #include <string>
 #include <string_view>
 
+#include "sim/core/terminating_exception.hpp"
 #include "tools/core/crash/output_capture.hpp"
 #include "tools/core/crash/sanitizer_hooks.hpp"
 
@@ -215,20 +216,8 @@ void on_fatal_signal(int signal, siginfo_t* info, void*) {
 }
 
 [[noreturn]] void on_terminate() {
-  if (is_in_run() && std::current_exception()) {
-    std::string message = "thrown out of a destructor or another noexcept function";
-    try {
-      throw;
-    } catch (const sim::FiberKilled&) {
-      message =
-          "a fiber was waiting inside a noexcept function or a destructor when its node "
-          "crashed, so its stack could not be unwound";
-    } catch (const std::exception& exception) {
-      message = exception.what() + (", " + message);
-    } catch (...) {
-    }
-    end_process(error_here(FailureKind::exception, message));
-  }
+  if (is_in_run() && std::current_exception())
+    end_process(error_here(FailureKind::exception, sim::terminating_exception_text()));
   terminate_before();
   std::abort();
 }
@@ -236,9 +225,7 @@ void on_fatal_signal(int signal, siginfo_t* info, void*) {
 void on_exit() {
   if (is_watching == 0 || is_ending != 0) return;
   if (is_in_run()) {
-    end_process(
-        error_here(FailureKind::exit,
-                   "the code under test exited the process that it shares with the simulator"));
+    end_process(error_here(FailureKind::exit, kExitCause));
   }
   write_error("error: the code under test called exit() outside of its run\n");
   ::_exit(Watchdog::kExitBroken);

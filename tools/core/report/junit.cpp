@@ -80,6 +80,17 @@ TestCases with_one_failure_each(const TestCases& scenarios) {
 
 }  // namespace
 
+TestCase unchecked_case(const std::string& path, const std::string& reason,
+                        const std::string& command) {
+  TestCase test;
+  test.folder = test.name = test.file = path;
+  test.status = TestCase::Status::error;
+  test.report_text = reason;
+  const SweepSummary::Kind kind = {RunVerdict::inconclusive, {}, reason};
+  test.failures.push_back({kind, command});
+  return test;
+}
+
 std::string junit_xml(const TestCases& scenarios) {
   const TestCases cases = with_one_failure_each(scenarios);
   const auto with = [&](TestCase::Status status) {

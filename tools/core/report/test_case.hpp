@@ -35,6 +35,10 @@ struct TestCase {
 
 using TestCases = std::vector<TestCase>;
 
+/// Returns an error for an input that `command` could not check.
+TestCase unchecked_case(const std::string& path, const std::string& reason,
+                        const std::string& command);
+
 /// Returns JUnit XML with one test case per scenario, and one more for each further failure. A
 /// known failure is a skipped test case. An `error` scenario is an error, because it fails the job.
 ///

@@ -5,8 +5,8 @@
 namespace ordeal::tools {
 namespace {
 
-// Replaces each word that contains a digit by "N".
-std::string without_numbers(const std::string& text) {
+// Replaces each word that contains a digit by "N", and likewise the workloads' keys x, y and z.
+std::string without_values(const std::string& text) {
   constexpr std::string_view kWord =
       "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
   std::string out;
@@ -14,7 +14,9 @@ std::string without_numbers(const std::string& text) {
     const std::size_t end =
         std::max(at + 1, std::min(text.find_first_not_of(kWord, at), text.size()));
     const std::string word = text.substr(at, end - at);
-    out += word.find_first_of(kWord.substr(0, 10)) == std::string::npos ? word : "N";
+    const bool is_value = word.find_first_of(kWord.substr(0, 10)) != std::string::npos ||
+                          word == "x" || word == "y" || word == "z";
+    out += is_value ? "N" : word;
     at = end;
   }
   return out;
@@ -75,7 +77,7 @@ FailureKey failure_key(const sim::Failure& failure) {
   } else if (kind == program && !failure.requirement.empty()) {  // An exit; see fail_at_exit().
     return {key.code, "", failure.function, failure.requirement, failure.location};
   } else if (kind == exception || kind == program) {  // These quote the code under test.
-    key.cause = without_numbers(failure.message);
+    key.cause = without_values(failure.message);
   } else {
     key.cause = failure.requirement.empty() ? failure.message : failure.requirement;
   }

@@ -14,7 +14,7 @@ std::vector<Violation> violated_invariants(const Scenario& scenario,
     const auto covers = [&](const Check& check) { return selects_property(check, property); };
     if (std::ranges::none_of(scenario.checks, covers)) continue;
     for (const auto& [key, description, at, event] : property.first_violations)
-      violations.push_back({{kPropertyCode, property.name, key.subject, key.cause, key.site}, at});
+      violations.push_back({property_failure(property.name, key), at});
   }
   return violations;
 }

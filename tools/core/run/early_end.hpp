@@ -20,6 +20,11 @@ inline constexpr sim::Duration kGracePeriod = std::chrono::seconds(30);
 /// The code of a violated property.
 inline constexpr const char* kPropertyCode = "PRP001";
 
+/// Returns the key of a violation of the property `check`.
+inline FailureKey property_failure(const std::string& check, const protocols::ViolationKey& key) {
+  return {kPropertyCode, check, key.subject, key.cause, key.site};
+}
+
 /// A safety violation that was detected while the run was in progress.
 struct Violation {
   FailureKey key;

@@ -26,7 +26,7 @@ KeySet pattern_keys(FailurePattern& pattern) {
           part("check", pattern.check, "the checker, property or test command that detects it"),
           part("subject", pattern.subject, "the node group, test, command or function that fails"),
           part("cause", pattern.cause, "the signal, exit status or assertion"),
-          part("site", pattern.site, "the source location of the rule or the crash")};
+          part("site", pattern.site, "the source location of the rule, crash or assertion")};
 }
 
 void read_pattern_map(const Input& in, const KeySet& keys, const FailurePattern& pattern) {

@@ -114,6 +114,8 @@ KeySet guard_keys(Scenario& scenario) {
   return {key("breaks", failure_pattern_codec(guards.breaks),
               "the failure: a code, a checker, a property, or a pattern over its key")
               .required("guards: {breaks: linearizable}"),
+          key("site", as::quoted(as::text(guards.site)),
+              "the source location of the failure when it was kept"),
           key("reached", as::maps(guards.reached, condition_keys, read_reached),
               "the conditions which show that a run exercised the path to the failure"),
           key("runs", as::count(guards.runs, 1, 1'000'000),
@@ -147,8 +149,8 @@ void read_guards(const Input& in) {
   scenario.guards.emplace();
   KeySet keys = guard_keys(scenario);
   if (!scenario.server_traits().hashes_binaries)
-    keys = keys.only({"breaks", "reached", "runs", "rate", "budget", "source", "source_keys",
-                      "idle_faults", "held", "names", "original"});
+    keys = keys.only({"breaks", "site", "reached", "runs", "rate", "budget", "source",
+                      "source_keys", "idle_faults", "held", "names", "original"});
   const Fields fields(in.document, in.value, in.subject, keys);
   if (fields.is_map() && (scenario.expect.violation || scenario.expect.inconclusive)) {
     in.error(codes::kExclusiveKeys, "a scenario with \"guards\" must expect a pass",

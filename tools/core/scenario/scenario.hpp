@@ -77,6 +77,7 @@ struct ProtocolNames {
 /// tools/core/run/regression_conditions.hpp.
 struct RegressionGuard {
   FailurePattern breaks;
+  std::string site;  ///< FailureKey::site when the failure was kept
   std::vector<FailureCondition> reached;
   std::uint64_t runs = 1;  ///< the length of the search around the saved run
   BinaryHashes binaries;   ///< NodeBackend::hashes_of_run() when the failure was kept

@@ -93,7 +93,8 @@ void DetailedRun::conclude(const RegressionResult& replay) {
     result.checks.insert(result.checks.end(), replay.evidence.begin(), replay.evidence.end());
     const bool is_stale = replay.regression_status == RegressionStatus::stale;
     result.verdict = is_stale ? RunVerdict::inconclusive : RunVerdict::pass;
-    result.failure.reset();  // e.g. a script that diverged
+    // A script may have diverged. A known crash remains, because reruns must stop before it.
+    if (!result.is_failure_known) result.failure.reset();
   }
   run_.update_record(validated_.scenario);
 }

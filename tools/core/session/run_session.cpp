@@ -39,6 +39,7 @@ RunSession::RunSession(const RunFlags& flags, std::vector<std::string> arguments
       env_(env),
       style_(style_for(env, flags.color, env.out_is_terminal)),
       shard_writer_(env.out) {
+  if (exchanges_results()) own_code_ = hash_own_code();
   if (flags.keep == Keep::none) return;
   database_ =
       std::make_unique<ResultsDatabase>(std::filesystem::path(flags.runs_dir) / kDatabaseFile);
@@ -86,17 +87,6 @@ std::string RunSession::overrides_text() const {
     text += (text.empty() ? "" : " ") + name + '=' + value;
   }
   return text;
-}
-
-const RunOrigin& RunSession::origin_of(const Scenario& scenario) {
-  const auto [entry, is_new] = origins_.try_emplace(scenario.hash);
-  if (!is_new) return entry->second;
-  std::string programs;
-  if (flags_.shard || !flags_.results.empty() || flags_.format == Format::jsonl) {
-    for (const auto& [name, hash] : scenario.backend->code_hashes()) programs += hash;
-  }
-  return entry->second = {sim::digest_text(scenario.hash), overrides_text(), sim_version(),
-                          programs.empty() ? "" : sim::digest_text(sim::hash_bytes(programs))};
 }
 
 std::string RunSession::rerun_command(const ValidatedScenario& validated, SeedRange seeds) const {
@@ -289,12 +279,7 @@ void RunSession::report_unchecked(const std::string& path, const std::string& te
   warn(text);
   has_unchecked_input_ = true;
   end_with(ExitCode::inconclusive);
-  TestCase& test = cases_.emplace_back();
-  test.folder = test.name = test.file = path;
-  test.status = TestCase::Status::error;
-  test.report_text = text;
-  const SweepSummary::Kind kind = {RunVerdict::inconclusive, {}, text};
-  test.failures.push_back({kind, sim_command("run " + shell_quote(path))});
+  cases_.push_back(unchecked_case(path, text, sim_command("run " + shell_quote(path))));
 }
 
 void RunSession::commit() {

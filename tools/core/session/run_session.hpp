@@ -106,7 +106,10 @@ class RunSession {
   void add_to_database(const ValidatedScenario& validated, const RunRecord& record);
   TestCase& add_case(const ValidatedScenario& validated, TestCase::Status status);
   void report_cases();
+  bool exchanges_results() const;
+  std::string hash_own_code() const;
   bool lacks_results(const Scenario& scenario);
+  void check_omitted_failures(const ValidatedScenario& validated);
   void check_shards(const std::vector<ValidatedScenario>& scenarios);
   void report_unchecked(const std::string& path, const std::string& text);
   void count_known_failures(const Scenario& scenario, const RunRecord& record);
@@ -121,6 +124,7 @@ class RunSession {
   bool has_unchecked_input_ = false;
   ShardWriter shard_writer_;
   std::map<std::uint64_t, RunOrigin> origins_;  // By the hash of the scenario.
+  std::string own_code_;                        // Hashed before a report can load further modules.
   std::set<std::string> warned_;
   bool last_was_long_ = false;
   bool is_suite_ = false;

@@ -3,11 +3,61 @@
 
 #include <algorithm>
 
+#include "sim/core/loaded_objects.hpp"
 #include "tools/core/session/run_session.hpp"
+#include "tools/core/support/atomic_file.hpp"
+#include "tools/core/support/modules.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/text.hpp"
+#include "tools/core/support/version.hpp"
 
 namespace ordeal::tools {
+namespace {
+
+// Returns the files that determine the behavior of C++ protocols. The system's libraries may differ
+// between the machines of one sweep. The loaded modules differ between commands, so their sources
+// stand for them.
+std::vector<std::filesystem::path> own_code_files(const Environment& env) {
+  namespace fs = std::filesystem;
+  std::vector<fs::path> files;
+  if (build_complete_program != nullptr && env.has(kModuleBuilderVariable)) {
+    const fs::path sources =
+        fs::path(*env.variable(kModuleBuilderVariable)).replace_filename("protocols");
+    std::error_code ignored;
+    for (const auto& entry : fs::recursive_directory_iterator(sources, ignored)) {
+      if (entry.path().native().ends_with("pp")) files.push_back(entry);
+    }
+    files.push_back(own_program());
+    return files;
+  }
+  for (const auto& [bias, path] : sim::loaded_objects()) {
+    if (!path.starts_with("/lib") && !path.starts_with("/usr/lib")) files.emplace_back(path);
+  }
+  return files;
+}
+
+}  // namespace
+
+std::string RunSession::hash_own_code() const {
+  std::uint64_t sum = 0;  // independent of the order of the files
+  for (const auto& file : own_code_files(env_)) sum += sim::hash_bytes(read_file_or_empty(file));
+  return sim::digest_text(sum);
+}
+
+bool RunSession::exchanges_results() const {
+  return flags_.shard || !flags_.results.empty() || flags_.format == Format::jsonl;
+}
+
+const RunOrigin& RunSession::origin_of(const Scenario& scenario) {
+  const auto [entry, is_new] = origins_.try_emplace(scenario.hash);
+  if (!is_new) return entry->second;
+  std::string programs = scenario.traits().runs_processes ? "" : own_code_;
+  if (exchanges_results()) {
+    for (const auto& [name, hash] : scenario.backend->code_hashes()) programs += hash;
+  }
+  return entry->second = {sim::digest_text(scenario.hash), overrides_text(), sim_version(),
+                          programs.empty() ? "" : sim::digest_text(sim::hash_bytes(programs))};
+}
 
 // The seeds of the day are not those of any shard with `--seeds`, so its results count too.
 std::vector<std::uint64_t> RunSession::merged_seeds(const Scenario& scenario) {
@@ -38,9 +88,27 @@ bool RunSession::lacks_results(const Scenario& scenario) {
          std::ranges::any_of(shard_results_.sources(), has_other_seeds);
 }
 
+// A failure of another build counts too, because the command does not run its seed again.
+void RunSession::check_omitted_failures(const ValidatedScenario& validated) {
+  const SeedRange range = flags_.seeds_for(validated.scenario).range;
+  for (const auto& [origin, source] : shard_results_.sources()) {
+    if (origin.scenario_hash != origin_of(validated.scenario).scenario_hash) continue;
+    for (const std::uint64_t seed : source.failed_seeds) {
+      if (seed >= range.first && seed <= range.last) continue;
+      return report_unchecked(
+          validated.file, "--results has a failure of " + validated.scenario.name + " in seed " +
+                              std::to_string(seed) +
+                              ", which this command omits; repeat the shards' --seeds");
+    }
+  }
+}
+
 void RunSession::check_results(const std::vector<ValidatedScenario>& scenarios) {
-  // With --seeds, the command runs the missing seeds itself.
-  if (flags_.seeds || flags_.results.empty()) return;
+  if (flags_.results.empty()) return;
+  if (flags_.seeds) {  // The command runs the missing seeds itself.
+    for (const ValidatedScenario& each : scenarios) check_omitted_failures(each);
+    return;
+  }
   for (const ValidatedScenario& each : scenarios) {
     if (lacks_results(each.scenario))
       report_unchecked(each.file, "--results has no run of " + each.scenario.name +
@@ -76,11 +144,11 @@ void RunSession::check_shards(const std::vector<ValidatedScenario>& scenarios) {
     if (is_used && !source.missing_shards().empty()) {
       report_unchecked(namesake->file, "--results has no run of " + source.scenario +
                                            " from shard " + joined(source.missing_shards(), ", "));
-    } else if (!is_used && source.failures > 0) {
+    } else if (!is_used && !source.failed_seeds.empty()) {
       report_unchecked(namesake->file,
                        source.first_file.string() + " has results of " + source.scenario +
                            " with other flags, programs or another scenario, including " +
-                           counted(source.failures, "failure") +
+                           counted(source.failed_seeds.size(), "failure") +
                            "; merge them separately, or remove them");
     }
   }

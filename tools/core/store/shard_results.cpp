@@ -6,6 +6,7 @@
 #include <stdexcept>
 
 #include "sim/trace/trace.hpp"
+#include "tools/core/run/evidence.hpp"
 #include "tools/core/run/program_coverage.hpp"
 #include "tools/core/support/numbers.hpp"
 
@@ -159,7 +160,10 @@ void ShardResults::add_line(const Json& json, Line line) {
   auto& shards = line.is_timed ? source.timed_shards : source.other_shards;
   if (json.contains("shard"))
     shards[json.at("shards")].insert(json.at("shard").get<std::uint64_t>());
-  source.failures += json.contains("failures") && !json.value("expected", false);
+  const bool has_failed =
+      json.contains("failures") || suggests_bug(json.value("code", std::string()));
+  if (has_failed && !json.value("expected", false))
+    source.failed_seeds.insert(seeds.begin(), seeds.end());
   auto& known = runs_[origin_of(json)];
   const auto is_known = [&](std::uint64_t seed) { return known.contains(seed); };
   if (seeds.empty() || std::ranges::any_of(seeds, is_known)) return;

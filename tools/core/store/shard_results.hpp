@@ -32,7 +32,7 @@ struct RunOrigin {
   std::string scenario_hash;
   std::string overrides;      ///< from the command line: "a=1 b=2"
   std::string version;        ///< version of `sim`
-  std::string programs = {};  ///< a hash of the external programs, if any
+  std::string programs = {};  ///< a hash of the code under test
 
   auto operator<=>(const RunOrigin&) const = default;
 };
@@ -75,7 +75,7 @@ class ShardResults {
     std::filesystem::path first_file;
     std::map<std::uint64_t, std::set<std::uint64_t>> timed_shards = {};  ///< Numbers by count.
     std::map<std::uint64_t, std::set<std::uint64_t>> other_shards = {};
-    std::uint64_t failures = 0;
+    std::set<std::uint64_t> failed_seeds = {};
 
     /// Returns the shards that have no results, e.g. "2/3": those with `--for`, if there are any. A
     /// campaign may have been continued with another count, so one complete set suffices.

@@ -1,14 +1,13 @@
-#include "tools/backends/servers/project_files.hpp"
+#include "tools/backends/supervisor/project_files.hpp"
 
 #include <unistd.h>
 
 #include <algorithm>
-#include <climits>
 #include <fstream>
 #include <set>
 
+#include "sim/core/hash.hpp"
 #include "tools/backends/host/search_path.hpp"
-#include "tools/backends/servers/node_files.hpp"
 #include "tools/backends/supervisor/launcher.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 
@@ -59,20 +58,6 @@ void add_path_components(const std::string& text, std::set<std::string>& names) 
   }
 }
 
-}  // namespace
-
-PathList folder_entries(const std::filesystem::path& root, const std::vector<std::string>& hidden,
-                        int depth, DotFolders dot_folders) {
-  PathList omitted, paths;
-  for (const std::string& path : hidden) omitted.push_back(root / path);
-  add_entries(root, omitted, depth, dot_folders, paths);
-  return paths;
-}
-
-PathList project_entries(const std::filesystem::path& project, DotFolders dot_folders) {
-  return folder_entries(project, hidden_paths(project), INT_MAX, dot_folders);
-}
-
 PathList input_files(const PathList& entries) {
   static const LogPattern input(
       "\\.(py|[cm]?js|ts|rb|p[lm]|php|lua|sh|go|exs?|beam|java|class|jar|dll|so|sql|"
@@ -106,6 +91,70 @@ PathList input_files(const PathList& entries) {
     return is_named && !(text.empty() ? report_name.match(path) : report.match(text));
   });
   return inputs;
+}
+
+// Returns a hash of the scripts of installed packages. Their other files can hold paths of the
+// machine.
+std::uint64_t hash_dependencies(const std::filesystem::path& root) {
+  std::uint64_t sum = 0;  // independent of the order of the entries
+  for (const char* folder : {"node_modules", "venv/lib", ".venv/lib"}) {
+    std::error_code error;
+    for (std::filesystem::recursive_directory_iterator next(root / folder, error), end;
+         !error && next != end; next.increment(error)) {
+      const std::string name = next->path().filename();
+      if (name.starts_with('.') && name != ".pnpm") next.disable_recursion_pending();  // caches
+      if ((name.ends_with("js") || name.ends_with(".py")) && is_host_file(next->path()))
+        sum += fold_file(sim::hash_bytes(name), next->path());
+    }
+  }
+  return sum;
+}
+
+}  // namespace
+
+PathList folder_entries(const std::filesystem::path& root, const std::vector<std::string>& hidden,
+                        int depth, DotFolders dot_folders) {
+  PathList omitted, paths;
+  for (const std::string& path : hidden) omitted.push_back(root / path);
+  add_entries(root, omitted, depth, dot_folders, paths);
+  return paths;
+}
+
+std::uint64_t fold_file(std::uint64_t hash, const std::string& path) {
+  constexpr std::streamoff kChunkBytes = 1 << 16;
+  constexpr std::streamoff kChunksMax = 1 << 12;
+  std::ifstream file(path, std::ios::binary | std::ios::ate);
+  const std::streamoff size = file.tellg();
+  const std::streamoff stride = std::max(kChunkBytes, size / kChunksMax);
+  if (stride > kChunkBytes) hash = sim::fold(hash, static_cast<std::uint64_t>(size));
+  std::string chunk(kChunkBytes, '\0');
+  for (std::streamoff at = 0; at < size && file; at += stride) {
+    const auto count = file.seekg(at).read(chunk.data(), kChunkBytes).gcount();
+    hash = sim::fold(hash, sim::hash_bytes({chunk.data(), static_cast<std::size_t>(count)}));
+  }
+  return hash;
+}
+
+std::uint64_t hash_sources(const std::filesystem::path& root, const PathList& entries) {
+  std::uint64_t hash = root.empty() ? 0 : hash_dependencies(root);
+  for (const std::filesystem::path& path : input_files(entries))
+    hash = fold_file(sim::fold(hash, sim::hash_bytes(path.filename().native())), path);
+  return hash;
+}
+
+std::string find_source_root(const std::vector<std::string>& files,
+                             const std::filesystem::path& folder) {
+  for (const std::filesystem::path& root : {folder / ".", folder / ".."}) {
+    const auto is_inside = [&](const std::string& file) {
+      return !relative_file(file, root).starts_with("../");
+    };
+    if (std::ranges::any_of(files, is_inside)) return relative_path(root, ".");
+  }
+  return relative_path(std::filesystem::path(files.front()).parent_path() / ".", ".");
+}
+
+std::uint64_t hash_source_root(const std::filesystem::path& root) {
+  return hash_sources(root, folder_entries(root, {"runs"}, 3, DotFolders::list));
 }
 
 }  // namespace ordeal::tools
