@@ -7,6 +7,7 @@
 #include "tools/backends/containers/variables.hpp"
 #include "tools/backends/servers/deployment.hpp"
 #include "tools/backends/servers/fail_fast.hpp"
+#include "tools/backends/servers/test_endings.hpp"
 #include "tools/backends/servers/test_steps.hpp"
 #include "tools/backends/supervisor/exit_cause.hpp"
 #include "tools/core/run/program_coverage.hpp"
@@ -288,6 +289,28 @@ TEST_CASE("failed assertions and last messages distinguish exits") {
   CHECK(exit_message_pattern("Mon Jan 01 00:00 UTC fatal: missing key pear") == "missing key");
   CHECK(exit_message_pattern("no such slot\nwhile handling {\"src\": \"c1\"}\n") == "no such slot");
   CHECK(exit_message_pattern("INFO served a request").empty());
+  CHECK(exit_message_pattern("failed to open the engine: wal: checksum mismatch") ==
+        "failed to open the checksum mismatch");
+  CHECK(exit_message_pattern("failed to find the owner: alice") == "failed to find the");
+  CHECK(exit_cause({1}, "FATAL: stale lock").cause == "exit 1 (stale lock)");
+  CHECK(exit_message_pattern("failed to send the entry: broken pipe") == "failed to send the");
+  CHECK(exit_message_pattern("duplicate key pear in index") == "duplicate key in");
+  CHECK(exit_cause({1}, "left critical section").cause == "exit 1");
+  CHECK(exit_cause({2},
+                   "panic: torn record\n\ngoroutine 1 "
+                   "[running]:\nmain.must(...)\n\t/m.go:3\nmain.load()\n\t/m.go:9 +0x2")
+            .cause == "exit 2 in main.must from main.load (torn record)");
+}
+
+TEST_CASE("a session of pytest that breaks off is incomplete") {
+  const std::string start = "== test session starts ==\ncollected 3 items\nt.py ..";
+  CHECK(read_test_output(start).is_incomplete);
+  CHECK_FALSE(read_test_output(start + ". [100%]").is_incomplete);
+  CHECK_FALSE(read_test_output(start + ".\n== 3 passed in 0.01s ==").is_incomplete);
+  CHECK(read_test_output(start + start + ". [100%]\n== 3 passed in 0.01s ==").is_incomplete);
+  CHECK(ends_within_progress("F.", "sh suite.sh"));
+  CHECK(ends_within_progress("..", "pytest -q"));
+  CHECK_FALSE(ends_within_progress("..", "sh wait.sh"));
 }
 
 TEST_CASE("the cause of an exit has the innermost own frame of the final traceback") {

@@ -4,6 +4,7 @@
 
 #include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/analysis/shrink/fault_events.hpp"
+#include "tools/analysis/shrink/other_crashes.hpp"
 #include "tools/analysis/shrink/other_properties.hpp"
 #include "tools/core/run/crash_codes.hpp"
 #include "tools/core/run/node_errors.hpp"
@@ -20,6 +21,22 @@ SearchTally measure(const Scenario& regression, const RunFamily& family, SearchB
   const std::uint64_t wanted = regression.traits().runs_processes ? 8 : 30;
   return search_family(regression, family, 1, budget, jobs,
                        [&](const SearchTally& found) { return found.recurrences >= wanted; });
+}
+
+// Returns the keys of `measured` and, if runs are cheap, of some further seeds. The measurement of
+// a frequent bug is too short to meet the others.
+std::set<FailureKey> keys_in_original(const Scenario& regression, const SearchTally& measured,
+                                      int jobs) {
+  constexpr std::uint64_t kSeedsMin = 40, kSystemCallsMax = 200'000;
+  std::set<FailureKey> keys = measured.keys;
+  if (measured.seeds >= kSeedsMin || measured.seeds == measured.recurrences) return keys;
+  const auto is_enough = [](const SearchTally& tally) {
+    return tally.system_calls > kSystemCallsMax;
+  };
+  keys.merge(search_family(regression, in_original, measured.seeds + 1,
+                           {kSeedsMin - measured.seeds, kCheapEvents}, jobs, is_enough, true)
+                 .keys);
+  return keys;
 }
 
 FailureRate rate_of(const SearchTally& tally) {
@@ -114,6 +131,15 @@ Strings idle_faults_of(const Scenario& regression, SearchTally tally) {
   return idle;
 }
 
+// A refresh may have found a more frequent bug with the same key, which must not shorten the
+// search.
+void inherit_from_former(const RegressionGuard& former, RegressionGuard& guards) {
+  guards.names = former.names;
+  const FailureRate rate = former.rate;
+  if (rate.failed > 0 && rate.failed * guards.rate.seeds < guards.rate.failed * rate.seeds)
+    guards.rate = rate;
+}
+
 }  // namespace
 
 std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original, int jobs) {
@@ -143,14 +169,10 @@ std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original
   guards.runs = near_runs_for(regression, jobs);
   const SearchTally tally = measure(regression, in_original, search_budget(regression, 2), jobs);
   guards.rate = rate_of(tally);
-  // A refresh may have found a more frequent bug with the same key, which must not shorten the
-  // search.
-  if (original.guards && original.guards->original == guards.original) {
-    guards.names = original.guards->names;
-    const FailureRate former = original.guards->rate;
-    if (former.failed > 0 && former.failed * guards.rate.seeds < guards.rate.failed * former.seeds)
-      guards.rate = former;
-  }
+  if (is_crash(key))
+    guards.others = find_other_crashes(key, original, keys_in_original(regression, tally, jobs));
+  if (original.guards && original.guards->original == guards.original)
+    inherit_from_former(*original.guards, guards);
   guards.idle_faults = idle_faults_of(regression, tally);
   record_names(regression);
   guards.held = find_held_properties(regression, original, jobs);

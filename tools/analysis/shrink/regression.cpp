@@ -214,7 +214,10 @@ void add_to_tally(const RunRecord& record, const FailurePattern& guarded, Search
   tally.events += record.events;
   tally.system_calls += record.system_calls;
   for (const RunRecord::FaultSummary& fault : record.faults) ++tally.begun_faults[fault.id];
-  for (const RunFailure& failure : record.failures) tally.failed_checks.insert(failure.key.check);
+  for (const RunFailure& failure : record.failures) {
+    tally.failed_checks.insert(failure.key.check);
+    tally.keys.insert(failure.key);
+  }
   tally.has_test_caveat |=
       std::ranges::count(record.warnings, kTestCaveatCode, &protocols::Warning::code) != 0;
   if (record.verdict == RunVerdict::inconclusive && tally.cut_short++ == 0)

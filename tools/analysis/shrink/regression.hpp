@@ -48,6 +48,7 @@ struct SearchTally {
   std::optional<std::uint64_t> failing;  ///< The k of the first recurrence, or else other failure.
   std::map<std::string, std::uint64_t> begun_faults;  ///< The number of seeds, by id.
   std::set<std::string> failed_checks;  ///< Their names, including those of known failures.
+  std::set<FailureKey> keys;            ///< Of the same failures.
   bool is_served = false;               ///< An operation of a client has succeeded.
   std::string missing;                  ///< Why the first seed without evidence gave none.
   std::string cut_short_reason;         ///< That of the first such seed.

@@ -3,6 +3,7 @@
 
 #include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/analysis/shrink/fault_events.hpp"
+#include "tools/analysis/shrink/other_crashes.hpp"
 #include "tools/analysis/shrink/regression_edits.hpp"
 #include "tools/analysis/shrink/regression_search.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -84,6 +85,13 @@ class RegressionReplay {
                  " fails");
       }
     }
+    if (outcome_.can_refresh && has_ambiguous_key(guards_)) {
+      outcome_.can_refresh = false;
+      warn(kOtherFailureCode,
+           "this may be the bug in guards.others that differs only in its site; the guarded one "
+           "was at " +
+               guards_.site);
+    }
     if (failure.is_guarded) return;
     warn(kOtherFailureCode,
          "this failure differs from the guarded one, in its key or in the faults that it needs. It "
@@ -143,6 +151,15 @@ class RegressionReplay {
              tally.cut_short_reason + ')';
   }
 
+  // All failures of a search that has passed are known ones.
+  void account_for_known_crashes(const SearchTally& tally) {
+    for (const FailureKey& key : tally.keys) {
+      if (doubt_ || !may_be_renamed_crash(guards_, key)) continue;
+      doubt_ = "the known crash " + FailurePattern::of(key).text() +
+               " may be this bug after an edit; if it is not, add it to guards.others";
+    }
+  }
+
   void report_pass() {
     const std::string rate = failure_rate_text(guards_.rate);
     add_evidence(
@@ -151,6 +168,8 @@ class RegressionReplay {
     add_evidence(guards_.original ? "original" : "search", found_.wide.passed,
                  counted(found_.wide.passed, "seed") + " passed; " +
                      (guards_.original ? rate : "the file has no original scenario"));
+    account_for_known_crashes(found_.near);
+    account_for_known_crashes(found_.wide);
     if (found_.wide.passed > 0) account_for_stopped_runs();
     const SearchTally& tally = decisive();
     const std::optional<std::uint64_t> needed =

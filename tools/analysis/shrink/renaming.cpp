@@ -178,6 +178,7 @@ void rename_patterns(const Renaming& groups, const Renaming& tests, Scenario& re
     if (groups.contains(pattern.subject)) pattern.subject = groups.at(pattern.subject);
   };
   rename(regression.guards->breaks);
+  std::ranges::for_each(regression.guards->others, rename);
   for (KnownFailure& known : regression.known_failures) {
     rename(known.pattern);
     std::ranges::for_each(known.except, rename);

@@ -45,6 +45,25 @@ bool has_stopped_early(const std::vector<std::string>& lines) {
   return lacks_outcome;
 }
 
+// Sessions may run in parallel, and a filter may remove either kind of ending.
+bool has_unfinished_session(const std::vector<std::string>& lines) {
+  static const LogPattern start("= test session starts =+$"), last_test("\\[100%]"),
+      totals("= .* in [0-9.]+ ?s.* =|^Results \\(");
+  const auto count = [&](const LogPattern& pattern) {
+    return std::ranges::count_if(
+        lines, [&](const std::string& line) { return pattern.match(line).has_value(); });
+  };
+  const auto sessions = count(start);
+  return sessions > 0 && sessions > std::max(count(last_test), count(totals));
+}
+
+bool ends_within_progress(const std::string& output, const std::string& command) {
+  static const LogPattern runner("pytest|unittest");
+  const std::string line = output.substr(output.rfind('\n') + 1);
+  return !line.empty() && line.find_first_not_of(".FEsxX") == line.npos &&
+         (line.find_first_of("FE") != line.npos || runner.match(command));
+}
+
 bool has_unlisted_failure(const std::vector<std::string>& lines, std::size_t failed_count) {
   static const LogPattern notice(
       "^!+ _pytest.outcomes.Exit|^INTERNALERROR>|^FAIL Required test coverage|"         // pytest

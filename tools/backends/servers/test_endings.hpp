@@ -10,6 +10,14 @@ namespace ordeal::tools {
 /// Returns true if the runner has stopped at a failure, as with `pytest -x` or a panic in Go.
 bool has_stopped_early(const std::vector<std::string>& lines);
 
+/// Returns true if a session of pytest has begun, and has neither reached its last test nor printed
+/// its totals, as when a test calls os._exit().
+bool has_unfinished_session(const std::vector<std::string>& lines);
+
+/// Returns true if `output` breaks off in the progress marks of pytest or unittest. Other programs
+/// print dots too, so these count only if `command` names such a runner.
+bool ends_within_progress(const std::string& output, const std::string& command);
+
 /// Returns true if the runner reports more than its `failed_count` failed tests, such as an error
 /// in a hook or insufficient coverage.
 bool has_unlisted_failure(const std::vector<std::string>& lines, std::size_t failed_count);

@@ -388,7 +388,7 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
   }
   locate_assertions(output.lines, output.failed);
   output.report_files = files.reports.size();
-  output.is_incomplete = report.is_incomplete;
+  output.is_incomplete = report.is_incomplete || has_unfinished_session(output.lines);
   output.has_failed_fast = has_stopped_early(output.lines);
   output.cases = report.cases;
   output.has_run_nothing = output.failed.empty() && shows_no_test(output.lines, report, files);

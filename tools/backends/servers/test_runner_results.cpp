@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <cstring>
 
+#include "tools/backends/servers/test_endings.hpp"
 #include "tools/backends/servers/test_runner.hpp"
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/run/node_errors.hpp"
 #include "tools/core/support/numbers.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 
@@ -193,6 +195,7 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
     other_failure = execution.steps->other_failure(*status, output);
     if (status->is_success()) status = execution.steps->masked_status().value_or(*status);
   }
+  output.is_incomplete |= ends_within_progress(execution.output, joined(test.arguments, " "));
   output.is_incomplete &= !execution.is_truncated;
   const ReportedTest* first = output.failed.empty() || !status ? nullptr : &output.failed.front();
   const bool is_under_faults = test.kind < Kind::eventually && has_faults_begun();

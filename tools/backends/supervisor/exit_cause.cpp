@@ -6,6 +6,7 @@
 
 #include "sim/process/command.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
+#include "tools/core/crash/symbolizer.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
@@ -102,6 +103,10 @@ Traceback final_traceback(std::string_view output) {
       if (is(patterns.exception))
         (is_python && gap == 0 ? traceback.exception : exception) = parts[3];
       if (++gap > kTrailingLinesMax || is(patterns.go_start)) traceback = {};
+      if (line.starts_with("panic: ")) {
+        traceback.exception = exit_message_pattern(line.substr(line.find(' ')));
+        gap = 0;
+      }
     } else if (is_python && gap == 0 && !traceback.frames.empty()) {
       traceback.frames.front().source += line;
     }
@@ -128,19 +133,25 @@ std::optional<SourceFrame> own_frame(const std::vector<SourceFrame>& frames) {
   return std::nullopt;
 }
 
-// A helper such as `ensure(ok, "table full")` fails for many reasons. The result therefore also
-// names the caller that has the message as a literal.
-std::optional<SourceFrame> responsible_frame(const Traceback& traceback) {
-  const std::string& message = traceback.message;
-  std::vector<SourceFrame> quoting = traceback.frames;
-  std::erase_if(quoting, [&](const SourceFrame& frame) {
-    return message.empty() || (frame.source.find('"' + message + '"') == std::string::npos &&
-                               frame.source.find('\'' + message + '\'') == std::string::npos);
+// A helper such as `must(err)` or `lookup(state, "term")` fails for many reasons. The result
+// therefore also names the caller that has `message` as a literal, or else the caller of an
+// assertion helper.
+std::optional<SourceFrame> responsible_frame(std::vector<SourceFrame> frames,
+                                             const std::string& message = "") {
+  const std::optional<SourceFrame> inner = own_frame(frames);
+  const auto has_message = [&](const SourceFrame& frame) {
+    return !message.empty() && (frame.source.find('"' + message + '"') != std::string::npos ||
+                                frame.source.find('\'' + message + '\'') != std::string::npos);
+  };
+  const bool is_quoted = std::ranges::any_of(frames, has_message);
+  std::erase_if(frames, [&](const SourceFrame& frame) {
+    return is_quoted ? !has_message(frame) : is_assertion_helper(frame.function);
   });
-  const std::optional<SourceFrame> inner = own_frame(traceback.frames), caller = own_frame(quoting);
+  const std::optional<SourceFrame> caller = own_frame(frames);
   if (!caller || caller->location == inner->location) return inner;
-  return SourceFrame{inner->function + " from " + caller->function,
-                     inner->location + " from " + caller->location};
+  return SourceFrame{
+      inner->function + (caller->function.empty() ? "" : " from ") + caller->function,
+      inner->location + " from " + caller->location};
 }
 
 // Returns the frames of `stack` that are outside runtimes and the C library.
@@ -174,11 +185,30 @@ std::string failed_assertion(std::string_view output) {
   return message.match(std::string(output.substr(last))).value_or("");
 }
 
-// A test script prints a line such as "FAIL: money lost" to either stream.
-bool ends_with_verdict(std::string_view output) {
+// A test script prints a line such as "FAIL: money lost" to either stream, and many servers log
+// their errors to standard output.
+bool ends_with_error(std::string_view output) {
+  static const LogPattern error(
+      "^([Ff]ail(ed)?|FAIL(ED)?|[Ee]rror|[Ff]atal): "
+      "|(^|[^A-Z_])(FATAL|CRITICAL|ERROR)[^A-Z_]|level.{1,4}(error|fatal)");
   output = output.substr(0, output.find_last_not_of(" \r\n") + 1);
-  const std::string line = lower_case(output.substr(output.rfind('\n') + 1));
-  return line.starts_with("fail: ") || line.starts_with("failed: ");
+  const std::string line(output.substr(output.rfind('\n') + 1, 500));
+  return error.match(line).has_value();
+}
+
+// Returns the words of a message that are neither values nor the prefix of a logger.
+std::vector<std::string> constant_words(const std::string& text) {
+  // Several words in double quotes may be the message of a structured log.
+  static const LogPattern values("[ :]\"[^\" ]*\"|[ (]'[^']*'|=[^ \"]+|[^ \"]*[0-9/][^ \"]*"),
+      separators("[^A-Za-z_]+"),
+      filler(
+          "^(.?|fatal|error|critical|root|level|time|msg|message|utc|gmt|mon|tue|wed|thu|fri|sat|"
+          "sun|jan|feb|mar|apr|jun|jul|aug|sep|oct|nov|dec)$");
+  std::vector<std::string> words =
+      split_at(separators.replace_all(values.replace_all(text, " "), " "), ' ');
+  std::erase_if(words,
+                [](const std::string& word) { return filler.match(lower_case(word)).has_value(); });
+  return words;
 }
 
 }  // namespace
@@ -192,16 +222,16 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
   output.remove_prefix(output.size() - std::min(output.size(), kTailBytesMax));
   const Traceback traceback =
       final_traceback(status.code != 0 || status.signal == SIGABRT ? output : "");
-  std::optional<SourceFrame> frame = responsible_frame(traceback);
+  std::optional<SourceFrame> frame = responsible_frame(traceback.frames, traceback.message);
   if (frame && frame->function.empty())
     frame->function = frame->location.substr(0, frame->location.find(':'));
-  if (!frame) frame = own_frame(native_frames(stack));
+  if (!frame) frame = responsible_frame(native_frames(stack));
   if (frame && !frame->function.empty()) cause += " in " + frame->function;
   std::string detail = traceback.exception;
   if (!detail.empty()) detail += chained_exception(output);
   if (detail.empty() && status.signal == SIGABRT) detail = failed_assertion(output);
   if (traceback.frames.empty() && status.code != 0 &&
-      (ends_with_message || ends_with_verdict(output)))
+      (ends_with_message || ends_with_error(output)))
     detail = exit_message_pattern(output);
   if (!detail.empty()) cause += " (" + detail + ')';
   return {cause, frame ? frame->location : ""};
@@ -209,12 +239,11 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
 
 std::string exit_message_pattern(std::string_view output) {
   constexpr std::size_t kWordsMax = 4;
-  // Several words in double quotes may be the message of a structured log.
-  static const LogPattern values("[ :]\"[^\" ]*\"|[ (]'[^']*'|=[^ \"]+|[^ \"]*[0-9/][^ \"]*"),
-      separators("[^A-Za-z_]+"), routine("INFO|DEBUG|level.{1,4}(info|debug)| HTTP/1"),
-      filler(
-          "^(.?|fatal|error|critical|root|level|time|msg|message|utc|gmt|mon|tue|wed|thu|fri|sat|"
-          "sun|jan|feb|mar|apr|jun|jul|aug|sep|oct|nov|dec)$");
+  static const LogPattern routine("INFO|DEBUG|level.{1,4}(info|debug)| HTTP/1"),
+      precedes_name("^(key|user|table|topic|queue|account|item)$"),
+      network_error(
+          "[Cc]onnection|[Bb]roken pipe|timed? ?out|deadline|unreachable|route to host|EOF"),
+      root_cause("^.*(: |err(or)?\"?[:=] ?\")([A-Za-z][a-z]+ [A-Za-z]{2,}([^A-Za-z0-9].*)?)$");
   output = output.substr(0, output.find_last_not_of(" \r\n") + 1);
   // node.hpp prints the request after the error.
   if (const std::size_t last = output.rfind('\n');
@@ -222,14 +251,21 @@ std::string exit_message_pattern(std::string_view output) {
     output = output.substr(0, last);
   const std::string line(output.substr(output.rfind('\n') + 1, 500));
   if (routine.match(line)) return "";
-  std::vector<std::string> words =
-      split_at(separators.replace_all(values.replace_all(line, " "), " "), ' ');
-  std::erase_if(words,
-                [](const std::string& word) { return filler.match(lower_case(word)).has_value(); });
-  words.resize(std::min(words.size(), kWordsMax));
-  static const LogPattern precedes_name("^(key|user|table|topic|queue|account|item)$");
-  if (words.size() > 1 && precedes_name.match(words[words.size() - 2])) words.pop_back();
-  return joined(words, " ");
+  // A wrapped error has its root cause in the last clause. Network errors vary with the timing.
+  const std::vector<std::string> parts = root_cause.groups(line);
+  const std::size_t split =
+      line.size() - (parts.empty() || network_error.match(parts[3]) ? 0 : parts[3].size());
+  std::vector<std::string> pattern;
+  for (const std::string& clause : {line.substr(0, split), line.substr(split)}) {
+    std::vector<std::string> words = constant_words(clause);
+    words.resize(std::min(words.size(), kWordsMax));
+    for (std::size_t i = 0; i < words.size(); ++i) {
+      if (i == 0 || !precedes_name.match(words[i - 1]) ||
+          (i + 1 < words.size() && words[i] == "not"))
+        pattern.push_back(words[i]);
+    }
+  }
+  return joined(pattern, " ");
 }
 
 sim::Failure failure_of_exit(const sim::Kernel& kernel, const sim::FailureMessage& message,

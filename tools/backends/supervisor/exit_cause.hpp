@@ -23,8 +23,8 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
                      const std::vector<sim::process::Frame>& stack = {},
                      bool ends_with_message = false);
 
-/// Returns the first constant words of the last line of `output`. They distinguish the fatal
-/// errors of one function, or of a script without a stack.
+/// Returns the first constant words of the last line of `output`, and of its last clause. They
+/// distinguish the fatal errors of one function, or of a script without a stack.
 std::string exit_message_pattern(std::string_view output);
 
 /// Returns the failure that fail_at_exit() reports.

@@ -6,6 +6,7 @@
 #include "tools/analysis/shrink/counterexample_file.hpp"
 #include "tools/analysis/shrink/fault_events.hpp"
 #include "tools/analysis/shrink/new_regression.hpp"
+#include "tools/analysis/shrink/other_crashes.hpp"
 #include "tools/analysis/shrink/regression_source.hpp"
 #include "tools/commands/keep/regressions.hpp"
 #include "tools/commands/reference/read_reference.hpp"
@@ -51,7 +52,10 @@ Status check_refresh(const ReferencedRun& run, const Invocation& call) {
                        "--refresh needs a saved run in which the failure of a regression has "
                        "recurred; keep any other run without the flag");
   }
-  return {};
+  if (!has_ambiguous_key(*kept->guards)) return {};
+  return usage_error("CLI007",
+                     "--refresh could replace the guarded bug by one in guards.others that differs "
+                     "only in its site; keep the run without the flag");
 }
 
 // A run with several kinds of fault may have two bugs with one key. Only shrinking shows which

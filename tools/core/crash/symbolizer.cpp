@@ -144,26 +144,6 @@ bool is_runtime(const Frame& frame) {
   return is_ordeal_header || starts_with_any(frame.function, kFunctions);
 }
 
-// Returns true for a function that probably fails on behalf of its callers. The site names both, so
-// a wrong guess can split the failures of one bug, but cannot merge two bugs.
-bool is_assertion_helper(const Frame& frame) {
-  constexpr std::string_view kParts[] = {"assertfail", "assertionfail", "fatal",
-                                         "panic",      "unreachable",   "ordie"};
-  constexpr std::string_view kVerbs[] = {"assert", "bail",    "bugon", "check",     "die",
-                                         "ensure", "expect",  "fail",  "invariant", "must",
-                                         "raise",  "require", "throw", "verify"};
-  constexpr std::string_view kSuffixes[] = {"",     "eq", "error", "fail", "failed", "if",
-                                            "impl", "ok", "that",  "true", "unless"};
-  std::string name = lower_case(frame.function.substr(frame.function.rfind(':') + 1));
-  std::erase(name, '_');
-  return name.ends_with("assert") ||
-         std::ranges::any_of(kParts, [&](auto part) { return name.find(part) != name.npos; }) ||
-         std::ranges::any_of(kVerbs, [&](auto verb) {
-           return name.starts_with(verb) &&
-                  std::ranges::count(kSuffixes, name.substr(verb.size())) != 0;
-         });
-}
-
 std::string frame_location(const Frame& frame) {
   if (frame.file.empty()) return frame.function;
   return fs::path(frame.file).filename().string() + ':' + std::to_string(frame.line);
@@ -180,6 +160,24 @@ std::string frame_text(const Frame& frame) {
 }
 
 }  // namespace
+
+bool is_assertion_helper(const std::string& function) {
+  constexpr std::string_view kParts[] = {"assertfail", "assertionfail", "fatal",
+                                         "panic",      "unreachable",   "ordie"};
+  constexpr std::string_view kVerbs[] = {"assert", "bail",    "bugon", "check",     "die",
+                                         "ensure", "expect",  "fail",  "invariant", "must",
+                                         "raise",  "require", "throw", "verify"};
+  constexpr std::string_view kSuffixes[] = {"",   "eq",   "err", "error", "get",  "fail",  "failed",
+                                            "if", "impl", "ok",  "that",  "true", "unless"};
+  std::string name = lower_case(function.substr(function.find_last_of(":.#") + 1));
+  std::erase(name, '_');
+  return name.ends_with("assert") ||
+         std::ranges::any_of(kParts, [&](auto part) { return name.find(part) != name.npos; }) ||
+         std::ranges::any_of(kVerbs, [&](auto verb) {
+           return name.starts_with(verb) &&
+                  std::ranges::count(kSuffixes, name.substr(verb.size())) != 0;
+         });
+}
 
 bool is_system_header(std::string_view path) {
   return path.find("/c++/") != std::string_view::npos ||
@@ -204,7 +202,7 @@ void symbolize(sim::Failure& failure, const sim::LoadedObjects* objects) {
   if (!std::ranges::all_of(frames, &is_runtime)) std::erase_if(frames, &is_runtime);
   if (failure.location.empty()) failure.location = frame_location(frames.front());
   failure.function = frames.front().function;
-  const auto caller = std::ranges::find_if_not(frames, &is_assertion_helper);
+  const auto caller = std::ranges::find_if_not(frames, &is_assertion_helper, &Frame::function);
   if (caller != frames.begin() && caller != frames.end()) {
     failure.location += " from " + frame_location(*caller);
     failure.function = caller->function;

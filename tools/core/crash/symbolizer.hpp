@@ -19,6 +19,10 @@ void symbolize(sim::Failure& failure, const sim::LoadedObjects* objects = nullpt
 /// Reads the debug information now, so that processes forked later need not do so.
 void load_symbols();
 
+/// Returns true if the name suggests a function that fails on behalf of its callers, such as
+/// `main.must`. A key names both, so a wrong guess can split one bug, but cannot merge two.
+bool is_assertion_helper(const std::string& function);
+
 /// Returns true if `path` is a header of the system's C or C++ library.
 bool is_system_header(std::string_view path);
 

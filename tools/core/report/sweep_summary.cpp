@@ -82,6 +82,7 @@ std::uint64_t SweepSummary::add_to_groups(const RunRecord& record) {
 
 std::uint64_t SweepSummary::add(const RunRecord& record) {
   ++run_;
+  repeated_ += record.seed < first_;
   last_run_ = std::max(last_run_, record.seed);
   ++counts_[static_cast<std::size_t>(record.verdict)];
   digests_ = sim::fold(sim::fold(digests_, record.seed), record.digest);
@@ -199,11 +200,11 @@ std::string SweepSummary::headline(const Style& style, std::int64_t wall_ns) con
   const bool good = failed() + skipped() == 0 && !has_inconclusive();
   const Tint tint = good ? Tint::good : failed() != 0 ? Tint::bad : Tint::doubt;
   const std::string sign = good ? style.tick() : failed() != 0 ? style.cross() : "?";
-  const bool has_gaps =
-      scenario_.server_traits().has_process_snapshots && is_stopped_ && run_ < seed_count(range());
+  const bool has_gaps = scenario_.server_traits().has_process_snapshots && is_stopped_ &&
+                        run_ - repeated_ < seed_count(range());
   std::vector<std::string> facts = {
       style.painted(tint, sign) + ' ' + scenario_.name + "  " +
-          (has_gaps ? grouped(run_) + " of the " : "") + seeds_text(range()),
+          (has_gaps ? grouped(run_ - repeated_) + " of the " : "") + seeds_text(range()),
       simulated_text(simulated_ns_) + " simulated in " + wall_text(wall_ns)};
   facts.push_back(rate_text(run_, wall_ns) + " seeds/s");
   if (operations_ != 0) {

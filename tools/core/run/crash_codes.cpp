@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "tools/core/run/program_events.hpp"
+
 namespace ordeal::tools {
 namespace {
 
@@ -57,6 +59,8 @@ std::string_view crash_code(const sim::Failure& failure) {
   }
   return "";
 }
+
+bool is_crash(const FailureKey& key) { return key.check.empty() || key.check == kNoCrashProperty; }
 
 std::string failure_title(const sim::Failure& failure) {
   using enum sim::FailureKind;

@@ -17,6 +17,9 @@ std::string_view crash_code(const sim::Failure& failure);
 /// Returns true if `code` is one that crash_code() returns.
 inline bool is_crash_code(std::string_view code) { return code.starts_with("CRS"); }
 
+/// Returns true if `key` is that of a server's exit or of a run that could not continue.
+bool is_crash(const FailureKey& key);
+
 /// The code of a stall. Each run that ends in one takes seconds of real time.
 inline constexpr std::string_view kStallCode = "CRS007";
 /// The number of events that a stall counts for in the budget of a search.

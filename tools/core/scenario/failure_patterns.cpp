@@ -46,26 +46,13 @@ Codec pattern_map_codec(FailurePattern& pattern) {
   });
 }
 
-// Reads one pattern or a list of them.
-Codec patterns_codec(std::vector<FailurePattern>& patterns) {
-  const auto read = [&patterns](const Input& in) {
-    for (const Value& item : in.value.is_list() ? in.value.items : std::vector{in.value})
-      pattern_map_codec(patterns.emplace_back()).read({in.context, in.document, item, in.subject});
-  };
-  const Codec one = as::map(defaults<FailurePattern>(), pattern_keys);
-  return as::any_of({one, as::list(one, 0)}).with(read, [&patterns] {
-    const std::string text = joined(patterns, ", ", [](const auto& each) { return each.text(); });
-    return patterns.size() > 1 ? '[' + text + ']' : text;
-  });
-}
-
 KeySet known_failure_keys(KnownFailure& known) {
   Strings kinds;
   for (const sim::FaultSpec& spec : sim::fault_table()) kinds.emplace_back(spec.kind);
   KeySet keys = pattern_keys(known.pattern);
   keys.add(key("needs", as::choice(known.needs, kinds),
                "a kind of fault; the failure is known only if it vanishes without such faults"));
-  keys.add(key("except", patterns_codec(known.except),
+  keys.add(key("except", failure_patterns_codec(known.except),
                "one or more patterns of failures that are not known"));
   keys.add(key("reason", as::quoted(as::text(known.reason)), "an explanation, or a link to the bug")
                .required(kKnownExample));
@@ -125,6 +112,18 @@ std::string FailurePattern::text() const {
 Codec failure_pattern_codec(FailurePattern& pattern) {
   return as::scalar_or_map(as::check_name(pattern.name, read_failure_name),
                            pattern_map_codec(pattern));
+}
+
+Codec failure_patterns_codec(std::vector<FailurePattern>& patterns) {
+  const auto read = [&patterns](const Input& in) {
+    for (const Value& item : in.value.is_list() ? in.value.items : std::vector{in.value})
+      pattern_map_codec(patterns.emplace_back()).read({in.context, in.document, item, in.subject});
+  };
+  const Codec one = as::map(defaults<FailurePattern>(), pattern_keys);
+  return as::any_of({one, as::list(one, 0)}).with(read, [&patterns] {
+    const std::string text = joined(patterns, ", ", [](const auto& each) { return each.text(); });
+    return patterns.size() > 1 ? '[' + text + ']' : text;
+  });
 }
 
 Codec known_failures_codec(Scenario& scenario) {

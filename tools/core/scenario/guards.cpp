@@ -116,6 +116,8 @@ KeySet guard_keys(Scenario& scenario) {
               .required("guards: {breaks: linearizable}"),
           key("site", as::quoted(as::text(guards.site)),
               "the source location of the failure when it was kept"),
+          key("others", failure_patterns_codec(guards.others),
+              "the failures that are known to be other bugs"),
           key("reached", as::maps(guards.reached, condition_keys, read_reached),
               "the conditions which show that a run exercised the path to the failure"),
           key("runs", as::count(guards.runs, 1, 1'000'000),
@@ -149,7 +151,7 @@ void read_guards(const Input& in) {
   scenario.guards.emplace();
   KeySet keys = guard_keys(scenario);
   if (!scenario.server_traits().hashes_binaries)
-    keys = keys.only({"breaks", "site", "reached", "runs", "rate", "budget", "source",
+    keys = keys.only({"breaks", "site", "others", "reached", "runs", "rate", "budget", "source",
                       "source_keys", "idle_faults", "held", "names", "original"});
   const Fields fields(in.document, in.value, in.subject, keys);
   if (fields.is_map() && (scenario.expect.violation || scenario.expect.inconclusive)) {

@@ -311,6 +311,8 @@ std::optional<std::string> read_property(ParseContext& context, const Value& val
 /// REQUIRES: it is parsed after `faults`, `steps` and `expect`.
 Codec guards_codec(Scenario& scenario);
 Codec failure_pattern_codec(FailurePattern& pattern);
+/// Reads one pattern or a list of them.
+Codec failure_patterns_codec(std::vector<FailurePattern>& patterns);
 Codec known_failures_codec(Scenario& scenario);
 /// Adds the entries of the kKnownFailuresFile beside the scenario, if there is one. A regression
 /// also gets those of the folder above.

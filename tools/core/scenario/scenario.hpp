@@ -78,6 +78,8 @@ struct ProtocolNames {
 struct RegressionGuard {
   FailurePattern breaks;
   std::string site;  ///< FailureKey::site when the failure was kept
+  /// The failures that occurred or were known beside this one, and so are other bugs.
+  std::vector<FailurePattern> others;
   std::vector<FailureCondition> reached;
   std::uint64_t runs = 1;  ///< the length of the search around the saved run
   BinaryHashes binaries;   ///< NodeBackend::hashes_of_run() when the failure was kept

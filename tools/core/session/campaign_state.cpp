@@ -8,8 +8,8 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "tools/core/run/crash_codes.hpp"
 #include "tools/core/run/evidence.hpp"
-#include "tools/core/run/program_events.hpp"
 #include "tools/core/session/fuzzing.hpp"
 #include "tools/core/store/run_folder.hpp"
 #include "tools/core/support/atomic_file.hpp"
@@ -110,11 +110,9 @@ void CampaignState::update_failures(const RunRecord& record) {
     if (stored_keys_.emplace(record.key, std::nullopt).second) kept[identity] = record.title;
   }
   // A run that another failure or a lack of evidence has cut short says nothing about the others.
-  const auto is_crash = [](const RunFailure& failure) {
-    return failure.key.check.empty() || failure.key.check == kNoCrashProperty;
-  };
-  if (!lost.empty() &&
-      (record.verdict != RunVerdict::pass || std::ranges::any_of(record.failures, is_crash))) {
+
+  if (!lost.empty() && (record.verdict != RunVerdict::pass ||
+                        std::ranges::any_of(record.failures, &is_crash, &RunFailure::key))) {
     note("seed " + std::to_string(record.seed) +
          " may not have reached its earlier failure, and will be repeated again");
     kept.merge(lost);

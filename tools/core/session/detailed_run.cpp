@@ -7,6 +7,7 @@
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/report/violation_context.hpp"
 #include "tools/core/run/crash_codes.hpp"
+#include "tools/core/run/evidence.hpp"
 #include "tools/core/run/program_events.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/modules.hpp"
@@ -29,6 +30,14 @@ void locate_log_files(const RunFolder* folder, std::vector<protocols::Diagnostic
     if (!lists_files(each)) continue;
     for (std::string& name : each.lines) name = folder->path() / name;
   }
+}
+
+// Returns true for an inconclusive run with a known failure and no sign of another bug.
+bool lacks_only_evidence(const RunResult& result) {
+  return result.verdict == RunVerdict::inconclusive &&
+         (!result.failure || result.is_failure_known) &&
+         std::ranges::any_of(result.failures(), &RunFailure::is_known) &&
+         std::ranges::count(result.checks, kUnconfirmedFailureCode, &CheckResult::code) == 0;
 }
 
 // Saves the run. `report_text` is the report without its summary line.
@@ -85,8 +94,10 @@ void DetailedRun::conclude(const RegressionResult& replay) {
   result.regression_status = fails ? RegressionStatus::fails : replay.regression_status;
   result.warnings.insert(result.warnings.end(), replay.warnings.begin(), replay.warnings.end());
   replay_ = &replay;
-  if (!fails) {
-    // the checks added below cover all runs
+  // The recurrence of a known bug needs no other evidence. Without a failure, the checks added
+  // below cover all runs.
+
+  if (!fails || lacks_only_evidence(result)) {
     std::erase_if(result.checks, [](const CheckResult& check) {
       return check.verdict == RunVerdict::inconclusive;
     });

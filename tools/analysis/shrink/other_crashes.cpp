@@ -1,0 +1,55 @@
+#include "tools/analysis/shrink/other_crashes.hpp"
+
+#include <algorithm>
+
+#include "tools/core/run/crash_codes.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+bool matches_any_site(FailurePattern pattern, const FailureKey& key) {
+  pattern.site.clear();
+  return pattern.matches(key);
+}
+
+}  // namespace
+
+std::vector<FailurePattern> find_other_crashes(const FailureKey& key, const Scenario& original,
+                                               const std::set<FailureKey>& seen) {
+  constexpr std::size_t kOthersMax = 20;
+  std::vector<FailurePattern> others;
+
+  const auto add = [&](const FailurePattern& pattern) {
+    if (others.size() < kOthersMax && !pattern.matches(key) &&
+        std::ranges::count(others, pattern) == 0)
+      others.push_back(pattern);
+  };
+  if (original.guards) std::ranges::for_each(original.guards->others, add);
+  for (const KnownFailure& known : original.known_failures) {
+    const bool is_specific =
+        !known.pattern.cause.empty() || (key.check.empty() && !known.pattern.subject.empty());
+    if (is_specific && !matches_any_site(known.pattern, key)) add(known.pattern);
+  }
+  for (const FailureKey& other : seen) {
+    if (other.check == key.check) add(FailurePattern::exactly(other));
+  }
+  return others;
+}
+
+bool may_be_renamed_crash(const RegressionGuard& guards, const FailureKey& key) {
+  const FailureKey guarded = guards.breaks.literal_key();
+  const bool is_same_program =
+      key.check == guarded.check && (key.check.empty() || key.subject == guarded.subject);
+  return !guarded.code.empty() && is_crash(key) && is_same_program && !guards.breaks.matches(key) &&
+         std::ranges::none_of(guards.others, [&](const FailurePattern& other) {
+           return matches_any_site(other, key);
+         });
+}
+
+bool has_ambiguous_key(const RegressionGuard& guards) {
+  return std::ranges::any_of(guards.others, [&](const FailurePattern& other) {
+    return matches_any_site(other, guards.breaks.literal_key());
+  });
+}
+
+}  // namespace ordeal::tools
