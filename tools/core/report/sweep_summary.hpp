@@ -151,8 +151,7 @@ class SweepSummary {
   bool is_stopped_ = false;
   std::uint64_t last_run_;  // the seed of the last record
   std::uint64_t run_ = 0;
-  std::uint64_t repeated_ =
-      0;  // Of these, the earlier failures of a campaign, which precede range().
+  std::uint64_t repeated_ = 0;  // The number of reruns of failed seeds that precede range().
   std::uint64_t omitted_ = 0;
   std::uint64_t counts_[4] = {};
   std::uint64_t expectations_met_ = 0;
