@@ -30,18 +30,6 @@ void put_sized(Pointer<> buffer, Pointer<socklen_t> length, const std::string& v
   length.put(static_cast<socklen_t>((reports_full_size ? value : part).size()));
 }
 
-std::string read_bytes(Buffer buffer, socklen_t size) {
-  if (size > sizeof(sockaddr_storage)) throw CallError{EINVAL};
-  std::string bytes(size, '\0');
-  buffer.read(bytes.data(), bytes.size());
-  return bytes;
-}
-
-// Returns the path in the name of a Unix socket, or an empty string for an abstract name.
-std::string unix_path(const std::string& name) {
-  return name.size() > sizeof(sa_family_t) ? name.c_str() + sizeof(sa_family_t) : "";
-}
-
 Result open_inet_socket(Call& call, int family, int type, int protocol) {
   const int kind = type & kSocketKindMask;
   if (kind == SOCK_STREAM && (protocol == 0 || protocol == IPPROTO_TCP)) {
@@ -77,7 +65,7 @@ Result sys_socketpair(Call& call, int family, Flags type, int /*protocol*/,
 // The path of a Unix socket is a real socket file, so that stat(), chmod() and unlink() work on it.
 Result sys_bind(Call& call, Fd descriptor, Buffer name, socklen_t size) {
   const std::shared_ptr<Socket> socket = socket_argument(call, descriptor);
-  const std::string path = unix_path(read_bytes(name, size));
+  const std::string path = unix_path(read_name_bytes(name, size));
   if (socket->family == AF_UNIX && !path.empty()) {
     call.tracee.write(kScratchAddress, path + '\0');
     const Result error = invoke_call(call, SYS_mknod, kScratchAddress, S_IFSOCK | 0777, 0);

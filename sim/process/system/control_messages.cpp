@@ -133,8 +133,19 @@ void deliver_control_messages(Call& call, const std::vector<ControlMessage>& con
   header.msg_controllen = out.size();
 }
 
+std::string read_name_bytes(Buffer buffer, socklen_t size) {
+  if (size > sizeof(sockaddr_storage)) throw CallError{EINVAL};
+  std::string bytes(size, '\0');
+  buffer.read(bytes.data(), bytes.size());
+  return bytes;
+}
+
+std::string unix_path(const std::string& name) {
+  return name.size() > sizeof(sa_family_t) ? name.c_str() + sizeof(sa_family_t) : "";
+}
+
 SocketName read_socket_name(const Call& call, const Socket& socket, Buffer name, socklen_t size) {
-  const std::string bytes = read_bytes(name, size);
+  const std::string bytes = read_name_bytes(name, size);
   const std::string path = unix_path(bytes);
   if (socket.family != AF_UNIX || path.empty()) return {bytes, bytes};
   const Descriptor file = call.kernel.sandbox.open(call.resolve(AT_FDCWD, path), O_PATH);

@@ -16,6 +16,10 @@ Envelope read_control_messages(const Call& call, const msghdr& header);
 void deliver_control_messages(Call& call, const std::vector<ControlMessage>& controls,
                               const PassedFiles& files, msghdr& header, bool close_on_exec);
 
+/// Reads the bytes of a socket's name from the program. Throws CallError if it is too long.
+std::string read_name_bytes(Buffer buffer, socklen_t size);
+/// Returns the path in the name of a Unix socket, or an empty string for an abstract name.
+std::string unix_path(const std::string& name);
 /// Reads the name of a peer for `socket` from the program. Throws CallError if it is too long, or
 /// if it is a path that does not exist.
 SocketName read_socket_name(const Call& call, const Socket& socket, Buffer name, socklen_t size);
