@@ -127,6 +127,7 @@ Log::StoreResult Log::store(LogIndex previous, const std::vector<Entry>& entries
     const LogIndex index = previous + 1 + i;
     if (has({entries[i].term, index})) continue;
     if (index <= last_index()) {
+      sim::require(index > before_first(), "the leader's log agrees with the snapshot");
       stored.truncated_from = index;
       truncate_from(index);
     }
