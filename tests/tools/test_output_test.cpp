@@ -73,7 +73,12 @@ TEST_CASE("a failed assertion has a site, and another exception has none") {
        ""},
       {"<testsuite><testcase name='a'><failure>java.lang.AssertionError\n at "
        "org.junit.Assert.fail(Assert.java:89)\n at A.a(A.java:7)</failure></testcase></testsuite>",
-       "A.java:7"}};
+       "A.java:7"},
+      {"<testsuite><testcase name='a'><failure>AssertionError at A.a(A.java:7)</failure></testcase>"
+       "<testcase name='a'><failure>AssertionError at A.a(A.java:9)</failure></testcase>"
+       "<testcase name='a'><failure>AssertionError 2 at "
+       "A.a(A.java:7)</failure></testcase></testsuite>",
+       "A.java:7,A.java:9"}};
   for (const auto& output : outputs) {
     CAPTURE(output.first);
     std::string sites;

@@ -39,7 +39,8 @@ std::string assertion_site(const Lines& section) {
       {LogPattern("^AssertionError"), LogPattern("^ +File \"(.*/)?([^/]+)\", line ([0-9]+)"),
        false},
 
-      {LogPattern("Assertion(Failed)?Error|ERR_ASSERTION|ComparisonFailure|^ *(Error: )?expect\\("),
+      {LogPattern("Assertion(Failed)?Error|ERR_ASSERTION|ComparisonFailure|^ *(Error: "
+                  ")?expect\\(|^    operator: "),
        LogPattern("([^ /(]+\\.[cm]?[jt]sx?|[^ /(]+\\.java|[^ /(]+\\.kt):([0-9]+)"), true}};
   for (const AssertionFormat& format : kFormats) {
     const auto failure = std::ranges::find_if(

@@ -238,6 +238,16 @@ std::vector<ReportedTest> failures_in_text(const Lines& lines) {
   return failed;
 }
 
+// A command may run one test several times, and fail at another assertion each time.
+bool has_same_failure(const std::vector<ReportedTest>& failed, const ReportedTest& test) {
+  return std::ranges::any_of(failed, [&](const ReportedTest& each) {
+    if (each.name != test.name || each.suite != test.suite) return false;
+    std::vector both = {each, test};
+    locate_assertions({}, both);
+    return both[0].site == both[1].site;
+  });
+}
+
 // Returns a letter for each test in the progress lines of pytest, such as "test_a.py ..F.  [ 50%]".
 std::string progress_marks(const TestOutput& output) {
   static const LogPattern brief("^([^ ]+\\.py )?([.FEsxX]+)( +\\[ *[0-9]+%])?$"),
@@ -356,6 +366,7 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
   TestReport report{failures_in_text(output.lines)};
   const std::vector<ReportedTest> unlisted = read_pytest_headings(output.lines, report.cases);
   read_tap(output.lines, report);
+  read_prove_summary(output.lines, report);
   read_go_tests(output.lines, report);
   const auto add_failures = [&] {
     const std::vector<ReportedTest> printed = output.failed;
@@ -364,7 +375,7 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
         return is_name_of(each.name, test.name);
       };
       if (test.result == ReportedTest::Result::failed &&
-          std::ranges::none_of(printed, is_printed) && !has_test(output.failed, test))
+          std::ranges::none_of(printed, is_printed) && !has_same_failure(output.failed, test))
         output.failed.push_back(test);
     }
   };

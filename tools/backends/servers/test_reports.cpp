@@ -70,14 +70,30 @@ void add_indented(IndentedCase test, std::vector<IndentedCase>& cases) {
     cases.push_back(std::move(test));
 }
 
-// Node.js states in the YAML block after a test whether only its subtests have failed.
-bool has_own_error(std::span<const std::string> following) {
-  if (following.empty() || !following.front().ends_with(" ---")) return false;
-  for (const std::string& line : following) {
-    if (line.ends_with(" ...")) break;
+// Returns the YAML block at the start of the lines that follow a test, if there is one.
+std::span<const std::string> yaml_block(std::span<const std::string> following) {
+  if (following.empty() || !following.front().ends_with(" ---")) return {};
+  return {following.begin(), std::ranges::find_if(following, [](const std::string& line) {
+            return line.ends_with(" ...");
+          })};
+}
+
+// Node.js states in the YAML block of a test whether only its subtests have failed.
+bool has_own_error(std::span<const std::string> block) {
+  for (const std::string& line : block) {
     if (line.find(" failureType: ") != line.npos) return !line.ends_with("'subtestsFailed'");
   }
   return false;
+}
+
+// tape reports each assertion as a test, often with a default name, below a comment with the name
+// of the real test.
+bool is_output_of_tape(const std::vector<std::string>& lines) {
+  const auto is_total = [](const std::string& line) { return line.starts_with("# tests "); };
+  return std::ranges::count(lines, "TAP version 13") != 0 && std::ranges::any_of(lines, is_total) &&
+         std::ranges::none_of(lines, [](const std::string& line) {
+           return line.starts_with("# Subtest") || line.starts_with("# duration_ms");
+         });
 }
 
 // A plan precedes or follows its tests, and an output may have several streams.
@@ -131,11 +147,15 @@ void read_tap(const std::vector<std::string>& lines, TestReport& report) {
       unnumbered("^( *)(ok|not ok)()( -)?( ([^\t]*))?$"),
       spec("^( *)(✔|✖|﹣|▶)()()( (.+)) \\([0-9.]+ms\\)( #.*)?$"),
       directive("(^|[^\\])# *([Ss][Kk][Ii][Pp]|[Tt][Oo][Dd][Oo])"),
-      comment("(^| +)# .*| in [0-9]+ms$"), header("^(TAP version |1\\.\\.[0-9]+ *(#|$))");
+      comment("(^| +)# .*| in [0-9]+ms$"), header("^(TAP version |1\\.\\.[0-9]+ *(#|$))"),
+      number("[0-9]+");
   const bool is_declared =
       std::ranges::any_of(lines, [](auto& line) { return !!header.match(line); });
+  const bool has_headings = is_output_of_tape(lines);
+  std::string heading;
   std::vector<IndentedCase> cases;
   for (const std::string& line : lines) {
+    if (has_headings && line.starts_with("# ")) heading = number.replace_all(line.substr(2), "N");
     std::vector<std::string> parts = numbered.groups(line);
     if (parts.empty()) parts = (is_declared ? unnumbered : spec).groups(line);
     if (parts.empty()) continue;
@@ -148,14 +168,44 @@ void read_tap(const std::vector<std::string>& lines, TestReport& report) {
       return each.name == name && each.result == result;
     };
     if (line.starts_with("✖") && std::ranges::any_of(cases, is_same)) continue;
-    add_indented({{name.empty() ? "test " + parts[3] : name, "", result},
+    const std::span block = yaml_block({&line + 1, lines.data() + lines.size()});
+    const std::string details =
+        has_headings ? joined(std::vector(block.begin(), block.end()), "\n") : "";
+    add_indented({{name.empty() ? "test " + parts[3] : name, heading, result, details},
                   parts[1].size(),
-                  has_own_error({&line + 1, lines.data() + lines.size()})},
+                  has_own_error(block)},
                  cases);
   }
   report.is_present |= is_declared || !cases.empty();
   report.cases.insert(report.cases.end(), cases.begin(), cases.end());
   check_tap_plans(lines, report);
+}
+
+void read_prove_summary(const std::vector<std::string>& lines, TestReport& report) {
+  constexpr std::uint64_t kRangeMax = 1'000;
+  static const LogPattern heading("^([^ ]+) +\\(Wstat: .* Failed: [0-9]+\\)"),
+      list("^  Failed tests?: +([-0-9, ]+)$"), more("^ +([0-9][-0-9, ]*)$"),
+      abnormal("^  (Parse errors|Non-zero wait status):");
+  if (report.is_present) return;  // With -v, it has printed the TAP of each file.
+  std::string file;
+  bool is_in_list = false;
+  for (auto line = std::ranges::find(lines, "Test Summary Report"); line != lines.end(); ++line) {
+    file = heading.match(*line).value_or(file);
+    report.is_incomplete |=
+        abnormal.match(*line) || (heading.match(*line) && line->ends_with(" Failed: 0)") &&
+                                  line->find("(Wstat: 0 ") == line->npos);
+    std::optional<std::string> ranges = list.match(*line);
+    if (!ranges && is_in_list) ranges = more.match(*line);
+    is_in_list = ranges.has_value();
+    for (const std::string& range : split_at(ranges.value_or(""), ',')) {
+      char* end = nullptr;
+      const std::uint64_t first = std::strtoull(range.c_str(), &end, 10);
+      const std::uint64_t last = *end == '-' ? std::strtoull(end + 1, nullptr, 10) : first;
+      for (std::uint64_t number = first; number > 0 && number <= last && number - first < kRangeMax;
+           ++number)
+        report.cases.push_back({"test " + std::to_string(number) + " of " + file});
+    }
+  }
 }
 
 void read_go_tests(const std::vector<std::string>& lines, TestReport& report) {

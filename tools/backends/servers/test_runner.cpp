@@ -320,6 +320,8 @@ void TestRunner::execute(Execution& execution) {
       execution.is_truncated = true;
     }
     execution.output += bytes;
+    execution.error_output_until.reset();
+    if (stream == 2) execution.error_output_until = world_.now() + std::chrono::milliseconds(100);
     log(stream, bytes);
   };
   command.on_file_created = [&execution](const std::string& path, int process) {

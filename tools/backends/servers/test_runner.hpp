@@ -59,6 +59,8 @@ class TestRunner final : public DeploymentPhase {
     sim::Time began;
     sim::process::JobId job = 0;
     std::string output = {};
+    // Until this time, the last output counts as the reason for an exit. It was on standard error.
+    std::optional<sim::Time> error_output_until = {};
     bool is_over = false;
     bool is_truncated = false;  // The beginning of `output` has been dropped.
     std::set<std::string> reports = {};

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstring>
 
+#include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/test_endings.hpp"
 #include "tools/backends/servers/test_runner.hpp"
 #include "tools/core/run/evidence.hpp"
@@ -278,8 +279,12 @@ bool TestRunner::report_failures(const Execution& execution, const TestOutput& o
   if (!status) {
     report(nullptr, {"", "timeout", ""});
   } else if (other_failure || !output.explains_exit(status->code) || status->signal != 0) {
-    const ExitCause exit = other_failure.value_or(exit_cause(*status, execution.output));
-    report(nullptr, {"", exit.cause, exit.site});
+    const bool ends_with_message = world_.now() <= execution.error_output_until;
+    for (const ExitCause& exit : other_failure ? std::vector{*other_failure}
+                                 : output.failed.empty()
+                                     ? script_failures(*status, execution.output, ends_with_message)
+                                     : std::vector{exit_cause(*status, execution.output)})
+      report(nullptr, {"", exit.cause, exit.site});
   }
   return are_known;
 }

@@ -1,0 +1,60 @@
+// Tests the results of scripts, and of runners that do not name their tests.
+#include <doctest/doctest.h>
+
+#include "tools/backends/servers/script_failures.hpp"
+#include "tools/backends/servers/test_output.hpp"
+#include "tools/core/support/text.hpp"
+
+namespace ordeal::tools {
+
+TEST_CASE("assertions of tape with one description belong to different tests") {
+  const auto assertion = [](int line) {
+    return "not ok equal\n  ---\n    operator: equal\n    at: f (/p/t.js:" + std::to_string(line) +
+           ":9)\n  ...\n";
+  };
+  const std::string tests = "TAP version 13\n# banner\n" + assertion(3) + "# pay 90\n" +
+                            assertion(4) + assertion(9) + "1..3\n";
+  std::string keys;
+  for (const ReportedTest& test : read_test_output(tests + "# tests 3").failed)
+    keys += test.suite + ' ' + test.site + ',';
+  CHECK(keys == "banner t.js:3,pay N t.js:4,pay N t.js:9,");
+  CHECK(read_test_output(tests).failed.front().suite.empty());  // Another producer's comments.
+}
+
+TEST_CASE("the summary of prove lists the failed tests of each file") {
+  const std::string summary =
+      "Test Summary Report\n-------------------\na.t (Wstat: 0 Tests: 9 Failed: 3)\n"
+      "  Failed tests:  1-2,\n                7\nb.t (Wstat: 256 Tests: 2 Failed: 1)\n  Failed "
+      "test:  2\n"
+      "  Non-zero exit status: 1\n";
+  CHECK(joined(spec_names(read_test_output(summary).failed), ",") ==
+        "test 1 of a.t,test 2 of a.t,test 7 of a.t,test 2 of b.t");
+  CHECK(read_test_output(summary).explains_exit(1));
+  CHECK(
+      !read_test_output(summary + "c.t (Wstat: 256 Tests: 2 Failed: 0)\n  Non-zero exit status: 1")
+           .explains_exit(1));
+  CHECK(!read_test_output(summary + "  Parse errors: Bad plan.").explains_exit(1));
+}
+
+TEST_CASE("a script has a failure for each failed check or target") {
+  const std::pair<const char*, const char*> outputs[] = {
+      {"FAIL: money lost\nFAIL: bad banner\n2 checks failed\n", "FAIL money lost,FAIL bad banner,"},
+      {"FAIL: money lost\nFailed to open the index\n",
+       "FAIL money lost,exit 2 (Failed to open the),"},
+      {"money was lost: 90\n", "exit 2 (money was lost),"},
+      {"make[1]: *** [Makefile:3: banner] Error 1\nmake: *** [Makefile:1: test] Error 2\n"
+       "make: *** [money] Error 1\n",
+       "target banner,target money,"},
+      {"FAIL: bad banner\nmake: *** [banner] Error 1\nmake: *** [money] Error 1\n",
+       "FAIL bad banner,target money,"},
+      {"", "exit 2,"}};
+  for (const auto& output : outputs) {
+    CAPTURE(output.first);
+    std::string causes;
+    for (const ExitCause& exit : script_failures({2}, output.first, true))
+      causes += exit.cause + ',';
+    CHECK(causes == output.second);
+  }
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,54 @@
+#include "tools/backends/servers/script_failures.hpp"
+
+#include <climits>
+#include <cstdlib>
+#include <utility>
+
+#include "tools/backends/supervisor/log_pattern.hpp"
+#include "tools/core/support/text.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+bool is_failed_check(const std::string& line) {
+  return line.starts_with("FAIL: ") || line.starts_with("FAILED: ");
+}
+
+// The causes omit the exit code, which may be the number of failed checks. A target counts only
+// if neither a check nor a recursive call of make explains its failure.
+std::vector<ExitCause> failed_checks_and_targets(const std::vector<std::string>& lines) {
+  static const LogPattern error("^g?make(\\[([0-9]+)])?: \\*\\*\\* \\[([^]]*: )?([^]]+)] ");
+  std::vector<ExitCause> causes;
+  int explained_below = 0;  // The depth of recursion below which an error is explained.
+  for (const std::string& line : lines) {
+    if (is_failed_check(line)) {
+      causes.push_back({exit_message_pattern(line), ""});
+      explained_below = INT_MAX;
+    } else if (const std::vector<std::string> parts = error.groups(line); !parts.empty()) {
+      const int depth = std::atoi(parts[2].c_str());
+      if (depth >= std::exchange(explained_below, depth))
+        causes.push_back({"target " + parts[4], ""});
+    }
+  }
+  return causes;
+}
+
+}  // namespace
+
+std::vector<ExitCause> script_failures(sim::process::ExitStatus status, std::string_view output,
+                                       bool ends_with_message) {
+  static const LogPattern summary(
+      "^g?make(\\[[0-9]+])?: |^[0-9]+ [a-z0-9 ,]*fail|^(FAIL(ED)?|[Ff]ail(ed|ures)?)[ :=]*[0-9]*$");
+  std::vector<std::string> lines = split_at(output, '\n');
+  std::erase(lines, "");
+  std::vector<ExitCause> causes = failed_checks_and_targets(lines);
+  if (causes.empty()) return {exit_cause(status, output, {}, ends_with_message)};
+  if (status.signal == 0 && is_failed_check(lines.back())) return causes;
+  const ExitCause last =
+      exit_cause(status, output, {}, ends_with_message && !summary.match(lines.back()));
+  if (status.signal == 0 && last.cause == exit_cause(status, "").cause) return causes;
+  causes.push_back(last);
+  return causes;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,18 @@
+#pragma once
+// Distinguishes the failures of a test command that uses no test runner, such as a shell script or
+// a Makefile.
+
+#include <string_view>
+#include <vector>
+
+#include "tools/backends/supervisor/exit_cause.hpp"
+
+namespace ordeal::tools {
+
+/// Returns a cause for each line such as "FAIL: money lost" in `output`, and for each other target
+/// of `make` that has failed. Adds the exit_cause() unless these explain the exit.
+/// `ends_with_message` is true if the last line was written to standard error just before the exit.
+std::vector<ExitCause> script_failures(sim::process::ExitStatus status, std::string_view output,
+                                       bool ends_with_message);
+
+}  // namespace ordeal::tools
