@@ -10,6 +10,7 @@ namespace {
 void merge_property(Property& total, const Property& property, const std::string& instance) {
   total.checks += property.checks;
   total.violations += property.violations;
+  std::ranges::copy(property.held_rules, std::back_inserter(total.held_rules));
   const auto qualified = [&](const std::string& text) {
     return instance.empty() ? text : instance + ": " + text;
   };

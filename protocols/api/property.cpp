@@ -9,6 +9,15 @@ std::string CallSite::text() const {
   return path.substr(path.rfind('/') + 1) + ':' + std::to_string(line);
 }
 
+void Properties::held(std::size_t property, CallSite rule) {
+  Property& entry = properties_[property];
+  ++entry.checks;
+  for (const CallSite& known : entry.held_rules) {
+    if (known.line == rule.line && known.file == rule.file) return;
+  }
+  entry.held_rules.push_back(rule);
+}
+
 void Properties::violated(std::size_t property, ViolationKey key, std::string description,
                           sim::Time when, std::uint64_t event) {
   constexpr std::size_t kKeysMax = 1000;

@@ -48,6 +48,17 @@ struct PropertyViolation {
   std::uint64_t event = 0;  ///< The index in the trace; 0 if unknown.
 };
 
+/// As a default argument, the source location of the caller. Clang 14 lacks std::source_location.
+struct CallSite {
+  explicit CallSite(const char* path = __builtin_FILE(), int number = __builtin_LINE())
+      : file(path), line(number) {}
+  /// Returns e.g. "properties.cpp:120".
+  std::string text() const;
+
+  const char* file;
+  int line;
+};
+
 /// One property and its results in a run.
 struct Property {
   std::string name;  ///< E.g. "election-safety".
@@ -56,6 +67,8 @@ struct Property {
   std::uint64_t violations = 0;  ///< Number of times it was false (always, eventually).
   /// In the order of their occurrence. Beyond 1,000 keys, one entry stands for all others.
   std::vector<PropertyViolation> first_violations;
+  /// The rules that have held at least once; see WorldProperties::expect(). Texts may repeat.
+  std::vector<CallSite> held_rules;
   /// Set if an `eventually` property was false at the end of the run, but had not had the time that
   /// it may take. Describes the state, e.g. "n3 still has 4 undelivered hints".
   std::optional<std::string> pending;
@@ -66,17 +79,6 @@ struct Property {
   PropertyViolation first_violation() const {
     return first_violations.empty() ? PropertyViolation() : first_violations.front();
   }
-};
-
-/// As a default argument, the source location of the caller. Clang 14 lacks std::source_location.
-struct CallSite {
-  explicit CallSite(const char* path = __builtin_FILE(), int number = __builtin_LINE())
-      : file(path), line(number) {}
-  /// Returns e.g. "properties.cpp:120".
-  std::string text() const;
-
-  const char* file;
-  int line;
 };
 
 /// A protocol-specific diagnostic, shown in the run's report.
@@ -181,6 +183,8 @@ class Properties {
   }
   /// Records that the property was checked and held.
   void held(std::size_t property) { ++properties_[property].checks; }
+  /// As above, for one of its rules.
+  void held(std::size_t property, CallSite rule);
   /// Records a violation. The description, time and trace index are kept only for the first one
   /// with each key.
   void violated(std::size_t property, ViolationKey key, std::string description, sim::Time when,

@@ -50,7 +50,7 @@ class WorldProperties : public Properties {
   /// different failures.
   void expect(std::size_t property, bool holds, const auto& describe, CallSite site = CallSite()) {
     if (holds) [[likely]]
-      return held(property);
+      return held(property, site);
     violated(property, {.site = site.text()}, describe(), world_.now(), world_.trace().count());
   }
   /// Records one check of `property`, given an error message that is empty if the property holds.

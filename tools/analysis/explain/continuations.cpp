@@ -72,6 +72,7 @@ class Continuer {
     if (task.scenario.traits().rewinding == Rewinding::snapshot) MemorySnapshot::prepare();
     options_.seed = task.options.seed;
     options_.overrides = task.options.overrides;
+    options_.known_crashes = task.options.known_crashes;
     stacks_ = std::make_unique<sim::StackPool>(task.scenario.stack_size);
     options_.stacks = stacks_.get();
   }

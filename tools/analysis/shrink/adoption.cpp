@@ -1,8 +1,10 @@
 #include "tools/analysis/shrink/adoption.hpp"
 
 #include "tools/analysis/shrink/regression_source.hpp"
+#include "tools/analysis/shrink/renaming.hpp"
 #include "tools/analysis/shrink/scenario_tree.hpp"
 #include "tools/core/scenario/former_names.hpp"
+#include "tools/core/scenario/parsers.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -13,6 +15,11 @@ void restore_unadopted_hashes(const RegressionGuard& former, RegressionGuard& gu
   for (const auto& entry : former.source_keys) {
     if (!is_system_key(entry.first)) guards.source_keys.insert(entry);
   }
+}
+
+Renaming adopted_commands(const Scenario& regression, const SourceEdits& edits) {
+  if (!contains(edits.keys(), kCommandsKey)) return {};
+  return find_renamed_commands(original_or_saved(regression).workload, edits.source().workload);
 }
 
 }  // namespace
@@ -36,6 +43,7 @@ Result<Adoption> adopt_source_edits(const Scenario& regression) {
                    "; edit them, or keep the failure again");
     adoption.regression = std::move(*edited);
     adoption.changes = edits->keys();
+    adoption.renamed_commands = adopted_commands(regression, *edits);
     record_source(adoption.regression, edits->file(), folder_of_file(regression));
     record_stated_settings(adoption.regression, edits->source());
   }

@@ -1,6 +1,7 @@
 #pragma once
 // Implements `sim keep --adopt`.
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -17,6 +18,7 @@ struct Adoption {
   bool is_changed = false;
   bool is_guessed_source = false;  ///< The source is missing, and a similar scenario stands in.
   bool is_whole_source = false;    ///< The saved run did not fit, so it is gone, as is the rate.
+  std::map<std::string, std::string> renamed_commands = {};  ///< See find_renamed_commands().
 };
 
 /// Returns `regression` with all edited keys of its source. Only the user knows whether such an

@@ -70,12 +70,14 @@ SweepOptions CandidateRunner::sweep_of(std::uint64_t count) const {
 
 void CandidateRunner::each(std::uint64_t count, const Make& make,
                            const std::function<bool(const Failure&)>& take,
-                           std::uint64_t events_max) {
+                           std::uint64_t events_max, bool are_failures_rare) {
   constexpr std::uint64_t kProbeEvents = 2'000;  // The cost of forking a probe.
   if (count == 0 || is_over() || events_ >= events_max) return;
   const Scenario sample = make(0);
   sim::StackPool stacks(sample.stack_size);
   SweepOptions many = sweep_of(count);
+  const bool is_crash = many.probes;
+  many.probes &= !are_failures_rare;
   many.run = [&](std::uint64_t number) {
     RunRecord record = run(make(number), stacks);
     record.seed = number;
@@ -98,7 +100,7 @@ void CandidateRunner::each(std::uint64_t count, const Make& make,
     return Watchdog::interrupted() == 0;
   };
   // Steps and listed pauses belong to the trunk, so candidates that remove them share none.
-  if (!has_trunk(sample) || !sample.steps.empty() || !sample.thread_pauses.empty() || many.probes ||
+  if (!has_trunk(sample) || !sample.steps.empty() || !sample.thread_pauses.empty() || is_crash ||
       (count > 2 && many.processes > 2)) {
     branches_.reset();
     return void(run_sweep(many));

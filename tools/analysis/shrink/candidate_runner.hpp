@@ -59,9 +59,10 @@ class CandidateRunner {
   std::optional<ShrinkResult> first(const std::vector<Scenario>& candidates);
   std::optional<Failure> first(std::uint64_t count, const Make& make);
   /// Calls `take` for each candidate that fails with the same cause, in order, until `take` returns
-  /// false or the events of all runs reach `events_max`.
+  /// false or the events of all runs reach `events_max`. With `are_failures_rare`, only a candidate
+  /// that crashes is repeated with a probe, which takes longer than a short run.
   void each(std::uint64_t count, const Make& make, const std::function<bool(const Failure&)>& take,
-            std::uint64_t events_max = UINT64_MAX);
+            std::uint64_t events_max = UINT64_MAX, bool are_failures_rare = false);
   /// Returns false if `candidate` fails only because it has lost its randomness, for example
   /// because all nodes draw the same identifier. This takes a short time, and is done even if
   /// is_over(), so that the last candidate of an unfinished search can be kept.

@@ -88,13 +88,16 @@ std::optional<ShrinkResult> shrink_with_progress(
 
 }  // namespace
 
-std::string counterexample_path(const ReferencedRun& run) {
-  if (!run.stored) return unsaved_counterexample_path(run);
-  // The name is printed, so it must remain valid when the link `latest` moves to another run.
+std::filesystem::path folder_of_run(const ReferencedRun& run) {
   const std::filesystem::path& folder = run.stored->folder;
   std::error_code not_a_link;
   const std::filesystem::path target = std::filesystem::read_symlink(folder, not_a_link);
-  return (not_a_link ? folder : folder.parent_path() / target) / kCounterexampleFile;
+  return not_a_link ? folder : folder.parent_path() / target;
+}
+
+std::string counterexample_path(const ReferencedRun& run) {
+  if (!run.stored) return unsaved_counterexample_path(run);
+  return folder_of_run(run) / kCounterexampleFile;
 }
 
 std::optional<Scenario> read_counterexample_file(const std::string& file,

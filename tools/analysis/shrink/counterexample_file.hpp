@@ -37,6 +37,10 @@ std::optional<ShrinkResult> quick_shrink(const Scenario& run, const protocols::P
 /// of a stall takes seconds, and a run with fewer operations has other average costs.
 bool is_quickly_shrinkable(const RunRecord& record);
 
+/// Returns the directory of a saved run, by a name that remains valid when the link `latest` moves
+/// to another run. REQUIRES: `run.stored` is set.
+std::filesystem::path folder_of_run(const ReferencedRun& run);
+
 /// Returns the file to which `sim shrink` writes by default: in the run's directory, or in the
 /// current directory if the run is not saved.
 std::string counterexample_path(const ReferencedRun& run);

@@ -6,6 +6,8 @@
 #include "sim/core/qualified_name.hpp"
 #include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/core/crash/guarded_run.hpp"
+#include "tools/core/run/program_coverage.hpp"
+#include "tools/core/run/program_events.hpp"
 #include "tools/core/sweep/fault_attribution.hpp"
 
 namespace ordeal::tools {
@@ -37,12 +39,14 @@ std::optional<sim::Trigger> trigger_at(const Scenario& scenario, const sim::Trac
 // each trigger.
 std::vector<std::vector<const TriggerEvent*>> events_before(const ObservedRun& run,
                                                             const sim::FaultRecord& fault,
-                                                            sim::Time since) {
+                                                            sim::Time since,
+                                                            bool has_log_lines = false) {
   std::vector<std::vector<const TriggerEvent*>> lists;
   std::map<std::tuple<sim::Trigger::Kind, std::string, std::string>, std::size_t> positions;
   const std::vector<sim::NodeId>& victims = fault.victims.nodes;
   for (auto event = std::ranges::upper_bound(run.events, since, {}, &TriggerEvent::time);
        event != run.events.end() && event->index < fault.began_event; ++event) {
+    if (event->is_log_line && !has_log_lines) continue;
     if (!victims.empty() && std::ranges::count(victims, event->node) == 0) continue;
     const auto& [kind, name, node, count] = event->trigger;
     const auto [position, is_new] = positions.try_emplace({kind, name, node}, lists.size());
@@ -75,6 +79,12 @@ std::vector<sim::Trigger> triggers_before(const ObservedRun& run, const std::str
   return triggers;
 }
 
+// Returns 1 us to 16 ms. Each doubling is equally likely.
+sim::Duration short_delay(std::uint64_t bits) {
+  const std::uint64_t least_ns = std::uint64_t{1'000} << bits % 14;
+  return sim::Duration(static_cast<std::int64_t>(least_ns + bits / 14 % least_ns));
+}
+
 }  // namespace
 
 RunResult run_first_seed(const Scenario& scenario, RunOptions options) {
@@ -94,6 +104,11 @@ ObservedRun observe_first_seed(const Scenario& scenario, RunOptions options) {
     if (run.events.size() == kObservedMax) return;
     if (auto trigger = trigger_at(scenario, event))
       run.events.push_back({*std::move(trigger), event.node, event.time, index});
+    if (event.payload && event.payload.holds<Log>() && event.node.value < scenario.nodes.size()) {
+      const sim::Trigger line{.name = log_pattern_of(event.payload.get<Log>().line),
+                              .node = scenario.nodes[event.node.value]};
+      run.events.push_back({line, event.node, event.time, index, true});
+    }
   };
   run.result = run_first_seed(scenario, options);
   return run;
@@ -135,14 +150,20 @@ std::optional<Scenario> move_faults_to_events(const Scenario& scenario, const Ob
   sim::Time calm_since{scenario.branch.at ? setup : std::max(setup, run.result.branch_time)};
   bool has_moved = false;
   for (const sim::FaultRecord& record : run.result.faults) {
-    const auto lists = events_before(run, record, calm_since);
+    const std::uint64_t bits = sim::mix(~seed + record.began_event);
+    const bool is_delayed = scenario.server_traits().is_traced && bits % 2 == 0;
+    const auto lists = events_before(run, record, calm_since, is_delayed);
     calm_since = std::max(calm_since, record.ended.value_or(record.began));
     const auto fault = std::ranges::find(moved.faults, record.id, &sim::PlannedFault::id);
     if (fault == moved.faults.end() || fault->trigger || lists.empty()) continue;
     const TriggerEvent& event = *choose(choose(lists));
-    fault->trigger = event.trigger;
-    fault->at = event.time - setup;
-    fault->trigger_timeout = std::max(record.began - event.time, sim::Duration{1});
+    if (is_delayed) {
+      fault->at = std::min(event.time + short_delay(bits / 2), record.began) - setup;
+    } else {
+      fault->trigger = event.trigger;
+      fault->at = event.time - setup;
+      fault->trigger_timeout = std::max(record.began - event.time, sim::Duration{1});
+    }
     has_moved = true;
   }
   return has_moved ? std::optional(std::move(moved)) : std::nullopt;

@@ -16,6 +16,8 @@ struct TriggerEvent {
   sim::NodeId node;
   sim::Time time;
   std::uint64_t index = 0;  ///< in the trace
+  /// True for a line of a log, which no trigger can name. `trigger.name` is its log_pattern_of().
+  bool is_log_line = false;
 };
 
 /// A run with its decisions, and with the events that a scenario can name as triggers.
@@ -35,7 +37,8 @@ Scenario tie_faults_to_events(Scenario scenario,
 
 /// Returns the scenario of `run` with each timed fault moved back to an event of one of its
 /// victims, which `seed` chooses. No fault moves into an earlier one, so limits such as `max_down`
-/// still hold. Returns nullopt if no fault can move.
+/// still hold. Half of the faults of traced programs follow their event after up to 16 ms, because
+/// the system calls in that time are no events. Returns nullopt if no fault can move.
 std::optional<Scenario> move_faults_to_events(const Scenario& scenario, const ObservedRun& run,
                                               std::uint64_t seed);
 

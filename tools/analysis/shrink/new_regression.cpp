@@ -175,6 +175,7 @@ std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original
     inherit_from_former(*original.guards, guards);
   guards.idle_faults = idle_faults_of(regression, tally);
   record_names(regression);
+  guards.rules = count_rules(regression, key, tally, jobs);
   guards.held = find_held_properties(regression, original, jobs);
   std::ranges::move(find_held_checks(regression, original, jobs), std::back_inserter(guards.held));
   regression.drawn.reset();

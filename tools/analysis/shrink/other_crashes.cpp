@@ -12,6 +12,16 @@ bool matches_any_site(FailurePattern pattern, const FailureKey& key) {
   return pattern.matches(key);
 }
 
+bool may_be_renamed_crash(const RegressionGuard& guards, const FailureKey& key) {
+  const FailureKey guarded = guards.breaks.literal_key();
+  const bool is_same_program =
+      key.check == guarded.check && (key.check.empty() || key.subject == guarded.subject);
+  return !guarded.code.empty() && is_crash(key) && is_same_program && !guards.breaks.matches(key) &&
+         std::ranges::none_of(guards.others, [&](const FailurePattern& other) {
+           return matches_any_site(other, key);
+         });
+}
+
 }  // namespace
 
 std::vector<FailurePattern> find_other_crashes(const FailureKey& key, const Scenario& original,
@@ -36,14 +46,20 @@ std::vector<FailurePattern> find_other_crashes(const FailureKey& key, const Scen
   return others;
 }
 
-bool may_be_renamed_crash(const RegressionGuard& guards, const FailureKey& key) {
-  const FailureKey guarded = guards.breaks.literal_key();
-  const bool is_same_program =
-      key.check == guarded.check && (key.check.empty() || key.subject == guarded.subject);
-  return !guarded.code.empty() && is_crash(key) && is_same_program && !guards.breaks.matches(key) &&
-         std::ranges::none_of(guards.others, [&](const FailurePattern& other) {
-           return matches_any_site(other, key);
-         });
+std::optional<std::string> doubt_about_known_failures(const Scenario& regression,
+                                                      const std::set<FailureKey>& seen) {
+  for (const FailureKey& key : seen) {
+    const auto names_site = [&](const KnownFailure& known) {
+      return !known.pattern.site.empty() && known.matches(key);
+    };
+    if (regression.guards->breaks.matches(key) &&
+        std::ranges::any_of(regression.known_failures, names_site))
+      return "the known failure at " + key.site + " may be this bug, or come before it";
+    if (is_known(regression.known_failures, key) && may_be_renamed_crash(*regression.guards, key))
+      return "the known crash " + FailurePattern::of(key).text() +
+             " may be this bug after an edit; if it is not, add it to guards.others";
+  }
+  return std::nullopt;
 }
 
 bool has_ambiguous_key(const RegressionGuard& guards) {

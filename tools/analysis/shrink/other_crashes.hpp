@@ -3,7 +3,9 @@
 // function, the message and the site in a key, so only a crash that coexisted with the guarded one
 // is certainly another bug.
 
+#include <optional>
 #include <set>
+#include <string>
 #include <vector>
 
 #include "tools/core/scenario/scenario.hpp"
@@ -15,8 +17,10 @@ namespace ordeal::tools {
 std::vector<FailurePattern> find_other_crashes(const FailureKey& key, const Scenario& original,
                                                const std::set<FailureKey>& seen);
 
-/// Returns true if `key` differs from the guarded one, but may be the same crash after an edit.
-bool may_be_renamed_crash(const RegressionGuard& guards, const FailureKey& key);
+/// Returns the reason for doubt if a known failure among `seen` may be the guarded one after an
+/// edit: it has the guarded key at another site, or is a new crash of the same program.
+std::optional<std::string> doubt_about_known_failures(const Scenario& regression,
+                                                      const std::set<FailureKey>& seen);
 
 /// Returns true if another crash differs from the guarded one only in its site.
 bool has_ambiguous_key(const RegressionGuard& guards);

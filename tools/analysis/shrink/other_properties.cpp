@@ -7,6 +7,7 @@
 #include "tools/analysis/shrink/regression.hpp"
 #include "tools/analysis/shrink/regression_source.hpp"
 #include "tools/core/scenario/former_names.hpp"
+#include "tools/core/support/numbers.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -46,6 +47,13 @@ std::vector<Check> dropped_checks(const Scenario& regression, const Scenario& sc
   return checks;
 }
 
+// A violation ends its run, so a search that must see whole runs leaves out the failing checks.
+Scenario without_checks(const Scenario& regression, std::uint64_t k) {
+  Scenario scenario = in_original(regression, k);
+  scenario.checks.clear();
+  return scenario;
+}
+
 // The guarded check is left out, because its violation could end a run early.
 RunFamily with_only(const std::vector<Check>& checks) {
   return [checks](const Scenario& regression, std::uint64_t k) {
@@ -82,20 +90,14 @@ Strings find_held_properties(const Scenario& regression, const Scenario& found_i
     return !checks_property(found_in, name) &&
            !(found_in.guards && contains(found_in.guards->held, name));
   });
-  // A violation ends its run, so the search leaves out each property that is known to fail.
-  const RunFamily unchecked = [](const Scenario& kept, std::uint64_t k) {
-    Scenario scenario = in_original(kept, k);
-    scenario.checks.clear();
-    return scenario;
-  };
   const SearchBudget budget = search_budget(regression, 4);
   const std::uint64_t needed = seeds_for_rate(regression, regression.guards->rate).value_or(0);
   for (bool has_changed = true; has_changed && !held.empty();) {
     has_changed = false;
-    search_family(regression, with_properties(unchecked, held), 0, budget, jobs,
+    search_family(regression, with_properties(without_checks, held), 0, budget, jobs,
                   [&](const SearchTally& tally) {
-                    for (const std::string& name : tally.failed_checks)
-                      has_changed |= std::erase(held, name) != 0;
+                    for (const FailureKey& key : tally.keys)
+                      has_changed |= std::erase(held, key.check) != 0;
                     return has_changed || (tally.seeds >= needed && (tally.seeds >= kCheapSeeds ||
                                                                      tally.events >= kCheapEvents));
                   });
@@ -111,9 +113,8 @@ Strings find_held_checks(const Scenario& regression, const Scenario& found_in, i
   while (!checks.empty()) {  // One violation may hide another.
     const SearchTally tally = search_family(regression, with_only(checks), 0,
                                             search_budget(regression, 2), jobs, is_enough, true);
-    if (std::erase_if(checks, [&](const Check& check) {
-          return tally.failed_checks.contains(check.name);
-        }) == 0)
+    if (std::erase_if(checks,
+                      [&](const Check& check) { return tally.has_failure_of(check.name); }) == 0)
       break;
   }
   Strings held;
@@ -129,6 +130,36 @@ RunFamily with_held_checks(const Scenario& regression) {
   std::erase_if(checks,
                 [&](const Check& check) { return !contains(regression.guards->held, check.name); });
   return checks.empty() ? nullptr : with_only(checks);
+}
+
+std::uint64_t count_rules(const Scenario& regression, const FailureKey& key,
+                          const SearchTally& measured, int jobs) {
+  if (key.site.empty() || !guards_property(regression)) return 0;
+  // A fix need not reach a rule that no passing seed has, as in `if (bad) expect(false)`.
+  Coverage passing = measured.held_rules;
+  if (measured.passed > 0 && !passing[key.check].contains(key.site)) return 0;
+  // A rare rule that this search missed could later stand in for the guarded one.
+  Coverage held = search_family(regression, without_checks, 0, {kCheapSeeds, kCheapEvents}, jobs,
+                                [](const SearchTally&) { return false; })
+                      .held_rules;
+  held[key.check][key.site] = true;
+  return held[key.check].size();
+}
+
+std::optional<std::string> doubt_about_rules(const Scenario& regression, const Strings& added,
+                                             const Coverage& held_rules) {
+  const RegressionGuard& guards = *regression.guards;
+  const std::string guarded = guards.breaks.literal_key().check;
+  std::set<std::string> sites;
+  for (const auto& [property, rules] : held_rules) {
+    if (property != guarded && !contains(added, property)) continue;
+    for (const auto& [site, has_held] : rules) sites.insert(site);
+  }
+  if (sites.size() >= guards.rules) return std::nullopt;
+  return "the search has reached " + std::to_string(sites.size()) + " of " +
+         counted(guards.rules, "rule") + " of " + guarded +
+         ", and may lack the one that failed at " + guards.site +
+         ". If the fix has removed a rule or moved it to an older property, lower guards.rules";
 }
 
 bool saved_run_violates(const Scenario& regression, Strings names) {

@@ -3,10 +3,11 @@
 // guarded rule to another property, by splitting or merging them. A wrong fix can trade the guarded
 // failure for another, as in ending a hang by discarding writes.
 
+#include <optional>
 #include <string>
 #include <vector>
 
-#include "tools/analysis/shrink/regression_variations.hpp"
+#include "tools/analysis/shrink/regression.hpp"
 #include "tools/core/scenario/scenario.hpp"
 
 namespace ordeal::tools {
@@ -43,5 +44,17 @@ RunFamily with_held_checks(const Scenario& regression);
 
 /// Returns true if the saved run of `regression` fails when it also checks the properties `names`.
 bool saved_run_violates(const Scenario& regression, std::vector<std::string> names);
+
+/// Returns `guards.rules` for the failure `key`: the number of rules of its property that a search
+/// reaches, or 0 if a fix need not reach its own. `measured` is the search that gave its rate.
+std::uint64_t count_rules(const Scenario& regression, const FailureKey& key,
+                          const SearchTally& measured, int jobs);
+
+/// Returns the reason for doubt if fewer than `guards.rules` rules have held in the guarded
+/// property and the `added` ones. Edits move the sites of rules, so any missing rule may be the
+/// guarded one.
+std::optional<std::string> doubt_about_rules(const Scenario& regression,
+                                             const std::vector<std::string>& added,
+                                             const Coverage& held_rules);
 
 }  // namespace ordeal::tools

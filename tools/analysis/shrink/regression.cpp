@@ -107,11 +107,9 @@ RunRecord record_of_member(const Scenario& regression, const Scenario& scenario,
   if (record.verdict == RunVerdict::inconclusive &&
       (record.title.empty() || suggests_bug(record.key.code)))
     record.title = reason;
-  if (const auto doubt = doubt_about_site(regression, result);
-      doubt && record.regression_status != fails) {
-    record.verdict = RunVerdict::inconclusive;
-    record.regression_status = not_reproduced;
-    record.title = *doubt;
+  for (const protocols::Property& property : result.protocol.properties) {
+    for (const protocols::CallSite& rule : property.held_rules)
+      record.held_rules[property.name][rule.text()] = true;
   }
   return record;
 }
@@ -214,10 +212,9 @@ void add_to_tally(const RunRecord& record, const FailurePattern& guarded, Search
   tally.events += record.events;
   tally.system_calls += record.system_calls;
   for (const RunRecord::FaultSummary& fault : record.faults) ++tally.begun_faults[fault.id];
-  for (const RunFailure& failure : record.failures) {
-    tally.failed_checks.insert(failure.key.check);
-    tally.keys.insert(failure.key);
-  }
+  for (const RunFailure& failure : record.failures) tally.keys.insert(failure.key);
+  if (record.regression_status != RegressionStatus::fails)
+    merge_coverage(record.held_rules, tally.held_rules);
   tally.has_test_caveat |=
       std::ranges::count(record.warnings, kTestCaveatCode, &protocols::Warning::code) != 0;
   if (record.verdict == RunVerdict::inconclusive && tally.cut_short++ == 0)
@@ -237,6 +234,10 @@ void add_to_tally(const RunRecord& record, const FailurePattern& guarded, Search
 }
 
 }  // namespace
+
+bool SearchTally::has_failure_of(const std::string& check) const {
+  return std::ranges::count(keys, check, &FailureKey::check) != 0;
+}
 
 bool has_failed(const RunResult& result) {
   if (result.verdict == RunVerdict::violation) return true;
@@ -265,18 +266,6 @@ bool has_guarded_failure(const Scenario& regression, const RunResult& result) {
     return regression.guards->breaks.matches(failure.key) &&
            (!failure.is_known || entries.empty() || std::ranges::any_of(entries, is_own));
   });
-}
-
-std::optional<std::string> doubt_about_site(const Scenario& regression, const RunResult& result) {
-  for (const RunFailure& failure : result.failures()) {
-    const auto names_site = [&](const KnownFailure& known) {
-      return !known.pattern.site.empty() && known.matches(failure.key);
-    };
-    if (failure.is_known && regression.guards->breaks.matches(failure.key) &&
-        std::ranges::any_of(regression.known_failures, names_site))
-      return "the known failure at " + failure.key.site + " may be this bug, or come before it";
-  }
-  return std::nullopt;
 }
 
 bool is_recurrence(const Scenario& regression, const Scenario& run) {

@@ -12,7 +12,7 @@
 #include <string>
 
 #include "tools/analysis/shrink/regression_variations.hpp"
-#include "tools/core/run/run.hpp"
+#include "tools/core/run/run_record.hpp"
 
 namespace ordeal::tools {
 
@@ -22,9 +22,6 @@ bool has_failed(const RunResult& result);
 
 /// Returns true if `result` has the failure that `regression` guards against, even as a known one.
 bool has_guarded_failure(const Scenario& regression, const RunResult& result);
-/// Returns the reason for doubt if the run has the guarded key at a site that `known_failures`
-/// lists. Edits move sites, so such a failure shows neither a recurrence nor a fix.
-std::optional<std::string> doubt_about_site(const Scenario& regression, const RunResult& result);
 
 /// Returns true if the first seed of `run` has the guarded failure, and not another bug with that
 /// key that needs other kinds of fault.
@@ -47,11 +44,14 @@ struct SearchTally {
   std::uint64_t system_calls = 0;
   std::optional<std::uint64_t> failing;  ///< The k of the first recurrence, or else other failure.
   std::map<std::string, std::uint64_t> begun_faults;  ///< The number of seeds, by id.
-  std::set<std::string> failed_checks;  ///< Their names, including those of known failures.
-  std::set<FailureKey> keys;            ///< Of the same failures.
-  bool is_served = false;               ///< An operation of a client has succeeded.
-  std::string missing;                  ///< Why the first seed without evidence gave none.
-  std::string cut_short_reason;         ///< That of the first such seed.
+  std::set<FailureKey> keys;                          ///< Of all failures, including known ones.
+  Coverage held_rules;           ///< The rules that held in seeds without a failure, by property.
+  bool is_served = false;        ///< An operation of a client has succeeded.
+  std::string missing;           ///< Why the first seed without evidence gave none.
+  std::string cut_short_reason;  ///< That of the first such seed.
+
+  /// Returns true if `keys` has a failure of this check.
+  bool has_failure_of(const std::string& check) const;
 };
 
 /// The number of seeds that a search tries even for a frequent bug, as long as they are cheap.

@@ -265,6 +265,8 @@ class EditedReplay {
       result_.can_adopt = !uses_whole_source_ && !untaken(edits_.keys()).empty();
     } else if (uses_whole_source_) {
       result_.can_adopt = !edits_.keys().empty();
+    } else if (result_.regression_status != RegressionStatus::fixed) {
+      result_.can_adopt |= contains(edits_.keys(), kCommandsKey);
     }
     const std::string outdated = "the regression's copy of the scenario is out of date; ";
     if (uses_whole_source_)

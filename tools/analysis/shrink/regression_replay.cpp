@@ -151,15 +151,6 @@ class RegressionReplay {
              tally.cut_short_reason + ')';
   }
 
-  // All failures of a search that has passed are known ones.
-  void account_for_known_crashes(const SearchTally& tally) {
-    for (const FailureKey& key : tally.keys) {
-      if (doubt_ || !may_be_renamed_crash(guards_, key)) continue;
-      doubt_ = "the known crash " + FailurePattern::of(key).text() +
-               " may be this bug after an edit; if it is not, add it to guards.others";
-    }
-  }
-
   void report_pass() {
     const std::string rate = failure_rate_text(guards_.rate);
     add_evidence(
@@ -168,8 +159,6 @@ class RegressionReplay {
     add_evidence(guards_.original ? "original" : "search", found_.wide.passed,
                  counted(found_.wide.passed, "seed") + " passed; " +
                      (guards_.original ? rate : "the file has no original scenario"));
-    account_for_known_crashes(found_.near);
-    account_for_known_crashes(found_.wide);
     if (found_.wide.passed > 0) account_for_stopped_runs();
     const SearchTally& tally = decisive();
     const std::optional<std::uint64_t> needed =

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "tools/analysis/shrink/fault_model.hpp"
+#include "tools/analysis/shrink/other_crashes.hpp"
 #include "tools/analysis/shrink/other_properties.hpp"
 #include "tools/analysis/shrink/scenario_tree.hpp"
 #include "tools/core/run/program_events.hpp"
@@ -30,6 +31,9 @@ class RegressionSearch {
                (!failure->is_guarded || failure->origin != FailingRun::Origin::saved)) {
       failure = failure_of_search();
     }
+    if (!doubt_) doubt_ = doubt_about_known_failures(regression_, seen_keys_);
+    if (!doubt_ && wide_.passed > 0)
+      doubt_ = doubt_about_rules(regression_, others_.added, wide_.held_rules);
     return {failure, wide_.failing ? std::nullopt : harsher, doubt_, near_, wide_};
   }
 
@@ -41,11 +45,21 @@ class RegressionSearch {
     const bool is_preempted = std::ranges::any_of(saved.failures(), [](const RunFailure& known) {
       return known.key.check == kNoCrashProperty || (known.is_known && known.key.check.empty());
     });
-    doubt_ = doubt_about_site(regression_, saved);
+    for (const RunFailure& known : saved.failures()) seen_keys_.insert(known.key);
     if (is_preempted) doubt_ = "the saved run has a known crash, which may come before the bug";
     search();
     search_further();
     return failure_of_search();
+  }
+
+  // Calls search_family(), and remembers the keys of the failures.
+  SearchTally observe(const RunFamily& family, std::uint64_t first, SearchBudget budget,
+                      const std::function<bool(const SearchTally&)>& is_enough,
+                      bool counts_by_key = false) {
+    SearchTally tally =
+        search_family(regression_, family, first, budget, options_.jobs, is_enough, counts_by_key);
+    seen_keys_.insert(tally.keys.begin(), tally.keys.end());
+    return tally;
   }
 
   std::optional<FailingRun> failure_of_search() const {
@@ -90,8 +104,7 @@ class RegressionSearch {
              tally.seeds >= std::max(4 * *wide_needed_, cheap_seeds(regression_, tally));
     };
     near_ = {};
-    take_search(family, search_family(regression_, family, 0, search_budget(regression_),
-                                      options_.jobs, is_enough, true));
+    take_search(family, observe(family, 0, search_budget(regression_), is_enough, true));
     if (wide_.passed >= *wide_needed_) search_further();
     if (wide_.failing || wide_.passed < *wide_needed_ ||
         !(wide_.is_served || serves_without_faults(regression_)))
@@ -122,18 +135,16 @@ class RegressionSearch {
     } else {
       wide.seeds = *wide_needed_;
     }
-    near_ = search_family(regression_, near_saved_run, 1, near, options_.jobs,
-                          until(near_runs_needed(regression_)));
+    near_ = observe(near_saved_run, 1, near, until(near_runs_needed(regression_)));
     if (near_.recurrences > 0) return;
     const std::uint64_t needed = wide_needed_.value_or(UINT64_MAX);
     // A quarter of the budget of external programs is too few seeds for a rare bug.
     const bool may_give_up =
         guards_.original && !guards_.budget && !regression_.traits().runs_processes;
-    wide_ = search_family(
-        regression_, wide_family_, 0, wide, options_.jobs, [&](const SearchTally& tally) {
-          return until(std::max(needed, cheap_seeds(regression_, tally)))(tally) ||
-                 (may_give_up && is_out_of_reach(needed, tally, wide));
-        });
+    wide_ = observe(wide_family_, 0, wide, [&](const SearchTally& tally) {
+      return until(std::max(needed, cheap_seeds(regression_, tally)))(tally) ||
+             (may_give_up && is_out_of_reach(needed, tally, wide));
+    });
   }
 
   void search_further() {
@@ -152,9 +163,8 @@ class RegressionSearch {
   // not count, because the scenario does not require the system to tolerate faults at those times.
   void search_at_drawn_times() {
     if (!has_performance_limit(regression_)) {
-      const SearchTally tally = search_family(
-          regression_, at_drawn_times, 1, search_budget(regression_, guards_.budget ? 1 : 10),
-          options_.jobs,
+      const SearchTally tally = observe(
+          at_drawn_times, 1, search_budget(regression_, guards_.budget ? 1 : 10),
           [this](const SearchTally& found) {
             return found.recurrences > 0 || lacks_trigger(regression_, found);
           },
@@ -177,13 +187,12 @@ class RegressionSearch {
   // Searches `family` for the guarded key, with about `seeds` seeds from `first` on, and up to
   // `events` events.
   SearchTally search_in(const RunFamily& family, std::uint64_t seeds, std::uint64_t first = 1,
-                        std::uint64_t events = UINT64_MAX) const {
+                        std::uint64_t events = UINT64_MAX) {
     const auto is_enough = [&](const SearchTally& found) {
       return found.recurrences > 0 || found.events >= events ||
              found.seeds >= std::max<std::uint64_t>(seeds, 4);
     };
-    return search_family(regression_, family, first, search_budget(regression_, 2), options_.jobs,
-                         is_enough, true);
+    return observe(family, first, search_budget(regression_, 2), is_enough, true);
   }
 
   // The guarded test may now run after the faults. A recurrence cannot fail the regression, because
@@ -271,7 +280,7 @@ class RegressionSearch {
       const SearchTally tally = search_in(drawn, kDraws, 1, kCheapEvents);
       if (tally.recurrences > 0) take_search(drawn, tally);
       if (std::ranges::any_of(names, [&](const std::string& name) {
-            return tally.failing && tally.failed_checks.contains(name);
+            return tally.failing && tally.has_failure_of(name);
           }))
         doubt_ = kOtherProperty;
       return;
@@ -307,6 +316,7 @@ class RegressionSearch {
   std::optional<RunFamily> new_draws_;
   SearchTally near_;
   SearchTally wide_;
+  std::set<FailureKey> seen_keys_;  // In the saved run and all searches.
   std::optional<std::string> doubt_;
 };
 

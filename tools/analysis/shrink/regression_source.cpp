@@ -31,8 +31,9 @@ void update_fixed_settings(const Scenario& source, const std::vector<std::string
 
 // Reloading loses the source locations, so the unaffected sections are copied.
 std::optional<Scenario> copy_keys(Scenario scenario, const Scenario& source,
-                                  const std::vector<std::string>& keys, const Renaming& groups) {
-  if (keys.empty()) return scenario;
+                                  std::vector<std::string> keys, const Renaming& groups) {
+  if (scenario.workload.is_script_only()) std::erase(keys, kCommandsKey);
+  if (keys.empty() && groups.empty()) return scenario;
   const std::optional<RegressionGuard> guards = std::exchange(scenario.guards, {});
   Value tree = tree_of(scenario);
   rename_groups(groups, tree);
@@ -285,6 +286,8 @@ void SourceEdits::remove_current_keys() {
   }
   for (const auto& [old_name, new_name] : renamed_groups_)
     outdated.insert("nodes." + new_name + ".name");
+  if (original_or_saved(regression_).workload.kind != source_.workload.kind)
+    outdated.erase(kCommandsKey);
   std::erase_if(keys_, [&](const std::string& key) {
     return !outdated.contains(key) || !is_system_key(key);
   });
@@ -321,6 +324,8 @@ std::optional<Scenario> SourceEdits::apply(const std::vector<std::string>& keys)
     original = std::make_shared<Scenario>(*edited);
   }
   rename_patterns(groups, find_renamed_tests(tree_of(regression_), tree_of(*result)), *result);
+  if (contains(keys, kCommandsKey))
+    rename_commands(original_or_saved(regression_).workload, source_.workload, *result);
   adopt_known_failures(*result, source_);
   return result;
 }
@@ -353,6 +358,7 @@ std::optional<Scenario> SourceEdits::whole_source() const {
   whole->known_failures = regression_.known_failures;
   rename_patterns(renamed_groups_, find_renamed_tests(tree_of(regression_), tree_of(source_)),
                   *whole);
+  rename_commands(original_or_saved(regression_).workload, source_.workload, *whole);
   adopt_known_failures(*whole, source_);
   return whole;
 }
@@ -376,7 +382,8 @@ std::optional<Scenario> fuzzed_scenario(const Scenario& regression,
   std::vector<std::string> own = differing_keys(original, *source);
   std::erase_if(own, [&](const std::string& key) {
     const bool is_drawn = key.ends_with(".count") || key.starts_with("settings.") ||
-                          key == "clients.timeout" || key == "clients.per_node";
+                          key == "clients.timeout" || key == "clients.per_node" ||
+                          key == kCommandsKey;
     return !is_fixed(key) && (!is_system_key(key) || is_drawn || contains(edited, key));
   });
   source = copy_untracked_sections(copy_fitting_keys(*source, original, own), original, fixed);

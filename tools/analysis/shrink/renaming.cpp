@@ -5,6 +5,7 @@
 #include <span>
 #include <tuple>
 
+#include "tools/core/run/crash_codes.hpp"
 #include "tools/core/run/test_command_name.hpp"
 #include "tools/core/scenario/former_names.hpp"
 #include "tools/core/scenario/parsers.hpp"
@@ -12,6 +13,7 @@
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/suggest.hpp"
 #include "tools/core/support/text.hpp"
+#include "tools/core/workload/commands.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -105,6 +107,12 @@ void rename_references(const Renaming& groups, bool renames_keys, Value& value) 
   }
 }
 
+Definitions command_definitions(const Workload& workload) {
+  Definitions commands;
+  for (const std::string& pattern : user_commands(workload)) commands[pattern] = pattern;
+  return commands;
+}
+
 bool refers_to(const std::string& group, const Value& faults) {
   Value renamed = faults;
   rename_references({{group, "?"}}, false, renamed);
@@ -186,6 +194,36 @@ void rename_patterns(const Renaming& groups, const Renaming& tests, Scenario& re
   for (FailureCondition& condition : regression.guards->reached) {
     rename_reference(groups, condition.node);
     if (tests.contains(condition.name)) condition.name = tests.at(condition.name);
+  }
+}
+
+Renaming find_renamed_commands(const Workload& before, const Workload& after) {
+  Renaming patterns = pair_by_similarity(command_definitions(before), command_definitions(after));
+  std::erase_if(patterns, [](const auto& pair) {
+    return placeholders_of(pair.first).size() != placeholders_of(pair.second).size();
+  });
+  return patterns;
+}
+
+void rename_commands(const Workload& before, const Workload& after, Scenario& regression) {
+  const Renaming renamed = find_renamed_commands(before, after);
+  const Definitions remaining = command_definitions(after);
+  RegressionGuard& guards = *regression.guards;
+  const FailureKey guarded = guards.breaks.literal_key();
+  for (const auto& [pattern, text] : command_definitions(before)) {
+    if (remaining.contains(pattern)) continue;
+    const std::string& successor = renamed.contains(pattern) ? renamed.at(pattern) : pattern;
+    bool is_used = !regression.workload.is_script_only();
+    for (Step& step : regression.steps) {
+      if (!is_user_command(step.operation)) continue;
+      const std::optional<std::string> line =
+          rewrite_command(step.operation.key, pattern, successor);
+      is_used |= line.has_value();
+      if (line) step.operation.key = *line;
+    }
+    if (is_used && successor == pattern) guards.rate = {};
+    if (!is_crash(guarded) && guarded.subject == shape_of_pattern(pattern))
+      guards.breaks.subject = FailurePattern::of({.subject = shape_of_pattern(successor)}).subject;
   }
 }
 

@@ -25,12 +25,17 @@ std::vector<std::string> lost_groups(const Value& before, const Value& after);
 Renaming find_renamed_groups(const Value& before, const Value& after);
 /// Does the same for the properties of test commands.
 Renaming find_renamed_tests(const Value& before, const Value& after);
+/// Does the same for the patterns of a `commands` workload, if they have as many placeholders.
+Renaming find_renamed_commands(const Workload& before, const Workload& after);
 
 /// Renames the groups, and the references in faults, steps, overrides, checks and the environment.
 /// Commands and variables stay, because the name of a group may also be that of a file.
 void rename_groups(const Renaming& groups, Value& scenario);
 /// Makes the guard and the known failures of `regression` follow the new names.
 void rename_patterns(const Renaming& groups, const Renaming& tests, Scenario& regression);
+/// Makes the steps of `regression` and its guarded twin command follow find_renamed_commands(). The
+/// rate becomes unknown if the saved run may need a command that has no successor.
+void rename_commands(const Workload& before, const Workload& after, Scenario& regression);
 
 /// Returns the scenario files within two levels of `folder` that share `nodes.exec`, `nodes.run`,
 /// `compose`, or the name or program of a group with `scenario`, sorted. Skips hidden folders,

@@ -132,7 +132,8 @@ void set_key(Value& parent, std::span<const std::string> path, const Value* valu
 }
 
 bool is_system_key(const std::string& key) {
-  return key != kWholeScenario && !contains(condition_sections(), key.substr(0, key.find('.')));
+  return key == kCommandsKey ||
+         (key != kWholeScenario && !contains(condition_sections(), key.substr(0, key.find('.'))));
 }
 
 void copy_tree_keys(const Value& from, const std::vector<std::string>& keys, Value& to) {

@@ -18,6 +18,9 @@ using KeyPath = std::vector<std::string>;
 /// The value of each key, as YAML or as a hash.
 using KeyTexts = std::map<std::string, std::string>;
 
+/// The only key of the workload that describes the system: the requests that its programs accept.
+inline constexpr const char* kCommandsKey = "workload.commands";
+
 std::filesystem::path folder_of_file(const Scenario& scenario);
 /// Returns the tree of the resolved scenario, that is, with all defaults.
 Value tree_of(const Scenario& scenario);

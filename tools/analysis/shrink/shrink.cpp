@@ -152,7 +152,8 @@ class Search {
     };
     const bool reserves = options_.starts_with_original && !is_locally_minimal_;
     runner_.each(most - first, from_first, take,
-                 reserves ? options_.limits.events_max / 2 : UINT64_MAX);
+                 reserves ? options_.limits.events_max / 2 : UINT64_MAX,
+                 /*are_failures_rare=*/true);
     return failures;
   }
 

@@ -1,16 +1,35 @@
 #include "tools/backends/cluster/server_crash.hpp"
 
+#include <sys/wait.h>
+
+#include <algorithm>
+#include <array>
 #include <sstream>
 
 namespace ordeal::tools {
 namespace {
 
+// A sanitizer may let the process go on after an error. Returns true if the error, whose `summary`
+// extends to the end of the log, has ended it with this wait status.
+bool was_fatal(const std::string& summary, int status) {
+  constexpr std::array kSanitizerExitCodes = {1, 23, 66, 77};
+  if (summary.ends_with("==ABORTING\n") || summary.ends_with("\nExiting\n")) return true;
+  const bool is_last_line =
+      summary.find_first_not_of("=\n", summary.find('\n', 1)) == std::string::npos;
+  return is_last_line &&
+         (WIFSIGNALED(status) ? WTERMSIG(status) == SIGABRT
+                              : std::ranges::count(kSanitizerExitCodes, WEXITSTATUS(status)) != 0);
+}
+
 // A sanitizer ends the process without any handler. Recognizes the summary of its report:
 //   SUMMARY: AddressSanitizer: heap-use-after-free /src/kv.cpp:48:3 in put
-bool read_sanitizer_summary(const std::string& log, sim::Failure& failure) {
-  std::istringstream words(log.substr(std::min(log.rfind("\nSUMMARY: "), log.size())));
+bool read_sanitizer_summary(const std::string& log, int status, sim::Failure& failure) {
+  const std::string report = log.substr(std::min(log.rfind("\nSUMMARY: "), log.size()));
+  std::istringstream words(report);
   std::string title, tool, error, path;
-  if (!(words >> title >> tool >> error >> path) || !tool.ends_with("Sanitizer:")) return false;
+  if (!(words >> title >> tool >> error >> path) || !tool.ends_with("Sanitizer:") ||
+      !was_fatal(report, status))
+    return false;
   path.erase(0, path.rfind('/') + 1);
   failure.kind = sim::FailureKind::sanitizer;
   failure.message = tool + ' ' + error;
@@ -40,9 +59,9 @@ void ServerCrash::add_line(const std::string& line) {
   is_reported_ = true;
 }
 
-bool ServerCrash::describe(const std::string& log, sim::Failure& failure) const {
+bool ServerCrash::describe(const std::string& log, int status, sim::Failure& failure) const {
   using enum sim::FailureKind;
-  if (!is_reported_) return read_sanitizer_summary(log, failure);
+  if (!is_reported_) return read_sanitizer_summary(log, status, failure);
   if (error_.kind == program) return false;
   tools::describe(error_, log, failure, &objects_);
   if (error_.kind == exit) {

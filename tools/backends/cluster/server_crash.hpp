@@ -14,8 +14,9 @@ class ServerCrash {
   void add_line(const std::string& line);
 
   /// Sets the kind, message, stack and location of `failure`. `log` is the output of this
-  /// incarnation. Returns false, and changes nothing, unless the code under test has crashed.
-  bool describe(const std::string& log, sim::Failure& failure) const;
+  /// incarnation, and `status` its wait status. Returns false, and changes nothing, unless the code
+  /// under test has crashed.
+  bool describe(const std::string& log, int status, sim::Failure& failure) const;
 
  private:
   sim::LoadedObjects objects_;

@@ -39,7 +39,7 @@ ServerProcess::ServerProcess(sim::Node& node, const Options& options)
       reactor_(**options.reactor),
       log_(options.folder / (node.name() + ".log")),
       start_timeout_(options.start_timeout),
-      excuses_exit_(options.excuses_exit),
+      decide_exit_(options.decide_exit),
       notices_(options.notices) {
   const std::filesystem::path directory = options.folder / node.name();
   // Only a crash with `disk: wipe` removes this file from the simulated disk.
@@ -158,7 +158,8 @@ sim::Failure ServerProcess::failure_of_exit(int status) const {
   sim::Failure failure = node_.kernel().describe_failure(
       sim::FailureKind::program, node_.name() + ' ' + exit_text(status) + "; its log ends with:");
   failure.node = node_.name();
-  if (crash_.describe(read_file_or_empty(log_).erase(0, log_start_), failure)) return failure;
+  if (crash_.describe(read_file_or_empty(log_).erase(0, log_start_), status, failure))
+    return failure;
   failure.code = kServerExitedCode;
   failure.details = last_log_lines(log_);
   failure.requirement = exit_text(status);  // the cause in its key
@@ -178,11 +179,12 @@ void ServerProcess::on_exit() {
   sim::Kernel& kernel = node_.kernel();
   if (kernel.failure()) return;
   sim::Failure failure = failure_of_exit(status);
-  if (!is_ready_ || is_before_scenario() || !excuses_exit_(failure))
-    return kernel.abort(std::move(failure));
-  in_world([stays_down = is_stopping_](sim::Node& node) {
+  const AfterExit next =
+      is_ready_ && !is_before_scenario() ? decide_exit_(failure, is_stopping_) : AfterExit::fail;
+  if (next == AfterExit::fail) return kernel.abort(std::move(failure));
+  in_world([restarts = next == AfterExit::restart](sim::Node& node) {
     node.world().kill(node.id());
-    if (!stays_down) node.world().start(node.id());
+    if (restarts) node.world().start(node.id());
   });
 }
 

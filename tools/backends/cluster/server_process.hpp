@@ -23,6 +23,8 @@ inline constexpr const char* kServerExitedCode = "SRV005";
 
 class ServerProcess {
  public:
+  enum class AfterExit : std::uint8_t { fail, stay_down, restart };
+
   struct Options {
     /// Lacks --node, --data and --supervised; see protocols::runtime::server_main().
     std::vector<std::string> command;
@@ -31,8 +33,8 @@ class ServerProcess {
     std::optional<sim::real::Reactor>* reactor = nullptr;
     sim::Duration start_timeout{};    ///< The time that each incarnation has to become ready.
     std::ostream* notices = nullptr;  ///< Gets a line when a start takes long. May be null.
-    /// Called when a ready server exits unasked. If it returns true, the server starts again.
-    std::function<bool(const sim::Failure&)> excuses_exit;
+    /// Decides what follows when a ready server exits. `is_stopping` is true if it was asked to.
+    std::function<AfterExit(const sim::Failure&, bool is_stopping)> decide_exit;
   };
 
   /// Starts the process. If that fails or the process exits without an excuse, the World fails.
@@ -42,6 +44,7 @@ class ServerProcess {
   /// Kills the process with SIGKILL, and reaps it.
   ~ServerProcess();
 
+  const std::string& name() const { return node_.name(); }
   /// Returns true while the process exists and is not listening yet.
   bool is_starting() const { return pid_ > 0 && !is_ready_; }
   /// Returns true while the process exists and is listening.
@@ -67,7 +70,7 @@ class ServerProcess {
   sim::real::Reactor& reactor_;
   std::filesystem::path log_;
   sim::Duration start_timeout_;
-  std::function<bool(const sim::Failure&)> excuses_exit_;
+  decltype(Options::decide_exit) decide_exit_;
   mutable std::ostream* notices_;  // Null once the notice has been printed.
   mutable sim::Duration start_time_{};
   std::size_t log_start_ = 0;  // The offset of the output of this incarnation.

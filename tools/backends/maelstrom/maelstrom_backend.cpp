@@ -114,8 +114,8 @@ bool is_native_program(const std::string& file) {
   return magic == "\177ELF";
 }
 
-// Hashes the files that `command` names and, unless it is a single native program, the sources
-// around them. `folder` has the scenario.
+// Hashes the files that `command` names, and the sources around them or, for a single native
+// program, the shared libraries. `folder` has the scenario.
 std::uint64_t hash_command_files(std::vector<std::string> command,
                                  const std::filesystem::path& folder) {
   const bool is_own_binary = is_native_program(command.front()) &&
@@ -126,8 +126,9 @@ std::uint64_t hash_command_files(std::vector<std::string> command,
   std::erase_if(command, std::not_fn(&is_host_file));
   std::uint64_t hash = 0;
   for (const std::string& file : command) hash = fold_file(hash, file);
+  if (is_own_binary && std::ranges::all_of(command, &is_native_program))
+    return sim::fold(hash, hash_libraries(find_source_root(command, folder)));
   std::erase_if(command, &is_native_program);
-  if (command.empty() && is_own_binary) return hash;
   return sim::fold(hash, hash_source_root(command.empty() ? (folder / ".").string()
                                                           : find_source_root(command, folder)));
 }

@@ -31,25 +31,6 @@ std::string excerpt_around(const std::string& text, std::size_t focus = 0) {
          (end < text.size() ? " ..." : "");
 }
 
-// Replaces the numbers of a command, which the workload varies, by N. The name of a command or of a
-// function keeps its digits, as in "sha256". The workload's pattern cannot serve as the key,
-// because a shrunk run has none.
-std::string shape_of_command(const std::string& command) {
-  static const LogPattern number("[0-9]+"), name("^[A-Za-z_]{2}");
-  std::string shape;
-  for (auto begin = command.begin(); begin != command.end();) {
-    const auto end =
-        std::find_if(begin, command.end(), [](char c) { return !is_word_character(c, "_"); });
-    const char next = end == command.end() ? '\0' : *end;
-    const std::string token(begin, end == begin ? end + 1 : end);
-    const bool is_name =
-        (next == '(' || (next == ' ' && begin == command.begin())) && name.match(token);
-    shape += is_name ? token : number.replace_all(token, "N");
-    begin += std::ssize(token);
-  }
-  return shape;
-}
-
 std::string timed_line(sim::Time time, const std::string& text) {
   return instant_text(time) + "  " + text;
 }
@@ -131,6 +112,11 @@ void TwinCheck::abandon(const std::string& reason) {
   end_reason_ = "the comparison ended at " + instant_text(pending_->time) + ", after " +
                 counted(successes_, "successful command") + ": `" +
                 excerpt_around(pending_->command) + "` " + reason;
+  const auto is_known_cause = [&](const protocols::PropertyViolation& crash) {
+    return crash.at >= pending_->time && state_.failures().is_known(kNoCrashProperty, crash.key);
+  };
+  has_known_end_ =
+      std::ranges::any_of(properties_.all()[properties_.no_crash].first_violations, is_known_cause);
   pending_.reset();
 }
 
@@ -176,6 +162,10 @@ void TwinCheck::complete(const OutcomePair& outcomes) {
   const bool have_failed =
       outcomes[0].type == OutcomeType::fail && outcomes[1].type == OutcomeType::fail;
   if (!have_failed && original != twin) report_difference(original, twin);
+  if (is_guarded() && std::ranges::all_of(outcomes, &protocols::Outcome::is_served) &&
+      FailurePattern{.subject = state_.failures().guarded.subject}.matches(
+          {.subject = shape_of_command(pending_->command)}))
+    guarded_compared_at_ = pending_->time;
   if (outcomes[0].type == OutcomeType::ok && outcomes[1].type == OutcomeType::ok) {
     have_responses_varied_ |= successes_++ > 0 && original != last_success_.response;
     last_success_ = {pending_->time, "", original};
@@ -227,6 +217,12 @@ std::optional<std::string> TwinCheck::missing_evidence() const {
   return std::nullopt;
 }
 
+// Returns true if the scenario is a regression of one command.
+bool TwinCheck::is_guarded() const {
+  const FailurePattern& guarded = state_.failures().guarded;
+  return guarded.check == kTwinsAgree && !guarded.subject.empty();
+}
+
 bool TwinCheck::is_command_overdue() const {
   return pending_ && world_.now() - pending_->time > kTwinCommandTimeMax;
 }
@@ -247,8 +243,10 @@ bool TwinCheck::are_systems_alike() const {
   return std::ranges::all_of(deployment.groups, has_counterpart);
 }
 
+// A known crash excuses an early end, but may come before the bug of a regression.
 bool TwinCheck::is_complete() const {
-  return is_comparing() && !is_command_overdue() && !missing_evidence();
+  return (is_comparing() || (has_known_end_ && !is_guarded())) && !is_command_overdue() &&
+         !missing_evidence();
 }
 
 // Describes the pending command if only one system has responded, at least `wait_min` ago, and no
@@ -289,6 +287,12 @@ void TwinCheck::add_warnings(std::vector<protocols::Warning>& warnings) const {
   const auto warn = [&](const std::string& text) {
     warnings.push_back({kWeakComparisonCode, text});
   };
+  if (is_guarded() && (!guarded_compared_at_ || first_fault() > guarded_compared_at_)) {
+    warnings.push_back({kUnrunTestCode, "the two systems did not both serve `" +
+                                            excerpt_around(state_.failures().guarded.subject) +
+                                            (first_fault() ? "` after the first fault" : "`") +
+                                            "; if it was renamed, update guards.breaks"});
+  }
   if (one_sided_) warnings.push_back({kNoResponseCode, *one_sided_});
   // A violated property has evidence, even if the violation is known.
   if (has_difference_ && !is_complete())

@@ -23,8 +23,6 @@
 
 namespace ordeal::tools {
 
-inline constexpr const char* kTwinsAgree = "twins-agree";
-
 /// The outcomes of one command on the original system and on the twin.
 using OutcomePair = std::array<protocols::Outcome, 2>;
 
@@ -78,6 +76,7 @@ class TwinCheck {
   std::vector<std::string> preceding_lines() const;
   std::optional<sim::Time> first_fault() const;
   std::optional<std::string> missing_evidence() const;
+  bool is_guarded() const;
   bool is_command_overdue() const;
   bool is_complete() const;
   std::optional<std::string> one_sided_text(sim::Duration wait_min) const;
@@ -96,10 +95,12 @@ class TwinCheck {
   std::deque<Exchange> exchanges_;                        // The latest commands.
   std::size_t successes_ = 0;  // The number of commands that succeeded on both systems.
   Exchange last_success_{};
-  std::size_t faults_at_success_ = 0;  // fault_count() at that time.
-  std::size_t skipped_faults_ = 0;     // The most faults between two successes.
+  std::size_t faults_at_success_ = 0;             // fault_count() at that time.
+  std::size_t skipped_faults_ = 0;                // The most faults between two successes.
+  std::optional<sim::Time> guarded_compared_at_;  // The last time; see is_guarded().
   bool have_responses_varied_ = false;
   std::optional<std::string> end_reason_;
+  bool has_known_end_ = false;            // A known crash has ended the comparison.
   std::optional<std::string> one_sided_;  // The text of the warning kNoResponseCode.
   bool has_difference_ = false;
   bool has_unknown_difference_ = false;

@@ -153,6 +153,15 @@ std::string find_source_root(const std::vector<std::string>& files,
   return relative_path(std::filesystem::path(files.front()).parent_path() / ".", ".");
 }
 
+std::uint64_t hash_libraries(const std::filesystem::path& root) {
+  static const LogPattern library("\\.so(\\.[0-9]+)*$");
+  std::uint64_t hash = 0;
+  for (const std::filesystem::path& path : folder_entries(root, {"runs"}, 3, DotFolders::list)) {
+    if (library.match(path) && is_host_file(path)) hash = fold_file(hash, path);
+  }
+  return hash;
+}
+
 std::uint64_t hash_source_root(const std::filesystem::path& root) {
   return hash_sources(root, folder_entries(root, {"runs"}, 3, DotFolders::list));
 }

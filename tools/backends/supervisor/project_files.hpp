@@ -38,4 +38,7 @@ std::string find_source_root(const std::vector<std::string>& files,
 /// of it are searched.
 std::uint64_t hash_source_root(const std::filesystem::path& root);
 
+/// Returns a hash of the shared libraries among the files that hash_source_root() considers.
+std::uint64_t hash_libraries(const std::filesystem::path& root);
+
 }  // namespace ordeal::tools

@@ -84,6 +84,7 @@ class Explainer {
         run_(execute_run(validated_, requested_, stacks_)) {
     options_.seed = requested_.seed;
     options_.overrides = requested_.overrides = run_.result.choices.added_overrides;
+    if (!scenario_.traits().runs_processes) options_.known_crashes = run_.result.known_exits;
   }
 
   const RunRecord& record() const { return run_.record; }

@@ -42,7 +42,6 @@ Result<ValidatedScenario> read_watched_target(const Invocation& call, RunFlags& 
 }  // namespace
 
 Result<ExitCode> cmd_fuzz(const Invocation& call) {
-  if (!call.has(flag::kPrint)) invalidate_junit_report(call);
   RunFlags flags;
   ORDEAL_TRY(read_fuzz_flags(call, flags));
   ValidatedScenarios target(1);

@@ -67,8 +67,8 @@ bool has_unclear_cause(const ReferencedRun& run) {
   return effective_kinds(result.faults).size() > 1;
 }
 
-ExitCode print_outcome(const SavedRegression& kept, const Scenario& regression, bool is_shrunk,
-                       const Invocation& call) {
+ExitCode print_outcome(const SavedRegression& kept, const Scenario& regression,
+                       const std::string& run, bool is_shrunk, const Invocation& call) {
   Environment& env = call.env;
   const Style style = call.out_style();
   const FailureRate rate = regression.guards->rate;
@@ -76,6 +76,7 @@ ExitCode print_outcome(const SavedRegression& kept, const Scenario& regression, 
     env.out << json_document("sim-keep",
                              {{"file", kept.file.string()},
                               {"already_kept", kept.already_existed},
+                              {"run", run},
                               {"guards_against", regression.about},
                               {"rate", {{"failed", rate.failed}, {"seeds", rate.seeds}}}});
     return ExitCode::ok;
@@ -83,6 +84,7 @@ ExitCode print_outcome(const SavedRegression& kept, const Scenario& regression, 
   std::string page = hanging(
       "", (kept.already_existed ? "this run is kept already: " : "kept as ") + kept.file.string());
   page += hanging("  guards against ", regression.about);
+  page += hanging("  " + padded("from", 9), run);
   page += hanging(
       "  " + padded("rate", 9),
       grouped(rate.failed) + " of " + counted(rate.seeds, "seed") + " of the original scenario");
@@ -111,26 +113,33 @@ void warn_of_lost_source(const std::filesystem::path& source, const protocols::P
 std::string adoption_text(const std::string& file, const Adoption& adoption) {
   if (!adoption.is_changed) return hanging("", file + " is up to date");
   if (adoption.changes.empty()) return hanging("", "updated " + file);
+  std::string renamed;
+  for (const auto& [before, after] : adoption.renamed_commands)
+    renamed += hanging("  renamed ", '`' + before + "` to `" + after + '`');
   return hanging("", "updated " + file) +
          hanging("  adopted ",
                  adoption.is_whole_source
                      ? "the whole scenario, because the saved run does not fit it. The rate of the "
                        "bug is now unknown, so a pass is \"not reproduced\""
-                     : joined(adoption.changes, ", "));
+                     : joined(adoption.changes, ", ")) +
+         renamed;
 }
 
 // An update that loses the saved run or rests on a guess needs the user to name the file.
 Result<Adoption> adoption_of(const Scenario& regression, bool is_named) {
   Adoption adoption = ORDEAL_TRY(adopt_source_edits(regression));
   const std::string& file = regression.location.file;
-  if (is_named || (!adoption.is_whole_source && !adoption.is_guessed_source)) return adoption;
-  return Error{
-      ExitCode::usage,
-      file + " was not changed, because " +
-          (adoption.is_guessed_source
-               ? "its scenario only seems to have become " + adoption.regression.guards->source
-               : "its saved run does not fit the edited scenario and would be lost") +
-          ". To update it anyway: " + sim_command("keep --adopt " + shell_quote(file))};
+  std::string reason;
+  for (const auto& [before, after] : adoption.renamed_commands)
+    reason = "its command `" + before + "` only seems to have become `" + after + '`';
+  if (adoption.is_whole_source)
+    reason = "its saved run does not fit the edited scenario and would be lost";
+  if (adoption.is_guessed_source)
+    reason = "its scenario only seems to have become " + adoption.regression.guards->source;
+  if (is_named || reason.empty()) return adoption;
+  return Error{ExitCode::usage,
+               file + " was not changed, because " + reason +
+                   ". To update it anyway: " + sim_command("keep --adopt " + shell_quote(file))};
 }
 
 Result<ExitCode> adopt_edits(const Invocation& call) {
@@ -197,8 +206,9 @@ Result<ExitCode> cmd_keep(const Invocation& call) {
                  "RUN002"};
   }
   const auto today = std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now());
-  const std::string since = "Kept " + utc_text(today) + " with sim " + sim_version() + ", of " +
-                            run.scenario.scenario.name + '@' + std::to_string(run.seed) + '.';
+  const std::string name = run.scenario.scenario.name + '@' + std::to_string(run.seed);
+  const std::string since =
+      "Kept " + utc_text(today) + " with sim " + sim_version() + ", of " + name + '.';
   const std::string folder = call.value(flag::kOutput).value_or("regressions");
   if (call.has(flag::kRefresh)) regression->name = run.scenario.scenario.name;
   const std::filesystem::path source = run.stored ? run.stored->scenario_file : run.scenario.file;
@@ -210,7 +220,8 @@ Result<ExitCode> cmd_keep(const Invocation& call) {
           ? write_regression(run.stored->scenario_file, *regression, since, *validated.spec)
           : save_regression(folder, *regression, since, *validated.spec));
   warn_of_lost_source(source, *validated.spec, call.env);
-  return print_outcome(kept, *regression, !run.stored || validated.file != run.scenario.file, call);
+  return print_outcome(kept, *regression, run.stored ? folder_of_run(run).string() : name,
+                       !run.stored || validated.file != run.scenario.file, call);
 }
 
 }  // namespace ordeal::tools

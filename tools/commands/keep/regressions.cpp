@@ -25,6 +25,7 @@ std::string run_alone(Scenario scenario) {
   scenario.about.clear();
   scenario.known_failures.clear();
   scenario.guards->site.clear();
+  scenario.guards->rules = 0;
   scenario.guards->others.clear();
   scenario.guards->reached.clear();
   scenario.guards->runs = 1;

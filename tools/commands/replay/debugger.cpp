@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/report/violation_context.hpp"
 #include "tools/core/support/modules.hpp"
 
@@ -18,6 +19,9 @@ void run_by_slices(const ValidatedScenario& validated, std::uint64_t seed, const
   std::uint64_t slices = 0;
   RunOptions options;
   options.seed = seed;
+  sim::StackPool stacks(validated.scenario.stack_size);
+  options.stacks = &stacks;
+  options.known_crashes = find_known_crashes(validated.scenario, *validated.spec, options);
   options.part = RunPart::trace;
   options.on_world = [&](sim::World* world) {
     if (world == nullptr) return;

@@ -44,6 +44,12 @@ Result<ExitCode> cmd_shrink(const Invocation& call) {
   const std::string file = call.value(flag::kOutput).value_or("");
   const CounterexampleFile found =
       ORDEAL_TRY(shrink_to_file(run, reference, file, flags, call.env));
+  if (run.stored) {  // `sim keep @last` must keep this run.
+    namespace fs = std::filesystem;
+    std::ignore = update_latest_link(
+        fs::weakly_canonical(fs::absolute(runs_folder(call.value(flag::kRunsDir), call.env))),
+        fs::weakly_canonical(fs::absolute(folder_of_run(run))));
+  }
   call.env.out << (call.has(flag::kJson)
                        ? json_document("sim-shrink", counterexample_json(found))
                        : for_terminal(call.out_style(),

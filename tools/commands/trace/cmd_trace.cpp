@@ -162,7 +162,9 @@ Result<ExitCode> show_nodes(const ReferencedRun& run, sim::Time at,
   options.stacks = &stacks;
   options.part = RunPart::trace;
   if (!run.scenario.scenario.traits().runs_processes) {
-    const auto failure = run_guarded(run.scenario.scenario, *run.scenario.spec, options).failure;
+    const RunResult result = run_guarded(run.scenario.scenario, *run.scenario.spec, options);
+    const std::optional<sim::Failure>& failure = result.failure;
+    options.known_crashes = result.known_exits;
     if (failure && failure->crash_slice != 0 && failure->time <= at) {
       at = failure->time - sim::Duration(1);
       env.err << list_item_line("note: ", "showing the nodes just before the crash at " +

@@ -11,9 +11,7 @@
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/session/run_seeds.hpp"
 #include "tools/core/store/run_folder.hpp"
-#include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/log.hpp"
-#include "tools/core/support/shell_quote.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
@@ -189,22 +187,7 @@ Result<ExitCode> run_scenarios(const Invocation& call, const RunFlags& flags,
   return session.finish();
 }
 
-void invalidate_junit_report(const Invocation& call) {
-  const std::optional<std::string> file = call.value(flag::kJunit);
-  std::error_code ignored;
-  if (!file || !std::filesystem::is_regular_file(*file, ignored) ||
-      !read_file_or_empty(*file).ends_with("</testsuites>\n"))
-    return;
-  const TestCase unfinished = unchecked_case(
-      "sim", "the command ended without results; see its output",
-      sim_command(
-          std::string(call.command.name) + ' ' +
-          joined(call.arguments, " ", [](const std::string& each) { return shell_quote(each); })));
-  (void)write_file_atomically(*file, junit_xml({unfinished}));  // The final write reports an error.
-}
-
 Result<ExitCode> cmd_run(const Invocation& call) {
-  invalidate_junit_report(call);
   RunFlags flags;
   ORDEAL_TRY(read_run_flags(call, flags));
   ORDEAL_TRY(read_checker_flags(call, flags));

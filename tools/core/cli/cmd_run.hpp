@@ -10,10 +10,6 @@
 
 namespace ordeal::tools {
 
-/// If the file of `--junit` has an earlier report, replaces it by one with a single error, which
-/// remains if the command is killed or rejects its input.
-void invalidate_junit_report(const Invocation& call);
-
 /// Runs `scenarios`, prints the results and returns the exit code. The run folders record the
 /// command line of `call`. `empty_folders` are named folders without a scenario.
 Result<ExitCode> run_scenarios(const Invocation& call, const RunFlags& flags,

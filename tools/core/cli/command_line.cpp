@@ -7,8 +7,12 @@
 
 #include "checkers/options/semantics.hpp"
 #include "tools/core/cli/help.hpp"
+#include "tools/core/report/test_case.hpp"
+#include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/log.hpp"
+#include "tools/core/support/shell_quote.hpp"
 #include "tools/core/support/suggest.hpp"
+#include "tools/core/support/text.hpp"
 #include "tools/core/support/version.hpp"
 
 namespace ordeal::tools {
@@ -133,6 +137,33 @@ Status check_declaration(const Invocation& call) {
   return {};
 }
 
+bool declares(const Subcommand& command, const Flag& flag) {
+  return std::ranges::any_of(command.flags,
+                             [&](const FlagUse& use) { return use.flag->name == flag.name; });
+}
+
+// If the file of `--junit` has an earlier report, replaces it by one with a single error, which
+// remains if the command is killed or rejects its input.
+void invalidate_junit_report(const Args& arguments, const Invocation& call) {
+  const std::string name(flag::kJunit.name);
+  std::string file;
+  for (std::size_t i = 0; i < arguments.size(); ++i) {  // They may be impossible to parse.
+    if (arguments[i] == flag::kHelp.name || arguments[i] == flag::kShortHelp.name) return;
+    if (arguments[i] == name && i + 1 < arguments.size()) file = arguments[i + 1];
+    if (arguments[i].starts_with(name + '=')) file = arguments[i].substr(name.size() + 1);
+  }
+  std::error_code ignored;
+  if (!std::filesystem::is_regular_file(file, ignored) ||
+      !read_file_or_empty(file).ends_with("</testsuites>\n"))
+    return;
+  const TestCase unfinished = unchecked_case(
+      "sim", "the command ended without results; see its output",
+      sim_command(
+          std::string(call.command.name) + ' ' +
+          joined(call.arguments, " ", [](const std::string& each) { return shell_quote(each); })));
+  (void)write_file_atomically(file, junit_xml({unfinished}));  // The final write reports an error.
+}
+
 Result<ExitCode> parse_and_run(Args arguments, Invocation& call) {
   call.arguments = arguments;
   const auto dashes = std::find(arguments.begin(), arguments.end(), "--");
@@ -140,6 +171,7 @@ Result<ExitCode> parse_and_run(Args arguments, Invocation& call) {
     call.program.assign(dashes + 1, arguments.end());
     arguments.erase(dashes, arguments.end());
   }
+  if (declares(call.command, flag::kJunit)) invalidate_junit_report(arguments, call);
   ORDEAL_TRY(reject_unicode_dashes(arguments));
   ORDEAL_TRY(parse_with_cli11(arguments, call));
   ORDEAL_TRY(check_declaration(call));
@@ -149,9 +181,7 @@ Result<ExitCode> parse_and_run(Args arguments, Invocation& call) {
   }
   if (call.has(flag::kHelp)) return print_plain(command_help(call.command), call.env);
   if (call.has(flag::kShortHelp)) return print_plain(short_command_help(call.command), call.env);
-  for (const FlagUse& use : call.command.flags) {
-    if (use.flag->name == flag::kNoExec.name) call.env.no_exec = call.has(flag::kNoExec);
-  }
+  if (declares(call.command, flag::kNoExec)) call.env.no_exec = call.has(flag::kNoExec);
   return call.command.run(call);
 }
 

@@ -20,6 +20,7 @@
 #include "tools/core/crash/output_capture.hpp"
 #include "tools/core/crash/symbolizer.hpp"
 #include "tools/core/crash/watchdog.hpp"
+#include "tools/core/run/crash_codes.hpp"
 #include "tools/core/run/verdict.hpp"
 #include "tools/core/support/forked_task.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -284,15 +285,8 @@ RunResult with_stack(const Scenario& scenario, RunResult result) {
   return result;
 }
 
-}  // namespace
-
-void use_probes(bool enabled) {
-  uses_probes = enabled;
-  Watchdog::exit_quietly(!enabled);
-}
-
-RunResult run_guarded(const Scenario& scenario, const protocols::ProtocolSpec& spec,
-                      const RunOptions& options, bool wants_sanitizer_report) {
+RunResult run_once(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                   const RunOptions& options, bool wants_sanitizer_report) {
   const checkers::StopWhen stop(&Watchdog::interrupted);
   if (!is_probed(scenario)) return with_stack(scenario, run_unprobed(scenario, spec, options));
   Probe probe(scenario, spec, options, wants_sanitizer_report);
@@ -313,8 +307,82 @@ RunResult run_guarded(const Scenario& scenario, const protocols::ProtocolSpec& s
   return result;
 }
 
+// A script with other steps expects results, which a kill would change.
+bool may_have_known_crash(const Scenario& scenario) {
+  static constexpr std::array kCodes = {"CRS001", "CRS002", "CRS003", "CRS004", "CRS005", "CRS006"};
+  const auto may_match_crash = [](const KnownFailure& known) {
+    const FailurePattern pattern{known.pattern.name, known.pattern.code, known.pattern.check};
+    return std::ranges::any_of(kCodes, [&](const char* code) { return pattern.matches({code}); });
+  };
+  const auto only_begins = [](const Step& step) { return step.kind == StepKind::begin; };
+  return !scenario.traits().runs_processes && std::ranges::all_of(scenario.steps, only_begins) &&
+         std::ranges::any_of(scenario.known_failures, may_match_crash);
+}
+
+// A stall takes too long to be repeated, and an entry with `needs` requires a control run.
+bool is_known_crash_of_node(const Scenario& scenario, const sim::Failure& failure) {
+  const std::string_view code = crash_code(failure);
+  return !code.empty() && code != kStallCode &&
+         std::ranges::count(scenario.nodes, failure.node) != 0 &&
+         !matching_known_failures(scenario, failure_key(failure), {}).empty();
+}
+
+// Repeats the run for each known crash that ends it, and adds that crash to `options`.
+RunResult run_past_known_crashes(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                                 RunOptions& options, bool wants_sanitizer_report) {
+  constexpr std::size_t kCrashesMax = 10;
+  std::vector<sim::Failure>& crashes = options.known_crashes;
+  crashes.clear();
+  RunResult result = run_once(scenario, spec, options, wants_sanitizer_report);
+  while (result.failure && is_known_crash_of_node(scenario, *result.failure) &&
+         result.failure->time > (crashes.empty() ? sim::Time{} : crashes.back().time) &&
+         crashes.size() < kCrashesMax && Watchdog::interrupted() == 0) {
+    crashes.push_back(*result.failure);
+    RunResult longer = run_once(scenario, spec, options, wants_sanitizer_report);
+    if (longer.known_exits.size() < crashes.size()) {  // The node could not be killed.
+      crashes.pop_back();
+      break;
+    }
+    result = std::move(longer);
+  }
+  return result;
+}
+
+}  // namespace
+
+void use_probes(bool enabled) {
+  uses_probes = enabled;
+  Watchdog::exit_quietly(!enabled);
+}
+
+ProbeScope::ProbeScope() : was_enabled_(uses_probes) { use_probes(true); }
+
+RunResult run_guarded(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                      const RunOptions& options, bool wants_sanitizer_report) {
+  if (!may_have_known_crash(scenario))
+    return run_once(scenario, spec, options, wants_sanitizer_report);
+  RunOptions attempt = options;
+  if (!options.on_event && !options.on_world && !options.on_slice)
+    return run_past_known_crashes(scenario, spec, attempt, wants_sanitizer_report);
+  attempt.known_crashes = find_known_crashes(scenario, spec, options);  // Observers see one run.
+  return run_once(scenario, spec, attempt, wants_sanitizer_report);
+}
+
+std::vector<sim::Failure> find_known_crashes(const Scenario& scenario,
+                                             const protocols::ProtocolSpec& spec,
+                                             RunOptions options) {
+  if (!may_have_known_crash(scenario)) return {};
+  options.on_event = nullptr;
+  options.on_world = nullptr;
+  options.on_slice = nullptr;
+  run_past_known_crashes(scenario, spec, options, false);
+  return options.known_crashes;
+}
+
 RunResult rerun_guarded(const Scenario& scenario, const protocols::ProtocolSpec& spec,
-                        const RunOptions& options, const std::optional<sim::Failure>& failure) {
+                        RunOptions options, const RunResult& result) {
+  if (!scenario.traits().runs_processes) options.known_crashes = result.known_exits;
+  const std::optional<sim::Failure>& failure = result.failure;
   const std::uint64_t crash_slice = failure ? failure->crash_slice : 0;
   if (!is_probed(scenario) && crash_slice == 0) return run_unprobed(scenario, spec, options);
   const auto is_safe = [crash_slice](std::uint64_t slice) { return slice != crash_slice; };

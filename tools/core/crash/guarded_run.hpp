@@ -16,6 +16,7 @@ namespace ordeal::tools {
 
 /// Like run_scenario(), under the Watchdog and with a probe. A crash or stall is returned in
 /// RunResult::failure, with its stack. The output of each node is returned as its log.
+/// The run goes on after a known crash of a node; see known_crashes.hpp.
 /// An interrupt also ends the checks, and the caller must then discard the result.
 /// External programs cannot crash this process, so their runs have no probe. Throws
 /// std::system_error if the probe cannot be started. AddressSanitizer's full report takes most of a
@@ -23,13 +24,30 @@ namespace ordeal::tools {
 RunResult run_guarded(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                       const RunOptions& options, bool wants_sanitizer_report = false);
 
-/// Like run_guarded() for a run that was performed before and ended with `failure`, if any. Needs
-/// no probe.
+/// Returns the RunOptions::known_crashes with which run_guarded() performs this run. That takes one
+/// run more than there are crashes, or none if the scenario lists no crash as known.
+std::vector<sim::Failure> find_known_crashes(const Scenario& scenario,
+                                             const protocols::ProtocolSpec& spec,
+                                             RunOptions options);
+
+/// Like run_guarded() for a run that was performed before and gave `result`. Needs no probe.
 RunResult rerun_guarded(const Scenario& scenario, const protocols::ProtocolSpec& spec,
-                        const RunOptions& options, const std::optional<sim::Failure>& failure);
+                        RunOptions options, const RunResult& result);
 
 /// Turns probes and logs on or off for this process. Without them, runs take half the processor
 /// time, and a crash ends the process. This suits a worker whose parent repeats such a run.
 void use_probes(bool enabled);
+
+/// Turns probes on while it exists. This suits a run that the parent would not repeat.
+class ProbeScope {
+ public:
+  ProbeScope();
+  ProbeScope(const ProbeScope&) = delete;
+  ProbeScope& operator=(const ProbeScope&) = delete;
+  ~ProbeScope() { use_probes(was_enabled_); }
+
+ private:
+  bool was_enabled_;
+};
 
 }  // namespace ordeal::tools

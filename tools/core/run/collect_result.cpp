@@ -6,6 +6,14 @@
 
 namespace ordeal::tools {
 
+void collect_world(sim::World& world, RunResult& result) {
+  result.trace.digest = world.trace().digest();
+  result.trace.event_count = world.trace().count();
+  result.simulated = world.now().time_since_epoch();
+  result.cluster.failpoints.insert(world.failpoints().begin(), world.failpoints().end());
+  result.cluster.system_calls = count_system_calls(world);
+}
+
 void collect_workload(WorkloadDriver& workload, RunResult& result) {
   result.clients.operations = workload.operation_count();
   result.clients.operations_ok = workload.ok_count();

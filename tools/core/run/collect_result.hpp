@@ -6,6 +6,9 @@
 
 namespace ordeal::tools {
 
+/// Copies the digest, the length, the failpoints and the number of system calls of the run.
+void collect_world(sim::World& world, RunResult& result);
+
 /// Moves the history and the request log out of `workload`, and copies its counts. Call once.
 void collect_workload(WorkloadDriver& workload, RunResult& result);
 

@@ -7,6 +7,7 @@
 #include "tools/core/run/check_availability.hpp"
 #include "tools/core/run/crash_codes.hpp"
 #include "tools/core/run/further_anomalies.hpp"
+#include "tools/core/run/program_events.hpp"
 #include "tools/core/run/run_record.hpp"
 #include "tools/core/run/service_monitor.hpp"
 #include "tools/core/scenario/load_checks.hpp"
@@ -89,7 +90,9 @@ void require_evaluated_checks(const Scenario& scenario, RunResult& result) {
     if (check.check.is<AllPropertiesCheck>() && !is_required) continue;
     if (check.check.is<HistoryCheck>() && !scenario.evidence.needs_operations) continue;
     set_verdict(check, RunVerdict::inconclusive, kNotEvaluatedCode,
-                "nothing in this run could have violated it");
+                check.name == kTwinsAgree
+                    ? "the comparison ended early or compared too little; see EVD047"
+                    : "nothing in this run could have violated it");
   }
   const auto is_unused = [](const CheckResult& check) {
     return check.verdict == RunVerdict::pass && check.evidence == 0;

@@ -45,6 +45,8 @@ BOOST_DESCRIBE_STRUCT(StateReport, (), (changes))
 
 /// The property that no server ends unexpectedly.
 inline constexpr const char* kNoCrashProperty = "no-crash";
+/// The property that the two systems of a twin run give equal responses.
+inline constexpr const char* kTwinsAgree = "twins-agree";
 
 using SectionKind = protocols::Diagnostic::Kind;
 

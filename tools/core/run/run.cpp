@@ -15,6 +15,7 @@
 #include "tools/core/run/event_reader.hpp"
 #include "tools/core/run/fault_schedule.hpp"
 #include "tools/core/run/healthy_nodes.hpp"
+#include "tools/core/run/known_crashes.hpp"
 #include "tools/core/run/programs.hpp"
 #include "tools/core/run/script.hpp"
 #include "tools/core/run/storm_detector.hpp"
@@ -42,6 +43,7 @@ class OngoingRun::Run {
         world_(world_options(scenario, options)),
         events_(world_, options),
         storm_detector_(world_, scenario),
+        known_crashes_(world_, options.known_crashes),
         cluster_{world_, {}, scenario.variant, {}} {
     if (options.list_decisions) world_.decisions().start_recording();
     versions_ = add_nodes(scenario, spec, cluster_);
@@ -62,6 +64,7 @@ class OngoingRun::Run {
     set_clocks(scenario, world_);
     place_machines(scenario, world_);
     faults_.emplace(world_, cluster_.all_nodes(), scenario, options);
+    known_crashes_.follow(faults_->driver().records());
     trunk_.emplace(scenario, options, cluster_, events_, *faults_);
     if (!scenario.steps.empty()) {
       script_ =
@@ -114,6 +117,7 @@ class OngoingRun::Run {
 
   void change_seed(std::uint64_t seed) {
     trunk_->leave();
+    known_crashes_.cancel();
     world_.decisions().reseed(seed);
     if (checkpoint_ != sim::kEndOfTime)
       faults_->redraw(world_.now() - setup_time_, checkpoint_ - setup_time_);
@@ -123,10 +127,8 @@ class OngoingRun::Run {
     RunResult result;
     events_.finish(result);
     result.seed = options_.seed;
-    result.trace.digest = world_.trace().digest();
+    collect_world(world_, result);
     result.trace.prefix_digest = prefix_digest_.value_or(result.trace.digest);
-    result.trace.event_count = world_.trace().count();
-    result.simulated = world_.now().time_since_epoch();
     result.setup_time = setup_time_;
     result.branch_time = trunk_->length();
     result.ended_by = ended_by_;
@@ -135,15 +137,14 @@ class OngoingRun::Run {
     result.fault_effects = faults_->effects(world_.now() - setup_time_);
     result.faults = faults_->driver().records();
     result.cluster.roles = std::move(observed_.roles);
-    result.cluster.failpoints.insert(world_.failpoints().begin(), world_.failpoints().end());
     result.cluster.log_patterns = std::move(observed_.log_patterns);
-    result.cluster.system_calls = count_system_calls(world_);
     result.cluster.role_number = role_number_;
     result.cluster.nodes_needed = nodes_needed_;
     result.cluster.leader_condition = leader_condition_;
     check_final_state();
     if (properties_) collect_properties(*properties_, *had_time_to_converge_, result);
     result.failure = world_.failure();
+    known_crashes_.add_to(result);
     scenario_.backend->finish_run(cluster_, result);
     if (result.failure) storm_detector_.explain_livelock(*result.failure);
     warn_of_unhandled(world_, result);
@@ -223,6 +224,7 @@ class OngoingRun::Run {
     trunk_->leave();
     if (script_) script_->finish();
     if (properties_ && !world_.failure()) properties_->before_healing();
+    known_crashes_.before_healing();
     if (world_.failure() || scenario_.recovery_time == sim::Duration::zero()) return std::nullopt;
     heal_all_faults(world_, faults_->driver(), cluster_.all_nodes());
     is_healed_ = true;
@@ -337,6 +339,7 @@ class OngoingRun::Run {
   sim::World world_;
   EventReader events_;
   StormDetector storm_detector_;
+  KnownCrashes known_crashes_;
   protocols::Cluster cluster_;
   std::deque<protocols::Cluster> versions_;
   std::unique_ptr<protocols::Properties> properties_;

@@ -81,6 +81,8 @@ struct RunOptions {
   /// If false, the caller ends the workload and starts the final reads, through
   /// OngoingRun::workload(). For real systems, whose steps take an unknown time.
   bool has_timed_phases = true;
+  /// The crashes of C++ nodes that are replaced by kills; see find_known_crashes().
+  std::vector<sim::Failure> known_crashes;
   sim::StackPool* stacks = nullptr;
   /// Called with the world before its first event and with null after its last, e.g. for a
   /// watchdog.

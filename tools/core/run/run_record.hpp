@@ -150,6 +150,7 @@ struct RunRecord {
   std::vector<sim::BadOverride> bad_overrides;
   std::optional<Trial> trial;      ///< Not in JSON.
   std::uint64_t system_calls = 0;  ///< Set only in the search of a regression. Not in JSON.
+  Coverage held_rules;             ///< Likewise. The sites of Property::held_rules, by property.
 
   /// Returns true if `failures` has such a failure.
   bool has(const FailureKey& wanted) const;

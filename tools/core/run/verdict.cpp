@@ -147,6 +147,13 @@ void mark_known_failures(const Scenario& scenario, RunResult& result) {
   }
 }
 
+bool suspects_other_failure(const Scenario& scenario, const RunResult& result) {
+  return std::ranges::any_of(result.checks, [&](const CheckResult& check) {
+    return is_suspected_failure(check.code) && !is_known(scenario.known_failures, {check.code}) &&
+           (check.code == kUnconfirmedFailureCode || !has_known_outage(result, check));
+  });
+}
+
 void settle_verdict(const Scenario& scenario, RunResult& result) {
   result.focus =
       scenario.focus.value_or(scenario.guards ? scenario.guards->breaks : FailurePattern());

@@ -47,4 +47,8 @@ void set_known(const FailureKey& key, bool is_known, RunResult& result);
 /// Sets `result.verdict` and `result.focus`.
 void settle_verdict(const Scenario& scenario, RunResult& result);
 
+/// Returns true if the run has a suspected failure that no known failure explains; see
+/// is_suspected_failure().
+bool suspects_other_failure(const Scenario& scenario, const RunResult& result);
+
 }  // namespace ordeal::tools

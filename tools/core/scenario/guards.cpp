@@ -116,6 +116,9 @@ KeySet guard_keys(Scenario& scenario) {
               .required("guards: {breaks: linearizable}"),
           key("site", as::quoted(as::text(guards.site)),
               "the source location of the failure when it was kept"),
+          key("rules", as::count(guards.rules, 0, 1'000'000),
+              "the number of rules of the guarded property that a search must evaluate")
+              .printed_if(guards.rules != 0),
           key("others", failure_patterns_codec(guards.others),
               "the failures that are known to be other bugs"),
           key("reached", as::maps(guards.reached, condition_keys, read_reached),
@@ -151,8 +154,8 @@ void read_guards(const Input& in) {
   scenario.guards.emplace();
   KeySet keys = guard_keys(scenario);
   if (!scenario.server_traits().hashes_binaries)
-    keys = keys.only({"breaks", "site", "others", "reached", "runs", "rate", "budget", "source",
-                      "source_keys", "idle_faults", "held", "names", "original"});
+    keys = keys.only({"breaks", "site", "rules", "others", "reached", "runs", "rate", "budget",
+                      "source", "source_keys", "idle_faults", "held", "names", "original"});
   const Fields fields(in.document, in.value, in.subject, keys);
   if (fields.is_map() && (scenario.expect.violation || scenario.expect.inconclusive)) {
     in.error(codes::kExclusiveKeys, "a scenario with \"guards\" must expect a pass",

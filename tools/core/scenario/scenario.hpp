@@ -78,6 +78,8 @@ struct ProtocolNames {
 struct RegressionGuard {
   FailurePattern breaks;
   std::string site;  ///< FailureKey::site when the failure was kept
+  /// The number of rules of the guarded property that the search evaluated then; 0 if unknown.
+  std::uint64_t rules = 0;
   /// The failures that occurred or were known beside this one, and so are other bugs.
   std::vector<FailurePattern> others;
   std::vector<FailureCondition> reached;

@@ -9,6 +9,7 @@
 #include "tools/core/run/crash_codes.hpp"
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/run/program_events.hpp"
+#include "tools/core/run/verdict.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/modules.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -33,11 +34,11 @@ void locate_log_files(const RunFolder* folder, std::vector<protocols::Diagnostic
 }
 
 // Returns true for an inconclusive run with a known failure and no sign of another bug.
-bool lacks_only_evidence(const RunResult& result) {
+bool lacks_only_evidence(const Scenario& scenario, const RunResult& result) {
   return result.verdict == RunVerdict::inconclusive &&
          (!result.failure || result.is_failure_known) &&
          std::ranges::any_of(result.failures(), &RunFailure::is_known) &&
-         std::ranges::count(result.checks, kUnconfirmedFailureCode, &CheckResult::code) == 0;
+         !suspects_other_failure(scenario, result);
 }
 
 // Saves the run. `report_text` is the report without its summary line.
@@ -96,8 +97,7 @@ void DetailedRun::conclude(const RegressionResult& replay) {
   replay_ = &replay;
   // The recurrence of a known bug needs no other evidence. Without a failure, the checks added
   // below cover all runs.
-
-  if (!fails || lacks_only_evidence(result)) {
+  if (!fails || lacks_only_evidence(validated_.scenario, result)) {
     std::erase_if(result.checks, [](const CheckResult& check) {
       return check.verdict == RunVerdict::inconclusive;
     });

@@ -141,7 +141,7 @@ std::uint64_t retrace(const ValidatedScenario& validated, const ExecuteOptions& 
   options.on_event = on_event;
   options.part = RunPart::trace;
   options.on_world = on_world;
-  return rerun_guarded(validated.scenario, *validated.spec, options, result.failure).trace.digest;
+  return rerun_guarded(validated.scenario, *validated.spec, options, result).trace.digest;
 }
 
 std::uint64_t replay_stored_events(const RunResult& result, const OnEvent& on_event) {
@@ -159,7 +159,7 @@ bool is_repeatable(const ValidatedScenario& validated, const ExecuteOptions& req
       !validated.scenario.traits().runs_processes && result.trace.event_count > kRepeatedEventsMax;
   RunOptions options = options_of(requested, stacks);
   options.part = is_slow ? RunPart::beginning : RunPart::trace;
-  return rerun_guarded(validated.scenario, *validated.spec, options, result.failure).trace.digest ==
+  return rerun_guarded(validated.scenario, *validated.spec, options, result).trace.digest ==
          (is_slow ? result.trace.prefix_digest : result.trace.digest);
 }
 

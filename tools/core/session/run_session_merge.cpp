@@ -21,11 +21,13 @@ std::vector<std::filesystem::path> own_code_files(const Environment& env) {
   namespace fs = std::filesystem;
   std::vector<fs::path> files;
   if (build_complete_program != nullptr && env.has(kModuleBuilderVariable)) {
-    const fs::path sources =
-        fs::path(*env.variable(kModuleBuilderVariable)).replace_filename("protocols");
-    std::error_code ignored;
-    for (const auto& entry : fs::recursive_directory_iterator(sources, ignored)) {
-      if (entry.path().native().ends_with("pp")) files.push_back(entry);
+    for (const char* folder : {"sim", "protocols", "checkers", "tools"}) {
+      const fs::path sources =
+          fs::path(*env.variable(kModuleBuilderVariable)).replace_filename(folder);
+      std::error_code ignored;
+      for (const auto& entry : fs::recursive_directory_iterator(sources, ignored)) {
+        if (entry.path().native().ends_with("pp")) files.push_back(entry);
+      }
     }
     files.push_back(own_program());
     return files;

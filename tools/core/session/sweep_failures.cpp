@@ -83,7 +83,9 @@ void mark_unrepeatable(const Scenario& scenario, const SweepOptions& sweep, RunR
   const bool is_state = !again || again->digest == alone.digest;
   const std::string text =
       "seed " + std::to_string(record.seed) + " fails in the sweep and " +
-      (alone.verdict == RunVerdict::pass ? "passes" : "ends differently") + " alone: " +
+      (alone.verdict == RunVerdict::pass && alone.failures.empty() ? "passes"
+                                                                   : "ends differently") +
+      " alone: " +
       (is_state ? "state survives between runs. Look for static and global variables, including "
                   "the state of rand()."
                 : "the code under test is nondeterministic. Look for real clocks and "

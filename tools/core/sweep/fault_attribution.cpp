@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <map>
 
+#include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/run/crash_codes.hpp"
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/run/further_anomalies.hpp"
 #include "tools/core/run/verdict.hpp"
 #include "tools/core/support/comma_list.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -94,6 +96,17 @@ class Attributor {
   std::map<FaultIds, Recurrence> outcomes_;
 };
 
+// The faults of a known failure may keep every seed from reaching another bug.
+void warn_of_new_failures(const RunRecord& original, const RunRecord& control,
+                          const std::set<std::string>& kinds, RunResult& result) {
+  for (const RunFailure& other : control.failures) {
+    if (other.is_known || original.has(other.key)) continue;
+    result.warnings.push_back({"", "the run without " + joined(kinds, ", ") +
+                                       " has another failure, " + other.key.located_name() +
+                                       "; remove those faults from the scenario to see it"});
+  }
+}
+
 }  // namespace
 
 std::vector<FaultAttribution> blame_faults(const Reproducer& reproducer,
@@ -139,7 +152,15 @@ void confirm_known_failures(const Scenario& scenario, const protocols::ProtocolS
     const RunRecord record = record_of(scenario, result);
     Variation variation{.overrides = result.choices.added_overrides};
     const Reproducer reproducer(scenario, spec, record, overrides, failure.key);
-    const Recurrence outcome = run_without_kinds(reproducer, record, kinds, variation);
+    RunRecord control;
+    const Reproducer observed([&](const Variation& each) {
+      const ProbeScope probes;  // A crash of the control run is not one of the seed.
+      Reproduction reproduction = reproducer.run(each);
+      control = reproduction.record;
+      return reproduction;
+    });
+    const Recurrence outcome = run_without_kinds(observed, record, kinds, variation);
+    warn_of_new_failures(record, control, kinds, result);
     if (outcome == Recurrence::undecided) {
       add_inconclusive_reason(kPartlyCheckedCode, unconfirmed_text(failure.key, kinds), result);
     }

@@ -31,7 +31,8 @@ std::string command_placeholder(const std::string& name, const CommandValues& va
   return std::to_string(least + values.draw_below(greatest - least + 1));
 }
 
-std::string expand_command(const std::string& pattern, const CommandValues& values) {
+// Replaces each placeholder by the result of `text_of(name)`.
+std::string replace_placeholders(const std::string& pattern, const auto& text_of) {
   std::string line;
   for (std::size_t at = 0; at < pattern.size(); ++at) {
     const std::size_t end =
@@ -45,10 +46,32 @@ std::string expand_command(const std::string& pattern, const CommandValues& valu
       continue;
     }
     const bool is_escaped = line.ends_with('{') && pattern[end + 1] == '}';
-    line += is_escaped ? name : command_placeholder(name, values);
+    line += is_escaped ? name : text_of(name);
     at = end;
   }
   return line;
+}
+
+std::string expand_command(const std::string& pattern, const CommandValues& values) {
+  return replace_placeholders(
+      pattern, [&](const std::string& name) { return command_placeholder(name, values); });
+}
+
+bool is_decimal_digit(char c) { return c >= '0' && c <= '9'; }
+
+// Returns the numbers that `line` has for the placeholders of `pattern`, or nullopt if it does not
+// match.
+std::optional<std::vector<std::string>> match_command(const std::string& pattern,
+                                                      std::string_view line) {
+  std::vector<std::string> numbers;
+  for (const char c : replace_placeholders(pattern, [](const auto&) { return "\n"; })) {
+    const auto end = c == '\n' ? std::ranges::find_if_not(line, is_decimal_digit)
+                               : line.begin() + line.starts_with(c);
+    if (end == line.begin()) return std::nullopt;
+    if (c == '\n') numbers.emplace_back(line.begin(), end);
+    line = {end, line.end()};
+  }
+  return line.empty() ? std::optional(numbers) : std::nullopt;
 }
 
 std::vector<std::string> numbered_words(std::string line) {
@@ -98,6 +121,46 @@ bool is_user_command(const protocols::Operation& operation) {
 bool mentions_key_of(const std::string& line, const std::string& other) {
   const std::vector<std::string> keys = numbered_words(other);
   return !keys.empty() && std::ranges::count(numbered_words(line), keys.front()) != 0;
+}
+
+// The workload's pattern cannot serve as the key of a failure, because a shrunk run has none.
+std::string shape_of_command(const std::string& command) {
+  std::string shape;
+  for (auto begin = command.begin(); begin != command.end();) {
+    const auto end =
+        std::find_if(begin, command.end(), [](char c) { return !is_word_character(c, "_"); });
+    const char next = end == command.end() ? '\0' : *end;
+    const std::string token(begin, end == begin ? end + 1 : end);
+    const bool is_name = (next == '(' || (next == ' ' && begin == command.begin())) &&
+                         token.size() >= 2 && token.find_first_of("0123456789") >= 2;
+    for (std::size_t i = 0; i < token.size(); ++i) {
+      if (is_name || !is_decimal_digit(token[i])) {
+        shape += token[i];
+      } else if (i == 0 || !is_decimal_digit(token[i - 1])) {
+        shape += 'N';
+      }
+    }
+    begin += std::ssize(token);
+  }
+  return shape;
+}
+
+std::string shape_of_pattern(const std::string& pattern) {
+  return shape_of_command(replace_placeholders(pattern, [](const auto&) { return "1"; }));
+}
+
+std::vector<std::string> placeholders_of(const std::string& pattern) {
+  std::vector<std::string> names;
+  replace_placeholders(pattern, [&](const std::string& name) { return names.emplace_back(name); });
+  return names;
+}
+
+std::optional<std::string> rewrite_command(const std::string& line, const std::string& from,
+                                           const std::string& to) {
+  const std::optional<std::vector<std::string>> numbers = match_command(from, line);
+  if (!numbers) return std::nullopt;
+  std::size_t index = 0;
+  return replace_placeholders(to, [&](const auto&) { return numbers->at(index++); });
 }
 
 void add_user_command(Workload& workload, const std::string& pattern) {
