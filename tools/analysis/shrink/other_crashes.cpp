@@ -22,6 +22,13 @@ bool may_be_renamed_crash(const RegressionGuard& guards, const FailureKey& key) 
          });
 }
 
+// A command without tests does not show which of its checks have run.
+bool is_other_end_of_script(const RegressionGuard& guards, const FailureKey& key) {
+  const FailureKey guarded = guards.breaks.literal_key();
+  return !is_crash(key) && key.check == guarded.check && key.subject.empty() &&
+         guarded.subject.empty() && !key.cause.empty() && !guards.breaks.matches(key);
+}
+
 }  // namespace
 
 std::vector<FailurePattern> find_other_crashes(const FailureKey& key, const Scenario& original,
@@ -55,6 +62,9 @@ std::optional<std::string> doubt_about_known_failures(const Scenario& regression
     if (regression.guards->breaks.matches(key) &&
         std::ranges::any_of(regression.known_failures, names_site))
       return "the known failure at " + key.site + " may be this bug, or come before it";
+    if (is_known(regression.known_failures, key) && is_other_end_of_script(*regression.guards, key))
+      return "the known failure " + FailurePattern::of(key).text() +
+             " may end the command before this bug";
     if (is_known(regression.known_failures, key) && may_be_renamed_crash(*regression.guards, key))
       return "the known crash " + FailurePattern::of(key).text() +
              " may be this bug after an edit; if it is not, add it to guards.others";

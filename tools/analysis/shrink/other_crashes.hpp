@@ -18,7 +18,8 @@ std::vector<FailurePattern> find_other_crashes(const FailureKey& key, const Scen
                                                const std::set<FailureKey>& seen);
 
 /// Returns the reason for doubt if a known failure among `seen` may be the guarded one after an
-/// edit: it has the guarded key at another site, or is a new crash of the same program.
+/// edit: it has the guarded key at another site, is a new crash of the same program, or ends
+/// the same script.
 std::optional<std::string> doubt_about_known_failures(const Scenario& regression,
                                                       const std::set<FailureKey>& seen);
 

@@ -1,5 +1,6 @@
 #include "tools/backends/servers/script_failures.hpp"
 
+#include <algorithm>
 #include <climits>
 #include <cstdlib>
 #include <utility>
@@ -10,6 +11,12 @@
 namespace ordeal::tools {
 namespace {
 
+// Returns the groups of a line that reports a failed target: 2 is its depth, and 4 its name.
+std::vector<std::string> make_error(const std::string& line) {
+  static const LogPattern error("^g?make(\\[([0-9]+)])?: \\*\\*\\* \\[([^]]*: )?([^]]+)] ");
+  return error.groups(line);
+}
+
 bool is_failed_check(const std::string& line) {
   return line.starts_with("FAIL: ") || line.starts_with("FAILED: ");
 }
@@ -17,14 +24,14 @@ bool is_failed_check(const std::string& line) {
 // The causes omit the exit code, which may be the number of failed checks. A target counts only
 // if neither a check nor a recursive call of make explains its failure.
 std::vector<ExitCause> failed_checks_and_targets(const std::vector<std::string>& lines) {
-  static const LogPattern error("^g?make(\\[([0-9]+)])?: \\*\\*\\* \\[([^]]*: )?([^]]+)] ");
   std::vector<ExitCause> causes;
   int explained_below = 0;  // The depth of recursion below which an error is explained.
   for (const std::string& line : lines) {
     if (is_failed_check(line)) {
-      causes.push_back({exit_message_pattern(line), ""});
+      const std::string words = exit_message_pattern(line);
+      causes.push_back({words.empty() ? "FAIL" : words, ""});
       explained_below = INT_MAX;
-    } else if (const std::vector<std::string> parts = error.groups(line); !parts.empty()) {
+    } else if (const std::vector<std::string> parts = make_error(line); !parts.empty()) {
       const int depth = std::atoi(parts[2].c_str());
       if (depth >= std::exchange(explained_below, depth))
         causes.push_back({"target " + parts[4], ""});
@@ -34,6 +41,15 @@ std::vector<ExitCause> failed_checks_and_targets(const std::vector<std::string>&
 }
 
 }  // namespace
+
+bool has_make_stopped(const std::vector<std::string>& lines,
+                      const std::vector<std::string>& arguments) {
+  const std::vector<std::string> parts = make_error(lines.empty() ? "" : lines.back());
+  return !parts.empty() && parts[4] != arguments.back() &&
+         std::ranges::none_of(arguments, [](const std::string& argument) {
+           return argument == "-k" || argument == "--keep-going";
+         });
+}
 
 std::vector<ExitCause> script_failures(sim::process::ExitStatus status, std::string_view output,
                                        bool ends_with_message) {

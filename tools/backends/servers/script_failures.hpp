@@ -2,6 +2,7 @@
 // Distinguishes the failures of a test command that uses no test runner, such as a shell script or
 // a Makefile.
 
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -14,5 +15,10 @@ namespace ordeal::tools {
 /// `ends_with_message` is true if the last line was written to standard error just before the exit.
 std::vector<ExitCause> script_failures(sim::process::ExitStatus status, std::string_view output,
                                        bool ends_with_message);
+
+/// Returns true if the output `lines` of the command `arguments` end at a failed target of `make`,
+/// after which other targets may not have run.
+bool has_make_stopped(const std::vector<std::string>& lines,
+                      const std::vector<std::string>& arguments);
 
 }  // namespace ordeal::tools

@@ -185,8 +185,13 @@ void read_prove_summary(const std::vector<std::string>& lines, TestReport& repor
   constexpr std::uint64_t kRangeMax = 1'000;
   static const LogPattern heading("^([^ ]+) +\\(Wstat: .* Failed: [0-9]+\\)"),
       list("^  Failed tests?: +([-0-9, ]+)$"), more("^ +([0-9][-0-9, ]*)$"),
+      tap("^((not )?ok |1\\.\\.|TAP version|# )"), verbose("^[^ ]+ \\.\\.+ ?$"),
       abnormal("^  (Parse errors|Non-zero wait status):");
-  if (report.is_present) return;  // With -v, it has printed the TAP of each file.
+  // With -v, it has printed the TAP of each file after a line with only the file's name.
+  const auto is_verbose = [](const std::string& name, const std::string& next) {
+    return verbose.match(name) && tap.match(next);
+  };
+  if (report.is_present && std::ranges::adjacent_find(lines, is_verbose) != lines.end()) return;
   std::string file;
   bool is_in_list = false;
   for (auto line = std::ranges::find(lines, "Test Summary Report"); line != lines.end(); ++line) {

@@ -185,9 +185,19 @@ void TestRunner::excuse_by_outage(const Execution& execution, TestOutput output,
                   "; list the tests that must survive it under `except`");
 }
 
+// A known entry for the whole command also covers the targets that have not run.
+TestOutput TestRunner::read_results(const Execution& execution) const {
+  const Test& test = *execution.test;
+  TestOutput output = read_output(test, execution.output, execution.reports);
+  output.has_failed_fast |= output.failed.empty() &&
+                            has_make_stopped(output.lines, test.arguments) &&
+                            !control_.failures().is_known(test.name, {});
+  return output;
+}
+
 void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> status) {
   Test& test = *execution.test;
-  TestOutput output = read_output(test, execution.output, execution.reports);
+  TestOutput output = read_results(execution);
   std::optional<ExitCause> other_failure;
   bool is_undecided = false;
   if (execution.steps && status) {
