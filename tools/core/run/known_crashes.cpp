@@ -32,7 +32,8 @@ void KnownCrashes::kill_node(const sim::Failure& crash) {
   exits_.back().crash_slice = 0;  // It does not happen in this run.
   downtimes_.push_back({crash.time, sim::kEndOfTime});
   world_.kill(id);
-  if (restarts) world_.start(id);
+  // The message that has caused the crash must not reach the next incarnation.
+  if (restarts) world_.kernel().at(crash.time + sim::Duration{1}, [this, id] { world_.start(id); });
 }
 
 void KnownCrashes::before_healing() {
