@@ -141,7 +141,7 @@ Scenario tie_faults_to_events(Scenario scenario,
 }
 
 std::optional<Scenario> move_faults_to_events(const Scenario& scenario, const ObservedRun& run,
-                                              std::uint64_t seed) {
+                                              std::uint64_t seed, bool is_delayed) {
   Scenario moved = with_effective_faults(scenario, run.result);
   const auto choose = [&](const auto& items) -> const auto& {
     return items[(seed = sim::mix(seed + 1)) % items.size()];
@@ -150,15 +150,13 @@ std::optional<Scenario> move_faults_to_events(const Scenario& scenario, const Ob
   sim::Time calm_since{scenario.branch.at ? setup : std::max(setup, run.result.branch_time)};
   bool has_moved = false;
   for (const sim::FaultRecord& record : run.result.faults) {
-    const std::uint64_t bits = sim::mix(~seed + record.began_event);
-    const bool is_delayed = scenario.server_traits().is_traced && bits % 2 == 0;
     const auto lists = events_before(run, record, calm_since, is_delayed);
     calm_since = std::max(calm_since, record.ended.value_or(record.began));
     const auto fault = std::ranges::find(moved.faults, record.id, &sim::PlannedFault::id);
     if (fault == moved.faults.end() || fault->trigger || lists.empty()) continue;
     const TriggerEvent& event = *choose(choose(lists));
     if (is_delayed) {
-      fault->at = std::min(event.time + short_delay(bits / 2), record.began) - setup;
+      fault->at = std::min(event.time + short_delay(sim::mix(~seed)), record.began) - setup;
     } else {
       fault->trigger = event.trigger;
       fault->at = event.time - setup;

@@ -37,9 +37,9 @@ Scenario tie_faults_to_events(Scenario scenario,
 
 /// Returns the scenario of `run` with each timed fault moved back to an event of one of its
 /// victims, which `seed` chooses. No fault moves into an earlier one, so limits such as `max_down`
-/// still hold. Half of the faults of traced programs follow their event after up to 16 ms, because
-/// the system calls in that time are no events. Returns nullopt if no fault can move.
+/// still hold. With `is_delayed`, a fault follows its event or a line of the log after up to 16 ms,
+/// because most system calls are no events. Returns nullopt if no fault can move.
 std::optional<Scenario> move_faults_to_events(const Scenario& scenario, const ObservedRun& run,
-                                              std::uint64_t seed);
+                                              std::uint64_t seed, bool is_delayed = false);
 
 }  // namespace ordeal::tools

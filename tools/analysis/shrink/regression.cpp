@@ -146,7 +146,7 @@ bool may_be_blocked(const Scenario& scenario, const RunResult& result) {
          std::ranges::none_of(result.checks, has_evidence);
 }
 
-// Tries one member of a family, in up to four runs. If one fails, `scenario` becomes that run.
+// Tries one member of a family, in up to five runs. If one fails, `scenario` becomes that run.
 RunRecord try_member(const Scenario& regression, Scenario& scenario, std::uint64_t k,
                      sim::StackPool* stacks) {
   // Observing events slows a C++ protocol down, which pays only if its bug is rare.
@@ -160,7 +160,6 @@ RunRecord try_member(const Scenario& regression, Scenario& scenario, std::uint64
   RunResult& result = run.result;
   std::uint64_t events = result.trace.event_count;
   std::uint64_t system_calls = result.cluster.system_calls;
-
   const auto try_instead = [&](const Scenario& other, bool only_if_failing) {
     RunResult outcome = run_first_seed(other, options);
     events += outcome.trace.event_count;
@@ -169,8 +168,11 @@ RunRecord try_member(const Scenario& regression, Scenario& scenario, std::uint64
     scenario = other;
     result = std::move(outcome);
   };
-  if (moves_faults && !fails_regression(regression, result) && !result.failure) {
-    if (const auto moved = move_faults_to_events(scenario, run, k)) try_instead(*moved, true);
+  for (const bool is_delayed : {false, true}) {
+    if (!moves_faults || fails_regression(regression, result) || result.failure) break;
+    if (is_delayed && !(scenario.server_traits().is_traced && k % 2 == 1)) break;
+    if (const auto moved = move_faults_to_events(scenario, run, k, is_delayed))
+      try_instead(*moved, true);
   }
   if (moves_faults && !fails_regression(regression, result) && !result.failure) {
     if (const auto later = after_slow_start(scenario, result))
