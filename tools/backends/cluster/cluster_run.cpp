@@ -11,9 +11,6 @@
 #include "tools/backends/cluster/served_scenario.hpp"
 #include "tools/backends/cluster/server_process.hpp"
 #include "tools/core/crash/symbolizer.hpp"
-#include "tools/core/run/crash_codes.hpp"
-#include "tools/core/run/known_crashes.hpp"
-#include "tools/core/run/verdict.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/stop_signal.hpp"
 
@@ -36,16 +33,6 @@ Descriptor reserve_port(sim::real::Address& address) {
   return socket;
 }
 
-// Properties cannot see inside real processes, so this declares none.
-class HealingObserver final : public protocols::Properties {
- public:
-  explicit HealingObserver(std::function<void()> callback) : callback_(std::move(callback)) {}
-  void before_healing() override { callback_(); }
-
- private:
-  std::function<void()> callback_;
-};
-
 class LocalCluster {
  public:
   LocalCluster(const Scenario& scenario, const protocols::ProtocolSpec& spec,
@@ -62,13 +49,11 @@ class LocalCluster {
         write_file_atomically(options.folder / "peers", peers_text(config_.peers));
     if (!written.ok())
       throw sim::real::SetupError(sim::real::kBadDataDirectory, written.error().message);
-    proxy_spec_.properties = [this](const protocols::Cluster&) {
-      return std::make_unique<HealingObserver>([this] { end_if_server_is_lost(); });
-    };
+    proxy_spec_.properties = nullptr;  // They cannot see inside real processes.
     proxy_spec_.boot = [this](const protocols::Cluster& version, sim::NodeId) {
-      return sim::runs<ServerProcess>(ServerProcess::Options{
-          command_of(version), options_.folder, &reactor_, options_.start_timeout, options_.notices,
-          std::bind_front(&LocalCluster::decide_exit, this)});
+      return sim::runs<ServerProcess>(ServerProcess::Options{command_of(version), options_.folder,
+                                                             &reactor_, options_.start_timeout,
+                                                             options_.notices, &run_});
     };
   }
 
@@ -93,52 +78,15 @@ class LocalCluster {
     });
     RunResult result = loop.finish();
     loop.account_for_stall(result);
-    result.known_exits = known_exits_;
-    result.known_downtimes = known_downtimes_;
     return result;
   }
 
  private:
-  // An entry with `needs` requires a control run, so it does not let the run go on. Neither
-  // does a server that stays down during the recovery.
-  ServerProcess::AfterExit decide_exit(const sim::Failure& exit, bool is_stopping) {
-    using enum ServerProcess::AfterExit;
-    const bool restarts =
-        !is_stopping && was_killed(run_->world().find(exit.node)->id(), run_->faults());
-    if ((is_healed_ && !restarts) ||
-        matching_known_failures(scenario_, failure_key(exit), {}).empty())
-      return fail;
-    known_exits_.push_back(exit);
-    known_downtimes_.push_back({exit.time, sim::kEndOfTime});
-    return restarts ? restart : stay_down;
-  }
-
-  const ServerProcess* server_of(const sim::Failure& exit) {
-    for (const ServerProcess* server : servers()) {
-      if (server->name() == exit.node) return server;
-    }
-    return nullptr;
-  }
-
-  // The healing would start every server, including one that must stay down after a known exit.
-  void end_if_server_is_lost() {
-    is_healed_ = true;
-    for (std::size_t i = 0; i < known_exits_.size(); ++i) {
-      if (known_downtimes_[i].ended == sim::kEndOfTime && server_of(known_exits_[i]) == nullptr)
-        return reactor_->world().kernel().abort(known_exits_[i]);
-    }
-  }
-
   void wait() {
     reactor_->wait();
     const sim::Duration elapsed = std::min(reactor_->now() - reactor_->world().now(), kStall);
     for (const ServerProcess* server : servers()) {
       if (!server->is_paused()) server->count_start_time(elapsed);
-    }
-    for (std::size_t i = 0; i < known_exits_.size(); ++i) {
-      const ServerProcess* server = server_of(known_exits_[i]);
-      if (server != nullptr && server->is_ready())
-        known_downtimes_[i].ended = std::min(known_downtimes_[i].ended, reactor_->now());
     }
   }
 
@@ -208,10 +156,7 @@ class LocalCluster {
   protocols::runtime::ClusterConfig config_;
   protocols::ProtocolSpec proxy_spec_;
   std::vector<Descriptor> ports_;
-  std::vector<sim::Failure> known_exits_;
-  std::vector<Outage> known_downtimes_;
   OngoingRun* run_ = nullptr;  // Set during run().
-  bool is_healed_ = false;
   std::optional<sim::real::Reactor> reactor_;
   std::optional<sim::real::Gateway> gateway_;
 };

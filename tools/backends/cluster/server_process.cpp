@@ -10,6 +10,7 @@
 #include "protocols/runtime/supervision.hpp"
 #include "sim/core/qualified_name.hpp"
 #include "tools/backends/record/local_process.hpp"
+#include "tools/core/run/known_exits.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/log.hpp"
 #include "tools/core/support/subprocess.hpp"
@@ -39,7 +40,7 @@ ServerProcess::ServerProcess(sim::Node& node, const Options& options)
       reactor_(**options.reactor),
       log_(options.folder / (node.name() + ".log")),
       start_timeout_(options.start_timeout),
-      decide_exit_(options.decide_exit),
+      run_(options.run),
       notices_(options.notices) {
   const std::filesystem::path directory = options.folder / node.name();
   // Only a crash with `disk: wipe` removes this file from the simulated disk.
@@ -179,8 +180,10 @@ void ServerProcess::on_exit() {
   sim::Kernel& kernel = node_.kernel();
   if (kernel.failure()) return;
   sim::Failure failure = failure_of_exit(status);
-  const AfterExit next =
-      is_ready_ && !is_before_scenario() ? decide_exit_(failure, is_stopping_) : AfterExit::fail;
+  const bool may_restart = is_ready_ && !is_stopping_;
+  const AfterExit next = is_before_scenario()
+                             ? AfterExit::fail
+                             : (*run_)->known_exits().decide(node_.id(), failure, may_restart);
   if (next == AfterExit::fail) return kernel.abort(std::move(failure));
   in_world([restarts = next == AfterExit::restart](sim::Node& node) {
     node.world().kill(node.id());

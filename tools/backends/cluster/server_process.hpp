@@ -18,23 +18,22 @@
 
 namespace ordeal::tools {
 
+class OngoingRun;
+
 /// The code of a run in which a server did not become ready, or exited unasked.
 inline constexpr const char* kServerExitedCode = "SRV005";
 
 class ServerProcess {
  public:
-  enum class AfterExit : std::uint8_t { fail, stay_down, restart };
-
   struct Options {
     /// Lacks --node, --data and --supervised; see protocols::runtime::server_main().
     std::vector<std::string> command;
     std::filesystem::path folder;  ///< Gets the directory NODE and the file NODE.log.
     /// Holds the reactor by the time the node starts.
     std::optional<sim::real::Reactor>* reactor = nullptr;
-    sim::Duration start_timeout{};    ///< The time that each incarnation has to become ready.
-    std::ostream* notices = nullptr;  ///< Gets a line when a start takes long. May be null.
-    /// Decides what follows when a ready server exits. `is_stopping` is true if it was asked to.
-    std::function<AfterExit(const sim::Failure&, bool is_stopping)> decide_exit;
+    sim::Duration start_timeout{};     ///< The time that each incarnation has to become ready.
+    std::ostream* notices = nullptr;   ///< Gets a line when a start takes long. May be null.
+    OngoingRun* const* run = nullptr;  ///< Set by the time that a process exits.
   };
 
   /// Starts the process. If that fails or the process exits without an excuse, the World fails.
@@ -44,11 +43,8 @@ class ServerProcess {
   /// Kills the process with SIGKILL, and reaps it.
   ~ServerProcess();
 
-  const std::string& name() const { return node_.name(); }
   /// Returns true while the process exists and is not listening yet.
   bool is_starting() const { return pid_ > 0 && !is_ready_; }
-  /// Returns true while the process exists and is listening.
-  bool is_ready() const { return pid_ > 0 && is_ready_; }
   /// Returns true if a fault has paused the node.
   bool is_paused() const { return node_.world().is_paused(node_.id()); }
   /// Adds `elapsed` to the duration of the start, if that is still in progress. Prints a notice
@@ -70,7 +66,7 @@ class ServerProcess {
   sim::real::Reactor& reactor_;
   std::filesystem::path log_;
   sim::Duration start_timeout_;
-  decltype(Options::decide_exit) decide_exit_;
+  OngoingRun* const* run_;
   mutable std::ostream* notices_;  // Null once the notice has been printed.
   mutable sim::Duration start_time_{};
   std::size_t log_start_ = 0;  // The offset of the output of this incarnation.

@@ -10,7 +10,6 @@
 #include "sim/world.hpp"
 #include "tools/backends/maelstrom/services.hpp"
 #include "tools/backends/maelstrom/topology.hpp"
-#include "tools/core/run/crash_codes.hpp"
 #include "tools/core/support/comma_list.hpp"
 #include "tools/core/support/numbers.hpp"
 
@@ -29,8 +28,6 @@ std::string excerpt(const std::string& line) {
   constexpr std::size_t kShownMax = 200;
   return line.size() <= kShownMax ? line : line.substr(0, kShownMax) + " ...";
 }
-
-constexpr int kKnownExitsMax = 10;  // After that many restarts, a node stays down.
 
 // A fiber cannot kill its own node.
 void restart_at_once(sim::Node& node) {
@@ -66,8 +63,7 @@ void ExecProgram::start() {
     log_.append("--- starts again at " + instant_text(node_.kernel().now()) + '\n');
   }
   session_ = {};
-  if (const auto exit = options_.state->exited.extract(node_.id()))
-    options_.state->downtimes.push_back({exit.mapped().time, node_.kernel().now()});
+  options_.state->exited.erase(node_.id());
   try {
     launch();
   } catch (const std::system_error& error) {
@@ -261,16 +257,10 @@ void ExecProgram::fail_with_log(const std::string& title, const std::string& eve
   const sim::FailureMessage message = node_error_text(
       NodeError::ended, "the program of " + node_.name() + ' ' + title, details, options_.command);
   const sim::Failure failure = failure_of_exit(node_.kernel(), message, "", cause);
-  ExecState& state = *options_.state;
-  state.exited.emplace(node_.id(), failure);
-  if (state.is_known && state.is_known(failure_key(failure))) {
-    state.known_exits.push_back(failure);
-    // Only a node that has been restarted before is known to survive the loss of its memory.
-    const bool restarts =
-        state.launches[node_.id()] > 1 && state.restarts[node_.id()]++ < kKnownExitsMax;
-    if (restarts) restart_at_once(node_);
-    if (restarts || !state.is_healed) block_if_exited();
-  }
+  options_.state->exited.insert(node_.id());
+  const AfterExit next = options_.state->known_exits->decide(node_.id(), failure, true);
+  if (next == AfterExit::restart) restart_at_once(node_);
+  if (next != AfterExit::fail) block_if_exited();
   fail_at_exit(node_.kernel(), message, "", cause);
   throw std::logic_error("a fiber continued after its run was aborted");
 }

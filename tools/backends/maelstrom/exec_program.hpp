@@ -25,9 +25,8 @@
 #include "tools/backends/supervisor/exit_cause.hpp"
 #include "tools/backends/supervisor/launcher.hpp"
 #include "tools/backends/supervisor/supervision.hpp"
-#include "tools/core/run/availability.hpp"
+#include "tools/core/run/known_exits.hpp"
 #include "tools/core/run/node_errors.hpp"
-#include "tools/core/scenario/failure_key.hpp"
 
 namespace ordeal::tools {
 
@@ -62,13 +61,8 @@ struct ExecState {
       on_message;
   /// The nodes that sent each text with error code 10, "not supported".
   std::map<std::string, std::set<std::string>> unsupported;
-  /// Returns true if the run may go on after an exit with this key.
-  std::function<bool(const FailureKey&)> is_known;
-  std::vector<sim::Failure> known_exits;
-  std::vector<Outage> downtimes;        ///< From an exit to the next start of its node.
-  std::map<sim::NodeId, int> restarts;  ///< The number of restarts after known exits.
-  bool is_healed = false;
-  std::map<sim::NodeId, sim::Failure> exited;  ///< The nodes that are silent after an exit.
+  KnownExits* known_exits = nullptr;  ///< Set during a run.
+  std::set<sim::NodeId> exited;       ///< The nodes that are silent after an exit.
 };
 
 /// Configures the external program that a node runs.

@@ -93,9 +93,6 @@ class ExecProperties final : public protocols::Properties {
   void before_healing() override {
     selected_->before_healing();
     supervised_.before_healing();
-    ExecState& state = *ExecState::of(cluster_);
-    state.is_healed = true;
-    if (!state.exited.empty()) cluster_.world.kernel().abort(state.exited.begin()->second);
   }
 
   sim::Duration extend_run() override {

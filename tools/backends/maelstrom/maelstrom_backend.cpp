@@ -12,7 +12,6 @@
 #include "tools/backends/maelstrom/exec_protocol.hpp"
 #include "tools/backends/maelstrom/program_properties.hpp"
 #include "tools/backends/supervisor/project_files.hpp"
-#include "tools/core/run/verdict.hpp"
 #include "tools/core/scenario/backends.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
@@ -212,19 +211,15 @@ class MaelstromBackend final : public ProtocolBackend {
     const auto state = std::make_shared<ExecState>();
     state->command_lines = commands_;
     state->workload = scenario.workload.kind;
-    state->is_known = [&scenario](const FailureKey& key) {
-      return scenario.steps.empty() && !matching_known_failures(scenario, key, {}).empty();
-    };
     cluster.shared_by_versions[sim::kNoNode] = state;
   }
 
+  void use_known_exits(const protocols::Cluster& cluster, KnownExits& exits) const override {
+    ExecState::of(cluster)->known_exits = &exits;
+  }
+
   void finish_run(const protocols::Cluster& cluster, RunResult& result) const override {
-    const ExecState& state = *ExecState::of(cluster);
-    result.known_exits = state.known_exits;
-    result.known_downtimes = state.downtimes;
-    for (const auto& [node, exit] : state.exited)
-      result.known_downtimes.push_back({exit.time, sim::kEndOfTime});
-    result.have_servers_recovered = state.exited.empty();
+    result.have_servers_recovered = ExecState::of(cluster)->exited.empty();
   }
 
   protocols::Determinism determinism(const Scenario& scenario) const override {

@@ -307,15 +307,13 @@ RunResult run_once(const Scenario& scenario, const protocols::ProtocolSpec& spec
   return result;
 }
 
-// A script with other steps expects results, which a kill would change.
 bool may_have_known_crash(const Scenario& scenario) {
   static constexpr std::array kCodes = {"CRS001", "CRS002", "CRS003", "CRS004", "CRS005", "CRS006"};
   const auto may_match_crash = [](const KnownFailure& known) {
     const FailurePattern pattern{known.pattern.name, known.pattern.code, known.pattern.check};
     return std::ranges::any_of(kCodes, [&](const char* code) { return pattern.matches({code}); });
   };
-  const auto only_begins = [](const Step& step) { return step.kind == StepKind::begin; };
-  return !scenario.traits().runs_processes && std::ranges::all_of(scenario.steps, only_begins) &&
+  return !scenario.traits().runs_processes &&
          std::ranges::any_of(scenario.known_failures, may_match_crash);
 }
 
@@ -327,25 +325,25 @@ bool is_known_crash_of_node(const Scenario& scenario, const sim::Failure& failur
          !matching_known_failures(scenario, failure_key(failure), {}).empty();
 }
 
-// Repeats the run for each known crash that ends it, and adds that crash to `options`.
+// Repeats the run for each known crash that ends it, and adds that crash to `options`. A run may
+// also end with one of the earlier crashes, if it cannot go on without that node.
 RunResult run_past_known_crashes(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                                  RunOptions& options, bool wants_sanitizer_report) {
-  constexpr std::size_t kCrashesMax = 10;
+  constexpr std::size_t kCrashesMax = 100;
   std::vector<sim::Failure>& crashes = options.known_crashes;
-  crashes.clear();
-  RunResult result = run_once(scenario, spec, options, wants_sanitizer_report);
-  while (result.failure && is_known_crash_of_node(scenario, *result.failure) &&
-         result.failure->time > (crashes.empty() ? sim::Time{} : crashes.back().time) &&
-         crashes.size() < kCrashesMax && Watchdog::interrupted() == 0) {
+  for (crashes.clear();;) {
+    RunResult result = run_once(scenario, spec, options, wants_sanitizer_report);
+    // A kill precedes its crash, and may itself crash in a destructor.
+    const auto covers = [&](const sim::Failure& crash) {
+      return crash.time > result.failure->time ||
+             (crash.time == result.failure->time && crash.node == result.failure->node);
+    };
+    if (!result.failure || !is_known_crash_of_node(scenario, *result.failure) ||
+        std::ranges::any_of(crashes, covers) || crashes.size() == kCrashesMax ||
+        Watchdog::interrupted() != 0)
+      return result;
     crashes.push_back(*result.failure);
-    RunResult longer = run_once(scenario, spec, options, wants_sanitizer_report);
-    if (longer.known_exits.size() < crashes.size()) {  // The node could not be killed.
-      crashes.pop_back();
-      break;
-    }
-    result = std::move(longer);
   }
-  return result;
 }
 
 }  // namespace

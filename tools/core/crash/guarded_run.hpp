@@ -16,7 +16,7 @@ namespace ordeal::tools {
 
 /// Like run_scenario(), under the Watchdog and with a probe. A crash or stall is returned in
 /// RunResult::failure, with its stack. The output of each node is returned as its log.
-/// The run goes on after a known crash of a node; see known_crashes.hpp.
+/// The run goes on after a known crash of a node; see known_exits.hpp.
 /// An interrupt also ends the checks, and the caller must then discard the result.
 /// External programs cannot crash this process, so their runs have no probe. Throws
 /// std::system_error if the probe cannot be started. AddressSanitizer's full report takes most of a

@@ -15,7 +15,7 @@
 #include "tools/core/run/event_reader.hpp"
 #include "tools/core/run/fault_schedule.hpp"
 #include "tools/core/run/healthy_nodes.hpp"
-#include "tools/core/run/known_crashes.hpp"
+#include "tools/core/run/known_exits.hpp"
 #include "tools/core/run/programs.hpp"
 #include "tools/core/run/script.hpp"
 #include "tools/core/run/storm_detector.hpp"
@@ -43,7 +43,7 @@ class OngoingRun::Run {
         world_(world_options(scenario, options)),
         events_(world_, options),
         storm_detector_(world_, scenario),
-        known_crashes_(world_, options.known_crashes),
+        known_exits_(world_, scenario, options.known_crashes),
         cluster_{world_, {}, scenario.variant, {}} {
     if (options.list_decisions) world_.decisions().start_recording();
     versions_ = add_nodes(scenario, spec, cluster_);
@@ -64,7 +64,8 @@ class OngoingRun::Run {
     set_clocks(scenario, world_);
     place_machines(scenario, world_);
     faults_.emplace(world_, cluster_.all_nodes(), scenario, options);
-    known_crashes_.follow(faults_->driver().records());
+    known_exits_.follow(faults_->driver().records());
+    scenario.backend->use_known_exits(cluster_, known_exits_);
     trunk_.emplace(scenario, options, cluster_, events_, *faults_);
     if (!scenario.steps.empty()) {
       script_ =
@@ -117,7 +118,7 @@ class OngoingRun::Run {
 
   void change_seed(std::uint64_t seed) {
     trunk_->leave();
-    known_crashes_.cancel();
+    known_exits_.cancel_kills();
     world_.decisions().reseed(seed);
     if (checkpoint_ != sim::kEndOfTime)
       faults_->redraw(world_.now() - setup_time_, checkpoint_ - setup_time_);
@@ -144,7 +145,7 @@ class OngoingRun::Run {
     check_final_state();
     if (properties_) collect_properties(*properties_, *had_time_to_converge_, result);
     result.failure = world_.failure();
-    known_crashes_.add_to(result);
+    known_exits_.add_to(result);
     scenario_.backend->finish_run(cluster_, result);
     if (result.failure) storm_detector_.explain_livelock(*result.failure);
     warn_of_unhandled(world_, result);
@@ -190,6 +191,7 @@ class OngoingRun::Run {
   const protocols::Cluster& cluster() const { return cluster_; }
   const std::vector<sim::FaultRecord>& faults() { return faults_->driver().records(); }
   sim::World& world() { return world_; }
+  KnownExits& known_exits() { return known_exits_; }
   WorkloadDriver& workload() { return *workload_; }
   void skip_to_end() { next_phase_ = Phase{world_.now(), &Run::extend}; }
 
@@ -224,7 +226,7 @@ class OngoingRun::Run {
     trunk_->leave();
     if (script_) script_->finish();
     if (properties_ && !world_.failure()) properties_->before_healing();
-    known_crashes_.before_healing();
+    known_exits_.before_healing();
     if (world_.failure() || scenario_.recovery_time == sim::Duration::zero()) return std::nullopt;
     heal_all_faults(world_, faults_->driver(), cluster_.all_nodes());
     is_healed_ = true;
@@ -339,7 +341,7 @@ class OngoingRun::Run {
   sim::World world_;
   EventReader events_;
   StormDetector storm_detector_;
-  KnownCrashes known_crashes_;
+  KnownExits known_exits_;
   protocols::Cluster cluster_;
   std::deque<protocols::Cluster> versions_;
   std::unique_ptr<protocols::Properties> properties_;
@@ -391,6 +393,7 @@ bool OngoingRun::is_violated(const FailurePattern& pattern) const {
 sim::World& OngoingRun::world() { return run_->world(); }
 const protocols::Cluster& OngoingRun::cluster() const { return run_->cluster(); }
 const std::vector<sim::FaultRecord>& OngoingRun::faults() const { return run_->faults(); }
+KnownExits& OngoingRun::known_exits() { return run_->known_exits(); }
 void OngoingRun::freeze() { run_->freeze(); }
 WorkloadDriver& OngoingRun::workload() { return run_->workload(); }
 void OngoingRun::end_recovery() { run_->skip_to_end(); }

@@ -280,6 +280,7 @@ struct Window {
 /// Returns the time span of the violation of `check`, or the whole run if it has none.
 Window window_of(const RunResult& result, const CheckResult& check);
 
+class KnownExits;
 class WorkloadDriver;
 
 /// A run that can be advanced in stages and reseeded in between. Use run_scenario() to execute a
@@ -317,6 +318,7 @@ class OngoingRun {
   const protocols::Cluster& cluster() const;
   /// Returns the faults that have begun.
   const std::vector<sim::FaultRecord>& faults() const;
+  KnownExits& known_exits();
   /// Stops the clients and the script, and keeps the faults as they are. The caller may then
   /// advance world() for any time, but must not advance or finish this run.
   void freeze();

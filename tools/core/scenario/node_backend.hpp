@@ -28,6 +28,7 @@ namespace ordeal::tools {
 
 class Fields;
 class KeySet;
+class KnownExits;
 struct NodeVersion;
 struct ParseContext;
 struct RunResult;
@@ -149,6 +150,8 @@ class NodeBackend {
   /// Passes the configuration to the callbacks of spec(), in Cluster::shared_by_versions. Called
   /// before any of them sees `cluster`. Starts nothing.
   virtual void prepare_run(const Scenario&, protocols::Cluster& /*cluster*/) const {}
+  /// Passes the object that decides whether the run goes on after an exit. It outlives the nodes.
+  virtual void use_known_exits(const protocols::Cluster&, KnownExits&) const {}
   /// Adds the state that the callbacks of spec() cannot report to the result of a run.
   virtual void finish_run(const protocols::Cluster&, RunResult&) const {}
   /// Returns true once the start-up is over. REQUIRES: ServerTraits::has_start_up.
