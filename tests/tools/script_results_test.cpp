@@ -47,6 +47,8 @@ TEST_CASE("a script has a failure for each failed check or target") {
        "target banner,target money,"},
       {"FAIL: bad banner\nmake: *** [banner] Error 1\nmake: *** [money] Error 1\n",
        "FAIL bad banner,target money,"},
+      {"FAIL: the total balance is not conserved\nFAIL: the total balance is not printed\n",
+       "FAIL the total balance is not conserved,FAIL the total balance is not printed,"},
       {"", "exit 2,"}};
   for (const auto& output : outputs) {
     CAPTURE(output.first);

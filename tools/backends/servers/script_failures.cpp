@@ -11,6 +11,8 @@
 namespace ordeal::tools {
 namespace {
 
+constexpr std::size_t kCheckWordsMax = 16;  // The names of two checks often begin alike.
+
 // Returns the groups of a line that reports a failed target: 2 is its depth, and 4 its name.
 std::vector<std::string> make_error(const std::string& line) {
   static const LogPattern error("^g?make(\\[([0-9]+)])?: \\*\\*\\* \\[([^]]*: )?([^]]+)] ");
@@ -28,7 +30,7 @@ std::vector<ExitCause> failed_checks_and_targets(const std::vector<std::string>&
   int explained_below = 0;  // The depth of recursion below which an error is explained.
   for (const std::string& line : lines) {
     if (is_failed_check(line)) {
-      const std::string words = exit_message_pattern(line);
+      const std::string words = exit_message_pattern(line, kCheckWordsMax);
       causes.push_back({words.empty() ? "FAIL" : words, ""});
       explained_below = INT_MAX;
     } else if (const std::vector<std::string> parts = make_error(line); !parts.empty()) {
@@ -42,13 +44,25 @@ std::vector<ExitCause> failed_checks_and_targets(const std::vector<std::string>&
 
 }  // namespace
 
-bool has_make_stopped(const std::vector<std::string>& lines,
-                      const std::vector<std::string>& arguments) {
-  const std::vector<std::string> parts = make_error(lines.empty() ? "" : lines.back());
-  return !parts.empty() && parts[4] != arguments.back() &&
-         std::ranges::none_of(arguments, [](const std::string& argument) {
-           return argument == "-k" || argument == "--keep-going";
-         });
+// With `-k`, make says so if it gives up a goal because of another target.
+bool has_make_stopped(const sim::process::ExecutedProgram& program, std::string_view output) {
+  static const LogPattern keep_going("^(-[bBdeiLmnpqrRstvw]*k|--keep-going)"),
+      inherited("^MAKEFLAGS=([a-zA-Z]*k|(.* )?(-[bBdeiLmnpqrRstvw]*k|--keep-going))");
+  if (program.name != "make" && program.name != "gmake") return false;
+  std::string failed;
+  for (const std::string& line : split_at(output, '\n')) {
+    if (const std::vector<std::string> parts = make_error(line); !parts.empty()) failed = parts[4];
+    if (line.ends_with("not remade because of errors.")) return false;
+  }
+  const auto last_goal = std::find_if(
+      program.arguments.rbegin(), program.arguments.rend(), [](const std::string& each) {
+        return !each.starts_with('-') && each.find('=') == each.npos;
+      });
+  const auto has = [](const std::vector<std::string>& texts, const LogPattern& pattern) {
+    return std::ranges::any_of(texts, [&](auto& text) { return pattern.match(text).has_value(); });
+  };
+  return !failed.empty() && (last_goal == program.arguments.rend() || failed != *last_goal) &&
+         !has(program.arguments, keep_going) && !has(program.environment, inherited);
 }
 
 std::vector<ExitCause> script_failures(sim::process::ExitStatus status, std::string_view output,

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/process/command.hpp"
 #include "tools/backends/supervisor/exit_cause.hpp"
 
 namespace ordeal::tools {
@@ -16,9 +17,8 @@ namespace ordeal::tools {
 std::vector<ExitCause> script_failures(sim::process::ExitStatus status, std::string_view output,
                                        bool ends_with_message);
 
-/// Returns true if the output `lines` of the command `arguments` end at a failed target of `make`,
-/// after which other targets may not have run.
-bool has_make_stopped(const std::vector<std::string>& lines,
-                      const std::vector<std::string>& arguments);
+/// Returns true if `program` is `make`, and its own `output` shows a failed target after which
+/// other targets may not have run.
+bool has_make_stopped(const sim::process::ExecutedProgram& program, std::string_view output);
 
 }  // namespace ordeal::tools

@@ -189,8 +189,8 @@ void TestRunner::excuse_by_outage(const Execution& execution, TestOutput output,
 TestOutput TestRunner::read_results(const Execution& execution) const {
   const Test& test = *execution.test;
   TestOutput output = read_output(test, execution.output, execution.reports);
-  output.has_failed_fast |= output.failed.empty() &&
-                            has_make_stopped(output.lines, test.arguments) &&
+  output.has_failed_fast |= output.failed.empty() && execution.steps &&
+                            execution.steps->has_make_stopped() &&
                             !control_.failures().is_known(test.name, {});
   return output;
 }

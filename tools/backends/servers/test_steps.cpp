@@ -5,6 +5,7 @@
 
 #include "tools/backends/servers/fail_fast.hpp"
 #include "tools/backends/servers/result_search.hpp"
+#include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/shell_utilities.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/text.hpp"
@@ -138,6 +139,8 @@ std::optional<int> TestSteps::on_exit(const ChildExit& child) {
   if (child.status.is_success()) return std::nullopt;
   has_script_read_results_ |= process.is_script && !results_read_by(process).empty();
   stops_at_failure_ |= is_fail_fast(child.program, process.paths_read, read_file_);
+  has_make_stopped_ |=
+      tools::has_make_stopped(child.program, process.output + process.redirected_output);
   return mask_runner(child, process);
 }
 
@@ -241,6 +244,12 @@ void TestSteps::complete(TestOutput& output) const {
     output.failed.push_back(test);
     output.cases.push_back(test);
   }
+}
+
+bool TestSteps::has_make_stopped() const {
+  return has_make_stopped_ || std::ranges::any_of(processes_, [this](const auto& each) {
+           return tools::has_make_stopped(command_, each.second.output);
+         });
 }
 
 bool TestSteps::is_undecided(ExitStatus status) const {

@@ -48,6 +48,8 @@ class TestSteps {
   /// Adds the masked tests to `output`, in case a later step has replaced their report. Sets
   /// `has_failed_fast` if a runner had a fail-fast setting.
   void complete(TestOutput& output) const;
+  /// Returns true if a failed target has kept any process of `make` from running the others.
+  bool has_make_stopped() const;
   /// Returns the status of the last runner whose exit code was masked.
   std::optional<sim::process::ExitStatus> masked_status() const { return masked_status_; }
   /// Returns the cause of a failure that the tests of `output` do not account for, if there is one.
@@ -93,6 +95,7 @@ class TestSteps {
   int youngest_writer_ = 0;
   int last_writer_ = 0;
   bool stops_at_failure_ = false;
+  bool has_make_stopped_ = false;
   bool has_unexplained_check_ = false;  // A masked step has not mentioned a failed test.
   std::optional<sim::process::ExitStatus> masked_status_;
   std::vector<ReportedTest> masked_tests_;

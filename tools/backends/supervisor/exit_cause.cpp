@@ -237,8 +237,7 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
   return {cause, frame ? frame->location : ""};
 }
 
-std::string exit_message_pattern(std::string_view output) {
-  constexpr std::size_t kWordsMax = 4;
+std::string exit_message_pattern(std::string_view output, std::size_t words_max) {
   static const LogPattern routine("INFO|DEBUG|level.{1,4}(info|debug)| HTTP/1"),
       precedes_name("^(key|user|table|topic|queue|account|item)$"),
       network_error(
@@ -258,7 +257,7 @@ std::string exit_message_pattern(std::string_view output) {
   std::vector<std::string> pattern;
   for (const std::string& clause : {line.substr(0, split), line.substr(split)}) {
     std::vector<std::string> words = constant_words(clause);
-    words.resize(std::min(words.size(), kWordsMax));
+    words.resize(std::min(words.size(), words_max));
     for (std::size_t i = 0; i < words.size(); ++i) {
       if (i == 0 || !precedes_name.match(words[i - 1]) ||
           (i + 1 < words.size() && words[i] == "not"))

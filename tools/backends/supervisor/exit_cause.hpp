@@ -25,7 +25,7 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
 
 /// Returns the first constant words of the last line of `output`, and of its last clause. They
 /// distinguish the fatal errors of one function, or of a script without a stack.
-std::string exit_message_pattern(std::string_view output);
+std::string exit_message_pattern(std::string_view output, std::size_t words_max = 4);
 
 /// Returns the failure that fail_at_exit() reports.
 sim::Failure failure_of_exit(const sim::Kernel& kernel, const sim::FailureMessage& message,
