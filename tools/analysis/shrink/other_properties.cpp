@@ -135,13 +135,13 @@ RunFamily with_held_checks(const Scenario& regression) {
 std::uint64_t count_rules(const Scenario& regression, const FailureKey& key,
                           const SearchTally& measured, int jobs) {
   if (key.site.empty() || !guards_property(regression)) return 0;
-  // A fix need not reach a rule that no passing seed has, as in `if (bad) expect(false)`.
-  Coverage passing = measured.held_rules;
-  if (measured.passed > 0 && !passing[key.check].contains(key.site)) return 0;
   // A rare rule that this search missed could later stand in for the guarded one.
   Coverage held = search_family(regression, without_checks, 0, {kCheapSeeds, kCheapEvents}, jobs,
                                 [](const SearchTally&) { return false; })
                       .held_rules;
+  merge_coverage(measured.held_rules, held);
+  // A fix need not reach a rule that no passing seed has, as in `if (bad) expect(false)`.
+  if (measured.passed > 0 && !held[key.check].contains(key.site)) return 0;
   held[key.check][key.site] = true;
   return held[key.check].size();
 }

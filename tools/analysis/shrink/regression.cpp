@@ -110,6 +110,8 @@ RunRecord record_of_member(const Scenario& regression, const Scenario& scenario,
   for (const protocols::Property& property : result.protocol.properties) {
     for (const protocols::CallSite& rule : property.held_rules)
       record.held_rules[property.name][rule.text()] = true;
+    for (const protocols::PropertyViolation& violation : property.first_violations)
+      record.held_rules[property.name].erase(violation.key.site);
   }
   return record;
 }
