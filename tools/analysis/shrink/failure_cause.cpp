@@ -4,13 +4,13 @@
 
 #include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/analysis/shrink/small_cluster_search.hpp"
-#include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/run/check_availability.hpp"
 #include "tools/core/run/check_cost.hpp"
 #include "tools/core/run/crash_codes.hpp"
 #include "tools/core/run/early_end.hpp"
 #include "tools/core/scenario/load_checks.hpp"
+#include "tools/core/sweep/reproducer.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -46,15 +46,6 @@ Scenario without_variant(Scenario scenario) {
   return scenario;
 }
 
-RunResult run_first_seed(const Scenario& scenario, const protocols::ProtocolSpec& spec,
-                         sim::StackPool& stacks, bool lists_decisions = false) {
-  RunOptions options;
-  options.seed = scenario.seeds.first;
-  options.stacks = &stacks;
-  options.list_decisions = lists_decisions;
-  return run_guarded(scenario, spec, options);
-}
-
 }  // namespace
 
 FailureCause::FailureCause(Scenario run, const protocols::ProtocolSpec& spec,
@@ -68,9 +59,10 @@ FailureCause::FailureCause(Scenario run, const protocols::ProtocolSpec& spec,
   if (key_.code == kStallCode) return;  // Each run takes seconds.
   sim::StackPool stacks(original_.stack_size);
   const auto control = [&](const Scenario& scenario) {
-    return record_of(scenario, run_first_seed(scenario, spec_, stacks));
+    return record_of(scenario, run_first_seed(scenario, spec_, {.stacks = &stacks}));
   };
-  const RunResult listing = run_first_seed(original_, spec_, stacks, true);
+  const RunResult listing =
+      run_first_seed(original_, spec_, {.list_decisions = true, .stacks = &stacks});
   listed_ = with_effective_faults(original_, listing);
   classify(listing);
   // The properties of unmodified servers have deadlines of their own, for which a run waits.
@@ -179,10 +171,10 @@ bool FailureCause::admits(const Scenario& candidate) const {
 }
 
 RunRecord FailureCause::run_with_controls(const Scenario& candidate, sim::StackPool& stacks) const {
-  RunRecord record = record_of(candidate, run_first_seed(candidate, spec_, stacks));
+  RunRecord record = record_of(candidate, run_first_seed(candidate, spec_, {.stacks = &stacks}));
   if (!record.has(key_)) return record;
   const auto control = [&](const Scenario& scenario) {
-    RunRecord other = record_of(scenario, run_first_seed(scenario, spec_, stacks));
+    RunRecord other = record_of(scenario, run_first_seed(scenario, spec_, {.stacks = &stacks}));
     record.events += other.events;
     return other;
   };
@@ -213,7 +205,8 @@ bool FailureCause::has_lost_randomness(const Scenario& candidate) const {
 RunRecord FailureCause::run_with_seeds(const Scenario& candidate, sim::StackPool& stacks) const {
   constexpr std::uint64_t kSeeds = 100;
   constexpr std::uint64_t kEventsMax = 1'000'000;
-  const RunResult listed = run_first_seed(candidate, spec_, stacks, true);
+  const RunResult listed =
+      run_first_seed(candidate, spec_, {.list_decisions = true, .stacks = &stacks});
   Scenario seeded = candidate;
   seeded.randomness = sim::Randomness::drawn;
   bool has_choices = false;
@@ -228,7 +221,7 @@ RunRecord FailureCause::run_with_seeds(const Scenario& candidate, sim::StackPool
   std::uint64_t events = record.events;
   for (std::uint64_t seed = 1; has_choices && seed <= kSeeds; ++seed) {
     seeded.seeds = {seed, seed};
-    record = record_of(seeded, run_first_seed(seeded, spec_, stacks));
+    record = record_of(seeded, run_first_seed(seeded, spec_, {.stacks = &stacks}));
     events += record.events;
     if (record.has(key_) || events >= kEventsMax) break;
   }

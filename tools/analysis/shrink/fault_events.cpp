@@ -5,10 +5,10 @@
 
 #include "sim/core/qualified_name.hpp"
 #include "tools/analysis/shrink/explicit_run.hpp"
-#include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/run/program_coverage.hpp"
 #include "tools/core/run/program_events.hpp"
 #include "tools/core/sweep/fault_attribution.hpp"
+#include "tools/core/sweep/reproducer.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -87,11 +87,8 @@ sim::Duration short_delay(std::uint64_t bits) {
 
 }  // namespace
 
-RunResult run_first_seed(const Scenario& scenario, RunOptions options) {
-  options.seed = scenario.seeds.first;
-  std::optional<sim::StackPool> stacks;
-  if (options.stacks == nullptr) options.stacks = &stacks.emplace(scenario.stack_size);
-  RunResult result = run_guarded(scenario, scenario.backend->spec(), options);
+RunResult run_and_confirm(const Scenario& scenario, const RunOptions& options) {
+  RunResult result = run_first_seed(scenario, scenario.backend->spec(), options);
   confirm_known_failures(scenario, scenario.backend->spec(), options.overrides, result);
   return result;
 }
@@ -110,7 +107,7 @@ ObservedRun observe_first_seed(const Scenario& scenario, RunOptions options) {
       run.events.push_back({line, event.node, event.time, index, true});
     }
   };
-  run.result = run_first_seed(scenario, options);
+  run.result = run_and_confirm(scenario, options);
   return run;
 }
 

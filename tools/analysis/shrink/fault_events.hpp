@@ -26,8 +26,8 @@ struct ObservedRun {
   std::vector<TriggerEvent> events;
 };
 
-/// Runs the first seed of `scenario`.
-RunResult run_first_seed(const Scenario& scenario, RunOptions options = {});
+/// Calls run_first_seed(), and then confirm_known_failures().
+RunResult run_and_confirm(const Scenario& scenario, const RunOptions& options = {});
 /// Likewise, and collects the events of the fault phase.
 ObservedRun observe_first_seed(const Scenario& scenario, RunOptions options = {});
 

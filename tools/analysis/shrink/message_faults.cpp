@@ -3,9 +3,9 @@
 #include <map>
 
 #include "sim/faults/kinds.hpp"
-#include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/run/run.hpp"
 #include "tools/core/scenario/topology.hpp"
+#include "tools/core/sweep/reproducer.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -84,7 +84,7 @@ std::vector<MessageFault> overrides_as_faults(const Scenario& scenario,
       found.push_back(as_fault(message->second, found.size() + 1, event.time, is_lost));
     if (is_lost || event.kind == sim::EventKind::deliver) in_flight.erase(message);
   };
-  run_guarded(scenario, spec, options);
+  run_first_seed(scenario, spec, options);
   return found;
 }
 

@@ -108,7 +108,7 @@ std::shared_ptr<const Scenario> original_of(const Scenario& regression, Scenario
   if (run.guards && run.guards->original && run.guards->breaks.matches(key))
     return run.guards->original;
   run.focus = FailurePattern::of(key);
-  const RunResult result = run_first_seed(run);
+  const RunResult result = run_and_confirm(run);
   // A checker reports one anomaly, which may not be that of the shrunk run.
   const bool fails_alike = has_failed(result) && record_of(run, result).key.check == key.check;
   Scenario original = fails_alike ? guard_against(result, run) : regression;
@@ -144,17 +144,17 @@ void inherit_from_former(const RegressionGuard& former, RegressionGuard& guards)
 
 std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original, int jobs) {
   if (original.focus) shrunk.focus = original.focus;
-  const RunResult failure = run_first_seed(shrunk);
+  const RunResult failure = run_and_confirm(shrunk);
   if (!has_failed(failure)) return std::nullopt;
   const FailureKey key = record_of(shrunk, failure).key;
   shrunk = guard_against(failure, shrunk);
   shrunk.focus = FailurePattern::exactly(key);
-  if (shrunk.traits().runs_processes && run_first_seed(without_faults(shrunk)).has(key))
+  if (shrunk.traits().runs_processes && run_and_confirm(without_faults(shrunk)).has(key))
     shrunk = without_faults(shrunk);  // See may_be_unsuitable() in regression_edits.cpp.
   shrunk = tie_faults_to_events(shrunk, [&](const RunResult& result) { return result.has(key); });
   RunResult result;
   const BinaryHashes hashes =
-      shrunk.backend->hashes_of_run([&] { result = run_first_seed(shrunk); }, {});
+      shrunk.backend->hashes_of_run([&] { result = run_and_confirm(shrunk); }, {});
   if (!result.has(key)) return std::nullopt;
   Scenario regression = guard_against(result, shrunk);
   RegressionGuard& guards = *regression.guards;

@@ -5,8 +5,8 @@
 #include <set>
 
 #include "tools/analysis/shrink/explicit_run.hpp"
-#include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/report/violation_context.hpp"
+#include "tools/core/sweep/reproducer.hpp"
 #include "tools/core/workload/commands.hpp"
 
 namespace ordeal::tools {
@@ -29,10 +29,7 @@ Scenario with_only_culprits(Scenario script, const RunResult& result, const Chec
 }  // namespace
 
 std::vector<Scenario> operation_scripts(const Scenario& run, const protocols::ProtocolSpec& spec) {
-  RunOptions options;
-  options.list_decisions = true;
-  options.seed = run.seeds.first;
-  const RunResult result = run_guarded(run, spec, options);
+  const RunResult result = run_first_seed(run, spec, {.list_decisions = true});
   const Scenario whole =
       with_operations_as_steps(with_effective_faults(run, result), result, Recovery::unchanged);
   const CheckResult* check = result.leading_check();

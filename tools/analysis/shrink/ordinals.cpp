@@ -4,7 +4,7 @@
 #include <map>
 
 #include "sim/faults/kinds.hpp"
-#include "tools/core/crash/guarded_run.hpp"
+#include "tools/core/sweep/reproducer.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -47,7 +47,6 @@ TimedRun timed_run(const Scenario& scenario, const protocols::ProtocolSpec& spec
   std::vector<sim::Time> times;
   sim::Time now{};
   RunOptions options;
-  options.seed = scenario.seeds.first;
   options.part = RunPart::trace;
   options.list_decisions = true;
   options.on_slice = [&](sim::Kernel& kernel) {
@@ -56,7 +55,7 @@ TimedRun timed_run(const Scenario& scenario, const protocols::ProtocolSpec& spec
   options.on_event = [&](std::uint64_t, const sim::TraceEvent& event, sim::NodeNames names) {
     add_if_stopped(event, names, run);
   };
-  RunResult result = run_guarded(scenario, spec, options);
+  RunResult result = run_first_seed(scenario, spec, options);
   times.resize(result.choices.decisions.size(), now);
   for (std::size_t i = 0; i < times.size(); ++i) {
     const std::string& name = result.choices.decisions[i].name;

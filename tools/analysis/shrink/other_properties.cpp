@@ -167,7 +167,7 @@ bool saved_run_violates(const Scenario& regression, Strings names) {
   // Shrinking may have changed a setting on which a property depends.
   const Strings declared = declared_properties(regression, regression.backend->spec());
   std::erase_if(names, [&](const std::string& name) { return !contains(declared, name); });
-  return has_failed(run_first_seed(with_properties(near_saved_run, names)(regression, 0)));
+  return has_failed(run_and_confirm(with_properties(near_saved_run, names)(regression, 0)));
 }
 
 }  // namespace ordeal::tools

@@ -158,12 +158,12 @@ RunRecord try_member(const Scenario& regression, Scenario& scenario, std::uint64
   const bool moves_faults =
       k > (scenario.traits().runs_processes ? 0 : kPlainSeeds) && !has_performance_limit(scenario);
   ObservedRun run = moves_faults ? observe_first_seed(scenario, options)
-                                 : ObservedRun{run_first_seed(scenario, options), {}};
+                                 : ObservedRun{run_and_confirm(scenario, options), {}};
   RunResult& result = run.result;
   std::uint64_t events = result.trace.event_count;
   std::uint64_t system_calls = result.cluster.system_calls;
   const auto try_instead = [&](const Scenario& other, bool only_if_failing) {
-    RunResult outcome = run_first_seed(other, options);
+    RunResult outcome = run_and_confirm(other, options);
     events += outcome.trace.event_count;
     system_calls += outcome.cluster.system_calls;
     if (only_if_failing && !fails_regression(regression, outcome)) return;
@@ -273,7 +273,7 @@ bool has_guarded_failure(const Scenario& regression, const RunResult& result) {
 }
 
 bool is_recurrence(const Scenario& regression, const Scenario& run) {
-  const RunResult result = run_first_seed(run);
+  const RunResult result = run_and_confirm(run);
   return has_guarded_failure(regression, result) &&
          !has_other_cause(regression, run, record_of(run, result));
 }
@@ -383,7 +383,7 @@ bool lacks_trigger(const Scenario& regression, const SearchTally& tally) {
 bool serves_without_faults(const Scenario& regression) {
   if (regression.clients.count == 0) return true;
   const ClientResult clients =
-      run_first_seed(
+      run_and_confirm(
           without_faults(regression.guards->original ? in_original(regression, 0) : regression))
           .clients;
   return !clients.has_requests || std::ranges::any_of(clients.waits, &ClientWait::is_served);

@@ -113,7 +113,7 @@ class EditedReplay {
       bool has_evidence = false;
       for (int k = 0; k < kSeedsMax && (!persistent.empty() || !has_evidence);
            ++k, ++run.seeds.first) {
-        const RunResult result = run_first_seed(run);
+        const RunResult result = run_and_confirm(run);
         const bool shows_bug = !has_faults(regression_) && has_guarded_failure(edited, result);
         std::set<FailureKey> repeated;
         for (const RunFailure& failure : result.failures()) {

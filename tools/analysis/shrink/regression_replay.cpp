@@ -29,7 +29,7 @@ class RegressionReplay {
   RegressionResult run() {
     RunResult saved;
     compare_programs(regression_.backend->hashes_of_run(
-        [&] { saved = run_first_seed(regression_); }, guards_.binaries));
+        [&] { saved = run_and_confirm(regression_); }, guards_.binaries));
     found_ = search_for_bug(regression_, saved, options_, !is_unchanged_);
     if (found_.doubt) doubt_ = found_.doubt;
     if (found_.harsher) report_harsher(*found_.harsher);

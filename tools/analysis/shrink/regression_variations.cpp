@@ -244,7 +244,7 @@ Scenario in_longer_episodes(const Scenario& regression, std::uint64_t k) {
 
 Scenario over_whole_run(const Scenario& regression, std::uint64_t k) {
   Scenario longer = in_original(regression, 2 * k + 1);
-  const RunResult result = run_first_seed(longer);
+  const RunResult result = run_and_confirm(longer);
   const auto added =
       std::max<sim::Duration>(result.simulated - result.setup_time - longer.run_time, {});
   longer.run_time += added;

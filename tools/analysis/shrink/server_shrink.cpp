@@ -7,10 +7,10 @@
 #include "tools/analysis/shrink/operation_scripts.hpp"
 #include "tools/analysis/shrink/rounding.hpp"
 #include "tools/analysis/shrink/run_minimizer.hpp"
-#include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/scenario/print.hpp"
+#include "tools/core/sweep/reproducer.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -22,11 +22,7 @@ constexpr std::size_t kStepsMax = 40;
 constexpr std::uint64_t kFaultsEndPercent = 40, kOperationsEndPercent = 90;
 
 RunResult listing_run(const Scenario& run, const protocols::ProtocolSpec& spec) {
-  RunOptions options;
-  options.seed = run.seeds.first;
-  options.list_decisions = true;
-  options.part = RunPart::trace;
-  return run_guarded(run, spec, options);
+  return run_first_seed(run, spec, {.list_decisions = true, .part = RunPart::trace});
 }
 
 std::vector<std::string> inputs_of(const RunResult& listing) {
@@ -275,11 +271,11 @@ class ServerRunMinimizer {
         Watchdog::interrupted() != 0)
       return;
     RunOptions observed;
-    observed.seed = best_->record.seed = scenario().seeds.first;
+    best_->record.seed = scenario().seeds.first;
     observed.list_decisions = true;
     DiskLosses& losses = best_->losses;
     observed.on_event = std::bind_front(&DiskLosses::add, &losses);
-    const RunResult result = run_guarded(scenario(), runner_.spec(), observed);
+    const RunResult result = run_first_seed(scenario(), runner_.spec(), observed);
     losses.end_at_violation(result);
     runner_.begin_stage(100, kLossRunsMax);
     reduce_disk_losses(scenario(), runner_.spec(), result.choices.added_overrides, best_->record,

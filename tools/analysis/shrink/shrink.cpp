@@ -9,11 +9,11 @@
 #include "tools/analysis/shrink/server_shrink.hpp"
 #include "tools/analysis/shrink/simplify.hpp"
 #include "tools/analysis/shrink/small_cluster_search.hpp"
-#include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/scenario/load_checks.hpp"
 #include "tools/core/scenario/print.hpp"
 #include "tools/core/sweep/fault_attribution.hpp"
+#include "tools/core/sweep/reproducer.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -158,10 +158,7 @@ class Search {
   }
 
   RunResult listed_run(const Scenario& scenario) const {
-    RunOptions options;
-    options.seed = scenario.seeds.first;
-    options.list_decisions = true;
-    return run_guarded(scenario, runner_.spec(), options);
+    return run_first_seed(scenario, runner_.spec(), {.list_decisions = true});
   }
 
   void reduce_original() {
@@ -300,9 +297,7 @@ class Checkpoint {
     }
     if (saved_) return false;
     const Scenario& original = cause_.listed_original();
-    RunOptions options;
-    options.seed = original.seeds.first;
-    const RunRecord record = record_of(original, run_guarded(original, cause_.spec(), options));
+    const RunRecord record = record_of(original, run_first_seed(original, cause_.spec()));
     if (record.key == cause_.key()) saved_ = ShrinkResult{original, record};
     return saved_.has_value();
   }

@@ -63,7 +63,8 @@ Status check_refresh(const ReferencedRun& run, const Invocation& call) {
 bool has_unclear_cause(const ReferencedRun& run) {
   std::error_code ignored;
   if (!run.stored || std::filesystem::exists(counterexample_path(run), ignored)) return false;
-  const RunResult result = run_first_seed(single_run_scenario(run.scenario.scenario, run.seed, {}));
+  const RunResult result =
+      run_and_confirm(single_run_scenario(run.scenario.scenario, run.seed, {}));
   return effective_kinds(result.faults).size() > 1;
 }
 
@@ -199,7 +200,7 @@ Result<ExitCode> cmd_keep(const Invocation& call) {
       validated.scenario, single_run_scenario(run.scenario.scenario, run.seed, {}), flags.jobs);
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
   if (!regression) {
-    const RunRecord record = record_of(validated.scenario, run_first_seed(validated.scenario));
+    const RunRecord record = record_of(validated.scenario, run_and_confirm(validated.scenario));
     return Error{ExitCode::usage,
                  call.positionals[0] + " does not fail: there is nothing to keep" +
                      violation_advice(record.key.code),

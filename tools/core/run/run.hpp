@@ -67,11 +67,11 @@ enum class RunPart : std::uint8_t {
 /// The inputs of a run other than the scenario, and the optional outputs to collect.
 struct RunOptions {
   std::uint64_t seed = 1;
-  sim::Overrides overrides;                   ///< take precedence over the scenario's overrides
-  std::span<const std::uint8_t> input_bytes;  ///< see sim::Decisions::use_input_bytes()
-  bool keep_events = false;                   ///< fill TraceResult::events
-  OnEvent on_event;                           ///< called for every event during the run
-  bool list_decisions = false;                ///< fill ChoiceResult::decisions, plan and requests
+  sim::Overrides overrides = {};  ///< take precedence over the scenario's overrides
+  std::span<const std::uint8_t> input_bytes = {};  ///< see sim::Decisions::use_input_bytes()
+  bool keep_events = false;                        ///< fill TraceResult::events
+  OnEvent on_event = {};                           ///< called for every event during the run
+  bool list_decisions = false;  ///< fill ChoiceResult::decisions, plan and requests
   /// A long run discards its history after this many operations, if a streaming check can replace
   /// it (see streamed_check.hpp) and none of the three outputs above is requested.
   std::uint64_t history_max = 250'000;
@@ -82,13 +82,13 @@ struct RunOptions {
   /// OngoingRun::workload(). For real systems, whose steps take an unknown time.
   bool has_timed_phases = true;
   /// The crashes of C++ nodes that are replaced by kills; see find_known_crashes().
-  std::vector<sim::Failure> known_crashes;
+  std::vector<sim::Failure> known_crashes = {};
   sim::StackPool* stacks = nullptr;
   /// Called with the world before its first event and with null after its last, e.g. for a
   /// watchdog.
-  std::function<void(sim::World*)> on_world;
+  std::function<void(sim::World*)> on_world = {};
   /// Called by run_guarded() before each slice; see sim::Kernel::observe_slices().
-  std::function<void(sim::Kernel&)> on_slice;
+  std::function<void(sim::Kernel&)> on_slice = {};
 };
 
 /// A violation, or the error that broke a run.

@@ -31,6 +31,14 @@ sim::Time failure_time(const RunRecord& record, const FailureKey& key) {
                                           : sim::Time{sim::Duration(failure->at_ns)};
 }
 
+RunResult run_first_seed(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                         RunOptions options) {
+  options.seed = scenario.seeds.first;
+  std::optional<sim::StackPool> stacks;
+  if (options.stacks == nullptr) options.stacks = &stacks.emplace(scenario.stack_size);
+  return run_guarded(scenario, spec, options);
+}
+
 Reproducer::Reproducer(Scenario scenario, const protocols::ProtocolSpec& spec,
                        const RunRecord& original, sim::Overrides overrides,
                        const std::optional<FailureKey>& key) {

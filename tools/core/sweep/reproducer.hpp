@@ -53,6 +53,11 @@ class Reproducer {
   Run run_;
 };
 
+/// Performs the run that `scenario` describes with its first seed, as run_guarded() does. Shrinking
+/// and regressions store a failure in this form, and vary the scenario itself.
+RunResult run_first_seed(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                         RunOptions options = {});
+
 /// Returns the time of the failure `key` in `record`, or the end of time if it has none.
 sim::Time failure_time(const RunRecord& record, const FailureKey& key);
 
