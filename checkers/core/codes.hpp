@@ -185,8 +185,8 @@ ORDEAL_CODES_OF_SESSIONS_AND_WORKLOADS(ORDEAL_CODE_CONSTANT)
 /// Describes one violation or warning code.
 struct CodeSpec {
   std::string_view code;
-  std::string_view title;      ///< "stale read: a read returned ..."
-  std::string_view name = {};  ///< "stale read"; for transactions, see transactions/anomaly.cpp
+  std::string_view title;         ///< "stale read: a read returned ..."
+  std::string_view name = title;  ///< "stale read"
 };
 
 /// Returns all violation and warning codes.

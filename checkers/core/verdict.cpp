@@ -1,5 +1,7 @@
 #include "checkers/core/verdict.hpp"
 
+#include "checkers/core/codes.hpp"
+
 namespace ordeal::checkers {
 
 std::string_view verdict_name(Verdict verdict) {
@@ -10,6 +12,17 @@ std::string_view verdict_name(Verdict verdict) {
 std::string_view dependency_name(Dependency kind) {
   constexpr std::string_view kNames[] = {"ww", "wr", "rw", "process", "realtime"};
   return kNames[static_cast<std::size_t>(kind)];
+}
+
+void Report::set_anomaly(std::string_view anomaly_code) {
+  const CodeSpec& spec = code_spec(anomaly_code);
+  code = spec.code;
+  title = spec.title;
+  short_title = spec.name;
+}
+
+std::string Report::anomaly_name() const {
+  return code + ' ' + (short_title.empty() ? title : short_title);
 }
 
 }  // namespace ordeal::checkers

@@ -100,6 +100,12 @@ struct Certificate;  // verify/certificate.hpp
 /// The result of a checker. It depends only on the history and the options, so equal inputs give
 /// equal reports on every platform.
 struct Report {
+  /// Sets `code`, `title` and `short_title`.
+  /// REQUIRES: `anomaly_code` is one of violation_codes().
+  void set_anomaly(std::string_view anomaly_code);
+  /// Returns e.g. "LIN001 stale read".
+  std::string anomaly_name() const;
+
   std::string checker;
   std::string model;
   Verdict verdict = Verdict::valid;
@@ -115,6 +121,7 @@ struct Report {
   /// For an invalid history, the anomaly and the first invalid key.
   std::string code;   ///< "LIN001"
   std::string title;  ///< "stale read: a read returned a value that had already been overwritten"
+  std::string short_title;  ///< "stale read"; empty if `title` has no shorter form
   std::string key;
   /// `witness` is a subhistory, in invocation order, that is invalid on its own. It includes every
   /// write that could explain the values its members observed, so it proves that the full history

@@ -21,8 +21,7 @@ void add_reason(Report& report, const Sentence& sentence) {
 
 void report_occurrence(const History& history, const Occurrence& occurrence, Report& report) {
   report.verdict = Verdict::invalid;
-  report.code = occurrence.code;
-  report.title = title_of(occurrence.code);
+  report.set_anomaly(occurrence.code);
   report.culprit = occurrence.operations.front();
   report.key = occurrence.key.value_or(history.key_text(history.operation(*report.culprit).key));
   report.witness = ascending(occurrence.operations);

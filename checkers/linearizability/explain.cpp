@@ -134,8 +134,7 @@ void explain_witness(const ObjectWitness& witness, Report& report) {
   for (const ObjectRule rule : witness.task.model.extras.rules) {
     if (found.code.empty()) found = rule(witness);
   }
-  report.code = found.code.empty() ? kNotLinearizable : found.code;
-  report.title = title_of(report.code);
+  report.set_anomaly(found.code.empty() ? kNotLinearizable : found.code);
   if (found.code.empty()) return explain_by_dead_end(witness, report);
   report.culprit = found.culprit;
   for (const ObjectReason& reason : found.reasons) {

@@ -137,8 +137,7 @@ class SequentialObjects {
   void report_violation(const Ids& suspects) {
     shrink_witness(history_, model_, options_, {suspects, suspects, ObjectOrder::process}, report_);
     report_.verdict = Verdict::invalid;
-    report_.code = kNotSequential;
-    report_.title = title_of(kNotSequential);
+    report_.set_anomaly(kNotSequential);
     const Ids order = search(report_.witness, options_.steps_max).order;
     add_reason(report_, order.empty() ? "No operation can be the first."
                                       : "One order that gets furthest: " + list_of(order) + '.');

@@ -47,8 +47,7 @@ void mention_forgotten(std::uint64_t count, const Register& model, StreamViolati
   }
   const std::string value = history.value_text(*seen);
   if (report.code == kUnwrittenValue) {  // it may be a stale read instead
-    report.code = kNotLinearizable;
-    report.title = title_of(report.code);
+    report.set_anomaly(kNotLinearizable);
   }
   report.reasons = {earlier + '.', "No later operation wrote " + value + '.',
                     "So " + value + " had been overwritten or was never written, yet " +

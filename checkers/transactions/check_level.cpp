@@ -157,8 +157,7 @@ class LevelCheck {
 
   void report_violation(const AnomalyInstance& instance, const Explanation& explained) {
     const AnomalySpec& spec = spec_of(instance.anomaly);
-    report_.code = spec.code;
-    report_.title = title_of(spec.code);
+    report_.set_anomaly(spec.code);
     report_.named = explained.named;
     report_.reasons = explained.reasons;
     report_.steps = explained.steps;

@@ -164,7 +164,7 @@ std::string check_report_line(const Style& style, const std::string& file,
                               const HistoryExtent& extent) {
   std::string out = file + "   " + verdict_text(report, certification);
   if (report.verdict == Verdict::invalid) {
-    out += "   " + report.code + ' ' + report.title.substr(0, report.title.find(':'));
+    out += "   " + report.anomaly_name();
   } else if (!report.refusal.empty()) {
     out += "   " + report.refusal;
   } else if (report.exhausted) {

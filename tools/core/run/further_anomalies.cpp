@@ -8,8 +8,7 @@ namespace {
 
 // Returns `report` with `anomaly` in the place of the one that the checker has chosen.
 checkers::Report with_anomaly(checkers::Report report, const checkers::AnomalyReport& anomaly) {
-  report.code = anomaly.code;
-  report.title = anomaly.title;
+  report.set_anomaly(anomaly.code);
   const std::set<checkers::OperationId> members(anomaly.operations.begin(),
                                                 anomaly.operations.end());
   report.witness.assign(members.begin(), members.end());

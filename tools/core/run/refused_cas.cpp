@@ -47,7 +47,9 @@ std::optional<RefusalEvidence> with_refusals_as_evidence(const Scenario& scenari
 }
 
 void explain_wrong_refusal(checkers::Report& report) {
-  report.title = "wrong refusal: a cas was refused although the key held the expected value";
+  report.short_title = "wrong refusal";
+  report.title =
+      report.short_title + ": a cas was refused although the key held the expected value";
   report.reasons.emplace_back(
       "The errors 20 and 22 state that the key does not hold the expected value, so they must be "
       "as up to date as a read.");
