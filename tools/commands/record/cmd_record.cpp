@@ -84,16 +84,12 @@ checkers::Report report_of(const CheckResult& check) {
     report.verdict = checkers::Verdict::invalid;
     report.code = check.code;
     report.title = check.title;
+    report.short_title = check.short_title;
   } else if (check.verdict != RunVerdict::pass) {
     report.verdict = checkers::Verdict::unknown;
     report.refusal = check.title;
   }
   return report;
-}
-
-// Returns e.g. "LIN001 stale read".
-std::string anomaly_name(const checkers::Report& report) {
-  return report.code + ' ' + report.title.substr(0, report.title.find(':'));
 }
 
 // Only its owner may read the file, because commands may contain secrets in other forms.
@@ -303,7 +299,7 @@ class RecordSession {
     const checkers::Report& report =
         *std::ranges::find(file.reports, file.verdict(), &checkers::Report::verdict);
     std::string verdict(checkers::verdict_name(report.verdict));
-    if (!report.code.empty()) verdict += "  " + anomaly_name(report);
+    if (!report.code.empty()) verdict += "  " + report.anomaly_name();
     return {
         planned.hold, verdict, history.operations().size(), latest_.outage,
         lost_writes_by_timeout(history, static_cast<std::size_t>(planned.scenario.clients.count),
@@ -356,7 +352,7 @@ class RecordSession {
     const std::string& key = violation->report.key;
     if (env_.err_is_terminal) env_.err << erase_line();
     env_.err << list_item_line(call_.err_style().painted(Tint::bad, "violation:") + ' ',
-                               anomaly_name(violation->report) +
+                               violation->report.anomaly_name() +
                                    (key.empty() ? "" : " (key \"" + key + "\")") + " at event " +
                                    std::to_string(violation->event) +
                                    "; press Ctrl-C to end the recording and see the report")

@@ -37,7 +37,7 @@ std::string describe_slow_recovery(const AvailabilityCheck& check, const Availab
                " <= " + sim::duration_text(*check.outage_at_most);
     return "";
   }
-  std::string text = "not available: clients were served " + share + " of the time";
+  std::string text = "clients were served " + share + " of the time";
   if (is_below_share) text += ", " + wanted + " is required";
   text += "; the longest outage lasted " + lasted + ", from " + instant_text(outage->began) + " on";
   if (is_too_long) {
@@ -248,11 +248,11 @@ void check_liveness(const Scenario& scenario, sim::Duration within, const RunRes
   outcome.verdict = RunVerdict::violation;
   outcome.code = kLivenessCode;
   outcome.outage = broken->outage;
-  outcome.title = "no client was served for " + sim::seconds_text(broken->outage.length()) +
-                  ", from " + instant_text(broken->outage.began) + " on, though " +
-                  enumerated(healthy) + " were healthy: " + scenario.protocol +
-                  " promises to serve with " + needed + ", and " + sim::duration_text(within) +
-                  " are allowed";
+  outcome.short_title = "no client was served for " + sim::seconds_text(broken->outage.length()) +
+                        ", from " + instant_text(broken->outage.began) + " on, though " +
+                        enumerated(healthy) + " were healthy";
+  outcome.title = outcome.short_title + ": " + scenario.protocol + " promises to serve with " +
+                  needed + ", and " + sim::duration_text(within) + " are allowed";
 }
 
 // Returns true if failed probes are left to the rule of evidence.
@@ -317,8 +317,10 @@ CheckResult check_availability(const Scenario& scenario, const Check& check,
       std::ranges::count_if(result.clients.waits, &ClientWait::is_served));
   // The share applies to all of time.run, so it is unknown if the run ended earlier.
   if (end < sim::Time{scenario.run_time}) limits.at_least_percent = 0;
-  outcome.title = describe_slow_recovery(limits, found, outcome.summary);
-  if (!outcome.title.empty()) {
+  const std::string details = describe_slow_recovery(limits, found, outcome.summary);
+  if (!details.empty()) {
+    outcome.short_title = "not available";
+    outcome.title = outcome.short_title + ": " + details;
     outcome.verdict = RunVerdict::violation;
     outcome.code = kOutageCode;
   } else if (limits.served_within) {

@@ -93,6 +93,7 @@ class CostMeter {
 
 CheckResult result_of_limit(const Check& check, std::string_view code, Measurement measurement) {
   CheckResult outcome = check_result(check, measurement.verdict);
+  outcome.short_title = std::move(measurement.short_text);
   outcome.figure = measurement.figure;
   outcome.is_lower_bound = measurement.is_lower_bound;
   const bool has_passed = outcome.verdict == RunVerdict::pass;
@@ -131,8 +132,8 @@ CheckResult check_cost(const Scenario& scenario, const Check& check, const RunRe
   }
   return result_of_limit(
       check, kCostCode,
-      {RunVerdict::violation, "too costly: " + check.name + " is " + text +
-                                  ", above the limit of " + limit + "; " + meter.traffic_text()});
+      Measurement::violation("too costly", check.name + " is " + text + ", above the limit of " +
+                                               limit + "; " + meter.traffic_text()));
 }
 
 protocols::Diagnostic cost_report(const Scenario& scenario, const RunResult& result) {

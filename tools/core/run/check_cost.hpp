@@ -15,9 +15,14 @@ struct Measurement {
   std::string text;  ///< for a pass, a summary such as "7 <= 8"; otherwise the reason
   std::optional<std::int64_t> figure = {};
   bool is_lower_bound = false;
+  std::string short_text = {};  ///< see CheckResult::short_title
 
   static Measurement unknown(const std::string& reason) {
     return {RunVerdict::inconclusive, reason};
+  }
+  static Measurement violation(const std::string& reason, const std::string& details,
+                               std::optional<std::int64_t> measured = {}, bool is_bound = false) {
+    return {RunVerdict::violation, reason + ": " + details, measured, is_bound, reason};
   }
 };
 

@@ -130,10 +130,9 @@ Measurement LoadMeter::goodput() const {
     return {RunVerdict::pass,
             text + " >= " + target + load_scope_text(limit_) + degraded_text(counts), figure};
   }
-  return {RunVerdict::violation,
-          "goodput" + load_scope_text(limit_) + " is " + text + ", below the required " + target +
-              ": " + fates_text(counts),
-          figure};
+  return Measurement::violation(
+      "goodput" + load_scope_text(limit_) + " is " + text + ", below the required " + target,
+      fates_text(counts), figure);
 }
 
 Measurement LoadMeter::latency(sim::Duration at_most) const {
@@ -157,12 +156,12 @@ Measurement LoadMeter::latency(sim::Duration at_most) const {
             figure};
   }
   const auto slow = std::ranges::count_if(latencies, [&](auto ns) { return ns > at_most.count(); });
-  std::string title = check_.name + load_scope_text(limit_) + " is " + text +
-                      ", above the limit of " + limit + ": " +
-                      grouped(static_cast<std::uint64_t>(slow)) + " of " +
-                      counted(latencies.size(), "request") + " took longer";
-  if (counts.never_started != 0) title += "; " + grouped(counts.never_started) + " never started";
-  return {RunVerdict::violation, title, figure};
+  std::string details = grouped(static_cast<std::uint64_t>(slow)) + " of " +
+                        counted(latencies.size(), "request") + " took longer";
+  if (counts.never_started != 0) details += "; " + grouped(counts.never_started) + " never started";
+  return Measurement::violation(
+      check_.name + load_scope_text(limit_) + " is " + text + ", above the limit of " + limit,
+      details, figure);
 }
 
 // Without `to`, the window includes the recovery phase, in which the last requests still retry.
@@ -178,11 +177,11 @@ Measurement LoadMeter::amplification(const AmplificationCheck& check) const {
   if (figure <= check.at_most_hundredths) {
     return {RunVerdict::pass, text + " <= " + limit + load_scope_text(limit_), figure};
   }
-  return {RunVerdict::violation,
-          "amplification" + load_scope_text(limit_) + " is " + text + ", above the limit of " +
-              limit + ": " + counted(started, "request") + " led to " +
-              counted(messages, "message") + " of type " + amplified_messages_text(check),
-          figure};
+  return Measurement::violation(
+      "amplification" + load_scope_text(limit_) + " is " + text + ", above the limit of " + limit,
+      counted(started, "request") + " led to " + counted(messages, "message") + " of type " +
+          amplified_messages_text(check),
+      figure);
 }
 
 LoadMeter::QuietPeriod LoadMeter::last_period() const {
@@ -291,8 +290,8 @@ Measurement LoadMeter::recovery_in(const QuietPeriod& period) const {
   if (taken <= allowed) {
     return Measurement::unknown(state + ", when the requests ended; increase time.run");
   }
-  return {RunVerdict::violation, state + ", and the limit is " + limit + ": " + fates_text(counts),
-          taken.count(), true};
+  return Measurement::violation(state + ", and the limit is " + limit, fates_text(counts),
+                                taken.count(), true);
 }
 
 }  // namespace

@@ -128,6 +128,7 @@ struct CheckResult {
 
   /// True if this is a violation that the scenario lists as known. The verdict is then `pass`.
   bool is_known = false;
+  std::string short_title = {};  ///< `title` without its details; empty if it has no shorter form
 
   Evaluation evaluation() const;
   FailureKey key() const;
