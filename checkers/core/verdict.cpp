@@ -14,6 +14,11 @@ std::string_view dependency_name(Dependency kind) {
   return kNames[static_cast<std::size_t>(kind)];
 }
 
+Warning Warning::of(std::string_view warning_code, const std::string& reason,
+                    const std::string& details) {
+  return {std::string(warning_code), details.empty() ? reason : reason + ": " + details, reason};
+}
+
 void Report::set_anomaly(std::string_view anomaly_code) {
   const CodeSpec& spec = code_spec(anomaly_code);
   code = spec.code;

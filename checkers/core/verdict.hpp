@@ -47,8 +47,13 @@ struct BudgetReport {
 
 /// A caveat to the verdict that is not a violation, such as EVD001 (too little evidence).
 struct Warning {
+  /// Returns a warning with the text "`reason`: `details`", or `reason` if there are no details.
+  static Warning of(std::string_view warning_code, const std::string& reason,
+                    const std::string& details);
+
   std::string code;
   std::string text;
+  std::string short_text = text;  ///< without the details, for a report of one line
 };
 
 /// The reason that `from` precedes `to` in a DependencyStep.

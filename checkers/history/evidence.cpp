@@ -26,7 +26,7 @@ void add_evidence(const OutcomeCounts& counts, const History& history, Report& r
       std::ranges::all_of(counts, [](const auto& entry) { return entry.second[0] == 0; });
   if (is_empty) {
     report.warnings.push_back(
-        {std::string(kTooLittleEvidence), "no operation succeeded: there is nothing to check"});
+        Warning::of(kTooLittleEvidence, "no operation succeeded", "there is nothing to check"));
   }
   for (const auto& [function, count] : counts) {
     const std::string name(history.function_name(function));

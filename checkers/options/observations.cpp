@@ -106,20 +106,21 @@ void Observations::withdraw_unsupported_verdict(Report& report) const {
   const bool has_stayed_empty =
       !has_data_ && (updates_ >= kUpdatesMin || failed_updates_ >= kFailedUpdatesMin);
   if (succeeded_ > 0 && unread == 0 && !is_empty() && !has_stayed_empty) return;
-  std::string reason;
+  std::string reason, details = "there is nothing to check";
   if (succeeded_ > 0 && is_empty()) {
     reason = count_text(succeeded_, "operation") +
-             " succeeded, but none observed the state, as a read does: there is nothing to check";
+             " succeeded, but none observed the state, as a read does";
   } else if (succeeded_ > 0 && has_stayed_empty) {
-    reason = "none of " + count_text(updates_, "update") +
-             " succeeded or was read: there is nothing to check";
+    reason = "none of " + count_text(updates_, "update") + " succeeded or was read";
   } else if (succeeded_ > 0) {
-    reason = "the final state is unknown: no final read succeeded for " + std::to_string(unread) +
-             " of " + count_text(final_reads_.size(), "key");
+    reason = "the final state is unknown";
+    details = "no final read succeeded for " + std::to_string(unread) + " of " +
+              count_text(final_reads_.size(), "key");
   }
   // If nothing succeeded, count_evidence() has given the reason.
   if (!reason.empty())
-    report.warnings.insert(report.warnings.begin(), {std::string(kTooLittleEvidence), reason});
+    report.warnings.insert(report.warnings.begin(),
+                           Warning::of(kTooLittleEvidence, reason, details));
   make_unknown(report);
 }
 

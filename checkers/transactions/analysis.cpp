@@ -253,10 +253,9 @@ void TransactionAnalysis::explain_failed_search(const View& view, Level level,
         "values repeat, so it is unknown whether an indeterminate transaction was observed; "
         "with all of those there is no order of the transactions";
   } else if (!requires_order(level)) {
-    check_outcome.unclear =
-        "values repeat, so the sources of reads are ambiguous: no order of commits "
-        "was found for " +
-        std::string(spec_of(searched_for(level)).name) +
+    check_outcome.unclear = "values repeat, so the sources of reads are ambiguous";
+    check_outcome.unclear_details =
+        "no order of commits was found for " + std::string(spec_of(searched_for(level)).name) +
         ", which does not prove that the history violates " + std::string(spec_of(level).name);
   } else {
     check_outcome.verdict = Verdict::invalid;

@@ -32,6 +32,7 @@ struct LevelOutcome {
   /// budget would suffice.
   BudgetKind exhausted = BudgetKind::not_exhausted;
   std::string unclear = {};
+  std::string unclear_details = {};
 };
 
 /// The analysis of a transactional history, reusable for any number of isolation levels.

@@ -112,15 +112,18 @@ class LevelCheck {
       ++counts[static_cast<std::size_t>(operation.completion)];
     }
     report_.evidence = {{"txn ok", counts[0]}, {"txn fail", counts[1]}, {"txn info", counts[2]}};
-    std::string doubt = check_outcome_.unclear;
-    if (counts[0] == 0) doubt = "no transaction succeeded: there is nothing to check";
+    std::string doubt = check_outcome_.unclear, details = check_outcome_.unclear_details;
+    if (counts[0] == 0) {
+      doubt = "no transaction succeeded";
+      details = "there is nothing to check";
+    }
     if (doubt.empty() && lacks_real_time(level_)) {
       doubt = "the history has no real-time order (it records only each process's order), and " +
               report_.checker + " requires it; strong-session-serializable does not";
     }
     if (report_.verdict != Verdict::invalid && !doubt.empty()) {
       report_.verdict = Verdict::unknown;
-      report_.warnings.push_back({std::string(kTooLittleEvidence), doubt});
+      report_.warnings.push_back(Warning::of(kTooLittleEvidence, doubt, details));
     }
     report_.keys.push_back(whole_history_report(history_, report_, "dependencies"));
     if (report_.verdict != Verdict::unknown || !doubt.empty()) return;

@@ -52,9 +52,8 @@ class MonotonicIdsCheck : WorkloadCheck {
       check_order(ids, ranks);
     });
     if (is_refused()) report_.keys.clear();
-    return finish(most_ids_ == 0   ? "no id was generated"
-                  : most_ids_ == 1 ? "no key generated two ids: there is nothing to compare"
-                                   : "");
+    if (most_ids_ == 1) return finish("no key generated two ids", "there is nothing to compare");
+    return finish(most_ids_ == 0 ? "no id was generated" : "");
   }
 
  private:

@@ -41,8 +41,9 @@ class QueueCheck : WorkloadCheck {
     check_each_key([&](const Ids& ids) { reference_check_queue(ids); });
     report_.evidence = {{"elements recovered", recovered_}};
     if (unread_ > 0) {
-      return finish("the final state is unknown: " + count_text(unread_, "element") +
-                    " never came out, but the last attempt to empty the queue failed");
+      return finish("the final state is unknown",
+                    count_text(unread_, "element") +
+                        " never came out, but the last attempt to empty the queue failed");
     }
     if (doubtful_ > 0) {
       return finish(count_text(doubtful_, "element") +

@@ -44,15 +44,16 @@ class SetCheck : WorkloadCheck {
                         {"elements recovered", recovered_}};
     if (is_full_) report_.evidence.emplace_back("stale for at most ns", longest_stale_ns_);
     if (unread_ > 0) {
-      return finish("the final state is unknown: no final read succeeded for " +
-                    count_text(unread_, "set") + ", so a missing element may only be late");
+      return finish("the final state is unknown", "no final read succeeded for " +
+                                                      count_text(unread_, "set") +
+                                                      ", so a missing element may only be late");
     }
     if (disputed_ > 0) {
-      return finish("the last reads are concurrent and disagree about " +
-                    count_text(disputed_, "element") +
-                    ": end the history with reads after the replicas have converged");
+      return finish(
+          "the last reads are concurrent and disagree about " + count_text(disputed_, "element"),
+          "end the history with reads after the replicas have converged");
     }
-    return finish(stable_ == 0 ? "no element was added and read: there is nothing to check" : "");
+    return finish(stable_ == 0 ? "no element was added and read" : "", "there is nothing to check");
   }
 
  private:

@@ -100,7 +100,7 @@ void WorkloadCheck::found(std::string_view code, Ids operations, std::vector<Sen
   found(code, [&] { return Occurrence{code, std::move(operations), std::move(reasons)}; });
 }
 
-Report WorkloadCheck::finish(const std::string& missing) {
+Report WorkloadCheck::finish(const std::string& missing, const std::string& details) {
   if (is_refused()) {
     report_.evidence.clear();
     report_.switches.clear();
@@ -128,11 +128,12 @@ Report WorkloadCheck::finish(const std::string& missing) {
   }
   if (!missing.empty() && report_.verdict == Verdict::valid) {
     report_.verdict = Verdict::unknown;
-    report_.warnings.insert(report_.warnings.begin(), {std::string(kTooLittleEvidence), missing});
+    report_.warnings.insert(report_.warnings.begin(),
+                            Warning::of(kTooLittleEvidence, missing, details));
   }
   if (!missed_violation_.empty() && report_.verdict == Verdict::valid) {
-    report_.warnings.push_back(
-        {"EVD050", "only necessary conditions were checked: " + std::string(missed_violation_)});
+    report_.warnings.push_back(Warning::of("EVD050", "only necessary conditions were checked",
+                                           std::string(missed_violation_)));
   }
   if (!is_by_key_) report_.keys.push_back(whole_history_report(history_, report_, method_));
   // The certificate needs no extra work: the verifier rechecks the definition and, for a violation,

@@ -121,8 +121,9 @@ class WorkloadCheck {
   }
 
   /// Returns the report. `missing` describes evidence that the history lacks, such as "nothing was
-  /// polled". If it is not empty and no forbidden anomaly was found, the verdict is unknown.
-  Report finish(const std::string& missing = {});
+  /// polled". If it is not empty and no forbidden anomaly was found, the verdict is unknown,
+  /// and the warning has `missing` and `details`.
+  Report finish(const std::string& missing = {}, const std::string& details = {});
 
   const Operation& operation(OperationId id) const { return history_.operation(id); }
   std::span<const Value> items(Value list) const { return list_items(history_, list); }

@@ -177,7 +177,7 @@ std::string check_report_line(const Style& style, const std::string& file,
       std::ranges::find(report.warnings, report.verdict == Verdict::valid ? "EVD050" : "EVD001",
                         &checkers::Warning::code);
   if (report.verdict != Verdict::invalid && !report.exhausted && caveat != report.warnings.end())
-    out += "   " + caveat->text.substr(0, caveat->text.find(':'));
+    out += "   " + caveat->short_text;
   if (certification != nullptr) out += "   " + certificate_text(*certification);
   return list_item_line(sign_of(style, report.verdict, certification) + ' ', out);
 }

@@ -155,8 +155,8 @@ bool has_single_id(const checkers::History& history, checkers::Report& report) {
   };
   if (report.checker != "unique-ids" || std::ranges::count_if(history.operations(), has_id) > 1)
     return false;
-  report.warnings.push_back({std::string(checkers::kTooLittleEvidence),
-                             "only one id was generated: there is nothing to compare"});
+  report.warnings.push_back(checkers::Warning::of(
+      checkers::kTooLittleEvidence, "only one id was generated", "there is nothing to compare"));
   return true;
 }
 
@@ -244,9 +244,10 @@ bool downgrade_without_update(const checkers::HistoryChecker& history_checker,
           ? has_transfer(history)
           : checkers::observations_of(history, history_checker.options().semantics).has_data())
     return false;
-  report.warnings.insert(report.warnings.begin(),
-                         {std::string(checkers::kTooLittleEvidence),
-                          "no update succeeded or was read: there is nothing to check"});
+  report.warnings.insert(
+      report.warnings.begin(),
+      checkers::Warning::of(checkers::kTooLittleEvidence, "no update succeeded or was read",
+                            "there is nothing to check"));
   make_unknown(report);
   return true;
 }
