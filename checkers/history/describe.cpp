@@ -66,11 +66,15 @@ std::string subject_text(const History& history, const Operation& operation) {
   return "the read" + (key.empty() ? std::string() : " of " + key) + " by " + process;
 }
 
+bool has_returned_value(const Operation& operation) {
+  return !operation.is_fail() && !operation.is_info() &&
+         (operation.function == Function::read || !operation.output.is_nil());
+}
+
 std::string result_text(const History& history, const Operation& operation) {
   if (operation.is_fail()) return "failed";
   if (operation.is_info()) return "unknown";
-  const bool returns_value = operation.function == Function::read || !operation.output.is_nil();
-  return returns_value ? "-> " + history.value_text(operation.output) : "ok";
+  return has_returned_value(operation) ? "-> " + history.value_text(operation.output) : "ok";
 }
 
 std::string short_text(const History& history, Value value) {

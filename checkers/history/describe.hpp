@@ -35,8 +35,11 @@ std::string transaction_text(const History& history, const Operation& operation)
 /// Formats an operation as the subject of a sentence: "the read of x by c1", "write x = 3 by c2".
 std::string subject_text(const History& history, const Operation& operation);
 
+/// Returns true if the operation returned a value. That of a read may be nil.
+bool has_returned_value(const Operation& operation);
+
 /// Formats the result: "-> 3" if the operation returned a value, otherwise "ok", "failed", or
-/// "unknown" if it is indeterminate. The arrow is ASCII; a report may replace it.
+/// "unknown" if it is indeterminate.
 std::string result_text(const History& history, const Operation& operation);
 
 /// Formats a value. A long list is abbreviated to its first and last elements and its length.

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "checkers/core/codes.hpp"
+#include "checkers/history/describe.hpp"
 #include "sim/core/qualified_name.hpp"
 #include "sim/faults/registry.hpp"
 #include "tools/core/run/operation_cells.hpp"
@@ -79,7 +80,7 @@ std::string operation_description(const Style& style, const checkers::History& h
                                   const checkers::Operation& operation) {
   const auto& [client, invoked, returned, request, outcome, server] =
       operation_cells(style, history, operation);
-  const bool is_answer = outcome.starts_with(style.right_arrow());
+  const bool is_answer = !is_transaction(operation) && checkers::has_returned_value(operation);
   std::string text = client + "  " + request + (is_answer ? " " : ", ") + outcome;
   const bool in_doubt = operation.is_info() || operation.is_pending();
   return in_doubt ? text : text + (is_answer ? ", " : " ") + returned;

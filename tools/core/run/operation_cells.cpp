@@ -14,12 +14,9 @@ std::string ending_cell(const checkers::Operation& operation) {
 
 std::string result_cell(const Style& style, const checkers::History& history,
                         const checkers::Operation& operation) {
-  if (operation.is_ok() && operation.output.is_list()) {  // A set may have thousands of elements.
-    return style.right_arrow() + ' ' + checkers::short_text(history, operation.output);
-  }
-  std::string text = checkers::result_text(history, operation);
-  if (text.starts_with("-> ")) text.replace(0, 2, style.right_arrow());
-  return text;
+  if (!checkers::has_returned_value(operation)) return checkers::result_text(history, operation);
+  // A set may have thousands of elements.
+  return style.right_arrow() + ' ' + checkers::short_text(history, operation.output);
 }
 
 }  // namespace
@@ -55,8 +52,10 @@ std::string micro_operations_text(const Style& style, const checkers::History& h
   for (const checkers::Value part : history.values().elements_of(all)) {
     if (!part.is_list()) return checkers::operation_text(history, operation);
     std::string words;
-    for (const checkers::Value word : history.values().elements_of(part)) {
-      const bool is_seen = words.starts_with("r ");
+    const auto items = history.values().elements_of(part);
+    for (std::size_t i = 0; i < items.size(); ++i) {
+      const checkers::Value word = items[i];
+      const bool is_seen = i >= 2 && history.values().plain(items[0]) == "r";
       if (is_seen && !is_known) break;
       words += is_seen ? " " + style.right_arrow() + ' ' : words.empty() ? "" : " ";
       words += word.is_list() ? checkers::short_text(history, word) : history.values().plain(word);
