@@ -18,8 +18,6 @@ bool asks(const Step& step) {
   return step.kind == StepKind::perform || step.kind == StepKind::begin;
 }
 
-std::string without_braces(const std::string& text) { return text.substr(1, text.size() - 2); }
-
 std::uint64_t operation_steps(const Scenario& scenario) {
   return static_cast<std::uint64_t>(std::ranges::count_if(scenario.steps, &asks));
 }
@@ -65,7 +63,7 @@ std::string elements_text(const Scenario& counterexample) {
   sim::Time last{};
   for (const Step& step : counterexample.steps) {
     last = std::max(last, step.at.value_or(last));
-    lines.emplace_back(last, without_braces(step_text(step)));
+    lines.emplace_back(last, step_keys_text(step));
   }
   for (const sim::PlannedFault& fault : counterexample.faults)
     lines.emplace_back(fault.at.value_or(sim::Time{}), fault_keys_text(fault));

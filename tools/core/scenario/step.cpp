@@ -70,11 +70,9 @@ protocols::Value integer_list(const std::vector<std::int64_t>& numbers) {
   return protocols::Value::List(numbers.begin(), numbers.end());
 }
 
-std::string fault_step_text(const sim::PlannedFault& fault, std::string_view duration_key) {
-  return '{' +
-         (fault_fields_text(*fault.fault, fault.lasts, duration_key) + ", id: " + fault.id)
-             .substr(2) +
-         '}';
+std::string fault_step_keys_text(const sim::PlannedFault& fault, std::string_view duration_key) {
+  return (fault_fields_text(*fault.fault, fault.lasts, duration_key) + ", id: " + fault.id)
+      .substr(2);
 }
 
 // Hashes all that the text of a step other than a fault depends on. The structured bindings fail to
@@ -155,10 +153,15 @@ std::string script_operation_text(const Operation& operation) {
   return '[' + joined(parts, ", ") + ']';
 }
 
+std::string step_keys_text(const Step& step) {
+  if (step.kind == StepKind::fault) return fault_step_keys_text(step.fault, "for");
+  return step_keys(for_printing(step)).text();
+}
+
 std::string step_text(const Step& step) {
-  if (step.kind == StepKind::fault) return fault_step_text(step.fault, "for");
-  if (step.cached_fields_hash == step_fields_hash(step)) return step.cached_text;
-  return step_keys(for_printing(step)).flow();
+  const bool is_cached =
+      step.kind != StepKind::fault && step.cached_fields_hash == step_fields_hash(step);
+  return is_cached ? step.cached_text : '{' + step_keys_text(step) + '}';
 }
 
 void cache_step_text(Step& step) {
@@ -171,7 +174,7 @@ std::string hashed_step_text(const Step& step) {
   const sim::FaultSpec* spec =
       step.kind == StepKind::fault ? sim::find_fault(step.fault.fault->kind()) : nullptr;
   if (spec == nullptr || spec->duration_alias.empty()) return step_text(step);
-  return fault_step_text(step.fault, spec->duration_alias);
+  return '{' + fault_step_keys_text(step.fault, spec->duration_alias) + '}';
 }
 
 }  // namespace ordeal::tools

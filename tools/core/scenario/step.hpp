@@ -99,6 +99,8 @@ std::string script_operation_text(const protocols::Operation& operation);
 /// Formats `step` as YAML with all defaults explicit, e.g. "{begin: write x = 2, client: c1}".
 /// Parsing the text yields an equal step.
 std::string step_text(const Step& step);
+/// Like step_text(), without the braces.
+std::string step_keys_text(const Step& step);
 
 /// Stores the text in `step`, because making it takes up to 7% of a run with a long script.
 /// step_text() uses the stored text until a field changes.
