@@ -31,12 +31,18 @@ bool is_child_failure(const sim::process::ChildExit& child, bool has_probe) {
   return (code != 0 && code != 128 + SIGTERM) || (signal != 0 && signal != SIGTERM);
 }
 
-// The rest of the cause is known only for a main process.
+// Returns true if the guarded key has the status of `child` and ends with `suffix` (see ExitCause).
+// Anything may lie between them, because the whole cause is known only for a main process.
 bool is_guarded_exit(const FailurePattern& guarded, const NodeGroup& group,
-                     const sim::process::ChildExit& child) {
+                     const sim::process::ChildExit& child, const std::string& suffix = "") {
   const FailureKey key = guarded.literal_key();
+  const auto matches_with = [&](const char* gap) {
+    FailurePattern pattern = FailurePattern::of({.cause = suffix});
+    pattern.cause.insert(0, exit_cause(child.status, "").cause + gap);
+    return pattern.matches(key);
+  };
   return key.check == kNoCrashProperty && key.subject == group.name && !child.status.is_crash() &&
-         (key.cause + ' ').starts_with(exit_cause(child.status, "").cause + ' ');
+         (matches_with("") || matches_with(" *"));
 }
 
 std::string name_of(const sim::process::ListedProcess& process) {
@@ -133,9 +139,11 @@ void Server::on_child_exit(const sim::process::ChildExit& child) {
   const SupervisedNode& supervised = state_->supervision().nodes.at(node_.id());
   note_last_program(child);
   const FailurePattern& guarded = state_->failures().guarded;
-  if (is_guarded_exit(guarded, group_, child) && !is_shell_utility(child.program.name) &&
-      supervisor_.has_printed(guarded.literal_key().cause, child.status))
-    supervisor_.note_guarded_child_exit(child.status);
+  if (is_guarded_exit(guarded, group_, child) && !is_shell_utility(child.program.name)) {
+    const std::string suffix = supervisor_.printed_cause(child.status).suffix;
+    if (!suffix.empty() && is_guarded_exit(guarded, group_, child, suffix))
+      supervisor_.note_guarded_child_exit(child.status);
+  }
   if (!supervised.unready_since || supervised.is_rechecked) return note_lost_server(child);
   if (child.ports.empty() || !is_child_failure(child, true)) return;
   sim::process::Host& host = state_->host(node_);

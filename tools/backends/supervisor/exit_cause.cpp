@@ -216,9 +216,9 @@ std::vector<std::string> constant_words(const std::string& text) {
 ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
                      const std::vector<sim::process::Frame>& stack, bool ends_with_message) {
   constexpr std::size_t kTailBytesMax = 64 << 10;
-  std::string cause = status.signal != 0 ? sim::process::signal_name(status.signal)
-                                         : "exit " + std::to_string(status.code);
-  if (status.code == 0 && !status.is_crash()) return {cause, ""};
+  const std::string ending = status.signal != 0 ? sim::process::signal_name(status.signal)
+                                                : "exit " + std::to_string(status.code);
+  if (status.code == 0 && !status.is_crash()) return {ending, ""};
   output.remove_prefix(output.size() - std::min(output.size(), kTailBytesMax));
   const Traceback traceback =
       final_traceback(status.code != 0 || status.signal == SIGABRT ? output : "");
@@ -226,15 +226,15 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
   if (frame && frame->function.empty())
     frame->function = frame->location.substr(0, frame->location.find(':'));
   if (!frame) frame = responsible_frame(native_frames(stack));
-  if (frame && !frame->function.empty()) cause += " in " + frame->function;
+  std::string suffix = frame && !frame->function.empty() ? " in " + frame->function : "";
   std::string detail = traceback.exception;
   if (!detail.empty()) detail += chained_exception(output);
   if (detail.empty() && status.signal == SIGABRT) detail = failed_assertion(output);
   if (traceback.frames.empty() && status.code != 0 &&
       (ends_with_message || ends_with_error(output)))
     detail = exit_message_pattern(output);
-  if (!detail.empty()) cause += " (" + detail + ')';
-  return {cause, frame ? frame->location : ""};
+  if (!detail.empty()) suffix += " (" + detail + ')';
+  return {ending + suffix, frame ? frame->location : "", suffix};
 }
 
 std::string exit_message_pattern(std::string_view output, std::size_t words_max) {

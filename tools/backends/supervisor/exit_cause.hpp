@@ -10,10 +10,11 @@
 
 namespace ordeal::tools {
 
-/// The fields of the same names in protocols::ViolationKey.
+/// `cause` and `site` become the fields of the same names in protocols::ViolationKey.
 struct ExitCause {
   std::string cause;  ///< E.g. "exit 70", "SIGABRT in apply" or "exit 1 in replay (KeyError)".
   std::string site;   ///< E.g. "server.c:12". May be empty.
+  std::string suffix = {};  ///< The part of `cause` after the status, e.g. " in apply".
 };
 
 /// Takes the frame from a traceback of Python, Node.js, Java, Go, Ruby or Rust at the end of

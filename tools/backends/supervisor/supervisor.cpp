@@ -102,11 +102,9 @@ void Supervisor::count_child_failure(const sim::process::ChildExit& child) {
   state_.stable_at = *child_failed_at_ + kStableUptime;
 }
 
-bool Supervisor::has_printed(const std::string& cause, ExitStatus status) const {
-  if (node_.kernel().now() - last_output_at_ > kTracebackAgeMax) return false;
-  const std::string detail = exit_cause(status, last_output_, {}, is_last_output_error_)
-                                 .cause.substr(exit_cause(status, "").cause.size());
-  return !detail.empty() && cause.ends_with(detail);
+ExitCause Supervisor::printed_cause(ExitStatus status) const {
+  if (node_.kernel().now() - last_output_at_ > kTracebackAgeMax) return exit_cause(status, "");
+  return exit_cause(status, last_output_, {}, is_last_output_error_);
 }
 
 void Supervisor::note_guarded_child_exit(ExitStatus status) {

@@ -72,8 +72,8 @@ class Supervisor {
   /// Sets SupervisedNode::has_guarded_child_exit, unless a disk error excuses the exit or the
   /// wrapper ends too.
   void note_guarded_child_exit(sim::process::ExitStatus status);
-  /// Returns true if the latest output has the traceback or error message that ends `cause`.
-  bool has_printed(const std::string& cause, sim::process::ExitStatus status) const;
+  /// Returns the cause of an exit with `status` as far as the recent output shows it.
+  ExitCause printed_cause(sim::process::ExitStatus status) const;
   /// Sends `signal` to the main process, and kills the node when that has ended, or after 30 s.
   /// Blocks. `host` is the node's.
   void shut_down(sim::process::Host& host, int signal);
