@@ -185,10 +185,11 @@ TEST_CASE("a test that is not listed has passed only if nothing was skipped") {
   CHECK_FALSE(read_test_output("  ✓ pays twice\n  ○ skipped pays").has_passed({"pays"}));
   const TestOutput two =
       read_test_output("test_pay (a.T) ... ok\ntest_pay (a.U) ... skipped\nOK (skipped=1)");
-  CHECK_FALSE(two.has_passed({"setUpClass", "a.U"}));
-  CHECK_FALSE(read_test_output("test_pay (a.TT) ... ok\nOK").has_passed({"test_pay", "a.T"}));
-  CHECK(two.has_passed({"test_pay", "a.T"}));
-  CHECK_FALSE(two.has_passed({"test_pay", "a.U"}));
+  CHECK_FALSE(two.has_passed(key_of_test({"setUpClass", "a.U"})));
+  CHECK_FALSE(
+      read_test_output("test_pay (a.TT) ... ok\nOK").has_passed(key_of_test({"test_pay", "a.T"})));
+  CHECK(two.has_passed(key_of_test({"test_pay", "a.T"})));
+  CHECK_FALSE(two.has_passed(key_of_test({"test_pay", "a.U"})));
   CHECK(read_test_output(" ✓ pay.test.ts (3 tests) 5ms").has_passed({"pay.test.ts > pays"}));
   const TestOutput other = read_test_output(".F\nFAIL: test_banner (a.T)\nRan 2 tests in 0.1s");
   CHECK(other.has_passed({"test_pay"}, true));

@@ -265,6 +265,16 @@ bool is_summary_title(const std::string& line) {
   return line.find("= short test summary info =") != line.npos;
 }
 
+// Returns true if `line` begins with "NAME (SUITE)" or "NAME (SUITE." for the test with `key`.
+bool is_unittest_line_of(const protocols::ViolationKey& key, const std::string& line) {
+  const std::string head = key.subject + " (";
+  if (!line.starts_with(head)) return false;
+  for (std::size_t end = head.size(); (end = line.find_first_of(".)", end)) != line.npos; ++end) {
+    if (key_of_test({key.subject, line.substr(head.size(), end - head.size())}) == key) return true;
+  }
+  return false;
+}
+
 }  // namespace
 
 // The summary of pytest lists failures and errors separately, and a report file lists them
@@ -312,13 +322,14 @@ bool TestOutput::explains_exit(int code) const {
          is_usual && !ends_with_exception;
 }
 
-bool TestOutput::has_passed(const ReportedTest& wanted, bool runs_all) const {
-  const std::string &name = wanted.name, &suite = wanted.suite;
+bool TestOutput::has_passed(const protocols::ViolationKey& wanted, bool runs_all) const {
+  const std::string& name = wanted.subject;
   const OutputPatterns& patterns = output_patterns();
   if (has_match(lines, patterns.unexpected_pass)) return false;
   std::set<ReportedTest::Result> results;
   for (const ReportedTest& test : cases) {
-    const bool is_namesake = !suite.empty() && !test.suite.empty() && suite != test.suite;
+    const bool is_namesake =
+        !wanted.cause.empty() && !test.suite.empty() && key_of_test(test).cause != wanted.cause;
     if ((is_name_of(name, test.name) && !is_namesake) || name == test.suite)
       results.insert(test.result);
   }
@@ -332,13 +343,12 @@ bool TestOutput::has_passed(const ReportedTest& wanted, bool runs_all) const {
   for (const std::string& line : lines) {
     if (patterns.passed_file.match(line)) continue;
     // The test's own output may separate the name from the result in unittest.
-    const std::string head = name + " (" + suite;
-    const bool is_own_line = line.starts_with(head + '.') || line.starts_with(head + ')');
+    const bool is_own_line = is_unittest_line_of(wanted, line);
     if (is_own_line && lines.back() == "OK") return true;
     for (const LogPattern& pattern : patterns.passed_tests) {
       const std::optional<std::string> passed =
           pattern.match(patterns.duration.replace_all(line, ""));
-      if (passed && (suite.empty() || is_own_line) &&
+      if (passed && (wanted.cause.empty() || is_own_line) &&
           (is_name_of(name, *passed) || is_name_of(*passed, name)))
         return true;
       lists_tests |= passed.has_value();
@@ -346,6 +356,16 @@ bool TestOutput::has_passed(const ReportedTest& wanted, bool runs_all) const {
   }
   return !lists_tests && !is_incomplete && !has_match(lines, patterns.skips) &&
          !has_match(lines, patterns.go_ok);
+}
+
+bool TestOutput::has_failed(const protocols::ViolationKey& wanted) const {
+  return std::ranges::any_of(failed, [&](const ReportedTest& test) {
+    return test.name == wanted.subject && key_of_test(test).cause == wanted.cause;
+  });
+}
+
+protocols::ViolationKey key_of_test(const ReportedTest& test) {
+  return {test.name, test.suite.empty() ? "" : "in " + test.suite, test.site};
 }
 
 bool has_test(const std::vector<ReportedTest>& tests, const ReportedTest& wanted) {

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "protocols/api/property.hpp"
 #include "tools/backends/servers/test_reports.hpp"
 
 namespace ordeal::tools {
@@ -22,10 +23,12 @@ struct TestOutput {
   /// Returns true if the failed tests account for the exit code and the end of the output.
   /// Otherwise, the runner has died or a later step of a script has failed.
   bool explains_exit(int code) const;
-  /// Returns true if the test `wanted`, as `failed` would give it, has passed. If the runner
+  /// Returns true if the test with the key `wanted` (see key_of_test()) has passed. If the runner
   /// does not list its tests, none may have been skipped, and none have failed unless `runs_all` is
   /// set.
-  bool has_passed(const ReportedTest& wanted, bool runs_all = false) const;
+  bool has_passed(const protocols::ViolationKey& wanted, bool runs_all = false) const;
+  /// Returns true if a test of `failed` has the key `wanted`, at any site.
+  bool has_failed(const protocols::ViolationKey& wanted) const;
   /// Returns the tests of `failed` whose failure is evident from `prefix`, a beginning of this
   /// output.
   std::vector<ReportedTest> failures_within(const TestOutput& prefix) const;
@@ -47,6 +50,9 @@ struct TestFiles {
   std::set<std::string> reports;  ///< The files that it wrote and that satisfy is_report_name().
   FileReader read;
 };
+
+/// Returns the key of a failure of `test`. Its cause names the suite, if there is one.
+protocols::ViolationKey key_of_test(const ReportedTest& test);
 
 /// Returns true if `tests` has one with the name and the suite of `wanted`.
 bool has_test(const std::vector<ReportedTest>& tests, const ReportedTest& wanted);

@@ -372,7 +372,7 @@ void TestRunner::add_warnings(std::vector<protocols::Warning>& warnings) const {
   if (!has_guarded_test_passed_ && !has_failed_ &&
       std::ranges::any_of(tests_, std::bind_front(&TestRunner::is_guarded, this))) {
     warnings.push_back(
-        {kUnrunTestCode, "the results do not show that the test \"" + guarded_test().name +
+        {kUnrunTestCode, "the results do not show that the test \"" + guarded_key().subject +
                              "\" has passed; if it has, let the runner list its tests or write "
                              "JUnit XML. If it was renamed, update guards.breaks"});
   }

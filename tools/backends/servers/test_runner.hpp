@@ -82,7 +82,7 @@ class TestRunner final : public DeploymentPhase {
   bool has_faults_begun() const;
   bool has_evidence_since_fault() const;
   bool is_guarded(const Test& test) const;
-  ReportedTest guarded_test() const;
+  protocols::ViolationKey guarded_key() const;
   TestOutput read_results(const Execution& execution) const;
   void add(std::vector<TestCommand> commands);
   void begin_first_commands();

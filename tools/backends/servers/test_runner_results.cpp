@@ -1,7 +1,6 @@
 // Implements the part of TestRunner that evaluates a command that has ended.
 
 #include <algorithm>
-#include <cstring>
 
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/test_endings.hpp"
@@ -16,12 +15,6 @@ namespace ordeal::tools {
 using sim::process::ExitStatus;
 
 namespace {
-
-constexpr const char* kSuitePrefix = "in ";  // Precedes the suite name in FailureKey::cause.
-
-protocols::ViolationKey key_of_test(const ReportedTest& test) {
-  return {test.name, test.suite.empty() ? "" : kSuitePrefix + test.suite, test.site};
-}
 
 // Returns true for a direct call of unittest that is known to go on after a failure.
 bool runs_all_tests(const Arguments& line) {
@@ -50,13 +43,11 @@ bool TestRunner::is_guarded(const Test& test) const {
          guarded.check == FailurePattern::of({.check = test.name}).check;
 }
 
-// Returns the test for which report_failures() builds the guarded key.
-ReportedTest TestRunner::guarded_test() const {
+// Returns the key of the guarded test. A cause that no suite can have, such as "*", is omitted.
+protocols::ViolationKey TestRunner::guarded_key() const {
   const FailureKey guarded = control_.failures().guarded.literal_key();
-  const std::string suite = guarded.cause.starts_with(kSuitePrefix)
-                                ? guarded.cause.substr(std::strlen(kSuitePrefix))
-                                : "";
-  return {guarded.subject, suite};
+  const FailurePattern any_suite{.cause = key_of_test({.name = "", .suite = "*"}).cause};
+  return {guarded.subject, any_suite.matches(guarded) ? guarded.cause : ""};
 }
 
 bool TestRunner::follows_server_failure(const Execution& execution,
@@ -210,10 +201,10 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
   output.is_incomplete &= !execution.is_truncated;
   const ReportedTest* first = output.failed.empty() || !status ? nullptr : &output.failed.front();
   const bool is_under_faults = test.kind < Kind::eventually && has_faults_begun();
-  const bool has_passed = status && status->is_success() &&
-                          !(is_guarded(test) && has_test(output.failed, guarded_test()));
+  const bool has_passed =
+      status && status->is_success() && !(is_guarded(test) && output.has_failed(guarded_key()));
   if (is_guarded(test))
-    has_guarded_test_passed_ = output.has_passed(guarded_test(), runs_all_tests(test.arguments)) &&
+    has_guarded_test_passed_ = output.has_passed(guarded_key(), runs_all_tests(test.arguments)) &&
                                (has_passed || !output.cases.empty());
   control_.announce(*test.node,
                     test.name + ": " + (has_passed ? "it passed" : failure_text(first, status)));
