@@ -97,6 +97,21 @@ TEST_CASE("failures with the same key are grouped by required faults, not by mes
   CHECK(groups.all()[1].without_other_faults.contains("faults/crash/happens"));
 }
 
+TEST_CASE("a first failure that needs two kinds of fault does not absorb the bugs of each") {
+  const Present all = {"crash", "pause"};
+  FailureClassifier classifier;
+  FailureGroups groups;
+  const auto add = [&](bool (*fails)(const Present&)) {
+    RunRecord run = failed_run(all);
+    classifier.classify(run, fake(all, fails), {});
+    return groups.add(run).front();
+  };
+  CHECK(add([](const Present& left) { return left.size() == 2; }) == 0);
+  CHECK(add([](const Present& left) { return left.contains("crash"); }) == 0);
+  CHECK(add([](const Present& left) { return left.contains("pause"); }) == 1);
+  CHECK(groups.all()[0].needs_text() == " (needs crash)");
+}
+
 TEST_CASE("a failure that a later fault repeats still needs a fault") {
   RunRecord run = failed_run({"pause"});  // It ended before the crash.
   const auto fails = [](const Present& left) { return !left.empty(); };

@@ -73,6 +73,7 @@ class Continuer {
     options_.seed = task.options.seed;
     options_.overrides = task.options.overrides;
     options_.known_crashes = task.options.known_crashes;
+    options_.omitted_kinds = task.options.omitted_kinds;
     stacks_ = std::make_unique<sim::StackPool>(task.scenario.stack_size);
     options_.stacks = stacks_.get();
   }

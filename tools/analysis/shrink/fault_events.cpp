@@ -87,9 +87,11 @@ sim::Duration short_delay(std::uint64_t bits) {
 
 }  // namespace
 
-RunResult run_and_confirm(const Scenario& scenario, const RunOptions& options) {
+RunResult run_and_confirm(const Scenario& scenario, RunOptions options) {
+  options.seed = scenario.seeds.first;
   RunResult result = run_first_seed(scenario, scenario.backend->spec(), options);
-  confirm_known_failures(scenario, scenario.backend->spec(), options.overrides, result);
+  confirm_known_failures(scenario, scenario.backend->spec(), options, result);
+  result.replaced_failures.clear();  // They must not count as recurrences.
   return result;
 }
 

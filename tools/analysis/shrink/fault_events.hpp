@@ -27,7 +27,7 @@ struct ObservedRun {
 };
 
 /// Calls run_first_seed(), and then confirm_known_failures().
-RunResult run_and_confirm(const Scenario& scenario, const RunOptions& options = {});
+RunResult run_and_confirm(const Scenario& scenario, RunOptions options = {});
 /// Likewise, and collects the events of the fault phase.
 ObservedRun observe_first_seed(const Scenario& scenario, RunOptions options = {});
 

@@ -207,8 +207,9 @@ bool has_other_cause(const Scenario& regression, const Scenario& member, RunReco
   if (foreign.empty()) return false;
   record.seed = member.seeds.first;
   Variation variation;
-  return own.empty() || run_without_kinds({member, member.backend->spec(), record, {}}, record,
-                                          foreign, variation) == Recurrence::no_failure;
+  return own.empty() ||
+         run_without_kinds({member, member.backend->spec(), record, record.control_overrides},
+                           record, foreign, variation) == Recurrence::no_failure;
 }
 
 void add_to_tally(const RunRecord& record, const FailurePattern& guarded, SearchTally& tally) {

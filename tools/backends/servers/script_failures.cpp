@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <climits>
 #include <cstdlib>
+#include <filesystem>
 #include <utility>
 
 #include "tools/backends/supervisor/log_pattern.hpp"
@@ -48,7 +49,8 @@ std::vector<ExitCause> failed_checks_and_targets(const std::vector<std::string>&
 bool has_make_stopped(const sim::process::ExecutedProgram& program, std::string_view output) {
   static const LogPattern keep_going("^(-[bBdeiLmnpqrRstvw]*k|--keep-going)"),
       inherited("^MAKEFLAGS=([a-zA-Z]*k|(.* )?(-[bBdeiLmnpqrRstvw]*k|--keep-going))");
-  if (program.name != "make" && program.name != "gmake") return false;
+  const std::string name = std::filesystem::path(program.name).filename();
+  if (name != "make" && name != "gmake") return false;
   std::string failed;
   for (const std::string& line : split_at(output, '\n')) {
     if (const std::vector<std::string> parts = make_error(line); !parts.empty()) failed = parts[4];

@@ -81,8 +81,9 @@ std::vector<NextCommand> keep_cluster_run(const std::filesystem::path& folder,
 }
 
 // Confirms the `needs` of each known failure of `run` by a control run without those faults.
-void confirm_on_cluster(Scenario scenario, const protocols::ProtocolSpec& spec,
-                        ClusterRunOptions options, ClusterRun& run) {
+// Returns the folder of the run that `run` then is.
+std::filesystem::path confirm_on_cluster(Scenario scenario, const protocols::ProtocolSpec& spec,
+                                         ClusterRunOptions options, ClusterRun& run) {
   RunResult& result = run.result;
   scenario.seeds = {options.seed, options.seed};
   const std::filesystem::path folder = options.folder;
@@ -92,11 +93,16 @@ void confirm_on_cluster(Scenario scenario, const protocols::ProtocolSpec& spec,
     if (!kinds.empty()) keys_by_kinds[kinds].push_back(failure.key);
   }
   for (const auto& [kinds, keys] : keys_by_kinds) {
-    if (run.stop_signal != 0) return;
+    if (run.stop_signal != 0) break;
     options.folder = make_cluster_folder(folder, scenario);
-    const ClusterRun control = run_cluster(without_fault_kinds(scenario, kinds), spec, options);
+    ClusterRun control = run_cluster(without_fault_kinds(scenario, kinds), spec, options);
     keep_cluster_run(options.folder, control.result);
     run.stop_signal = control.stop_signal;
+    if (has_new_failure(control.result) && !has_new_failure(result)) {
+      keep_cluster_run(folder, result);
+      replace_by_control_run(result, std::move(control.result), kinds);
+      return options.folder;
+    }
     for (const FailureKey& key : keys) {
       if (control.result.has(key)) {
         set_known(key, false, result);
@@ -107,6 +113,7 @@ void confirm_on_cluster(Scenario scenario, const protocols::ProtocolSpec& spec,
       }
     }
   }
+  return folder;
 }
 
 // Runs and reports one seed. Returns its record, or nullopt if it was interrupted without a result.
@@ -125,14 +132,14 @@ std::optional<RunRecord> run_cluster_seed(const ValidatedScenario& validated,
       flags.start_timeout, &env.err};
   ClusterRun run = run_cluster(scenario, spec, options);
   RunResult& result = run.result;
-  confirm_on_cluster(scenario, spec, options, run);
+  const std::filesystem::path folder = confirm_on_cluster(scenario, spec, options, run);
   account_for_omissions(validated.scenario, scenario, result);
   signal = run.stop_signal;
   const bool has_result = signal == 0 || result.verdict == RunVerdict::violation;
   std::vector<NextCommand> commands;
   const bool has_not_passed = has_result && result.verdict != RunVerdict::pass;
   if (flags.run.keep == Keep::all || (flags.run.keep != Keep::none && has_not_passed)) {
-    commands = keep_cluster_run(options.folder, result);
+    commands = keep_cluster_run(folder, result);
   } else {
     std::error_code ignored;
     std::filesystem::remove_all(options.folder, ignored);

@@ -28,8 +28,9 @@ struct Side {
 };
 
 Result<Side> side_of(const std::string& reference, const Args& sets, const Invocation& call) {
-  const ReferencedRun run = ORDEAL_TRY(referenced_run(reference, call.value(flag::kRunsDir),
-                                                      call.color(), call.specs, call.env, sets));
+  ReferencedRun run = ORDEAL_TRY(referenced_run(reference, call.value(flag::kRunsDir), call.color(),
+                                                call.specs, call.env, sets));
+  add_control_overrides(run);
   std::string name = shell_quote(reference);
   for (const std::string& set : sets) name += " --set " + shell_quote(set);
   return Side{name, run};

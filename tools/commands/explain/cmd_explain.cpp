@@ -117,6 +117,7 @@ class Explainer {
     Scenario scenario = scenario_;
     scenario.focus = FailurePattern::exactly(record().key);
     if (!result.ended_by.empty()) scenario.run_time = result.simulated - result.setup_time;
+    omit_faults_of_known_bugs(scenario);
     probability_ = find_failure_probability(
         scenario, *validated_.spec, options_, *scenario.focus, broken_at(result),
         continuation_options(jobs),
@@ -150,6 +151,14 @@ class Explainer {
   }
 
  private:
+  // A known bug with the same key would count as this failure.
+  void omit_faults_of_known_bugs(Scenario& scenario) {
+    std::set<std::string>& kinds = options_.omitted_kinds;
+    kinds = known_needs(scenario.known_failures, record().key);
+    for (const sim::FaultRecord& fault : run_.result.faults) kinds.erase(fault.kind);
+    std::erase_if(scenario.faults, [&](auto& each) { return kinds.contains(each.fault->kind()); });
+  }
+
   const char* obstacle_to_resuming() const {
     if (scenario_.traits().rewinding == Rewinding::none) return "these nodes cannot be rewound.";
     if (run_.result.failure && crash_code(*run_.result.failure) == kStallCode)

@@ -32,6 +32,9 @@
 namespace ordeal::tools {
 namespace {
 
+// A recording is rarely repeated, so the search for further anomalies may take about a second.
+constexpr std::size_t kRecheckedOperations = 1'000'000;
+
 // Creates `folder`, or else the first of folder-2, folder-3, ... that does not exist, and sets
 // `folder` to it. Concurrent processes get different folders.
 void create_new_folder(std::string& folder, std::error_code& error) {
@@ -163,6 +166,7 @@ class RecordSession {
     const CheckedFile file = evaluate(planned);
     CheckSession session(call_, false);
     session.show(file);
+    for (const CheckedFile& control : failed_controls_) session.show(control);
     if (diagram_) session.draw(file, *diagram_);
     return is_json_ ? session.exit() : session.finish();
   }
@@ -185,6 +189,10 @@ class RecordSession {
       rows.push_back(row_of(planned, file));
     }
     if (rows.empty()) return ExitCode::inconclusive;
+    for (const CheckedFile& control : failed_controls_) {
+      counts.add(control);
+      if (violation.empty()) violation = control.name;
+    }
     const ExitCode exit =
         is_complete ? counts.exit() : worse(counts.exit(), ExitCode::inconclusive);
     if (is_json_) return exit;
@@ -219,9 +227,14 @@ class RecordSession {
       control.text = resolved_text(control.scenario);
       Recording original = std::move(latest_);
       KnownAnomalies anomalies(control.scenario);
-      result.has_passed = make(control) &&
-                          check_latest(control, anomalies).verdict() == checkers::Verdict::valid &&
-                          latest_.signal == 0;
+      if (make(control)) {
+        CheckedFile file = check_latest(control, anomalies);
+        result.has_passed = file.verdict() == checkers::Verdict::valid && latest_.signal == 0;
+        if (file.verdict() == checkers::Verdict::invalid) {
+          if (is_json_) recordings_.push_back(recording_json(control, file));
+          failed_controls_.push_back(std::move(file));
+        }
+      }
       result.keys = anomalies.keys();
       original.signal = latest_.signal;
       latest_ = std::move(original);
@@ -235,10 +248,11 @@ class RecordSession {
   CheckedFile evaluate(const PlannedRecording& planned) {
     KnownAnomalies known(planned.scenario, std::bind_front(&RecordSession::recurs_without, this,
                                                            std::cref(planned.scenario)));
+    const auto position = std::ssize(recordings_);  // Control recordings come after this one.
     CheckedFile file = check_latest(planned, known);
     file.has_known_failure = known.has_known();
     for (const std::string& text : known.warnings()) warn(text);
-    if (is_json_) recordings_.push_back(recording_json(planned, file));
+    if (is_json_) recordings_.insert(recordings_.begin() + position, recording_json(planned, file));
     return file;
   }
 
@@ -255,26 +269,28 @@ class RecordSession {
       CheckedFile checked =
           check_read_file({.name = all.name}, request, std::move(latest_.history));
       latest_.history = {std::move(checked.history), {}, all.format, {}, ""};
-      checkers::Report& report = checked.reports.front();
-      if (report.verdict == checkers::Verdict::invalid &&
-          !planned.scenario.known_failures.empty()) {
-        const auto recheck = [&](const checkers::History& relaxed) {
-          return check_read_file({.name = all.name}, request_for(check),
-                                 {relaxed, {}, all.format, {}, ""})
-              .reports.front();
-        };
-        report = known.set_aside(
-            check.name,
-            list_anomalies(planned.scenario, check, *latest_.history.history, report, recheck));
+      const auto recheck = [&](const checkers::History& relaxed) {
+        return check_read_file({.name = all.name}, request_for(check),
+                               {relaxed, {}, all.format, {}, ""})
+            .reports.front();
+      };
+      if (const checkers::Report& first = checked.reports.front();
+          first.verdict == checkers::Verdict::invalid) {
+        checked.reports = known.set_aside(
+            check.name, list_anomalies(planned.scenario, check, *latest_.history.history, first,
+                                       recheck, kRecheckedOperations));
       }
-      all.reports.push_back(supported_report(latest_, check, std::move(report)));
+      for (checkers::Report& report : checked.reports)
+        all.reports.push_back(supported_report(latest_, check, std::move(report)));
       if (diagram_) all.orders.push_back(std::move(checked.orders.front()));
+      if (diagram_) all.orders.resize(all.reports.size());
     }
     all.history = std::move(latest_.history.history);
     for (const CheckResult& check : std::vector(latest_.service_checks)) {
-      const checkers::Report report = check.evaluation() == Evaluation::violated
-                                          ? known.set_aside(check.name, {{report_of(check)}, true})
-                                          : report_of(check);
+      const checkers::Report report =
+          check.evaluation() == Evaluation::violated
+              ? known.set_aside(check.name, {{report_of(check)}, true}).front()
+              : report_of(check);
       all.reports.push_back(supported_report(latest_, check.check, report));
     }
     return all;
@@ -389,6 +405,7 @@ class RecordSession {
     bool has_passed = false;
   };
   std::map<std::set<std::string>, ControlResult> controls_;  // By the omitted kinds of fault.
+  std::vector<CheckedFile> failed_controls_;
   // For --json
   Json recordings_ = Json::array();
   Args errors_, warnings_;

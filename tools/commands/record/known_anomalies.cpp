@@ -5,14 +5,15 @@
 
 namespace ordeal::tools {
 
-checkers::Report KnownAnomalies::set_aside(const std::string& check, const AnomalyList& anomalies) {
+std::vector<checkers::Report> KnownAnomalies::set_aside(const std::string& check,
+                                                        const AnomalyList& anomalies) {
   std::set<std::string> kinds;
   for (const sim::PlannedFault& planned : scenario_.faults) kinds.insert(planned.fault->kind());
   for (const sim::RandomFaults& random : scenario_.random_faults) {
     kinds.insert(random.kinds.begin(), random.kinds.end());
     if (random.repeated) kinds.insert(random.repeated->kind());
   }
-  std::optional<checkers::Report> first_new;
+  std::vector<checkers::Report> reports;
   std::set<std::string> known_codes;
   std::string doubt = anomalies.is_complete ? "" : kPartlyCheckedText;
   for (const checkers::Report& report : anomalies.reports) {
@@ -26,25 +27,27 @@ checkers::Report KnownAnomalies::set_aside(const std::string& check, const Anoma
     if (outcome == Recurrence::undecided) doubt = unconfirmed_text(key, needs);
     if (outcome == Recurrence::same_failure) occurred_.push_back(refuted_text(key, needs));
     if (entries.empty() || outcome == Recurrence::same_failure) {
-      if (!first_new) first_new = report;
+      // One report lists all of its `anomalies`.
+      if (reports.empty() || report.anomalies.empty()) reports.push_back(report);
       continue;
     }
     has_known_ = true;
     known_codes.insert(report.code);
     occurred_.push_back(known_failure_text(scenario_, key, report.title));
   }
-  if (first_new) {  // Only the new anomalies decide whether the verdict needs the final reads.
-    std::erase_if(first_new->anomalies, [&](const checkers::AnomalyReport& anomaly) {
+  if (!reports
+           .empty()) {  // Only the new anomalies decide whether the verdict needs the final reads.
+    std::erase_if(reports.front().anomalies, [&](const checkers::AnomalyReport& anomaly) {
       return known_codes.contains(anomaly.code);
     });
-    return *first_new;
+    return reports;
   }
   checkers::Report rest;
   rest.checker = check + " apart from known failures";
-  if (doubt.empty()) return rest;
+  if (doubt.empty()) return {rest};
   rest.verdict = checkers::Verdict::unknown;
   rest.refusal = doubt;
-  return rest;
+  return {rest};
 }
 
 std::vector<std::string> KnownAnomalies::warnings() const {

@@ -21,9 +21,9 @@ class KnownAnomalies {
   explicit KnownAnomalies(const Scenario& scenario, Control control = {})
       : scenario_(scenario), control_(std::move(control)) {}
 
-  /// Returns the first of the anomalies of `check` that is not known. If there is none, returns a
-  /// valid report, or an unknown one if the list is incomplete.
-  checkers::Report set_aside(const std::string& check, const AnomalyList& anomalies);
+  /// Returns the anomalies of `check` that are not known. If there are none, returns one report,
+  /// which is valid, or unknown if the list is incomplete.
+  std::vector<checkers::Report> set_aside(const std::string& check, const AnomalyList& anomalies);
   /// Returns a line for each known failure that has occurred, and for each entry that has not.
   std::vector<std::string> warnings() const;
   /// Returns the keys of all anomalies so far, known or not.

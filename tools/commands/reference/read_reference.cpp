@@ -11,7 +11,9 @@ Result<WatchedRun> read_reference(const Invocation& call) {
                                                 call.color(), call.specs, call.env));
   if (!run.stored || !run.stored->is_nondeterministic) {
     Watchdog::clear_interrupt();
-    return WatchedRun{std::move(run), std::make_unique<Watchdog>(&exit_on_stall)};
+    WatchedRun watched{std::move(run), std::make_unique<Watchdog>(&exit_on_stall)};
+    add_control_overrides(watched);
+    return watched;
   }
   const std::filesystem::path diagram = run.stored->folder / kHtmlReportFile;
   const std::string shown =

@@ -331,19 +331,24 @@ RunResult run_past_known_crashes(const Scenario& scenario, const protocols::Prot
                                  RunOptions& options, bool wants_sanitizer_report) {
   constexpr std::size_t kCrashesMax = 100;
   std::vector<sim::Failure>& crashes = options.known_crashes;
-  for (crashes.clear();;) {
-    RunResult result = run_once(scenario, spec, options, wants_sanitizer_report);
-    // A kill precedes its crash, and may itself crash in a destructor.
-    const auto covers = [&](const sim::Failure& crash) {
-      return crash.time > result.failure->time ||
-             (crash.time == result.failure->time && crash.node == result.failure->node);
+  crashes.clear();
+  RunResult result = run_once(scenario, spec, options, wants_sanitizer_report);
+  while (result.failure && is_known_crash_of_node(scenario, *result.failure) &&
+         crashes.size() < kCrashesMax && Watchdog::interrupted() == 0) {
+    const sim::Failure crash = *result.failure;
+    const auto is_same = [&](const sim::Failure& other) {
+      return other.time == crash.time && other.node == crash.node;
     };
-    if (!result.failure || !is_known_crash_of_node(scenario, *result.failure) ||
-        std::ranges::any_of(crashes, covers) || crashes.size() == kCrashesMax ||
-        Watchdog::interrupted() != 0)
-      return result;
-    crashes.push_back(*result.failure);
+    if (std::ranges::any_of(crashes, is_same)) break;
+    crashes.push_back(crash);
+    RunResult longer = run_once(scenario, spec, options, wants_sanitizer_report);
+    if (longer.known_exits.size() < crashes.size()) {  // The node could not be killed.
+      crashes.pop_back();
+      break;
+    }
+    result = std::move(longer);
   }
+  return result;
 }
 
 }  // namespace

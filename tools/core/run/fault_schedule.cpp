@@ -58,6 +58,10 @@ void FaultSchedule::draw(sim::Time now, sim::Time until) {
 }
 
 void FaultSchedule::add(std::size_t source, std::vector<sim::PlannedFault> faults) {
+  std::erase_if(faults, [this](const sim::PlannedFault& planned) {
+    return !options_.omitted_kinds.empty() &&
+           options_.omitted_kinds.contains(planned.fault->kind());
+  });
   if (options_.list_decisions) plan_.insert(plan_.end(), faults.begin(), faults.end());
   if (!is_withholding_) return driver_.add(source, std::move(faults));
   for (sim::PlannedFault& fault : faults) withheld_.push_back({source, std::move(fault)});

@@ -41,10 +41,10 @@ bool forget_result(checkers::Operation& operation) {
 
 }  // namespace
 
-AnomalyList list_anomalies(
-    const Scenario& scenario, const Check& check, const checkers::History& history,
-    const checkers::Report& report,
-    const std::function<checkers::Report(const checkers::History&)>& recheck) {
+AnomalyList list_anomalies(const Scenario& scenario, const Check& check,
+                           const checkers::History& history, const checkers::Report& report,
+                           const std::function<checkers::Report(const checkers::History&)>& recheck,
+                           std::size_t budget) {
   AnomalyList list{{report}, !report.anomalies.empty()};
   const auto is_new = [&](const std::string& code) {
     return std::ranges::count(list.reports, code, &checkers::Report::code) == 0;
@@ -59,8 +59,8 @@ AnomalyList list_anomalies(
   if (list.is_complete || ((scenario.expect.violation || seeks_other) && !may_be_accepted))
     return list;
   std::vector operations(history.operations().begin(), history.operations().end());
-  // The budget counts checked operations. It is larger if the run would otherwise be accepted.
-  std::size_t rounds = (may_be_accepted ? 5'000'000 : 20'000) / (operations.size() + 1);
+  // The budget is larger if the run would otherwise be accepted.
+  std::size_t rounds = (may_be_accepted ? 5'000'000 : budget) / (operations.size() + 1);
   for (checkers::Report last = report; rounds-- > 0 && last.culprit;) {
     if (scenario.focus && scenario.focus->matches({last.code, check.name})) break;
     if (!forget_result(operations[*last.culprit])) break;

@@ -23,11 +23,11 @@ struct AnomalyList {
 
 /// Returns the anomalies of `history`, given the `report` of `check` that it is invalid. Some
 /// checkers stop at the first impossible operation. Its result is then forgotten, and `recheck` is
-/// called, a bounded number of times. That only permits more orders, so each further anomaly is
-/// one of the real history.
-AnomalyList list_anomalies(
-    const Scenario& scenario, const Check& check, const checkers::History& history,
-    const checkers::Report& report,
-    const std::function<checkers::Report(const checkers::History&)>& recheck);
+/// called, on about `budget` operations in all. That only permits more orders, so each further
+/// anomaly is one of the real history.
+AnomalyList list_anomalies(const Scenario& scenario, const Check& check,
+                           const checkers::History& history, const checkers::Report& report,
+                           const std::function<checkers::Report(const checkers::History&)>& recheck,
+                           std::size_t budget = 20'000);
 
 }  // namespace ordeal::tools

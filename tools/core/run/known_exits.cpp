@@ -64,7 +64,11 @@ void KnownExits::on_lifecycle_change(sim::NodeId id) {
 void KnownExits::kill_instead_of(const sim::Failure& crash, bool may_restart) {
   const sim::NodeId id = world_.find(crash.node)->id();
   if (are_kills_canceled_ || !world_.is_up(id)) return;
-  const AfterExit next = admit(id, crash, may_restart);
+  // A fault may start the node again at the very instant of its crash.
+  const bool is_repeated = std::ranges::any_of(exits_, [&](const sim::Failure& exit) {
+    return exit.time == crash.time && exit.node == crash.node;
+  });
+  const AfterExit next = is_repeated ? AfterExit::stay_down : admit(id, crash, may_restart);
   if (next != AfterExit::fail) world_.kill(id);
   // The message that has caused the crash must not reach the next incarnation.
   if (next == AfterExit::restart)

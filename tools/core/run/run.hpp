@@ -83,6 +83,7 @@ struct RunOptions {
   bool has_timed_phases = true;
   /// The crashes of C++ nodes that are replaced by kills; see find_known_crashes().
   std::vector<sim::Failure> known_crashes = {};
+  std::set<std::string> omitted_kinds = {};  ///< Random faults of these kinds do not happen.
   sim::StackPool* stacks = nullptr;
   /// Called with the world before its first event and with null after its last, e.g. for a
   /// watchdog.
@@ -220,9 +221,11 @@ struct ChoiceResult {
   std::vector<sim::PlannedFault> plan;                   ///< likewise; includes random faults
   std::vector<Step> requests;                            ///< likewise; the workload's requests
   std::vector<sim::process::ThreadPause> thread_pauses;  ///< likewise
-  /// The overrides that run_scenario() has added to let time pass in busy loops. Passing them to
-  /// the same run saves the time that it takes to find those loops.
+  /// The overrides that were added to the requested ones, such as those with which run_scenario()
+  /// lets time pass in busy loops. Passing them to the same run saves the time to find them.
   sim::Overrides added_overrides;
+  /// Those of them that omit the faults of a known failure; see confirm_known_failures().
+  sim::Overrides control_overrides;
   std::vector<std::string> unused_overrides;
   std::vector<sim::BadOverride> bad_overrides;
 };
@@ -239,6 +242,8 @@ struct RunResult {
   std::vector<sim::Failure> known_exits;
   /// For each of them, the time until its node was started again, which may be kEndOfTime.
   std::vector<Outage> known_downtimes;
+  /// The known failures of the run that this one has replaced; see replace_by_control_run().
+  std::vector<RunFailure> replaced_failures;
   /// True if all servers were up, and none crashed, once the workload had ended.
   bool have_servers_recovered = false;
   FailurePattern focus;  ///< the scenario's `focus`, or else `guards.breaks`; may be empty

@@ -104,6 +104,7 @@ RunRecord record_of(const Scenario& scenario, const RunResult& result) {
   add_assertions(result, record);
   record.diagnostics = reported_sections(result);
   record.warnings = result.warnings;
+  record.control_overrides = result.choices.control_overrides;
   record.unused_overrides = result.choices.unused_overrides;
   record.bad_overrides = result.choices.bad_overrides;
   return record;

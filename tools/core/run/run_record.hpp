@@ -146,6 +146,7 @@ struct RunRecord {
   std::vector<protocols::Diagnostic> diagnostics;
   std::vector<Metric> metrics;  ///< Only those of load_metrics(), unless events were analyzed.
   std::vector<protocols::Warning> warnings;
+  sim::Overrides control_overrides;  ///< See ChoiceResult.
   std::vector<std::string> unused_overrides;
   std::vector<sim::BadOverride> bad_overrides;
   std::optional<Trial> trial;      ///< Not in JSON.

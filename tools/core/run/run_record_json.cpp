@@ -234,6 +234,7 @@ void list_members(JsonMembers& json, RunRecord& record) {
   json.unless_empty("diagnostics", record.diagnostics);
   json.unless_empty("numbers", record.metrics);
   json.required("warnings", record.warnings);
+  json.unless_empty("control_overrides", record.control_overrides);
   json.unless_empty("unused_overrides", record.unused_overrides);
   json.unless_empty("bad_overrides", record.bad_overrides);
   if (!json.is_reading()) return;

@@ -90,6 +90,9 @@ std::vector<RunFailure> RunResult::failures() const {
     all.push_back({failure_key(exit), RunVerdict::broken, failure_title(exit),
                    exit.time.time_since_epoch().count(), 0, true});
   }
+  for (const RunFailure& known : replaced_failures) {
+    if (std::ranges::count(all, known.key, &RunFailure::key) == 0) all.push_back(known);
+  }
   return all;
 }
 

@@ -103,6 +103,19 @@ std::string refuted_text(const FailureKey& key, const std::set<std::string>& kin
   return key.name() + " is not the known failure: it also occurs without " + joined(kinds, ", ");
 }
 
+bool has_new_failure(const RunResult& result) {
+  return !std::ranges::all_of(result.failures(), &RunFailure::is_known) &&
+         !(result.failure && result.failure->kind == sim::FailureKind::script);
+}
+
+void replace_by_control_run(RunResult& result, RunResult control,
+                            const std::set<std::string>& kinds) {
+  control.replaced_failures = result.failures();
+  control.warnings.push_back({"", "this is the run without the " + joined(kinds, " and ") +
+                                      " after which the seed seemed to have only known failures"});
+  result = std::move(control);
+}
+
 std::string unconfirmed_text(const FailureKey& key, const std::set<std::string>& kinds) {
   return key.name() + " may not be the known failure: the run without " + joined(kinds, ", ") +
          " did not pass either";

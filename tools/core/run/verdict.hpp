@@ -38,6 +38,15 @@ Scenario without_fault_kinds(Scenario scenario, const std::set<std::string>& kin
 /// Returns the warning that `key` has recurred in a run without faults of these kinds.
 std::string refuted_text(const FailureKey& key, const std::set<std::string>& kinds);
 
+/// Returns true if the run has a failure that is not known, other than a deviation from its script.
+bool has_new_failure(const RunResult& result);
+
+/// Replaces `result`, which has only known failures, by `control`, its run without faults of these
+/// `kinds`. The faults of a known bug may keep every seed from reaching another one, or give it a
+/// misleading witness. REQUIRES: has_new_failure(control).
+void replace_by_control_run(RunResult& result, RunResult control,
+                            const std::set<std::string>& kinds);
+
 /// Returns the reason why a run with `key` is inconclusive if its control run has decided nothing.
 std::string unconfirmed_text(const FailureKey& key, const std::set<std::string>& kinds);
 

@@ -168,11 +168,15 @@ void DetailedRun::sample_determinism() {
   mark_nondeterministic(validated_, requested_, run_, stacks_);
 }
 
+// A control run is saved in the place of the seed's run, whose scenario leads to it again.
+void DetailedRun::create_folder() {
+  sim::Overrides overrides = requested_.overrides;
+  for (const auto& [name, value] : record().control_overrides) overrides.erase(name);
+  folder_.emplace(session_.flags().runs_dir, validated_.scenario, requested_.seed, overrides);
+}
+
 void DetailedRun::examine(ExamineOptions examine_options) {
-  if (examine_options.saves) {
-    folder_.emplace(session_.flags().runs_dir, validated_.scenario, requested_.seed,
-                    requested_.overrides);
-  }
+  if (examine_options.saves) create_folder();
   check_exec_determinism(validated_, requested_, run_, stacks_);
   if (!examine_options.reruns) confirm_failure();
   if (examine_options.reruns) {
@@ -186,8 +190,7 @@ void DetailedRun::examine(ExamineOptions examine_options) {
 void DetailedRun::save_report() {
   analysis().explain();
   classify_histories(validated_, run_);
-  folder_.emplace(session_.flags().runs_dir, validated_.scenario, requested_.seed,
-                  requested_.overrides);
+  create_folder();
   locate_log_files(&*folder_, run_.result.protocol.diagnostics);
   print_outcome(false);
 }

@@ -56,6 +56,7 @@ class DetailedRun {
   void save_report();
 
  private:
+  void create_folder();
   bool is_nondeterministic() const {
     return result().determinism == protocols::Determinism::nondeterministic;
   }

@@ -94,15 +94,15 @@ std::optional<std::string> first_divergence(const ValidatedScenario& validated,
   return found.value_or("One run has more events than the other.");
 }
 
-FinishedRun finished(const ValidatedScenario& validated, const ExecuteOptions& requested,
+FinishedRun finished(const ValidatedScenario& validated, const RunOptions& options,
                      RunResult result, std::chrono::steady_clock::time_point begin) {
   const auto wall = std::chrono::steady_clock::now() - begin;
-  confirm_known_failures(validated.scenario, *validated.spec, requested.overrides, result);
+  confirm_known_failures(validated.scenario, *validated.spec, options, result);
   const std::optional<FailurePattern>& focus = validated.scenario.focus;
   if (focus && result.verdict >= RunVerdict::broken && !result.has(*focus))
     result.warnings.push_back({"", "this is another failure than the focus, " + focus->text()});
   FinishedRun run{std::move(result), {}};
-  if (validated.fuzzer) describe_draw(validated, requested.decisions, run.result);
+  if (validated.fuzzer) describe_draw(validated, options.list_decisions, run.result);
   run.record = record_of(validated.scenario, run.result);
   run.record.metrics = load_metrics(validated.scenario, run.result);
   run.record.wall_ns = std::chrono::duration_cast<std::chrono::nanoseconds>(wall).count();
@@ -119,7 +119,7 @@ FinishedRun execute_run(const ValidatedScenario& validated, const ExecuteOptions
   // Untraced programs may behave differently on a rerun, so retain their events.
   options.keep_events =
       options.keep_events || validated.scenario.determinism() == protocols::Determinism::unchecked;
-  return finished(validated, requested,
+  return finished(validated, options,
                   run_guarded(validated.scenario, *validated.spec, options, requested.is_reported),
                   begin);
 }
@@ -128,10 +128,10 @@ std::optional<RunRecord> execute_branch(
     const ValidatedScenario& validated, const ExecuteOptions& requested, sim::StackPool& stacks,
     BranchRunner& branches, const std::function<RunRecord(const FinishedRun&)>& summarize) {
   const auto begin = std::chrono::steady_clock::now();
-  return branches.run(validated.scenario, *validated.spec, options_of(requested, stacks),
-                      [&](RunResult& result) {
-                        return summarize(finished(validated, requested, std::move(result), begin));
-                      });
+  const RunOptions options = options_of(requested, stacks);
+  return branches.run(validated.scenario, *validated.spec, options, [&](RunResult& result) {
+    return summarize(finished(validated, options, std::move(result), begin));
+  });
 }
 
 std::uint64_t retrace(const ValidatedScenario& validated, const ExecuteOptions& requested,

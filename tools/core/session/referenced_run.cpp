@@ -1,5 +1,6 @@
 #include "tools/core/session/referenced_run.hpp"
 
+#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
@@ -8,6 +9,7 @@
 #include "tools/core/scenario/find_scenario.hpp"
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/scenario/parsers.hpp"
+#include "tools/core/session/execute_run.hpp"
 #include "tools/core/store/run_reference.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -120,6 +122,17 @@ Result<ReferencedRun> referenced_run(const std::string& text,
   run.differs_from_saved =
       !run.stored && std::filesystem::exists(folder.parent_path() / std::to_string(run.seed));
   return run;
+}
+
+void add_control_overrides(ReferencedRun& run) {
+  Scenario& scenario = run.scenario.scenario;
+  if (std::ranges::all_of(scenario.known_failures, [](auto& known) { return known.needs.empty(); }))
+    return;
+  sim::StackPool stacks(scenario.stack_size);
+  const sim::Overrides overrides =
+      run.stored ? run.stored->control_overrides
+                 : execute_run(run.scenario, {run.seed, {}}, stacks).record.control_overrides;
+  for (const auto& [name, value] : overrides) scenario.overrides[name] = value;
 }
 
 void warn_if_digest_differs(const ReferencedRun& run, std::uint64_t digest, Environment& env) {

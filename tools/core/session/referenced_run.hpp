@@ -35,6 +35,10 @@ Result<ReferencedRun> referenced_run(const std::string& text,
                                      const protocols::ProtocolCatalog& specs, Environment& env,
                                      const std::vector<std::string>& sets = {});
 
+/// Makes `run` the one that `sim run` reports for its seed, which may be a control run; see
+/// confirm_known_failures(). Performs the run if it is not saved and may be one.
+void add_control_overrides(ReferencedRun& run);
+
 /// Prints a warning to `env.err` if `digest`, from a rerun, differs from the saved run's digest.
 void warn_if_digest_differs(const ReferencedRun& run, std::uint64_t digest, Environment& env);
 

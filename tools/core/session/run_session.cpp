@@ -144,8 +144,8 @@ void RunSession::count_known_failures(const Scenario& scenario, const RunRecord&
     use.has_matched |= is_suspected_failure(record.key.code) && known.matches({record.key.code});
     for (const RunFailure& failure : record.failures) {
       // If the failure also occurs without that kind, another bug may have hidden the known one.
-      const bool has_cause =
-          known.needs.empty() || effective_kinds(record.faults).contains(known.needs);
+      const bool has_cause = known.needs.empty() || !record.control_overrides.empty() ||
+                             effective_kinds(record.faults).contains(known.needs);
       use.has_matched |= has_cause && known.matches(failure.key);
     }
   }

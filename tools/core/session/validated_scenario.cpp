@@ -17,10 +17,10 @@ ValidatedScenario ValidatedScenario::for_group(const FailureGroup& group) const 
   ValidatedScenario own = for_seed(group.first_seed);
   std::optional<FailurePattern> focus = group.focus;
   // The seed may have both bugs with this key, so the faults of the other one are left out.
-  if (group.has_sibling || is_known(scenario.known_failures, group.key)) {
+  if (group.has_sibling || is_known(scenario.known_failures, group.key))
     own.overrides = group.without_other_faults;
-    for (const auto& [name, value] : own.overrides) own.scenario.overrides[name] = value;
-  }
+  own.overrides.insert(group.control_overrides.begin(), group.control_overrides.end());
+  for (const auto& [name, value] : own.overrides) own.scenario.overrides[name] = value;
   const bool may_lead_with_other =
       !own.overrides.empty() || (scenario.focus && !scenario.focus->matches(group.key));
   if (!focus && may_lead_with_other) focus = FailurePattern::of(group.key);

@@ -188,6 +188,7 @@ Result<StoredRun> read_run(const fs::path& folder) {
     stored.arguments = json.value("argv", std::vector<std::string>());
     if (const auto stated = json.find("stated_settings"); stated != json.end())
       stored.stated_settings = stated->get<std::vector<std::string>>();
+    stored.control_overrides = json.value("control_overrides", sim::Overrides());
     stored.seed = json.at("seed");
     stored.events = json.at("events");
     stored.sim = json.at("sim");

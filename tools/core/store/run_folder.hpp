@@ -135,6 +135,7 @@ struct StoredRun {
   std::string violated;                     ///< The check of RunRecord::key.
   std::optional<sim::Time> before_failure;  ///< See RunToSave.
   bool is_nondeterministic = false;         ///< true if the same arguments do not reproduce the run
+  sim::Overrides control_overrides;         ///< Not in scenario.yaml; see ChoiceResult.
   BinaryHashes binaries;                    ///< See NodeBackend::binary_hashes().
 
   std::filesystem::path scenario_yaml() const { return folder / "scenario.yaml"; }

@@ -21,8 +21,12 @@ std::size_t FailureGroups::index_of(FailureGroup group) {
     return std::tie(other.key, other.verdict, other.expected, other.is_known) ==
            std::tie(group.key, group.verdict, group.expected, group.is_known);
   };
+  const auto narrows = [&](const FailureGroup& other) {  // See FailureClassifier::classify().
+    return group.needs && (!other.needs || (!group.needs->empty() &&
+                                            std::ranges::includes(*other.needs, *group.needs)));
+  };
   const auto is_same = [&](const FailureGroup& other) {
-    return has_key(other) && (other.needs == group.needs || !other.needs || !group.needs);
+    return has_key(other) && (other.needs == group.needs || !group.needs || narrows(other));
   };
   if (groups_.size() >= kGroupsMax && std::ranges::none_of(groups_, is_same)) {
     group.key = {.cause = "other"};
@@ -30,7 +34,7 @@ std::size_t FailureGroups::index_of(FailureGroup group) {
     group.needs.reset();
   }
   if (const auto same = std::ranges::find_if(groups_, is_same); same != groups_.end()) {
-    if (!same->needs) same->needs = group.needs;
+    if (narrows(*same)) same->needs = group.needs;
     return static_cast<std::size_t>(same - groups_.begin());
   }
   for (FailureGroup& other : groups_) {
@@ -54,7 +58,8 @@ std::vector<std::size_t> FailureGroups::add(const RunRecord& record) {
     const std::size_t index =
         index_of({failure.verdict, failure.key, failure.description, 0, record.seed, failure.line,
                   record.expected || failure.is_known, failure.is_known, failure.needs, false,
-                  focus_for(record, failure.key), failure.without_other_faults});
+                  focus_for(record, failure.key), failure.without_other_faults,
+                  failure.is_known ? sim::Overrides() : record.control_overrides});
     if (std::ranges::count(indices, index) == 0)
       indices.insert(is_leading ? indices.begin() : indices.end(), index);
   }
@@ -72,7 +77,8 @@ void FailureClassifier::classify(RunRecord& record, const Reproducer& reproducer
   bool is_decided = true;
   const Reproducer cached([&](const Variation& variation) {
     const auto [run, is_new] = runs.try_emplace(variation.disabled_faults);
-    if (is_new) run->second = reproducer.run(variation).record;
+    if (is_new)
+      run->second = reproducer.run({variation.disabled_faults, record.control_overrides}).record;
     is_decided &= run->second.events != 0;
     return Reproduction{
         run->second.has(record.key) ? Recurrence::same_failure : Recurrence::no_failure,
@@ -122,15 +128,20 @@ FailureClassifier::Kinds FailureClassifier::needs_of(RunFailure& failure, const 
   };
   if (!is_tested) {
     for (const Kinds& needs : classes.needs) {
-      if (needs.empty() || !like(needs).empty()) return needs;
+      if (std::ranges::none_of(needs, [&](auto& kind) { return like({kind}).empty(); }))
+        return needs;
     }
   }
   const bool may_need_none =
       classes.needs.empty() || std::ranges::count(classes.needs, Kinds()) != 0;
   if (may_need_none && try_removing(left)) return {};
   try_removing(known);
-  for (const Kinds& needs : classes.needs) {
-    if (!try_removing(like(needs))) return needs;
+  for (Kinds& needs : classes.needs) {
+    if (try_removing(like(needs))) continue;
+    // The first failure may have needed a kind only for its timing, which hides that kind's bugs.
+    if (needs.size() > 1)
+      std::erase_if(needs, [&](const std::string& kind) { return try_removing(like({kind})); });
+    return needs;
   }
   for (const std::string& kind : Kinds(left)) try_removing({kind});
   return left;

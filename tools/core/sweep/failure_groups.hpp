@@ -26,6 +26,7 @@ struct FailureGroup {
   bool has_sibling = false;                  ///< Another group has this key and needs other faults.
   std::optional<FailurePattern> focus = {};  ///< focus_for() the first seed.
   sim::Overrides without_other_faults = {};  ///< For the first seed; see RunFailure.
+  sim::Overrides control_overrides = {};     ///< For the first seed; see ChoiceResult.
 
   /// Returns the code, such as "LIN001", or the verdict, such as "broken", if there is no code.
   std::string label() const { return key.code.empty() ? run_verdict_text(verdict) : key.code; }
@@ -55,8 +56,9 @@ class FailureClassifier {
  public:
   /// Sets RunFailure::needs for the leading failure of `record`. The first failure with a key gets
   /// a minimal set of kinds. A later one gets the same set if it vanishes without those kinds, or
-  /// else a set of its own. That takes a run of `reproducer`, so after the first 32 only one in 16
-  /// is tested, and each that lacks those kinds. `known` are the scenario's known failures.
+  /// else a set of its own. If it needs only some of them, the set is narrowed. That takes a run of
+  /// `reproducer`, so after the first 32 only one in 16 is tested, and each that lacks those kinds.
+  /// `known` are the scenario's known failures.
   void classify(RunRecord& record, const Reproducer& reproducer,
                 const std::vector<KnownFailure>& known);
 

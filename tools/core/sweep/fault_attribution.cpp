@@ -4,6 +4,7 @@
 #include <map>
 
 #include "tools/core/crash/guarded_run.hpp"
+#include "tools/core/crash/watchdog.hpp"
 #include "tools/core/run/crash_codes.hpp"
 #include "tools/core/run/evidence.hpp"
 #include "tools/core/run/further_anomalies.hpp"
@@ -96,7 +97,6 @@ class Attributor {
   std::map<FaultIds, Recurrence> outcomes_;
 };
 
-// The faults of a known failure may keep every seed from reaching another bug.
 void warn_of_new_failures(const RunRecord& original, const RunRecord& control,
                           const std::set<std::string>& kinds, RunResult& result) {
   for (const RunFailure& other : control.failures) {
@@ -105,6 +105,25 @@ void warn_of_new_failures(const RunRecord& original, const RunRecord& control,
                                        " has another failure, " + other.key.located_name() +
                                        "; remove those faults from the scenario to see it"});
   }
+}
+
+// Repeats the control run with the outputs of `options`. Returns true if it has replaced `result`.
+bool adopt_control_run(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                       RunOptions options, const Variation& variation,
+                       const std::set<std::string>& kinds, RunResult& result) {
+  const ProbeScope probes;
+  options.on_event = nullptr;
+  for (const auto& [name, value] : variation.all_overrides()) options.overrides[name] = value;
+  RunResult control = run_guarded(scenario, spec, options, true);
+  if (!has_new_failure(control) || Watchdog::interrupted()) return false;
+  confirm_known_failures(scenario, spec, options, control);
+  ChoiceResult& choices = control.choices;
+  choices.control_overrides = Variation{variation.disabled_faults}.all_overrides();
+  choices.added_overrides.merge(variation.all_overrides());
+  std::erase_if(choices.unused_overrides,
+                [&](const std::string& name) { return choices.added_overrides.contains(name); });
+  replace_by_control_run(result, std::move(control), kinds);
+  return true;
 }
 
 }  // namespace
@@ -144,14 +163,14 @@ Recurrence run_without_kinds(const Reproducer& reproducer, const RunRecord& orig
 }
 
 void confirm_known_failures(const Scenario& scenario, const protocols::ProtocolSpec& spec,
-                            const sim::Overrides& overrides, RunResult& result) {
+                            const RunOptions& options, RunResult& result) {
   if (scenario.known_failures.empty()) return;
   for (const RunFailure& failure : result.failures()) {
     const auto kinds = kinds_to_confirm(scenario, failure.key, effective_kinds(result.faults));
     if (kinds.empty()) continue;
     const RunRecord record = record_of(scenario, result);
     Variation variation{.overrides = result.choices.added_overrides};
-    const Reproducer reproducer(scenario, spec, record, overrides, failure.key);
+    const Reproducer reproducer(scenario, spec, record, options.overrides, failure.key);
     RunRecord control;
     const Reproducer observed([&](const Variation& each) {
       const ProbeScope probes;  // A crash of the control run is not one of the seed.
@@ -160,6 +179,9 @@ void confirm_known_failures(const Scenario& scenario, const protocols::ProtocolS
       return reproduction;
     });
     const Recurrence outcome = run_without_kinds(observed, record, kinds, variation);
+    if (!has_new_failure(result) && !std::ranges::all_of(control.failures, &RunFailure::is_known) &&
+        adopt_control_run(scenario, spec, options, variation, kinds, result))
+      return;
     warn_of_new_failures(record, control, kinds, result);
     if (outcome == Recurrence::undecided) {
       add_inconclusive_reason(kPartlyCheckedCode, unconfirmed_text(failure.key, kinds), result);

@@ -33,9 +33,11 @@ void add_attributions(const std::vector<FaultAttribution>& attributions, RunReco
 Recurrence run_without_kinds(const Reproducer& reproducer, const RunRecord& original,
                              const std::set<std::string>& kinds, Variation& variation);
 
-/// Repeats the run for each failure that is known only if it needs a kind of fault. If it
-/// recurs without those faults, it is no longer marked as known, and the verdict changes.
+/// Repeats the run, which had `options`, for each failure that is known only if it needs a kind of
+/// fault. If this control run has a new failure and `result` has none, it replaces `result`, and
+/// ChoiceResult::control_overrides is set. Otherwise, a failure that recurs is no longer marked as
+/// known.
 void confirm_known_failures(const Scenario& scenario, const protocols::ProtocolSpec& spec,
-                            const sim::Overrides& overrides, RunResult& result);
+                            const RunOptions& options, RunResult& result);
 
 }  // namespace ordeal::tools
