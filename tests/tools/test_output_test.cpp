@@ -177,6 +177,16 @@ TEST_CASE("a failure counts outside a test case, and in a truncated report") {
   CHECK(read_test_output("<testsuite><testcase name='a'><failure>x").is_incomplete);
 }
 
+TEST_CASE("the subtests of unittest fail at different sites, unless they differ only in numbers") {
+  std::string text;
+  for (const std::string subtest : {"[banner]", "(size=1)", "(size=20)"})
+    text += "FAIL: test_api (a.T) " + subtest + "\n  File \"a.py\", line 6\nAssertionError\n";
+  const TestOutput output = read_test_output(text);
+  REQUIRE(output.failed.size() == 2);
+  CHECK(output.failed[0].site == "a.py:6 [banner]");
+  CHECK(output.failed[1].site == "a.py:6 (size=N)");
+}
+
 TEST_CASE("a test that is not listed has passed only if nothing was skipped") {
   CHECK(read_test_output("..\nRan 2 tests in 0.1s\nOK").has_passed({"test_pay"}));
   CHECK_FALSE(read_test_output(".s\nRan 2 tests in 0.1s\nOK (skipped=1)").has_passed({"test_pay"}));
@@ -228,7 +238,7 @@ TEST_CASE("a known test does not hide the death of a process of node --test") {
   const auto cause_after = [](sim::process::ExitStatus status, const char* events) {
     TestSteps steps(
         {}, [](std::string_view text, auto&) { return read_test_output(text); }, {},
-        [](const ReportedTest&) { return true; });
+        [](const protocols::ViolationKey&) { return true; });
     steps.on_redirected_output(events, 3);
     CHECK_FALSE(steps.on_exit(
         {.id = 3, .status = status, .program = {"node"}, .parent = 2, .parent_name = "node"}));

@@ -90,9 +90,11 @@ void locate_assertions(const Lines& lines, std::vector<ReportedTest>& failed) {
     }
     if (current != nullptr) sections[current].push_back(line);
   }
-  for (ReportedTest& test : failed)
+  for (ReportedTest& test : failed) {
     test.site =
         assertion_site(test.details.empty() ? sections[&test] : split_at(test.details, '\n'));
+    if (!test.subtest.empty()) test.site += (test.site.empty() ? "" : " ") + test.subtest;
+  }
 }
 
 }  // namespace ordeal::tools

@@ -20,9 +20,7 @@ std::vector<std::string> make_error(const std::string& line) {
   return error.groups(line);
 }
 
-bool is_failed_check(const std::string& line) {
-  return line.starts_with("FAIL: ") || line.starts_with("FAILED: ");
-}
+ExitCause failed_target(const std::string& name) { return {"target " + name, ""}; }
 
 // The causes omit the exit code, which may be the number of failed checks. A target counts only
 // if neither a check nor a recursive call of make explains its failure.
@@ -36,14 +34,28 @@ std::vector<ExitCause> failed_checks_and_targets(const std::vector<std::string>&
       explained_below = INT_MAX;
     } else if (const std::vector<std::string> parts = make_error(line); !parts.empty()) {
       const int depth = std::atoi(parts[2].c_str());
-      if (depth >= std::exchange(explained_below, depth))
-        causes.push_back({"target " + parts[4], ""});
+      if (depth >= std::exchange(explained_below, depth)) causes.push_back(failed_target(parts[4]));
     }
   }
   return causes;
 }
 
 }  // namespace
+
+bool is_failed_check(const std::string& line) {
+  return line.starts_with("FAIL: ") || line.starts_with("FAILED: ");
+}
+
+std::vector<ExitCause> ignored_failures(std::string_view output) {
+  static const LogPattern ignored("^g?make[^ ]*: \\[([^]]*: )?([^]]+)] .*\\(ignored\\)$");
+  const std::vector<std::string> lines = split_at(output, '\n');
+  std::vector<ExitCause> causes = failed_checks_and_targets(lines);
+  for (const std::string& line : lines) {
+    if (const std::vector<std::string> parts = ignored.groups(line); !parts.empty())
+      causes.push_back(failed_target(parts[2]));
+  }
+  return causes;
+}
 
 // With `-k`, make says so if it gives up a goal because of another target.
 bool has_make_stopped(const sim::process::ExecutedProgram& program, std::string_view output) {

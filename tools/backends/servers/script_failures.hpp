@@ -11,6 +11,13 @@
 
 namespace ordeal::tools {
 
+/// Returns true for a line such as "FAIL: money lost".
+bool is_failed_check(const std::string& line);
+
+/// Returns the causes of the failed checks and targets in the `output` of a command that has
+/// succeeded nevertheless, as after `|| true` or a recipe that begins with `-`.
+std::vector<ExitCause> ignored_failures(std::string_view output);
+
 /// Returns a cause for each line such as "FAIL: money lost" in `output`, and for each other target
 /// of `make` that has failed. Adds the exit_cause() unless these explain the exit.
 /// `ends_with_message` is true if the last line was written to standard error just before the exit.

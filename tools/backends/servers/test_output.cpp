@@ -33,7 +33,8 @@ struct OutputPatterns {
       "(.*])? _+$"};
   LogPattern pytest_section{"^=+ (.*) =+$"};
   LogPattern unittest_failure{
-      "^(FAIL: ([^ ]+)|ERROR: (test[^ ]*|setUp[^ ]*|tearDown[^ ]*)) \\(([^)]*)"};
+      "^(FAIL: ([^ ]+)|ERROR: (test[^ ]*|setUp[^ ]*|tearDown[^ ]*)) \\(([^)]*)(\\) ([[(].*))?"};
+  LogPattern number{"[0-9]+"};
   LogPattern mocha_failure{"^  [0-9]+\\) (.+)$"}, mocha_summary{"^ *[1-9][0-9]* failing$"};
   LogPattern failure_details{
       "^=+ (FAILURES|ERRORS) =+$|^Failures:$|^ *(not ok|✖|✕|●|(--- )?FAIL(ED)?:?|ERROR:) "
@@ -233,6 +234,7 @@ std::vector<ReportedTest> failures_in_text(const Lines& lines) {
     if (const Lines parts = patterns.unittest_failure.groups(line); !parts.empty()) {
       const std::string name = parts[2] + parts[3], &path = parts[4];
       failed.push_back({name, path.ends_with('.' + name) ? path.substr(0, path.rfind('.')) : path});
+      failed.back().subtest = patterns.number.replace_all(parts[6], "N");
     }
   }
   return failed;
@@ -241,7 +243,8 @@ std::vector<ReportedTest> failures_in_text(const Lines& lines) {
 // A command may run one test several times, and fail at another assertion each time.
 bool has_same_failure(const std::vector<ReportedTest>& failed, const ReportedTest& test) {
   return std::ranges::any_of(failed, [&](const ReportedTest& each) {
-    if (each.name != test.name || each.suite != test.suite) return false;
+    if (each.name != test.name || each.suite != test.suite || each.subtest != test.subtest)
+      return false;
     std::vector both = {each, test};
     locate_assertions({}, both);
     return both[0].site == both[1].site;

@@ -12,6 +12,7 @@
 
 #include "protocols/api/property.hpp"
 #include "tools/backends/servers/test_reports.hpp"
+#include "tools/backends/supervisor/exit_cause.hpp"
 
 namespace ordeal::tools {
 
@@ -39,7 +40,8 @@ struct TestOutput {
   bool is_incomplete = false;        ///< See TestReport.
   bool has_failed_fast = false;      ///< The runner has stopped at a failure, as with `pytest -x`.
   std::size_t report_files = 0;
-  std::vector<std::string> lines;  ///< Without colors and empty lines.
+  std::vector<ExitCause> script_causes;  ///< The failures of the command if no test has failed.
+  std::vector<std::string> lines;        ///< Without colors and empty lines.
 };
 
 /// Returns the contents of a file, or nullopt if it cannot be read.

@@ -20,6 +20,7 @@ struct ReportedTest {
   Result result = Result::failed;
   std::string details = {};  ///< The message of a failure, if only the report has it.
   std::string site = {};     ///< The failed assertion, e.g. "test_a.py:12". May be empty.
+  std::string subtest = {};  ///< Of unittest, e.g. "[banner]". It becomes a part of `site`.
   char progress_mark = 0;    ///< 'F' or 'E' if the summary of pytest lists the test.
 };
 

@@ -97,8 +97,8 @@ void TestRunner::follow_steps(Execution& execution, sim::process::Command& comma
                                                             command.arguments, command.environment},
                               std::bind_front(&TestRunner::read_output, this, std::cref(test)),
                               std::bind_front(&sim::process::Host::read_file, &host),
-                              [this, &test](const ReportedTest& failed) {
-                                return control_.failures().is_known(test.name, key_of_test(failed));
+                              [this, &test](const protocols::ViolationKey& key) {
+                                return control_.failures().is_known(test.name, key);
                               });
   command.on_output = [&, next = command.on_output](int stream, std::string_view bytes) {
     steps.on_output(bytes, host.last_writer());
@@ -176,19 +176,66 @@ void TestRunner::excuse_by_outage(const Execution& execution, TestOutput output,
                   "; list the tests that must survive it under `except`");
 }
 
-// A known entry for the whole command also covers the targets that have not run.
-TestOutput TestRunner::read_results(const Execution& execution) const {
+// A command that has succeeded still fails for its masked checks, and for the guarded failure.
+std::vector<ExitCause> TestRunner::script_causes(const Execution& execution,
+                                                 ExitStatus status) const {
+  const Arguments masked = execution.steps ? execution.steps->masked_checks() : Arguments();
+  std::vector<ExitCause> causes = ignored_failures(joined(masked, "\n"));
+  const FailurePattern& guarded = control_.failures().guarded;
+  if (status.is_success() && guarded.cause.empty()) return causes;
+  Arguments lines = split_at(execution.output, '\n');
+  std::erase_if(lines, [&](const std::string& line) { return contains(masked, line); });
+  const std::string rest = joined(lines, "\n");
+  const bool ends_with_message = world_.now() <= execution.error_output_until;
+  for (const ExitCause& exit : status.is_success()
+                                   ? ignored_failures(rest)
+                                   : script_failures(status, rest, ends_with_message)) {
+    if (!status.is_success() ||
+        guarded.matches(property_failure(execution.test->name, {"", exit.cause})))
+      causes.push_back(exit);
+  }
+  return causes;
+}
+
+// Changes a successful `status` if the script has failed nevertheless. A known entry for the whole
+// command also covers the targets that have not run.
+TestOutput TestRunner::read_results(const Execution& execution,
+                                    std::optional<ExitStatus>& status) const {
   const Test& test = *execution.test;
   TestOutput output = read_output(test, execution.output, execution.reports);
   output.has_failed_fast |= output.failed.empty() && execution.steps &&
                             execution.steps->has_make_stopped() &&
                             !control_.failures().is_known(test.name, {});
+  if (status) output.script_causes = script_causes(execution, *status);
+  if (status && status->is_success() && output.failed.empty() && !output.script_causes.empty())
+    status = ExitStatus{1};
   return output;
+}
+
+// Withholds the evidence of a command whose known failures may hide others.
+void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput& output,
+                                   bool is_undecided) {
+  const std::string& name = execution.test->name;
+  const bool may_have_other_check =
+      execution.steps && execution.steps->has_failed_after_check() && output.failed.empty() &&
+      !control_.failures().is_known(name, {}) &&
+      output.script_causes.size() > execution.steps->masked_checks().size();
+  const char* reason =
+      is_undecided
+          ? " has a step that reads the test results and fails, perhaps because of the known "
+            "test; let that step print the failed tests, or rely on the runner's exit status"
+      : output.has_failed_fast ? " stopped at a known failure; let it run the other tests"
+      : may_have_other_check   ? " has a step that fails after its known failure; end each failed "
+                                 "check with a `FAIL:` line"
+                               : nullptr;
+  if (reason == nullptr) return;
+  unmet_.insert(name + ", past its known failure");
+  caveats_.insert(name + reason);
 }
 
 void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> status) {
   Test& test = *execution.test;
-  TestOutput output = read_results(execution);
+  TestOutput output = read_results(execution, status);
   std::optional<ExitCause> other_failure;
   bool is_undecided = false;
   if (execution.steps && status) {
@@ -226,15 +273,7 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
     test.has_passed = true;
     test.has_passed_since_fault |= has_faults_begun();
     test.is_failing = false;
-    if (!has_passed && (output.has_failed_fast || is_undecided)) {
-      unmet_.insert(test.name + ", past its known failure");
-      caveats_.insert(
-          test.name +
-          (is_undecided
-               ? " has a step that reads the test results and fails, perhaps because of the known "
-                 "test; let that step print the failed tests, or rely on the runner's exit status"
-               : " stopped at a known failure; let it run the other tests"));
-    }
+    if (!has_passed) note_hidden_steps(execution, output, is_undecided);
     if (has_passed) properties_.held(test.property);
   } else {
     has_failed_ = true;
@@ -280,10 +319,9 @@ bool TestRunner::report_failures(const Execution& execution, const TestOutput& o
   if (!status) {
     report(nullptr, {"", "timeout", ""});
   } else if (other_failure || !output.explains_exit(status->code) || status->signal != 0) {
-    const bool ends_with_message = world_.now() <= execution.error_output_until;
     for (const ExitCause& exit : other_failure ? std::vector{*other_failure}
                                  : output.failed.empty()
-                                     ? script_failures(*status, execution.output, ends_with_message)
+                                     ? output.script_causes
                                      : std::vector{exit_cause(*status, execution.output)})
       report(nullptr, {"", exit.cause, exit.site});
   }

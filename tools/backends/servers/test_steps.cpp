@@ -50,7 +50,7 @@ bool is_about_failures(const std::string& line, const std::vector<ReportedTest>&
 }  // namespace
 
 TestSteps::TestSteps(sim::process::ExecutedProgram command, Reader read, FileReader read_file,
-                     std::function<bool(const ReportedTest&)> is_known)
+                     std::function<bool(const protocols::ViolationKey&)> is_known)
     : command_(std::move(command)),
       read_(std::move(read)),
       read_file_(std::move(read_file)),
@@ -61,6 +61,9 @@ void TestSteps::on_output(std::string_view bytes, int process) {
   last_writer_ = process;
   youngest_writer_ = std::max(youngest_writer_, process);
   failed_step_.reset();
+  if (std::ranges::none_of(split_at(bytes, '\n'), is_failed_check)) return;
+  has_failed_check_ = true;
+  has_failed_after_check_ = false;
 }
 
 void TestSteps::on_redirected_output(std::string_view bytes, int process) {
@@ -81,7 +84,7 @@ void TestSteps::on_file_read(const std::string& path, int process) {
 }
 
 bool TestSteps::are_known(const TestOutput& output) const {
-  return !output.failed.empty() && std::ranges::all_of(output.failed, is_known_);
+  return !output.failed.empty() && std::ranges::all_of(output.failed, is_known_, key_of_test);
 }
 
 // Returns true if `text` reports only known failures, or is an excerpt of such a report.
@@ -141,7 +144,25 @@ std::optional<int> TestSteps::on_exit(const ChildExit& child) {
   stops_at_failure_ |= is_fail_fast(child.program, process.paths_read, read_file_);
   has_make_stopped_ |=
       tools::has_make_stopped(child.program, process.output + process.redirected_output);
+  if (const std::optional<int> code = mask_script(child, process)) return code;
   return mask_runner(child, process);
+}
+
+std::optional<int> TestSteps::mask_script(const ChildExit& child, const Process& process) {
+  std::vector<std::string> lines = split_at(process.output, '\n');
+  std::erase(lines, "");
+  if (lines.empty() || !has_failed_check_) return std::nullopt;
+  if (std::ranges::none_of(lines, is_failed_check)) {
+    has_failed_after_check_ |= !process.has_children && child.id == last_writer_;
+    return std::nullopt;
+  }
+  const auto is_known = [this](const ExitCause& exit) { return is_known_({"", exit.cause}); };
+  if (child.status.signal != 0 || has_failed_after_check_ ||
+      !read_(process.output, process.reports).cases.empty() ||
+      !std::ranges::all_of(script_failures(child.status, process.output, false), is_known))
+    return std::nullopt;
+  std::ranges::copy_if(lines, std::back_inserter(masked_checks_), is_failed_check);
+  return 0;
 }
 
 // Handles a `grep` for the outcome, a formatter in a runner's pipeline, and a checker of its
@@ -156,7 +177,7 @@ std::optional<int> TestSteps::mask_result_check(const ChildExit& child, const Pr
   const std::string output = process.output + process.redirected_output;
   // A quotation of a known failure may lack its site.
   const auto is_covered = [this](const ReportedTest& test) {
-    return is_known_(test) || (test.site.empty() && has_test(masked_tests_, test));
+    return is_known_(key_of_test(test)) || (test.site.empty() && has_test(masked_tests_, test));
   };
   if (!std::ranges::all_of(read_(output, {}).failed, is_covered)) return std::nullopt;
   const std::optional<int> code = is_grep ? mask_grep(child, results) : std::nullopt;

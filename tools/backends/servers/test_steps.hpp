@@ -4,7 +4,8 @@
 //
 // If all failures of a test runner are known, its parent sees the exit code 0. A step that checks
 // the runner's results likewise gets the exit code for a passing suite. The script then goes on as
-// it will after the fix, and its status concerns only the other steps.
+// it will after the fix, and its status concerns only the other steps. A script that ends with
+// known `FAIL:` lines is treated like such a runner.
 
 #include <functional>
 #include <map>
@@ -27,7 +28,7 @@ class TestSteps {
 
   /// `command` is the program of the first process.
   TestSteps(sim::process::ExecutedProgram command, Reader read, FileReader read_file,
-            std::function<bool(const ReportedTest&)> is_known);
+            std::function<bool(const protocols::ViolationKey&)> is_known);
 
   /// These receive the callbacks of sim::process::Command that have the same names.
   void on_exec(const sim::process::ExecutedProgram& program) { command_ = program; }
@@ -50,6 +51,11 @@ class TestSteps {
   void complete(TestOutput& output) const;
   /// Returns true if a failed target has kept any process of `make` from running the others.
   bool has_make_stopped() const;
+  /// Returns the `FAIL:` lines of the scripts whose exit codes were masked.
+  const std::vector<std::string>& masked_checks() const { return masked_checks_; }
+  /// Returns true if a program has printed something and failed after the last `FAIL:` line. It may
+  /// be another check, or may only have shown the details of that one.
+  bool has_failed_after_check() const { return has_failed_after_check_; }
   /// Returns the status of the last runner whose exit code was masked.
   std::optional<sim::process::ExitStatus> masked_status() const { return masked_status_; }
   /// Returns the cause of a failure that the tests of `output` do not account for, if there is one.
@@ -84,18 +90,22 @@ class TestSteps {
   std::optional<int> mask_result_check(const sim::process::ChildExit& child,
                                        const Process& process);
   std::optional<int> mask_grep(const sim::process::ChildExit& grep, const std::string& results);
+  std::optional<int> mask_script(const sim::process::ChildExit& child, const Process& process);
   std::optional<int> mask_runner(const sim::process::ChildExit& child, const Process& process);
 
   sim::process::ExecutedProgram command_;
   Reader read_;
   FileReader read_file_;
-  std::function<bool(const ReportedTest&)> is_known_;
+  std::function<bool(const protocols::ViolationKey&)> is_known_;
   std::map<int, Process> processes_;  // The running ones, by id.
   std::set<std::string> created_files_;
   int youngest_writer_ = 0;
   int last_writer_ = 0;
   bool stops_at_failure_ = false;
   bool has_make_stopped_ = false;
+  bool has_failed_check_ = false;
+  bool has_failed_after_check_ = false;
+  std::vector<std::string> masked_checks_;
   bool has_unexplained_check_ = false;  // A masked step has not mentioned a failed test.
   std::optional<sim::process::ExitStatus> masked_status_;
   std::vector<ReportedTest> masked_tests_;

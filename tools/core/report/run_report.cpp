@@ -325,7 +325,9 @@ std::string expectation_text(const Expectation& expectation) {
 
 std::string unmatched_text(const KnownFailure& known, std::uint64_t runs) {
   return known.location.text() + ": the known failure " + known.pattern.text() + " (" +
-         known.reason + ") did not occur in " + counted(runs, "run") + "; remove it if it is fixed";
+         known.reason + ") did not occur " +
+         (known.needs.empty() ? "" : "with " + known.needs + ' ') + "in " + counted(runs, "run") +
+         "; remove it if it is fixed";
 }
 
 std::string known_failure_text(const Scenario& scenario, const FailureKey& key,
