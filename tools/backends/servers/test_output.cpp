@@ -371,16 +371,6 @@ protocols::ViolationKey key_of_test(const ReportedTest& test) {
   return {test.name, test.suite.empty() ? "" : "in " + test.suite, test.site};
 }
 
-bool has_test(const std::vector<ReportedTest>& tests, const ReportedTest& wanted) {
-  return std::ranges::any_of(tests, [&](const ReportedTest& test) {
-    return test.name == wanted.name && test.suite == wanted.suite;
-  });
-}
-
-bool is_report_name(const std::string& path) {
-  return path.ends_with(".xml") || path.ends_with(".tap");
-}
-
 // A script may call several runners, so a report does not replace the text. A test that appears in
 // both keeps the name that the user sees.
 TestOutput read_test_output(std::string_view text, const TestFiles& files) {

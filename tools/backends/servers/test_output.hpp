@@ -56,11 +56,6 @@ struct TestFiles {
 /// Returns the key of a failure of `test`. Its cause names the suite, if there is one.
 protocols::ViolationKey key_of_test(const ReportedTest& test);
 
-/// Returns true if `tests` has one with the name and the suite of `wanted`.
-bool has_test(const std::vector<ReportedTest>& tests, const ReportedTest& wanted);
-
-bool is_report_name(const std::string& path);
-
 /// REQUIRES: not called from a fiber, whose stack is too small for the XML parser.
 TestOutput read_test_output(std::string_view text, const TestFiles& files = {});
 

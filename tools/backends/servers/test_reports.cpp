@@ -113,6 +113,16 @@ void check_tap_plans(const std::vector<std::string>& lines, TestReport& report) 
 
 }  // namespace
 
+bool has_test(const std::vector<ReportedTest>& tests, const ReportedTest& wanted) {
+  return std::ranges::any_of(tests, [&](const ReportedTest& test) {
+    return test.name == wanted.name && test.suite == wanted.suite;
+  });
+}
+
+bool is_report_name(const std::string& path) {
+  return path.ends_with(".xml") || path.ends_with(".tap");
+}
+
 bool has_word(const std::string& line, const std::string& word) {
   const std::string padded = ' ' + line + ' ';
   for (std::size_t at = 0; !word.empty() && (at = padded.find(word, at + 1)) != padded.npos;) {

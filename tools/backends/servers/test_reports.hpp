@@ -24,6 +24,11 @@ struct ReportedTest {
   char progress_mark = 0;    ///< 'F' or 'E' if the summary of pytest lists the test.
 };
 
+/// Returns true if `tests` has one with the name and the suite of `wanted`.
+bool has_test(const std::vector<ReportedTest>& tests, const ReportedTest& wanted);
+
+bool is_report_name(const std::string& path);
+
 /// Returns true if `line` contains `word`, and not only as a part of an identifier.
 bool has_word(const std::string& line, const std::string& word);
 

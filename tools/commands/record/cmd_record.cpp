@@ -15,10 +15,10 @@
 #include "tools/commands/check/check_files.hpp"
 #include "tools/commands/check/check_session.hpp"
 #include "tools/commands/check/stream_observer.hpp"
+#include "tools/commands/record/check_reports.hpp"
 #include "tools/commands/record/known_anomalies.hpp"
 #include "tools/commands/record/record_flags.hpp"
 #include "tools/core/cli/commands.hpp"
-#include "tools/core/run/check_run.hpp"
 #include "tools/core/run/verdict.hpp"
 #include "tools/core/scenario/load_checks.hpp"
 #include "tools/core/scenario/print.hpp"
@@ -56,43 +56,6 @@ std::string recheck_command(const std::string& file, const CheckRequest& check) 
   for (const auto& [name, value] : check.switches) command += " --" + name + ' ' + value;
   if (check.info != CheckRequest().info) command += " --info " + check.info;
   return sim_command(command);
-}
-
-// Makes a verdict unknown if the recording does not support it: a pass needs the fault, an update
-// and all final reads, and the loss of an element needs the final reads.
-checkers::Report supported_report(const Recording& recording, const Check& check,
-                                  checkers::Report report) {
-  const bool is_invalid = report.verdict == checkers::Verdict::invalid;
-  checkers::Report unknown;
-  if (!is_invalid && !recording.fault_failures.empty()) {
-    unknown.refusal = "no anomaly was found, but " + recording.fault_failures.front();
-  } else if ((!is_invalid || needs_end_of_run(check, report)) && recording.lacks_final_reads) {
-    unknown.refusal = "the final reads did not complete, so lost data would not be known";
-  } else if (report.verdict == checkers::Verdict::valid && check.is<HistoryCheck>() &&
-             recording.missing_update) {
-    unknown.refusal = *recording.missing_update;
-  } else {
-    return report;
-  }
-  unknown.checker = report.checker;
-  unknown.verdict = checkers::Verdict::unknown;
-  return unknown;
-}
-
-// Presents the result of a check of availability or load like that of a checker.
-checkers::Report report_of(const CheckResult& check) {
-  checkers::Report report;
-  report.checker = check.name;
-  if (check.evaluation() == Evaluation::violated) {
-    report.verdict = checkers::Verdict::invalid;
-    report.code = check.code;
-    report.title = check.title;
-    report.short_title = check.short_title;
-  } else if (check.verdict != RunVerdict::pass) {
-    report.verdict = checkers::Verdict::unknown;
-    report.refusal = check.title;
-  }
-  return report;
 }
 
 // Only its owner may read the file, because commands may contain secrets in other forms.

@@ -66,6 +66,12 @@ void watch_cluster(sim::World& world, const Scenario& scenario, ClusterResult& o
   });
 }
 
+void collect_decisions(const sim::Decisions& decisions, RunResult& result) {
+  result.choices.decisions = decisions.records();
+  result.choices.unused_overrides = decisions.unused();
+  result.choices.bad_overrides = decisions.bad();
+}
+
 std::uint64_t count_system_calls(sim::World& world) {
   std::uint64_t count = 0;
   for (std::uint32_t id = 0; id < world.node_count(); ++id) {

@@ -28,6 +28,9 @@ void warn_of_damage(const sim::World& world, RunResult& result);
 /// REQUIRES: the arguments outlive the run.
 void watch_cluster(sim::World& world, const Scenario& scenario, ClusterResult& observed);
 
+/// Adds the recorded decisions, and the overrides that were unused or invalid.
+void collect_decisions(const sim::Decisions& decisions, RunResult& result);
+
 /// Returns the number of system calls of all traced programs so far.
 std::uint64_t count_system_calls(sim::World& world);
 

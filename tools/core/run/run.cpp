@@ -71,11 +71,10 @@ class OngoingRun::Run {
       script_ =
           std::make_unique<Script>(cluster_, spec, scenario, workload_.get(), faults_->driver());
     }
-    if (options.list_decisions) {
-      world_.watch<sim::process::ThreadPause>(
-          [this](const auto& pause, sim::Node&) { thread_pauses_.push_back(pause); });
-    }
     watch_cluster(world_, scenario, observed_);
+    if (!options.list_decisions) return;
+    world_.watch<sim::process::ThreadPause>(
+        [this](const auto& pause, sim::Node&) { thread_pauses_.push_back(pause); });
   }
 
   Run(const Run&) = delete;
@@ -151,11 +150,9 @@ class OngoingRun::Run {
     warn_of_unhandled(world_, result);
     warn_of_damage(world_, result);
     if (script_) script_->through_check().add_warnings(world_, result.warnings);
-    result.choices.decisions = world_.decisions().records();
+    collect_decisions(world_.decisions(), result);
     result.choices.plan = faults_->take_plan();
     result.choices.thread_pauses = std::move(thread_pauses_);
-    result.choices.unused_overrides = world_.decisions().unused();
-    result.choices.bad_overrides = world_.decisions().bad();
     return result;
   }
 
