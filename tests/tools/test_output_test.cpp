@@ -179,12 +179,14 @@ TEST_CASE("a failure counts outside a test case, and in a truncated report") {
 
 TEST_CASE("the subtests of unittest fail at different sites, unless they differ only in numbers") {
   std::string text;
-  for (const std::string subtest : {"[banner]", "(size=1)", "(size=20)"})
-    text += "FAIL: test_api (a.T) " + subtest + "\n  File \"a.py\", line 6\nAssertionError\n";
+  for (const std::string subtest : {"(size=1)", "(size=20)", "[banner]"}) {
+    text += "FAIL: test_api (a.T) " + subtest + "\n  File \"a.py\", line " +
+            (subtest == "[banner]" ? "9" : "6") + "\nAssertionError\n";
+  }
   const TestOutput output = read_test_output(text);
   REQUIRE(output.failed.size() == 2);
-  CHECK(output.failed[0].site == "a.py:6 [banner]");
-  CHECK(output.failed[1].site == "a.py:6 (size=N)");
+  CHECK(output.failed[0].site == "a.py:6 (size=N)");
+  CHECK(output.failed[1].site == "a.py:9 [banner]");
 }
 
 TEST_CASE("a test that is not listed has passed only if nothing was skipped") {

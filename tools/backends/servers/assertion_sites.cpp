@@ -4,6 +4,7 @@
 #include <map>
 #include <ranges>
 #include <span>
+#include <tuple>
 
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/text.hpp"
@@ -72,6 +73,11 @@ std::size_t resemblance(const std::string& heading, const ReportedTest& test) {
 
 }  // namespace
 
+std::string subtest_pattern(const std::string& description) {
+  static const LogPattern number("[0-9]+");
+  return number.replace_all(description, "N");
+}
+
 void locate_assertions(const Lines& lines, std::vector<ReportedTest>& failed) {
   if (failed.empty()) return;
   static const LogPattern heading(
@@ -84,7 +90,9 @@ void locate_assertions(const Lines& lines, std::vector<ReportedTest>& failed) {
         (current == nullptr && line.starts_with("   ") && line.ends_with(':'))) {
       // Tests with the same name have their sections in the order of `failed`.
       current = &*std::ranges::max_element(failed, {}, [&](const ReportedTest& test) {
-        return std::pair(resemblance(line, test), !sections.contains(&test));
+        const bool has_subtest =
+            !test.subtest.empty() && subtest_pattern(line).ends_with(test.subtest);
+        return std::tuple(resemblance(line, test), has_subtest, !sections.contains(&test));
       });
       if (resemblance(line, *current) == 0) current = nullptr;
     }

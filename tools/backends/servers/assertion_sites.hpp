@@ -9,6 +9,9 @@
 
 namespace ordeal::tools {
 
+/// Returns the description of a subtest with "N" for each number, as in ReportedTest::subtest.
+std::string subtest_pattern(const std::string& description);
+
 /// Sets the `site` of each of `failed` from its `details`, or from its section of the output
 /// `lines`. Reads the failures of Python, JavaScript and Java. The output of Go and Rust does not
 /// distinguish an assertion from other errors.

@@ -34,7 +34,6 @@ struct OutputPatterns {
   LogPattern pytest_section{"^=+ (.*) =+$"};
   LogPattern unittest_failure{
       "^(FAIL: ([^ ]+)|ERROR: (test[^ ]*|setUp[^ ]*|tearDown[^ ]*)) \\(([^)]*)(\\) ([[(].*))?"};
-  LogPattern number{"[0-9]+"};
   LogPattern mocha_failure{"^  [0-9]+\\) (.+)$"}, mocha_summary{"^ *[1-9][0-9]* failing$"};
   LogPattern failure_details{
       "^=+ (FAILURES|ERRORS) =+$|^Failures:$|^ *(not ok|✖|✕|●|(--- )?FAIL(ED)?:?|ERROR:) "
@@ -234,7 +233,7 @@ std::vector<ReportedTest> failures_in_text(const Lines& lines) {
     if (const Lines parts = patterns.unittest_failure.groups(line); !parts.empty()) {
       const std::string name = parts[2] + parts[3], &path = parts[4];
       failed.push_back({name, path.ends_with('.' + name) ? path.substr(0, path.rfind('.')) : path});
-      failed.back().subtest = patterns.number.replace_all(parts[6], "N");
+      failed.back().subtest = subtest_pattern(parts[6]);
     }
   }
   return failed;

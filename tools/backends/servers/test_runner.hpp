@@ -83,10 +83,9 @@ class TestRunner final : public DeploymentPhase {
   bool has_evidence_since_fault() const;
   bool is_guarded(const Test& test) const;
   protocols::ViolationKey guarded_key() const;
-  std::vector<ExitCause> script_causes(const Execution& execution,
-                                       sim::process::ExitStatus status) const;
-  TestOutput read_results(const Execution& execution,
-                          std::optional<sim::process::ExitStatus>& status) const;
+  void add_script_causes(const Execution& execution, sim::process::ExitStatus status,
+                         TestOutput& output) const;
+  TestOutput read_results(const Execution& execution) const;
   void note_hidden_steps(const Execution& execution, const TestOutput& output, bool is_undecided);
   void add(std::vector<TestCommand> commands);
   void begin_first_commands();

@@ -176,39 +176,31 @@ void TestRunner::excuse_by_outage(const Execution& execution, TestOutput output,
                   "; list the tests that must survive it under `except`");
 }
 
-// A command that has succeeded still fails for its masked checks, and for the guarded failure.
-std::vector<ExitCause> TestRunner::script_causes(const Execution& execution,
-                                                 ExitStatus status) const {
+void TestRunner::add_script_causes(const Execution& execution, ExitStatus status,
+                                   TestOutput& output) const {
   const Arguments masked = execution.steps ? execution.steps->masked_checks() : Arguments();
-  std::vector<ExitCause> causes = ignored_failures(joined(masked, "\n"));
+  output.ignored_causes = ignored_failures(joined(masked, "\n"));
   const FailurePattern& guarded = control_.failures().guarded;
-  if (status.is_success() && guarded.cause.empty()) return causes;
-  Arguments lines = split_at(execution.output, '\n');
-  std::erase_if(lines, [&](const std::string& line) { return contains(masked, line); });
-  const std::string rest = joined(lines, "\n");
-  const bool ends_with_message = world_.now() <= execution.error_output_until;
-  for (const ExitCause& exit : status.is_success()
-                                   ? ignored_failures(rest)
-                                   : script_failures(status, rest, ends_with_message)) {
-    if (!status.is_success() ||
-        guarded.matches(property_failure(execution.test->name, {"", exit.cause})))
-      causes.push_back(exit);
+  for (const ExitCause& exit : ignored_failures(guarded.cause.empty() ? "" : execution.output)) {
+    if (guarded.matches(property_failure(execution.test->name, {"", exit.cause})))
+      output.ignored_causes.push_back(exit);
   }
-  return causes;
+  if (status.is_success()) return;
+  Arguments lines = split_at(execution.output, '\n');
+  for (const std::string& line : masked) {
+    if (const auto first = std::ranges::find(lines, line); first != lines.end()) lines.erase(first);
+  }
+  output.script_causes =
+      script_failures(status, joined(lines, "\n"), world_.now() <= execution.error_output_until);
 }
 
-// Changes a successful `status` if the script has failed nevertheless. A known entry for the whole
-// command also covers the targets that have not run.
-TestOutput TestRunner::read_results(const Execution& execution,
-                                    std::optional<ExitStatus>& status) const {
+// A known entry for the whole command also covers the targets that have not run.
+TestOutput TestRunner::read_results(const Execution& execution) const {
   const Test& test = *execution.test;
   TestOutput output = read_output(test, execution.output, execution.reports);
   output.has_failed_fast |= output.failed.empty() && execution.steps &&
                             execution.steps->has_make_stopped() &&
                             !control_.failures().is_known(test.name, {});
-  if (status) output.script_causes = script_causes(execution, *status);
-  if (status && status->is_success() && output.failed.empty() && !output.script_causes.empty())
-    status = ExitStatus{1};
   return output;
 }
 
@@ -218,8 +210,7 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
   const std::string& name = execution.test->name;
   const bool may_have_other_check =
       execution.steps && execution.steps->has_failed_after_check() && output.failed.empty() &&
-      !control_.failures().is_known(name, {}) &&
-      output.script_causes.size() > execution.steps->masked_checks().size();
+      !control_.failures().is_known(name, {}) && !output.script_causes.empty();
   const char* reason =
       is_undecided
           ? " has a step that reads the test results and fails, perhaps because of the known "
@@ -235,7 +226,8 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
 
 void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> status) {
   Test& test = *execution.test;
-  TestOutput output = read_results(execution, status);
+  TestOutput output = read_results(execution);
+  if (status) add_script_causes(execution, *status, output);
   std::optional<ExitCause> other_failure;
   bool is_undecided = false;
   if (execution.steps && status) {
@@ -244,6 +236,7 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
     other_failure = execution.steps->other_failure(*status, output);
     if (status->is_success()) status = execution.steps->masked_status().value_or(*status);
   }
+  if (status && status->is_success() && !output.ignored_causes.empty()) status = ExitStatus{1};
   output.is_incomplete |= ends_within_progress(execution.output, joined(test.arguments, " "));
   output.is_incomplete &= !execution.is_truncated;
   const ReportedTest* first = output.failed.empty() || !status ? nullptr : &output.failed.front();
@@ -315,6 +308,7 @@ bool TestRunner::report_failures(const Execution& execution, const TestOutput& o
     are_known = are_known && control_.failures().is_known(test.name, key);
   };
   for (const ReportedTest& failed : output.failed) report(&failed, key_of_test(failed));
+  for (const ExitCause& exit : output.ignored_causes) report(nullptr, {"", exit.cause});
   if (status && status->is_success()) return are_known;
   if (!status) {
     report(nullptr, {"", "timeout", ""});

@@ -157,9 +157,9 @@ std::optional<int> TestSteps::mask_script(const ChildExit& child, const Process&
     return std::nullopt;
   }
   const auto is_known = [this](const ExitCause& exit) { return is_known_({"", exit.cause}); };
-  if (child.status.signal != 0 || has_failed_after_check_ ||
+  if (child.status.signal != 0 || child.id != last_writer_ || has_failed_after_check_ ||
       !read_(process.output, process.reports).cases.empty() ||
-      !std::ranges::all_of(script_failures(child.status, process.output, false), is_known))
+      !std::ranges::all_of(script_failures(child.status, process.output, true), is_known))
     return std::nullopt;
   std::ranges::copy_if(lines, std::back_inserter(masked_checks_), is_failed_check);
   return 0;
