@@ -63,6 +63,7 @@ Status check_refresh(const ReferencedRun& run, const Invocation& call) {
 bool has_unclear_cause(const ReferencedRun& run) {
   std::error_code ignored;
   if (!run.stored || std::filesystem::exists(counterexample_path(run), ignored)) return false;
+  if (!run.stored->control_overrides.empty()) return true;  // It still lists the omitted faults.
   const RunResult result =
       run_and_confirm(single_run_scenario(run.scenario.scenario, run.seed, {}));
   return effective_kinds(result.faults).size() > 1;
