@@ -81,7 +81,7 @@ std::vector<NextCommand> keep_cluster_run(const std::filesystem::path& folder,
 }
 
 // Confirms the `needs` of each known failure of `run` by a control run without those faults.
-// Returns the folder of the run that `run` then is.
+// Returns the folder of the reported run, which is a control run if that has replaced `run`.
 std::filesystem::path confirm_on_cluster(Scenario scenario, const protocols::ProtocolSpec& spec,
                                          ClusterRunOptions options, ClusterRun& run) {
   RunResult& result = run.result;

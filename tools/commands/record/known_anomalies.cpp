@@ -35,8 +35,8 @@ std::vector<checkers::Report> KnownAnomalies::set_aside(const std::string& check
     known_codes.insert(report.code);
     occurred_.push_back(known_failure_text(scenario_, key, report.title));
   }
-  if (!reports
-           .empty()) {  // Only the new anomalies decide whether the verdict needs the final reads.
+  if (!reports.empty()) {
+    // Only the new anomalies decide whether the verdict needs the final reads.
     std::erase_if(reports.front().anomalies, [&](const checkers::AnomalyReport& anomaly) {
       return known_codes.contains(anomaly.code);
     });

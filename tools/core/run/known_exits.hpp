@@ -11,7 +11,7 @@
 
 namespace ordeal::tools {
 
-/// What follows the exit of a node: the run ends with it, or goes on without or with the node.
+/// The action after a node exits: end the run, leave the node down, or restart it.
 enum class AfterExit : std::uint8_t { fail, stay_down, restart };
 
 /// Decides what follows each exit in one run, and records the known ones.
