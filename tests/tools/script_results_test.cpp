@@ -36,6 +36,17 @@ TEST_CASE("the summary of prove lists the failed tests of each file") {
   CHECK(!read_test_output(summary + "  Parse errors: Bad plan.").explains_exit(1));
 }
 
+TEST_CASE("a test that GoogleTest has only listed has not passed") {
+  const auto has_passed = [](const std::string& attributes) {
+    return read_test_output(
+               R"(<testsuites><testsuite name="Shop"><testcase name="Money" line="3")" +
+               attributes + "/></testsuite></testsuites>")
+        .has_passed({"Money"});
+  };
+  CHECK(has_passed(R"( status="run" time="0" classname="Shop")"));
+  CHECK_FALSE(has_passed(""));
+}
+
 TEST_CASE("a script has a failure for each failed check or target") {
   const std::pair<const char*, const char*> outputs[] = {
       {"FAIL: money lost\nFAIL: bad banner\n2 checks failed\n", "FAIL money lost,FAIL bad banner,"},

@@ -244,9 +244,8 @@ TEST_CASE("a known test does not hide the death of a process of node --test") {
     steps.on_redirected_output(events, 3);
     CHECK_FALSE(steps.on_exit(
         {.id = 3, .status = status, .program = {"node"}, .parent = 2, .parent_name = "node"}));
-    return steps.other_failure({1}, read_test_output("not ok 1 - banner"))
-        .value_or(ExitCause())
-        .cause;
+    const auto causes = steps.other_failures({1}, read_test_output("not ok 1 - banner"));
+    return causes.empty() ? "" : causes.front().cause;
   };
   CHECK(cause_after({0, SIGKILL}, "test:fail") == "SIGKILL of a test process");
   CHECK(cause_after({1}, "test:fail") == "exit 1 of a test process");

@@ -2,6 +2,7 @@
 // Distinguishes the failures of a test command that uses no test runner, such as a shell script or
 // a Makefile.
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -14,9 +15,9 @@ namespace ordeal::tools {
 /// Returns true for a line such as "FAIL: money lost".
 bool is_failed_check(const std::string& line);
 
-/// Returns the causes of the failed checks and targets in the `output` of a command that has
-/// succeeded nevertheless, as after `|| true` or a recipe that begins with `-`.
-std::vector<ExitCause> ignored_failures(std::string_view output);
+/// Returns the causes of the failed checks and targets in `output`, including the targets whose
+/// errors `make` has ignored.
+std::vector<ExitCause> printed_failures(std::string_view output);
 
 /// Returns a cause for each line such as "FAIL: money lost" in `output`, and for each other target
 /// of `make` that has failed. Adds the exit_cause() unless these explain the exit.
@@ -27,5 +28,17 @@ std::vector<ExitCause> script_failures(sim::process::ExitStatus status, std::str
 /// Returns true if `program` is `make`, and its own `output` shows a failed target after which
 /// other targets may not have run.
 bool has_make_stopped(const sim::process::ExecutedProgram& program, std::string_view output);
+
+/// Returns true if `name`, a file name or a path, is that of GNU Make.
+bool is_make(const std::string& name);
+
+/// Returns true if `cause`, which may be a pattern, is that of a failed target.
+bool is_target_cause(const std::string& cause);
+
+/// Makes GNU Make 4.0 and later pass the name of each target to its recipe, for recipe_target().
+void request_target_names(sim::process::Command& command);
+
+/// If `child` is a line of a recipe, returns the cause that the failure of its target has.
+std::optional<ExitCause> recipe_target(const sim::process::ChildExit& child);
 
 }  // namespace ordeal::tools

@@ -4,6 +4,8 @@
 #include <map>
 
 #include "tools/backends/servers/deployment_state.hpp"
+#include "tools/backends/supervisor/log_pattern.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -43,7 +45,29 @@ void add_difference(const char* sign, const StateLines& lines, const StateLines&
   difference.push_back(sign + ("(" + std::to_string(lines.size() - kLinesMax)) + " more)");
 }
 
+// Returns the words and numbers of `response`, without those that stand for an absent value.
+std::vector<std::string> values_of(const std::string& response) {
+  static const LogPattern separators("[][(){}\"',:;=| \t]+"),
+      absent("^(nil|null|none|undefined)?$");
+  std::vector<std::string> values = split_at(separators.replace_all(response, " "), ' ');
+  std::erase_if(values, [](auto& value) { return absent.match(lower_case(value)).has_value(); });
+  return values;
+}
+
 }  // namespace
+
+std::string difference_kind(const std::string& original, const std::string& twin) {
+  static const LogPattern number("-?[0-9]+");
+  if (original.starts_with("fail")) return "failure on the original";
+  if (twin.starts_with("fail")) return "failure on the twin";
+  const std::vector<std::string> expected = values_of(original), actual = values_of(twin);
+  const bool is_missing = !lines_not_in(expected, actual).empty();
+  const bool is_extra = !lines_not_in(actual, expected).empty();
+  if (is_missing != is_extra) return is_missing ? "missing on the twin" : "missing on the original";
+  if (!is_missing && expected != actual) return "different order";
+  return number.replace_all(original, "N") == number.replace_all(twin, "N") ? "different number"
+                                                                            : "different text";
+}
 
 std::vector<std::string> state_difference(const std::string& before, const std::string& after) {
   const StateLines old_lines = state_lines(before), new_lines = state_lines(after);

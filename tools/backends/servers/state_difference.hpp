@@ -1,5 +1,5 @@
 #pragma once
-// Describes briefly how two outputs of a state command differ.
+// Describes briefly how two outputs of a state command, or two responses in a twin run, differ.
 
 #include <string>
 #include <vector>
@@ -9,5 +9,10 @@ namespace ordeal::tools {
 /// Returns at most ten lines: those that only `before` has, each after "- ", and then those that
 /// only `after` has, each after "+ ". If only the order differs, shows the first displaced lines.
 std::vector<std::string> state_difference(const std::string& before, const std::string& after);
+
+/// Returns the kind of difference between two unequal responses, such as "ok 7" or "fail busy":
+/// "failure on the twin", "missing on the twin", the same for the original, "different order",
+/// "different number" or "different text". Values such as `nil` and `null` count as missing.
+std::string difference_kind(const std::string& original, const std::string& twin);
 
 }  // namespace ordeal::tools

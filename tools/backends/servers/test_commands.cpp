@@ -94,18 +94,25 @@ std::vector<TestCommand> listed_commands(const TestPlan& plan, sim::Node* runner
 }
 
 // The user's own options come later, and so take precedence.
+void prepend_options(const std::string& name, const std::string& options,
+                     sim::process::Command& command) {
+  for (std::string& variable : command.environment) {
+    if (variable.starts_with(name + '='))
+      return void(variable.insert(name.size() + 1, options + ' '));
+  }
+  command.environment.push_back(name + '=' + options);
+}
+
 void request_test_report(sim::process::Command& command, std::size_t number) {
-  const auto prepend = [&](const std::string& prefix, const std::string& options) {
-    for (std::string& variable : command.environment) {
-      if (variable.starts_with(prefix)) return void(variable.insert(prefix.size(), options + ' '));
-    }
-    command.environment.push_back(prefix + options);
-  };
   const std::string line = '/' + joined(command.arguments, "\n") + '\n';
   const auto has = [&](const char* part) { return line.find(part) != line.npos; };
   if ((has("/pytest\n") || has("\npytest\n")) && !has("junit"))
-    prepend("PYTEST_ADDOPTS=", "--junitxml=/dev/shm/pytest" + std::to_string(number) + ".xml");
-  if (has("/go\ntest\n")) prepend("GOFLAGS=", "-v -count=1");
+    prepend_options("PYTEST_ADDOPTS",
+                    "--junitxml=/dev/shm/pytest" + std::to_string(number) + ".xml", command);
+  if (has("/go\ntest\n")) prepend_options("GOFLAGS", "-v -count=1", command);
+  const auto is_gtest_output = [](auto& variable) { return variable.starts_with("GTEST_OUTPUT="); };
+  if (std::ranges::none_of(command.environment, is_gtest_output))  // Each process adds a file.
+    command.environment.push_back("GTEST_OUTPUT=xml:/dev/shm/gtest" + std::to_string(number) + '/');
 }
 
 std::vector<TestCommand> draw_template(const TestPlan& plan, sim::Node& runner) {

@@ -37,8 +37,12 @@ struct TestCommand {
 /// Returns the commands that the scenario lists, in order. `runner` may be null.
 std::vector<TestCommand> listed_commands(const TestPlan& plan, sim::Node* runner);
 
-/// Makes a direct call of pytest or `go test` report the result of each test. `number`
-/// distinguishes the commands that may run at the same time.
+/// Adds `options` to the beginning of the environment variable `name`, which need not exist.
+void prepend_options(const std::string& name, const std::string& options,
+                     sim::process::Command& command);
+
+/// Makes GoogleTest, and a direct call of pytest or `go test`, report the result of each test.
+/// `number` distinguishes the commands that may run at the same time.
 void request_test_report(sim::process::Command& command, std::size_t number);
 
 /// Returns the commands of the plan's template. If its folder holds several, or alternatives such

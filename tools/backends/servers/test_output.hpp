@@ -40,10 +40,9 @@ struct TestOutput {
   bool is_incomplete = false;        ///< See TestReport.
   bool has_failed_fast = false;      ///< The runner has stopped at a failure, as with `pytest -x`.
   std::size_t report_files = 0;
-  std::vector<ExitCause> script_causes;  ///< The failures of the command if no test has failed.
-  /// The failures that its status does not show: masked checks, and a guarded check or target.
-  std::vector<ExitCause> ignored_causes;
-  std::vector<std::string> lines;  ///< Without colors and empty lines.
+  std::vector<ExitCause> script_causes;  ///< The failures of the command, apart from its tests.
+  std::vector<ExitCause> masked_causes;  ///< See TestSteps::masked_causes().
+  std::vector<std::string> lines;        ///< Without colors and empty lines.
 };
 
 /// Returns the contents of a file, or nullopt if it cannot be read.

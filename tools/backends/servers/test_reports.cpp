@@ -35,7 +35,10 @@ ReportedTest junit_case(const ptree& element, const std::string& suite) {
   const std::string reason = element.get("skipped.<xmlattr>.type", "");
   if (test.result == CaseResult::failed && reason != "todo") return test;
   const std::string status = element.get("<xmlattr>.status", "");
-  if (element.count("skipped") != 0 || status == "notrun" || status == "disabled")
+  // The report of --gtest_list_tests has only the locations of the tests.
+  const bool is_listed = element.get_child_optional("<xmlattr>.line") && owner.empty() &&
+                         !element.get_child_optional("<xmlattr>.time");
+  if (element.count("skipped") != 0 || status == "notrun" || status == "disabled" || is_listed)
     test.result = CaseResult::skipped;
   return test;
 }

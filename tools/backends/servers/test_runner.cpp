@@ -28,6 +28,14 @@ bool are_servers_ready(const Supervision& supervision) {
   });
 }
 
+std::string unrun_test_text(const FailureKey& guarded) {
+  if (guarded.subject.empty())
+    return "make has not run the " + guarded.cause + "; if it was renamed, update guards.breaks";
+  return "the results do not show that the test \"" + guarded.subject +
+         "\" has passed; if it has, let the runner list its tests or write JUnit XML. If it was "
+         "renamed, update guards.breaks";
+}
+
 }  // namespace
 
 std::unique_ptr<DeploymentPhase> make_test_phase(const PhaseContext& context) {
@@ -328,7 +336,7 @@ void TestRunner::execute(Execution& execution) {
     if (is_report_name(path)) execution.reports.insert(path);
     if (execution.steps) execution.steps->on_file_created(path, process);
   };
-  if (!control_.failures().known.empty()) follow_steps(execution, command);
+  follow_steps(execution, command);
   request_test_report(command, execution.test->number);
   sim::Future<sim::process::ExitStatus> ended(node);
   command.on_main_exit = [&ended](sim::process::ExitStatus status) { ended.set(status); };
@@ -372,9 +380,7 @@ void TestRunner::add_warnings(std::vector<protocols::Warning>& warnings) const {
   if (!has_guarded_test_passed_ && !has_failed_ &&
       std::ranges::any_of(tests_, std::bind_front(&TestRunner::is_guarded, this))) {
     warnings.push_back(
-        {kUnrunTestCode, "the results do not show that the test \"" + guarded_key().subject +
-                             "\" has passed; if it has, let the runner list its tests or write "
-                             "JUnit XML. If it was renamed, update guards.breaks"});
+        {kUnrunTestCode, unrun_test_text(control_.failures().guarded.literal_key())});
   }
 }
 

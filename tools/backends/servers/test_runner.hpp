@@ -69,7 +69,7 @@ class TestRunner final : public DeploymentPhase {
     std::vector<ReportedTest> failed_before_exec = {};
     std::vector<ReportedTest> unaffected = {};          // See note_unaffected_step().
     std::vector<protocols::Diagnostic> diagnosis = {};  // Set if the test timed out.
-    std::optional<TestSteps> steps = {};                // Set if the scenario has known failures.
+    std::optional<TestSteps> steps = {};                // See follow_steps().
   };
 
   sim::Node& runner() const { return *world_.find(kTestRunner); }
@@ -83,10 +83,11 @@ class TestRunner final : public DeploymentPhase {
   bool has_evidence_since_fault() const;
   bool is_guarded(const Test& test) const;
   protocols::ViolationKey guarded_key() const;
+  void note_ignored_step(const Execution& execution);
   void add_script_causes(const Execution& execution, sim::process::ExitStatus status,
                          TestOutput& output) const;
-  TestOutput read_results(const Execution& execution) const;
-  void note_hidden_steps(const Execution& execution, const TestOutput& output, bool is_undecided);
+  void note_hidden_steps(const Execution& execution, const TestOutput& output, bool is_undecided,
+                         bool has_failed_step);
   void add(std::vector<TestCommand> commands);
   void begin_first_commands();
   void begin_last_commands();
@@ -111,7 +112,7 @@ class TestRunner final : public DeploymentPhase {
   void note_ignored_failure(const Execution& execution, TestOutput output, bool is_excused);
   bool report_failures(const Execution& execution, const TestOutput& output,
                        std::optional<sim::process::ExitStatus> status,
-                       const std::optional<ExitCause>& other_failure);
+                       const std::vector<ExitCause>& other_failures);
   std::string failure_text(const ReportedTest* test,
                            std::optional<sim::process::ExitStatus> status) const;
   void on_lifecycle(sim::NodeId node);

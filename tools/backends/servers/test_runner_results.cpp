@@ -36,10 +36,10 @@ bool TestRunner::has_reached_fault() const {
   });
 }
 
-// Returns true if the scenario is a regression of one of this command's tests.
+// Returns true if the scenario is a regression of one of this command's tests or targets.
 bool TestRunner::is_guarded(const Test& test) const {
   const FailurePattern& guarded = control_.failures().guarded;
-  return !guarded.subject.empty() &&
+  return (!guarded.subject.empty() || is_target_cause(guarded.cause)) &&
          guarded.check == FailurePattern::of({.check = test.name}).check;
 }
 
@@ -48,6 +48,21 @@ protocols::ViolationKey TestRunner::guarded_key() const {
   const FailureKey guarded = control_.failures().guarded.literal_key();
   const FailurePattern any_suite{.cause = key_of_test({.name = "", .suite = "*"}).cause};
   return {guarded.subject, any_suite.matches(guarded) ? guarded.cause : ""};
+}
+
+// Handles a command that has succeeded. If the guarded check or target has failed nevertheless, the
+// script may ignore it, or may have repeated it with success. That shows neither the bug nor a fix.
+void TestRunner::note_ignored_step(const Execution& execution) {
+  const FailurePattern& guarded = control_.failures().guarded;
+  const std::string& name = execution.test->name;
+  const std::string cause = guarded.literal_key().cause;
+  if (cause.empty() || !guarded.matches(property_failure(name, {"", cause})) ||
+      control_.failures().is_known(name, {"", cause}))
+    return;
+  if ((execution.steps && execution.steps->has_target_failed(cause)) ||
+      std::ranges::count(printed_failures(execution.output), cause, &ExitCause::cause) != 0)
+    suspicions_.emplace(name + " succeeded although a step failed (" + cause + ')',
+                        kUnconfirmedFailureCode);
 }
 
 bool TestRunner::follows_server_failure(const Execution& execution,
@@ -89,8 +104,17 @@ TestOutput TestRunner::read_output(const Test& test, std::string_view text,
   return output;
 }
 
+// Sets `execution.steps` if the scenario has known failures, or guards a target of make.
 void TestRunner::follow_steps(Execution& execution, sim::process::Command& command) {
   const Test& test = *execution.test;
+  const ExpectedFailures& expected = control_.failures();
+  const bool has_target =
+      is_target_cause(expected.guarded.cause) ||
+      std::ranges::any_of(expected.known, [](const KnownFailure& known) {
+        return is_target_cause(known.pattern.cause) || known.pattern.cause.starts_with('*');
+      });
+  if (!has_target && expected.known.empty()) return;
+  if (has_target) request_target_names(command);
   sim::process::Host& host = *sim::process::Host::of(*test.node);
   TestSteps& steps =
       execution.steps.emplace(sim::process::ExecutedProgram{command.arguments.front(),
@@ -169,7 +193,7 @@ void TestRunner::excuse_by_outage(const Execution& execution, TestOutput output,
   std::vector<ReportedTest> excused =
       std::exchange(output.failed, unexplained_failures(execution, output));
   std::erase_if(excused, [&](const ReportedTest& each) { return has_test(output.failed, each); });
-  has_failed_ |= !report_failures(execution, output, status, std::nullopt);
+  has_failed_ |= !report_failures(execution, output, status, {});
   if (excused.empty() || control_.failures().known.empty()) return;
   caveats_.insert("the failure of a server is taken to explain that of " + excused.front().name +
                   (excused.size() > 1 ? " and " + counted(excused.size() - 1, "other test") : "") +
@@ -178,74 +202,68 @@ void TestRunner::excuse_by_outage(const Execution& execution, TestOutput output,
 
 void TestRunner::add_script_causes(const Execution& execution, ExitStatus status,
                                    TestOutput& output) const {
-  const Arguments masked = execution.steps ? execution.steps->masked_checks() : Arguments();
-  output.ignored_causes = ignored_failures(joined(masked, "\n"));
-  const FailurePattern& guarded = control_.failures().guarded;
-  for (const ExitCause& exit : ignored_failures(guarded.cause.empty() ? "" : execution.output)) {
-    if (guarded.matches(property_failure(execution.test->name, {"", exit.cause})))
-      output.ignored_causes.push_back(exit);
-  }
+  const std::optional<TestSteps>& steps = execution.steps;
+  if (steps) output.masked_causes = steps->masked_causes();
   if (status.is_success()) return;
-  Arguments lines = split_at(execution.output, '\n');
-  for (const std::string& line : masked) {
-    if (const auto first = std::ranges::find(lines, line); first != lines.end()) lines.erase(first);
-  }
-  output.script_causes =
-      script_failures(status, joined(lines, "\n"), world_.now() <= execution.error_output_until);
+  output.script_causes = script_failures(
+      status, steps ? steps->without_masked_lines(execution.output) : execution.output,
+      world_.now() <= execution.error_output_until);
 }
 
-// A known entry for the whole command also covers the targets that have not run.
-TestOutput TestRunner::read_results(const Execution& execution) const {
-  const Test& test = *execution.test;
-  TestOutput output = read_output(test, execution.output, execution.reports);
-  output.has_failed_fast |= output.failed.empty() && execution.steps &&
-                            execution.steps->has_make_stopped() &&
-                            !control_.failures().is_known(test.name, {});
-  return output;
-}
-
-// Withholds the evidence of a command whose known failures may hide others.
+// Withholds the evidence of a command whose known failures may hide others. `has_failed_step` is
+// true if the tests do not account for its status. A known entry for the whole command also covers
+// the steps that have not run.
 void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput& output,
-                                   bool is_undecided) {
+                                   bool is_undecided, bool has_failed_step) {
   const std::string& name = execution.test->name;
-  const bool may_have_other_check =
-      execution.steps && execution.steps->has_failed_after_check() && output.failed.empty() &&
-      !control_.failures().is_known(name, {}) && !output.script_causes.empty();
-  const char* reason =
-      is_undecided
-          ? " has a step that reads the test results and fails, perhaps because of the known "
-            "test; let that step print the failed tests, or rely on the runner's exit status"
-      : output.has_failed_fast ? " stopped at a known failure; let it run the other tests"
-      : may_have_other_check   ? " has a step that fails after its known failure; end each failed "
-                                 "check with a `FAIL:` line"
-                               : nullptr;
-  if (reason == nullptr) return;
-  unmet_.insert(name + ", past its known failure");
-  caveats_.insert(name + reason);
+  const bool has_steps =
+      execution.steps && has_failed_step && !control_.failures().is_known(name, {});
+  const auto withhold = [&](const char* reason) {
+    unmet_.insert(name + ", past its known failure");
+    caveats_.insert(name + reason);
+  };
+  if (is_undecided) {
+    withhold(
+        " has a step that reads the test results and fails, perhaps because of the known "
+        "test; let that step print the failed tests, or rely on the runner's exit status");
+  } else if (output.has_failed_fast || (has_steps && execution.steps->has_make_stopped())) {
+    withhold(" stopped at a known failure; let it run the other tests");
+  } else if (has_steps && execution.steps->has_failed_after_check() &&
+             !output.script_causes.empty()) {
+    withhold(
+        " has a step that fails after its known failure; end each failed check with a `FAIL:` "
+        "line");
+  }
 }
 
 void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> status) {
   Test& test = *execution.test;
-  TestOutput output = read_results(execution);
+  const bool is_under_faults = test.kind < Kind::eventually && has_faults_begun();
+  TestOutput output = read_output(test, execution.output, execution.reports);
   if (status) add_script_causes(execution, *status, output);
-  std::optional<ExitCause> other_failure;
+  if (status && status->is_success() && !(is_under_faults && plan_.may_fail))
+    note_ignored_step(execution);
+  std::vector<ExitCause> other_failures;
   bool is_undecided = false;
   if (execution.steps && status) {
     execution.steps->complete(output);
     is_undecided = execution.steps->is_undecided(*status);
-    other_failure = execution.steps->other_failure(*status, output);
+    other_failures = execution.steps->other_failures(*status, output);
     if (status->is_success()) status = execution.steps->masked_status().value_or(*status);
   }
-  if (status && status->is_success() && !output.ignored_causes.empty()) status = ExitStatus{1};
+  if (status && status->is_success() && !output.masked_causes.empty()) status = ExitStatus{1};
   output.is_incomplete |= ends_within_progress(execution.output, joined(test.arguments, " "));
   output.is_incomplete &= !execution.is_truncated;
   const ReportedTest* first = output.failed.empty() || !status ? nullptr : &output.failed.front();
-  const bool is_under_faults = test.kind < Kind::eventually && has_faults_begun();
   const bool has_passed =
       status && status->is_success() && !(is_guarded(test) && output.has_failed(guarded_key()));
-  if (is_guarded(test))
-    has_guarded_test_passed_ = output.has_passed(guarded_key(), runs_all_tests(test.arguments)) &&
-                               (has_passed || !output.cases.empty());
+  if (is_guarded(test)) {
+    has_guarded_test_passed_ =
+        guarded_key().subject.empty()
+            ? execution.steps->has_target_run(control_.failures().guarded.literal_key().cause)
+            : output.has_passed(guarded_key(), runs_all_tests(test.arguments)) &&
+                  (has_passed || !output.cases.empty());
+  }
   control_.announce(*test.node,
                     test.name + ": " + (has_passed ? "it passed" : failure_text(first, status)));
   if (has_passed && output.has_run_nothing) {
@@ -258,15 +276,17 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
   } else if (!has_passed && is_under_faults && plan_.may_fail) {
     caveats_.insert(test.name + " failed under faults, which tests.may_fail allows");
     test.has_excused_failure = true;
-    test.is_failing = !status || other_failure || !output.explains_exit(status->code) ||
+    test.is_failing = !status || !other_failures.empty() || !output.explains_exit(status->code) ||
                       !has_only_known_failures(test, output);
   } else if (!has_passed && follows_server_failure(execution)) {
     excuse_by_outage(execution, output, status);
-  } else if (has_passed || report_failures(execution, output, status, other_failure)) {
+  } else if (has_passed || report_failures(execution, output, status, other_failures)) {
     test.has_passed = true;
     test.has_passed_since_fault |= has_faults_begun();
     test.is_failing = false;
-    if (!has_passed) note_hidden_steps(execution, output, is_undecided);
+    if (!has_passed)
+      note_hidden_steps(execution, output, is_undecided,
+                        output.failed.empty() || !other_failures.empty());
     if (has_passed) properties_.held(test.property);
   } else {
     has_failed_ = true;
@@ -277,13 +297,14 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
 // of these failures are known.
 bool TestRunner::report_failures(const Execution& execution, const TestOutput& output,
                                  std::optional<ExitStatus> status,
-                                 const std::optional<ExitCause>& other_failure) {
+                                 const std::vector<ExitCause>& other_failures) {
   const Test& test = *execution.test;
   const char* phase = test.kind == Kind::first        ? ", in the set-up"
                       : test.kind >= Kind::eventually ? ", in the final phase"
                                                       : "";
   bool are_known = true;
-  const auto report = [&](const ReportedTest* failed, const protocols::ViolationKey& key) {
+  const auto report = [&](const ReportedTest* failed, const protocols::ViolationKey& key,
+                          const std::string& detail = "") {
     if (failed == nullptr && follows_server_failure(execution, key)) return;
     const Arguments excerpt = output.excerpt(failed);
     std::vector<protocols::Diagnostic> sections = {
@@ -301,23 +322,28 @@ bool TestRunner::report_failures(const Execution& execution, const TestOutput& o
             "tests.finally."}});
     }
     if (failed == nullptr) std::ranges::copy(execution.diagnosis, std::back_inserter(sections));
-    const std::string beyond =
-        failed == nullptr && other_failure ? ", beyond its known failures: " + key.cause : "";
-    properties_.report(test.property, key, failure_text(failed, status) + phase + beyond,
+    const char* beyond =
+        failed == nullptr && !other_failures.empty() ? ", beyond its known tests" : "";
+    properties_.report(test.property, key, failure_text(failed, status) + detail + phase + beyond,
                        std::move(sections));
     are_known = are_known && control_.failures().is_known(test.name, key);
   };
+  const auto report_all = [&](const std::vector<ExitCause>& causes) {
+    for (const ExitCause& exit : causes)
+      report(nullptr, {"", exit.cause, exit.site},
+             exit.is_step ? " (" + exit.cause + ')' : exit.suffix);
+  };
   for (const ReportedTest& failed : output.failed) report(&failed, key_of_test(failed));
-  for (const ExitCause& exit : output.ignored_causes) report(nullptr, {"", exit.cause});
+  report_all(output.masked_causes);
   if (status && status->is_success()) return are_known;
   if (!status) {
     report(nullptr, {"", "timeout", ""});
-  } else if (other_failure || !output.explains_exit(status->code) || status->signal != 0) {
-    for (const ExitCause& exit : other_failure ? std::vector{*other_failure}
-                                 : output.failed.empty()
-                                     ? output.script_causes
-                                     : std::vector{exit_cause(*status, execution.output)})
-      report(nullptr, {"", exit.cause, exit.site});
+  } else if (!other_failures.empty()) {
+    report_all(other_failures);
+  } else if (output.failed.empty()) {
+    report_all(output.script_causes);
+  } else if (!output.explains_exit(status->code) || status->signal != 0) {
+    report_all({exit_cause(*status, execution.output)});
   }
   return are_known;
 }

@@ -61,13 +61,24 @@ void TestSteps::on_output(std::string_view bytes, int process) {
   last_writer_ = process;
   youngest_writer_ = std::max(youngest_writer_, process);
   failed_step_.reset();
-  if (std::ranges::none_of(split_at(bytes, '\n'), is_failed_check)) return;
+  if (!add_output(bytes)) return;
   has_failed_check_ = true;
   has_failed_after_check_ = false;
 }
 
 void TestSteps::on_redirected_output(std::string_view bytes, int process) {
   append_output(processes_[process].redirected_output, bytes);
+  add_output(bytes);
+}
+
+// Returns true if `bytes` has a `FAIL:` line.
+bool TestSteps::add_output(std::string_view bytes) {
+  append_output(recipe_output_, bytes);
+  if (bytes.find("FAIL") == bytes.npos) return false;
+  std::vector<std::string> lines = split_at(bytes, '\n');
+  std::erase_if(lines, std::not_fn(is_failed_check));
+  failed_checks_.insert(lines.begin(), lines.end());
+  return !lines.empty();
 }
 
 void TestSteps::on_piped_input(std::string_view bytes, int process) {
@@ -85,6 +96,12 @@ void TestSteps::on_file_read(const std::string& path, int process) {
 
 bool TestSteps::are_known(const TestOutput& output) const {
   return !output.failed.empty() && std::ranges::all_of(output.failed, is_known_, key_of_test);
+}
+
+bool TestSteps::are_known(const std::vector<ExitCause>& causes) const {
+  return std::ranges::all_of(causes, [this](auto& exit) {
+    return is_known_({"", exit.cause, exit.site});
+  });
 }
 
 // Returns true if `text` reports only known failures, or is an excerpt of such a report.
@@ -138,10 +155,21 @@ std::optional<int> TestSteps::on_exit(const ChildExit& child) {
   processes_[child.parent].has_children = true;
   processes_[child.parent].is_script = runs_scripts(child.parent_name);
   if (is_lost_worker(child, process.redirected_output)) lost_worker_ = child.status;
+  const std::optional<int> code = mask_step(child, process);
+  const std::optional<ExitCause> target = recipe_target(child);
+  if (!target) return code;
+  const std::string output = std::exchange(recipe_output_, {});
+  const bool has_failed = !code && !child.status.is_success();
+  failed_lines_[target->cause] += has_failed;
+  return has_failed ? mask_recipe(*target, output) : code;
+}
+
+std::optional<int> TestSteps::mask_step(const ChildExit& child, const Process& process) {
   if (const std::optional<int> code = mask_result_check(child, process)) return code;
   if (child.status.is_success()) return std::nullopt;
   has_script_read_results_ |= process.is_script && !results_read_by(process).empty();
   stops_at_failure_ |= is_fail_fast(child.program, process.paths_read, read_file_);
+  has_make_failed_ |= is_make(child.program.name);
   has_make_stopped_ |=
       tools::has_make_stopped(child.program, process.output + process.redirected_output);
   if (const std::optional<int> code = mask_script(child, process)) return code;
@@ -156,13 +184,42 @@ std::optional<int> TestSteps::mask_script(const ChildExit& child, const Process&
     has_failed_after_check_ |= !process.has_children && child.id == last_writer_;
     return std::nullopt;
   }
-  const auto is_known = [this](const ExitCause& exit) { return is_known_({"", exit.cause}); };
+  const std::vector<ExitCause> causes = script_failures(child.status, process.output, true);
   if (child.status.signal != 0 || child.id != last_writer_ || has_failed_after_check_ ||
-      !read_(process.output, process.reports).cases.empty() ||
-      !std::ranges::all_of(script_failures(child.status, process.output, true), is_known))
+      !read_(process.output, process.reports).cases.empty() || !are_known(causes))
     return std::nullopt;
-  std::ranges::copy_if(lines, std::back_inserter(masked_checks_), is_failed_check);
+  std::ranges::copy(printed_failures(process.output), std::back_inserter(masked_causes_));
+  std::ranges::copy_if(lines, std::inserter(masked_lines_, masked_lines_.end()), is_failed_check);
   return 0;
+}
+
+// As in script_failures(), a target counts only if no check, test or other target explains its
+// failure, and an uncaught exception is a failure of its own.
+std::optional<int> TestSteps::mask_recipe(const ExitCause& target, const std::string& output) {
+  constexpr ExitStatus kStatusOfMake{2};
+  std::vector<ExitCause> causes = {target};
+  if (ExitCause exit = exit_cause(kStatusOfMake, output); !exit.site.empty())
+    causes.push_back(std::move(exit));
+  const auto is_masked = [this](const std::string& line) {
+    return masked_lines_.contains(line) || result_lines_.contains(line);
+  };
+  if (!std::ranges::all_of(failed_checks_, is_masked) || has_make_failed_ ||
+      !unmasked_tests_.empty() || !are_known(causes))
+    return std::nullopt;
+  masked_causes_.insert(masked_causes_.end(), causes.begin(), causes.end());
+  for (std::string& line : split_at(output, '\n')) {
+    if (printed_failures(line).empty()) masked_lines_.insert(std::move(line));
+  }
+  return 0;
+}
+
+std::string TestSteps::without_masked_lines(std::string_view output) const {
+  std::multiset<std::string> masked = masked_lines_;
+  std::string rest;
+  for (const std::string& line : split_at(output, '\n')) {
+    if (masked.extract(line).empty() && !result_lines_.contains(line)) rest += line + '\n';
+  }
+  return rest;
 }
 
 // Handles a `grep` for the outcome, a formatter in a runner's pipeline, and a checker of its
@@ -281,22 +338,25 @@ bool TestSteps::is_undecided(ExitStatus status) const {
   return masked_status_ && (has_script_read_results_ || std::ranges::any_of(processes_, has_read));
 }
 
-std::optional<ExitCause> TestSteps::other_failure(ExitStatus status,
-                                                  const TestOutput& output) const {
-  if (!are_known(output)) return std::nullopt;
+std::vector<ExitCause> TestSteps::other_failures(ExitStatus status,
+                                                 const TestOutput& output) const {
+  if (!are_known(output)) return {};
   const auto is_file = [](const ReportedTest& test) { return test.name.ends_with("js"); };
   if (lost_worker_ && std::ranges::none_of(output.failed, is_file))
-    return ExitCause{exit_cause(*lost_worker_, "").cause + " of a test process", ""};
-  if (status.is_success()) return std::nullopt;
+    return {{exit_cause(*lost_worker_, "").cause + " of a test process", ""}};
+  if (status.is_success()) return {};
   const auto is_masked = [this](const ReportedTest& test) { return has_test(masked_tests_, test); };
+  const bool is_decided = std::ranges::all_of(output.failed, is_masked) && !is_undecided(status);
+  // A failed check or target has the key that it has without the known tests.
+  if (is_decided && std::ranges::any_of(output.script_causes, &ExitCause::is_step))
+    return output.script_causes;
   // If a test is only in a JUnit report, which gives it `details`, the step may be its runner.
   const auto is_printed = [](const ReportedTest& test) { return test.details.empty(); };
   if ((masked_status_ || std::ranges::all_of(output.failed, is_printed)) && failed_step_ &&
       failed_step_->exit.status.code == status.code)
-    return exit_cause(status, failed_step_->output);
-  if (std::ranges::all_of(output.failed, is_masked) && !is_undecided(status))
-    return exit_cause(status, "");
-  return std::nullopt;
+    return {exit_cause(status, failed_step_->output)};
+  if (is_decided) return {exit_cause(status, "")};
+  return {};
 }
 
 }  // namespace ordeal::tools

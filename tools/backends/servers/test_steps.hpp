@@ -5,7 +5,8 @@
 // If all failures of a test runner are known, its parent sees the exit code 0. A step that checks
 // the runner's results likewise gets the exit code for a passing suite. The script then goes on as
 // it will after the fix, and its status concerns only the other steps. A script that ends with
-// known `FAIL:` lines is treated like such a runner.
+// known `FAIL:` lines is treated like such a runner, and so is the recipe of a known target of
+// make.
 
 #include <functional>
 #include <map>
@@ -51,17 +52,25 @@ class TestSteps {
   void complete(TestOutput& output) const;
   /// Returns true if a failed target has kept any process of `make` from running the others.
   bool has_make_stopped() const;
-  /// Returns the `FAIL:` lines of the scripts whose exit codes were masked.
-  const std::vector<std::string>& masked_checks() const { return masked_checks_; }
+  /// Returns the failures of the scripts and recipes whose exit codes were masked.
+  const std::vector<ExitCause>& masked_causes() const { return masked_causes_; }
+  /// Returns `output` without the lines of masked runners, and those that report masked_causes().
+  std::string without_masked_lines(std::string_view output) const;
+  /// Returns true if a line of the recipe with this recipe_target() has ended.
+  bool has_target_run(const std::string& cause) const { return failed_lines_.contains(cause); }
+  /// Returns true if such a line has failed.
+  bool has_target_failed(const std::string& cause) const {
+    return has_target_run(cause) && failed_lines_.at(cause) > 0;
+  }
   /// Returns true if a program has printed something and failed after the last `FAIL:` line. It may
   /// be another check, or may only have shown the details of that one.
   bool has_failed_after_check() const { return has_failed_after_check_; }
   /// Returns the status of the last runner whose exit code was masked.
   std::optional<sim::process::ExitStatus> masked_status() const { return masked_status_; }
-  /// Returns the cause of a failure that the tests of `output` do not account for, if there is one.
+  /// Returns the causes of the failures that the known tests of `output` do not account for.
   /// `status` and `output` are those of the whole command.
-  std::optional<ExitCause> other_failure(sim::process::ExitStatus status,
-                                         const TestOutput& output) const;
+  std::vector<ExitCause> other_failures(sim::process::ExitStatus status,
+                                        const TestOutput& output) const;
   /// Returns true if a script or a step has failed after it had read a masked runner's results, and
   /// it is unclear whether the known tests are the cause. `status` is that of the whole command.
   bool is_undecided(sim::process::ExitStatus status) const;
@@ -83,7 +92,9 @@ class TestSteps {
     std::string output;
   };
 
+  bool add_output(std::string_view bytes);
   bool are_known(const TestOutput& output) const;
+  bool are_known(const std::vector<ExitCause>& causes) const;
   bool is_result(const std::string& text) const;
   std::string results_read_by(const Process& process) const;
   void add_results(const std::string& text);
@@ -91,6 +102,8 @@ class TestSteps {
                                        const Process& process);
   std::optional<int> mask_grep(const sim::process::ChildExit& grep, const std::string& results);
   std::optional<int> mask_script(const sim::process::ChildExit& child, const Process& process);
+  std::optional<int> mask_step(const sim::process::ChildExit& child, const Process& process);
+  std::optional<int> mask_recipe(const ExitCause& target, const std::string& output);
   std::optional<int> mask_runner(const sim::process::ChildExit& child, const Process& process);
 
   sim::process::ExecutedProgram command_;
@@ -103,9 +116,14 @@ class TestSteps {
   int last_writer_ = 0;
   bool stops_at_failure_ = false;
   bool has_make_stopped_ = false;
+  bool has_make_failed_ = false;
   bool has_failed_check_ = false;
   bool has_failed_after_check_ = false;
-  std::vector<std::string> masked_checks_;
+  std::string recipe_output_;                // Since the last child of make has ended.
+  std::set<std::string> failed_checks_;      // The `FAIL:` lines, including redirected ones.
+  std::map<std::string, int> failed_lines_;  // The number in each recipe that has run.
+  std::vector<ExitCause> masked_causes_;
+  std::multiset<std::string> masked_lines_;
   bool has_unexplained_check_ = false;  // A masked step has not mentioned a failed test.
   std::optional<sim::process::ExitStatus> masked_status_;
   std::vector<ReportedTest> masked_tests_;

@@ -15,6 +15,7 @@ struct ExitCause {
   std::string cause;  ///< E.g. "exit 70", "SIGABRT in apply" or "exit 1 in replay (KeyError)".
   std::string site;   ///< E.g. "server.c:12". May be empty.
   std::string suffix = {};  ///< The part of `cause` after the status, e.g. " in apply".
+  bool is_step = false;     ///< `cause` names a failed check or target of a script, not a status.
 };
 
 /// Takes the frame from a traceback of Python, Node.js, Java, Go, Ruby or Rust at the end of
