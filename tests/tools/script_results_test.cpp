@@ -47,6 +47,40 @@ TEST_CASE("a test that GoogleTest has only listed has not passed") {
   CHECK_FALSE(has_passed(""));
 }
 
+TEST_CASE("each failed assertion of GoogleTest has its site, unless CTest has named the test") {
+  const std::string report =
+      "<testsuite name='Shop'><testcase name='Money' classname='Shop'><failure>a/shop.cc:3\nFailed"
+      "</failure><failure>a/shop.cc:4\nFailed</failure></testcase></testsuite>\n";
+  CHECK(joined(read_test_output(report).failed, ",", &ReportedTest::site) == "shop.cc:3,shop.cc:4");
+  const TestOutput both =
+      read_test_output(report + "The following tests FAILED:\n\t  1 - Shop.Money (Failed)\n");
+  CHECK(joined(spec_names(both.failed), ",") == "Shop.Money");
+}
+
+TEST_CASE("CTest lists its passed, skipped and failed tests") {
+  const std::string skipped = "1/4 Test #1: slow .........***Skipped   0.00 sec\n";
+  const TestOutput output = read_test_output(
+      skipped +
+      "2/4 Test #2: flaky ........***Failed    0.01 sec\n"
+      "    Test #2: flaky ........   Passed    0.01 sec\n"
+      "The following tests did not run:\n\t  1 - slow (Skipped)\n\nThe following tests FAILED:\n"
+      "\t  3 - pay (twice) (SEGFAULT)\n\t  4 - gone (Not Run)      label\nErrors while running "
+      "CTest\n");
+  CHECK(joined(spec_names(output.failed), ",") == "pay (twice),gone");
+  CHECK(output.explains_exit(8));
+  CHECK(output.has_passed({"flaky"}));
+  CHECK_FALSE(output.has_passed({"slow"}));
+  CHECK_FALSE(output.has_passed({"removed"}));
+  CHECK(read_test_output(skipped).has_run_nothing);
+}
+
+TEST_CASE("doctest counts the tests that it has run") {
+  CHECK(read_test_output("[doctest] test cases: 0 | 0 passed | 0 failed | 3 skipped")
+            .has_run_nothing);
+  CHECK_FALSE(read_test_output("[doctest] test cases: 1 | 1 passed | 0 failed | 2 skipped")
+                  .has_run_nothing);
+}
+
 TEST_CASE("a script has a failure for each failed check or target") {
   const std::pair<const char*, const char*> outputs[] = {
       {"FAIL: money lost\nFAIL: bad banner\n2 checks failed\n", "FAIL money lost,FAIL bad banner,"},

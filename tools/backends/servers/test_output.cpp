@@ -40,7 +40,8 @@ struct OutputPatterns {
       "|FAILED$|[0-9] failing$"};
   // A runner that has passed no test reports one of these, and nothing that `some_tests` matches.
   LogPattern no_tests{
-      "^ *0 passing|^No tests (found|were found|executed)|^test result: ok\\. 0 passed|^Result: "
+      "^ *0 passing|^No tests (found|were found|executed|ran)|^.doctest. test cases: +0 |^test "
+      "result: ok\\. 0 passed|^Result: "
       "NOTESTS|"
       "^(=+ )?(no tests ran|[0-9]+ (skipped|deselected)).* in [0-9]|^ *Tests:? +[0-9]+ skipped|"
       "^s+ +\\[100%]$|tests? collected.* in [0-9]|"
@@ -379,12 +380,13 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
   const std::vector<ReportedTest> unlisted = read_pytest_headings(output.lines, report.cases);
   read_tap(output.lines, report);
   read_prove_summary(output.lines, report);
+  read_ctest(output.lines, report);
   read_go_tests(output.lines, report);
   const auto add_failures = [&] {
     const std::vector<ReportedTest> printed = output.failed;
     for (const ReportedTest& test : report.cases) {
       const auto is_printed = [&](const ReportedTest& each) {
-        return is_name_of(each.name, test.name);
+        return is_name_of(each.name, test.name) || each.name == test.suite + '.' + test.name;
       };
       if (test.result == ReportedTest::Result::failed &&
           std::ranges::none_of(printed, is_printed) && !has_same_failure(output.failed, test))

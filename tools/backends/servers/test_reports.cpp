@@ -19,6 +19,11 @@ std::string nested_name(const std::string& outer, const std::string& inner) {
   return outer.empty() || inner.empty() ? outer + inner : outer + " > " + inner;
 }
 
+std::string failure_details(const ptree& failure) {
+  const std::string message = failure.get("<xmlattr>.message", "");
+  return (message == failure.data() ? "" : message + '\n') + failure.data() + '\n';
+}
+
 // Node.js gives every test the class "test", and marks an expected failure as skipped too. Any
 // other skipped test with a failure has really failed, for example in its tear-down.
 ReportedTest junit_case(const ptree& element, const std::string& suite) {
@@ -30,7 +35,7 @@ ReportedTest junit_case(const ptree& element, const std::string& suite) {
     test.result = CaseResult::failed;
     if (child.get("<xmlattr>.message", "").starts_with("failed on teardown"))
       test.name += kTeardownSuffix;
-    test.details += child.get("<xmlattr>.message", "") + '\n' + child.data() + '\n';
+    test.details += failure_details(child);
   }
   const std::string reason = element.get("skipped.<xmlattr>.type", "");
   if (test.result == CaseResult::failed && reason != "todo") return test;
@@ -43,9 +48,21 @@ ReportedTest junit_case(const ptree& element, const std::string& suite) {
   return test;
 }
 
+// A test of GoogleTest goes on after a failed assertion, so it may have several failures.
+void add_junit_case(const ptree& element, const std::string& suite, TestReport& report) {
+  ReportedTest test = junit_case(element, suite);
+  if (element.count("failure") < 2 || element.count("error") != 0)
+    return report.cases.push_back(std::move(test));
+  for (const auto& [tag, child] : element) {
+    if (tag != "failure") continue;
+    test.details = failure_details(child);
+    report.cases.push_back(test);
+  }
+}
+
 void add_junit_cases(const ptree& element, const std::string& suite, TestReport& report) {
   for (const auto& [tag, child] : element) {
-    if (tag == "testcase") report.cases.push_back(junit_case(child, suite));
+    if (tag == "testcase") add_junit_case(child, suite, report);
     if (tag == "error" || tag == "failure")  // In the set-up or tear-down of the suite.
       report.cases.push_back({suite.empty() ? "the suite" : suite, "", CaseResult::failed,
                               junit_case(element, "").details});
@@ -223,6 +240,25 @@ void read_prove_summary(const std::vector<std::string>& lines, TestReport& repor
            ++number)
         report.cases.push_back({"test " + std::to_string(number) + " of " + file});
     }
+  }
+}
+
+// Only the summary shows whether a test has failed for good, because of `--repeat until-pass`.
+void read_ctest(const std::vector<std::string>& lines, TestReport& report) {
+  static const LogPattern outcome(
+      "^ *([0-9]+/[0-9]+ )?Test +#[0-9]+: (.*[^ ]) \\.+( +Passed|\\*\\*\\*Skipped|\\*\\*\\*Not Run "
+      "\\(Disabled\\)) "),
+      failure("^\t *[0-9]+ - (.*) \\([A-Za-z ]+\\)");
+  bool is_in_summary = false;
+  for (const std::string& line : lines) {
+    if (const std::vector<std::string> parts = outcome.groups(line); !parts.empty()) {
+      report.cases.push_back(
+          {parts[2], "", parts[3].ends_with("Passed") ? CaseResult::passed : CaseResult::skipped});
+      report.is_present = true;
+    }
+    const std::optional<std::string> failed = is_in_summary ? failure.match(line) : std::nullopt;
+    if (failed) report.cases.push_back({*failed});
+    is_in_summary = failed || line == "The following tests FAILED:";
   }
 }
 

@@ -45,6 +45,8 @@ void read_junit(const std::string& text, TestReport& report);
 void read_tap(const std::vector<std::string>& lines, TestReport& report);
 /// Reads the summary of Perl's `prove`, which gives only the files and numbers of the failed tests.
 void read_prove_summary(const std::vector<std::string>& lines, TestReport& report);
+/// Reads the output of CTest.
+void read_ctest(const std::vector<std::string>& lines, TestReport& report);
 /// Reads the output of `go test`, also with -v or -json.
 void read_go_tests(const std::vector<std::string>& lines, TestReport& report);
 
