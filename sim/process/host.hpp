@@ -29,6 +29,12 @@ namespace ordeal::sim::process {
 
 struct System;
 
+struct RunningProcess {
+  std::string name;  ///< See ExecutedProgram::name.
+  std::string
+      folder;  ///< Its current folder, relative to the working folder: ".", "ui" or "../tmp".
+};
+
 /// The operating system of one node. It belongs to the node and outlives its incarnations. All
 /// methods must be called on the thread that created it. They throw std::runtime_error if the real
 /// operating system fails.
@@ -66,6 +72,9 @@ class Host {
   virtual std::size_t unread_input(JobId job) const = 0;
   /// Returns the id of the process that wrote the bytes of the latest Command::on_output.
   virtual int last_writer() const = 0;
+  /// Returns nullopt if the process `id` has ended. Does not affect the run, and may be called
+  /// during a system call.
+  virtual std::optional<RunningProcess> find_process(int id) = 0;
   /// Returns true if a thread is waiting for the disk.
   virtual bool is_syncing() const = 0;
   /// Returns true if no thread will run within `span` unless it gets input, a packet or a signal.

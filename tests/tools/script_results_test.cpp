@@ -57,6 +57,54 @@ TEST_CASE("each failed assertion of GoogleTest has its site, unless CTest has na
   CHECK(joined(spec_names(both.failed), ",") == "Shop.Money");
 }
 
+TEST_CASE("the text of GoogleTest has the failures outside tests, and those before an exit") {
+  const std::string start =
+      "[==========] Running 3 tests from 1 test suite.\n[----------] 3 tests from I/Shop\n"
+      "[ RUN      ] I/Shop.Banner/0\na/shop.cc:3: Failure\nFailed\n"
+      "[  FAILED  ] I/Shop.Banner/0, where GetParam() = 1 (0 ms)\n"
+      "[ RUN      ] I/Shop.Pay/0\n[       OK ] I/Shop.Pay/0 (0 ms)\n";
+  const auto keys = [](const TestOutput& output) {
+    return joined(output.failed, ",",
+                  [](auto& test) { return test.suite + ' ' + test.name + ' ' + test.site; });
+  };
+  const TestOutput exited =
+      read_test_output(start + "[ RUN      ] I/Shop.Exit/0\nshop.cc:9: Failure\n");
+  CHECK(keys(exited) == "I/Shop Banner/0 shop.cc:3,I/Shop Exit/0 shop.cc:9");
+  CHECK(exited.is_incomplete);
+  CHECK(read_test_output("shop.cc:3: Failure\n[  FAILED  ] Shop.Banner (0 ms)\n").is_incomplete);
+  CHECK(read_test_output("Test project /p\n" + start).failed.empty());
+  const TestOutput ended =
+      read_test_output(start +
+                       "shop.cc:20: Failure\n[----------] 3 tests from I/Shop (0 ms total)\n"
+                       "[----------] Global test environment tear-down\nmain.cc:5: Failure\n"
+                       "[==========] 3 tests from 1 test suite ran. (0 ms total)\n[  FAILED  ] 1 "
+                       "test, listed below:\n"
+                       "[  FAILED  ] I/Shop.Banner/0, where GetParam() = 1\n"
+                       "[  FAILED  ] I/Shop: SetUpTestSuite or TearDownTestSuite\n");
+  CHECK(keys(ended) ==
+        "I/Shop Banner/0 shop.cc:3,I/Shop the suite shop.cc:20, the suite main.cc:5");
+  CHECK(ended.explains_exit(1));
+  CHECK(ended.has_passed({"Pay/0"}));
+}
+
+TEST_CASE("the progress lines show the failures of a runner that has died") {
+  const auto names = [](const char* text) {
+    return joined(spec_names(read_test_output(text).failed), ",");
+  };
+  CHECK(
+      names("test_a (t.T.test_a) ... FAIL\ntest_b (t.T.test_b) ... ok\ntest_c (t.T.test_c) ... ") ==
+      "test_a");
+  CHECK(names("t.py::test_a[1 2] FAILED  [ 50%]\nt.py::test_b ") == "t.py::test_a[1 2]");
+  CHECK(read_test_output("t.py .F.Fatal Python error: Aborted").has_unnamed_failure);
+  CHECK_FALSE(read_test_output("test_a (t.T.test_a) ... FAIL\nno database").explains_exit(1));
+  CHECK(names("t.py::test_a ERROR refused, retrying\nPASSED\n= 1 passed in 0.1s =").empty());
+  for (const char* line : {"1/3 Test #1: money ....***Failed    0.01 sec", "    1) GET /users",
+                           ".FSegmentation fault", "[gw0] [ 50%] FAILED t.py::test_a"})
+    CHECK_MESSAGE(read_test_output(line).has_unnamed_failure, line);
+  CHECK_FALSE(read_test_output("t.py ..Fatal Python error: Aborted").has_unnamed_failure);
+  CHECK_FALSE(read_test_output("F.\nRan 2 tests in 0.1s").has_unnamed_failure);
+}
+
 TEST_CASE("CTest lists its passed, skipped and failed tests") {
   const std::string skipped = "1/4 Test #1: slow .........***Skipped   0.00 sec\n";
   const TestOutput output = read_test_output(
@@ -64,7 +112,7 @@ TEST_CASE("CTest lists its passed, skipped and failed tests") {
       "2/4 Test #2: flaky ........***Failed    0.01 sec\n"
       "    Test #2: flaky ........   Passed    0.01 sec\n"
       "The following tests did not run:\n\t  1 - slow (Skipped)\n\nThe following tests FAILED:\n"
-      "\t  3 - pay (twice) (SEGFAULT)\n\t  4 - gone (Not Run)      label\nErrors while running "
+      "\t  3 - pay (twice) (BAD_COMMAND)\n\t  4 - gone (Not Run)      label\nErrors while running "
       "CTest\n");
   CHECK(joined(spec_names(output.failed), ",") == "pay (twice),gone");
   CHECK(output.explains_exit(8));
@@ -94,6 +142,17 @@ TEST_CASE("a script has a failure for each failed check or target") {
        "FAIL bad banner,target money,"},
       {"FAIL: the total balance is not conserved\nFAIL: the total balance is not printed\n",
        "FAIL the total balance is not conserved,FAIL the total balance is not printed,"},
+      {"FAIL: tests/a.sh\nFAIL: ./test_ipv4 (exit 1)\nFAIL: test 'money is kept': got 'x'\nFAIL: "
+       "case 3\n",
+       "FAIL tests/a.sh,FAIL ./test_ipv4 exit,FAIL test money is kept got,FAIL case 3,"},
+      {"FAIL: GET /users/17 HTTP/1.1 gave 500 for k3 in /tmp/x1\n",
+       "FAIL /users/N HTTP/N GET gave for in,"},
+      {"\x1b[31mFAIL\x1b[0m: money\nledger... FAIL: sum\n# FAIL: 0\nXFAIL: a\n[12:00] [FAIL] "
+       "stock\n",
+       "FAIL money,ledger FAIL sum,FAIL stock,"},
+      {"FAIL: step 37: key test_key_17 lost\nFAIL: 'alice' != 'bob'\nFAIL: GET /orders/a3f9\n  "
+       "FAILED: 3\n",
+       "FAIL step key lost,FAIL,FAIL /orders/N GET,"},
       {"", "exit 2,"}};
   for (const auto& output : outputs) {
     CAPTURE(output.first);

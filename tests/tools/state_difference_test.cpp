@@ -2,18 +2,26 @@
 
 #include <doctest/doctest.h>
 
+#include "tools/core/support/text.hpp"
+
 namespace ordeal::tools {
 
 TEST_CASE("a difference between twins has a kind that does not depend on the values") {
-  CHECK(difference_kind("ok 7", "fail busy") == "failure on the twin");
-  CHECK(difference_kind("fail busy", "ok") == "failure on the original");
-  CHECK(difference_kind("ok 7", "ok (nil)") == "missing on the twin");
-  CHECK(difference_kind("ok [1,2,2]", "ok [1,2]") == "missing on the twin");
-  CHECK(difference_kind(R"(ok {"a":null})", R"(ok {"a":"x"})") == "missing on the original");
-  CHECK(difference_kind("ok a b", "ok b a") == "different order");
-  CHECK(difference_kind("ok ttl=250", "ok ttl=-1") == "different number");
-  CHECK(difference_kind("ok 5", "ok 5.0") == "different text");
-  CHECK(difference_kind("ok []", "ok null") == "different text");
+  const auto kind = [](const char* original, const char* twin) {
+    return joined(difference_kinds(original, twin), ",");
+  };
+  CHECK(kind("ok 7", "fail busy") == "failure on the twin");
+  CHECK(kind("fail busy", "ok") == "failure on the original");
+  CHECK(kind("ok 7", "ok (nil)") == "missing on the twin");
+  CHECK(kind("ok [1,2,2]", "ok [1,2]") == "missing on the twin");
+  CHECK(kind(R"(ok {"a":null})", R"(ok {"a":"x"})") == "missing on the original in a");
+  CHECK(kind("ok a b", "ok b a") == "different order");
+  CHECK(kind("ok ttl=250", "ok ttl=-1") == "different number in ttl");
+  CHECK(kind("ok 5", "ok 5.0") == "different text");
+  CHECK(kind("ok []", "ok null") == "different text");
+  CHECK(kind("ok name=shop f1=1 role=primary", "ok name=shp f1=1 role=replica") ==
+        "different text in name,different text in role");
+  CHECK(kind("ok [{id:1},{id:2}]", "ok [{id:1}]") == "missing on the twin");
 }
 
 }  // namespace ordeal::tools

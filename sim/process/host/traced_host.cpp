@@ -121,6 +121,14 @@ class TracedHost final : public Host {
 
   int last_writer() const override { return kernel_.last_writer; }
 
+  std::optional<RunningProcess> find_process(int id) override {
+    const Thread* thread = kernel_.tasks.find_thread(id);
+    if (thread == nullptr || thread->has_exited) return std::nullopt;
+    const std::filesystem::path folder = thread->tracee.path_of(AT_FDCWD);
+    return RunningProcess{thread->process.program.name,
+                          folder.lexically_relative(kernel_.options.files.working_folder)};
+  }
+
   bool is_syncing() const override {
     return std::ranges::any_of(kernel_.tasks.threads(),
                                [](const Thread& thread) { return thread.wait.is_syncing; });

@@ -171,11 +171,15 @@ class RegressionReplay {
     outcome_.longer_budget =
         needed && tally.passed > 0 ? 2 * *needed * tally.seeds / tally.passed : 10 * tally.seeds;
     if (doubt_) outcome_.longer_budget = 0;
-    const std::string reason = doubt_              ? *doubt_
-                               : tally.passed == 0 ? tally.missing
-                               : needed ? "that takes " + counted(*needed, "passing seed")
-                               : guards_.rate.seeds == 0 ? rate
-                                                         : rate + " either";
+    const std::string reason =
+        doubt_              ? *doubt_
+        : tally.passed == 0 ? tally.missing
+        : needed            ? "that takes " + counted(*needed, "passing seed") +
+                       (tally.passed < tally.seeds
+                            ? ", and only " + std::to_string(tally.passed) + " passed"
+                            : "")
+        : guards_.rate.seeds == 0 ? rate
+                                  : rate + " either";
     warn("EVD060", "the failure did not recur in " + counted(tally.seeds, "seed") +
                        ", which does not show a fix: " + reason);
   }

@@ -39,7 +39,8 @@ std::string assertion_site(const Lines& section) {
       {LogPattern("^E +(AssertionError|assert |Failed:)"), LogPattern(kPytestFrame), false},
       {LogPattern("^AssertionError"), LogPattern("^ +File \"(.*/)?([^/]+)\", line ([0-9]+)"),
        false},
-      {LogPattern("^[^ ]+\\.(cc|cpp|cxx|h|hpp):[0-9]+$"), LogPattern("([^ /]+):([0-9]+)$"), true},
+      {LogPattern("^[^ ]+\\.(cc|cpp|cxx|h|hpp):[0-9]+(: Failure)?$"),
+       LogPattern("([^ /]+):([0-9]+)"), true},
       {LogPattern("Assertion(Failed)?Error|ERR_ASSERTION|ComparisonFailure|^ *(Error: "
                   ")?expect\\(|^    operator: "),
        LogPattern("([^ /(]+\\.[cm]?[jt]sx?|[^ /(]+\\.java|[^ /(]+\\.kt):([0-9]+)"), true}};

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "tools/backends/servers/test_commands.hpp"
+#include "tools/backends/servers/test_reports.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -23,26 +24,60 @@ std::vector<std::string> make_error(const std::string& line) {
   return error.groups(line);
 }
 
+// Likewise, for an error that make has ignored.
+std::vector<std::string> ignored_error(const std::string& line) {
+  static const LogPattern error("^g?make(\\[([0-9]+)])?: \\[([^]]*: )?([^]]+)] .*\\(ignored\\)$");
+  return error.groups(line);
+}
+
 ExitCause failed_step(std::string cause) { return {std::move(cause), "", "", true}; }
 
-ExitCause failed_target(const std::string& name) { return failed_step(kTargetPrefix + name); }
+// A folder outside the working folder may have a random name.
+ExitCause failed_target(const std::string& name, const std::string& folder) {
+  const bool is_named = !folder.empty() && folder != "." && !folder.starts_with("..");
+  return failed_step(kTargetPrefix + name + (is_named ? " in " + folder : ""));
+}
 
-// The causes omit the exit code, which may be the number of failed checks. A target counts only
-// if neither a check nor a recursive call of make explains its failure.
-std::vector<ExitCause> failed_checks_and_targets(const std::vector<std::string>& lines) {
-  std::vector<ExitCause> causes;
-  int explained_below = 0;  // The depth of recursion below which an error is explained.
-  for (const std::string& line : lines) {
-    if (is_failed_check(line)) {
-      const std::string words = exit_message_pattern(line, kCheckWordsMax);
-      causes.push_back(failed_step(words.empty() ? "FAIL" : words));
-      explained_below = INT_MAX;
-    } else if (const std::vector<std::string> parts = make_error(line); !parts.empty()) {
-      const int depth = std::atoi(parts[2].c_str());
-      if (depth >= std::exchange(explained_below, depth)) causes.push_back(failed_target(parts[4]));
+// Returns the words of a `FAIL:` line that name its check although message_pattern() takes them for
+// values: the file, number or quoted name of a test, and a path with N for its ids.
+std::vector<std::string> check_names(const std::string& line) {
+  static const LogPattern punctuation("^[[(\"']+|[])\"':,;.]+$"), id("[^/]*[0-9][^/]*"),
+      script("^\\./|\\.(sh|py|js|rb|pl|t|bats)$"),
+      test("(^|[/_-])([Tt]est|[Ss]pec|[Cc]heck)s?([^a-z]|$)"), varying("^/(tmp|var|dev)/|://|="),
+      path("/.*[A-Za-z]|[A-Za-z].*/"), mark("FAIL(ED)?[]:]$"),
+      precedes_number("^([Tt]est|[Cc]ase)$"), precedes_name("^([Tt]est|[Cc]ase|[Ss]tep|[Cc]heck)$");
+  std::vector<std::string> names;
+  std::string previous;
+  char quote = 0;  // The character that ends the current name.
+  for (const std::string& word : split_at(line, ' ')) {
+    if (word.empty()) continue;
+    const std::string bare = punctuation.replace_all(word, "");
+    const bool is_first = mark.match(previous).has_value();
+    if ((word[0] == '\'' || word[0] == '"') &&
+        (precedes_name.match(previous) || (is_first && std::ranges::count(line, word[0]) == 2)))
+      quote = word[0];
+    const bool has_value = bare.find_first_of("0123456789/") != bare.npos && !varying.match(bare);
+    if (has_value &&
+        (script.match(bare) || (is_first && test.match(bare)) || precedes_number.match(previous))) {
+      names.push_back(bare);
+    } else if (quote != 0 || (has_value && path.match(bare))) {
+      names.push_back(id.replace_all(bare, "N"));
     }
+    if (word.find(quote, 1) != word.npos) quote = 0;
+    previous = word;
   }
-  return causes;
+  return names;
+}
+
+ExitCause failed_check(const std::string& line) {
+  static const LogPattern head("^(.*FAIL[A-Z]*( [Tt]est| [Cc]ase| [Ss]tep| [Cc]heck)?)( |$)");
+  const std::string text = without_colors(line);
+  std::string words = message_pattern(text, kCheckWordsMax);
+  std::string names;
+  for (const std::string& name : check_names(text)) {
+    if (!has_word(words, name)) names += ' ' + name;
+  }
+  return failed_step(words.insert(head.match(words).value_or(words).size(), names));
 }
 
 // Returns an empty string if the `arguments` of make name no goal.
@@ -57,17 +92,45 @@ std::string last_goal(const std::vector<std::string>& arguments) {
 
 }  // namespace
 
-bool is_failed_check(const std::string& line) {
-  return line.starts_with("FAIL: ") || line.starts_with("FAILED: ");
+void MakeFolders::add(std::string_view bytes, sim::process::Host& host, int process) {
+  if (bytes.find("make") == bytes.npos) return;
+  for (const std::string& line : split_at(bytes, '\n')) {
+    if (make_error(line).empty() && ignored_error(line).empty()) continue;
+    if (const auto writer = host.find_process(process); writer && is_make(writer->name))
+      folders_.emplace(line, writer->folder);
+  }
 }
 
-std::vector<ExitCause> printed_failures(std::string_view output) {
-  static const LogPattern ignored("^g?make[^ ]*: \\[([^]]*: )?([^]]+)] .*\\(ignored\\)$");
-  const std::vector<std::string> lines = split_at(output, '\n');
-  std::vector<ExitCause> causes = failed_checks_and_targets(lines);
-  for (const std::string& line : lines) {
-    if (const std::vector<std::string> parts = ignored.groups(line); !parts.empty())
-      causes.push_back(failed_target(parts[2]));
+std::string MakeFolders::take(const std::string& line) {
+  return folders_.contains(line) ? folders_.extract(folders_.lower_bound(line)).mapped() : "";
+}
+
+// The summary of Automake has a line "# FAIL: 0", and Go prints "--- FAIL: " for a test.
+bool is_failed_check(const std::string& line) {
+  static const LogPattern check("^( *|.*(\\.\\.\\.|]) *)(FAIL(ED)?: |\\[FAIL(ED)?] )");
+  static const LogPattern total("FAIL(ED)?: +[0-9]+ *$");
+  if (line.find("FAIL") == line.npos) return false;
+  const std::string text = without_colors(line);
+  return check.match(text) && !total.match(text);
+}
+
+// The causes omit the exit code, which may be the number of failed checks. A target counts only
+// if neither a check nor a recursive call of make explains its failure.
+std::vector<ExitCause> printed_failures(std::string_view output, MakeFolders folders,
+                                        bool with_ignored) {
+  std::vector<ExitCause> causes;
+  int explained_below = 0;  // The depth of recursion below which an error is explained.
+  for (const std::string& line : split_at(output, '\n')) {
+    if (is_failed_check(line)) {
+      causes.push_back(failed_check(line));
+      explained_below = INT_MAX;
+    } else if (const std::vector<std::string> parts = make_error(line); !parts.empty()) {
+      const int depth = std::atoi(parts[2].c_str());
+      const ExitCause target = failed_target(parts[4], folders.take(line));
+      if (depth >= std::exchange(explained_below, depth)) causes.push_back(target);
+    } else if (with_ignored && !ignored_error(line).empty()) {
+      causes.push_back(failed_target(ignored_error(line)[4], folders.take(line)));
+    }
   }
   return causes;
 }
@@ -84,11 +147,13 @@ void request_target_names(sim::process::Command& command) {
   prepend_options("GNUMAKEFLAGS", std::string(kTargetVariable) + "$$@", command);
 }
 
-std::optional<ExitCause> recipe_target(const sim::process::ChildExit& child) {
-  if (!is_make(child.parent_name)) return std::nullopt;
+std::optional<ExitCause> recipe_target(const sim::process::ChildExit& child,
+                                       sim::process::Host& host) {
+  const auto make = is_make(child.parent_name) ? host.find_process(child.parent) : std::nullopt;
+  if (!make) return std::nullopt;
   for (const std::string& variable : child.program.environment) {
     if (variable.starts_with(kTargetVariable) && variable != kTargetVariable)
-      return failed_target(variable.substr(kTargetVariable.size()));
+      return failed_target(variable.substr(kTargetVariable.size()), make->folder);
   }
   return std::nullopt;
 }
@@ -111,12 +176,13 @@ bool has_make_stopped(const sim::process::ExecutedProgram& program, std::string_
 }
 
 std::vector<ExitCause> script_failures(sim::process::ExitStatus status, std::string_view output,
-                                       bool ends_with_message) {
+                                       bool ends_with_message, const MakeFolders& folders) {
   static const LogPattern summary(
-      "^g?make(\\[[0-9]+])?: |^[0-9]+ [a-z0-9 ,]*fail|^(FAIL(ED)?|[Ff]ail(ed|ures)?)[ :=]*[0-9]*$");
+      "^g?make(\\[[0-9]+])?: |^[0-9]+ [a-z0-9 ,]*fail|^ *(FAIL(ED)?|[Ff]ail(ed|ures)?)[ "
+      ":=]*[0-9]*$");
   std::vector<std::string> lines = split_at(output, '\n');
   std::erase(lines, "");
-  std::vector<ExitCause> causes = failed_checks_and_targets(lines);
+  std::vector<ExitCause> causes = printed_failures(output, folders);
   if (causes.empty()) return {exit_cause(status, output, {}, ends_with_message)};
   if (status.signal == 0 && is_failed_check(lines.back())) return causes;
   const ExitCause last =

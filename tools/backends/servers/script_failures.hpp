@@ -2,28 +2,43 @@
 // Distinguishes the failures of a test command that uses no test runner, such as a shell script or
 // a Makefile.
 
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "sim/process/command.hpp"
+#include "sim/process/host.hpp"
 #include "tools/backends/supervisor/exit_cause.hpp"
 
 namespace ordeal::tools {
 
-/// Returns true for a line such as "FAIL: money lost".
+/// Records the folders in which targets have failed, because the Makefiles of several folders often
+/// have a target with one name, and make does not always print its folder.
+class MakeFolders {
+ public:
+  /// Notes the errors in `bytes` if their writer, `process` of `host`, is make.
+  void add(std::string_view bytes, sim::process::Host& host, int process);
+  /// Returns and forgets the first folder in which make has written `line`, or else "".
+  std::string take(const std::string& line);
+
+ private:
+  std::multimap<std::string, std::string> folders_;  // By line.
+};
+
+/// Returns true for a line such as "FAIL: money lost", "[FAIL] money" or "checking... FAIL: money",
+/// in any color.
 bool is_failed_check(const std::string& line);
 
 /// Returns the causes of the failed checks and targets in `output`, including the targets whose
-/// errors `make` has ignored.
-std::vector<ExitCause> printed_failures(std::string_view output);
+/// errors `make` has ignored if `with_ignored` is set.
+std::vector<ExitCause> printed_failures(std::string_view output, MakeFolders folders = {},
+                                        bool with_ignored = false);
 
-/// Returns a cause for each line such as "FAIL: money lost" in `output`, and for each other target
-/// of `make` that has failed. Adds the exit_cause() unless these explain the exit.
+/// Returns printed_failures(), and the exit_cause() unless those explain the exit.
 /// `ends_with_message` is true if the last line was written to standard error just before the exit.
 std::vector<ExitCause> script_failures(sim::process::ExitStatus status, std::string_view output,
-                                       bool ends_with_message);
+                                       bool ends_with_message, const MakeFolders& folders = {});
 
 /// Returns true if `program` is `make`, and its own `output` shows a failed target after which
 /// other targets may not have run.
@@ -38,7 +53,9 @@ bool is_target_cause(const std::string& cause);
 /// Makes GNU Make 4.0 and later pass the name of each target to its recipe, for recipe_target().
 void request_target_names(sim::process::Command& command);
 
-/// If `child` is a line of a recipe, returns the cause that the failure of its target has.
-std::optional<ExitCause> recipe_target(const sim::process::ChildExit& child);
+/// If `child` of `host` is a line of a recipe, returns the cause that the failure of its target
+/// has.
+std::optional<ExitCause> recipe_target(const sim::process::ChildExit& child,
+                                       sim::process::Host& host);
 
 }  // namespace ordeal::tools

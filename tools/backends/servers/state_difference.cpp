@@ -54,19 +54,58 @@ std::vector<std::string> values_of(const std::string& response) {
   return values;
 }
 
-}  // namespace
+std::string without_numbers(const std::string& text) {
+  static const LogPattern number("-?[0-9]+");
+  return number.replace_all(text, "N");
+}
 
 std::string difference_kind(const std::string& original, const std::string& twin) {
-  static const LogPattern number("-?[0-9]+");
-  if (original.starts_with("fail")) return "failure on the original";
-  if (twin.starts_with("fail")) return "failure on the twin";
   const std::vector<std::string> expected = values_of(original), actual = values_of(twin);
   const bool is_missing = !lines_not_in(expected, actual).empty();
   const bool is_extra = !lines_not_in(actual, expected).empty();
   if (is_missing != is_extra) return is_missing ? "missing on the twin" : "missing on the original";
   if (!is_missing && expected != actual) return "different order";
-  return number.replace_all(original, "N") == number.replace_all(twin, "N") ? "different number"
-                                                                            : "different text";
+  return without_numbers(original) == without_numbers(twin) ? "different number" : "different text";
+}
+
+struct ResponseFields {
+  std::vector<std::string> names;  // In order, with N for their numbers.
+  std::map<std::string, std::string>
+      values;  // The text up to the next name; "" precedes the first.
+};
+
+ResponseFields fields_of(const std::string& response) {
+  static const LogPattern id(".*[0-9][A-Za-z-].*");
+  ResponseFields fields;
+  std::string name;
+  for (auto begin = response.begin(); begin != response.end();) {
+    const auto end = std::find_if(begin + 1, response.end(), [&](char c) {
+      return !is_letter(*begin) || !is_word_character(c, "_-");
+    });
+    const std::string_view rest(end, response.end());
+    if (is_letter(*begin) && (rest.starts_with('=') || rest.starts_with(':') ||
+                              rest.starts_with("\":") || rest.starts_with("':")))
+      fields.names.push_back(name = without_numbers(id.replace_all({begin, end}, "0")));
+    fields.values[name].append(begin, end);
+    begin = end;
+  }
+  return fields;
+}
+
+}  // namespace
+
+std::vector<std::string> difference_kinds(const std::string& original, const std::string& twin) {
+  if (original.starts_with("fail")) return {"failure on the original"};
+  if (twin.starts_with("fail")) return {"failure on the twin"};
+  const ResponseFields expected = fields_of(original), actual = fields_of(twin);
+  std::vector<std::string> kinds;
+  for (const auto& [name, value] : expected.values) {
+    if (expected.names != actual.names) break;
+    if (value != actual.values.at(name))
+      kinds.push_back(difference_kind(value, actual.values.at(name)) +
+                      (name.empty() ? "" : " in " + name));
+  }
+  return kinds.empty() ? std::vector{difference_kind(original, twin)} : kinds;
 }
 
 std::vector<std::string> state_difference(const std::string& before, const std::string& after) {

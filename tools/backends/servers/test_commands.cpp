@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "tools/backends/containers/variables.hpp"
+#include "tools/backends/servers/test_reports.hpp"
 #include "tools/core/run/node_errors.hpp"
 #include "tools/core/run/test_command_name.hpp"
 #include "tools/core/support/text.hpp"
@@ -112,7 +113,8 @@ void request_test_report(sim::process::Command& command, std::size_t number) {
   if (has("/go\ntest\n")) prepend_options("GOFLAGS", "-v -count=1", command);
   const auto is_gtest_output = [](auto& variable) { return variable.starts_with("GTEST_OUTPUT="); };
   if (std::ranges::none_of(command.environment, is_gtest_output))  // Each process adds a file.
-    command.environment.push_back("GTEST_OUTPUT=xml:/dev/shm/gtest" + std::to_string(number) + '/');
+    command.environment.push_back(std::string("GTEST_OUTPUT=xml:") + kGoogleTestReports +
+                                  std::to_string(number) + '/');
 }
 
 std::vector<TestCommand> draw_template(const TestPlan& plan, sim::Node& runner) {

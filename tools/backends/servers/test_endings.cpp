@@ -64,13 +64,47 @@ bool ends_within_progress(const std::string& output, const std::string& command)
          (line.find_first_of("FE") != line.npos || runner.match(command));
 }
 
+UnsummarizedFailures unsummarized_failures(const std::vector<std::string>& lines) {
+  static const LogPattern summary(
+      "^Ran [0-9]+ tests? in |^(FAIL|ERROR): [^ ]+ \\(|"                      // unittest
+      "^=+ (FAILURES|ERRORS|short test summary)|^(FAILED|ERROR) [^ ]+\\.py|"  // pytest
+      "[0-9] (passed|failed|errors?).* in [0-9.]+ ?s|"
+      "^Finished in |^ *[0-9]+ (passing|failing)|% tests passed");  // Ruby, Mocha, CTest
+  static const LogPattern marks(
+      "^([^ ]+\\.py )?[.sxXS*]*[FE][.FEsxXS*]*"
+      "( +\\[ *[0-9]+%]|(Fatal Python|Segmentation|Aborted|Killed|Terminated).*)?$|"
+      "^\\[gw[0-9]+] .*(FAILED|ERROR) |"                                  // pytest-xdist
+      "^    +[0-9]+\\) [^ ]|"                                             // Mocha
+      "Test +#[0-9]+: .*\\*\\*\\*(Failed|Exception|Timeout|Not Run  )");  // CTest
+  static const LogPattern pytest(
+      "^([^ ]+\\.py::[^ []+(\\[.*])?) (FAILED|ERROR)( +\\[ *[0-9]+%])?$"),
+      unittest("^(test[^ ]*) \\(([^ )]*)\\)"), unittest_failure("(^|\\.\\.\\. )(FAIL|ERROR)$");
+  UnsummarizedFailures failures;
+  std::optional<ReportedTest> running;
+  for (const std::string& line : lines) {
+    if (summary.match(line)) {
+      failures = {};
+      running.reset();
+    } else if (const auto name = pytest.match(line)) {
+      failures.tests.push_back({*name});
+    } else if (const std::vector<std::string> parts = unittest.groups(line); !parts.empty()) {
+      running = unittest_case(parts[1], parts[2]);
+    }
+    if (running && unittest_failure.match(line))
+      failures.tests.push_back(*std::exchange(running, {}));
+    failures.has_unnamed |= marks.match(line).has_value();
+  }
+  return failures;
+}
+
 bool has_unlisted_failure(const std::vector<std::string>& lines, std::size_t failed_count) {
   static const LogPattern notice(
       "^!+ _pytest.outcomes.Exit|^INTERNALERROR>|^FAIL Required test coverage|"         // pytest
       "^FAILED .*unexpected successes=|"                                                // unittest
       " errors? occurred outside of examples$|is below the expected minimum coverage|"  // RSpec
       "^(Jest|ERROR): .*[Cc]overage.*threshold|^Vitest caught [0-9]+ unhandled|"
-      "^FAIL\t.*\\[(build|setup) failed]$");  // Go
+      "^ERROR: [0-9]+ leaked mock objects? found|"  // GoogleMock
+      "^FAIL\t.*\\[(build|setup) failed]$");        // Go
   static const LogPattern pytest_totals("^(=+ )?([0-9]+) failed.*, ([0-9]+) errors? in [0-9]");
   return has_final_hook_error(lines) || std::ranges::any_of(lines, [&](const std::string& line) {
            const std::vector<std::string> counts = pytest_totals.groups(line);

@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "tools/backends/servers/test_reports.hpp"
+
 namespace ordeal::tools {
 
 /// Returns true if the runner has stopped at a failure, as with `pytest -x` or a panic in Go.
@@ -21,5 +23,12 @@ bool ends_within_progress(const std::string& output, const std::string& command)
 /// Returns true if the runner reports more than its `failed_count` failed tests, such as an error
 /// in a hook or insufficient coverage.
 bool has_unlisted_failure(const std::vector<std::string>& lines, std::size_t failed_count);
+
+/// The failures in the progress lines of a runner that has hung or died before its summary.
+struct UnsummarizedFailures {
+  std::vector<ReportedTest> tests;  ///< From the verbose formats of pytest and unittest.
+  bool has_unnamed = false;         ///< Another format has shown a failure.
+};
+UnsummarizedFailures unsummarized_failures(const std::vector<std::string>& lines);
 
 }  // namespace ordeal::tools

@@ -47,7 +47,7 @@ struct OutputPatterns {
       "^s+ +\\[100%]$|tests? collected.* in [0-9]|"
       "\\[no test files]$|no tests to run]?$|^ok .*\\(cached\\)"};
   LogPattern some_tests{
-      "[1-9][0-9]* pass(ed|ing)|"
+      "[1-9][0-9]* pass(ed|ing)|^.  PASSED  . [1-9]|"
       "^[.sxX]*\\.[.sxX]* +\\[ *[0-9]+%]$"};
   // The first group of each counts all tests, and the last one those that were skipped.
   LogPattern totals[3] = {
@@ -128,15 +128,6 @@ bool shows_no_test(const Lines& lines, const TestReport& report, const TestFiles
     }
   }
   return is_empty;
-}
-
-std::string without_colors(std::string line) {
-  for (std::size_t at = 0; (at = line.find("\x1b[", at)) != std::string::npos;) {
-    const std::size_t last = line.find_first_not_of("0123456789;?", at + 2);
-    line.erase(at, last == std::string::npos ? last : last + 1 - at);
-  }
-  if (line.ends_with('\r')) line.pop_back();
-  return line;
 }
 
 Lines excerpt_of(const Lines& lines, std::size_t first_failure) {
@@ -232,8 +223,7 @@ std::vector<ReportedTest> failures_in_text(const Lines& lines) {
     };
     std::ranges::for_each(patterns.failed_tests, add_failure);
     if (const Lines parts = patterns.unittest_failure.groups(line); !parts.empty()) {
-      const std::string name = parts[2] + parts[3], &path = parts[4];
-      failed.push_back({name, path.ends_with('.' + name) ? path.substr(0, path.rfind('.')) : path});
+      failed.push_back(unittest_case(parts[2] + parts[3], parts[4]));
       failed.back().subtest = subtest_pattern(parts[6]);
     }
   }
@@ -381,6 +371,7 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
   read_tap(output.lines, report);
   read_prove_summary(output.lines, report);
   read_ctest(output.lines, report);
+  read_googletest(output.lines, report);
   read_go_tests(output.lines, report);
   const auto add_failures = [&] {
     const std::vector<ReportedTest> printed = output.failed;
@@ -397,10 +388,18 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
   read_junit(std::string(text), report);
   for (const std::string& path : files.reports) {
     const std::string contents = files.read(path).value_or("");
+    if (path.starts_with(kGoogleTestReports) && contents.find("<failure") != contents.npos &&
+        has_ctest_passed(output.lines))
+      continue;  // CTest has repeated that program, or has expected its failure.
     path.ends_with(".xml") ? read_junit(contents, report)
                            : read_tap(visible_lines(contents), report);
   }
   add_failures();
+  const UnsummarizedFailures unsummarized = unsummarized_failures(output.lines);
+  output.has_unnamed_failure = unsummarized.has_unnamed;
+  for (const ReportedTest& test : unsummarized.tests) {
+    if (!has_test(output.failed, test)) output.failed.push_back(test);
+  }
   const std::vector<ReportedTest> reported = output.failed;
   for (const ReportedTest& test : unlisted) {
     const auto is_same = [&](const ReportedTest& each) {
@@ -413,7 +412,8 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
   }
   locate_assertions(output.lines, output.failed);
   output.report_files = files.reports.size();
-  output.is_incomplete = report.is_incomplete || has_unfinished_session(output.lines);
+  output.is_incomplete =
+      report.is_incomplete || !unsummarized.tests.empty() || has_unfinished_session(output.lines);
   output.has_failed_fast = has_stopped_early(output.lines);
   output.cases = report.cases;
   output.has_run_nothing = output.failed.empty() && shows_no_test(output.lines, report, files);

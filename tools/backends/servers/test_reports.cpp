@@ -28,7 +28,8 @@ std::string failure_details(const ptree& failure) {
 // other skipped test with a failure has really failed, for example in its tear-down.
 ReportedTest junit_case(const ptree& element, const std::string& suite) {
   const std::string owner = element.get("<xmlattr>.classname", "");
-  ReportedTest test{element.get("<xmlattr>.name", ""),
+  const std::string name = element.get("<xmlattr>.name", "");
+  ReportedTest test{name.empty() ? kWholeSuite : name,
                     owner.empty() || owner == "test" ? suite : owner, CaseResult::passed};
   for (const auto& [tag, child] : element) {
     if (tag != "failure" && tag != "error") continue;
@@ -40,10 +41,7 @@ ReportedTest junit_case(const ptree& element, const std::string& suite) {
   const std::string reason = element.get("skipped.<xmlattr>.type", "");
   if (test.result == CaseResult::failed && reason != "todo") return test;
   const std::string status = element.get("<xmlattr>.status", "");
-  // The report of --gtest_list_tests has only the locations of the tests.
-  const bool is_listed = element.get_child_optional("<xmlattr>.line") && owner.empty() &&
-                         !element.get_child_optional("<xmlattr>.time");
-  if (element.count("skipped") != 0 || status == "notrun" || status == "disabled" || is_listed)
+  if (element.count("skipped") != 0 || status == "notrun" || status == "disabled")
     test.result = CaseResult::skipped;
   return test;
 }
@@ -64,7 +62,7 @@ void add_junit_cases(const ptree& element, const std::string& suite, TestReport&
   for (const auto& [tag, child] : element) {
     if (tag == "testcase") add_junit_case(child, suite, report);
     if (tag == "error" || tag == "failure")  // In the set-up or tear-down of the suite.
-      report.cases.push_back({suite.empty() ? "the suite" : suite, "", CaseResult::failed,
+      report.cases.push_back({suite.empty() ? kWholeSuite : suite, "", CaseResult::failed,
                               junit_case(element, "").details});
     if (tag == "testsuites") add_junit_cases(child, suite, report);
     if (tag == "testsuite")
@@ -139,8 +137,21 @@ bool has_test(const std::vector<ReportedTest>& tests, const ReportedTest& wanted
   });
 }
 
+ReportedTest unittest_case(const std::string& name, const std::string& path) {
+  return {name, path.ends_with('.' + name) ? path.substr(0, path.rfind('.')) : path};
+}
+
 bool is_report_name(const std::string& path) {
   return path.ends_with(".xml") || path.ends_with(".tap");
+}
+
+std::string without_colors(std::string line) {
+  for (std::size_t at = 0; (at = line.find("\x1b[", at)) != std::string::npos;) {
+    const std::size_t last = line.find_first_not_of("0123456789;?", at + 2);
+    line.erase(at, last == std::string::npos ? last : last + 1 - at);
+  }
+  if (line.ends_with('\r')) line.pop_back();
+  return line;
 }
 
 bool has_word(const std::string& line, const std::string& word) {
@@ -168,8 +179,14 @@ void read_junit(const std::string& text, TestReport& report) {
         text.find("<failure", begin) != text.npos || text.find("<error", begin) != text.npos;
     return;
   }
-  report.is_present = true;
+  const std::size_t first = report.cases.size();
   add_junit_cases(document, "", report);
+  // The report of --gtest_list_tests has only the locations of the tests. A build may cause one.
+  const auto has = [&](const char* part) { return text.find(part, begin) != text.npos; };
+  const bool is_list = has(" line=") && !has(" time=") && !has(" classname=") && !has("<failure");
+  for (std::size_t i = first; is_list && i < report.cases.size(); ++i)
+    report.cases[i].result = CaseResult::skipped;
+  report.is_present |= !is_list;
 }
 
 void read_tap(const std::vector<std::string>& lines, TestReport& report) {
@@ -248,7 +265,7 @@ void read_ctest(const std::vector<std::string>& lines, TestReport& report) {
   static const LogPattern outcome(
       "^ *([0-9]+/[0-9]+ )?Test +#[0-9]+: (.*[^ ]) \\.+( +Passed|\\*\\*\\*Skipped|\\*\\*\\*Not Run "
       "\\(Disabled\\)) "),
-      failure("^\t *[0-9]+ - (.*) \\([A-Za-z ]+\\)");
+      failure("^\t *[0-9]+ - (.*) \\([^()]+\\)");
   bool is_in_summary = false;
   for (const std::string& line : lines) {
     if (const std::vector<std::string> parts = outcome.groups(line); !parts.empty()) {
@@ -260,6 +277,13 @@ void read_ctest(const std::vector<std::string>& lines, TestReport& report) {
     if (failed) report.cases.push_back({*failed});
     is_in_summary = failed || line == "The following tests FAILED:";
   }
+}
+
+bool has_ctest_passed(const std::vector<std::string>& lines) {
+  const auto count = [&](const char* start) {
+    return std::ranges::count_if(lines, [&](auto& line) { return line.starts_with(start); });
+  };
+  return count("Test project ") > 0 && count("Test project ") == count("100% tests passed");
 }
 
 void read_go_tests(const std::vector<std::string>& lines, TestReport& report) {

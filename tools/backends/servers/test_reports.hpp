@@ -12,6 +12,12 @@ namespace ordeal::tools {
 /// that used the fixture.
 inline constexpr const char* kTeardownSuffix = " (teardown)";
 
+/// The name of a failure in the set-up or tear-down of a suite.
+inline constexpr const char* kWholeSuite = "the suite";
+
+/// The beginning of the paths at which GoogleTest is asked to write its reports.
+inline constexpr const char* kGoogleTestReports = "/dev/shm/gtest";
+
 struct ReportedTest {
   enum class Result : std::uint8_t { passed, failed, skipped };
 
@@ -27,7 +33,13 @@ struct ReportedTest {
 /// Returns true if `tests` has one with the name and the suite of `wanted`.
 bool has_test(const std::vector<ReportedTest>& tests, const ReportedTest& wanted);
 
+/// Returns the failed test that unittest prints as "NAME (PATH)".
+ReportedTest unittest_case(const std::string& name, const std::string& path);
+
 bool is_report_name(const std::string& path);
+
+/// Removes the escape sequences of a terminal, and a final carriage return.
+std::string without_colors(std::string line);
 
 /// Returns true if `line` contains `word`, and not only as a part of an identifier.
 bool has_word(const std::string& line, const std::string& word);
@@ -45,8 +57,12 @@ void read_junit(const std::string& text, TestReport& report);
 void read_tap(const std::vector<std::string>& lines, TestReport& report);
 /// Reads the summary of Perl's `prove`, which gives only the files and numbers of the failed tests.
 void read_prove_summary(const std::vector<std::string>& lines, TestReport& report);
+/// Reads the output of GoogleTest. A test has one case for each of its failed assertions.
+void read_googletest(const std::vector<std::string>& lines, TestReport& report);
 /// Reads the output of CTest.
 void read_ctest(const std::vector<std::string>& lines, TestReport& report);
+/// Returns true if CTest has run, and has passed all tests each time.
+bool has_ctest_passed(const std::vector<std::string>& lines);
 /// Reads the output of `go test`, also with -v or -json.
 void read_go_tests(const std::vector<std::string>& lines, TestReport& report);
 

@@ -19,6 +19,7 @@
 #include "sim/faults/plan.hpp"
 #include "tools/backends/servers/contact_graph.hpp"
 #include "tools/backends/servers/phase.hpp"
+#include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/server_outages.hpp"
 #include "tools/backends/servers/test_commands.hpp"
 #include "tools/backends/servers/test_output.hpp"
@@ -64,6 +65,7 @@ class TestRunner final : public DeploymentPhase {
     bool is_over = false;
     bool is_truncated = false;  // The beginning of `output` has been dropped.
     std::set<std::string> reports = {};
+    MakeFolders make_folders = {};
     std::optional<std::string> output_before_outage = {};  // Set at the first output after one.
     sim::Time last_exec = began;  // When the first process began its current program.
     std::vector<ReportedTest> failed_before_exec = {};
@@ -83,8 +85,9 @@ class TestRunner final : public DeploymentPhase {
   bool has_evidence_since_fault() const;
   bool is_guarded(const Test& test) const;
   protocols::ViolationKey guarded_key() const;
+  void note_ambiguous_exit(const Execution& execution, sim::process::ExitStatus status);
   void note_ignored_step(const Execution& execution);
-  void add_script_causes(const Execution& execution, sim::process::ExitStatus status,
+  void add_script_causes(const Execution& execution, std::optional<sim::process::ExitStatus> status,
                          TestOutput& output) const;
   void note_hidden_steps(const Execution& execution, const TestOutput& output, bool is_undecided,
                          bool has_failed_step);

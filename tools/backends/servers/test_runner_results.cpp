@@ -16,6 +16,8 @@ using sim::process::ExitStatus;
 
 namespace {
 
+constexpr const char* kTimeoutCause = "timeout";
+
 // Returns true for a direct call of unittest that is known to go on after a failure.
 bool runs_all_tests(const Arguments& line) {
   const auto runner = std::ranges::find(line, "unittest");
@@ -23,6 +25,19 @@ bool runs_all_tests(const Arguments& line) {
            return argument.starts_with('-') && argument != "-s" && argument != "-q" &&
                   argument != "-b";
          });
+}
+
+// A runner that has died has not printed the sites of its failed tests. It is then unknown whether
+// an entry with a site covers such a test.
+void drop_unlocated_failures(std::vector<KnownFailure> known, const std::string& check,
+                             TestOutput& output) {
+  if (!output.is_incomplete) return;
+  std::erase_if(known, [](const KnownFailure& entry) { return entry.pattern.site.empty(); });
+  for (KnownFailure& entry : known) entry.pattern.site.clear();
+  output.has_unnamed_failure |=
+      0 != std::erase_if(output.failed, [&](const ReportedTest& test) {
+        return test.site.empty() && is_known(known, property_failure(check, key_of_test(test)));
+      });
 }
 
 }  // namespace
@@ -60,9 +75,22 @@ void TestRunner::note_ignored_step(const Execution& execution) {
       control_.failures().is_known(name, {"", cause}))
     return;
   if ((execution.steps && execution.steps->has_target_failed(cause)) ||
-      std::ranges::count(printed_failures(execution.output), cause, &ExitCause::cause) != 0)
+      std::ranges::count(printed_failures(execution.output, execution.make_folders, true), cause,
+                         &ExitCause::cause) != 0)
     suspicions_.emplace(name + " succeeded although a step failed (" + cause + ')',
                         kUnconfirmedFailureCode);
+}
+
+// Handles a runner that is the command itself, and whose known tests explain its `status`. The
+// guarded bug has had the same status without a failed test, and may still be present.
+void TestRunner::note_ambiguous_exit(const Execution& execution, ExitStatus status) {
+  const FailurePattern& guarded = control_.failures().guarded;
+  const std::string& name = execution.test->name;
+  if (guarded.cause.empty() || !execution.steps || execution.steps->masked_status() ||
+      !guarded.matches(property_failure(name, {"", exit_cause(status, execution.output).cause})))
+    return;
+  suspicions_.emplace(name + " has a known failure with the exit code of the guarded one",
+                      kUnrunTestCode);
 }
 
 bool TestRunner::follows_server_failure(const Execution& execution,
@@ -133,12 +161,11 @@ void TestRunner::follow_steps(Execution& execution, sim::process::Command& comma
     execution.failed_before_exec = read_output(test, execution.output, {}).failed;
     steps.on_exec(program);
   };
-  command.on_redirected_output = std::bind_front(&TestSteps::on_redirected_output, &steps);
   command.on_piped_input = std::bind_front(&TestSteps::on_piped_input, &steps);
   command.on_file_read = std::bind_front(&TestSteps::on_file_read, &steps);
   command.on_child_exit = [&](const sim::process::ChildExit& child) {
     note_unaffected_step(execution, child.id, world_.now() - (child.ended - child.started));
-    const std::optional<int> code = steps.on_exit(child);
+    const std::optional<int> code = steps.on_exit(child, recipe_target(child, host));
     if (!code) return;
     host.mask_exit_code(child.id, *code);
     control_.announce(*test.node,
@@ -200,14 +227,16 @@ void TestRunner::excuse_by_outage(const Execution& execution, TestOutput output,
                   "; list the tests that must survive it under `except`");
 }
 
-void TestRunner::add_script_causes(const Execution& execution, ExitStatus status,
+void TestRunner::add_script_causes(const Execution& execution, std::optional<ExitStatus> status,
                                    TestOutput& output) const {
   const std::optional<TestSteps>& steps = execution.steps;
   if (steps) output.masked_causes = steps->masked_causes();
-  if (status.is_success()) return;
-  output.script_causes = script_failures(
-      status, steps ? steps->without_masked_lines(execution.output) : execution.output,
-      world_.now() <= execution.error_output_until);
+  if (status && status->is_success()) return;
+  const std::string text = steps ? steps->without_masked_lines(execution.output) : execution.output;
+  output.script_causes =
+      status ? script_failures(*status, text, world_.now() <= execution.error_output_until,
+                               execution.make_folders)
+             : printed_failures(text, execution.make_folders);
 }
 
 // Withholds the evidence of a command whose known failures may hide others. `has_failed_step` is
@@ -228,6 +257,10 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
         "test; let that step print the failed tests, or rely on the runner's exit status");
   } else if (output.has_failed_fast || (has_steps && execution.steps->has_make_stopped())) {
     withhold(" stopped at a known failure; let it run the other tests");
+  } else if (has_steps && output.has_unnamed_failure) {
+    withhold(
+        " ended before its runner had reported a failed test in full; let the runner list its "
+        "tests, as with -v, and list them without `site`");
   } else if (has_steps && execution.steps->has_failed_after_check() &&
              !output.script_causes.empty()) {
     withhold(
@@ -240,7 +273,8 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
   Test& test = *execution.test;
   const bool is_under_faults = test.kind < Kind::eventually && has_faults_begun();
   TestOutput output = read_output(test, execution.output, execution.reports);
-  if (status) add_script_causes(execution, *status, output);
+  drop_unlocated_failures(control_.failures().known, test.name, output);
+  add_script_causes(execution, status, output);
   if (status && status->is_success() && !(is_under_faults && plan_.may_fail))
     note_ignored_step(execution);
   std::vector<ExitCause> other_failures;
@@ -284,9 +318,12 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
     test.has_passed = true;
     test.has_passed_since_fault |= has_faults_begun();
     test.is_failing = false;
-    if (!has_passed)
+    if (!has_passed) {
       note_hidden_steps(execution, output, is_undecided,
-                        output.failed.empty() || !other_failures.empty());
+                        !status || status->signal != 0 || !output.explains_exit(status->code) ||
+                            !other_failures.empty());
+      if (status && !output.failed.empty()) note_ambiguous_exit(execution, *status);
+    }
     if (has_passed) properties_.held(test.property);
   } else {
     has_failed_ = true;
@@ -304,13 +341,13 @@ bool TestRunner::report_failures(const Execution& execution, const TestOutput& o
                                                       : "";
   bool are_known = true;
   const auto report = [&](const ReportedTest* failed, const protocols::ViolationKey& key,
-                          const std::string& detail = "") {
+                          const std::string& text) {
     if (failed == nullptr && follows_server_failure(execution, key)) return;
     const Arguments excerpt = output.excerpt(failed);
     std::vector<protocols::Diagnostic> sections = {
         {"The output of " + test.name + ", which began at " + instant_text(execution.began),
          excerpt.empty() ? Arguments{"(none)"} : excerpt, SectionKind::test_output}};
-    if (!status && failed == nullptr) {
+    if (key.cause == kTimeoutCause) {
       sections.push_back({"If its tests have ended",
                           {"It may be watching files or holding connections. Try --watchAll=false "
                            "and --forceExit for Jest, --run for Vitest, or --exit for Mocha."}});
@@ -324,20 +361,24 @@ bool TestRunner::report_failures(const Execution& execution, const TestOutput& o
     if (failed == nullptr) std::ranges::copy(execution.diagnosis, std::back_inserter(sections));
     const char* beyond =
         failed == nullptr && !other_failures.empty() ? ", beyond its known tests" : "";
-    properties_.report(test.property, key, failure_text(failed, status) + detail + phase + beyond,
-                       std::move(sections));
+    properties_.report(test.property, key, text + phase + beyond, std::move(sections));
     are_known = are_known && control_.failures().is_known(test.name, key);
   };
   const auto report_all = [&](const std::vector<ExitCause>& causes) {
-    for (const ExitCause& exit : causes)
+    for (const ExitCause& exit : causes) {
       report(nullptr, {"", exit.cause, exit.site},
-             exit.is_step ? " (" + exit.cause + ')' : exit.suffix);
+             exit.is_step ? "a step failed: " + exit.cause
+                          : failure_text(nullptr, status) + exit.suffix);
+    }
   };
-  for (const ReportedTest& failed : output.failed) report(&failed, key_of_test(failed));
+  for (const ReportedTest& failed : output.failed)
+    report(&failed, key_of_test(failed), failure_text(&failed, status));
   report_all(output.masked_causes);
+  if (!status && (output.failed.empty() || (execution.steps && execution.steps->masked_status())))
+    report_all(output.script_causes);
   if (status && status->is_success()) return are_known;
   if (!status) {
-    report(nullptr, {"", "timeout", ""});
+    report(nullptr, {"", kTimeoutCause, ""}, failure_text(nullptr, status));
   } else if (!other_failures.empty()) {
     report_all(other_failures);
   } else if (output.failed.empty()) {

@@ -149,14 +149,14 @@ void TestSteps::add_results(const std::string& text) {
   for (std::string& line : split_at(text, '\n')) result_lines_.insert(std::move(line));
 }
 
-std::optional<int> TestSteps::on_exit(const ChildExit& child) {
+std::optional<int> TestSteps::on_exit(const ChildExit& child,
+                                      const std::optional<ExitCause>& target) {
   const Process process = std::move(processes_[child.id]);
   processes_.erase(child.id);
   processes_[child.parent].has_children = true;
   processes_[child.parent].is_script = runs_scripts(child.parent_name);
   if (is_lost_worker(child, process.redirected_output)) lost_worker_ = child.status;
   const std::optional<int> code = mask_step(child, process);
-  const std::optional<ExitCause> target = recipe_target(child);
   if (!target) return code;
   const std::string output = std::exchange(recipe_output_, {});
   const bool has_failed = !code && !child.status.is_success();
@@ -200,8 +200,9 @@ std::optional<int> TestSteps::mask_recipe(const ExitCause& target, const std::st
   std::vector<ExitCause> causes = {target};
   if (ExitCause exit = exit_cause(kStatusOfMake, output); !exit.site.empty())
     causes.push_back(std::move(exit));
-  const auto is_masked = [this](const std::string& line) {
-    return masked_lines_.contains(line) || result_lines_.contains(line);
+  const auto is_masked = [this](const std::string& check) {  // It may be only a part of a line.
+    const auto has_check = [&](const std::string& line) { return line.ends_with(check); };
+    return std::ranges::any_of(masked_lines_, has_check) || result_lines_.contains(check);
   };
   if (!std::ranges::all_of(failed_checks_, is_masked) || has_make_failed_ ||
       !unmasked_tests_.empty() || !are_known(causes))

@@ -39,7 +39,9 @@ class TestSteps {
   void on_file_created(const std::string& path, int process);
   void on_file_read(const std::string& path, int process);
   /// Returns the exit code that the parent of `child` must see instead of the real one, if any.
-  std::optional<int> on_exit(const sim::process::ChildExit& child);
+  /// `target` is its recipe_target().
+  std::optional<int> on_exit(const sim::process::ChildExit& child,
+                             const std::optional<ExitCause>& target = {});
 
   /// Returns the failed tests that a running process has reported, unless it may have read them
   /// from another step.
@@ -121,7 +123,7 @@ class TestSteps {
   bool has_failed_after_check_ = false;
   std::string recipe_output_;                // Since the last child of make has ended.
   std::set<std::string> failed_checks_;      // The `FAIL:` lines, including redirected ones.
-  std::map<std::string, int> failed_lines_;  // The number in each recipe that has run.
+  std::map<std::string, int> failed_lines_;  // Their number in each recipe that has run.
   std::vector<ExitCause> masked_causes_;
   std::multiset<std::string> masked_lines_;
   bool has_unexplained_check_ = false;  // A masked step has not mentioned a failed test.

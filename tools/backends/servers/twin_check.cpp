@@ -134,19 +134,21 @@ std::string TwinCheck::masked_response(const protocols::Outcome& outcome) const 
 
 void TwinCheck::report_difference(const std::string& original, const std::string& twin) {
   const std::string shape = shape_of_command(pending_->command);
-  const protocols::ViolationKey key{shape, difference_kind(original, twin), ""};
   const auto at =
       static_cast<std::size_t>(std::ranges::mismatch(original, twin).in1 - original.begin());
   std::vector<std::string> lines = preceding_lines();
   lines.insert(lines.end(), {timed_line(pending_->time, excerpt_around(pending_->command)),
                              "  original:  " + excerpt_around(original, at),
                              "  twin:      " + excerpt_around(twin, at)});
-  properties_.report(property_, key,
-                     "the responses to `" + excerpt_around(shape) + "` differ: " + key.cause,
-                     {{"The first difference, after the commands and faults that led to it", lines,
-                       SectionKind::commands}});
+  for (const std::string& kind : difference_kinds(original, twin)) {
+    const protocols::ViolationKey key{shape, kind, ""};
+    properties_.report(property_, key,
+                       "the responses to `" + excerpt_around(shape) + "` differ: " + kind,
+                       {{"The first difference, after the commands and faults that led to it",
+                         lines, SectionKind::commands}});
+    has_unknown_difference_ |= !state_.failures().is_known(kTwinsAgree, key);
+  }
   has_difference_ = true;
-  has_unknown_difference_ |= !state_.failures().is_known(kTwinsAgree, key);
 }
 
 void TwinCheck::complete(const OutcomePair& outcomes) {

@@ -237,19 +237,22 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
   return {ending + suffix, frame ? frame->location : "", suffix};
 }
 
-std::string exit_message_pattern(std::string_view output, std::size_t words_max) {
-  static const LogPattern routine("INFO|DEBUG|level.{1,4}(info|debug)| HTTP/1"),
-      precedes_name("^(key|user|table|topic|queue|account|item)$"),
-      network_error(
-          "[Cc]onnection|[Bb]roken pipe|timed? ?out|deadline|unreachable|route to host|EOF"),
-      root_cause("^.*(: |err(or)?\"?[:=] ?\")([A-Za-z][a-z]+ [A-Za-z]{2,}([^A-Za-z0-9].*)?)$");
+std::string exit_message_pattern(std::string_view output) {
+  static const LogPattern routine("INFO|DEBUG|level.{1,4}(info|debug)| HTTP/1");
   output = output.substr(0, output.find_last_not_of(" \r\n") + 1);
   // node.hpp prints the request after the error.
   if (const std::size_t last = output.rfind('\n');
       output.substr(last + 1).starts_with("while handling {"))
     output = output.substr(0, last);
   const std::string line(output.substr(output.rfind('\n') + 1, 500));
-  if (routine.match(line)) return "";
+  return routine.match(line) ? "" : message_pattern(line);
+}
+
+std::string message_pattern(const std::string& line, std::size_t words_max) {
+  static const LogPattern precedes_name("^(key|user|table|topic|queue|account|item)$"),
+      network_error(
+          "[Cc]onnection|[Bb]roken pipe|timed? ?out|deadline|unreachable|route to host|EOF"),
+      root_cause("^.*(: |err(or)?\"?[:=] ?\")([A-Za-z][a-z]+ [A-Za-z]{2,}([^A-Za-z0-9].*)?)$");
   // A wrapped error has its root cause in the last clause. Network errors vary with the timing.
   const std::vector<std::string> parts = root_cause.groups(line);
   const std::size_t split =
@@ -258,9 +261,12 @@ std::string exit_message_pattern(std::string_view output, std::size_t words_max)
   for (const std::string& clause : {line.substr(0, split), line.substr(split)}) {
     std::vector<std::string> words = constant_words(clause);
     words.resize(std::min(words.size(), words_max));
+    const auto is_name = [&](const std::string& previous, const std::string& word) {
+      return precedes_name.match(previous) &&
+             LogPattern(previous + "[^A-Za-z0-9'\"]+" + word).match(clause);
+    };
     for (std::size_t i = 0; i < words.size(); ++i) {
-      if (i == 0 || !precedes_name.match(words[i - 1]) ||
-          (i + 1 < words.size() && words[i] == "not"))
+      if (i == 0 || !is_name(words[i - 1], words[i]) || (i + 1 < words.size() && words[i] == "not"))
         pattern.push_back(words[i]);
     }
   }

@@ -25,9 +25,12 @@ ExitCause exit_cause(sim::process::ExitStatus status, std::string_view output,
                      const std::vector<sim::process::Frame>& stack = {},
                      bool ends_with_message = false);
 
-/// Returns the first constant words of the last line of `output`, and of its last clause. They
-/// distinguish the fatal errors of one function, or of a script without a stack.
-std::string exit_message_pattern(std::string_view output, std::size_t words_max = 4);
+/// Returns the first constant words of `line`, and of its last clause.
+std::string message_pattern(const std::string& line, std::size_t words_max = 4);
+
+/// Returns message_pattern() for the last line of `output`, unless that is a routine log message.
+/// It distinguishes the fatal errors of one function, or of a script without a stack.
+std::string exit_message_pattern(std::string_view output);
 
 /// Returns the failure that fail_at_exit() reports.
 sim::Failure failure_of_exit(const sim::Kernel& kernel, const sim::FailureMessage& message,

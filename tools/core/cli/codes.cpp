@@ -74,7 +74,7 @@ constexpr CodeText kRunAndCommandCodes[] = {
     {"EVD055", "a test, a process or the updates appear to have failed, but no check confirms it"},
     {"EVD060", "a regression's failure did not recur, but the search does not show a fix"},
     {"EVD061", "a regression has another failure than the one that it guards against"},
-    {"EVD062", "the test that a regression guards was skipped or is not in the results"},
+    {"EVD062", "the results do not show that the test or step of a regression has passed"},
     {"EVD063", "the scenario from which a regression came has been edited or is missing"},
     {"RUN001", "no such run is saved, or its folder cannot be read"},
     {"RUN002", "the run does not fail, so there is nothing to keep or shrink"},
