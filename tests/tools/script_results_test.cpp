@@ -105,6 +105,34 @@ TEST_CASE("the progress lines show the failures of a runner that has died") {
   CHECK_FALSE(read_test_output("F.\nRan 2 tests in 0.1s").has_unnamed_failure);
 }
 
+TEST_CASE("the summary of a later runner does not account for the failures of a dead one") {
+  const auto names = [](const std::string& text) {
+    return joined(spec_names(read_test_output(text).failed), ",");
+  };
+  const std::string pytest = "== test session starts ==\nu.py .  [100%]\n= 1 passed in 0.1s =\n";
+  for (const char* end : {"", "  [1/2]", "  12.5ms", "Fatal Python error: Aborted"})
+    CHECK_MESSAGE(names("t.py::test_a FAILED" + (end + ('\n' + pytest))) == "t.py::test_a", end);
+  CHECK(names("t.py::test_a FAILED\n.\n1 passed in 0.1s") == "t.py::test_a");
+  for (const char* marks : {"t.py .F", "t.py .F  [2/5]\n"})
+    CHECK_MESSAGE(read_test_output(marks + pytest).has_unnamed_failure, marks);
+  CHECK_FALSE(read_test_output("1/1 Test #1: a ..***Failed  0.1 sec\n" + pytest + "0% tests passed")
+                  .has_unnamed_failure);
+  const std::string dead = "test_a (t.T.test_a) ... FAIL\ntest_b (t.T.test_b) ... \n";
+  CHECK(names(dead + pytest) == "test_a");
+  CHECK(names(dead + "test_c (u.U.test_c) ... ok\nRan 1 test in 0.1s\nOK") == "test_a");
+  CHECK(names(dead + ".....\nRan 5 tests in 0.1s\nOK") == "test_a");
+  CHECK(read_test_output("FAIL: test_a (t.T.test_a)\nRan 2 tests in 0.1s\n" + dead).is_incomplete);
+  CHECK(names("test_a (t.T.test_a) ... ok\nsetUpClass (t.U) ... ERROR\n").empty());
+}
+
+TEST_CASE("a runner whose report lists the failures of its progress lines has not died") {
+  const TestFiles files{{"r.xml"}, [](const std::string&) {
+                          return R"(<testsuite><testcase classname="t.T" name="test_a">)"
+                                 "<failure/></testcase></testsuite>";
+                        }};
+  CHECK(read_test_output("test_a (t.T.test_a) ... FAIL\n", files).explains_exit(1));
+}
+
 TEST_CASE("CTest lists its passed, skipped and failed tests") {
   const std::string skipped = "1/4 Test #1: slow .........***Skipped   0.00 sec\n";
   const TestOutput output = read_test_output(
@@ -146,13 +174,18 @@ TEST_CASE("a script has a failure for each failed check or target") {
        "case 3\n",
        "FAIL tests/a.sh,FAIL ./test_ipv4 exit,FAIL test money is kept got,FAIL case 3,"},
       {"FAIL: GET /users/17 HTTP/1.1 gave 500 for k3 in /tmp/x1\n",
-       "FAIL /users/N HTTP/N GET gave for in,"},
+       "FAIL /users/N HTTP/N.N GET gave for in,"},
       {"\x1b[31mFAIL\x1b[0m: money\nledger... FAIL: sum\n# FAIL: 0\nXFAIL: a\n[12:00] [FAIL] "
        "stock\n",
        "FAIL money,ledger FAIL sum,FAIL stock,"},
       {"FAIL: step 37: key test_key_17 lost\nFAIL: 'alice' != 'bob'\nFAIL: GET /orders/a3f9\n  "
        "FAILED: 3\n",
        "FAIL step key lost,FAIL,FAIL /orders/N GET,"},
+      {"FAIL: golden/01-banner.txt\nFAIL: test 'utf8 is kept'\nFAIL: 'key17' not found\n"
+       "FAIL: GET /ord_a3f9c2/aB3xyz/user17\n",
+       "FAIL golden/N-banner.txt,FAIL test utf8 is kept,FAIL keyN not found,"
+       "FAIL /ord_N/N/userN GET,"},
+      {"FAIL: transfers FAILED: 3\n12:00 [INFO] FAILED: 1\n", "FAIL transfers FAILED,"},
       {"", "exit 2,"}};
   for (const auto& output : outputs) {
     CAPTURE(output.first);

@@ -38,10 +38,29 @@ ExitCause failed_target(const std::string& name, const std::string& folder) {
   return failed_step(kTargetPrefix + name + (is_named ? " in " + folder : ""));
 }
 
+// Replaces each id in `text` with N. It also replaces the number in a word such as "user17", unless
+// `is_test_name` is set.
+std::string without_ids(const std::string& text, bool is_test_name) {
+  static const LogPattern uuid("[[:xdigit:]]{8}(-[[:xdigit:]]{4}){3}-[[:xdigit:]]{12}"),
+      id("^[[:xdigit:]]+$|[0-9][A-Za-z]+[0-9]|[a-z][A-Z]"), number("[0-9]+");
+  std::string result, word;
+  for (const char c : uuid.replace_all(text, "N") + '/') {
+    if ((c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z')) {
+      word += c;
+      continue;
+    }
+    if (number.match(word) && id.match(word)) word = "N";
+    result += (is_test_name ? word : number.replace_all(word, "N")) + c;
+    word.clear();
+  }
+  result.pop_back();
+  return result;
+}
+
 // Returns the words of a `FAIL:` line that name its check although message_pattern() takes them for
 // values: the file, number or quoted name of a test, and a path with N for its ids.
 std::vector<std::string> check_names(const std::string& line) {
-  static const LogPattern punctuation("^[[(\"']+|[])\"':,;.]+$"), id("[^/]*[0-9][^/]*"),
+  static const LogPattern punctuation("^[[(\"']+|[])\"':,;.]+$"),
       script("^\\./|\\.(sh|py|js|rb|pl|t|bats)$"),
       test("(^|[/_-])([Tt]est|[Ss]pec|[Cc]heck)s?([^a-z]|$)"), varying("^/(tmp|var|dev)/|://|="),
       path("/.*[A-Za-z]|[A-Za-z].*/"), mark("FAIL(ED)?[]:]$"),
@@ -49,19 +68,21 @@ std::vector<std::string> check_names(const std::string& line) {
   std::vector<std::string> names;
   std::string previous;
   char quote = 0;  // The character that ends the current name.
+  bool is_test_name = false;
   for (const std::string& word : split_at(line, ' ')) {
     if (word.empty()) continue;
     const std::string bare = punctuation.replace_all(word, "");
+    if (quote == 0) is_test_name = precedes_name.match(previous).has_value();
     const bool is_first = mark.match(previous).has_value();
     if ((word[0] == '\'' || word[0] == '"') &&
-        (precedes_name.match(previous) || (is_first && std::ranges::count(line, word[0]) == 2)))
+        (is_test_name || (is_first && std::ranges::count(line, word[0]) == 2)))
       quote = word[0];
     const bool has_value = bare.find_first_of("0123456789/") != bare.npos && !varying.match(bare);
     if (has_value &&
         (script.match(bare) || (is_first && test.match(bare)) || precedes_number.match(previous))) {
       names.push_back(bare);
     } else if (quote != 0 || (has_value && path.match(bare))) {
-      names.push_back(id.replace_all(bare, "N"));
+      names.push_back(without_ids(bare, quote != 0 && is_test_name));
     }
     if (word.find(quote, 1) != word.npos) quote = 0;
     previous = word;
@@ -108,7 +129,7 @@ std::string MakeFolders::take(const std::string& line) {
 // The summary of Automake has a line "# FAIL: 0", and Go prints "--- FAIL: " for a test.
 bool is_failed_check(const std::string& line) {
   static const LogPattern check("^( *|.*(\\.\\.\\.|]) *)(FAIL(ED)?: |\\[FAIL(ED)?] )");
-  static const LogPattern total("FAIL(ED)?: +[0-9]+ *$");
+  static const LogPattern total("^([-0-9:.,TZ ]|\\[[^]]*])*FAIL(ED)?: +[0-9]+ *$|FAIL(ED)?: +0 *$");
   if (line.find("FAIL") == line.npos) return false;
   const std::string text = without_colors(line);
   return check.match(text) && !total.match(text);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <iterator>
 #include <set>
 #include <utility>
 
@@ -23,6 +24,48 @@ bool has_final_hook_error(const std::vector<std::string>& lines) {
                     last_test.match(line) || (follows_tests && !section.match(line));
   }
   return false;
+}
+
+// unittest does not announce its start. A summary therefore accounts for as many tests as it
+// counts, but not for those up to a test without an outcome, in which an earlier runner may have
+// died.
+UnsummarizedFailures unsummarized_unittest_failures(const std::vector<std::string>& lines) {
+  using enum ReportedTest::Result;
+  static const LogPattern start("^(test[^ ]*) \\(([^ )]*)\\)"), count("^Ran ([0-9]+) tests? in "),
+      outcome("(^|\\.\\.\\. )(FAIL|ERROR|ok|skipped '.*|expected failure|unexpected success)$");
+  std::vector<ReportedTest> tests;  // Those without an outcome count as skipped.
+  bool is_running = false;
+  for (const std::string& line : lines) {
+    if (const std::vector<std::string> parts = start.groups(line); !parts.empty()) {
+      ReportedTest test = unittest_case(parts[1], parts[2]);
+      test.result = skipped;
+      // A test is listed again if its tear-down also fails.
+      if (tests.empty() || !has_test({tests.back()}, test)) tests.push_back(std::move(test));
+      is_running = true;
+    } else if (const auto ran = count.match(line)) {
+      for (auto left = std::strtoull(ran->c_str(), nullptr, 10);
+           left > 0 && !tests.empty() && tests.back().result != skipped; --left)
+        tests.pop_back();
+      is_running = false;
+    }
+    const std::vector<std::string> parts = outcome.groups(line);
+    if (!parts.empty() && std::exchange(is_running, false) && tests.back().result != failed)
+      tests.back().result = parts[2] == "FAIL" || parts[2] == "ERROR" ? failed : passed;
+  }
+  std::erase_if(tests, [](const ReportedTest& test) { return test.result != failed; });
+  return {.tests = tests, .has_died = is_running && !tests.empty()};
+}
+
+// CTest quotes the output of its tests, which may be that of other runners.
+bool has_unsummarized_ctest_failure(const std::vector<std::string>& lines) {
+  static const LogPattern start("(^| )Test project /"), summary("% tests passed"),
+      failure("Test +#[0-9]+: .*\\*\\*\\*(Failed|Exception|Timeout|Not Run  )");
+  bool is_pending = false;
+  for (const std::string& line : lines) {
+    if (is_pending && start.match(line)) return true;
+    is_pending = failure.match(line) || (is_pending && !summary.match(line));
+  }
+  return is_pending;
 }
 
 }  // namespace
@@ -64,36 +107,37 @@ bool ends_within_progress(const std::string& output, const std::string& command)
          (line.find_first_of("FE") != line.npos || runner.match(command));
 }
 
+// A summary accounts only for the lines since the start of its own runner.
 UnsummarizedFailures unsummarized_failures(const std::vector<std::string>& lines) {
+  static const std::string position = kPytestPosition;
+  static const LogPattern start("= test session starts =+$"),
+      pytest_summary(
+          "^=+ (FAILURES|ERRORS|short test summary)|^(FAILED|ERROR) [^ ]+\\.py|"
+          "[0-9] (failed|errors?).* in [0-9.]+ ?s"),
+      pytest_failure("^([^ ]+\\.py::[^ []+(\\[.*])?) (FAILED|ERROR)(" + position +
+                     "|Fatal Python.*)?$");
   static const LogPattern summary(
-      "^Ran [0-9]+ tests? in |^(FAIL|ERROR): [^ ]+ \\(|"                      // unittest
-      "^=+ (FAILURES|ERRORS|short test summary)|^(FAILED|ERROR) [^ ]+\\.py|"  // pytest
-      "[0-9] (passed|failed|errors?).* in [0-9.]+ ?s|"
+      "[0-9] passed.* in [0-9.]+ ?s|"                               // pytest
+      "^Ran [0-9]+ tests? in |^(FAIL|ERROR): [^ ]+ \\(|"            // unittest
       "^Finished in |^ *[0-9]+ (passing|failing)|% tests passed");  // Ruby, Mocha, CTest
   static const LogPattern marks(
-      "^([^ ]+\\.py )?[.sxXS*]*[FE][.FEsxXS*]*"
-      "( +\\[ *[0-9]+%]|(Fatal Python|Segmentation|Aborted|Killed|Terminated).*)?$|"
-      "^\\[gw[0-9]+] .*(FAILED|ERROR) |"                                  // pytest-xdist
-      "^    +[0-9]+\\) [^ ]|"                                             // Mocha
-      "Test +#[0-9]+: .*\\*\\*\\*(Failed|Exception|Timeout|Not Run  )");  // CTest
-  static const LogPattern pytest(
-      "^([^ ]+\\.py::[^ []+(\\[.*])?) (FAILED|ERROR)( +\\[ *[0-9]+%])?$"),
-      unittest("^(test[^ ]*) \\(([^ )]*)\\)"), unittest_failure("(^|\\.\\.\\. )(FAIL|ERROR)$");
-  UnsummarizedFailures failures;
-  std::optional<ReportedTest> running;
+      "^([^ ]+\\.py )?[.sxXS*]*[FE][.FEsxXS*]*(" + position +
+      "|(Fatal Python|Segmentation|Aborted|Killed|Terminated|=+ test session).*)?$|"
+      "^\\[gw[0-9]+] .*(FAILED|ERROR) |"  // pytest-xdist
+      "^    +[0-9]+\\) [^ ]");            // Mocha
+  UnsummarizedFailures failures = unsummarized_unittest_failures(lines), pending;
+  failures.has_unnamed = has_unsummarized_ctest_failure(lines);
+  const auto keep_pending = [&] {
+    std::ranges::copy(pending.tests, std::back_inserter(failures.tests));
+    failures.has_unnamed |= std::exchange(pending, {}).has_unnamed;
+  };
   for (const std::string& line : lines) {
-    if (summary.match(line)) {
-      failures = {};
-      running.reset();
-    } else if (const auto name = pytest.match(line)) {
-      failures.tests.push_back({*name});
-    } else if (const std::vector<std::string> parts = unittest.groups(line); !parts.empty()) {
-      running = unittest_case(parts[1], parts[2]);
-    }
-    if (running && unittest_failure.match(line))
-      failures.tests.push_back(*std::exchange(running, {}));
-    failures.has_unnamed |= marks.match(line).has_value();
+    if (pytest_summary.match(line)) pending = {};
+    if (const auto name = pytest_failure.match(line)) pending.tests.push_back({*name});
+    pending.has_unnamed = marks.match(line) || (pending.has_unnamed && !summary.match(line));
+    if (start.match(line)) keep_pending();
   }
+  keep_pending();
   return failures;
 }
 

@@ -9,6 +9,9 @@
 
 namespace ordeal::tools {
 
+/// The pattern of the percentage, count or duration at the end of a progress line of pytest.
+inline constexpr const char* kPytestPosition = " +\\[[ 0-9%/]+]| +[0-9.]+[mu]?s";
+
 /// Returns true if the runner has stopped at a failure, as with `pytest -x` or a panic in Go.
 bool has_stopped_early(const std::vector<std::string>& lines);
 
@@ -28,6 +31,8 @@ bool has_unlisted_failure(const std::vector<std::string>& lines, std::size_t fai
 struct UnsummarizedFailures {
   std::vector<ReportedTest> tests;  ///< From the verbose formats of pytest and unittest.
   bool has_unnamed = false;         ///< Another format has shown a failure.
+  bool has_died =
+      false;  ///< The output ends within a test of unittest that follows one of `tests`.
 };
 UnsummarizedFailures unsummarized_failures(const std::vector<std::string>& lines);
 

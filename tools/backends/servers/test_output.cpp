@@ -243,8 +243,9 @@ bool has_same_failure(const std::vector<ReportedTest>& failed, const ReportedTes
 
 // Returns a letter for each test in the progress lines of pytest, such as "test_a.py ..F.  [ 50%]".
 std::string progress_marks(const TestOutput& output) {
-  static const LogPattern brief("^([^ ]+\\.py )?([.FEsxX]+)( +\\[ *[0-9]+%])?$"),
-      verbose("^([^ ]+\\.py::.*) ([FE])(AILED|RROR)( +\\[ *[0-9]+%])?$");
+  static const std::string end = '(' + std::string(kPytestPosition) + ")?$";
+  static const LogPattern brief("^([^ ]+\\.py )?([.FEsxX]+)" + end),
+      verbose("^([^ ]+\\.py::.*) ([FE])(AILED|RROR)" + end);
   std::string marks;
   for (const std::string& line : output.lines) {
     std::vector<std::string> parts = brief.groups(line);
@@ -398,7 +399,9 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
   const UnsummarizedFailures unsummarized = unsummarized_failures(output.lines);
   output.has_unnamed_failure = unsummarized.has_unnamed;
   for (const ReportedTest& test : unsummarized.tests) {
-    if (!has_test(output.failed, test)) output.failed.push_back(test);
+    if (has_test(output.failed, test)) continue;
+    output.failed.push_back(test);
+    report.is_incomplete = true;
   }
   const std::vector<ReportedTest> reported = output.failed;
   for (const ReportedTest& test : unlisted) {
@@ -413,7 +416,7 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
   locate_assertions(output.lines, output.failed);
   output.report_files = files.reports.size();
   output.is_incomplete =
-      report.is_incomplete || !unsummarized.tests.empty() || has_unfinished_session(output.lines);
+      report.is_incomplete || unsummarized.has_died || has_unfinished_session(output.lines);
   output.has_failed_fast = has_stopped_early(output.lines);
   output.cases = report.cases;
   output.has_run_nothing = output.failed.empty() && shows_no_test(output.lines, report, files);

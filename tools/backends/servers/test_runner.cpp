@@ -319,9 +319,9 @@ void TestRunner::execute(Execution& execution) {
   if (execution.is_over) return;
   sim::Node& node = *execution.test->node;
   sim::process::Command command = control_.command(node, execution.test->arguments);
-  sim::process::Host& host = *sim::process::Host::of(node);
-  command.on_output = [this, &execution, &host, log = command.on_output](int stream,
-                                                                         std::string_view bytes) {
+  sim::process::Host* host = sim::process::Host::of(node);  // Null in tests of the phases.
+  command.on_output = [this, &execution, host, log = command.on_output](int stream,
+                                                                        std::string_view bytes) {
     if (!execution.output_before_outage && follows_server_failure(execution))
       execution.output_before_outage = execution.output;
     if (execution.output.size() > kOutputBytesMax) {
@@ -329,13 +329,13 @@ void TestRunner::execute(Execution& execution) {
       execution.is_truncated = true;
     }
     execution.output += bytes;
-    execution.make_folders.add(bytes, host, host.last_writer());
+    if (host != nullptr) execution.make_folders.add(bytes, *host, host->last_writer());
     execution.error_output_until.reset();
     if (stream == 2) execution.error_output_until = world_.now() + std::chrono::milliseconds(100);
     log(stream, bytes);
   };
-  command.on_redirected_output = [&execution, &host](std::string_view bytes, int process) {
-    execution.make_folders.add(bytes, host, process);
+  command.on_redirected_output = [&execution, host](std::string_view bytes, int process) {
+    execution.make_folders.add(bytes, *host, process);
     if (execution.steps) execution.steps->on_redirected_output(bytes, process);
   };
   command.on_file_created = [&execution](const std::string& path, int process) {

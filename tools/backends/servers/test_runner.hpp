@@ -107,6 +107,7 @@ class TestRunner final : public DeploymentPhase {
   TestOutput read_output(const Test& test, std::string_view text,
                          const std::set<std::string>& reports) const;
   void evaluate(const Execution& execution, std::optional<sim::process::ExitStatus> status);
+  TestOutput read_output_before_outage(const Execution& execution) const;
   std::vector<ReportedTest> unexplained_failures(const Execution& execution,
                                                  const TestOutput& output) const;
   void excuse_by_outage(const Execution& execution, TestOutput output,

@@ -17,6 +17,9 @@ using sim::process::ExitStatus;
 namespace {
 
 constexpr const char* kTimeoutCause = "timeout";
+constexpr const char* kUnnamedFailureReason =
+    " ended before its runner had reported a failed test in full; let the runner list its tests, "
+    "as with -v, and list them without `site`";
 
 // Returns true for a direct call of unittest that is known to go on after a failure.
 bool runs_all_tests(const Arguments& line) {
@@ -29,14 +32,17 @@ bool runs_all_tests(const Arguments& line) {
 
 // A runner that has died has not printed the sites of its failed tests. It is then unknown whether
 // an entry with a site covers such a test.
-void drop_unlocated_failures(std::vector<KnownFailure> known, const std::string& check,
+void drop_unlocated_failures(const std::vector<KnownFailure>& known, const std::string& check,
                              TestOutput& output) {
   if (!output.is_incomplete) return;
-  std::erase_if(known, [](const KnownFailure& entry) { return entry.pattern.site.empty(); });
-  for (KnownFailure& entry : known) entry.pattern.site.clear();
+  std::vector<KnownFailure> at_any_site = known;
+  std::erase_if(at_any_site,
+                [](const KnownFailure& entry) { return entry.pattern.subject.empty(); });
+  for (KnownFailure& entry : at_any_site) entry.pattern.site.clear();
   output.has_unnamed_failure |=
       0 != std::erase_if(output.failed, [&](const ReportedTest& test) {
-        return test.site.empty() && is_known(known, property_failure(check, key_of_test(test)));
+        const auto key = property_failure(check, key_of_test(test));
+        return test.site.empty() && is_known(at_any_site, key) && !is_known(known, key);
       });
 }
 
@@ -201,11 +207,16 @@ bool TestRunner::has_only_known_failures(const Test& test, const TestOutput& out
          });
 }
 
+TestOutput TestRunner::read_output_before_outage(const Execution& execution) const {
+  return read_output(*execution.test, execution.output_before_outage.value_or(execution.output),
+                     {});
+}
+
 // Returns the failed tests that no outage of a server explains.
 std::vector<ReportedTest> TestRunner::unexplained_failures(const Execution& execution,
                                                            const TestOutput& output) const {
-  const std::vector<ReportedTest> early = output.failures_within(
-      read_output(*execution.test, execution.output_before_outage.value_or(execution.output), {}));
+  const std::vector<ReportedTest> early =
+      output.failures_within(read_output_before_outage(execution));
   std::vector<ReportedTest> failed = output.failed;
   std::erase_if(failed, [&](const ReportedTest& test) {
     return !has_test(early, test) && !has_test(execution.unaffected, test) &&
@@ -217,6 +228,12 @@ std::vector<ReportedTest> TestRunner::unexplained_failures(const Execution& exec
 void TestRunner::excuse_by_outage(const Execution& execution, TestOutput output,
                                   std::optional<ExitStatus> status) {
   has_lost_result_ = true;
+  if (output.has_unnamed_failure && !control_.failures().is_known(execution.test->name, {})) {
+    const TestOutput early = read_output_before_outage(execution);
+    const auto is_listed = [&](const ReportedTest& test) { return has_test(output.failed, test); };
+    if (early.has_unnamed_failure || !std::ranges::all_of(early.failed, is_listed))
+      suspicions_.emplace(execution.test->name + kUnnamedFailureReason, kUnconfirmedFailureCode);
+  }
   std::vector<ReportedTest> excused =
       std::exchange(output.failed, unexplained_failures(execution, output));
   std::erase_if(excused, [&](const ReportedTest& each) { return has_test(output.failed, each); });
@@ -258,9 +275,7 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
   } else if (output.has_failed_fast || (has_steps && execution.steps->has_make_stopped())) {
     withhold(" stopped at a known failure; let it run the other tests");
   } else if (has_steps && output.has_unnamed_failure) {
-    withhold(
-        " ended before its runner had reported a failed test in full; let the runner list its "
-        "tests, as with -v, and list them without `site`");
+    withhold(kUnnamedFailureReason);
   } else if (has_steps && execution.steps->has_failed_after_check() &&
              !output.script_causes.empty()) {
     withhold(
