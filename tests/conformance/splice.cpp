@@ -2,6 +2,7 @@
 // descriptors.
 
 #include <sys/sendfile.h>
+#include <sys/uio.h>
 
 #include "tests/conformance/files.hpp"
 
@@ -68,6 +69,40 @@ CASE(splice_between_files_pipes_and_sockets) {
   SHOW(splice(q.a, &from, g, nullptr, 1, 0));
   SHOW(splice(f, nullptr, g, nullptr, 1, 0));
   SHOW(splice(q.b, nullptr, g, nullptr, 1, 0));
+}
+
+CASE(vmsplice_between_memory_and_pipes) {
+  const Pair p = pipe_pair();
+  char first[] = "abc", second[] = "de";
+  const iovec text[] = {{first, 3}, {second, 2}}, space{buffer, sizeof buffer};
+  SHOW(vmsplice(p.b, text, 2, 0));
+  show_read(p.a, 4);
+  SHOW(vmsplice(p.a, &space, 1, 0));
+  SHOW(buffer[0]);
+  SHOW(vmsplice(p.a, &space, 1, SPLICE_F_NONBLOCK));
+  SHOW(vmsplice(p.b, text, 0, 0));
+  SHOW(vmsplice(p.b, text, 2, 0x100));
+  SHOW(vmsplice(-1, text, 2, 0));
+  SHOW(vmsplice(create("a"), text, 2, 0));
+  SHOW(vmsplice(unix_pair().a, text, 2, 0));
+  count_signal(SIGPIPE);
+  close(p.a);
+  SHOW(vmsplice(p.b, text, 2, 0));
+  SHOW(signals_seen);
+}
+
+CASE(vmsplice_waits_only_for_its_first_byte) {
+  const Pair p = pipe_pair(), q = pipe_pair(O_NONBLOCK);
+  const iovec space{buffer, sizeof buffer};
+  const pid_t child = in_child([&] { put(p.b, "late"); });
+  SHOW(vmsplice(p.a, &space, 1, 0));
+  show_exit(child);
+  const long count = vmsplice(q.b, &space, 1, 0);  // Depends on the alignment of the buffer.
+  SHOW(count > 0 && count < static_cast<long>(sizeof buffer));
+  SHOW(vmsplice(q.b, &space, 1, SPLICE_F_NONBLOCK));
+  count_signal(SIGALRM);
+  start_alarms();
+  SHOW(vmsplice(q.b, &space, 1, 0));  // O_NONBLOCK has no effect.
 }
 
 CASE(copy_between_files) {

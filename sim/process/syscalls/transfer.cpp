@@ -237,6 +237,27 @@ Result sys_pwritev2(Call& call, Fd descriptor, Pointer<iovec> pieces, std::size_
                     (flags & (RWF_DSYNC | RWF_SYNC)) != 0);
 }
 
+// Copies the bytes, whereas Linux lends the program's pages to the pipe. As in Linux, the call ends
+// once it has moved any bytes, and it ignores O_NONBLOCK.
+Result sys_vmsplice(Call& call, Fd descriptor, Pointer<iovec> array, std::size_t count,
+                    Flags flags) {
+  if (flags & ~(SPLICE_F_MOVE | SPLICE_F_NONBLOCK | SPLICE_F_MORE | SPLICE_F_GIFT)) return -EINVAL;
+  const std::shared_ptr<File> file = file_in_use(call, descriptor);
+  if (!file && !call.is_open(descriptor)) return -EBADF;
+  const Pieces pieces = call.pieces_at(array.address(), count);
+  if (total_size(pieces) == 0) return 0;
+  const bool is_output = dynamic_cast<OutputFile*>(file.get()) != nullptr;
+  if (!is_output && dynamic_cast<PipeEnd*>(file.get()) == nullptr) return -EBADF;
+  PassedFiles discarded;
+  const Result moved = is_output || (file->flags & O_ACCMODE) != O_RDONLY
+                           ? transmit(call, file, pieces, MSG_DONTWAIT)
+                           : receive(call, file, pieces, MSG_DONTWAIT, discarded);
+  if (moved != -EAGAIN || (flags & SPLICE_F_NONBLOCK) != 0) return moved;
+  call.wait.files = {file};
+  call.wait.is_restartable = true;
+  return kBlock;
+}
+
 // Sockets
 
 // Implements MSG_ERRQUEUE, which never blocks.
@@ -361,6 +382,7 @@ constexpr CallSpec kTransferCalls[] = {
     handled<sys_sendmmsg>(SYS_sendmmsg),
     handled<sys_sendmsg>(SYS_sendmsg),
     handled<sys_sendto>(SYS_sendto),
+    handled<sys_vmsplice>(SYS_vmsplice),
     handled<sys_write>(SYS_write),
     handled<sys_writev>(SYS_writev),
 };
