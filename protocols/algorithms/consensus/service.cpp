@@ -13,8 +13,7 @@ class ServiceFunctionClient final : public Client {
   Outcome perform(const Operation& operation) override {
     service_.pin(operation.through);
     Outcome outcome = perform_(service_, operation);
-    const bool is_served = outcome.type == OutcomeType::ok || outcome.is_refusal;
-    if (is_served && outcome.served_by.empty()) outcome.served_by = service_.served_by();
+    if (outcome.is_served() && outcome.served_by.empty()) outcome.served_by = service_.served_by();
     return outcome;
   }
 

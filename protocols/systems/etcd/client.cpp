@@ -78,8 +78,7 @@ WorkloadClient::WorkloadClient(sim::Node& machine, ProcessNumber process, const 
 Outcome WorkloadClient::perform(const Operation& operation) {
   etcd_->service().pin(operation.through);
   Outcome outcome = dispatch(operation);
-  if (outcome.type == OutcomeType::ok || outcome.is_refusal)
-    outcome.served_by = etcd_->service().served_by();
+  if (outcome.is_served()) outcome.served_by = etcd_->service().served_by();
   return outcome;
 }
 

@@ -19,8 +19,7 @@ class WorkloadClient final : public ProtocolClient<Options> {
     api_.pin(operation.through);
     start_timeout();
     Outcome outcome = dispatch(operation);
-    if (outcome.type == OutcomeType::ok || outcome.is_refusal)
-      outcome.served_by = machine_.kernel().name_of(api_.server());
+    if (outcome.is_served()) outcome.served_by = machine_.kernel().name_of(api_.server());
     return outcome;
   }
 
