@@ -6,10 +6,6 @@
 
 namespace ordeal::sim::process {
 
-std::string reopening_path(const Descriptor& file) {
-  return "/proc/self/fd/" + std::to_string(file.number());
-}
-
 std::string path_of(const Descriptor& file) {
   std::error_code ignored;
   return std::filesystem::read_symlink(reopening_path(file), ignored);

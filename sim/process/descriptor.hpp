@@ -42,8 +42,10 @@ Number checked(Number result, const char* action) {
   throw std::system_error(errno, std::generic_category(), std::string("cannot ") + action);
 }
 
-/// Returns the name under which the tracer can open one of its own descriptors again.
-std::string reopening_path(const Descriptor& file);
+/// Returns the name under which this process can open one of its own descriptors again.
+inline std::string reopening_path(const Descriptor& file) {
+  return "/proc/self/fd/" + std::to_string(file.number());
+}
 /// Returns the path of an open file in the sandbox, or an empty string if it is unknown.
 std::string path_of(const Descriptor& file);
 /// Returns the real status of an open file.

@@ -15,6 +15,7 @@ namespace ordeal::tools {
 namespace {
 
 using sim::process::checked;
+using sim::process::reopening_path;
 
 constexpr unsigned kRequestSecondsMax = 120;
 
@@ -64,11 +65,11 @@ RequestProcess::~RequestProcess() {
 
 std::string RequestProcess::call(const std::string& request) {
   if (!child_.is_started() || child_.poll()) start();
-  std::ofstream(buffer_path(), std::ios::binary) << request;
+  std::ofstream(reopening_path(buffer_), std::ios::binary) << request;
   send_flag(socket_, true);
   const std::optional<bool> is_ok = receive_flag(socket_);
   if (!is_ok) throw std::runtime_error(early_exit_text(child_.wait()));
-  std::string response = read_file_or_empty(buffer_path());
+  std::string response = read_file_or_empty(reopening_path(buffer_));
   if (!*is_ok) throw std::runtime_error(response);
   return response;
 }
@@ -91,22 +92,18 @@ int RequestProcess::serve(const Descriptor& socket) {
     bool is_ok = true;
     std::string response;
     try {
-      response = handler_(read_file_or_empty(buffer_path()));
+      response = handler_(read_file_or_empty(reopening_path(buffer_)));
     } catch (const std::exception& error) {
       response = error.what();
       is_ok = false;
     }
-    std::ofstream(buffer_path(), std::ios::binary) << response;
+    std::ofstream(reopening_path(buffer_), std::ios::binary) << response;
     set_child_busy(false);
     send_flag(socket, is_ok);
   }
   set_child_busy(true);
   handler_ = nullptr;
   return 0;
-}
-
-std::string RequestProcess::buffer_path() const {
-  return "/proc/self/fd/" + std::to_string(buffer_.number());
 }
 
 }  // namespace ordeal::tools

@@ -25,7 +25,6 @@ class RequestProcess {
  private:
   void start();
   int serve(const Descriptor& socket);
-  std::string buffer_path() const;
 
   Handler handler_;
   Descriptor buffer_;  // a file that holds the request, and then the response
