@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "checkers/core/codes.hpp"
 #include "checkers/history/describe.hpp"
 #include "tools/core/report/exhaustion_text.hpp"
 #include "tools/core/report/lattice_text.hpp"
@@ -173,9 +174,9 @@ std::string check_report_line(const Style& style, const std::string& file,
     out += "   " + counted(extent.operations.value_or(history.operations().size()), "operation");
   }
   // The first EVD001 of an unknown verdict is its reason, and EVD050 qualifies a valid one.
-  const auto caveat =
-      std::ranges::find(report.warnings, report.verdict == Verdict::valid ? "EVD050" : "EVD001",
-                        &checkers::Warning::code);
+  const auto caveat = std::ranges::find(
+      report.warnings, report.verdict == Verdict::valid ? "EVD050" : checkers::kTooLittleEvidence,
+      &checkers::Warning::code);
   if (report.verdict != Verdict::invalid && !report.exhausted && caveat != report.warnings.end())
     out += "   " + caveat->short_text;
   if (certification != nullptr) out += "   " + certificate_text(*certification);

@@ -18,8 +18,6 @@ namespace {
 using checkers::NilRead;
 using checkers::Verdict;
 
-constexpr const char* kDependsOnAssumption = "EVD005";
-
 // Counts the reads that returned nil although a write to their key had completed before they began.
 std::size_t reads_of_nothing(const checkers::History& history) {
   // by key: the earliest completion of a write

@@ -13,6 +13,8 @@
 
 namespace ordeal::tools {
 
+inline constexpr const char* kDependsOnAssumption = "EVD005";
+
 /// Applies the arguments of `--initial`: VALUE for all keys, KEY=VALUE for one key, or `unknown` to
 /// infer the values from the first reads. A value is nil, an integer or a string. A string must be
 /// quoted if it looks like nil or an integer.

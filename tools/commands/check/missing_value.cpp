@@ -67,9 +67,9 @@ void suggest_missing_value(const checkers::HistoryChecker& history_checker,
     if (verdict_if(history_checker, checker, semantics, &reread) != checkers::Verdict::valid)
       continue;
     report.warnings.push_back(
-        {"EVD005", "valid if the client returns " + history.value_text(zero) +
-                       " for a key that does not exist, as Go does (--missing " +
-                       shell_quote(history.values().plain(zero)) + ')'});
+        {kDependsOnAssumption, "valid if the client returns " + history.value_text(zero) +
+                                   " for a key that does not exist, as Go does (--missing " +
+                                   shell_quote(history.values().plain(zero)) + ')'});
     return;
   }
 }
