@@ -98,10 +98,12 @@ TEST_CASE("the progress lines show the failures of a runner that has died") {
   CHECK(read_test_output("t.py .F.Fatal Python error: Aborted").has_unnamed_failure);
   CHECK_FALSE(read_test_output("test_a (t.T.test_a) ... FAIL\nno database").explains_exit(1));
   CHECK(names("t.py::test_a ERROR refused, retrying\nPASSED\n= 1 passed in 0.1s =").empty());
-  for (const char* line : {"1/3 Test #1: money ....***Failed    0.01 sec", "    1) GET /users",
-                           ".FSegmentation fault", "[gw0] [ 50%] FAILED t.py::test_a"})
+  for (const char* line :
+       {"1/3 Test #1: money ....***Failed    0.01 sec", "  users\n    1) GET /users",
+        ".FSegmentation fault", "[gw0] [ 50%] FAILED t.py::test_a"})
     CHECK_MESSAGE(read_test_output(line).has_unnamed_failure, line);
   CHECK_FALSE(read_test_output("t.py ..Fatal Python error: Aborted").has_unnamed_failure);
+  CHECK_FALSE(read_test_output("Steps:\n    1) create the user").has_unnamed_failure);
   CHECK_FALSE(read_test_output("F.\nRan 2 tests in 0.1s").has_unnamed_failure);
 }
 
@@ -123,6 +125,14 @@ TEST_CASE("the summary of a later runner does not account for the failures of a 
   CHECK(names(dead + ".....\nRan 5 tests in 0.1s\nOK") == "test_a");
   CHECK(read_test_output("FAIL: test_a (t.T.test_a)\nRan 2 tests in 0.1s\n" + dead).is_incomplete);
   CHECK(names("test_a (t.T.test_a) ... ok\nsetUpClass (t.U) ... ERROR\n").empty());
+}
+
+TEST_CASE("the output of a test of unittest is not its outcome") {
+  for (const std::string end : {"skipped \"doesn't work\"", "connectingok"}) {
+    const std::string text = "test_a (t.T.test_a) ... ERROR\nok\ntest_b (t.T.test_b) ... " + end;
+    CHECK_MESSAGE(read_test_output(text + "\nRan 2 tests in 0.1s\nOK").failed.empty(), end);
+  }
+  CHECK(read_test_output("test_a (t.T.test_a) ... xok\nsetUpClass (t.U) ... ERROR").failed.empty());
 }
 
 TEST_CASE("a runner whose report lists the failures of its progress lines has not died") {
@@ -185,7 +195,7 @@ TEST_CASE("a script has a failure for each failed check or target") {
        "FAIL: GET /ord_a3f9c2/aB3xyz/user17\n",
        "FAIL golden/N-banner.txt,FAIL test utf8 is kept,FAIL keyN not found,"
        "FAIL /ord_N/N/userN GET,"},
-      {"FAIL: transfers FAILED: 3\n12:00 [INFO] FAILED: 1\n", "FAIL transfers FAILED,"},
+      {"FAIL: transfers FAILED: 3\nMon 12:00 [INFO] FAILED: 1\n", "FAIL transfers FAILED,"},
       {"", "exit 2,"}};
   for (const auto& output : outputs) {
     CAPTURE(output.first);

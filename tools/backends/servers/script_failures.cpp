@@ -129,7 +129,7 @@ std::string MakeFolders::take(const std::string& line) {
 // The summary of Automake has a line "# FAIL: 0", and Go prints "--- FAIL: " for a test.
 bool is_failed_check(const std::string& line) {
   static const LogPattern check("^( *|.*(\\.\\.\\.|]) *)(FAIL(ED)?: |\\[FAIL(ED)?] )");
-  static const LogPattern total("^([-0-9:.,TZ ]|\\[[^]]*])*FAIL(ED)?: +[0-9]+ *$|FAIL(ED)?: +0 *$");
+  static const LogPattern total("(^ *|] *)FAIL(ED)?: +[0-9]+ *$|FAIL(ED)?: +0 *$");
   if (line.find("FAIL") == line.npos) return false;
   const std::string text = without_colors(line);
   return check.match(text) && !total.match(text);

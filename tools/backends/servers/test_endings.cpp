@@ -32,7 +32,8 @@ bool has_final_hook_error(const std::vector<std::string>& lines) {
 UnsummarizedFailures unsummarized_unittest_failures(const std::vector<std::string>& lines) {
   using enum ReportedTest::Result;
   static const LogPattern start("^(test[^ ]*) \\(([^ )]*)\\)"), count("^Ran ([0-9]+) tests? in "),
-      outcome("(^|\\.\\.\\. )(FAIL|ERROR|ok|skipped '.*|expected failure|unexpected success)$");
+      fixture("^(setUp|tearDown)(Class|Module) \\("),
+      outcome("(^|\\.\\.\\. )(FAIL|ERROR|ok|skipped ['\"].*|expected failure|unexpected success)$");
   std::vector<ReportedTest> tests;  // Those without an outcome count as skipped.
   bool is_running = false;
   for (const std::string& line : lines) {
@@ -47,7 +48,12 @@ UnsummarizedFailures unsummarized_unittest_failures(const std::vector<std::strin
            left > 0 && !tests.empty() && tests.back().result != skipped; --left)
         tests.pop_back();
       is_running = false;
+    } else if (fixture.match(line)) {
+      is_running = false;
     }
+    // The outcome may follow the test's own output, or the line may be a part of that output.
+    if (is_running && line.ends_with("ok") && tests.back().result == skipped)
+      tests.back().result = passed;
     const std::vector<std::string> parts = outcome.groups(line);
     if (!parts.empty() && std::exchange(is_running, false) && tests.back().result != failed)
       tests.back().result = parts[2] == "FAIL" || parts[2] == "ERROR" ? failed : passed;
@@ -123,8 +129,11 @@ UnsummarizedFailures unsummarized_failures(const std::vector<std::string>& lines
   static const LogPattern marks(
       "^([^ ]+\\.py )?[.sxXS*]*[FE][.FEsxXS*]*(" + position +
       "|(Fatal Python|Segmentation|Aborted|Killed|Terminated|=+ test session).*)?$|"
-      "^\\[gw[0-9]+] .*(FAILED|ERROR) |"  // pytest-xdist
-      "^    +[0-9]+\\) [^ ]");            // Mocha
+      "^\\[gw[0-9]+] .*(FAILED|ERROR) ");  // pytest-xdist
+  // Other programs print numbered lists too, but rarely below an indented title without a colon.
+  static const LogPattern mocha_suite("^  [^ 0-9].*[^:]$"),
+      mocha_failure("^    +[0-9]+\\) [^ \"(]");
+  bool is_in_suite = false;
   UnsummarizedFailures failures = unsummarized_unittest_failures(lines), pending;
   failures.has_unnamed = has_unsummarized_ctest_failure(lines);
   const auto keep_pending = [&] {
@@ -134,7 +143,9 @@ UnsummarizedFailures unsummarized_failures(const std::vector<std::string>& lines
   for (const std::string& line : lines) {
     if (pytest_summary.match(line)) pending = {};
     if (const auto name = pytest_failure.match(line)) pending.tests.push_back({*name});
-    pending.has_unnamed = marks.match(line) || (pending.has_unnamed && !summary.match(line));
+    is_in_suite |= mocha_suite.match(line).has_value();
+    pending.has_unnamed = marks.match(line) || (is_in_suite && mocha_failure.match(line)) ||
+                          (pending.has_unnamed && !summary.match(line));
     if (start.match(line)) keep_pending();
   }
   keep_pending();
