@@ -87,17 +87,20 @@ TEST_CASE("the text of GoogleTest has the failures outside tests, and those befo
   CHECK(ended.has_passed({"Pay/0"}));
 }
 
+static std::string failed_test_names(const std::string& text) {
+  return joined(spec_names(read_test_output(text).failed), ",");
+}
+
 TEST_CASE("the progress lines show the failures of a runner that has died") {
-  const auto names = [](const char* text) {
-    return joined(spec_names(read_test_output(text).failed), ",");
-  };
-  CHECK(
-      names("test_a (t.T.test_a) ... FAIL\ntest_b (t.T.test_b) ... ok\ntest_c (t.T.test_c) ... ") ==
-      "test_a");
-  CHECK(names("t.py::test_a[1 2] FAILED  [ 50%]\nt.py::test_b ") == "t.py::test_a[1 2]");
+  CHECK(failed_test_names(
+            "test_a (t.T.test_a) ... FAIL\ntest_b (t.T.test_b) ... ok\ntest_c (t.T.test_c) ... ") ==
+        "test_a");
+  CHECK(failed_test_names("t.py::test_a[1 2] FAILED  [ 50%]\nt.py::test_b ") ==
+        "t.py::test_a[1 2]");
   CHECK(read_test_output("t.py .F.Fatal Python error: Aborted").has_unnamed_failure);
   CHECK_FALSE(read_test_output("test_a (t.T.test_a) ... FAIL\nno database").explains_exit(1));
-  CHECK(names("t.py::test_a ERROR refused, retrying\nPASSED\n= 1 passed in 0.1s =").empty());
+  CHECK(failed_test_names("t.py::test_a ERROR refused, retrying\nPASSED\n= 1 passed in 0.1s =")
+            .empty());
   for (const char* line :
        {"1/3 Test #1: money ....***Failed    0.01 sec", "  users\n    1) GET /users",
         ".FSegmentation fault", "[gw0] [ 50%] FAILED t.py::test_a"})
@@ -108,23 +111,21 @@ TEST_CASE("the progress lines show the failures of a runner that has died") {
 }
 
 TEST_CASE("the summary of a later runner does not account for the failures of a dead one") {
-  const auto names = [](const std::string& text) {
-    return joined(spec_names(read_test_output(text).failed), ",");
-  };
   const std::string pytest = "== test session starts ==\nu.py .  [100%]\n= 1 passed in 0.1s =\n";
   for (const char* end : {"", "  [1/2]", "  12.5ms", "Fatal Python error: Aborted"})
-    CHECK_MESSAGE(names("t.py::test_a FAILED" + (end + ('\n' + pytest))) == "t.py::test_a", end);
-  CHECK(names("t.py::test_a FAILED\n.\n1 passed in 0.1s") == "t.py::test_a");
+    CHECK_MESSAGE(
+        failed_test_names("t.py::test_a FAILED" + (end + ('\n' + pytest))) == "t.py::test_a", end);
+  CHECK(failed_test_names("t.py::test_a FAILED\n.\n1 passed in 0.1s") == "t.py::test_a");
   for (const char* marks : {"t.py .F", "t.py .F  [2/5]\n"})
     CHECK_MESSAGE(read_test_output(marks + pytest).has_unnamed_failure, marks);
   CHECK_FALSE(read_test_output("1/1 Test #1: a ..***Failed  0.1 sec\n" + pytest + "0% tests passed")
                   .has_unnamed_failure);
   const std::string dead = "test_a (t.T.test_a) ... FAIL\ntest_b (t.T.test_b) ... \n";
-  CHECK(names(dead + pytest) == "test_a");
-  CHECK(names(dead + "test_c (u.U.test_c) ... ok\nRan 1 test in 0.1s\nOK") == "test_a");
-  CHECK(names(dead + ".....\nRan 5 tests in 0.1s\nOK") == "test_a");
+  CHECK(failed_test_names(dead + pytest) == "test_a");
+  CHECK(failed_test_names(dead + "test_c (u.U.test_c) ... ok\nRan 1 test in 0.1s\nOK") == "test_a");
+  CHECK(failed_test_names(dead + ".....\nRan 5 tests in 0.1s\nOK") == "test_a");
   CHECK(read_test_output("FAIL: test_a (t.T.test_a)\nRan 2 tests in 0.1s\n" + dead).is_incomplete);
-  CHECK(names("test_a (t.T.test_a) ... ok\nsetUpClass (t.U) ... ERROR\n").empty());
+  CHECK(failed_test_names("test_a (t.T.test_a) ... ok\nsetUpClass (t.U) ... ERROR\n").empty());
 }
 
 TEST_CASE("the output of a test of unittest is not its outcome") {

@@ -45,7 +45,7 @@ std::string without_ids(const std::string& text, bool is_test_name) {
       id("^[[:xdigit:]]+$|[0-9][A-Za-z]+[0-9]|[a-z][A-Z]"), number("[0-9]+");
   std::string result, word;
   for (const char c : uuid.replace_all(text, "N") + '/') {
-    if ((c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z')) {
+    if (is_word_character(c, "")) {
       word += c;
       continue;
     }
