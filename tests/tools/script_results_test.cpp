@@ -1,6 +1,9 @@
 // Tests the results of scripts, and of runners that do not name their tests.
 #include <doctest/doctest.h>
 
+#include <csignal>
+
+#include "tools/backends/servers/runner_progress.hpp"
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/test_output.hpp"
 #include "tools/core/support/text.hpp"
@@ -101,12 +104,10 @@ TEST_CASE("the progress lines show the failures of a runner that has died") {
   CHECK_FALSE(read_test_output("test_a (t.T.test_a) ... FAIL\nno database").explains_exit(1));
   CHECK(failed_test_names("t.py::test_a ERROR refused, retrying\nPASSED\n= 1 passed in 0.1s =")
             .empty());
-  for (const char* line :
-       {"1/3 Test #1: money ....***Failed    0.01 sec", "  users\n    1) GET /users",
-        ".FSegmentation fault", "[gw0] [ 50%] FAILED t.py::test_a"})
+  for (const char* line : {"1/3 Test #1: money ....***Failed    0.01 sec", ".FSegmentation fault",
+                           "[gw0] [ 50%] FAILED t.py::test_a"})
     CHECK_MESSAGE(read_test_output(line).has_unnamed_failure, line);
   CHECK_FALSE(read_test_output("t.py ..Fatal Python error: Aborted").has_unnamed_failure);
-  CHECK_FALSE(read_test_output("Steps:\n    1) create the user").has_unnamed_failure);
   CHECK_FALSE(read_test_output("F.\nRan 2 tests in 0.1s").has_unnamed_failure);
 }
 
@@ -126,6 +127,58 @@ TEST_CASE("the summary of a later runner does not account for the failures of a 
   CHECK(failed_test_names(dead + ".....\nRan 5 tests in 0.1s\nOK") == "test_a");
   CHECK(read_test_output("FAIL: test_a (t.T.test_a)\nRan 2 tests in 0.1s\n" + dead).is_incomplete);
   CHECK(failed_test_names("test_a (t.T.test_a) ... ok\nsetUpClass (t.U) ... ERROR\n").empty());
+}
+
+// Returns true if a process that loads `library` and makes `writes` has an unnamed failure.
+static bool has_unnamed_failure(const char* library,
+                                const std::vector<std::pair<int, const char*>>& writes,
+                                sim::process::ExitStatus status, const char* parent = "bash") {
+  RunnerProgress progress;
+  progress.on_file_read(library, 2);
+  for (const auto& [stream, bytes] : writes) progress.on_output(stream, bytes, 2);
+  progress.on_child_exit({.id = 2, .status = status, .parent_name = parent});
+  return progress.failures().has_unnamed;
+}
+
+TEST_CASE("the marks of Mocha count only in a process that runs its text reporters") {
+  const char* mocha = "/p/node_modules/mocha/lib/reporters/index.js";
+  for (const char* text : {"  2 failing users:\n    1) \"a\" is kept\n", "  1) (root)\n", "  .!.",
+                           "    a: \r  1) a\n", "  Steps\n    1) create the user\n"}) {
+    CAPTURE(text);
+    CHECK(has_unnamed_failure(mocha, {{1, "\n"}, {1, text}}, {}));
+    CHECK_FALSE(has_unnamed_failure(mocha, {{1, text}}, {}));
+    CHECK_FALSE(has_unnamed_failure("/p/steps.js", {{1, "\n"}, {1, text}}, {3}));
+  }
+  CHECK_FALSE(has_unnamed_failure(mocha, {{1, "\n"}, {2, "  1) a\n"}, {1, "  1 passing\n"}}, {}));
+}
+
+TEST_CASE("the mark of a failure is a write of its own by a runner without a summary") {
+  const char* unittest = "/usr/lib/python3.11/unittest/__init__.py";
+  const char* pytest = "/usr/lib/python3/dist-packages/_pytest/main.py";
+  constexpr int kRedirected = RunnerProgress::kRedirected;
+  CHECK(has_unnamed_failure(unittest, {{2, "."}, {2, "F"}, {2, "ERROR: connect (refused)\n"}}, {}));
+  CHECK(has_unnamed_failure(pytest, {{1, "F"}, {2, "attempt 1 failed, retrying in 2s\n"}}, {3}));
+  CHECK(has_unnamed_failure(pytest, {{1, "\x1b[31mF\x1b[0m  [ 50%]\n"}}, {1}));
+  CHECK(has_unnamed_failure(unittest, {{kRedirected, "F"}}, {}));
+  CHECK_FALSE(has_unnamed_failure(pytest, {{1, "F"}, {1, "  [100%]\n"}}, {1}));
+  CHECK_FALSE(has_unnamed_failure(unittest, {{kRedirected, "F"}}, {3}, "ctest"));
+  CHECK_FALSE(has_unnamed_failure(unittest, {{1, "F"}, {2, "..\nRan 2 tests in 0.1s\nOK\n"}}, {}));
+  CHECK_FALSE(has_unnamed_failure(unittest, {{1, "D\nES\nF"}}, {}));
+  CHECK_FALSE(has_unnamed_failure(unittest, {{1, "E"}, {1, "\n"}, {1, "F\n"}}, {0, SIGTERM}));
+  CHECK_FALSE(has_unnamed_failure("/p/consumer.py", {{1, "F"}}, {0, SIGTERM}));
+}
+
+TEST_CASE("a script may repeat a runner that has died until it succeeds") {
+  RunnerProgress progress;
+  const auto run = [&](const char* suite, const char* output, int code) {
+    progress.on_file_read("/lib/unittest/__init__.py", 2);
+    progress.on_output(2, output, 2);
+    progress.on_child_exit({.id = 2, .status = {code}, .program = {"python3", {suite}}});
+    return progress.failures().has_unnamed;
+  };
+  CHECK(run("smoke.py", "E", 124));
+  CHECK(run("other.py", "Ran 1 test in 0.1s\n", 0));
+  CHECK_FALSE(run("smoke.py", "Ran 1 test in 0.1s\n", 0));
 }
 
 TEST_CASE("the output of a test of unittest is not its outcome") {

@@ -21,4 +21,15 @@ inline bool is_shell_utility(std::string_view name) {
   return std::ranges::count(kNames, name) != 0;
 }
 
+/// Returns true for a shell or Python.
+inline bool runs_scripts(std::string_view name) {
+  return name.starts_with("python") || (name.ends_with("sh") && is_shell_utility(name));
+}
+
+/// Returns true if the children of this program are steps of a script. Any other parent, such as
+/// CTest, interprets its child's output itself.
+inline bool runs_steps(std::string_view name) {
+  return is_shell_utility(name) || runs_scripts(name) || name == "make";
+}
+
 }  // namespace ordeal::tools

@@ -130,10 +130,6 @@ UnsummarizedFailures unsummarized_failures(const std::vector<std::string>& lines
       "^([^ ]+\\.py )?[.sxXS*]*[FE][.FEsxXS*]*(" + position +
       "|(Fatal Python|Segmentation|Aborted|Killed|Terminated|=+ test session).*)?$|"
       "^\\[gw[0-9]+] .*(FAILED|ERROR) ");  // pytest-xdist
-  // Other programs print numbered lists too, but rarely below an indented title without a colon.
-  static const LogPattern mocha_suite("^  [^ 0-9].*[^:]$"),
-      mocha_failure("^    +[0-9]+\\) [^ \"(]");
-  bool is_in_suite = false;
   UnsummarizedFailures failures = unsummarized_unittest_failures(lines), pending;
   failures.has_unnamed = has_unsummarized_ctest_failure(lines);
   const auto keep_pending = [&] {
@@ -143,9 +139,7 @@ UnsummarizedFailures unsummarized_failures(const std::vector<std::string>& lines
   for (const std::string& line : lines) {
     if (pytest_summary.match(line)) pending = {};
     if (const auto name = pytest_failure.match(line)) pending.tests.push_back({*name});
-    is_in_suite |= mocha_suite.match(line).has_value();
-    pending.has_unnamed = marks.match(line) || (is_in_suite && mocha_failure.match(line)) ||
-                          (pending.has_unnamed && !summary.match(line));
+    pending.has_unnamed = marks.match(line) || (pending.has_unnamed && !summary.match(line));
     if (start.match(line)) keep_pending();
   }
   keep_pending();

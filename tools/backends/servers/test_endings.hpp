@@ -31,8 +31,8 @@ bool has_unlisted_failure(const std::vector<std::string>& lines, std::size_t fai
 struct UnsummarizedFailures {
   std::vector<ReportedTest> tests;  ///< From the verbose formats of pytest and unittest.
   bool has_unnamed = false;         ///< Another format has shown a failure.
-  bool has_died =
-      false;  ///< The output ends within a test of unittest that follows one of `tests`.
+  /// The output ends within a test of unittest that follows one of `tests`.
+  bool has_died = false;
 };
 UnsummarizedFailures unsummarized_failures(const std::vector<std::string>& lines);
 

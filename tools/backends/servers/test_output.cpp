@@ -146,15 +146,6 @@ Lines excerpt_of(const Lines& lines, std::size_t first_failure) {
   return excerpt;
 }
 
-Lines visible_lines(std::string_view text) {
-  Lines lines;
-  for (const std::string& raw : split_at(text, '\n')) {
-    std::string line = without_colors(raw);
-    if (line.find_first_not_of(" \t") != std::string::npos) lines.push_back(std::move(line));
-  }
-  return lines;
-}
-
 // Returns true if `name` is `part`, alone or after the name of a file or a suite.
 bool is_name_of(const std::string& name, const std::string& part) {
   return name == part || name.ends_with("::" + part) || name.ends_with("› " + part) ||
@@ -358,6 +349,17 @@ bool TestOutput::has_failed(const protocols::ViolationKey& wanted) const {
   });
 }
 
+void TestOutput::add(const UnsummarizedFailures& unsummarized) {
+  has_unnamed_failure |= unsummarized.has_unnamed;
+  is_incomplete |= unsummarized.has_died;
+  for (const ReportedTest& test : unsummarized.tests) {
+    if (has_test(failed, test)) continue;
+    failed.push_back(test);
+    is_incomplete = true;
+    has_run_nothing = false;
+  }
+}
+
 protocols::ViolationKey key_of_test(const ReportedTest& test) {
   return {test.name, test.suite.empty() ? "" : "in " + test.suite, test.site};
 }
@@ -396,13 +398,7 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
                            : read_tap(visible_lines(contents), report);
   }
   add_failures();
-  const UnsummarizedFailures unsummarized = unsummarized_failures(output.lines);
-  output.has_unnamed_failure = unsummarized.has_unnamed;
-  for (const ReportedTest& test : unsummarized.tests) {
-    if (has_test(output.failed, test)) continue;
-    output.failed.push_back(test);
-    report.is_incomplete = true;
-  }
+  output.add(unsummarized_failures(output.lines));
   const std::vector<ReportedTest> reported = output.failed;
   for (const ReportedTest& test : unlisted) {
     const auto is_same = [&](const ReportedTest& each) {
@@ -415,8 +411,7 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
   }
   locate_assertions(output.lines, output.failed);
   output.report_files = files.reports.size();
-  output.is_incomplete =
-      report.is_incomplete || unsummarized.has_died || has_unfinished_session(output.lines);
+  output.is_incomplete |= report.is_incomplete || has_unfinished_session(output.lines);
   output.has_failed_fast = has_stopped_early(output.lines);
   output.cases = report.cases;
   output.has_run_nothing = output.failed.empty() && shows_no_test(output.lines, report, files);

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "protocols/api/property.hpp"
+#include "tools/backends/servers/test_endings.hpp"
 #include "tools/backends/servers/test_reports.hpp"
 #include "tools/backends/supervisor/exit_cause.hpp"
 
@@ -33,6 +34,8 @@ struct TestOutput {
   /// Returns the tests of `failed` whose failure is evident from `prefix`, a beginning of this
   /// output.
   std::vector<ReportedTest> failures_within(const TestOutput& prefix) const;
+  /// Adds the failures of a runner that has not printed its summary.
+  void add(const UnsummarizedFailures& unsummarized);
 
   std::vector<ReportedTest> cases;   ///< All results that are listed.
   std::vector<ReportedTest> failed;  ///< Without repetitions.

@@ -154,6 +154,21 @@ std::string without_colors(std::string line) {
   return line;
 }
 
+std::vector<std::string> visible_lines(std::string_view text) {
+  std::vector<std::string> lines;
+  for (const std::string& raw : split_at(text, '\n')) {
+    std::string line = without_colors(raw);
+    if (line.find_first_not_of(" \t") != std::string::npos) lines.push_back(std::move(line));
+  }
+  return lines;
+}
+
+void append_output(std::string& output, std::string_view bytes) {
+  constexpr std::size_t kBytesMax = 16 << 20;
+  if (output.size() > kBytesMax) output.erase(0, kBytesMax / 2);
+  output += bytes;
+}
+
 bool has_word(const std::string& line, const std::string& word) {
   const std::string padded = ' ' + line + ' ';
   for (std::size_t at = 0; !word.empty() && (at = padded.find(word, at + 1)) != padded.npos;) {

@@ -41,6 +41,12 @@ bool is_report_name(const std::string& path);
 /// Removes the escape sequences of a terminal, and a final carriage return.
 std::string without_colors(std::string line);
 
+/// Returns the lines of `text` that are not empty, without colors.
+std::vector<std::string> visible_lines(std::string_view text);
+
+/// Appends `bytes` to the `output` of a process. Drops the older half once it exceeds 16 MiB.
+void append_output(std::string& output, std::string_view bytes);
+
 /// Returns true if `line` contains `word`, and not only as a part of an identifier.
 bool has_word(const std::string& line, const std::string& word);
 

@@ -343,6 +343,7 @@ void TestRunner::execute(Execution& execution) {
     if (execution.steps) execution.steps->on_file_created(path, process);
   };
   follow_steps(execution, command);
+  follow_progress(execution, command);
   request_test_report(command, execution.test->number);
   sim::Future<sim::process::ExitStatus> ended(node);
   command.on_main_exit = [&ended](sim::process::ExitStatus status) { ended.set(status); };

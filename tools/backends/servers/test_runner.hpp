@@ -19,6 +19,7 @@
 #include "sim/faults/plan.hpp"
 #include "tools/backends/servers/contact_graph.hpp"
 #include "tools/backends/servers/phase.hpp"
+#include "tools/backends/servers/runner_progress.hpp"
 #include "tools/backends/servers/script_failures.hpp"
 #include "tools/backends/servers/server_outages.hpp"
 #include "tools/backends/servers/test_commands.hpp"
@@ -67,6 +68,9 @@ class TestRunner final : public DeploymentPhase {
     std::set<std::string> reports = {};
     MakeFolders make_folders = {};
     std::optional<std::string> output_before_outage = {};  // Set at the first output after one.
+    RunnerProgress progress = {};
+    // Set at the first output after an outage, including redirected output.
+    std::optional<UnsummarizedFailures> progress_before_outage = {};
     sim::Time last_exec = began;  // When the first process began its current program.
     std::vector<ReportedTest> failed_before_exec = {};
     std::vector<ReportedTest> unaffected = {};          // See note_unaffected_step().
@@ -102,6 +106,7 @@ class TestRunner final : public DeploymentPhase {
   void launch(Test& test);
   void execute(Execution& execution);
   void end(Execution& execution);
+  void follow_progress(Execution& execution, sim::process::Command& command);
   void follow_steps(Execution& execution, sim::process::Command& command);
   void note_unaffected_step(Execution& execution, int process, sim::Time began);
   TestOutput read_output(const Test& test, std::string_view text,
@@ -110,6 +115,7 @@ class TestRunner final : public DeploymentPhase {
   TestOutput read_output_before_outage(const Execution& execution) const;
   std::vector<ReportedTest> unexplained_failures(const Execution& execution,
                                                  const TestOutput& output) const;
+  void note_unnamed_failure(const Execution& execution, const TestOutput& output);
   void excuse_by_outage(const Execution& execution, TestOutput output,
                         std::optional<sim::process::ExitStatus> status);
   bool has_only_known_failures(const Test& test, const TestOutput& output) const;

@@ -106,18 +106,6 @@ bool TestRunner::follows_server_failure(const Execution& execution,
          outages_.explain(property_failure(test.name, key), test.node->id(), execution.began);
 }
 
-// Records the failed tests of a process that has used only healthy servers. A process without any
-// contact may merely print the results of an earlier step.
-void TestRunner::note_unaffected_step(Execution& execution, int process, sim::Time began) {
-  const Test& test = *execution.test;
-  if (outages_.empty() || !contacts_.is_active(test.node->id(), began) ||
-      outages_.explain(property_failure(test.name, {}), test.node->id(), began))
-    return;
-  std::ranges::copy_if(
-      execution.steps->failures_of(process), std::back_inserter(execution.unaffected),
-      [&](const ReportedTest& failed) { return !has_test(execution.failed_before_exec, failed); });
-}
-
 // Returns e.g. `the test "pays once" failed (exit code 1)`. `test` is null for the whole command.
 std::string TestRunner::failure_text(const ReportedTest* test,
                                      std::optional<ExitStatus> status) const {
@@ -138,49 +126,6 @@ TestOutput TestRunner::read_output(const Test& test, std::string_view text,
   return output;
 }
 
-// Sets `execution.steps` if the scenario has known failures, or guards a target of make.
-void TestRunner::follow_steps(Execution& execution, sim::process::Command& command) {
-  const Test& test = *execution.test;
-  const ExpectedFailures& expected = control_.failures();
-  const bool has_target =
-      is_target_cause(expected.guarded.cause) ||
-      std::ranges::any_of(expected.known, [](const KnownFailure& known) {
-        return is_target_cause(known.pattern.cause) || known.pattern.cause.starts_with('*');
-      });
-  if (!has_target && expected.known.empty()) return;
-  if (has_target) request_target_names(command);
-  sim::process::Host& host = *sim::process::Host::of(*test.node);
-  TestSteps& steps =
-      execution.steps.emplace(sim::process::ExecutedProgram{command.arguments.front(),
-                                                            command.arguments, command.environment},
-                              std::bind_front(&TestRunner::read_output, this, std::cref(test)),
-                              std::bind_front(&sim::process::Host::read_file, &host),
-                              [this, &test](const protocols::ViolationKey& key) {
-                                return control_.failures().is_known(test.name, key);
-                              });
-  command.on_output = [&, next = command.on_output](int stream, std::string_view bytes) {
-    steps.on_output(bytes, host.last_writer());
-    next(stream, bytes);
-  };
-  command.on_exec = [&](const sim::process::ExecutedProgram& program) {
-    execution.last_exec = world_.now();
-    execution.failed_before_exec = read_output(test, execution.output, {}).failed;
-    steps.on_exec(program);
-  };
-  command.on_piped_input = std::bind_front(&TestSteps::on_piped_input, &steps);
-  command.on_file_read = std::bind_front(&TestSteps::on_file_read, &steps);
-  command.on_child_exit = [&](const sim::process::ChildExit& child) {
-    note_unaffected_step(execution, child.id, world_.now() - (child.ended - child.started));
-    const std::optional<int> code = steps.on_exit(child, recipe_target(child, host));
-    if (!code) return;
-    host.mask_exit_code(child.id, *code);
-    control_.announce(*test.node,
-                      child.program.name +
-                          " reports only known failures, so its parent sees exit code " +
-                          std::to_string(*code));
-  };
-}
-
 // Handles a command that has succeeded although its report has a failed test or is incomplete.
 void TestRunner::note_ignored_failure(const Execution& execution, TestOutput output,
                                       bool is_excused) {
@@ -193,6 +138,7 @@ void TestRunner::note_ignored_failure(const Execution& execution, TestOutput out
   test.has_excused_failure |= is_excused;
   if (!is_excused) unmet_.insert(test.name + ", without a failed test");
   const bool follows_outage = follows_server_failure(execution);
+  if (follows_outage && !is_excused) note_unnamed_failure(execution, output);
   if (follows_outage) output.failed = unexplained_failures(execution, output);
   if (is_excused || (follows_outage && output.failed.empty()) ||
       has_only_known_failures(test, output))
@@ -208,8 +154,11 @@ bool TestRunner::has_only_known_failures(const Test& test, const TestOutput& out
 }
 
 TestOutput TestRunner::read_output_before_outage(const Execution& execution) const {
-  return read_output(*execution.test, execution.output_before_outage.value_or(execution.output),
-                     {});
+  TestOutput output =
+      read_output(*execution.test, execution.output_before_outage.value_or(execution.output), {});
+  const std::optional<UnsummarizedFailures>& early = execution.progress_before_outage;
+  output.add(early ? *early : execution.progress.failures());
+  return output;
 }
 
 // Returns the failed tests that no outage of a server explains.
@@ -225,15 +174,19 @@ std::vector<ReportedTest> TestRunner::unexplained_failures(const Execution& exec
   return failed;
 }
 
+// An outage does not explain an earlier failure that the runner has never named.
+void TestRunner::note_unnamed_failure(const Execution& execution, const TestOutput& output) {
+  if (!output.has_unnamed_failure || control_.failures().is_known(execution.test->name, {})) return;
+  const TestOutput early = read_output_before_outage(execution);
+  const auto is_listed = [&](const ReportedTest& test) { return has_test(output.failed, test); };
+  if (early.has_unnamed_failure || !std::ranges::all_of(early.failed, is_listed))
+    suspicions_.emplace(execution.test->name + kUnnamedFailureReason, kUnconfirmedFailureCode);
+}
+
 void TestRunner::excuse_by_outage(const Execution& execution, TestOutput output,
                                   std::optional<ExitStatus> status) {
   has_lost_result_ = true;
-  if (output.has_unnamed_failure && !control_.failures().is_known(execution.test->name, {})) {
-    const TestOutput early = read_output_before_outage(execution);
-    const auto is_listed = [&](const ReportedTest& test) { return has_test(output.failed, test); };
-    if (early.has_unnamed_failure || !std::ranges::all_of(early.failed, is_listed))
-      suspicions_.emplace(execution.test->name + kUnnamedFailureReason, kUnconfirmedFailureCode);
-  }
+  note_unnamed_failure(execution, output);
   std::vector<ReportedTest> excused =
       std::exchange(output.failed, unexplained_failures(execution, output));
   std::erase_if(excused, [&](const ReportedTest& each) { return has_test(output.failed, each); });
@@ -288,6 +241,11 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
   Test& test = *execution.test;
   const bool is_under_faults = test.kind < Kind::eventually && has_faults_begun();
   TestOutput output = read_output(test, execution.output, execution.reports);
+  const UnsummarizedFailures progress = execution.progress.failures();
+  output.add(progress);
+  const bool has_dead_runner =
+      progress.has_unnamed && (!follows_server_failure(execution) ||
+                               read_output_before_outage(execution).has_unnamed_failure);
   drop_unlocated_failures(control_.failures().known, test.name, output);
   add_script_causes(execution, status, output);
   if (status && status->is_success() && !(is_under_faults && plan_.may_fail))
@@ -320,7 +278,7 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
     world_.kernel().fail(
         sim::FailureKind::program,
         node_error_text(NodeError::no_tests, test.name + " ran no test", output.excerpt(), {}));
-  } else if (has_passed && (first != nullptr || output.is_incomplete)) {
+  } else if (has_passed && (first != nullptr || output.is_incomplete || has_dead_runner)) {
     note_ignored_failure(execution, output, is_under_faults && plan_.may_fail);
   } else if (!has_passed && is_under_faults && plan_.may_fail) {
     caveats_.insert(test.name + " failed under faults, which tests.may_fail allows");
@@ -336,7 +294,7 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
     if (!has_passed) {
       note_hidden_steps(execution, output, is_undecided,
                         !status || status->signal != 0 || !output.explains_exit(status->code) ||
-                            !other_failures.empty());
+                            !other_failures.empty() || has_dead_runner);
       if (status && !output.failed.empty()) note_ambiguous_exit(execution, *status);
     }
     if (has_passed) properties_.held(test.property);

@@ -17,16 +17,6 @@ using sim::process::ExitStatus;
 
 namespace {
 
-void append_output(std::string& output, std::string_view bytes) {
-  constexpr std::size_t kBytesMax = 16 << 20;  // The older half is then dropped.
-  if (output.size() > kBytesMax) output.erase(0, kBytesMax / 2);
-  output += bytes;
-}
-
-bool runs_scripts(const std::string& name) {
-  return name.starts_with("python") || (name.ends_with("sh") && is_shell_utility(name));
-}
-
 // `node --test` does not report the death of a file's process after one of its tests has failed.
 // That process sends `events` to its parent, the last of which is a summary.
 bool is_lost_worker(const ChildExit& child, const std::string& events) {
@@ -280,10 +270,8 @@ std::optional<int> TestSteps::mask_grep(const ChildExit& grep, const std::string
 }
 
 std::optional<int> TestSteps::mask_runner(const ChildExit& child, const Process& process) {
-  // Any other parent, such as a test runner, interprets its child's output itself.
-  const bool is_step = is_shell_utility(child.parent_name) || runs_scripts(child.parent_name) ||
-                       child.parent_name == "make";
-  const std::string text = process.output + (is_step ? process.redirected_output : "");
+  const std::string text =
+      process.output + (runs_steps(child.parent_name) ? process.redirected_output : "");
   // The status of a pipeline may be that of another of its processes.
   sim::Duration& last_failure = processes_[child.parent].last_failure_of_child;
   const bool is_in_failed_pipeline = std::exchange(last_failure, child.ended) > child.started &&

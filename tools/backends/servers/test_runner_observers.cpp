@@ -1,0 +1,93 @@
+// Implements the part of TestRunner that follows the processes of a running command.
+
+#include <algorithm>
+
+#include "tools/backends/servers/test_runner.hpp"
+#include "tools/core/run/evidence.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// Makes `callback`, which may be empty, call `first` before its present target.
+template <class... Values>
+void prepend(std::function<void(Values...)>& callback, auto first) {
+  callback = [first, next = std::move(callback)](Values... values) {
+    first(values...);
+    if (next) next(values...);
+  };
+}
+
+}  // namespace
+
+// Records the failed tests of a process that has used only healthy servers. A process without any
+// contact may merely print the results of an earlier step.
+void TestRunner::note_unaffected_step(Execution& execution, int process, sim::Time began) {
+  const Test& test = *execution.test;
+  if (outages_.empty() || !contacts_.is_active(test.node->id(), began) ||
+      outages_.explain(property_failure(test.name, {}), test.node->id(), began))
+    return;
+  std::ranges::copy_if(
+      execution.steps->failures_of(process), std::back_inserter(execution.unaffected),
+      [&](const ReportedTest& failed) { return !has_test(execution.failed_before_exec, failed); });
+}
+
+// Adds `execution.progress` to the receivers of the callbacks of `command`.
+void TestRunner::follow_progress(Execution& execution, sim::process::Command& command) {
+  const sim::process::Host* host = sim::process::Host::of(*execution.test->node);
+  const auto add_output = [this, &execution](int stream, std::string_view bytes, int process) {
+    if (!execution.progress_before_outage && follows_server_failure(execution))
+      execution.progress_before_outage = execution.progress.failures();
+    execution.progress.on_output(stream, bytes, process);
+  };
+  prepend(command.on_output, [add_output, host](int stream, std::string_view bytes) {
+    add_output(stream, bytes, host != nullptr ? host->last_writer() : 0);
+  });
+  prepend(command.on_redirected_output, std::bind_front(add_output, RunnerProgress::kRedirected));
+  prepend(command.on_file_read,
+          std::bind_front(&RunnerProgress::on_file_read, &execution.progress));
+  prepend(command.on_child_exit,
+          std::bind_front(&RunnerProgress::on_child_exit, &execution.progress));
+}
+
+// Sets `execution.steps` if the scenario has known failures, or guards a target of make.
+void TestRunner::follow_steps(Execution& execution, sim::process::Command& command) {
+  const Test& test = *execution.test;
+  const ExpectedFailures& expected = control_.failures();
+  const bool has_target =
+      is_target_cause(expected.guarded.cause) ||
+      std::ranges::any_of(expected.known, [](const KnownFailure& known) {
+        return is_target_cause(known.pattern.cause) || known.pattern.cause.starts_with('*');
+      });
+  if (!has_target && expected.known.empty()) return;
+  if (has_target) request_target_names(command);
+  sim::process::Host& host = *sim::process::Host::of(*test.node);
+  TestSteps& steps =
+      execution.steps.emplace(sim::process::ExecutedProgram{command.arguments.front(),
+                                                            command.arguments, command.environment},
+                              std::bind_front(&TestRunner::read_output, this, std::cref(test)),
+                              std::bind_front(&sim::process::Host::read_file, &host),
+                              [this, &test](const protocols::ViolationKey& key) {
+                                return control_.failures().is_known(test.name, key);
+                              });
+  prepend(command.on_output,
+          [&](int, std::string_view bytes) { steps.on_output(bytes, host.last_writer()); });
+  command.on_exec = [&](const sim::process::ExecutedProgram& program) {
+    execution.last_exec = world_.now();
+    execution.failed_before_exec = read_output(test, execution.output, {}).failed;
+    steps.on_exec(program);
+  };
+  command.on_piped_input = std::bind_front(&TestSteps::on_piped_input, &steps);
+  command.on_file_read = std::bind_front(&TestSteps::on_file_read, &steps);
+  command.on_child_exit = [&](const sim::process::ChildExit& child) {
+    note_unaffected_step(execution, child.id, world_.now() - (child.ended - child.started));
+    const std::optional<int> code = steps.on_exit(child, recipe_target(child, host));
+    if (!code) return;
+    host.mask_exit_code(child.id, *code);
+    control_.announce(*test.node,
+                      child.program.name +
+                          " reports only known failures, so its parent sees exit code " +
+                          std::to_string(*code));
+  };
+}
+
+}  // namespace ordeal::tools
