@@ -19,6 +19,7 @@ option(ORDEAL_MODULES "Also build sim-modular, which loads modules on demand, as
 option(ORDEAL_UNITY "Compile each module as one translation unit" ON)
 option(ORDEAL_PRECOMPILE "Precompile the most widely used headers" ${ORDEAL_UNITY})
 option(ORDEAL_FAST_EDIT "Minimize the time to rebuild after a change to a protocol" OFF)
+option(ORDEAL_FUZZERS "Count coverage for tests/fuzz, which needs clang and ORDEAL_SANITIZE" OFF)
 set(ORDEAL_SANITIZE "" CACHE STRING "Sanitizers to build with, for example address,undefined")
 
 include(tools/package/dependencies.cmake)

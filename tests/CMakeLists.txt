@@ -178,15 +178,15 @@ if(NOT ORDEAL_SANITIZE)
   add_subdirectory(documents)  # the tests of each command cover the same code
   ordeal_test(sanitized nightly env -u ORDEAL_TEST_SCALE ${PROJECT_SOURCE_DIR}/dev test long dev)
 endif()
-if(ORDEAL_SANITIZE MATCHES fuzzer)
+if(ORDEAL_FUZZERS)
   add_subdirectory(fuzz)
 endif()
 ordeal_test(fuzz nightly ./dev fuzz)
 
 # These builds are tests of their own, which keeps the parts of the nightly tests short.
+ordeal_test(build/dev/protocols nightly ./dev build dev ordeal_protocols)
 ordeal_test(build/dev nightly ./dev build dev)
 ordeal_test(build/clang nightly ./dev build clang ordeal_cli)
-ordeal_test(build/fuzz nightly ./dev build fuzz ordeal_fuzz)
 if(is_x86_64)
   ordeal_test(build/arm64 nightly ./dev build arm64)
   ordeal_test(arm64 nightly ./dev arm64)

@@ -1,4 +1,4 @@
-# The fuzzers are built only by the `fuzz` preset, which adds coverage instrumentation for libFuzzer.
+# The fuzzers share the sanitized build of the preset `dev`, which counts coverage for libFuzzer.
 
 set(samples ../checkers/canonical_histories.cpp ../checkers/canonical_transactions.cpp
   ../checkers/history_files.cpp ../checkers/history_text.cpp ../checkers/interleave.cpp
@@ -24,3 +24,9 @@ target_link_libraries(ordeal_fuzz_seeds PRIVATE ordeal::checkers ordeal_flags do
 set(fuzzers ordeal_fuzz_history ordeal_fuzz_scenario ordeal_fuzz_wire ordeal_fuzz_seeds)
 set_target_properties(${fuzzers} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
 add_custom_target(ordeal_fuzz DEPENDS ${fuzzers})
+
+# libFuzzer also learns from the operands of comparisons. Tracing them is slow, so only the readers do.
+foreach(target IN LISTS fuzzers ITEMS ordeal_checkers_core_objects ordeal_checkers_formats_objects
+    ordeal_core_scenario_objects ordeal_protocols_api_objects)
+  target_compile_options(${target} PRIVATE -fsanitize-coverage=trace-cmp,indirect-calls)
+endforeach()

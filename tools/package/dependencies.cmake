@@ -97,3 +97,6 @@ if(ORDEAL_SANITIZE)
   target_link_options(ordeal_flags INTERFACE -fsanitize=${ORDEAL_SANITIZE})
   target_compile_definitions(ordeal_flags INTERFACE ORDEAL_SANITIZED)  # tests run fewer iterations
 endif()
+if(ORDEAL_FUZZERS)
+  target_compile_options(ordeal_flags INTERFACE -fsanitize-coverage=inline-8bit-counters,pc-table)
+endif()
