@@ -178,7 +178,7 @@ class CandidateSearch : FailedRunEvents {
     call.row.label = summary;
     call.row.interval = ++intervals_;
     call.row.interval_lanes = {client};
-    if (first) merge_request(call);
+    if (first) merge_request(call, result_.history.function_name(operation.function));
     scope_.involved.insert({client, call.row.to});
     if (!has_ended) call.sentence = sentence;
     out_.rows.push_back(call);
@@ -214,14 +214,14 @@ class CandidateSearch : FailedRunEvents {
   }
 
   // Draws an invocation as the arrow of its first request, if that arrived promptly or was lost.
-  // The request of a client program is quoted, because it shows how the operation was implemented.
-  void merge_request(RowCandidate& call) {
+  // The request of a client program is quoted unless it begins with the operation's `function`,
+  // because it shows how the operation was implemented.
+  void merge_request(RowCandidate& call, std::string_view function) {
     for (std::size_t i = call.position; i <= end_ && event(i).time - call.row.time <= slow_; ++i) {
       if (!is_message(i) || is_overhead(i) || event(i).peer != call.row.from) continue;
       const auto sent = cause_of(i);
       if (!sent || *sent < call.position) continue;
       if (!has_packets() && event(*sent).time != call.row.time) continue;
-      const std::string function = call.row.label.substr(0, call.row.label.find(' '));
       if (has_packets() && !scope_.labels.is_opaque(event(i)) &&
           !scope_.labels.of(event(i)).starts_with(function)) {
         const std::size_t used = display_width(call.row.label);
