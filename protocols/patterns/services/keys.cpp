@@ -119,9 +119,9 @@ Keys call_keys(Edge& call) {
 
 Keys request_keys(Edge& request) {
   return with_policy_keys(
-      {{"to", KeyType::service, &request.to, "", "the service to call; default: the first"},
+      {{"to", KeyType::service, &request.to, "", "the service to call; the first if omitted"},
        {"share", KeyType::percent, &request.share_ppm, "",
-        "the fraction of all requests; default: an equal part of the remainder"},
+        "the fraction of all requests; if omitted, an equal part of the remainder"},
        {"priority", KeyType::count, &request.priority, "0",
         "queues serve higher priorities first, and shed lower ones first", 0, 9}},
       request);

@@ -101,8 +101,8 @@ KeySet running_node_keys(RunningNode& node) {
       key("proxy", as::count(node.proxy, 1, 65535),
           "a port that is forwarded to `port`, except while the node is isolated")
           .printed_if(node.proxy != 0),
-      key("stop_signal", signal_codec(node.stop_signal),
-          "the signal of the fault `shutdown`; default: SIGTERM, and SIGINT for PostgreSQL")};
+      key("stop_signal", signal_codec(node.stop_signal), "the signal of the fault `shutdown`")
+          .by_default("SIGTERM, and SIGINT for PostgreSQL")};
   for (const std::string kind : kRealFaultKinds) {
     FaultCommands& commands = node.commands[kind];
     keys.add(key(kind, as::map(commands, fault_command_keys), "commands for the fault " + kind)
@@ -123,7 +123,8 @@ KeySet running_client_keys(Clients& clients, RunningSystem& system) {
           key("min_operations", as::count(system.min_operations, 0),
               "for running systems: the workload continues until it has this many operations"),
           key("settle", as::duration(system.settle, 1ms),
-              "for running systems: how long the final reads wait for late data; default: 15s")};
+              "for running systems: how long the final reads wait for late data")
+              .by_default("15s")};
 }
 
 }  // namespace ordeal::tools

@@ -126,7 +126,8 @@ KeySet test_keys(TestPlan& plan) {
       key("template", as::quoted(as::text(plan.template_folder)),
           "a folder of commands whose prefixes say when they run, as in Antithesis"),
       key("wait_for_setup", as::boolean(plan.waits_for_setup),
-          "whether tests and faults wait for a set-up record; default: with `template`"),
+          "whether tests and faults wait for a set-up record")
+          .by_default("with `template`"),
       key("every", as::duration(plan.every, milliseconds(1)),
           "the least time between two starts of a `parallel` command"),
       key("timeout", as::duration(plan.timeout, milliseconds(1)),

@@ -193,8 +193,8 @@ KeySet replica_keys(ReplicaOptions& options) {
   return only_stated(
       {key("state", command_codec(options.state), "a command that prints one replica's own state")
            .required("replicas: {state: [PROGRAM, ...]}"),
-       key("every", delay_codec(options.every),
-           "the time between comparisons during the run; default: only at the end"),
+       key("every", delay_codec(options.every), "the time between comparisons during the run")
+           .by_default("only at the end"),
        key("after", delay_codec(options.after),
            "the length of a pause before the last comparison, which makes it a recovery check"),
        key("within", delay_codec(options.within), "the time that the replicas get to converge"),
@@ -346,8 +346,8 @@ KeySet server_group_keys(NodeGroup& group) {
       key("count", group_size_codec(group), "the number of nodes in the group"),
       key("command", command_codec(group.command),
           "the server's program and arguments; optional with an image or a compose file"),
-      key("entrypoint", entrypoint_codec(group.entrypoint),
-          "the arguments that precede `command`; default: those of the image"),
+      key("entrypoint", entrypoint_codec(group.entrypoint), "the arguments that precede `command`")
+          .by_default("those of the image"),
       key("setup", command_codec(group.setup),
           "a command that runs before the first start on an empty disk"),
       variables_key(group.environment),

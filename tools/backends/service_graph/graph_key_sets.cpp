@@ -87,15 +87,14 @@ KeySet graph_key_set(const std::vector<GraphKey>& keys) {
             if (in.value.text != "unlimited") read(in);
           });
     }
-    set.add(key(spec.name, codec,
-                std::string(spec.about) + (initial.empty() ? "" : "; default: " + initial)));
+    set.add(key(spec.name, codec, spec.about).by_default(initial));
   }
   return set;
 }
 
 KeySet service_key_set(const std::vector<GraphKey>& keys, Strings& ids, std::uint64_t& replicas) {
   KeySet set = {
-      key("replicas", as::count(replicas, 1, kNodesMax), "the number of its nodes; default: 1"),
+      key("replicas", as::count(replicas, 1, kNodesMax), "the number of its nodes").by_default("1"),
       node_ids_key(ids)};
   set.add_all(domain_list_keys());
   set.add_all(graph_key_set(keys));

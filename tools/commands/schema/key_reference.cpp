@@ -23,18 +23,16 @@ std::string type_text(const Codec& type) {
          (type.maximum >= INT64_MAX ? "" : " to " + std::to_string(type.maximum));
 }
 
-// A default is known if the description ends with it, or if a default object prints a scalar.
+// A default is known if the key describes it, or if a default object prints a scalar.
 std::string key_row(const KeySpec& spec, bool prints_defaults) {
-  const std::string marker = "; default: ";
-  const std::size_t stated = spec.about.find(marker);
   std::string initial = prints_defaults && spec.codec.print ? spec.codec.print() : "";
   const bool is_scalar = !initial.empty() && std::string("\n{[\"").find(initial[0]) == initial.npos;
-  initial = spec.is_required            ? "required"
-            : stated != spec.about.npos ? spec.about.substr(stated + marker.size())
-            : is_scalar                 ? '`' + initial + '`'
-                                        : "";
+  initial = spec.is_required             ? "required"
+            : !spec.default_text.empty() ? spec.default_text
+            : is_scalar                  ? '`' + initial + '`'
+                                         : "";
   std::string row = "| `" + spec.name + "` | " + type_text(spec.codec) + " | " + initial + " | ";
-  for (const char c : spec.about.substr(0, stated)) row += c == '|' ? "\\|" : std::string{c};
+  for (const char c : spec.about) row += c == '|' ? "\\|" : std::string{c};
   return row + " |\n";
 }
 

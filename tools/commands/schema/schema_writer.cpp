@@ -196,8 +196,10 @@ Json Writer::map(const KeySet& keys, const Json& others) {
       schema["dependencies"][spec.name]["not"]["required"].push_back(spec.alias_of);
       continue;
     }
+    const std::string about =
+        spec.about + (spec.default_text.empty() ? "" : "; default: " + spec.default_text);
     schema["properties"][spec.name] =
-        spec.about.empty() ? value : with(applying("description", spec.about), value);
+        about.empty() ? value : with(applying("description", about), value);
     if (spec.is_required) schema["required"].push_back(spec.name);
   }
   return schema;

@@ -153,7 +153,8 @@ KeySet enumeration_keys(sim::FaultEnumeration& each) {
       fault_id_key(each.id),
       key("each", fault_kinds_codec(each.kinds, kinds, kinds, "one of each fault"),
           "injects each of these kinds into each node at each failpoint"),
-      key("failpoints", failpoints_codec(each.failpoints), "the failpoints to use; default: all")
+      key("failpoints", failpoints_codec(each.failpoints), "the failpoints to use")
+          .by_default("all")
           .printed_if(each.has_listed_failpoints),
       key("times", as::count(each.times, 1, 1'000),
           "the number of occurrences of each failpoint to use"),

@@ -37,6 +37,11 @@ KeySpec&& KeySpec::called(std::string_view description) && {
   return std::move(*this);
 }
 
+KeySpec&& KeySpec::by_default(std::string_view description) && {
+  default_text = description;
+  return std::move(*this);
+}
+
 KeySpec&& KeySpec::then(Codec::Reader check) && {
   validate = std::move(check);
   return std::move(*this);

@@ -85,6 +85,8 @@ struct KeySpec {
   KeySpec&& required(std::string_view shown, bool condition = true) &&;
   /// Names the value in messages. The default is the key in quotation marks.
   KeySpec&& called(std::string_view description) &&;
+  /// Describes the default for editors and the reference, e.g. "the file name".
+  KeySpec&& by_default(std::string_view description) &&;
   /// Runs `check` after a valid value has been parsed.
   KeySpec&& then(Codec::Reader check) &&;
   KeySpec&& printed_if(bool condition) &&;
@@ -96,6 +98,7 @@ struct KeySpec {
   bool is_printed = true;
   std::string example = {};
   std::string subject = {};
+  std::string default_text = {};
   Codec::Reader validate = {};
   /// If not empty, `name` is a former name of this key. It is accepted, but never listed or
   /// suggested.

@@ -47,13 +47,14 @@ KeySpec load_function_key(LoadCheck& load) {
 }
 
 KeySpec deadline_key(const char* name, LoadCheck& load) {
-  return key(name, as::duration(load.deadline),
-             "the latency up to which a response is good; default: clients.timeout");
+  return key(name, as::duration(load.deadline), "the latency up to which a response is good")
+      .by_default("clients.timeout");
 }
 
 KeySpec degraded_key(LoadCheck& load) {
   return key("degraded", as::flag(load.accepts_degraded, "good", "bad"),
-             "how a fallback or a stale response counts; default: good")
+             "how a fallback or a stale response counts")
+      .by_default("good")
       .printed_if(!load.accepts_degraded);
 }
 
@@ -101,13 +102,14 @@ KeySet recovery_time_keys(RecoveryTimeCheck& check) {
   KeySet keys = {key("within", as::duration(check.within), "the limit on the time to recover")
                      .required("within: 10s"),
                  key("goodput", goodput_target_codec(check.goodput),
-                     "the share or rate that counts as recovered; default: 90%"),
-                 window_start_key(
-                     "after", check.after,
-                     "when the time starts; default: the end of the last fault or change of load"),
+                     "the share or rate that counts as recovered")
+                     .by_default("90%"),
+                 window_start_key("after", check.after, "when the time starts")
+                     .by_default("the end of the last fault or change of load"),
                  deadline_key("latency", check),
                  key("interval", as::duration(check.interval, std::chrono::milliseconds(1)),
-                     "the period over which goodput is measured; default: 1s"),
+                     "the period over which goodput is measured")
+                     .by_default("1s"),
                  degraded_key(check),
                  load_function_key(check)};
   keys.set_print_order({"latency", "interval", "after"});

@@ -63,13 +63,13 @@ KeySet evidence_keys(RequiredEvidence& evidence) {
 }
 
 KeySet header_keys(Scenario& scenario) {
-  return {
-      key("sim", as::choice({}, {"1"}).with(read_format, [] { return "1"; }),
-          "the version of the format")
-          .required("sim: 1"),
-      key("scenario", as::name(scenario.name), "the name of the scenario; default: the file name")
-          .called("the name of a scenario"),
-      key("about", as::quoted(as::text(scenario.about)), "a free-text description")};
+  return {key("sim", as::choice({}, {"1"}).with(read_format, [] { return "1"; }),
+              "the version of the format")
+              .required("sim: 1"),
+          key("scenario", as::name(scenario.name), "the name of the scenario")
+              .by_default("the file name")
+              .called("the name of a scenario"),
+          key("about", as::quoted(as::text(scenario.about)), "a free-text description")};
 }
 
 // Returns the keys that follow the nodes.
@@ -91,8 +91,8 @@ KeySet section_keys(Scenario& scenario) {
       key("thread_pauses", thread_pauses_codec(scenario),
           "where the threads of unmodified servers are held back, which exposes their races"),
       key("steps", steps_codec(scenario), "a script, whose steps run in order"),
-      key("check", checks_codec(scenario),
-          "the checks; default: the workload's checker and the protocol's invariants"),
+      key("check", checks_codec(scenario), "the checks")
+          .by_default("the workload's checker and the protocol's invariants"),
       key("expect", expect_codec(scenario.expect), "the expected verdict"),
       key("known_failures", known_failures_codec(scenario),
           "open bugs, which are counted but do not fail a run; or a file that lists them"),
@@ -161,7 +161,8 @@ KeySet scenario_keys(Scenario& scenario) {
                "an application's folder; its programs start in a writable copy at /project"));
   keys.add(key("source_root", Form::text,
                "without `project`: the folder that is visible whole, and read-only, to the "
-               "programs that it holds; default: the scenario's"));
+               "programs that it holds")
+               .by_default("the scenario's"));
   keys.add(key("settings", as::dictionary(as::any_of({Form::scalar, as::list(Form::scalar)})),
                "for unmodified servers: the values of placeholders {settings.NAME}; each trunk "
                "draws from a list or a range"));

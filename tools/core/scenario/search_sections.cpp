@@ -18,10 +18,11 @@ namespace {
 constexpr std::uint64_t kGroupNodesMax = 100;
 
 KeySet branch_keys(BranchOptions& branch) {
-  return {key("from", as::count(branch.from, 0),
-              "the seed of the run that is repeated; default: the first of 32 consecutive seeds"),
+  return {key("from", as::count(branch.from, 0), "the seed of the run that is repeated")
+              .by_default("the first of 32 consecutive seeds"),
           key("at", as::duration(branch.at, std::chrono::milliseconds(1)),
-              "the time from which the run's own seed decides; default: the end of the start-up")};
+              "the time from which the run's own seed decides")
+              .by_default("the end of the start-up")};
 }
 
 void check_branch(const Input& in, const BranchOptions& branch) {

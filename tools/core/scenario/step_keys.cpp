@@ -96,7 +96,7 @@ KeySet operation_step_keys(Step& step) {
   KeySet keys = {
       keyword_key(step, operation_codec(step.operation)),
       key("at", as::duration(step.at), "the earliest time of this step").then(is_in_time),
-      key("client", step_client_codec(step), "the client; default: c1"),
+      key("client", step_client_codec(step), "the client").by_default("c1"),
       key("through", as::node(step.operation.through, false),
           "the node to which the client sends the request")};
   if (step.kind == StepKind::perform) keys.add(step_result_key(step));

@@ -174,13 +174,14 @@ void choose_workload_for_steps(ParseContext& context) {
 
 KeySet workload_keys(Workload& workload) {
   const WorkloadSpec& spec = *find_workload(workload.kind);
-  KeySet keys = {key("kind", {Form::text, {}, [&workload] { return workload.kind; }},
-                     "the workload; default: the protocol's first one"),
-                 key("rate", as::rate(workload.operations_per_minute),
-                     "the mean rate of operations per client")
-                     .printed_if(!workload.arrivals),
-                 key("arrivals", as::optional(workload.arrivals, arrivals_codec),
-                     "open-loop load: requests arrive whether or not earlier ones have finished")};
+  KeySet keys = {
+      key("kind", {Form::text, {}, [&workload] { return workload.kind; }}, "the workload")
+          .by_default("the protocol's first one"),
+      key("rate", as::rate(workload.operations_per_minute),
+          "the mean rate of operations per client")
+          .printed_if(!workload.arrivals),
+      key("arrivals", as::optional(workload.arrivals, arrivals_codec),
+          "open-loop load: requests arrive whether or not earlier ones have finished")};
   for (const WorkloadParameterSpec& number : spec.numbers) {
     const Codec count = as::count(workload.numbers.at(std::string(number.name)),
                                   static_cast<std::uint64_t>(number.least),
