@@ -89,19 +89,24 @@ TEST_CASE("pauses do not break a correct program, and their total is bounded") {
 
 TEST_CASE("a listed pause is reported with its stack, and one that cannot occur as missed") {
   if (skips_tracing()) return;
-  const std::uint64_t seed = first_losing_seed("race_at_lock");
   bool is_named = false;
-  for (ThreadPause pause : run_paused("race_at_lock", seed).pauses) {
-    pause.at = {};  // Without the other pauses, the program ends earlier.
-    pause.length = 10ms;
-    const PausedRun run = run_paused("race_at_lock", seed, std::vector{pause});
-    if (run.output != "lost\n") continue;
-    REQUIRE(run.summary.listed.size() == 1);
-    is_named |= std::ranges::any_of(run.summary.listed[0].second, [](const process::Frame& frame) {
-      return frame.function == "conformance::increment_in_two_sections()";
-    });
-    pause.site = "ordeal_conformance+0x1";
-    CHECK(run_paused("race_at_lock", seed, std::vector{pause}).summary.missed.size() == 1);
+  // A seed may need several of its pauses to lose an update.
+  for (std::uint64_t seed = 1; seed <= 200 && !is_named; ++seed) {
+    const PausedRun drawn = run_paused("race_at_lock", seed);
+    if (drawn.output != "lost\n") continue;
+    for (ThreadPause pause : drawn.pauses) {
+      pause.at = {};  // Without the other pauses, the program ends earlier.
+      pause.length = 10ms;
+      const PausedRun run = run_paused("race_at_lock", seed, std::vector{pause});
+      if (run.output != "lost\n") continue;
+      REQUIRE(run.summary.listed.size() == 1);
+      is_named |=
+          std::ranges::any_of(run.summary.listed[0].second, [](const process::Frame& frame) {
+            return frame.function == "conformance::increment_in_two_sections()";
+          });
+      pause.site = "ordeal_conformance+0x1";
+      CHECK(run_paused("race_at_lock", seed, std::vector{pause}).summary.missed.size() == 1);
+    }
   }
   CHECK(is_named);
 }
