@@ -176,7 +176,10 @@ ordeal_test(regressions/programs nightly sh -c "! tests/can_trace || ${benchmark
 set_tests_properties(regressions/protocols regressions/programs PROPERTIES RESOURCE_LOCK ninja)
 if(NOT ORDEAL_SANITIZE)
   add_subdirectory(documents)  # the tests of each command cover the same code
-  ordeal_test(sanitized nightly env -u ORDEAL_TEST_SCALE ${PROJECT_SOURCE_DIR}/dev test long dev)
+  set(sanitized env -u ORDEAL_TEST_SCALE ${PROJECT_SOURCE_DIR}/dev test long dev)
+  set(source_folders "^(sim|protocols|checkers|tools)/")
+  ordeal_test(sanitized/units nightly ${sanitized} -R ${source_folders})
+  ordeal_test(sanitized/scenarios nightly ${sanitized} -E ${source_folders})
 endif()
 if(ORDEAL_FUZZERS)
   add_subdirectory(fuzz)
