@@ -104,9 +104,10 @@ TEST_CASE("the progress lines show the failures of a runner that has died") {
   CHECK_FALSE(read_test_output("test_a (t.T.test_a) ... FAIL\nno database").explains_exit(1));
   CHECK(failed_test_names("t.py::test_a ERROR refused, retrying\nPASSED\n= 1 passed in 0.1s =")
             .empty());
-  for (const char* line : {"1/3 Test #1: money ....***Failed    0.01 sec", ".FSegmentation fault",
-                           "[gw0] [ 50%] FAILED t.py::test_a"})
+  for (const char* line : {"1/3 Test #1: money ....***Failed    0.01 sec", ".FSegmentation fault"})
     CHECK_MESSAGE(read_test_output(line).has_unnamed_failure, line);
+  CHECK(failed_test_names("[gw0] [ 50%] FAILED t.py::test_a[a b] \nt.py::test_b ") ==
+        "t.py::test_a[a b]");
   CHECK_FALSE(read_test_output("t.py ..Fatal Python error: Aborted").has_unnamed_failure);
   CHECK_FALSE(read_test_output("F.\nRan 2 tests in 0.1s").has_unnamed_failure);
 }
@@ -142,14 +143,16 @@ static bool has_unnamed_failure(const char* library,
 
 TEST_CASE("the marks of Mocha count only in a process that runs its text reporters") {
   const char* mocha = "/p/node_modules/mocha/lib/reporters/index.js";
-  for (const char* text : {"  2 failing users:\n    1) \"a\" is kept\n", "  1) (root)\n", "  .!.",
-                           "    a: \r  1) a\n", "  Steps\n    1) create the user\n"}) {
+  for (const char* text : {"    1) \"a\" is kept\n", "  1) (root)\n", "!"}) {
     CAPTURE(text);
-    CHECK(has_unnamed_failure(mocha, {{1, "\n"}, {1, text}}, {}));
+    CHECK(has_unnamed_failure(mocha, {{1, "\n"}, {1, text}, {1, "connecting\n"}}, {}));
     CHECK_FALSE(has_unnamed_failure(mocha, {{1, text}}, {}));
     CHECK_FALSE(has_unnamed_failure("/p/steps.js", {{1, "\n"}, {1, text}}, {3}));
   }
   CHECK_FALSE(has_unnamed_failure(mocha, {{1, "\n"}, {2, "  1) a\n"}, {1, "  1 passing\n"}}, {}));
+  CHECK_FALSE(has_unnamed_failure(mocha, {{1, "\n"}, {1, "  Steps\n    1) create\n"}}, {3}));
+  CHECK_FALSE(has_unnamed_failure(
+      mocha, {{1, "\n"}, {1, "  0 passing\n"}, {1, "  1) a:\n     Error: x\n\n"}}, {1}));
 }
 
 TEST_CASE("the mark of a failure is a write of its own by a runner without a summary") {
@@ -165,20 +168,45 @@ TEST_CASE("the mark of a failure is a write of its own by a runner without a sum
   CHECK_FALSE(has_unnamed_failure(unittest, {{1, "F"}, {2, "..\nRan 2 tests in 0.1s\nOK\n"}}, {}));
   CHECK_FALSE(has_unnamed_failure(unittest, {{1, "D\nES\nF"}}, {}));
   CHECK_FALSE(has_unnamed_failure(unittest, {{1, "E"}, {1, "\n"}, {1, "F\n"}}, {0, SIGTERM}));
+  CHECK_FALSE(has_unnamed_failure(unittest, {{1, "grade"}, {1, " "}, {1, "F"}, {1, "\n"}}, {}));
   CHECK_FALSE(has_unnamed_failure("/p/consumer.py", {{1, "F"}}, {0, SIGTERM}));
+  CHECK(has_unnamed_failure(pytest, {{kRedirected, "F"}}, {3}, "uv"));
 }
 
-TEST_CASE("a script may repeat a runner that has died until it succeeds") {
-  RunnerProgress progress;
-  const auto run = [&](const char* suite, const char* output, int code) {
+// The writes are those of pytest 7.2 with -s, RSpec 3.12 and Minitest 5.17.
+TEST_CASE("a mark may share its write with buffered output") {
+  const char* minitest = "/usr/lib/ruby/gems/minitest-5.17.0/lib/minitest.rb";
+  CHECK(has_unnamed_failure("/lib/_pytest/main.py", {{1, "connected\nF"}}, {3}));
+  CHECK(has_unnamed_failure("/lib/rspec/core/world.rb", {{1, "  pays (FAILED - 1)\n"}}, {3}));
+  CHECK(has_unnamed_failure(minitest, {{1, "Run options: --seed 1\n\n# Running:\n\nF"}}, {3}));
+  CHECK(has_unnamed_failure(minitest, {{1, "T#test_a = 0.00 s = "}, {1, "F"}, {1, "\n"}}, {3}));
+}
+
+TEST_CASE("a summary accounts only for the marks before it") {
+  const char* unittest = "/lib/unittest/__init__.py";
+  CHECK(has_unnamed_failure(unittest, {{2, ".\nRan 1 test in 0.1s\nOK\n"}, {2, "F"}}, {7}));
+  CHECK_FALSE(has_unnamed_failure(unittest, {{2, "F"}, {2, "\nRan 1 "}, {2, "test in 1s\n"}}, {1}));
+  CHECK(has_unnamed_failure("/lib/_pytest/main.py", {{1, "F"}, {2, "100 rows in 2s\n"}}, {7}));
+}
+
+TEST_CASE("a script may repeat a runner that has died until it reaches its summary") {
+  const char* folder = "a";
+  RunnerProgress progress([&](int) { return folder; });
+  const auto run = [&](const char* suite, const char* variable, const char* output, int code) {
     progress.on_file_read("/lib/unittest/__init__.py", 2);
     progress.on_output(2, output, 2);
-    progress.on_child_exit({.id = 2, .status = {code}, .program = {"python3", {suite}}});
+    progress.on_child_exit(
+        {.id = 2, .status = {code}, .program = {"python3", {suite}, {variable}}});
     return progress.failures().has_unnamed;
   };
-  CHECK(run("smoke.py", "E", 124));
-  CHECK(run("other.py", "Ran 1 test in 0.1s\n", 0));
-  CHECK_FALSE(run("smoke.py", "Ran 1 test in 0.1s\n", 0));
+  const char* summary = "Ran 1 test in 0.1s\n";
+  CHECK(run("smoke.py", "DB=a", "E", 124));
+  CHECK(run("other.py", "DB=a", summary, 0));
+  CHECK(run("smoke.py", "DB=b", summary, 0));
+  folder = "b";
+  CHECK(run("smoke.py", "DB=a", summary, 0));
+  folder = "a";
+  CHECK_FALSE(run("smoke.py", "DB=a", summary, 1));
 }
 
 TEST_CASE("the output of a test of unittest is not its outcome") {

@@ -3,10 +3,12 @@
 // output of each process of a test command separately, because the combined text shows neither
 // where a runner ends nor which program has written a line.
 
+#include <functional>
 #include <map>
-#include <set>
 #include <string>
 #include <string_view>
+#include <tuple>
+#include <utility>
 #include <vector>
 
 #include "sim/process/command.hpp"
@@ -19,33 +21,47 @@ class RunnerProgress {
   /// The stream number for the bytes of Command::on_redirected_output.
   static constexpr int kRedirected = 0;
 
+  RunnerProgress() = default;
+  /// `folder_of` returns the current folder of a process.
+  explicit RunnerProgress(std::function<std::string(int)> folder_of)
+      : folder_of_(std::move(folder_of)) {}
+
   /// These receive the callbacks of sim::process::Command that have the same names.
-  void on_output(int stream, std::string_view bytes, int process);
   void on_file_read(const std::string& path, int process);
+  void on_output(int stream, std::string_view bytes, int process);
   void on_child_exit(const sim::process::ChildExit& child);
 
-  /// Returns the failures of the runners that have printed no summary so far, unless the same
-  /// command line has later succeeded.
+  /// Returns the failures that no summary of their own process has followed so far, unless the same
+  /// command has later reached its summary, with the same environment and in the same folder.
   UnsummarizedFailures failures() const;
 
  private:
+  struct RunnerSpec;
+  using Invocation = std::tuple<std::vector<std::string>, std::vector<std::string>, std::string>;
+
+  // The output since the last summary.
   struct Stream {
     std::string text;
-    int marks = 0;  // The writes that are only a mark of a failure.
-    bool ends_with_mark = false;
+    int marks = 0;                   // The writes that mark a failure.
+    bool has_written_space = false;  // The last write was a single space.
+    bool may_be_printing = false;    // The last write was a mark, or an argument of print().
   };
 
   struct Runner {
-    std::set<std::string_view> libraries;  // See RunnerSpec.
+    std::vector<const RunnerSpec*> specs;
+    std::string folder;
     std::map<int, Stream> streams;
     bool has_written_empty_line = false;
+    bool has_summary = false;
 
-    bool has_summary() const;
-    void add_failures_to(UnsummarizedFailures& failures) const;
+    bool is_mark(std::string_view bytes) const;
+    bool has_summary_in(std::string_view text) const;
+    UnsummarizedFailures failures() const;
   };
 
-  std::map<int, Runner> running_;                                   // By process id.
-  std::map<std::vector<std::string>, UnsummarizedFailures> ended_;  // By command line.
+  std::function<std::string(int)> folder_of_;
+  std::map<int, Runner> running_;  // By process id.
+  std::map<Invocation, UnsummarizedFailures> ended_;
 };
 
 }  // namespace ordeal::tools

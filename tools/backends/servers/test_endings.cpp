@@ -121,15 +121,15 @@ UnsummarizedFailures unsummarized_failures(const std::vector<std::string>& lines
           "^=+ (FAILURES|ERRORS|short test summary)|^(FAILED|ERROR) [^ ]+\\.py|"
           "[0-9] (failed|errors?).* in [0-9.]+ ?s"),
       pytest_failure("^([^ ]+\\.py::[^ []+(\\[.*])?) (FAILED|ERROR)(" + position +
-                     "|Fatal Python.*)?$");
+                     "|Fatal Python.*)?$"),
+      xdist_failure("^\\[gw[0-9]+] (\\[[ 0-9%/]+] |[0-9.]+[mu]?s +)?(FAILED|ERROR) (.*[^ ]) *$");
   static const LogPattern summary(
       "[0-9] passed.* in [0-9.]+ ?s|"                               // pytest
       "^Ran [0-9]+ tests? in |^(FAIL|ERROR): [^ ]+ \\(|"            // unittest
       "^Finished in |^ *[0-9]+ (passing|failing)|% tests passed");  // Ruby, Mocha, CTest
   static const LogPattern marks(
       "^([^ ]+\\.py )?[.sxXS*]*[FE][.FEsxXS*]*(" + position +
-      "|(Fatal Python|Segmentation|Aborted|Killed|Terminated|=+ test session).*)?$|"
-      "^\\[gw[0-9]+] .*(FAILED|ERROR) ");  // pytest-xdist
+      "|(Fatal Python|Segmentation|Aborted|Killed|Terminated|=+ test session).*)?$");
   UnsummarizedFailures failures = unsummarized_unittest_failures(lines), pending;
   failures.has_unnamed = has_unsummarized_ctest_failure(lines);
   const auto keep_pending = [&] {
@@ -139,6 +139,8 @@ UnsummarizedFailures unsummarized_failures(const std::vector<std::string>& lines
   for (const std::string& line : lines) {
     if (pytest_summary.match(line)) pending = {};
     if (const auto name = pytest_failure.match(line)) pending.tests.push_back({*name});
+    if (const auto parts = xdist_failure.groups(line); !parts.empty())
+      pending.tests.push_back({parts[3]});
     pending.has_unnamed = marks.match(line) || (pending.has_unnamed && !summary.match(line));
     if (start.match(line)) keep_pending();
   }

@@ -33,7 +33,11 @@ void TestRunner::note_unaffected_step(Execution& execution, int process, sim::Ti
 
 // Adds `execution.progress` to the receivers of the callbacks of `command`.
 void TestRunner::follow_progress(Execution& execution, sim::process::Command& command) {
-  const sim::process::Host* host = sim::process::Host::of(*execution.test->node);
+  sim::process::Host* host = sim::process::Host::of(*execution.test->node);
+  execution.progress = RunnerProgress([host](int process) {
+    const auto found = host != nullptr ? host->find_process(process) : std::nullopt;
+    return found ? found->folder : "";
+  });
   const auto add_output = [this, &execution](int stream, std::string_view bytes, int process) {
     if (!execution.progress_before_outage && follows_server_failure(execution))
       execution.progress_before_outage = execution.progress.failures();
@@ -77,8 +81,8 @@ void TestRunner::follow_steps(Execution& execution, sim::process::Command& comma
     steps.on_exec(program);
   };
   command.on_piped_input = std::bind_front(&TestSteps::on_piped_input, &steps);
-  command.on_file_read = std::bind_front(&TestSteps::on_file_read, &steps);
-  command.on_child_exit = [&](const sim::process::ChildExit& child) {
+  prepend(command.on_file_read, std::bind_front(&TestSteps::on_file_read, &steps));
+  prepend(command.on_child_exit, [&](const sim::process::ChildExit& child) {
     note_unaffected_step(execution, child.id, world_.now() - (child.ended - child.started));
     const std::optional<int> code = steps.on_exit(child, recipe_target(child, host));
     if (!code) return;
@@ -87,7 +91,7 @@ void TestRunner::follow_steps(Execution& execution, sim::process::Command& comma
                       child.program.name +
                           " reports only known failures, so its parent sees exit code " +
                           std::to_string(*code));
-  };
+  });
 }
 
 }  // namespace ordeal::tools
