@@ -33,6 +33,7 @@ struct RunningProcess {
   std::string name;  ///< See ExecutedProgram::name.
   std::string
       folder;  ///< Its current folder, relative to the working folder: ".", "ui" or "../tmp".
+  std::vector<std::string> arguments = {};
 };
 
 /// The operating system of one node. It belongs to the node and outlives its incarnations. All

@@ -182,6 +182,80 @@ TEST_CASE("a mark may share its write with buffered output") {
   CHECK(has_unnamed_failure(minitest, {{1, "T#test_a = 0.00 s = "}, {1, "F"}, {1, "\n"}}, {3}));
 }
 
+TEST_CASE("the marks of Vitest, prove and the dots of Node.js count until their summaries") {
+  const char* vitest = "/p/node_modules/vitest/dist/cli.js";
+  for (const char* mark :
+       {" ❯ a.test.js  (1 test | 1 failed) 7ms\n", " × a.test.js > keeps\n", "·x"}) {
+    CHECK(has_unnamed_failure(vitest, {{1, mark}}, {3}));
+    CHECK_FALSE(has_unnamed_failure(vitest, {{2, mark}, {1, " Test Files  1 failed (1)\n"}}, {1}));
+  }
+  CHECK(has_unnamed_failure("/perl/TAP/Harness.pm", {{1, "Failed 1/2 subtests "}}, {3}));
+  CHECK_FALSE(has_unnamed_failure("/perl/TAP/Harness.pm",
+                                  {{1, "not ok 1 - keeps\n"}, {1, "Failed 1/2 subtests "}}, {3}));
+  for (const std::string argument : {"--test", "load.js"}) {
+    RunnerProgress progress([&](int) {
+      return sim::process::RunningProcess{"node", ".", {"node", argument}};
+    });
+    progress.on_output(1, "X", 2);
+    CHECK(progress.failures().has_unnamed == (argument == "--test"));
+  }
+}
+
+TEST_CASE("the output of a test may separate its name from its outcome in pytest") {
+  const auto names = [](const char* text) {
+    return joined(spec_names(separated_pytest_failures(visible_lines(text))), ",");
+  };
+  CHECK(names("t.py::a \n--- live log call ---\nWARNING slow\nFAILED  [ 50%]\n") == "t.py::a");
+  CHECK(names("t.py::a connectingFAILED\nt.py::b up\nFAILED\nt.py::c retry FAILED") ==
+        "t.py::a,t.py::b");
+  CHECK(names("t.py::a up\nFAILED\nPASSEDcleanup FAILED\nt.py::b ").empty());
+  CHECK(failed_test_names(
+            "[gw0] [ 50%] PASSED t.py::a <- b.py \n[gw0] [ 50%] ERROR t.py::a <- b.py ") ==
+        std::string("t.py::a") + kTeardownSuffix);
+  CHECK(failed_test_names("t.py::a FAILED\nPASSED\nt.py::b ").empty());
+  CHECK(has_unnamed_failure("/lib/_pytest/main.py", {{1, "connectingF"}}, {3}));
+  CHECK_FALSE(has_unnamed_failure("/lib/_pytest/main.py", {{1, "grade F"}, {1, "\n"}}, {3}));
+}
+
+TEST_CASE("Go, prove and CTest may show a failure before a hang without naming it") {
+  const auto is_unnamed = [](const std::string& text) {
+    return read_test_output(text).has_unnamed_failure;
+  };
+  const std::string go = "=== RUN   TestS\n=== RUN   TestS/a\n    s_test.go:7: lost\n";
+  CHECK(is_unnamed(go + "=== RUN   TestS/b\n"));
+  CHECK_FALSE(is_unnamed(go));
+  CHECK_FALSE(is_unnamed(go + "=== RUN   TestS/b\n--- PASS: TestS (0.00s)\n=== RUN   TestT\n"));
+  CHECK_FALSE(is_unnamed(go + "--- PASS: TestS (0.00s)\n=== RUN   TestT\n"));
+  CHECK(is_unnamed("#   Failed test 'keeps'\n"));
+  CHECK_FALSE(is_unnamed("#   Failed test 'keeps'\nt/a.t ..\nnot ok 1 - keeps\n"));
+  CHECK_FALSE(is_unnamed("#   Failed test 'keeps'\nTest Summary Report\n"));
+  const std::string ctest = "1/2 Test #1: a ....***Failed    0.01 sec\n";
+  CHECK_FALSE(is_unnamed(ctest + "    Test #1: a ....   Passed    0.00 sec\n"));
+  CHECK(is_unnamed(ctest + "2/2 Test #2: b ....   Passed    0.00 sec\n"));
+}
+
+TEST_CASE("failures outside suites, and those in the JSON of Mocha, are named") {
+  CHECK(failed_test_names("FAIL ./a.test.js\n  ✕ keeps\n  ● Console\n  ● keeps\n  ● S › pays\n"
+                          "FAIL b.test.js (5.1 s)\n  ● Test suite failed to run\n"
+                          "  ●  process.exit called\nPASS c.test.js\n  ● ready\n") ==
+        "S › pays,keeps,b.test.js");
+  CHECK(failed_test_names(" FAIL  a.test.js [ a.test.js ]\n") == "a.test.js");
+  CHECK(failed_test_names(R"(["fail",{"title":"keeps","fullTitle":"S keeps"}])") == "keeps");
+  const TestOutput json = read_test_output(
+      "  \"stats\": {\n  },\n  \"failures\": [\n    {\n      \"title\": \"keeps\",\n    }\n  ],\n"
+      "  \"passes\": [\n    {\n      \"title\": \"pays\",\n");
+  CHECK(json.has_failed({"keeps"}));
+  CHECK(json.has_passed({"pays"}, false));
+  CHECK_FALSE(json.has_passed({"skipped"}, false));
+  const TestOutput files =
+      read_test_output("PASS a.test.js (45 MB heap size)\n  ✓ pays\n ✓ b.test.js (2 tests) 3ms\n");
+  CHECK(files.has_passed({"a.test.js"}, false));
+  CHECK(files.has_passed({"b.test.js"}, false));
+  CHECK_FALSE(files.has_passed({"c.test.js"}, false));
+  CHECK(failed_test_names("test connection ... FAILED\n").empty());
+  CHECK(failed_test_names("running 1 test\ntest pays ... FAILED\n") == "pays");
+}
+
 TEST_CASE("a summary accounts only for the marks before it") {
   const char* unittest = "/lib/unittest/__init__.py";
   CHECK(has_unnamed_failure(unittest, {{2, ".\nRan 1 test in 0.1s\nOK\n"}, {2, "F"}}, {7}));
@@ -189,9 +263,9 @@ TEST_CASE("a summary accounts only for the marks before it") {
   CHECK(has_unnamed_failure("/lib/_pytest/main.py", {{1, "F"}, {2, "100 rows in 2s\n"}}, {7}));
 }
 
-TEST_CASE("a script may repeat a runner that has died until it reaches its summary") {
+TEST_CASE("a script may repeat a runner that has died until it succeeds") {
   const char* folder = "a";
-  RunnerProgress progress([&](int) { return folder; });
+  RunnerProgress progress([&](int) { return sim::process::RunningProcess{"python3", folder}; });
   const auto run = [&](const char* suite, const char* variable, const char* output, int code) {
     progress.on_file_read("/lib/unittest/__init__.py", 2);
     progress.on_output(2, output, 2);
@@ -206,7 +280,17 @@ TEST_CASE("a script may repeat a runner that has died until it reaches its summa
   folder = "b";
   CHECK(run("smoke.py", "DB=a", summary, 0));
   folder = "a";
-  CHECK_FALSE(run("smoke.py", "DB=a", summary, 1));
+  CHECK(run("smoke.py", "DB=a", summary, 1));
+  CHECK_FALSE(run("smoke.py", "DB=a", summary, 0));
+}
+
+TEST_CASE("a test may capture the output of another runner and end it") {
+  RunnerProgress progress;
+  for (const int process : {2, 3}) progress.on_file_read("/lib/_pytest/main.py", process);
+  progress.on_output(1, "test_plugin.py ", 2);
+  progress.on_output(RunnerProgress::kRedirected, "F", 3);
+  progress.on_child_exit({.id = 3, .status = {0, SIGKILL}, .parent = 2});
+  CHECK_FALSE(progress.failures().has_unnamed);
 }
 
 TEST_CASE("the output of a test of unittest is not its outcome") {

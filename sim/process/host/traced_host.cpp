@@ -126,7 +126,8 @@ class TracedHost final : public Host {
     if (thread == nullptr || thread->has_exited) return std::nullopt;
     const std::filesystem::path folder = thread->tracee.path_of(AT_FDCWD);
     return RunningProcess{thread->process.program.name,
-                          folder.lexically_relative(kernel_.options.files.working_folder)};
+                          folder.lexically_relative(kernel_.options.files.working_folder),
+                          thread->process.program.arguments};
   }
 
   bool is_syncing() const override {

@@ -18,6 +18,12 @@ struct RunnerProgress::RunnerSpec {
 
 namespace {
 
+bool runs_node_tests(const sim::process::RunningProcess& process) {
+  return process.name == "node" && std::ranges::any_of(process.arguments, [](const auto& each) {
+           return each == "--test" || each.starts_with("--test-reporter");
+         });
+}
+
 void add(UnsummarizedFailures& sum, const UnsummarizedFailures& more) {
   sum.tests.insert(sum.tests.end(), more.tests.begin(), more.tests.end());
   sum.has_unnamed |= more.has_unnamed;
@@ -26,9 +32,17 @@ void add(UnsummarizedFailures& sum, const UnsummarizedFailures& more) {
 
 }  // namespace
 
+void RunnerProgress::identify(int process, const RunnerSpec& spec) {
+  const auto [entry, is_new] = running_.try_emplace(process);
+  Runner& runner = entry->second;
+  if (is_new) runner.folder = find_process_(process).folder;
+  if (std::ranges::count(runner.specs, &spec) == 0) runner.specs.push_back(&spec);
+}
+
 void RunnerProgress::on_file_read(const std::string& path, int process) {
   static const RunnerSpec specs[] = {
-      {"/_pytest/", LogPattern("(^|\n)[FE]((" + std::string(kPytestPosition) + ")\n?)?$"),
+      {"/_pytest/",
+       LogPattern("(^|[]a-z0-9 .,:)\n])[FE]((" + std::string(kPytestPosition) + ")\n?)?$"),
        LogPattern("^=+ (FAILURES|ERRORS|short test summary)|^(=+ )?[0-9]+ "
                   "x?(passed|failed|errors?|skipped)(, [0-9]+ [a-z ]+)* in [0-9.]+ ?s")},
       {"/unittest/__", LogPattern("^[FE]$"), LogPattern("^Ran [0-9]+ tests? in ")},
@@ -36,21 +50,25 @@ void RunnerProgress::on_file_read(const std::string& path, int process) {
        LogPattern("^[0-9]+ examples?, [0-9]+ failure")},
       {"/lib/minitest", LogPattern("(^|\n)[FE]$"),
        LogPattern("^[0-9]+ (runs|tests), [0-9]+ assertions")},
+      {"/TAP/Harness.pm", LogPattern("^Dubious, test returned |^Failed [0-9]+/[0-9]+ subtests"),
+       LogPattern("^Test Summary Report$|^Result: ")},
+      // The reporters `default`, `verbose` and `dot`.
+      {"/vitest/dist/", LogPattern("^ ❯ .*\\([0-9]+ tests?[ )]|^ +× [^\n]+ > |^[·*-]*x[·*x-]*$"),
+       LogPattern("^ *Test Files ")},
       // The reporters `spec` and `list` number the failures, and `dot` prints `!`.
       {"/mocha/lib/reporters/", LogPattern("^  +[0-9]+\\) [^\n]*\n$|^!$"),
        LogPattern("^  [0-9]+ passing( \\(|$)|^  \"stats\": [{]|^<testsuite |^# tests "), true},
       // Its parent reports the results.
       {"/mocha/lib/nodejs/worker", LogPattern("^$"), LogPattern("^")}};
   for (const RunnerSpec& spec : specs) {
-    if (path.find(spec.library) == path.npos) continue;
-    const auto [entry, is_new] = running_.try_emplace(process);
-    Runner& runner = entry->second;
-    if (is_new && folder_of_) runner.folder = folder_of_(process);
-    if (std::ranges::count(runner.specs, &spec) == 0) runner.specs.push_back(&spec);
+    if (path.find(spec.library) != path.npos) identify(process, spec);
   }
 }
 
 void RunnerProgress::on_output(int number, std::string_view bytes, int process) {
+  // The reporter `dot` of `node --test` is built in, so no file identifies it.
+  static const RunnerSpec node{"", LogPattern("^X$"), LogPattern("^Failed tests:$")};
+  if (bytes == "X" && runs_node_tests(find_process_(process))) identify(process, node);
   const auto entry = running_.find(process);
   if (entry == running_.end()) return;
   Runner& runner = entry->second;
@@ -62,8 +80,10 @@ void RunnerProgress::on_output(int number, std::string_view bytes, int process) 
   stream.marks += is_mark;
   append_output(stream.text, bytes);
   const std::string_view text = stream.text;
+  const bool is_alone =
+      stream.has_written_space || text.size() < 2 || text[text.size() - 2] == '\n';
   stream.may_be_printing =
-      is_mark && (stream.has_written_space || text.size() == 1 || text[text.size() - 2] == '\n');
+      is_mark && (bytes.size() == 1 ? is_alone : bytes.ends_with('F') || bytes.ends_with('E'));
   stream.has_written_space = bytes == " ";
 
   if (bytes.find('\n') == bytes.npos) return;
@@ -77,17 +97,17 @@ void RunnerProgress::on_child_exit(const sim::process::ChildExit& child) {
   const auto entry = running_.extract(child.id);
   if (!entry) return;
   Runner& runner = entry.mapped();
-  // CTest interprets the output of its children itself.
-  if (child.parent_name == "ctest") runner.streams.erase(kRedirected);
-  UnsummarizedFailures failures = runner.failures();
-  const bool has_none = failures.tests.empty() && !failures.has_unnamed;
+  // CTest interprets the output of its children itself, and so does a test of another runner.
+  const auto parent = running_.find(child.parent);
+  if (child.parent_name == "ctest" || (parent != running_.end() && !parent->second.streams.empty()))
+    runner.streams.erase(kRedirected);
   // The quietest format of pytest ends with its progress.
   const auto is_complete = [](const auto& each) { return each.second.text.ends_with("[100%]\n"); };
   const Invocation invocation{child.program.arguments, child.program.environment, runner.folder};
-  if (runner.has_summary && (has_none || child.status.is_success())) {
+  if (runner.has_summary && child.status.is_success()) {
     ended_.erase(invocation);
   } else if (child.status.code != 1 || std::ranges::none_of(runner.streams, is_complete)) {
-    add(ended_[invocation], failures);
+    add(ended_[invocation], runner.failures());
   }
 }
 
@@ -117,8 +137,13 @@ bool RunnerProgress::Runner::has_summary_in(std::string_view text) const {
 UnsummarizedFailures RunnerProgress::Runner::failures() const {
   UnsummarizedFailures sum;
   for (const auto& [number, stream] : streams) {
-    UnsummarizedFailures own = unsummarized_failures(visible_lines(stream.text));
-    own.has_unnamed = stream.marks > 0;
+    const std::vector<std::string> lines = visible_lines(stream.text);
+    UnsummarizedFailures own = unsummarized_failures(lines);
+    add(own, {separated_pytest_failures(lines)});
+    // `prove -v` shows the TAP, which names the failures.
+    const auto is_tap = [](const std::string& line) { return line.starts_with("not ok "); };
+    own.has_unnamed =
+        stream.marks > 0 && (number == kRedirected || std::ranges::none_of(lines, is_tap));
     add(sum, own);
   }
   return sum;

@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/process/command.hpp"
+#include "sim/process/host.hpp"
 #include "tools/backends/servers/test_endings.hpp"
 
 namespace ordeal::tools {
@@ -21,10 +21,9 @@ class RunnerProgress {
   /// The stream number for the bytes of Command::on_redirected_output.
   static constexpr int kRedirected = 0;
 
-  RunnerProgress() = default;
-  /// `folder_of` returns the current folder of a process.
-  explicit RunnerProgress(std::function<std::string(int)> folder_of)
-      : folder_of_(std::move(folder_of)) {}
+  using FindProcess = std::function<sim::process::RunningProcess(int)>;
+  explicit RunnerProgress(FindProcess find_process) : find_process_(std::move(find_process)) {}
+  RunnerProgress() : RunnerProgress([](int) { return sim::process::RunningProcess{}; }) {}
 
   /// These receive the callbacks of sim::process::Command that have the same names.
   void on_file_read(const std::string& path, int process);
@@ -32,7 +31,7 @@ class RunnerProgress {
   void on_child_exit(const sim::process::ChildExit& child);
 
   /// Returns the failures that no summary of their own process has followed so far, unless the same
-  /// command has later reached its summary, with the same environment and in the same folder.
+  /// command has later succeeded, with the same environment and in the same folder.
   UnsummarizedFailures failures() const;
 
  private:
@@ -59,7 +58,9 @@ class RunnerProgress {
     UnsummarizedFailures failures() const;
   };
 
-  std::function<std::string(int)> folder_of_;
+  void identify(int process, const RunnerSpec& spec);
+
+  FindProcess find_process_;
   std::map<int, Runner> running_;  // By process id.
   std::map<Invocation, UnsummarizedFailures> ended_;
 };

@@ -62,16 +62,63 @@ UnsummarizedFailures unsummarized_unittest_failures(const std::vector<std::strin
   return {.tests = tests, .has_died = is_running && !tests.empty()};
 }
 
-// CTest quotes the output of its tests, which may be that of other runners.
+// CTest quotes the output of its tests, which may be that of other runners. It may repeat a test.
 bool has_unsummarized_ctest_failure(const std::vector<std::string>& lines) {
   static const LogPattern start("(^| )Test project /"), summary("% tests passed"),
-      failure("Test +#[0-9]+: .*\\*\\*\\*(Failed|Exception|Timeout|Not Run  )");
-  bool is_pending = false;
+      failure("Test +#([0-9]+): .*\\*\\*\\*(Failed|Exception|Timeout|Not Run  )"),
+      pass("Test +#([0-9]+): .*   Passed +[0-9.]+ sec");
+  std::set<std::string> pending;
   for (const std::string& line : lines) {
-    if (is_pending && start.match(line)) return true;
-    is_pending = failure.match(line) || (is_pending && !summary.match(line));
+    if (!pending.empty() && start.match(line)) return true;
+    if (const auto number = failure.match(line)) pending.insert(*number);
+    if (const auto number = pass.match(line)) pending.erase(*number);
+    if (summary.match(line)) pending.clear();
   }
-  return is_pending;
+  return !pending.empty();
+}
+
+// Go prints the outcomes of subtests only when their test ends. Until then, the message of an
+// earlier subtest may be that of a failure.
+bool has_unsummarized_go_message(const std::vector<std::string>& lines) {
+  static const LogPattern start("^=== (RUN|CONT|NAME) +([^/]+)(/.*)?$"),
+      message("^    [^ ]+\\.go:[0-9]+: "), outcome("^--- [A-Z]+: ([^ ]+)");
+  std::set<std::string> pending;
+  std::string parent;  // Of the running subtest, or empty.
+  bool has_message = false;
+  for (const std::string& line : lines) {
+    if (const std::vector<std::string> parts = start.groups(line); !parts.empty()) {
+      if (std::exchange(has_message, false)) pending.insert(parent);
+      parent = parts[3].empty() ? "" : parts[2];
+    } else if (const auto name = outcome.match(line)) {
+      pending.erase(*name);
+      if (*name == parent) parent.clear();
+    }
+    has_message = !parent.empty() && (has_message || message.match(line));
+  }
+  return !pending.empty();
+}
+
+// Below `prove`, only the diagnostics of Test::More are visible until the summary.
+bool has_unsummarized_perl_failure(const std::vector<std::string>& lines) {
+  static const LogPattern diagnostic("^(.* \\.\\.+ )?#   Failed test");
+  int unnamed = 0;
+  for (const std::string& line : lines) {
+    unnamed += diagnostic.match(line).has_value() - line.starts_with("not ok");
+    if (line == "Test Summary Report") unnamed = 0;
+  }
+  return unnamed > 0;
+}
+
+// Returns the test and the outcome in a verbose progress line of pytest or pytest-xdist.
+std::optional<std::pair<std::string, std::string>> pytest_outcome(const std::string& line) {
+  static const std::string name = "([^ ]+\\.py::[^ []+(\\[.*])?)( <- [^ ]+)?",
+                           outcome = "(PASSED|FAILED|ERROR)";
+  static const LogPattern plain('^' + name + ' ' + outcome + '(' + kPytestPosition +
+                                "|Fatal Python.*)?$"),
+      xdist("^\\[gw[0-9]+] (\\[[ 0-9%/]+] |[0-9.]+[mu]?s +)?" + outcome + ' ' + name);
+  if (const auto parts = plain.groups(line); !parts.empty()) return std::pair(parts[1], parts[4]);
+  if (const auto parts = xdist.groups(line); !parts.empty()) return std::pair(parts[3], parts[2]);
+  return std::nullopt;
 }
 
 }  // namespace
@@ -119,10 +166,7 @@ UnsummarizedFailures unsummarized_failures(const std::vector<std::string>& lines
   static const LogPattern start("= test session starts =+$"),
       pytest_summary(
           "^=+ (FAILURES|ERRORS|short test summary)|^(FAILED|ERROR) [^ ]+\\.py|"
-          "[0-9] (failed|errors?).* in [0-9.]+ ?s"),
-      pytest_failure("^([^ ]+\\.py::[^ []+(\\[.*])?) (FAILED|ERROR)(" + position +
-                     "|Fatal Python.*)?$"),
-      xdist_failure("^\\[gw[0-9]+] (\\[[ 0-9%/]+] |[0-9.]+[mu]?s +)?(FAILED|ERROR) (.*[^ ]) *$");
+          "[0-9] (failed|errors?).* in [0-9.]+ ?s");
   static const LogPattern summary(
       "[0-9] passed.* in [0-9.]+ ?s|"                               // pytest
       "^Ran [0-9]+ tests? in |^(FAIL|ERROR): [^ ]+ \\(|"            // unittest
@@ -131,21 +175,52 @@ UnsummarizedFailures unsummarized_failures(const std::vector<std::string>& lines
       "^([^ ]+\\.py )?[.sxXS*]*[FE][.FEsxXS*]*(" + position +
       "|(Fatal Python|Segmentation|Aborted|Killed|Terminated|=+ test session).*)?$");
   UnsummarizedFailures failures = unsummarized_unittest_failures(lines), pending;
-  failures.has_unnamed = has_unsummarized_ctest_failure(lines);
+  failures.has_unnamed = has_unsummarized_ctest_failure(lines) ||
+                         has_unsummarized_go_message(lines) || has_unsummarized_perl_failure(lines);
+  std::set<std::string> finished;  // The tests of pytest that have an outcome.
   const auto keep_pending = [&] {
+    finished.clear();
     std::ranges::copy(pending.tests, std::back_inserter(failures.tests));
     failures.has_unnamed |= std::exchange(pending, {}).has_unnamed;
   };
+  bool follows_failure = false;
   for (const std::string& line : lines) {
+    // A test may print the word FAILED itself, and then pass.
+    if (follows_failure && line.starts_with("PASSED") && !pending.tests.empty())
+      pending.tests.pop_back();
     if (pytest_summary.match(line)) pending = {};
-    if (const auto name = pytest_failure.match(line)) pending.tests.push_back({*name});
-    if (const auto parts = xdist_failure.groups(line); !parts.empty())
-      pending.tests.push_back({parts[3]});
+    const auto [name, outcome] = pytest_outcome(line).value_or(std::pair("", ""));
+    follows_failure = !name.empty() && outcome != "PASSED";
+    // A second outcome of a test is that of its tear-down.
+    const bool is_second = !name.empty() && !finished.insert(name).second;
+    if (follows_failure)
+      pending.tests.push_back({name + (is_second && outcome == "ERROR" ? kTeardownSuffix : "")});
     pending.has_unnamed = marks.match(line) || (pending.has_unnamed && !summary.match(line));
     if (start.match(line)) keep_pending();
   }
   keep_pending();
   return failures;
+}
+
+std::vector<ReportedTest> separated_pytest_failures(const std::vector<std::string>& lines) {
+  static const std::string failure = "(FAILED|ERROR)(" + std::string(kPytestPosition) + ")?$";
+  static const LogPattern start("^([^ ]+\\.py::[^ []+(\\[[^]]*]+)?) "), own_line('^' + failure),
+      end_of_line(failure), other_outcome("PASSED|SKIPPED|XFAIL|XPASS");
+  std::vector<ReportedTest> failed;
+  std::string test;
+  bool has_failed = false, ends_with_failure = false;
+  for (const std::string& line : lines) {
+    if (const auto next = start.match(line)) {
+      if (!test.empty() && (has_failed || ends_with_failure)) failed.push_back({test});
+      test = *next;
+      has_failed = false;
+    }
+    if (other_outcome.match(line) || pytest_outcome(line)) test.clear();
+    has_failed |= own_line.match(line).has_value();
+    ends_with_failure = end_of_line.match(line).has_value();
+  }
+  if (!test.empty() && has_failed) failed.push_back({test});
+  return failed;
 }
 
 bool has_unlisted_failure(const std::vector<std::string>& lines, std::size_t failed_count) {

@@ -36,4 +36,8 @@ struct UnsummarizedFailures {
 };
 UnsummarizedFailures unsummarized_failures(const std::vector<std::string>& lines);
 
+/// Returns the failed tests in the verbose progress of pytest whose own output or live
+/// logs separate the outcome from the name. REQUIRES: `lines` are of one session without a summary.
+std::vector<ReportedTest> separated_pytest_failures(const std::vector<std::string>& lines);
+
 }  // namespace ordeal::tools

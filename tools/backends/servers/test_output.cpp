@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "tools/backends/servers/assertion_sites.hpp"
+#include "tools/backends/servers/javascript_runners.hpp"
 #include "tools/backends/servers/test_endings.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -25,16 +26,17 @@ struct OutputPatterns {
       LogPattern("^  ● (.+ › .+)$"),                                          // Jest
       LogPattern("^ *✕ (.+) \\([0-9]+ ms\\)$"),                               // Jest
       LogPattern("^ FAIL  (.+ > .+)$"),                                       // Vitest
+      LogPattern("^ FAIL  ([^ ]+) \\[ .+ ]$"),                                // Vitest
       LogPattern("^rspec [^ ]+ # (.+)$"),                                     // RSpec
-      LogPattern("^([A-Z][^ #]*#test_[^[]*[^ []) \\[.*]:$"),                  // Minitest
-      LogPattern("^test ([^ ]+) \\.\\.\\. FAILED$")};                         // cargo test
+      LogPattern("^([A-Z][^ #]*#test_[^[]*[^ []) \\[.*]:$")};                 // Minitest
+  LogPattern cargo_failure{"^test ([^ ]+) \\.\\.\\. FAILED$"},
+      cargo_output{"^running [0-9]+ tests?$|^test result: |^test [^ ]+::"};
   LogPattern pytest_heading{
       "^_+ (ERROR at (setup|teardown) of )?([A-Za-z0-9_.]*\\.)?(test[^ []*(\\[[^]]*]+)?)"
       "(.*])? _+$"};
   LogPattern pytest_section{"^=+ (.*) =+$"};
   LogPattern unittest_failure{
       "^(FAIL: ([^ ]+)|ERROR: (test[^ ]*|setUp[^ ]*|tearDown[^ ]*)) \\(([^)]*)(\\) ([[(].*))?"};
-  LogPattern mocha_failure{"^  [0-9]+\\) (.+)$"}, mocha_summary{"^ *[1-9][0-9]* failing$"};
   LogPattern failure_details{
       "^=+ (FAILURES|ERRORS) =+$|^Failures:$|^ *(not ok|✖|✕|●|(--- )?FAIL(ED)?:?|ERROR:) "
       "|FAILED$|[0-9] failing$"};
@@ -62,7 +64,8 @@ struct OutputPatterns {
   LogPattern script_filler{"//[^\n]*|/\\*([^*]|\\*+[^*/])*\\*+/|.use strict.|[[:space:];]"};
   LogPattern uncaught_exception{"^[A-Za-z0-9_.]+(Error|Exception)(:|$)"};
   LogPattern skips{
-      "[1-9][0-9]* (skipped|skips|pending|ignored|deselected|xfailed)|expected failures=|"
+      "[1-9][0-9]* (skipped|skips|pending|ignored|deselected|xfailed)|expected "
+      "failures=|\"pending\": ?[1-9]|"
       "[Ss]kipped(=|: "
       ")[1-9]|[sx]\\.* +\\[ *[0-9]+%]$"};
   // A test that is marked as an expected failure cannot show its bug, even if it passes now.
@@ -179,28 +182,10 @@ std::vector<ReportedTest> read_pytest_headings(const Lines& lines,
   return unlisted;
 }
 
-// Every reporter of Mocha lists the failures after its summary. An entry has a line for each suite,
-// and then the test's name and a colon.
-std::vector<ReportedTest> mocha_failures(const Lines& lines) {
-  std::vector<ReportedTest> failed;
-  long unlisted = 0;
-  std::optional<std::string> title;
-  for (const std::string& line : lines) {
-    if (output_patterns().mocha_summary.match(line)) unlisted = std::atol(line.c_str());
-    if (unlisted == 0) continue;
-    title = title ? line.substr(line.find_first_not_of(' '))
-                  : output_patterns().mocha_failure.match(line);
-    if (!title || !title->ends_with(':')) continue;
-    failed.push_back({title->substr(0, title->size() - 1)});
-    title.reset();
-    --unlisted;
-  }
-  return failed;
-}
-
 std::vector<ReportedTest> failures_in_text(const Lines& lines) {
   const OutputPatterns& patterns = output_patterns();
   std::vector<ReportedTest> failed = mocha_failures(lines);
+  const bool has_cargo = has_match(lines, patterns.cargo_output);
   for (const std::string& line : lines) {
     const auto add_failure = [&](const LogPattern& pattern) {
       const std::optional<std::string> name = pattern.match(line);
@@ -213,6 +198,7 @@ std::vector<ReportedTest> failures_in_text(const Lines& lines) {
         failed.back().progress_mark = line.front();
     };
     std::ranges::for_each(patterns.failed_tests, add_failure);
+    if (has_cargo) add_failure(patterns.cargo_failure);
     if (const Lines parts = patterns.unittest_failure.groups(line); !parts.empty()) {
       failed.push_back(unittest_case(parts[2] + parts[3], parts[4]));
       failed.back().subtest = subtest_pattern(parts[6]);
@@ -326,6 +312,7 @@ bool TestOutput::has_passed(const protocols::ViolationKey& wanted, bool runs_all
   };
   bool lists_tests = !std::ranges::all_of(cases, is_plain_failure);
   for (const std::string& line : lines) {
+    if (javascript_file(line) == name) return true;
     if (patterns.passed_file.match(line)) continue;
     // The test's own output may separate the name from the result in unittest.
     const bool is_own_line = is_unittest_line_of(wanted, line);
@@ -371,6 +358,8 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
   output.lines = visible_lines(text);
   TestReport report{failures_in_text(output.lines)};
   const std::vector<ReportedTest> unlisted = read_pytest_headings(output.lines, report.cases);
+  read_mocha_json(output.lines, report);
+  read_top_level_jest(output.lines, report);
   read_tap(output.lines, report);
   read_prove_summary(output.lines, report);
   read_ctest(output.lines, report);

@@ -36,7 +36,7 @@ void TestRunner::follow_progress(Execution& execution, sim::process::Command& co
   sim::process::Host* host = sim::process::Host::of(*execution.test->node);
   execution.progress = RunnerProgress([host](int process) {
     const auto found = host != nullptr ? host->find_process(process) : std::nullopt;
-    return found ? found->folder : "";
+    return found.value_or(sim::process::RunningProcess{});
   });
   const auto add_output = [this, &execution](int stream, std::string_view bytes, int process) {
     if (!execution.progress_before_outage && follows_server_failure(execution))

@@ -18,8 +18,8 @@ namespace {
 
 constexpr const char* kTimeoutCause = "timeout";
 constexpr const char* kUnnamedFailureReason =
-    " ended before its runner had reported a failed test in full; let the runner list its tests, "
-    "as with -v, and list them without `site`";
+    " ended before its runner had reported a test that may have failed; skip the test that hangs "
+    "or crashes, or let the runner list its tests, as with -v, and list them without `site`";
 
 // Returns true for a direct call of unittest that is known to go on after a failure.
 bool runs_all_tests(const Arguments& line) {

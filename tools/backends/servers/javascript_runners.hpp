@@ -1,0 +1,24 @@
+#pragma once
+// Reads those parts of the output of Mocha, Jest and Vitest that span several lines.
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tools/backends/servers/test_reports.hpp"
+
+namespace ordeal::tools {
+
+/// Returns the failures that the text reporters of Mocha list after their summary.
+std::vector<ReportedTest> mocha_failures(const std::vector<std::string>& lines);
+
+/// Adds the tests of Mocha's reporters `json` and `json-stream`.
+void read_mocha_json(const std::vector<std::string>& lines, TestReport& report);
+
+/// Adds the failures of Jest outside any suite. A file that cannot be run counts as a test.
+void read_top_level_jest(const std::vector<std::string>& lines, TestReport& report);
+
+/// Returns the file whose result Jest or Vitest reports in `line`, if any.
+std::optional<std::string> javascript_file(const std::string& line);
+
+}  // namespace ordeal::tools
