@@ -290,7 +290,7 @@ std::vector<std::string> asked(const RunResult& result, const std::string& machi
   for (const sim::TraceEvent& event : result.trace.events) {
     if (!event.payload || !event.payload.holds<Invoked>()) continue;
     if (result.node_names[event.node.value] == machine) {
-      texts.push_back(event.payload.get<Invoked>().operation);
+      texts.push_back(event.payload.get<Invoked>().operation.text);
     }
   }
   return texts;

@@ -102,11 +102,11 @@ class OperationTraces {
   }
 
   void begin(std::uint64_t index, const sim::TraceEvent& event) {
-    const std::string& operation = event.payload.get<Invoked>().operation;
+    const OperationLabel& operation = event.payload.get<Invoked>().operation;
     Span span{index, {}, event.node.value, event.time, event.time, {}};
-    span.members = {{"name", operation.substr(0, operation.find(' '))},
+    span.members = {{"name", operation.function},
                     {"kind", SpanKind::client},
-                    {"attributes", Json::array({attribute("operation", operation)})}};
+                    {"attributes", Json::array({attribute("operation", operation.text)})}};
     const std::int64_t client =
         is_open_loop_ ? event.payload.get<Invoked>().process.number : event.node.value;
     open_[client] = {{std::move(span)}, {}};

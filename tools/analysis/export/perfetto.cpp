@@ -179,7 +179,7 @@ class Machine {
     if (!event.payload) return false;
     if (is_open_loop_) return operate_concurrently(index, event);
     if (event.payload.holds<Invoked>()) {
-      enter_state(index, event, event.payload.get<Invoked>().operation);
+      enter_state(index, event, event.payload.get<Invoked>().operation.text);
     } else if (event.payload.holds<Completed>()) {
       leave_state(event.time, ",\"args\":{\"ending\":" +
                                   in_quotes(event.payload.get<Completed>().ending) + '}');
@@ -198,7 +198,7 @@ class Machine {
     };
     if (event.payload.holds<Invoked>()) {
       const Invoked& invoked = event.payload.get<Invoked>();
-      add_slice('b', invoked.process.number, invoked.operation);
+      add_slice('b', invoked.process.number, invoked.operation.text);
       return true;
     }
     if (!event.payload.holds<Completed>()) return false;

@@ -256,7 +256,7 @@ Json FrameRecorder::operation_json(const ClientOperation& operation, sim::NodeNa
   const std::string client = names.of(operation.invoked.node);
   return {{"client", client},
           {"process", checkers::extra_process_name(client, invoked.process.session)},
-          {"operation", invoked.operation},
+          {"operation", invoked.operation.text},
           {"invoked", frame_time(operation.invoked.time)},
           {"completed", completed ? Json(frame_time(*completed)) : Json()},
           {"ending", operation.ending},

@@ -150,9 +150,14 @@ void WorkloadDriver::resume(std::size_t client) {
   }
 }
 
+void WorkloadDriver::emit_invocation(Process& process, const Operation& operation) {
+  process.machine->emit(
+      Invoked{process.id, {generator_->function_name(operation), generator_->text(operation)}});
+}
+
 Outcome WorkloadDriver::perform_unrecorded(Process& process, const Operation& operation) {
   process.busy = true;
-  process.machine->emit(Invoked{process.id, generator_->text(operation)});
+  emit_invocation(process, operation);
   Outcome outcome = call(process, operation);
   process.machine->emit(Completed{process.id, outcome_text(outcome)});
   process.busy = false;
@@ -295,7 +300,7 @@ RequestLog WorkloadDriver::take_request_log() {
 }
 
 void WorkloadDriver::record_invocation(Process& process, const Operation& operation) {
-  process.machine->emit(Invoked{process.id, generator_->text(operation)});
+  emit_invocation(process, operation);
   checkers::Invocation invocation = generator_->invocation(history_, operation);
   invocation.time_ns = world_.now().time_since_epoch().count();
   invocation.process = process.name;

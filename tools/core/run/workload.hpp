@@ -42,10 +42,24 @@ struct ClientProcessId {
 };
 BOOST_DESCRIBE_STRUCT(ClientProcessId, (), (number, node, session))
 
+/// Describes an operation in trace events. Only `text` is printed and is part of the digest.
+struct OperationLabel {
+  std::string function;  ///< "write"
+  std::string text;      ///< "write x = 1203"
+
+  friend void add_to_hash(sim::Hasher& hasher, const OperationLabel& label) {
+    sim::add_to_hash(hasher, label.text);
+  }
+  friend void add_to_text(std::string& out, const OperationLabel& label, sim::NodeNames names) {
+    sim::add_quoted(out, label.text, names);
+  }
+};
+BOOST_DESCRIBE_STRUCT(OperationLabel, (), (function, text))
+
 /// Trace event: a process invoked an operation. Included in the digest.
 struct Invoked {
   ClientProcessId process;
-  std::string operation;  ///< "write x = 1203"
+  OperationLabel operation;
 };
 BOOST_DESCRIBE_STRUCT(Invoked, (), (process, operation))
 
@@ -181,6 +195,7 @@ class WorkloadDriver {
   void end_request(Process& process, LoggedRequest::State state);
   void on_lifecycle_change(sim::NodeId id);
   void resume(std::size_t client);
+  void emit_invocation(Process& process, const protocols::Operation& operation);
   protocols::Outcome perform_unrecorded(Process& process, const protocols::Operation& operation);
   void set_up_and_run();
   void run(std::size_t client);

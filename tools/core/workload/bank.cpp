@@ -115,6 +115,11 @@ class Bank final : public Generator {
     return history.values().list(pairs);
   }
 
+  std::string function_name(const Operation& operation) const override {
+    if (is_audit(operation)) return "read";
+    return is_transfer(operation) ? "transfer" : Generator::function_name(operation);
+  }
+
   std::string text(const Operation& operation) const override {
     if (is_audit(operation)) return "read all accounts";
     if (!is_transfer(operation)) return format_request(operation);

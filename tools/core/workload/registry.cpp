@@ -70,6 +70,11 @@ checkers::Value Generator::output(checkers::HistoryBuilder& history,
   return recorded_output(history, operation, outcome);
 }
 
+std::string Generator::function_name(const protocols::Operation& operation) const {
+  if (operation.function == protocols::Function::transaction) return "txn";
+  return std::string(protocols::function_spec(operation).name);
+}
+
 std::string Generator::text(const protocols::Operation& operation) const {
   return format_request(operation);
 }

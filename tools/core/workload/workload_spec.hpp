@@ -124,6 +124,8 @@ class Generator {
   virtual checkers::Value output(checkers::HistoryBuilder& history,
                                  const protocols::Operation& operation,
                                  const protocols::Outcome& outcome) const;
+  /// Returns the name under which exports group the operation, e.g. "write".
+  virtual std::string function_name(const protocols::Operation& operation) const;
   /// Formats the operation for the trace, e.g. "write x = 1203".
   virtual std::string text(const protocols::Operation& operation) const;
   /// Returns a warning for each guarantee that the history so far cannot test. The default is none.
