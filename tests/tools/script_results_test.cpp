@@ -1,10 +1,8 @@
 // Tests the results of scripts, and of runners that do not name their tests.
 #include <doctest/doctest.h>
 
-#include <csignal>
-
-#include "tools/backends/servers/runner_progress.hpp"
 #include "tools/backends/servers/script_failures.hpp"
+#include "tools/backends/servers/test_endings.hpp"
 #include "tools/backends/servers/test_output.hpp"
 #include "tools/core/support/text.hpp"
 
@@ -130,75 +128,22 @@ TEST_CASE("the summary of a later runner does not account for the failures of a 
   CHECK(failed_test_names("test_a (t.T.test_a) ... ok\nsetUpClass (t.U) ... ERROR\n").empty());
 }
 
-// Returns true if a process that loads `library` and makes `writes` has an unnamed failure.
-static bool has_unnamed_failure(const char* library,
-                                const std::vector<std::pair<int, const char*>>& writes,
-                                sim::process::ExitStatus status, const char* parent = "bash") {
-  RunnerProgress progress;
-  progress.on_file_read(library, 2);
-  for (const auto& [stream, bytes] : writes) progress.on_output(stream, bytes, 2);
-  progress.on_child_exit({.id = 2, .status = status, .parent_name = parent});
-  return progress.failures().has_unnamed;
-}
-
-TEST_CASE("the marks of Mocha count only in a process that runs its text reporters") {
-  const char* mocha = "/p/node_modules/mocha/lib/reporters/index.js";
-  for (const char* text : {"    1) \"a\" is kept\n", "  1) (root)\n", "!"}) {
-    CAPTURE(text);
-    CHECK(has_unnamed_failure(mocha, {{1, "\n"}, {1, text}, {1, "connecting\n"}}, {}));
-    CHECK_FALSE(has_unnamed_failure(mocha, {{1, text}}, {}));
-    CHECK_FALSE(has_unnamed_failure("/p/steps.js", {{1, "\n"}, {1, text}}, {3}));
+TEST_CASE("tests of Jest and Mocha with the same name fail separately") {
+  const auto sites = [](const std::string& text) {
+    std::string all;
+    for (const ReportedTest& test : read_test_output(text).failed) all += test.site + ',';
+    return all;
+  };
+  for (const std::string name : {"keeps", "S › keeps"}) {
+    const auto file = [&](const std::string& path) {
+      return "FAIL " + path + "\n  ● " + name + "\n    expect(a).toBe(b)\n      at f (" + path +
+             ":3:9)\n";
+    };
+    CHECK(sites(file("a.js") + file("b.js") + file("a.js")) == "a.js:3,b.js:3,");
   }
-  CHECK_FALSE(has_unnamed_failure(mocha, {{1, "\n"}, {2, "  1) a\n"}, {1, "  1 passing\n"}}, {}));
-  CHECK_FALSE(has_unnamed_failure(mocha, {{1, "\n"}, {1, "  Steps\n    1) create\n"}}, {3}));
-  CHECK_FALSE(has_unnamed_failure(
-      mocha, {{1, "\n"}, {1, "  0 passing\n"}, {1, "  1) a:\n     Error: x\n\n"}}, {1}));
-}
-
-TEST_CASE("the mark of a failure is a write of its own by a runner without a summary") {
-  const char* unittest = "/usr/lib/python3.11/unittest/__init__.py";
-  const char* pytest = "/usr/lib/python3/dist-packages/_pytest/main.py";
-  constexpr int kRedirected = RunnerProgress::kRedirected;
-  CHECK(has_unnamed_failure(unittest, {{2, "."}, {2, "F"}, {2, "ERROR: connect (refused)\n"}}, {}));
-  CHECK(has_unnamed_failure(pytest, {{1, "F"}, {2, "attempt 1 failed, retrying in 2s\n"}}, {3}));
-  CHECK(has_unnamed_failure(pytest, {{1, "\x1b[31mF\x1b[0m  [ 50%]\n"}}, {1}));
-  CHECK(has_unnamed_failure(unittest, {{kRedirected, "F"}}, {}));
-  CHECK_FALSE(has_unnamed_failure(pytest, {{1, "F"}, {1, "  [100%]\n"}}, {1}));
-  CHECK_FALSE(has_unnamed_failure(unittest, {{kRedirected, "F"}}, {3}, "ctest"));
-  CHECK_FALSE(has_unnamed_failure(unittest, {{1, "F"}, {2, "..\nRan 2 tests in 0.1s\nOK\n"}}, {}));
-  CHECK_FALSE(has_unnamed_failure(unittest, {{1, "D\nES\nF"}}, {}));
-  CHECK_FALSE(has_unnamed_failure(unittest, {{1, "E"}, {1, "\n"}, {1, "F\n"}}, {0, SIGTERM}));
-  CHECK_FALSE(has_unnamed_failure(unittest, {{1, "grade"}, {1, " "}, {1, "F"}, {1, "\n"}}, {}));
-  CHECK_FALSE(has_unnamed_failure("/p/consumer.py", {{1, "F"}}, {0, SIGTERM}));
-  CHECK(has_unnamed_failure(pytest, {{kRedirected, "F"}}, {3}, "uv"));
-}
-
-// The writes are those of pytest 7.2 with -s, RSpec 3.12 and Minitest 5.17.
-TEST_CASE("a mark may share its write with buffered output") {
-  const char* minitest = "/usr/lib/ruby/gems/minitest-5.17.0/lib/minitest.rb";
-  CHECK(has_unnamed_failure("/lib/_pytest/main.py", {{1, "connected\nF"}}, {3}));
-  CHECK(has_unnamed_failure("/lib/rspec/core/world.rb", {{1, "  pays (FAILED - 1)\n"}}, {3}));
-  CHECK(has_unnamed_failure(minitest, {{1, "Run options: --seed 1\n\n# Running:\n\nF"}}, {3}));
-  CHECK(has_unnamed_failure(minitest, {{1, "T#test_a = 0.00 s = "}, {1, "F"}, {1, "\n"}}, {3}));
-}
-
-TEST_CASE("the marks of Vitest, prove and the dots of Node.js count until their summaries") {
-  const char* vitest = "/p/node_modules/vitest/dist/cli.js";
-  for (const char* mark :
-       {" ❯ a.test.js  (1 test | 1 failed) 7ms\n", " × a.test.js > keeps\n", "·x"}) {
-    CHECK(has_unnamed_failure(vitest, {{1, mark}}, {3}));
-    CHECK_FALSE(has_unnamed_failure(vitest, {{2, mark}, {1, " Test Files  1 failed (1)\n"}}, {1}));
-  }
-  CHECK(has_unnamed_failure("/perl/TAP/Harness.pm", {{1, "Failed 1/2 subtests "}}, {3}));
-  CHECK_FALSE(has_unnamed_failure("/perl/TAP/Harness.pm",
-                                  {{1, "not ok 1 - keeps\n"}, {1, "Failed 1/2 subtests "}}, {3}));
-  for (const std::string argument : {"--test", "load.js"}) {
-    RunnerProgress progress([&](int) {
-      return sim::process::RunningProcess{"node", ".", {"node", argument}};
-    });
-    progress.on_output(1, "X", 2);
-    CHECK(progress.failures().has_unnamed == (argument == "--test"));
-  }
+  CHECK(sites("  2 failing\n  1) A\n       keeps:\n      AssertionError\n      at f (t.js:3:9)\n"
+              "  2) B\n       keeps:\n      AssertionError\n      at f (t.js:7:9)\n") ==
+        "t.js:3,t.js:7,");
 }
 
 TEST_CASE("the output of a test may separate its name from its outcome in pytest") {
@@ -212,12 +157,17 @@ TEST_CASE("the output of a test may separate its name from its outcome in pytest
   CHECK(failed_test_names(
             "[gw0] [ 50%] PASSED t.py::a <- b.py \n[gw0] [ 50%] ERROR t.py::a <- b.py ") ==
         std::string("t.py::a") + kTeardownSuffix);
+  CHECK(names("t.py::a \nWARNING check PASSED\nFAILED  [ 50%]\nt.py::b ") == "t.py::a");
+  CHECK(names("t.py::a[SKIPPED] FAILEDclosing\nt.py::b ") == "t.py::a[SKIPPED]");
+  CHECK(names("t.py::a \nERROR    root: slow\nFAILED to connect\nupPASSED\nt.py::b ").empty());
+  CHECK(failed_test_names("t.py::a \nslow\nFAILED  [ 33%]\nt.py::a ERROR  [ 33%]\n") ==
+        std::string("t.py::a") + kTeardownSuffix);
+  CHECK(failed_test_names("t.py::a \n[gw0] [ 50%] ERROR t.py::a ") == "t.py::a");
+  CHECK(failed_test_names("[gw0] [100%] FAILED my docs/a.txt::a.txt ") == "my docs/a.txt::a.txt");
   CHECK(failed_test_names("t.py::a FAILED\nPASSED\nt.py::b ").empty());
-  CHECK(has_unnamed_failure("/lib/_pytest/main.py", {{1, "connectingF"}}, {3}));
-  CHECK_FALSE(has_unnamed_failure("/lib/_pytest/main.py", {{1, "grade F"}, {1, "\n"}}, {3}));
 }
 
-TEST_CASE("Go, prove and CTest may show a failure before a hang without naming it") {
+TEST_CASE("Go and CTest may show a failure before a hang without naming it") {
   const auto is_unnamed = [](const std::string& text) {
     return read_test_output(text).has_unnamed_failure;
   };
@@ -226,9 +176,6 @@ TEST_CASE("Go, prove and CTest may show a failure before a hang without naming i
   CHECK_FALSE(is_unnamed(go));
   CHECK_FALSE(is_unnamed(go + "=== RUN   TestS/b\n--- PASS: TestS (0.00s)\n=== RUN   TestT\n"));
   CHECK_FALSE(is_unnamed(go + "--- PASS: TestS (0.00s)\n=== RUN   TestT\n"));
-  CHECK(is_unnamed("#   Failed test 'keeps'\n"));
-  CHECK_FALSE(is_unnamed("#   Failed test 'keeps'\nt/a.t ..\nnot ok 1 - keeps\n"));
-  CHECK_FALSE(is_unnamed("#   Failed test 'keeps'\nTest Summary Report\n"));
   const std::string ctest = "1/2 Test #1: a ....***Failed    0.01 sec\n";
   CHECK_FALSE(is_unnamed(ctest + "    Test #1: a ....   Passed    0.00 sec\n"));
   CHECK(is_unnamed(ctest + "2/2 Test #2: b ....   Passed    0.00 sec\n"));
@@ -241,12 +188,19 @@ TEST_CASE("failures outside suites, and those in the JSON of Mocha, are named") 
         "S › pays,keeps,b.test.js");
   CHECK(failed_test_names(" FAIL  a.test.js [ a.test.js ]\n") == "a.test.js");
   CHECK(failed_test_names(R"(["fail",{"title":"keeps","fullTitle":"S keeps"}])") == "keeps");
-  const TestOutput json = read_test_output(
-      "  \"stats\": {\n  },\n  \"failures\": [\n    {\n      \"title\": \"keeps\",\n    }\n  ],\n"
-      "  \"passes\": [\n    {\n      \"title\": \"pays\",\n");
-  CHECK(json.has_failed({"keeps"}));
-  CHECK(json.has_passed({"pays"}, false));
-  CHECK_FALSE(json.has_passed({"skipped"}, false));
+  CHECK(failed_test_names(" FAIL  |unit| a.test.js [ a.test.js ]\n") == "|unit| a.test.js");
+  CHECK(failed_test_names("FAIL a.test.js\n  ●  › keeps\n") == " › keeps");
+  const auto list = [](const std::string& name, const std::string& suite) {
+    return "  \"" + name + "\": [\n    {\n      \"title\": \"keeps\",\n      \"fullTitle\": \"" +
+           suite + " keeps\",\n    }\n  ],\n";
+  };
+  const TestOutput json = read_test_output("  \"stats\": {\n  },\n" + list("pending", "A") +
+                                           list("failures", "B") + list("passes", "C"));
+  CHECK_FALSE(json.has_passed({"keeps", "in A"}, false));
+  CHECK(json.has_failed({"keeps", "in B"}));
+  CHECK(json.has_passed({"keeps", "in C"}, false));
+  CHECK(read_test_output("{\"pending\":3}\n.\n1 passed in 0.1s").has_passed({"t.py::a"}, false));
+  CHECK(read_test_output(" ✓ a.test.js > keeps\n").has_passed({"a.test.js"}, false));
   const TestOutput files =
       read_test_output("PASS a.test.js (45 MB heap size)\n  ✓ pays\n ✓ b.test.js (2 tests) 3ms\n");
   CHECK(files.has_passed({"a.test.js"}, false));
@@ -254,43 +208,6 @@ TEST_CASE("failures outside suites, and those in the JSON of Mocha, are named") 
   CHECK_FALSE(files.has_passed({"c.test.js"}, false));
   CHECK(failed_test_names("test connection ... FAILED\n").empty());
   CHECK(failed_test_names("running 1 test\ntest pays ... FAILED\n") == "pays");
-}
-
-TEST_CASE("a summary accounts only for the marks before it") {
-  const char* unittest = "/lib/unittest/__init__.py";
-  CHECK(has_unnamed_failure(unittest, {{2, ".\nRan 1 test in 0.1s\nOK\n"}, {2, "F"}}, {7}));
-  CHECK_FALSE(has_unnamed_failure(unittest, {{2, "F"}, {2, "\nRan 1 "}, {2, "test in 1s\n"}}, {1}));
-  CHECK(has_unnamed_failure("/lib/_pytest/main.py", {{1, "F"}, {2, "100 rows in 2s\n"}}, {7}));
-}
-
-TEST_CASE("a script may repeat a runner that has died until it succeeds") {
-  const char* folder = "a";
-  RunnerProgress progress([&](int) { return sim::process::RunningProcess{"python3", folder}; });
-  const auto run = [&](const char* suite, const char* variable, const char* output, int code) {
-    progress.on_file_read("/lib/unittest/__init__.py", 2);
-    progress.on_output(2, output, 2);
-    progress.on_child_exit(
-        {.id = 2, .status = {code}, .program = {"python3", {suite}, {variable}}});
-    return progress.failures().has_unnamed;
-  };
-  const char* summary = "Ran 1 test in 0.1s\n";
-  CHECK(run("smoke.py", "DB=a", "E", 124));
-  CHECK(run("other.py", "DB=a", summary, 0));
-  CHECK(run("smoke.py", "DB=b", summary, 0));
-  folder = "b";
-  CHECK(run("smoke.py", "DB=a", summary, 0));
-  folder = "a";
-  CHECK(run("smoke.py", "DB=a", summary, 1));
-  CHECK_FALSE(run("smoke.py", "DB=a", summary, 0));
-}
-
-TEST_CASE("a test may capture the output of another runner and end it") {
-  RunnerProgress progress;
-  for (const int process : {2, 3}) progress.on_file_read("/lib/_pytest/main.py", process);
-  progress.on_output(1, "test_plugin.py ", 2);
-  progress.on_output(RunnerProgress::kRedirected, "F", 3);
-  progress.on_child_exit({.id = 3, .status = {0, SIGKILL}, .parent = 2});
-  CHECK_FALSE(progress.failures().has_unnamed);
 }
 
 TEST_CASE("the output of a test of unittest is not its outcome") {

@@ -1,5 +1,7 @@
 #pragma once
-// Reads those parts of the output of Mocha, Jest and Vitest that span several lines.
+// Reads those parts of the output of Mocha, Jest and Vitest that span several lines. The
+// lines must be those of visible_lines(). Failures with the same name get their `details`, by which
+// their sites differ.
 
 #include <optional>
 #include <string>
@@ -15,8 +17,9 @@ std::vector<ReportedTest> mocha_failures(const std::vector<std::string>& lines);
 /// Adds the tests of Mocha's reporters `json` and `json-stream`.
 void read_mocha_json(const std::vector<std::string>& lines, TestReport& report);
 
-/// Adds the failures of Jest outside any suite. A file that cannot be run counts as a test.
-void read_top_level_jest(const std::vector<std::string>& lines, TestReport& report);
+/// Adds the failures of Jest outside any suite, and replaces those that several files have. A file
+/// that cannot be run counts as a test.
+void read_jest(const std::vector<std::string>& lines, TestReport& report);
 
 /// Returns the file whose result Jest or Vitest reports in `line`, if any.
 std::optional<std::string> javascript_file(const std::string& line);

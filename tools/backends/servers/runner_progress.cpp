@@ -1,6 +1,7 @@
 #include "tools/backends/servers/runner_progress.hpp"
 
 #include <algorithm>
+#include <iterator>
 
 #include "tools/backends/supervisor/log_pattern.hpp"
 
@@ -14,6 +15,7 @@ struct RunnerProgress::RunnerSpec {
   LogPattern mark;
   LogPattern summary;                   // Matches a line.
   bool begins_with_empty_line = false;  // Its other formats show no progress.
+  bool writes_tap = false;              // Its parent reports its failures, unless it is killed.
 };
 
 namespace {
@@ -22,6 +24,20 @@ bool runs_node_tests(const sim::process::RunningProcess& process) {
   return process.name == "node" && std::ranges::any_of(process.arguments, [](const auto& each) {
            return each == "--test" || each.starts_with("--test-reporter");
          });
+}
+
+// Returns true if `bytes` are the mark of `prove -v` for a file whose TAP names each failure. That
+// file is the last in `text`.
+bool is_explained_by_tap(std::string_view bytes, std::string_view text) {
+  static const LogPattern file("^[^ ]+ \\.\\.+( |$)"), todo("# *[Tt][Oo][Dd][Oo]"),
+      count("^(Dubious, test returned|Failed) ([0-9]+)");
+  const std::vector<std::string> mark = count.groups(without_colors(std::string(bytes)));
+  if (mark.empty()) return false;
+  const std::vector<std::string> lines = visible_lines(text);
+  int failures = 0;
+  for (auto line = lines.rbegin(); line != lines.rend() && !file.match(*line); ++line)
+    failures += line->starts_with("not ok ") && !todo.match(*line);
+  return mark[2] == std::to_string(failures);
 }
 
 void add(UnsummarizedFailures& sum, const UnsummarizedFailures& more) {
@@ -52,6 +68,7 @@ void RunnerProgress::on_file_read(const std::string& path, int process) {
        LogPattern("^[0-9]+ (runs|tests), [0-9]+ assertions")},
       {"/TAP/Harness.pm", LogPattern("^Dubious, test returned |^Failed [0-9]+/[0-9]+ subtests"),
        LogPattern("^Test Summary Report$|^Result: ")},
+      {"/Test2/API.pm", LogPattern("^$"), LogPattern("^$"), false, true},
       // The reporters `default`, `verbose` and `dot`.
       {"/vitest/dist/", LogPattern("^ ❯ .*\\([0-9]+ tests?[ )]|^ +× [^\n]+ > |^[·*-]*x[·*x-]*$"),
        LogPattern("^ *Test Files ")},
@@ -67,7 +84,8 @@ void RunnerProgress::on_file_read(const std::string& path, int process) {
 
 void RunnerProgress::on_output(int number, std::string_view bytes, int process) {
   // The reporter `dot` of `node --test` is built in, so no file identifies it.
-  static const RunnerSpec node{"", LogPattern("^X$"), LogPattern("^Failed tests:$")};
+  static const RunnerSpec node{"", LogPattern("^X$"),
+                               LogPattern("^Failed tests:$|^(ℹ|#|\t<!--) tests [0-9]")};
   if (bytes == "X" && runs_node_tests(find_process_(process))) identify(process, node);
   const auto entry = running_.find(process);
   if (entry == running_.end()) return;
@@ -75,11 +93,12 @@ void RunnerProgress::on_output(int number, std::string_view bytes, int process) 
   Stream& stream = runner.streams[number];
   runner.has_written_empty_line |= bytes == "\n";
   // Without buffering, print("F") and print(name, "F") write each argument separately.
-  stream.marks -= stream.may_be_printing && bytes == "\n";
-  const bool is_mark = runner.is_mark(bytes);
-  stream.marks += is_mark;
+  stream.marks -= stream.may_be_printing && (bytes == "\n" || bytes == " ");
   append_output(stream.text, bytes);
   const std::string_view text = stream.text;
+  const bool is_mark =
+      runner.is_mark(bytes) && (number == kRedirected || !is_explained_by_tap(bytes, text));
+  stream.marks += is_mark;
   const bool is_alone =
       stream.has_written_space || text.size() < 2 || text[text.size() - 2] == '\n';
   stream.may_be_printing =
@@ -91,16 +110,16 @@ void RunnerProgress::on_output(int number, std::string_view bytes, int process) 
   if (!runner.has_summary_in(text.substr(begin, text.rfind('\n') - begin))) return;
   runner.has_summary = true;
   runner.streams.clear();
+  for (const Invocation& child : std::exchange(runner.captured, {})) ended_.erase(child);
 }
 
 void RunnerProgress::on_child_exit(const sim::process::ChildExit& child) {
   const auto entry = running_.extract(child.id);
   if (!entry) return;
   Runner& runner = entry.mapped();
-  // CTest interprets the output of its children itself, and so does a test of another runner.
-  const auto parent = running_.find(child.parent);
-  if (child.parent_name == "ctest" || (parent != running_.end() && !parent->second.streams.empty()))
-    runner.streams.erase(kRedirected);
+  // CTest interprets the output of its children itself.
+  if (child.parent_name == "ctest") runner.streams.erase(kRedirected);
+  if (runner.writes_tap() && child.status.signal == 0) return;
   // The quietest format of pytest ends with its progress.
   const auto is_complete = [](const auto& each) { return each.second.text.ends_with("[100%]\n"); };
   const Invocation invocation{child.program.arguments, child.program.environment, runner.folder};
@@ -108,6 +127,9 @@ void RunnerProgress::on_child_exit(const sim::process::ChildExit& child) {
     ended_.erase(invocation);
   } else if (child.status.code != 1 || std::ranges::none_of(runner.streams, is_complete)) {
     add(ended_[invocation], runner.failures());
+    const auto parent = running_.find(child.parent);
+    if (parent != running_.end() && runner.streams.size() == runner.streams.count(kRedirected))
+      parent->second.captured.push_back(invocation);
   }
 }
 
@@ -134,16 +156,22 @@ bool RunnerProgress::Runner::has_summary_in(std::string_view text) const {
   });
 }
 
+bool RunnerProgress::Runner::writes_tap() const {
+  return std::ranges::any_of(specs, &RunnerSpec::writes_tap);
+}
+
 UnsummarizedFailures RunnerProgress::Runner::failures() const {
   UnsummarizedFailures sum;
   for (const auto& [number, stream] : streams) {
     const std::vector<std::string> lines = visible_lines(stream.text);
     UnsummarizedFailures own = unsummarized_failures(lines);
     add(own, {separated_pytest_failures(lines)});
-    // `prove -v` shows the TAP, which names the failures.
-    const auto is_tap = [](const std::string& line) { return line.starts_with("not ok "); };
-    own.has_unnamed =
-        stream.marks > 0 && (number == kRedirected || std::ranges::none_of(lines, is_tap));
+    own.has_unnamed = stream.marks > 0;
+    TestReport tap;
+    if (writes_tap()) read_tap(lines, tap);
+    std::ranges::copy_if(tap.cases, std::back_inserter(own.tests), [](const ReportedTest& test) {
+      return test.result == ReportedTest::Result::failed;
+    });
     add(sum, own);
   }
   return sum;

@@ -50,11 +50,15 @@ class RunnerProgress {
     std::vector<const RunnerSpec*> specs;
     std::string folder;
     std::map<int, Stream> streams;
+    // The runners whose output it has captured. Its next summary accounts for them, because a test
+    // may run another runner and end it.
+    std::vector<Invocation> captured;
     bool has_written_empty_line = false;
     bool has_summary = false;
 
     bool is_mark(std::string_view bytes) const;
     bool has_summary_in(std::string_view text) const;
+    bool writes_tap() const;
     UnsummarizedFailures failures() const;
   };
 

@@ -98,24 +98,19 @@ bool has_unsummarized_go_message(const std::vector<std::string>& lines) {
   return !pending.empty();
 }
 
-// Below `prove`, only the diagnostics of Test::More are visible until the summary.
-bool has_unsummarized_perl_failure(const std::vector<std::string>& lines) {
-  static const LogPattern diagnostic("^(.* \\.\\.+ )?#   Failed test");
-  int unnamed = 0;
-  for (const std::string& line : lines) {
-    unnamed += diagnostic.match(line).has_value() - line.starts_with("not ok");
-    if (line == "Test Summary Report") unnamed = 0;
-  }
-  return unnamed > 0;
+// Returns the test of pytest whose id begins `line`, if any.
+std::optional<std::string> started_pytest_test(const std::string& line) {
+  static const LogPattern start("^([^ ]+\\.[a-z]+::[^ []+(\\[[^]]*]+)?) ");
+  return start.match(line);
 }
 
 // Returns the test and the outcome in a verbose progress line of pytest or pytest-xdist.
 std::optional<std::pair<std::string, std::string>> pytest_outcome(const std::string& line) {
-  static const std::string name = "([^ ]+\\.py::[^ []+(\\[.*])?)( <- [^ ]+)?",
-                           outcome = "(PASSED|FAILED|ERROR)";
-  static const LogPattern plain('^' + name + ' ' + outcome + '(' + kPytestPosition +
-                                "|Fatal Python.*)?$"),
-      xdist("^\\[gw[0-9]+] (\\[[ 0-9%/]+] |[0-9.]+[mu]?s +)?" + outcome + ' ' + name);
+  static const std::string outcome = "(PASSED|FAILED|ERROR)";
+  static const LogPattern plain("^([^ ]+\\.[a-z]+::[^ []+(\\[.*])?)( <- [^ ]+)? " + outcome + '(' +
+                                kPytestPosition + "|Fatal Python.*)?$"),
+      xdist("^\\[gw[0-9]+] (\\[[ 0-9%/]+] |[0-9.]+[mu]?s +)?" + outcome +
+            " ([^[]+::[^ []+(\\[.*])?)");
   if (const auto parts = plain.groups(line); !parts.empty()) return std::pair(parts[1], parts[4]);
   if (const auto parts = xdist.groups(line); !parts.empty()) return std::pair(parts[3], parts[2]);
   return std::nullopt;
@@ -175,10 +170,11 @@ UnsummarizedFailures unsummarized_failures(const std::vector<std::string>& lines
       "^([^ ]+\\.py )?[.sxXS*]*[FE][.FEsxXS*]*(" + position +
       "|(Fatal Python|Segmentation|Aborted|Killed|Terminated|=+ test session).*)?$");
   UnsummarizedFailures failures = unsummarized_unittest_failures(lines), pending;
-  failures.has_unnamed = has_unsummarized_ctest_failure(lines) ||
-                         has_unsummarized_go_message(lines) || has_unsummarized_perl_failure(lines);
-  std::set<std::string> finished;  // The tests of pytest that have an outcome.
+  failures.has_unnamed =
+      has_unsummarized_ctest_failure(lines) || has_unsummarized_go_message(lines);
+  std::set<std::string> started, finished;  // Tests of pytest.
   const auto keep_pending = [&] {
+    started.clear();
     finished.clear();
     std::ranges::copy(pending.tests, std::back_inserter(failures.tests));
     failures.has_unnamed |= std::exchange(pending, {}).has_unnamed;
@@ -191,8 +187,10 @@ UnsummarizedFailures unsummarized_failures(const std::vector<std::string>& lines
     if (pytest_summary.match(line)) pending = {};
     const auto [name, outcome] = pytest_outcome(line).value_or(std::pair("", ""));
     follows_failure = !name.empty() && outcome != "PASSED";
-    // A second outcome of a test is that of its tear-down.
-    const bool is_second = !name.empty() && !finished.insert(name).second;
+    // A test is listed again if its tear-down fails.
+    bool is_second = !name.empty() && !finished.insert(name).second;
+    if (const auto test = started_pytest_test(line); test && line.find(" RERUN") == line.npos)
+      is_second |= !started.insert(*test).second;
     if (follows_failure)
       pending.tests.push_back({name + (is_second && outcome == "ERROR" ? kTeardownSuffix : "")});
     pending.has_unnamed = marks.match(line) || (pending.has_unnamed && !summary.match(line));
@@ -202,24 +200,34 @@ UnsummarizedFailures unsummarized_failures(const std::vector<std::string>& lines
   return failures;
 }
 
+// The output of a test precedes its outcome, and that of its tear-down follows without a line
+// break. The last word that begins a line decides, or one that directly precedes the next test.
 std::vector<ReportedTest> separated_pytest_failures(const std::vector<std::string>& lines) {
-  static const std::string failure = "(FAILED|ERROR)(" + std::string(kPytestPosition) + ")?$";
-  static const LogPattern start("^([^ ]+\\.py::[^ []+(\\[[^]]*]+)?) "), own_line('^' + failure),
-      end_of_line(failure), other_outcome("PASSED|SKIPPED|XFAIL|XPASS");
+  static const std::string position = '(' + std::string(kPytestPosition) + ")?$";
+  static const LogPattern leading("^((FAILED|ERROR)" + position +
+                                  "|FAILED[^ :]|PASSED|SKIPPED|XFAIL|XPASS)"),
+      trailing("(FAILED|ERROR|PASSED|SKIPPED|XFAIL|XPASS)" + position);
   std::vector<ReportedTest> failed;
   std::string test;
-  bool has_failed = false, ends_with_failure = false;
+  std::optional<std::string> outcome, last_word;
+  const auto finish = [&] {
+    if (!test.empty() && outcome && (outcome->starts_with('F') || outcome->starts_with('E')))
+      failed.push_back({test});
+  };
   for (const std::string& line : lines) {
-    if (const auto next = start.match(line)) {
-      if (!test.empty() && (has_failed || ends_with_failure)) failed.push_back({test});
-      test = *next;
-      has_failed = false;
+    const std::optional<std::string> next = started_pytest_test(line);
+    if (next) {
+      if (last_word && (!outcome || !outcome->starts_with("PASSED"))) outcome = last_word;
+      finish();
+      const auto complete = pytest_outcome(line);
+      test = complete && complete->second != "PASSED" ? "" : *next;
+      outcome.reset();
     }
-    if (other_outcome.match(line) || pytest_outcome(line)) test.clear();
-    has_failed |= own_line.match(line).has_value();
-    ends_with_failure = end_of_line.match(line).has_value();
+    const std::string text = next ? line.substr(next->size() + 1) : line;
+    if (const auto word = leading.match(text)) outcome = word;
+    last_word = trailing.match(text);
   }
-  if (!test.empty() && has_failed) failed.push_back({test});
+  finish();
   return failed;
 }
 

@@ -23,10 +23,10 @@ struct OutputPatterns {
       LogPattern("^[^ ]+ Error: Test \"([^\"]+)\" .*asynchronous activity"),  // Node.js
       LogPattern("^FAILED ([^ []+::[^ []+(\\[[^]]*]+)?)"),                    // pytest
       LogPattern("^ERROR ([^ :]+\\.py(::[^ []+(\\[.*])?)?)( - |$)"),          // pytest
-      LogPattern("^  ● (.+ › .+)$"),                                          // Jest
+      LogPattern("^  ● (.* › .+)$"),                                          // Jest
       LogPattern("^ *✕ (.+) \\([0-9]+ ms\\)$"),                               // Jest
       LogPattern("^ FAIL  (.+ > .+)$"),                                       // Vitest
-      LogPattern("^ FAIL  ([^ ]+) \\[ .+ ]$"),                                // Vitest
+      LogPattern("^ FAIL  ([^>]+) \\[ .+ ]$"),                                // Vitest
       LogPattern("^rspec [^ ]+ # (.+)$"),                                     // RSpec
       LogPattern("^([A-Z][^ #]*#test_[^[]*[^ []) \\[.*]:$")};                 // Minitest
   LogPattern cargo_failure{"^test ([^ ]+) \\.\\.\\. FAILED$"},
@@ -64,10 +64,8 @@ struct OutputPatterns {
   LogPattern script_filler{"//[^\n]*|/\\*([^*]|\\*+[^*/])*\\*+/|.use strict.|[[:space:];]"};
   LogPattern uncaught_exception{"^[A-Za-z0-9_.]+(Error|Exception)(:|$)"};
   LogPattern skips{
-      "[1-9][0-9]* (skipped|skips|pending|ignored|deselected|xfailed)|expected "
-      "failures=|\"pending\": ?[1-9]|"
-      "[Ss]kipped(=|: "
-      ")[1-9]|[sx]\\.* +\\[ *[0-9]+%]$"};
+      "[1-9][0-9]* (skipped|skips|pending|ignored|deselected|xfailed)|expected failures=|"
+      "[Ss]kipped(=|: )[1-9]|[sx]\\.* +\\[ *[0-9]+%]$|^\\[\"end\",.*\"pending\":[1-9]"};
   // A test that is marked as an expected failure cannot show its bug, even if it passes now.
   LogPattern unexpected_pass{"[1-9][0-9]* xpassed|unexpected successes=[1-9]"};
   LogPattern passed_tests[5] = {LogPattern("^([^ ]+) \\(.*\\.\\.\\. ok$"),  // unittest
@@ -312,7 +310,7 @@ bool TestOutput::has_passed(const protocols::ViolationKey& wanted, bool runs_all
   };
   bool lists_tests = !std::ranges::all_of(cases, is_plain_failure);
   for (const std::string& line : lines) {
-    if (javascript_file(line) == name) return true;
+    if (javascript_file(line) == name) return true;  // It is in `cases` if it cannot run.
     if (patterns.passed_file.match(line)) continue;
     // The test's own output may separate the name from the result in unittest.
     const bool is_own_line = is_unittest_line_of(wanted, line);
@@ -359,7 +357,7 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
   TestReport report{failures_in_text(output.lines)};
   const std::vector<ReportedTest> unlisted = read_pytest_headings(output.lines, report.cases);
   read_mocha_json(output.lines, report);
-  read_top_level_jest(output.lines, report);
+  read_jest(output.lines, report);
   read_tap(output.lines, report);
   read_prove_summary(output.lines, report);
   read_ctest(output.lines, report);
