@@ -1,4 +1,4 @@
-# half quorum: there are no writes, so no read can be stale
+# correct: there are no writes, so the runs are inconclusive
 sim: 1
 nodes: {count: 3, run: abd}
 clients: {count: 4, timeout: 1s}

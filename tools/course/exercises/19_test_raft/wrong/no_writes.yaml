@@ -1,4 +1,4 @@
-# applied twice: there are no writes, and executing a read twice is harmless
+# correct: there are no writes, so the runs are inconclusive
 sim: 1
 nodes: {count: 5, run: raft, settings: {batch_max: 1, election_timeout: 50ms..100ms, heartbeat: 15ms, rpc_timeout: 20ms}}
 clients: {count: 5, timeout: 1s}
