@@ -5,6 +5,7 @@
 
 #include <csignal>
 
+#include "tools/backends/servers/test_output.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
@@ -90,19 +91,69 @@ TEST_CASE("the TAP of a file explains only as many failures of prove as it names
   CHECK_FALSE(is_unnamed("a.t ..\nnot ok 1 - keeps\n", "Failed 1/2 subtests "));
   CHECK_FALSE(is_unnamed("a.t ..\nnot ok 1 - keeps\n", "Dubious, test returned 1 (wstat 256)\n"));
   CHECK(is_unnamed("a.t ..\nnot ok 1 - keeps\n", "Dubious, test returned 255 (wstat 65280)\n"));
-  CHECK(is_unnamed("a.t ..\nnot ok 1 - keeps\nb.t ..\n", "Dubious, test returned 1 (wstat 256)\n"));
+  CHECK(is_unnamed("not ok 1 - keeps\nFailed 1/1 subtests \n",
+                   "Dubious, test returned 1 (wstat 256)\n"));
   CHECK(is_unnamed("a.t ..\nnot ok 1 # todo\n", "Dubious, test returned 1 (wstat 256)\n"));
   CHECK(has_unnamed_failure("/mocha/lib/reporters/spec.js",
                             {{1, "\n"}, {1, "not ok response\n"}, {1, "  1) a\n"}}, {3}));
 }
 
-TEST_CASE("a test file of Perl names its own failures until it exits") {
+TEST_CASE("the failures of a test file of Perl count until the summary of prove") {
+  RunnerProgress progress;
+  progress.on_file_read("/usr/share/perl/5.36/TAP/Harness.pm", 2);
+  progress.on_file_read("/usr/share/perl/5.36/Test2/API.pm", 3);
+  progress.on_output(RunnerProgress::kRedirected, "ok 1\nnot ok 2 # todo\nnot ok 3 - keeps\n", 3);
+  progress.on_child_exit({.id = 3, .status = {1}, .program = {"perl", {"perl", "a.t"}}});
+  for (const std::string visible : {"", "not ok 3 - keeps\n"}) {
+    TestOutput output = read_test_output(visible);
+    output.add(progress.failures());
+    CHECK(output.has_unnamed_failure == visible.empty());
+  }
+  progress.on_output(1, "Test Summary Report\n", 2);
+  CHECK(progress.failures().tap.empty());
+
+  TestOutput output = read_test_output("a.t .. ok\nResult: PASS\n");
+  output.cases = progress.prove_results();
+  CHECK(output.has_passed({"test 1 of a.t"}, false));
+  CHECK_FALSE(output.has_passed({"test 2 of a.t"}, false));
+  CHECK_FALSE(output.has_passed({"test 4 of a.t"}, false));
+}
+
+TEST_CASE("the diagnostics of a test file of Perl stand in for its TAP") {
   RunnerProgress progress;
   progress.on_file_read("/usr/share/perl/5.36/Test2/API.pm", 2);
-  progress.on_output(RunnerProgress::kRedirected, "not ok 1 # todo\n    not ok 1 - inner\n", 2);
-  CHECK(spec_names(progress.failures().tests) == std::vector<std::string>{"inner"});
-  progress.on_child_exit({.id = 2, .status = {1}});
-  CHECK(progress.failures().tests.empty());
+  progress.on_output(2, "#   Failed test 'keeps'\n", 2);
+  CHECK(spec_names(progress.failures().tap) == std::vector<std::string>{"keeps"});
+}
+
+TEST_CASE("the summary of a runner accounts for those that it has captured since its first test") {
+  for (const bool has_begun : {false, true}) {
+    RunnerProgress progress;
+    for (const int process : {2, 3}) progress.on_file_read("/lib/unittest/__init__.py", process);
+    if (has_begun) progress.on_output(2, ".", 2);
+    progress.on_output(RunnerProgress::kRedirected, "F", 3);
+    progress.on_child_exit({.id = 3, .status = {0, SIGKILL}, .parent = 2});
+    progress.on_output(2, ".\nRan 2 tests in 0.1s\n", 2);
+    CHECK(progress.failures().has_unnamed == !has_begun);
+  }
+}
+
+TEST_CASE("an outcome of pytest ends a write") {
+  const auto names = [](const std::vector<const char*>& writes) {
+    PytestOutcomes outcomes;
+    for (const char* bytes : writes) outcomes.on_write(bytes);
+    return joined(spec_names(outcomes.failures()), ",");
+  };
+  CHECK(names({"\nt.py::a ", "\nWARNING check PASSED\n", "FAILED  [ 50%]"}) == "t.py::a");
+  CHECK(names({"\nt.py::a ", "workingFAILED", " closing\nPASSED\n\nt.py::b "}) == "t.py::a");
+  CHECK(names({"\nt.py::a ", "FAILED", "\nt.py::a ERROR"}) ==
+        "t.py::a,t.py::a" + std::string(kTeardownSuffix));
+  CHECK(names({"\nt.py::a ", "ERROR\nFAILED\nSKIPPED", "state: ERROR\n\nt.py::b "}).empty());
+  // Without buffering.
+  CHECK(names({"t.py::a ", "FAILED", "\n", "t.py::b[SKIPPED] "}) == "t.py::a");
+  CHECK(names({"t.py::a ", "FAILED", "\n", "PASSED", "\n", "t.py::b ", "ERROR", "\n"}).empty());
+  CHECK(names({"t.py::a ", "PASSED", "state: ERROR", "\n", "\n", "t.py::b "}).empty());
+  CHECK(names({"t.py::a ", "\n", "[gw0]", " [ 50%] ", "FAILED", " t.py::b "}).empty());
 }
 
 TEST_CASE("a summary accounts only for the marks before it") {
@@ -134,14 +185,14 @@ TEST_CASE("a script may repeat a runner that has died until it succeeds") {
 }
 
 TEST_CASE("a test may capture the output of another runner and end it") {
-  RunnerProgress progress;
-  for (const int process : {2, 3}) progress.on_file_read("/lib/_pytest/main.py", process);
-  progress.on_output(1, "test_plugin.py ", 2);
-  progress.on_output(RunnerProgress::kRedirected, "F", 3);
-  progress.on_child_exit({.id = 3, .status = {0, SIGKILL}, .parent = 2});
-  CHECK(progress.failures().has_unnamed);
-  progress.on_output(1, ".\n1 passed in 0.1s\n", 2);
-  CHECK_FALSE(progress.failures().has_unnamed);
+  for (const std::string variable : {"PYTEST_CURRENT_TEST=t.py::a (call)", "CI=1"}) {
+    RunnerProgress progress;
+    progress.on_file_read("/lib/_pytest/main.py", 3);
+    progress.on_output(RunnerProgress::kRedirected, "F", 3);
+    progress.on_child_exit(
+        {.id = 3, .status = {0, SIGKILL}, .program = {"python3", {}, {variable}}});
+    CHECK(progress.failures().has_unnamed == (variable == "CI=1"));
+  }
 }
 
 }  // namespace ordeal::tools

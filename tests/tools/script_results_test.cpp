@@ -135,36 +135,27 @@ TEST_CASE("tests of Jest and Mocha with the same name fail separately") {
     return all;
   };
   for (const std::string name : {"keeps", "S › keeps"}) {
-    const auto file = [&](const std::string& path) {
+    const auto file = [&](const std::string& path, const std::string& line = "3") {
       return "FAIL " + path + "\n  ● " + name + "\n    expect(a).toBe(b)\n      at f (" + path +
-             ":3:9)\n";
+             ':' + line + ":9)\n";
     };
     CHECK(sites(file("a.js") + file("b.js") + file("a.js")) == "a.js:3,b.js:3,");
+    CHECK(sites(file("a.js") + file("a.js", "7")) == "a.js:3,a.js:7,");
   }
   CHECK(sites("  2 failing\n  1) A\n       keeps:\n      AssertionError\n      at f (t.js:3:9)\n"
               "  2) B\n       keeps:\n      AssertionError\n      at f (t.js:7:9)\n") ==
         "t.js:3,t.js:7,");
 }
 
-TEST_CASE("the output of a test may separate its name from its outcome in pytest") {
-  const auto names = [](const char* text) {
-    return joined(spec_names(separated_pytest_failures(visible_lines(text))), ",");
-  };
-  CHECK(names("t.py::a \n--- live log call ---\nWARNING slow\nFAILED  [ 50%]\n") == "t.py::a");
-  CHECK(names("t.py::a connectingFAILED\nt.py::b up\nFAILED\nt.py::c retry FAILED") ==
-        "t.py::a,t.py::b");
-  CHECK(names("t.py::a up\nFAILED\nPASSEDcleanup FAILED\nt.py::b ").empty());
+TEST_CASE("the progress lines of pytest tell a test from its tear-down and from its output") {
   CHECK(failed_test_names(
             "[gw0] [ 50%] PASSED t.py::a <- b.py \n[gw0] [ 50%] ERROR t.py::a <- b.py ") ==
         std::string("t.py::a") + kTeardownSuffix);
-  CHECK(names("t.py::a \nWARNING check PASSED\nFAILED  [ 50%]\nt.py::b ") == "t.py::a");
-  CHECK(names("t.py::a[SKIPPED] FAILEDclosing\nt.py::b ") == "t.py::a[SKIPPED]");
-  CHECK(names("t.py::a \nERROR    root: slow\nFAILED to connect\nupPASSED\nt.py::b ").empty());
   CHECK(failed_test_names("t.py::a \nslow\nFAILED  [ 33%]\nt.py::a ERROR  [ 33%]\n") ==
         std::string("t.py::a") + kTeardownSuffix);
   CHECK(failed_test_names("t.py::a \n[gw0] [ 50%] ERROR t.py::a ") == "t.py::a");
   CHECK(failed_test_names("[gw0] [100%] FAILED my docs/a.txt::a.txt ") == "my docs/a.txt::a.txt");
-  CHECK(failed_test_names("t.py::a FAILED\nPASSED\nt.py::b ").empty());
+  CHECK(failed_test_names("t.py::a ERROR\nFAILED\nPASSED\nt.py::b ").empty());
 }
 
 TEST_CASE("Go and CTest may show a failure before a hang without naming it") {
@@ -200,6 +191,18 @@ TEST_CASE("failures outside suites, and those in the JSON of Mocha, are named") 
   CHECK(json.has_failed({"keeps", "in B"}));
   CHECK(json.has_passed({"keeps", "in C"}, false));
   CHECK(read_test_output("{\"pending\":3}\n.\n1 passed in 0.1s").has_passed({"t.py::a"}, false));
+  CHECK_FALSE(
+      read_test_output("  A\n    - keeps\n  B\n    ✔ keeps\n").has_passed({"keeps"}, false));
+  const protocols::ViolationKey hook{"\"before all\" hook for \"keeps\""};
+  CHECK(read_test_output("    ✔ keeps\n").has_passed(hook, false));
+  CHECK_FALSE(read_test_output("    ✔ pays\n").has_passed(hook, false));
+  CHECK(read_test_output("a.t .. ok\n").has_passed({"test 2 of a.t"}, false));
+  CHECK_FALSE(read_test_output("b.t .. ok\n").has_passed({"test 2 of a.t"}, false));
+  CHECK_FALSE(read_test_output(R"(["pass",{"title":"keeps","fullTitle":"keeps"}])")
+                  .has_passed({"keeps", "in A"}, false));
+  CHECK(read_test_output(R"(["end",{"suites":1,"tests":1,"passes":0,"pending":1,}])")
+            .has_run_nothing);
+  CHECK_FALSE(read_test_output("X.\nFailed tests:\n✖ later (1ms) # todo\n").has_run_nothing);
   CHECK(read_test_output(" ✓ a.test.js > keeps\n").has_passed({"a.test.js"}, false));
   const TestOutput files =
       read_test_output("PASS a.test.js (45 MB heap size)\n  ✓ pays\n ✓ b.test.js (2 tests) 3ms\n");

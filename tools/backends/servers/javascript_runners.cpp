@@ -2,8 +2,6 @@
 
 #include <algorithm>
 #include <cstdlib>
-#include <set>
-#include <utility>
 
 #include "tools/backends/supervisor/log_pattern.hpp"
 
@@ -20,8 +18,10 @@ void keep_details_of_namesakes(std::vector<ReportedTest>& failed) {
 ReportedTest mocha_case(const std::string& title, const std::string& full_title,
                         const std::string& list) {
   using enum ReportedTest::Result;
+  static const LogPattern quote("\\\\\"");
   const std::size_t suite_size = full_title.size() - std::min(full_title.size(), title.size() + 1);
-  return {title, full_title.substr(0, suite_size),
+  const std::string suite = suite_size == 0 ? "the root suite" : full_title.substr(0, suite_size);
+  return {quote.replace_all(title, "\""), quote.replace_all(suite, "\""),
           list == "pending"          ? skipped
           : list.starts_with("pass") ? passed
                                      : failed};
@@ -64,6 +64,8 @@ void read_mocha_json(const std::vector<std::string>& lines, TestReport& report) 
     if (const std::vector<std::string> parts = event.groups(line); !parts.empty())
       report.cases.push_back(mocha_case(parts[2], parts[4], parts[1]));
     has_stats |= line == "  \"stats\": {";
+    report.is_present |= line.starts_with("[\"end\",{\"suites\":") ||
+                         (has_stats && line.starts_with("    \"suites\": "));
     if (has_stats && !line.starts_with("    ")) current_list = list.match(line);
     if (!current_list) continue;
     const std::vector<std::string> parts = field.groups(line);
@@ -76,7 +78,6 @@ void read_mocha_json(const std::vector<std::string>& lines, TestReport& report) 
 void read_jest(const std::vector<std::string>& lines, TestReport& report) {
   static const LogPattern heading("^  ● ([^ ].*)$"), failed_file("^ ?FAIL ");
   std::optional<std::string> file;  // The current file, if that has failed.
-  std::set<std::pair<std::string, std::string>> seen;
   std::vector<ReportedTest> failed;
   bool is_in_details = false;
   for (const std::string& line : lines) {
@@ -85,7 +86,7 @@ void read_jest(const std::vector<std::string>& lines, TestReport& report) {
     const auto name = file ? heading.match(line) : std::nullopt;
     is_in_details = is_in_details && !name && line.starts_with("  ");
     if (is_in_details) failed.back().details += line + '\n';
-    if (!name || *name == "Console" || !seen.emplace(*file, *name).second) continue;
+    if (!name || *name == "Console") continue;
     failed.push_back({*name == "Test suite failed to run" ? *file : *name});
     is_in_details = true;
   }
@@ -97,6 +98,14 @@ void read_jest(const std::vector<std::string>& lines, TestReport& report) {
     if (!test.details.empty() || test.name.find(" › ") == test.name.npos)
       report.cases.push_back(test);
   }
+}
+
+bool has_skipped_javascript_test(const std::vector<std::string>& lines, const std::string& name) {
+  static const LogPattern skipped("^  +(-|○ skipped) (.+)$");
+  return std::ranges::any_of(lines, [&](const std::string& line) {
+    const std::vector<std::string> parts = skipped.groups(line);
+    return !parts.empty() && parts[2] == name;
+  });
 }
 
 std::optional<std::string> javascript_file(const std::string& line) {

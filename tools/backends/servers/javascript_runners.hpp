@@ -17,9 +17,12 @@ std::vector<ReportedTest> mocha_failures(const std::vector<std::string>& lines);
 /// Adds the tests of Mocha's reporters `json` and `json-stream`.
 void read_mocha_json(const std::vector<std::string>& lines, TestReport& report);
 
-/// Adds the failures of Jest outside any suite, and replaces those that several files have. A file
+/// Adds the failures of Jest outside any suite, and replaces those with the same name. A file
 /// that cannot be run counts as a test.
 void read_jest(const std::vector<std::string>& lines, TestReport& report);
+
+/// Returns true if Mocha or Jest lists a test with this name as skipped, in any suite.
+bool has_skipped_javascript_test(const std::vector<std::string>& lines, const std::string& name);
 
 /// Returns the file whose result Jest or Vitest reports in `line`, if any.
 std::optional<std::string> javascript_file(const std::string& line);

@@ -1,7 +1,6 @@
 #include "tools/backends/servers/runner_progress.hpp"
 
 #include <algorithm>
-#include <iterator>
 
 #include "tools/backends/supervisor/log_pattern.hpp"
 
@@ -15,7 +14,7 @@ struct RunnerProgress::RunnerSpec {
   LogPattern mark;
   LogPattern summary;                   // Matches a line.
   bool begins_with_empty_line = false;  // Its other formats show no progress.
-  bool writes_tap = false;              // Its parent reports its failures, unless it is killed.
+  bool writes_tap = false;              // It is prove, or a test file of Perl.
 };
 
 namespace {
@@ -26,22 +25,31 @@ bool runs_node_tests(const sim::process::RunningProcess& process) {
          });
 }
 
+// Runners give these variables to their tests.
+bool is_started_by_test(const sim::process::ExecutedProgram& program) {
+  static const LogPattern variable("^(PYTEST_CURRENT_TEST|TEST2_ACTIVE|(JEST|VITEST)_WORKER_ID)=");
+  return std::ranges::any_of(program.environment,
+                             [](const std::string& each) { return !!variable.match(each); });
+}
+
 // Returns true if `bytes` are the mark of `prove -v` for a file whose TAP names each failure. That
-// file is the last in `text`.
-bool is_explained_by_tap(std::string_view bytes, std::string_view text) {
-  static const LogPattern file("^[^ ]+ \\.\\.+( |$)"), todo("# *[Tt][Oo][Dd][Oo]"),
+// file is the last in `earlier_text`.
+bool is_explained_by_tap(std::string_view bytes, std::string_view earlier_text) {
+  static const LogPattern todo("# *[Tt][Oo][Dd][Oo]"),
+      end_of_file("^Failed [0-9]+/[0-9]+ subtests"),
       count("^(Dubious, test returned|Failed) ([0-9]+)");
   const std::vector<std::string> mark = count.groups(without_colors(std::string(bytes)));
   if (mark.empty()) return false;
-  const std::vector<std::string> lines = visible_lines(text);
+  const std::vector<std::string> lines = visible_lines(earlier_text);
   int failures = 0;
-  for (auto line = lines.rbegin(); line != lines.rend() && !file.match(*line); ++line)
+  for (auto line = lines.rbegin(); line != lines.rend() && !end_of_file.match(*line); ++line)
     failures += line->starts_with("not ok ") && !todo.match(*line);
   return mark[2] == std::to_string(failures);
 }
 
 void add(UnsummarizedFailures& sum, const UnsummarizedFailures& more) {
   sum.tests.insert(sum.tests.end(), more.tests.begin(), more.tests.end());
+  sum.tap.insert(sum.tap.end(), more.tap.begin(), more.tap.end());
   sum.has_unnamed |= more.has_unnamed;
   sum.has_died |= more.has_died;
 }
@@ -67,7 +75,7 @@ void RunnerProgress::on_file_read(const std::string& path, int process) {
       {"/lib/minitest", LogPattern("(^|\n)[FE]$"),
        LogPattern("^[0-9]+ (runs|tests), [0-9]+ assertions")},
       {"/TAP/Harness.pm", LogPattern("^Dubious, test returned |^Failed [0-9]+/[0-9]+ subtests"),
-       LogPattern("^Test Summary Report$|^Result: ")},
+       LogPattern("^Test Summary Report$|^Result: "), false, true},
       {"/Test2/API.pm", LogPattern("^$"), LogPattern("^$"), false, true},
       // The reporters `default`, `verbose` and `dot`.
       {"/vitest/dist/", LogPattern("^ ❯ .*\\([0-9]+ tests?[ )]|^ +× [^\n]+ > |^[·*-]*x[·*x-]*$"),
@@ -94,10 +102,10 @@ void RunnerProgress::on_output(int number, std::string_view bytes, int process) 
   runner.has_written_empty_line |= bytes == "\n";
   // Without buffering, print("F") and print(name, "F") write each argument separately.
   stream.marks -= stream.may_be_printing && (bytes == "\n" || bytes == " ");
+  const bool is_mark = runner.is_mark(bytes) && !is_explained_by_tap(bytes, stream.text);
   append_output(stream.text, bytes);
+  stream.outcomes.on_write(bytes);
   const std::string_view text = stream.text;
-  const bool is_mark =
-      runner.is_mark(bytes) && (number == kRedirected || !is_explained_by_tap(bytes, text));
   stream.marks += is_mark;
   const bool is_alone =
       stream.has_written_space || text.size() < 2 || text[text.size() - 2] == '\n';
@@ -110,26 +118,51 @@ void RunnerProgress::on_output(int number, std::string_view bytes, int process) 
   if (!runner.has_summary_in(text.substr(begin, text.rfind('\n') - begin))) return;
   runner.has_summary = true;
   runner.streams.clear();
-  for (const Invocation& child : std::exchange(runner.captured, {})) ended_.erase(child);
+  for (const Invocation& each : std::exchange(runner.nested, {})) ended_.erase(each);
 }
 
 void RunnerProgress::on_child_exit(const sim::process::ChildExit& child) {
   const auto entry = running_.extract(child.id);
   if (!entry) return;
   Runner& runner = entry.mapped();
-  // CTest interprets the output of its children itself.
-  if (child.parent_name == "ctest") runner.streams.erase(kRedirected);
-  if (runner.writes_tap() && child.status.signal == 0) return;
+  // CTest interprets the output of its children itself, and so does a test.
+  if (child.parent_name == "ctest" || is_started_by_test(child.program))
+    runner.streams.erase(kRedirected);
   // The quietest format of pytest ends with its progress.
   const auto is_complete = [](const auto& each) { return each.second.text.ends_with("[100%]\n"); };
   const Invocation invocation{child.program.arguments, child.program.environment, runner.folder};
-  if (runner.has_summary && child.status.is_success()) {
+  if (runner.writes_tap() && !runner.has_summary) add_test_file(runner, invocation);
+  if ((runner.has_summary || runner.writes_tap()) && child.status.is_success()) {
     ended_.erase(invocation);
   } else if (child.status.code != 1 || std::ranges::none_of(runner.streams, is_complete)) {
     add(ended_[invocation], runner.failures());
+    // A parent that has shown no progress may be a script that only imports a runner.
     const auto parent = running_.find(child.parent);
-    if (parent != running_.end() && runner.streams.size() == runner.streams.count(kRedirected))
-      parent->second.captured.push_back(invocation);
+    if (parent != running_.end() && !parent->second.streams.empty() &&
+        runner.streams.size() == runner.streams.count(kRedirected))
+      parent->second.nested.push_back(invocation);
+  }
+}
+
+// A wrapper may stand between prove and the file, so the parent does not identify prove.
+void RunnerProgress::add_test_file(const Runner& file, const Invocation& invocation) {
+  using enum ReportedTest::Result;
+  static const LogPattern result("^(ok|not ok) ([0-9]+)"),
+      directive("# *([Ss][Kk][Ii][Pp]|[Tt][Oo][Dd][Oo])");
+  for (auto& [id, runner] : running_) {
+    if (runner.writes_tap()) runner.nested.push_back(invocation);
+  }
+  const auto& [arguments, environment, folder] = invocation;
+  const auto path =
+      std::ranges::find_if(arguments, [](auto& each) { return each.ends_with(".t"); });
+  const auto stream = file.streams.find(kRedirected);
+  if (path == arguments.end() || stream == file.streams.end()) return;
+  prove_results_.push_back({*path, "", skipped});
+  for (const std::string& line : visible_lines(stream->second.text)) {
+    const std::vector<std::string> parts = result.groups(line);
+    if (parts.empty() || (parts[1] != "ok" && !directive.match(line))) continue;
+    prove_results_.push_back(
+        {"test " + parts[2] + " of " + *path, "", directive.match(line) ? skipped : passed});
   }
 }
 
@@ -161,19 +194,27 @@ bool RunnerProgress::Runner::writes_tap() const {
 }
 
 UnsummarizedFailures RunnerProgress::Runner::failures() const {
+  static const LogPattern diagnostic("^# +Failed test( '(.*)'$| at )");
+  TestReport tap;
+  std::vector<ReportedTest> diagnosed;
   UnsummarizedFailures sum;
   for (const auto& [number, stream] : streams) {
     const std::vector<std::string> lines = visible_lines(stream.text);
     UnsummarizedFailures own = unsummarized_failures(lines);
-    add(own, {separated_pytest_failures(lines)});
+    add(own, {stream.outcomes.failures()});
     own.has_unnamed = stream.marks > 0;
-    TestReport tap;
-    if (writes_tap()) read_tap(lines, tap);
-    std::ranges::copy_if(tap.cases, std::back_inserter(own.tests), [](const ReportedTest& test) {
-      return test.result == ReportedTest::Result::failed;
-    });
     add(sum, own);
+    if (!writes_tap()) continue;
+    read_tap(lines, tap);
+    for (const std::string& line : lines) {
+      if (const auto parts = diagnostic.groups(line); !parts.empty())
+        diagnosed.push_back({parts[2]});
+    }
   }
+  // Test2 writes its TAP through another descriptor, which is not observed if it is a file.
+  sum.tap = tap.cases.empty() ? diagnosed : tap.cases;
+  std::erase_if(sum.tap,
+                [](const auto& test) { return test.result != ReportedTest::Result::failed; });
   return sum;
 }
 

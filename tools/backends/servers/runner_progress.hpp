@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "sim/process/host.hpp"
+#include "tools/backends/servers/pytest_outcomes.hpp"
 #include "tools/backends/servers/test_endings.hpp"
 
 namespace ordeal::tools {
@@ -30,9 +31,14 @@ class RunnerProgress {
   void on_output(int stream, std::string_view bytes, int process);
   void on_child_exit(const sim::process::ChildExit& child);
 
-  /// Returns the failures that no summary of their own process has followed so far, unless the same
+  /// Returns the failures that no summary has accounted for so far, unless the same
   /// command has later succeeded, with the same environment and in the same folder.
   UnsummarizedFailures failures() const;
+
+  /// Returns the passed and skipped tests that prove does not list, named as in
+  /// read_prove_summary(). It covers the files that load Test2, and has a skipped entry with the
+  /// name of each.
+  const std::vector<ReportedTest>& prove_results() const { return prove_results_; }
 
  private:
   struct RunnerSpec;
@@ -41,6 +47,7 @@ class RunnerProgress {
   // The output since the last summary.
   struct Stream {
     std::string text;
+    PytestOutcomes outcomes;
     int marks = 0;                   // The writes that mark a failure.
     bool has_written_space = false;  // The last write was a single space.
     bool may_be_printing = false;    // The last write was a mark, or an argument of print().
@@ -50,9 +57,9 @@ class RunnerProgress {
     std::vector<const RunnerSpec*> specs;
     std::string folder;
     std::map<int, Stream> streams;
-    // The runners whose output it has captured. Its next summary accounts for them, because a test
-    // may run another runner and end it.
-    std::vector<Invocation> captured;
+    // The runners that its next summary accounts for: the test files of prove, and those that its
+    // tests have started with their output captured.
+    std::vector<Invocation> nested;
     bool has_written_empty_line = false;
     bool has_summary = false;
 
@@ -63,10 +70,12 @@ class RunnerProgress {
   };
 
   void identify(int process, const RunnerSpec& spec);
+  void add_test_file(const Runner& file, const Invocation& invocation);
 
   FindProcess find_process_;
   std::map<int, Runner> running_;  // By process id.
   std::map<Invocation, UnsummarizedFailures> ended_;
+  std::vector<ReportedTest> prove_results_;
 };
 
 }  // namespace ordeal::tools

@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "tools/backends/servers/pytest_outcomes.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 
 namespace ordeal::tools {
@@ -98,12 +99,6 @@ bool has_unsummarized_go_message(const std::vector<std::string>& lines) {
   return !pending.empty();
 }
 
-// Returns the test of pytest whose id begins `line`, if any.
-std::optional<std::string> started_pytest_test(const std::string& line) {
-  static const LogPattern start("^([^ ]+\\.[a-z]+::[^ []+(\\[[^]]*]+)?) ");
-  return start.match(line);
-}
-
 // Returns the test and the outcome in a verbose progress line of pytest or pytest-xdist.
 std::optional<std::pair<std::string, std::string>> pytest_outcome(const std::string& line) {
   static const std::string outcome = "(PASSED|FAILED|ERROR)";
@@ -173,62 +168,34 @@ UnsummarizedFailures unsummarized_failures(const std::vector<std::string>& lines
   failures.has_unnamed =
       has_unsummarized_ctest_failure(lines) || has_unsummarized_go_message(lines);
   std::set<std::string> started, finished;  // Tests of pytest.
+  bool follows_failure = false;
   const auto keep_pending = [&] {
     started.clear();
+    follows_failure = false;
     finished.clear();
     std::ranges::copy(pending.tests, std::back_inserter(failures.tests));
     failures.has_unnamed |= std::exchange(pending, {}).has_unnamed;
   };
-  bool follows_failure = false;
   for (const std::string& line : lines) {
     // A test may print the word FAILED itself, and then pass.
-    if (follows_failure && line.starts_with("PASSED") && !pending.tests.empty())
+    if (line.starts_with("PASSED") && std::exchange(follows_failure, false) &&
+        !pending.tests.empty())
       pending.tests.pop_back();
     if (pytest_summary.match(line)) pending = {};
     const auto [name, outcome] = pytest_outcome(line).value_or(std::pair("", ""));
-    follows_failure = !name.empty() && outcome != "PASSED";
+    const bool is_failure = !name.empty() && outcome != "PASSED";
+    const std::optional<std::string> test = started_pytest_test(line);
+    if (test || !name.empty()) follows_failure = is_failure;
     // A test is listed again if its tear-down fails.
     bool is_second = !name.empty() && !finished.insert(name).second;
-    if (const auto test = started_pytest_test(line); test && line.find(" RERUN") == line.npos)
-      is_second |= !started.insert(*test).second;
-    if (follows_failure)
+    if (test && line.find(" RERUN") == line.npos) is_second |= !started.insert(*test).second;
+    if (is_failure)
       pending.tests.push_back({name + (is_second && outcome == "ERROR" ? kTeardownSuffix : "")});
     pending.has_unnamed = marks.match(line) || (pending.has_unnamed && !summary.match(line));
     if (start.match(line)) keep_pending();
   }
   keep_pending();
   return failures;
-}
-
-// The output of a test precedes its outcome, and that of its tear-down follows without a line
-// break. The last word that begins a line decides, or one that directly precedes the next test.
-std::vector<ReportedTest> separated_pytest_failures(const std::vector<std::string>& lines) {
-  static const std::string position = '(' + std::string(kPytestPosition) + ")?$";
-  static const LogPattern leading("^((FAILED|ERROR)" + position +
-                                  "|FAILED[^ :]|PASSED|SKIPPED|XFAIL|XPASS)"),
-      trailing("(FAILED|ERROR|PASSED|SKIPPED|XFAIL|XPASS)" + position);
-  std::vector<ReportedTest> failed;
-  std::string test;
-  std::optional<std::string> outcome, last_word;
-  const auto finish = [&] {
-    if (!test.empty() && outcome && (outcome->starts_with('F') || outcome->starts_with('E')))
-      failed.push_back({test});
-  };
-  for (const std::string& line : lines) {
-    const std::optional<std::string> next = started_pytest_test(line);
-    if (next) {
-      if (last_word && (!outcome || !outcome->starts_with("PASSED"))) outcome = last_word;
-      finish();
-      const auto complete = pytest_outcome(line);
-      test = complete && complete->second != "PASSED" ? "" : *next;
-      outcome.reset();
-    }
-    const std::string text = next ? line.substr(next->size() + 1) : line;
-    if (const auto word = leading.match(text)) outcome = word;
-    last_word = trailing.match(text);
-  }
-  finish();
-  return failed;
 }
 
 bool has_unlisted_failure(const std::vector<std::string>& lines, std::size_t failed_count) {

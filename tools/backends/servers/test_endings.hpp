@@ -33,11 +33,9 @@ struct UnsummarizedFailures {
   bool has_unnamed = false;         ///< Another format has shown a failure.
   /// The output ends within a test of unittest that follows one of `tests`.
   bool has_died = false;
+  /// The failures in the TAP of Perl. They count as unnamed unless the visible output has them too.
+  std::vector<ReportedTest> tap = {};
 };
 UnsummarizedFailures unsummarized_failures(const std::vector<std::string>& lines);
-
-/// Returns the failed tests in the verbose progress of pytest whose own output or live
-/// logs separate the outcome from the name. REQUIRES: `lines` are of one session without a summary.
-std::vector<ReportedTest> separated_pytest_failures(const std::vector<std::string>& lines);
 
 }  // namespace ordeal::tools

@@ -60,12 +60,14 @@ struct OutputPatterns {
   LogPattern go_ok{"^ok +\t.*[0-9]s($|\t)"}, go_skip{"^ *--- SKIP"};
   // Node.js reports an empty suite like a test, but does not count it.
   LogPattern node_none{"^(#|ℹ) pass 0$|<!-- pass 0 -->"}, node_some{"^(#|ℹ) pass [1-9]"};
+  LogPattern node_dots{"^Failed tests:$"};  // This reporter lists no passed tests.
   LogPattern script_name{"\\.[cm]?[jt]s$"};
   LogPattern script_filler{"//[^\n]*|/\\*([^*]|\\*+[^*/])*\\*+/|.use strict.|[[:space:];]"};
   LogPattern uncaught_exception{"^[A-Za-z0-9_.]+(Error|Exception)(:|$)"};
   LogPattern skips{
       "[1-9][0-9]* (skipped|skips|pending|ignored|deselected|xfailed)|expected failures=|"
-      "[Ss]kipped(=|: )[1-9]|[sx]\\.* +\\[ *[0-9]+%]$|^\\[\"end\",.*\"pending\":[1-9]"};
+      "[Ss]kipped(=|: )[1-9]|[sx]\\.* +\\[ *[0-9]+%]$|"
+      "^(    |\\[\"end\",.*)\"pending\": ?[1-9][0-9]*,"};
   // A test that is marked as an expected failure cannot show its bug, even if it passes now.
   LogPattern unexpected_pass{"[1-9][0-9]* xpassed|unexpected successes=[1-9]"};
   LogPattern passed_tests[5] = {LogPattern("^([^ ]+) \\(.*\\.\\.\\. ok$"),  // unittest
@@ -76,6 +78,8 @@ struct OutputPatterns {
   LogPattern duration{" \\(?[0-9]+ ?ms\\)?$"};
   LogPattern passed_file{"✓ .*\\([0-9]+ tests?[ )]"};  // Vitest
   LogPattern fixture_name{"^(setUp|tearDown|the suite$)|\\.py$|\\(teardown\\)$"};
+  LogPattern mocha_hook{"^\"(before|after) (all|each)\" hook.* for \"(.*)\"$"};
+  LogPattern prove_test{"^test [0-9]+ of (.+\\.t)$"};
   LogPattern unittest_count{"^Ran ([0-9]+) tests? in "};
   LogPattern unittest_skips{"^OK \\(skipped=([0-9]+)\\)"};
   LogPattern unittest_pass{"^[.sx]*\\.[.sx]*$| \\.\\.\\. ok$"};
@@ -109,7 +113,8 @@ bool shows_no_test(const Lines& lines, const TestReport& report, const TestFiles
     return test.result == ReportedTest::Result::passed && !is_file_without_tests(test, files);
   };
   if (!is_node_empty && std::ranges::any_of(report.cases, is_evidence)) return false;
-  bool is_empty = report.is_present || is_node_empty || has(patterns.no_tests);
+  bool is_empty =
+      (report.is_present && !has(patterns.node_dots)) || is_node_empty || has(patterns.no_tests);
   std::uint64_t count = 0;  // The number of tests that unittest has found.
   for (const std::string& line : lines) {
     for (const LogPattern& pattern : patterns.totals) {
@@ -302,7 +307,16 @@ bool TestOutput::has_passed(const protocols::ViolationKey& wanted, bool runs_all
     if ((is_name_of(name, test.name) && !is_namesake) || name == test.suite)
       results.insert(test.result);
   }
+  if (has_skipped_javascript_test(lines, name)) return false;  // Another suite may have its name.
   if (!results.empty()) return results == std::set{ReportedTest::Result::passed};
+  if (const Lines parts = patterns.mocha_hook.groups(name); !parts.empty())
+    return failed.empty() && has_passed({parts[3], wanted.cause}, runs_all);
+  if (const auto file = patterns.prove_test.match(name)) {
+    // `cases` has the file if it has all of its results.
+    return !has_test(cases, {*file}) && std::ranges::any_of(lines, [&](const std::string& line) {
+      return line.find(*file + " .") != line.npos && line.find(". ok") != line.npos;
+    });
+  }
   if (patterns.fixture_name.match(name))  // It is listed only if it fails.
     return failed.empty() && !has_match(lines, patterns.skips);
   const auto is_plain_failure = [&](const ReportedTest& test) {
@@ -336,6 +350,7 @@ bool TestOutput::has_failed(const protocols::ViolationKey& wanted) const {
 
 void TestOutput::add(const UnsummarizedFailures& unsummarized) {
   has_unnamed_failure |= unsummarized.has_unnamed;
+  for (const ReportedTest& test : unsummarized.tap) has_unnamed_failure |= !has_test(failed, test);
   is_incomplete |= unsummarized.has_died;
   for (const ReportedTest& test : unsummarized.tests) {
     if (has_test(failed, test)) continue;

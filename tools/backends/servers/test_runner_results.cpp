@@ -243,6 +243,8 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
   TestOutput output = read_output(test, execution.output, execution.reports);
   const UnsummarizedFailures progress = execution.progress.failures();
   output.add(progress);
+  if (is_guarded(test) && guarded_key().subject.ends_with(".t"))
+    std::ranges::copy(execution.progress.prove_results(), std::back_inserter(output.cases));
   const bool has_dead_runner =
       progress.has_unnamed && (!follows_server_failure(execution) ||
                                read_output_before_outage(execution).has_unnamed_failure);
