@@ -147,7 +147,7 @@ TEST_CASE("tests of Jest and Mocha with the same name fail separately") {
         "t.js:3,t.js:7,");
 }
 
-TEST_CASE("the progress lines of pytest tell a test from its tear-down and from its output") {
+TEST_CASE("the outcome of a pytest test is distinguished from its tear-down and its output") {
   CHECK(failed_test_names(
             "[gw0] [ 50%] PASSED t.py::a <- b.py \n[gw0] [ 50%] ERROR t.py::a <- b.py ") ==
         std::string("t.py::a") + kTeardownSuffix);

@@ -76,6 +76,7 @@ void RunnerProgress::on_file_read(const std::string& path, int process) {
        LogPattern("^[0-9]+ (runs|tests), [0-9]+ assertions")},
       {"/TAP/Harness.pm", LogPattern("^Dubious, test returned |^Failed [0-9]+/[0-9]+ subtests"),
        LogPattern("^Test Summary Report$|^Result: "), false, true},
+      // A Perl test file has neither marks nor a summary; its TAP lists the failures.
       {"/Test2/API.pm", LogPattern("^$"), LogPattern("^$"), false, true},
       // The reporters `default`, `verbose` and `dot`.
       {"/vitest/dist/", LogPattern("^ ❯ .*\\([0-9]+ tests?[ )]|^ +× [^\n]+ > |^[·*-]*x[·*x-]*$"),

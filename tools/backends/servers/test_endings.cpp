@@ -84,7 +84,7 @@ bool has_unsummarized_go_message(const std::vector<std::string>& lines) {
   static const LogPattern start("^=== (RUN|CONT|NAME) +([^/]+)(/.*)?$"),
       message("^    [^ ]+\\.go:[0-9]+: "), outcome("^--- [A-Z]+: ([^ ]+)");
   std::set<std::string> pending;
-  std::string parent;  // Of the running subtest, or empty.
+  std::string parent;  // The name of the test whose subtest is running, or empty.
   bool has_message = false;
   for (const std::string& line : lines) {
     if (const std::vector<std::string> parts = start.groups(line); !parts.empty()) {
