@@ -2,49 +2,18 @@
 
 #include <algorithm>
 
+#include "tools/backends/servers/prove_output.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 
 namespace ordeal::tools {
 
-// A runner is identified by its files, because a script may call it as a library.
-struct RunnerProgress::RunnerSpec {
-  std::string_view library;  // A part of the path of a file that it loads.
-  // Matches a write that marks a failure. Runners flush each mark, so it ends a write even amid the
-  // output of tests.
-  LogPattern mark;
-  LogPattern summary;                   // Matches a line.
-  bool begins_with_empty_line = false;  // Its other formats show no progress.
-  bool writes_tap = false;              // It is prove, or a test file of Perl.
-};
-
 namespace {
-
-bool runs_node_tests(const sim::process::RunningProcess& process) {
-  return process.name == "node" && std::ranges::any_of(process.arguments, [](const auto& each) {
-           return each == "--test" || each.starts_with("--test-reporter");
-         });
-}
 
 // Runners give these variables to their tests.
 bool is_started_by_test(const sim::process::ExecutedProgram& program) {
   static const LogPattern variable("^(PYTEST_CURRENT_TEST|TEST2_ACTIVE|(JEST|VITEST)_WORKER_ID)=");
   return std::ranges::any_of(program.environment,
                              [](const std::string& each) { return !!variable.match(each); });
-}
-
-// Returns true if `bytes` are the mark of `prove -v` for a file whose TAP names each failure. That
-// file is the last in `earlier_text`.
-bool is_explained_by_tap(std::string_view bytes, std::string_view earlier_text) {
-  static const LogPattern todo("# *[Tt][Oo][Dd][Oo]"),
-      end_of_file("^Failed [0-9]+/[0-9]+ subtests"),
-      count("^(Dubious, test returned|Failed) ([0-9]+)");
-  const std::vector<std::string> mark = count.groups(without_colors(std::string(bytes)));
-  if (mark.empty()) return false;
-  const std::vector<std::string> lines = visible_lines(earlier_text);
-  int failures = 0;
-  for (auto line = lines.rbegin(); line != lines.rend() && !end_of_file.match(*line); ++line)
-    failures += line->starts_with("not ok ") && !todo.match(*line);
-  return mark[2] == std::to_string(failures);
 }
 
 void add(UnsummarizedFailures& sum, const UnsummarizedFailures& more) {
@@ -64,38 +33,17 @@ void RunnerProgress::identify(int process, const RunnerSpec& spec) {
 }
 
 void RunnerProgress::on_file_read(const std::string& path, int process) {
-  static const RunnerSpec specs[] = {
-      {"/_pytest/",
-       LogPattern("(^|[]a-z0-9 .,:)\n])[FE]((" + std::string(kPytestPosition) + ")\n?)?$"),
-       LogPattern("^=+ (FAILURES|ERRORS|short test summary)|^(=+ )?[0-9]+ "
-                  "x?(passed|failed|errors?|skipped)(, [0-9]+ [a-z ]+)* in [0-9.]+ ?s")},
-      {"/unittest/__", LogPattern("^[FE]$"), LogPattern("^Ran [0-9]+ tests? in ")},
-      {"/rspec/core/", LogPattern("^F$| \\(FAILED - [0-9]+\\)\n?$"),
-       LogPattern("^[0-9]+ examples?, [0-9]+ failure")},
-      {"/lib/minitest", LogPattern("(^|\n)[FE]$"),
-       LogPattern("^[0-9]+ (runs|tests), [0-9]+ assertions")},
-      {"/TAP/Harness.pm", LogPattern("^Dubious, test returned |^Failed [0-9]+/[0-9]+ subtests"),
-       LogPattern("^Test Summary Report$|^Result: "), false, true},
-      // A Perl test file has neither marks nor a summary; its TAP lists the failures.
-      {"/Test2/API.pm", LogPattern("^$"), LogPattern("^$"), false, true},
-      // The reporters `default`, `verbose` and `dot`.
-      {"/vitest/dist/", LogPattern("^ ❯ .*\\([0-9]+ tests?[ )]|^ +× [^\n]+ > |^[·*-]*x[·*x-]*$"),
-       LogPattern("^ *Test Files ")},
-      // The reporters `spec` and `list` number the failures, and `dot` prints `!`.
-      {"/mocha/lib/reporters/", LogPattern("^  +[0-9]+\\) [^\n]*\n$|^!$"),
-       LogPattern("^  [0-9]+ passing( \\(|$)|^  \"stats\": [{]|^<testsuite |^# tests "), true},
-      // Its parent reports the results.
-      {"/mocha/lib/nodejs/worker", LogPattern("^$"), LogPattern("^")}};
-  for (const RunnerSpec& spec : specs) {
+  for (const RunnerSpec& spec : runner_specs()) {
     if (path.find(spec.library) != path.npos) identify(process, spec);
   }
 }
 
 void RunnerProgress::on_output(int number, std::string_view bytes, int process) {
-  // The reporter `dot` of `node --test` is built in, so no file identifies it.
-  static const RunnerSpec node{"", LogPattern("^X$"),
-                               LogPattern("^Failed tests:$|^(ℹ|#|\t<!--) tests [0-9]")};
-  if (bytes == "X" && runs_node_tests(find_process_(process))) identify(process, node);
+  if (bytes == "X") {
+    const sim::process::RunningProcess writer = find_process_(process);
+    if (const RunnerSpec* spec = builtin_runner({writer.name, writer.arguments}))
+      identify(process, *spec);
+  }
   const auto entry = running_.find(process);
   if (entry == running_.end()) return;
   Runner& runner = entry->second;
@@ -147,23 +95,12 @@ void RunnerProgress::on_child_exit(const sim::process::ChildExit& child) {
 
 // A wrapper may stand between prove and the file, so the parent does not identify prove.
 void RunnerProgress::add_test_file(const Runner& file, const Invocation& invocation) {
-  using enum ReportedTest::Result;
-  static const LogPattern result("^(ok|not ok) ([0-9]+)"),
-      directive("# *([Ss][Kk][Ii][Pp]|[Tt][Oo][Dd][Oo])");
   for (auto& [id, runner] : running_) {
     if (runner.writes_tap()) runner.nested.push_back(invocation);
   }
-  const auto& [arguments, environment, folder] = invocation;
-  const auto path =
-      std::ranges::find_if(arguments, [](auto& each) { return each.ends_with(".t"); });
-  const auto stream = file.streams.find(kRedirected);
-  if (path == arguments.end() || stream == file.streams.end()) return;
-  prove_results_.push_back({*path, "", skipped});
-  for (const std::string& line : visible_lines(stream->second.text)) {
-    const std::vector<std::string> parts = result.groups(line);
-    if (parts.empty() || (parts[1] != "ok" && !directive.match(line))) continue;
-    prove_results_.push_back(
-        {"test " + parts[2] + " of " + *path, "", directive.match(line) ? skipped : passed});
+  if (const auto stream = file.streams.find(kRedirected); stream != file.streams.end()) {
+    std::ranges::copy(unlisted_prove_results(std::get<0>(invocation), stream->second.text),
+                      std::back_inserter(prove_results_));
   }
 }
 
@@ -195,27 +132,17 @@ bool RunnerProgress::Runner::writes_tap() const {
 }
 
 UnsummarizedFailures RunnerProgress::Runner::failures() const {
-  static const LogPattern diagnostic("^# +Failed test( '(.*)'$| at )");
-  TestReport tap;
-  std::vector<ReportedTest> diagnosed;
   UnsummarizedFailures sum;
+  std::vector<std::vector<std::string>> outputs;
   for (const auto& [number, stream] : streams) {
     const std::vector<std::string> lines = visible_lines(stream.text);
     UnsummarizedFailures own = unsummarized_failures(lines);
     add(own, {stream.outcomes.failures()});
     own.has_unnamed = stream.marks > 0;
     add(sum, own);
-    if (!writes_tap()) continue;
-    read_tap(lines, tap);
-    for (const std::string& line : lines) {
-      if (const auto parts = diagnostic.groups(line); !parts.empty())
-        diagnosed.push_back({parts[2]});
-    }
+    outputs.push_back(lines);
   }
-  // Test2 writes its TAP through another descriptor, which is not observed if it is a file.
-  sum.tap = tap.cases.empty() ? diagnosed : tap.cases;
-  std::erase_if(sum.tap,
-                [](const auto& test) { return test.result != ReportedTest::Result::failed; });
+  if (writes_tap()) sum.tap = failed_perl_tests(outputs);
   return sum;
 }
 

@@ -13,6 +13,7 @@
 
 #include "sim/process/host.hpp"
 #include "tools/backends/servers/pytest_outcomes.hpp"
+#include "tools/backends/servers/runner_specs.hpp"
 #include "tools/backends/servers/test_endings.hpp"
 
 namespace ordeal::tools {
@@ -35,13 +36,10 @@ class RunnerProgress {
   /// command has later succeeded, with the same environment and in the same folder.
   UnsummarizedFailures failures() const;
 
-  /// Returns the passed and skipped tests that prove does not list, named as in
-  /// read_prove_summary(). It covers the files that load Test2, and has a skipped entry with the
-  /// name of each.
+  /// Returns the unlisted_prove_results() of the files that have loaded Test2 and have ended.
   const std::vector<ReportedTest>& prove_results() const { return prove_results_; }
 
  private:
-  struct RunnerSpec;
   using Invocation = std::tuple<std::vector<std::string>, std::vector<std::string>, std::string>;
 
   // The output since the last summary.

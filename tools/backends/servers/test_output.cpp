@@ -7,6 +7,7 @@
 
 #include "tools/backends/servers/assertion_sites.hpp"
 #include "tools/backends/servers/javascript_runners.hpp"
+#include "tools/backends/servers/prove_output.hpp"
 #include "tools/backends/servers/test_endings.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -79,7 +80,6 @@ struct OutputPatterns {
   LogPattern passed_file{"✓ .*\\([0-9]+ tests?[ )]"};  // Vitest
   LogPattern fixture_name{"^(setUp|tearDown|the suite$)|\\.py$|\\(teardown\\)$"};
   LogPattern mocha_hook{"^\"(before|after) (all|each)\" hook.* for \"(.*)\"$"};
-  LogPattern prove_test{"^test [0-9]+ of (.+\\.t)$"};
   LogPattern unittest_count{"^Ran ([0-9]+) tests? in "};
   LogPattern unittest_skips{"^OK \\(skipped=([0-9]+)\\)"};
   LogPattern unittest_pass{"^[.sx]*\\.[.sx]*$| \\.\\.\\. ok$"};
@@ -311,12 +311,7 @@ bool TestOutput::has_passed(const protocols::ViolationKey& wanted, bool runs_all
   if (!results.empty()) return results == std::set{ReportedTest::Result::passed};
   if (const Lines parts = patterns.mocha_hook.groups(name); !parts.empty())
     return failed.empty() && has_passed({parts[3], wanted.cause}, runs_all);
-  if (const auto file = patterns.prove_test.match(name)) {
-    // `cases` has the file if it has all of its results.
-    return !has_test(cases, {*file}) && std::ranges::any_of(lines, [&](const std::string& line) {
-      return line.find(*file + " .") != line.npos && line.find(". ok") != line.npos;
-    });
-  }
+  if (const auto verdict = has_passed_with_file(name, cases, lines)) return *verdict;
   if (patterns.fixture_name.match(name))  // It is listed only if it fails.
     return failed.empty() && !has_match(lines, patterns.skips);
   const auto is_plain_failure = [&](const ReportedTest& test) {

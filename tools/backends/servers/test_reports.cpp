@@ -243,38 +243,6 @@ void read_tap(const std::vector<std::string>& lines, TestReport& report) {
   check_tap_plans(lines, report);
 }
 
-void read_prove_summary(const std::vector<std::string>& lines, TestReport& report) {
-  constexpr std::uint64_t kRangeMax = 1'000;
-  static const LogPattern heading("^([^ ]+) +\\(Wstat: .* Failed: [0-9]+\\)"),
-      list("^  Failed tests?: +([-0-9, ]+)$"), more("^ +([0-9][-0-9, ]*)$"),
-      tap("^((not )?ok |1\\.\\.|TAP version|# )"), verbose("^[^ ]+ \\.\\.+ ?$"),
-      abnormal("^  (Parse errors|Non-zero wait status):");
-  // With -v, it has printed the TAP of each file after a line with only the file's name.
-  const auto is_verbose = [](const std::string& name, const std::string& next) {
-    return verbose.match(name) && tap.match(next);
-  };
-  if (report.is_present && std::ranges::adjacent_find(lines, is_verbose) != lines.end()) return;
-  std::string file;
-  bool is_in_list = false;
-  for (auto line = std::ranges::find(lines, "Test Summary Report"); line != lines.end(); ++line) {
-    file = heading.match(*line).value_or(file);
-    report.is_incomplete |=
-        abnormal.match(*line) || (heading.match(*line) && line->ends_with(" Failed: 0)") &&
-                                  line->find("(Wstat: 0 ") == line->npos);
-    std::optional<std::string> ranges = list.match(*line);
-    if (!ranges && is_in_list) ranges = more.match(*line);
-    is_in_list = ranges.has_value();
-    for (const std::string& range : split_at(ranges.value_or(""), ',')) {
-      char* end = nullptr;
-      const std::uint64_t first = std::strtoull(range.c_str(), &end, 10);
-      const std::uint64_t last = *end == '-' ? std::strtoull(end + 1, nullptr, 10) : first;
-      for (std::uint64_t number = first; number > 0 && number <= last && number - first < kRangeMax;
-           ++number)
-        report.cases.push_back({"test " + std::to_string(number) + " of " + file});
-    }
-  }
-}
-
 // Only the summary shows whether a test has failed for good, because of `--repeat until-pass`.
 void read_ctest(const std::vector<std::string>& lines, TestReport& report) {
   static const LogPattern outcome(

@@ -61,8 +61,6 @@ struct TestReport {
 void read_junit(const std::string& text, TestReport& report);
 /// Reads the Test Anything Protocol, versions 12 to 14, and the similar `spec` format of Node.js.
 void read_tap(const std::vector<std::string>& lines, TestReport& report);
-/// Reads the summary of Perl's `prove`, which gives only the files and numbers of the failed tests.
-void read_prove_summary(const std::vector<std::string>& lines, TestReport& report);
 /// Reads the output of GoogleTest. A test has one case for each of its failed assertions.
 void read_googletest(const std::vector<std::string>& lines, TestReport& report);
 /// Reads the output of CTest.

@@ -1,0 +1,111 @@
+#include "tools/backends/servers/prove_output.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+
+#include "tools/backends/supervisor/log_pattern.hpp"
+#include "tools/core/support/text.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+std::string prove_name(const std::string& number, const std::string& file) {
+  return "test " + number + " of " + file;
+}
+
+}  // namespace
+
+void read_prove_summary(const std::vector<std::string>& lines, TestReport& report) {
+  constexpr std::uint64_t kRangeMax = 1'000;
+  static const LogPattern heading("^([^ ]+) +\\(Wstat: .* Failed: [0-9]+\\)"),
+      list("^  Failed tests?: +([-0-9, ]+)$"), more("^ +([0-9][-0-9, ]*)$"),
+      tap("^((not )?ok |1\\.\\.|TAP version|# )"), verbose("^[^ ]+ \\.\\.+ ?$"),
+      abnormal("^  (Parse errors|Non-zero wait status):");
+  // With -v, it has printed the TAP of each file after a line with only the file's name.
+  const auto is_verbose = [](const std::string& name, const std::string& next) {
+    return verbose.match(name) && tap.match(next);
+  };
+  if (report.is_present && std::ranges::adjacent_find(lines, is_verbose) != lines.end()) return;
+  std::string file;
+  bool is_in_list = false;
+  for (auto line = std::ranges::find(lines, "Test Summary Report"); line != lines.end(); ++line) {
+    file = heading.match(*line).value_or(file);
+    report.is_incomplete |=
+        abnormal.match(*line) || (heading.match(*line) && line->ends_with(" Failed: 0)") &&
+                                  line->find("(Wstat: 0 ") == line->npos);
+    std::optional<std::string> ranges = list.match(*line);
+    if (!ranges && is_in_list) ranges = more.match(*line);
+    is_in_list = ranges.has_value();
+    for (const std::string& range : split_at(ranges.value_or(""), ',')) {
+      char* end = nullptr;
+      const std::uint64_t first = std::strtoull(range.c_str(), &end, 10);
+      const std::uint64_t last = *end == '-' ? std::strtoull(end + 1, nullptr, 10) : first;
+      for (std::uint64_t number = first; number > 0 && number <= last && number - first < kRangeMax;
+           ++number)
+        report.cases.push_back({prove_name(std::to_string(number), file)});
+    }
+  }
+}
+
+std::vector<ReportedTest> unlisted_prove_results(const std::vector<std::string>& arguments,
+                                                 std::string_view tap) {
+  using enum ReportedTest::Result;
+  static const LogPattern result("^(ok|not ok) ([0-9]+)"),
+      directive("# *([Ss][Kk][Ii][Pp]|[Tt][Oo][Dd][Oo])");
+  const auto path =
+      std::ranges::find_if(arguments, [](auto& each) { return each.ends_with(".t"); });
+  if (path == arguments.end()) return {};
+  std::vector<ReportedTest> results = {{*path, "", skipped}};
+  for (const std::string& line : visible_lines(tap)) {
+    const std::vector<std::string> parts = result.groups(line);
+    if (parts.empty() || (parts[1] != "ok" && !directive.match(line))) continue;
+    results.push_back({prove_name(parts[2], *path), "", directive.match(line) ? skipped : passed});
+  }
+  return results;
+}
+
+std::optional<bool> has_passed_with_file(const std::string& name,
+                                         const std::vector<ReportedTest>& cases,
+                                         const std::vector<std::string>& lines) {
+  static const LogPattern test("^test [0-9]+ of (.+\\.t)$");
+  const std::optional<std::string> file = test.match(name);
+  if (!file) return std::nullopt;
+  // `cases` has the file if it has all of its results.
+  return !has_test(cases, {*file}) && std::ranges::any_of(lines, [&](const std::string& line) {
+    return line.find(*file + " .") != line.npos && line.find(". ok") != line.npos;
+  });
+}
+
+std::vector<ReportedTest> failed_perl_tests(const std::vector<std::vector<std::string>>& streams) {
+  static const LogPattern diagnostic("^# +Failed test( '(.*)'$| at )");
+  TestReport tap;
+  std::vector<ReportedTest> diagnosed;
+  for (const std::vector<std::string>& lines : streams) {
+    read_tap(lines, tap);
+    for (const std::string& line : lines) {
+      if (const auto parts = diagnostic.groups(line); !parts.empty())
+        diagnosed.push_back({parts[2]});
+    }
+  }
+  // Test2 writes its TAP through another descriptor, which is not observed if it is a file.
+  if (tap.cases.empty()) return diagnosed;
+  std::erase_if(tap.cases, [](const ReportedTest& test) {
+    return test.result != ReportedTest::Result::failed;
+  });
+  return tap.cases;
+}
+
+bool is_explained_by_tap(std::string_view bytes, std::string_view earlier_text) {
+  static const LogPattern todo("# *[Tt][Oo][Dd][Oo]"),
+      end_of_file("^Failed [0-9]+/[0-9]+ subtests"),
+      count("^(Dubious, test returned|Failed) ([0-9]+)");
+  const std::vector<std::string> mark = count.groups(without_colors(std::string(bytes)));
+  if (mark.empty()) return false;
+  const std::vector<std::string> lines = visible_lines(earlier_text);
+  int failures = 0;
+  for (auto line = lines.rbegin(); line != lines.rend() && !end_of_file.match(*line); ++line)
+    failures += line->starts_with("not ok ") && !todo.match(*line);
+  return mark[2] == std::to_string(failures);
+}
+
+}  // namespace ordeal::tools
