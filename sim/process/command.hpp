@@ -83,6 +83,8 @@ struct Command {
   std::function<void(const std::string& path, int process)> on_file_created = {};
   /// Likewise, for each read(2) from a file of the file system.
   std::function<void(const std::string& path, int process)> on_file_read = {};
+  /// Likewise, whenever a process begins a program, including the first one, whose `parent` is 0.
+  std::function<void(const ExecutedProgram&, int process, int parent)> on_program_start = {};
   /// Likewise, for each read(2) from a pipe.
   std::function<void(std::string_view bytes, int process)> on_piped_input = {};
   /// Likewise, for each write(2) to a standard output or error that has been redirected to a pipe,

@@ -74,9 +74,8 @@ TEST_CASE("the marks of Vitest, prove and the dots of Node.js count until their 
   }
   CHECK(has_unnamed_failure("/perl/TAP/Harness.pm", {{1, "Failed 1/2 subtests "}}, {3}));
   for (const std::string argument : {"--test", "load.js"}) {
-    RunnerProgress progress([&](int) {
-      return sim::process::RunningProcess{"node", ".", {"node", argument}};
-    });
+    RunnerProgress progress;
+    progress.on_program_start({"node", {"node", argument}}, 2, 0);
     progress.on_output(1, "X", 2);
     CHECK(progress.failures().has_unnamed == (argument == "--test"));
     progress.on_output(1, "\nℹ tests 2\n", 2);
@@ -165,7 +164,8 @@ TEST_CASE("a summary accounts only for the marks before it") {
 
 TEST_CASE("a script may repeat a runner that has died until it succeeds") {
   const char* folder = "a";
-  RunnerProgress progress([&](int) { return sim::process::RunningProcess{"python3", folder}; });
+  RunnerProgress progress([&](int) { return folder; },
+                          [](const std::string&) { return std::nullopt; });
   const auto run = [&](const char* suite, const char* variable, const char* output, int code) {
     progress.on_file_read("/lib/unittest/__init__.py", 2);
     progress.on_output(2, output, 2);

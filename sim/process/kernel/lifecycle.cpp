@@ -106,6 +106,8 @@ void prepare_program(GuestKernel& kernel, Thread& thread) {
     return items;
   };
   process.program = {binary.filename(), read_list("cmdline"), read_list("environ")};
+  if (const auto& notify = process.job->command.on_program_start)
+    notify(process.program, process.id, process.parent);
   process.code = {};
   process.alone_since = kernel.clock.monotonic();
   add_code(kernel, thread, 0, ~Address{0});

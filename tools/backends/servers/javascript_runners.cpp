@@ -101,11 +101,27 @@ void read_jest(const std::vector<std::string>& lines, TestReport& report) {
 }
 
 bool has_skipped_javascript_test(const std::vector<std::string>& lines, const std::string& name) {
-  static const LogPattern skipped("^  +(-|○ skipped) (.+)$");
+  static const LogPattern skipped("^  +(-|○ skipped) (.+)$"),
+      unlisted(R"(^\["end",.*"pending":[1-9])");
   return std::ranges::any_of(lines, [&](const std::string& line) {
     const std::vector<std::string> parts = skipped.groups(line);
-    return !parts.empty() && parts[2] == name;
+    return (!parts.empty() && parts[2] == name) || unlisted.match(line);
   });
+}
+
+bool has_run_suite_of_hook(const std::string& name, const std::vector<std::string>& lines,
+                           const std::vector<ReportedTest>& cases) {
+  static const LogPattern hook("^\"(before|after) all\" hook.* in \"(.+)\"$"),
+      title("^(  )+([^ ].*)$");
+  const std::vector<std::string> parts = hook.groups(name);
+  if (parts.empty()) return false;
+  const auto is_title = [&](const std::string& line) {
+    const std::vector<std::string> found = title.groups(line);
+    return !found.empty() && found[2] == parts[2];
+  };
+  const auto is_in_suite = [&](const ReportedTest& test) { return has_word(test.suite, parts[2]); };
+  return parts[2] == "{root}" || std::ranges::any_of(lines, is_title) ||
+         std::ranges::any_of(cases, is_in_suite);
 }
 
 std::optional<std::string> javascript_file(const std::string& line) {

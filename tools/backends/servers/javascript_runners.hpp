@@ -21,8 +21,14 @@ void read_mocha_json(const std::vector<std::string>& lines, TestReport& report);
 /// that cannot be run counts as a test.
 void read_jest(const std::vector<std::string>& lines, TestReport& report);
 
-/// Returns true if Mocha or Jest lists a test with this name as skipped, in any suite.
+/// Returns true if Mocha or Jest lists a test with this name as skipped, in any suite, or if
+/// Mocha's `json-stream`, which does not list them, counts any.
 bool has_skipped_javascript_test(const std::vector<std::string>& lines, const std::string& name);
+
+/// Returns true if `name` is that of a hook of Mocha in a suite without tests of its own, and the
+/// `lines` or the `cases` show that the suite has run.
+bool has_run_suite_of_hook(const std::string& name, const std::vector<std::string>& lines,
+                           const std::vector<ReportedTest>& cases);
 
 /// Returns the file whose result Jest or Vitest reports in `line`, if any.
 std::optional<std::string> javascript_file(const std::string& line);

@@ -21,32 +21,49 @@ void add(UnsummarizedFailures& sum, const UnsummarizedFailures& more) {
   sum.tap.insert(sum.tap.end(), more.tap.begin(), more.tap.end());
   sum.has_unnamed |= more.has_unnamed;
   sum.has_died |= more.has_died;
+  sum.may_be_withheld |= more.may_be_withheld;
 }
 
 }  // namespace
 
 void RunnerProgress::identify(int process, const RunnerSpec& spec) {
-  const auto [entry, is_new] = running_.try_emplace(process);
-  Runner& runner = entry->second;
-  if (is_new) runner.folder = find_process_(process).folder;
+  Process& runner = running_[process];
+  if (runner.specs.empty()) runner.folder = find_folder_(process);
   if (std::ranges::count(runner.specs, &spec) == 0) runner.specs.push_back(&spec);
 }
 
+void RunnerProgress::on_program_start(const sim::process::ExecutedProgram& program, int process,
+                                      int parent) {
+  const auto is_sibling = [&](const auto& each) {
+    return each.first != process && each.second.parent == parent;
+  };
+  if (const auto entry = running_.find(parent); entry != running_.end())
+    entry->second.has_concurrent_children |= std::ranges::any_of(running_, is_sibling);
+  running_[process].program = program;
+  running_[process].parent = parent;
+  if (const RunnerSpec* spec = builtin_runner(program)) identify(process, *spec);
+}
+
 void RunnerProgress::on_file_read(const std::string& path, int process) {
-  for (const RunnerSpec& spec : runner_specs()) {
-    if (path.find(spec.library) != path.npos) identify(process, spec);
+  for (const std::string_view library : runner_libraries()) {
+    if (path.find(library) == path.npos || !running_[process].libraries.insert(library).second)
+      continue;
+    libraries_.insert(library);
+    for (const RunnerSpec& spec : runner_specs()) {
+      if (std::ranges::count(spec.libraries, library) != 0) identify(process, spec);
+    }
   }
 }
 
+void RunnerProgress::on_file_created(const std::string& path, int process) {
+  running_[process].has_created_file |= !path.starts_with("/dev/null");
+  if (is_report_name(path)) running_[process].reports.insert(path);
+}
+
 void RunnerProgress::on_output(int number, std::string_view bytes, int process) {
-  if (bytes == "X") {
-    const sim::process::RunningProcess writer = find_process_(process);
-    if (const RunnerSpec* spec = builtin_runner({writer.name, writer.arguments}))
-      identify(process, *spec);
-  }
   const auto entry = running_.find(process);
-  if (entry == running_.end()) return;
-  Runner& runner = entry->second;
+  if (entry == running_.end() || entry->second.specs.empty()) return;
+  Process& runner = entry->second;
   Stream& stream = runner.streams[number];
   runner.has_written_empty_line |= bytes == "\n";
   // Without buffering, print("F") and print(name, "F") write each argument separately.
@@ -64,7 +81,14 @@ void RunnerProgress::on_output(int number, std::string_view bytes, int process) 
 
   if (bytes.find('\n') == bytes.npos) return;
   const std::size_t begin = text.substr(0, text.size() - bytes.size()).rfind('\n') + 1;
-  if (!runner.has_summary_in(text.substr(begin, text.rfind('\n') - begin))) return;
+  if (runner.has_summary_in(text.substr(begin, text.rfind('\n') - begin))) end_summary(runner);
+}
+
+// `go test` prints the output of its packages in order, so one that hangs holds back the others.
+void RunnerProgress::end_summary(Process& runner) {
+  const auto parent = running_.find(runner.parent);
+  if (parent != running_.end() && parent->second.program.name == "go")
+    add(parent->second.buffered, {runner.failures().tests});
   runner.has_summary = true;
   runner.streams.clear();
   for (const Invocation& each : std::exchange(runner.nested, {})) ended_.erase(each);
@@ -73,28 +97,33 @@ void RunnerProgress::on_output(int number, std::string_view bytes, int process) 
 void RunnerProgress::on_child_exit(const sim::process::ChildExit& child) {
   const auto entry = running_.extract(child.id);
   if (!entry) return;
-  Runner& runner = entry.mapped();
+  Process& runner = entry.mapped();
+  const Invocation invocation{child.program.arguments, child.program.environment, runner.folder};
+  if (child.status.signal != 0 && !runner.buffered.tests.empty())
+    add(ended_[invocation], runner.buffered);
+  if (runner.specs.empty()) return;
   // CTest interprets the output of its children itself, and so does a test.
   if (child.parent_name == "ctest" || is_started_by_test(child.program))
     runner.streams.erase(kRedirected);
   // The quietest format of pytest ends with its progress.
   const auto is_complete = [](const auto& each) { return each.second.text.ends_with("[100%]\n"); };
-  const Invocation invocation{child.program.arguments, child.program.environment, runner.folder};
   if (runner.writes_tap() && !runner.has_summary) add_test_file(runner, invocation);
   if ((runner.has_summary || runner.writes_tap()) && child.status.is_success()) {
     ended_.erase(invocation);
   } else if (child.status.code != 1 || std::ranges::none_of(runner.streams, is_complete)) {
     add(ended_[invocation], runner.failures());
+    ended_[invocation].may_be_withheld |= !child.status.is_success() && withholds_results(runner);
     // A parent that has shown no progress may be a script that only imports a runner.
     const auto parent = running_.find(child.parent);
-    if (parent != running_.end() && !parent->second.streams.empty() &&
+    if (parent != running_.end() &&
+        (!parent->second.streams.empty() || is_runner_command(parent->second.program)) &&
         runner.streams.size() == runner.streams.count(kRedirected))
       parent->second.nested.push_back(invocation);
   }
 }
 
 // A wrapper may stand between prove and the file, so the parent does not identify prove.
-void RunnerProgress::add_test_file(const Runner& file, const Invocation& invocation) {
+void RunnerProgress::add_test_file(const Process& file, const Invocation& invocation) {
   for (auto& [id, runner] : running_) {
     if (runner.writes_tap()) runner.nested.push_back(invocation);
   }
@@ -107,11 +136,45 @@ void RunnerProgress::add_test_file(const Runner& file, const Invocation& invocat
 UnsummarizedFailures RunnerProgress::failures() const {
   UnsummarizedFailures sum;
   for (const auto& [invocation, failures] : ended_) add(sum, failures);
-  for (const auto& [id, runner] : running_) add(sum, runner.failures());
+  for (const auto& [id, process] : running_) {
+    UnsummarizedFailures own = process.failures();
+    // prove holds back the last line of a test file until it has read the next.
+    if (std::ranges::count(process.program.environment, "TEST_VERBOSE=1") != 0)
+      add(own, {std::exchange(own.tap, {})});
+    own.may_be_withheld = withholds_results(process);
+    add(sum, own);
+    add(sum, process.buffered);
+  }
   return sum;
 }
 
-bool RunnerProgress::Runner::is_mark(std::string_view bytes) const {
+bool RunnerProgress::withholds_results(const Process& runner) const {
+  const auto is_written = [this](const std::string& report) {
+    return read_file_(report).value_or("").find("</testsuite") != std::string::npos;
+  };
+  if (runner.specs.empty() || runner.has_summary || is_started_by_test(runner.program) ||
+      std::ranges::any_of(runner.reports, is_written))
+    return false;
+  const auto read_file = [&](const std::string& path) {
+    return read_file_(path.starts_with('/') ? path : runner.folder + '/' + path);
+  };
+  RunnerFacts facts{.program = runner.program,
+                    .has_created_file = runner.has_created_file,
+                    .has_concurrent_children = runner.has_concurrent_children,
+                    .libraries = runner.libraries,
+                    .command_libraries = libraries_,
+                    .read_file = read_file};
+  if (const auto parent = running_.find(runner.parent); parent != running_.end()) {
+    if (parent->second.program.name == "ctest") return false;  // The runner is one of its tests.
+    facts.is_nested = std::ranges::count(parent->second.specs, runner.specs.front()) != 0;
+  }
+  for (const auto& [number, stream] : runner.streams) facts.output += stream.text;
+  return std::ranges::any_of(runner.specs, [&](const RunnerSpec* spec) {
+    return spec->withholds_results != nullptr && spec->withholds_results(facts);
+  });
+}
+
+bool RunnerProgress::Process::is_mark(std::string_view bytes) const {
   constexpr std::size_t kBytesMax = 4096;
   const std::string end =
       without_colors(std::string(bytes.substr(bytes.size() - std::min(bytes.size(), kBytesMax))));
@@ -120,19 +183,20 @@ bool RunnerProgress::Runner::is_mark(std::string_view bytes) const {
   });
 }
 
-bool RunnerProgress::Runner::has_summary_in(std::string_view text) const {
+bool RunnerProgress::Process::has_summary_in(std::string_view text) const {
   return std::ranges::any_of(visible_lines(text), [&](const std::string& line) {
     return std::ranges::any_of(
         specs, [&](const RunnerSpec* spec) { return spec->summary.match(line).has_value(); });
   });
 }
 
-bool RunnerProgress::Runner::writes_tap() const {
+bool RunnerProgress::Process::writes_tap() const {
   return std::ranges::any_of(specs, &RunnerSpec::writes_tap);
 }
 
-UnsummarizedFailures RunnerProgress::Runner::failures() const {
+UnsummarizedFailures RunnerProgress::Process::failures() const {
   UnsummarizedFailures sum;
+  TestReport report;
   std::vector<std::vector<std::string>> outputs;
   for (const auto& [number, stream] : streams) {
     const std::vector<std::string> lines = visible_lines(stream.text);
@@ -140,8 +204,14 @@ UnsummarizedFailures RunnerProgress::Runner::failures() const {
     add(own, {stream.outcomes.failures()});
     own.has_unnamed = stream.marks > 0;
     add(sum, own);
+    for (const RunnerSpec* spec : specs) {
+      if (spec->read != nullptr) spec->read(lines, report);
+    }
     outputs.push_back(lines);
   }
+  std::ranges::copy_if(report.cases, std::back_inserter(sum.tests), [](const ReportedTest& test) {
+    return test.result == ReportedTest::Result::failed;
+  });
   if (writes_tap()) sum.tap = failed_perl_tests(outputs);
   return sum;
 }

@@ -5,13 +5,14 @@
 
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <tuple>
 #include <utility>
 #include <vector>
 
-#include "sim/process/host.hpp"
+#include "sim/process/command.hpp"
 #include "tools/backends/servers/pytest_outcomes.hpp"
 #include "tools/backends/servers/runner_specs.hpp"
 #include "tools/backends/servers/test_endings.hpp"
@@ -23,12 +24,17 @@ class RunnerProgress {
   /// The stream number for the bytes of Command::on_redirected_output.
   static constexpr int kRedirected = 0;
 
-  using FindProcess = std::function<sim::process::RunningProcess(int)>;
-  explicit RunnerProgress(FindProcess find_process) : find_process_(std::move(find_process)) {}
-  RunnerProgress() : RunnerProgress([](int) { return sim::process::RunningProcess{}; }) {}
+  /// Returns the current folder of a process, relative to that of the FileReader.
+  using FindFolder = std::function<std::string(int process)>;
+  RunnerProgress(FindFolder find_folder, FileReader read_file)
+      : find_folder_(std::move(find_folder)), read_file_(std::move(read_file)) {}
+  RunnerProgress()
+      : RunnerProgress([](int) { return "."; }, [](const std::string&) { return std::nullopt; }) {}
 
   /// These receive the callbacks of sim::process::Command that have the same names.
+  void on_program_start(const sim::process::ExecutedProgram& program, int process, int parent);
   void on_file_read(const std::string& path, int process);
+  void on_file_created(const std::string& path, int process);
   void on_output(int stream, std::string_view bytes, int process);
   void on_child_exit(const sim::process::ChildExit& child);
 
@@ -51,13 +57,22 @@ class RunnerProgress {
     bool may_be_printing = false;    // The last write was a mark, or an argument of print().
   };
 
-  struct Runner {
+  // Any process of the command. It is a runner if it has `specs`.
+  struct Process {
+    sim::process::ExecutedProgram program;
+    int parent = 0;
+    std::set<std::string_view> libraries;  // See RunnerFacts, also for the next two.
+    bool has_created_file = false;
+    bool has_concurrent_children = false;
+    std::set<std::string> reports;
     std::vector<const RunnerSpec*> specs;
     std::string folder;
     std::map<int, Stream> streams;
     // The runners that its next summary accounts for: the test files of prove, and those that its
     // tests have started with their output captured.
     std::vector<Invocation> nested;
+    // The failures of its children that `go test` may not have printed yet.
+    UnsummarizedFailures buffered;
     bool has_written_empty_line = false;
     bool has_summary = false;
 
@@ -68,10 +83,14 @@ class RunnerProgress {
   };
 
   void identify(int process, const RunnerSpec& spec);
-  void add_test_file(const Runner& file, const Invocation& invocation);
+  void end_summary(Process& runner);
+  void add_test_file(const Process& file, const Invocation& invocation);
+  bool withholds_results(const Process& runner) const;
 
-  FindProcess find_process_;
-  std::map<int, Runner> running_;  // By process id.
+  FindFolder find_folder_;
+  FileReader read_file_;
+  std::map<int, Process> running_;        // By process id.
+  std::set<std::string_view> libraries_;  // Of all processes so far.
   std::map<Invocation, UnsummarizedFailures> ended_;
   std::vector<ReportedTest> prove_results_;
 };

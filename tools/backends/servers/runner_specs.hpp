@@ -1,29 +1,60 @@
 #pragma once
 // Describes the test runners whose progress RunnerProgress follows.
 
+#include <set>
 #include <span>
+#include <string>
 #include <string_view>
+#include <vector>
 
 #include "sim/process/command.hpp"
+#include "tools/backends/servers/test_reports.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 
 namespace ordeal::tools {
 
+/// The observations of a runner that has not printed its summary.
+struct RunnerFacts {
+  const sim::process::ExecutedProgram& program;
+  std::string output = {};  ///< Of all of its streams.
+  bool has_created_file = false;
+  bool has_concurrent_children = false;
+  bool is_nested = false;  ///< Its parent is the same runner.
+  /// The elements of runner_libraries() that its process has loaded, and those of any process of
+  /// the command.
+  const std::set<std::string_view>& libraries;
+  const std::set<std::string_view>& command_libraries;
+  FileReader read_file;  ///< Relative paths begin at its current folder.
+};
+
 /// A runner is identified by its files, because a script may call it as a library.
 struct RunnerSpec {
-  std::string_view library;  ///< A part of the path of a file that it loads.
+  std::vector<std::string_view> libraries;  ///< Parts of paths. It loads one of these files.
   /// Matches a write that marks a failure. Runners flush each mark, so it ends a write even amid
   /// the output of tests.
   LogPattern mark;
-  LogPattern summary;                   ///< Matches a line.
-  bool begins_with_empty_line = false;  ///< Its other formats show no progress.
+  LogPattern summary;  ///< Matches a line.
+  /// Returns true if a test may have failed without any mark so far. Null if that cannot happen.
+  bool (*withholds_results)(const RunnerFacts&) = nullptr;
+  /// Reads the visible lines of one of its streams, if their format names each test as it ends.
+  void (*read)(const std::vector<std::string>& lines, TestReport& report) = nullptr;
+  bool begins_with_empty_line = false;  ///< Its other formats have no marks.
   bool writes_tap = false;              ///< It is prove, or a test file of Perl.
 };
 
 /// Returns the runners that are identified by their files.
 std::span<const RunnerSpec> runner_specs();
 
+/// Returns the parts of paths that identify a runner or show its mode.
+const std::vector<std::string_view>& runner_libraries();
+
 /// Returns the runner that is built into `program`, or null.
 const RunnerSpec* builtin_runner(const sim::process::ExecutedProgram& program);
+
+/// Returns true if `program` is the command of a test runner, and not a script that calls one.
+bool is_runner_command(const sim::process::ExecutedProgram& program);
+
+/// Returns true if the last summary in the `output` of such a command reports no failure.
+bool ends_with_passing_summary(std::string_view output);
 
 }  // namespace ordeal::tools

@@ -134,13 +134,15 @@ bool has_stopped_early(const std::vector<std::string>& lines) {
 // Sessions may run in parallel, and a filter may remove either kind of ending.
 bool has_unfinished_session(const std::vector<std::string>& lines) {
   static const LogPattern start("= test session starts =+$"), last_test("\\[100%]"),
-      totals("= .* in [0-9.]+ ?s.* =|^Results \\(");
+      totals("= .* in [0-9.]+ ?s.* =|^Results \\("), jest_exit("^  ●  process.exit called with "),
+      jest_totals("^Test Suites: ");
   const auto count = [&](const LogPattern& pattern) {
     return std::ranges::count_if(
         lines, [&](const std::string& line) { return pattern.match(line).has_value(); });
   };
   const auto sessions = count(start);
-  return sessions > 0 && sessions > std::max(count(last_test), count(totals));
+  return (sessions > 0 && sessions > std::max(count(last_test), count(totals))) ||
+         (count(jest_exit) > 0 && count(jest_totals) == 0);
 }
 
 bool ends_within_progress(const std::string& output, const std::string& command) {

@@ -16,7 +16,7 @@ inline constexpr const char* kPytestPosition = " +\\[[ 0-9%/]+]| +[0-9.]+[mu]?s"
 bool has_stopped_early(const std::vector<std::string>& lines);
 
 /// Returns true if a session of pytest has begun, and has neither reached its last test nor printed
-/// its totals, as when a test calls os._exit().
+/// its totals, as when a test calls os._exit(); or if a test has ended Jest with process.exit().
 bool has_unfinished_session(const std::vector<std::string>& lines);
 
 /// Returns true if `output` breaks off in the progress marks of pytest or unittest. Other programs
@@ -29,12 +29,14 @@ bool has_unlisted_failure(const std::vector<std::string>& lines, std::size_t fai
 
 /// The failures in the progress lines of a runner that has hung or died before its summary.
 struct UnsummarizedFailures {
-  std::vector<ReportedTest> tests;  ///< From the verbose formats of pytest and unittest.
+  std::vector<ReportedTest> tests;  ///< From the formats that name each test as it ends.
   bool has_unnamed = false;         ///< Another format has shown a failure.
   /// The output ends within a test of unittest that follows one of `tests`.
   bool has_died = false;
   /// The failures in the TAP of Perl. They count as unnamed unless the visible output has them too.
   std::vector<ReportedTest> tap = {};
+  /// The runner does not show each test as it ends, so one may have failed unseen.
+  bool may_be_withheld = false;
 };
 UnsummarizedFailures unsummarized_failures(const std::vector<std::string>& lines);
 

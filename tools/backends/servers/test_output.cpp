@@ -312,7 +312,8 @@ bool TestOutput::has_passed(const protocols::ViolationKey& wanted, bool runs_all
   if (const Lines parts = patterns.mocha_hook.groups(name); !parts.empty())
     return failed.empty() && has_passed({parts[3], wanted.cause}, runs_all);
   if (const auto verdict = has_passed_with_file(name, cases, lines)) return *verdict;
-  if (patterns.fixture_name.match(name))  // It is listed only if it fails.
+  // These are listed only if they fail.
+  if (patterns.fixture_name.match(name) || has_run_suite_of_hook(name, lines, cases))
     return failed.empty() && !has_match(lines, patterns.skips);
   const auto is_plain_failure = [&](const ReportedTest& test) {
     return runs_all && test.result == ReportedTest::Result::failed && test.name.starts_with("test");
@@ -347,6 +348,7 @@ void TestOutput::add(const UnsummarizedFailures& unsummarized) {
   has_unnamed_failure |= unsummarized.has_unnamed;
   for (const ReportedTest& test : unsummarized.tap) has_unnamed_failure |= !has_test(failed, test);
   is_incomplete |= unsummarized.has_died;
+  may_withhold_failure |= unsummarized.may_be_withheld;
   for (const ReportedTest& test : unsummarized.tests) {
     if (has_test(failed, test)) continue;
     failed.push_back(test);

@@ -3,8 +3,6 @@
 // pytest, unittest, Jest, Vitest, Mocha, RSpec, Minitest and `cargo test`. The exit status decides
 // whether the command has failed; the results name the tests, and show whether any ran.
 
-#include <functional>
-#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -37,20 +35,18 @@ struct TestOutput {
   /// Adds the failures of a runner that has not printed its summary.
   void add(const UnsummarizedFailures& unsummarized);
 
-  std::vector<ReportedTest> cases;   ///< All results that are listed.
-  std::vector<ReportedTest> failed;  ///< Without repetitions.
-  bool has_run_nothing = false;      ///< The runner found no test, or skipped or cached all.
-  bool is_incomplete = false;        ///< See TestReport.
-  bool has_failed_fast = false;      ///< The runner has stopped at a failure, as with `pytest -x`.
-  bool has_unnamed_failure = false;  ///< See UnsummarizedFailures.
+  std::vector<ReportedTest> cases;    ///< All results that are listed.
+  std::vector<ReportedTest> failed;   ///< Without repetitions.
+  bool has_run_nothing = false;       ///< The runner found no test, or skipped or cached all.
+  bool is_incomplete = false;         ///< See TestReport.
+  bool has_failed_fast = false;       ///< The runner has stopped at a failure, as with `pytest -x`.
+  bool has_unnamed_failure = false;   ///< See UnsummarizedFailures.
+  bool may_withhold_failure = false;  ///< See UnsummarizedFailures::may_be_withheld.
   std::size_t report_files = 0;
   std::vector<ExitCause> script_causes;  ///< The failures of the command, apart from its tests.
   std::vector<ExitCause> masked_causes;  ///< See TestSteps::masked_causes().
   std::vector<std::string> lines;        ///< Without colors and empty lines.
 };
-
-/// Returns the contents of a file, or nullopt if it cannot be read.
-using FileReader = std::function<std::optional<std::string>(const std::string& path)>;
 
 /// The files of the node on which a command has run.
 struct TestFiles {

@@ -3,6 +3,8 @@
 // only through them, unless it has failed although none of them has.
 
 #include <cstdint>
+#include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -35,6 +37,9 @@ bool has_test(const std::vector<ReportedTest>& tests, const ReportedTest& wanted
 
 /// Returns the failed test that unittest prints as "NAME (PATH)".
 ReportedTest unittest_case(const std::string& name, const std::string& path);
+
+/// Returns the contents of a file, or nullopt if it cannot be read.
+using FileReader = std::function<std::optional<std::string>(const std::string& path)>;
 
 bool is_report_name(const std::string& path);
 

@@ -344,6 +344,7 @@ void TestRunner::execute(Execution& execution) {
   };
   follow_steps(execution, command);
   follow_progress(execution, command);
+  follow_passed_runners(execution, command);
   request_test_report(command, execution.test->number);
   sim::Future<sim::process::ExitStatus> ended(node);
   command.on_main_exit = [&ended](sim::process::ExitStatus status) { ended.set(status); };

@@ -18,6 +18,7 @@
 
 #include "sim/faults/plan.hpp"
 #include "tools/backends/servers/contact_graph.hpp"
+#include "tools/backends/servers/passed_runners.hpp"
 #include "tools/backends/servers/phase.hpp"
 #include "tools/backends/servers/runner_progress.hpp"
 #include "tools/backends/servers/script_failures.hpp"
@@ -69,6 +70,7 @@ class TestRunner final : public DeploymentPhase {
     MakeFolders make_folders = {};
     std::optional<std::string> output_before_outage = {};  // Set at the first output after one.
     RunnerProgress progress = {};
+    PassedRunners passed_runners = {};
     // Set at the first output after an outage, including redirected output.
     std::optional<UnsummarizedFailures> progress_before_outage = {};
     sim::Time last_exec = began;  // When the first process began its current program.
@@ -108,9 +110,11 @@ class TestRunner final : public DeploymentPhase {
   void end(Execution& execution);
   void follow_progress(Execution& execution, sim::process::Command& command);
   void follow_steps(Execution& execution, sim::process::Command& command);
+  void follow_passed_runners(Execution& execution, sim::process::Command& command);
   void note_unaffected_step(Execution& execution, int process, sim::Time began);
   TestOutput read_output(const Test& test, std::string_view text,
                          const std::set<std::string>& reports) const;
+  void drop_quoted_failures(const Execution& execution, TestOutput& output) const;
   void evaluate(const Execution& execution, std::optional<sim::process::ExitStatus> status);
   TestOutput read_output_before_outage(const Execution& execution) const;
   std::vector<ReportedTest> unexplained_failures(const Execution& execution,

@@ -34,10 +34,12 @@ void TestRunner::note_unaffected_step(Execution& execution, int process, sim::Ti
 // Adds `execution.progress` to the receivers of the callbacks of `command`.
 void TestRunner::follow_progress(Execution& execution, sim::process::Command& command) {
   sim::process::Host* host = sim::process::Host::of(*execution.test->node);
-  execution.progress = RunnerProgress([host](int process) {
-    const auto found = host != nullptr ? host->find_process(process) : std::nullopt;
-    return found.value_or(sim::process::RunningProcess{});
-  });
+  if (host != nullptr) {
+    const auto find_folder = [host](int process) {
+      return host->find_process(process).value_or(sim::process::RunningProcess{}).folder;
+    };
+    execution.progress = {find_folder, std::bind_front(&sim::process::Host::read_file, host)};
+  }
   const auto add_output = [this, &execution](int stream, std::string_view bytes, int process) {
     if (!execution.progress_before_outage && follows_server_failure(execution))
       execution.progress_before_outage = execution.progress.failures();
@@ -51,6 +53,21 @@ void TestRunner::follow_progress(Execution& execution, sim::process::Command& co
           std::bind_front(&RunnerProgress::on_file_read, &execution.progress));
   prepend(command.on_child_exit,
           std::bind_front(&RunnerProgress::on_child_exit, &execution.progress));
+  prepend(command.on_program_start,
+          std::bind_front(&RunnerProgress::on_program_start, &execution.progress));
+  prepend(command.on_file_created,
+          std::bind_front(&RunnerProgress::on_file_created, &execution.progress));
+}
+
+void TestRunner::follow_passed_runners(Execution& execution, sim::process::Command& command) {
+  sim::process::Host* host = sim::process::Host::of(*execution.test->node);
+  PassedRunners* runners = &execution.passed_runners;
+  prepend(command.on_output, [runners, host](int, std::string_view bytes) {
+    runners->on_output(bytes, host != nullptr ? host->last_writer() : 0);
+  });
+  prepend(command.on_program_start, std::bind_front(&PassedRunners::on_program_start, runners));
+  prepend(command.on_file_created, std::bind_front(&PassedRunners::on_file_created, runners));
+  prepend(command.on_child_exit, std::bind_front(&PassedRunners::on_child_exit, runners));
 }
 
 // Sets `execution.steps` if the scenario has known failures, or guards a target of make.

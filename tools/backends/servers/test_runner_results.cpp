@@ -229,6 +229,11 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
     withhold(" stopped at a known failure; let it run the other tests");
   } else if (has_steps && output.has_unnamed_failure) {
     withhold(kUnnamedFailureReason);
+  } else if (has_steps && output.may_withhold_failure) {
+    withhold(
+        " ended before its runner had shown whether other tests failed; skip the test that hangs "
+        "or crashes, give it a timeout in the runner, or choose a reporter that prints each test "
+        "as it ends");
   } else if (has_steps && execution.steps->has_failed_after_check() &&
              !output.script_causes.empty()) {
     withhold(
@@ -237,10 +242,22 @@ void TestRunner::note_hidden_steps(const Execution& execution, const TestOutput&
   }
 }
 
+// Handles a command that has succeeded. Drops the failures if only runners that have passed show
+// any.
+void TestRunner::drop_quoted_failures(const Execution& execution, TestOutput& output) const {
+  if (output.failed.empty() && !output.is_incomplete) return;
+  const auto [text, reports] = execution.passed_runners.other_output();
+  const TestOutput other = read_output(*execution.test, text, reports);
+  if (!other.failed.empty() || other.is_incomplete) return;
+  output.failed.clear();
+  output.is_incomplete = false;
+}
+
 void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> status) {
   Test& test = *execution.test;
   const bool is_under_faults = test.kind < Kind::eventually && has_faults_begun();
   TestOutput output = read_output(test, execution.output, execution.reports);
+  if (status && status->is_success()) drop_quoted_failures(execution, output);
   const UnsummarizedFailures progress = execution.progress.failures();
   output.add(progress);
   if (is_guarded(test) && guarded_key().subject.ends_with(".t"))
