@@ -43,10 +43,9 @@ bool is_rspec_quiet(const RunnerFacts& facts) {
          (facts.has_created_file && !progress.match(without_colors(facts.output)));
 }
 
-// Of the gem minitest-reporters, only the default reporter prints the usual marks.
+// The reporters of the gem minitest-reporters do not flush their output.
 bool is_minitest_quiet(const RunnerFacts& facts) {
-  return facts.libraries.contains(kMinitestReporters) &&
-         facts.output.find("# Running") == facts.output.npos;
+  return facts.libraries.contains(kMinitestReporters);
 }
 
 // The reporters `spec`, `list` and `dot` begin with an empty line. So do those that draw a picture,
@@ -177,7 +176,8 @@ const RunnerSpec* builtin_runner(const sim::process::ExecutedProgram& program) {
   static const RunnerSpec node{{},
                                LogPattern("^X$"),
                                LogPattern("^Failed tests:$|^(ℹ|#|\t<!--) tests [0-9]"),
-                               is_node_quiet};
+                               is_node_quiet,
+                               read_tap};
   static const RunnerSpec go{
       {}, LogPattern("^$"), LogPattern("^\x16?(PASS|FAIL)$"), is_go_quiet, read_go_tests};
   const auto is_test_option = [](const std::string& each) {

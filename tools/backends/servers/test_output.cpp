@@ -296,7 +296,8 @@ bool TestOutput::explains_exit(int code) const {
          is_usual && !ends_with_exception;
 }
 
-bool TestOutput::has_passed(const protocols::ViolationKey& wanted, bool runs_all) const {
+bool TestOutput::has_passed(const protocols::ViolationKey& wanted, bool runs_all,
+                            const std::function<bool()>& may_exist) const {
   const std::string& name = wanted.subject;
   const OutputPatterns& patterns = output_patterns();
   if (has_match(lines, patterns.unexpected_pass)) return false;
@@ -310,7 +311,7 @@ bool TestOutput::has_passed(const protocols::ViolationKey& wanted, bool runs_all
   if (has_skipped_javascript_test(lines, name)) return false;  // Another suite may have its name.
   if (!results.empty()) return results == std::set{ReportedTest::Result::passed};
   if (const Lines parts = patterns.mocha_hook.groups(name); !parts.empty())
-    return failed.empty() && has_passed({parts[3], wanted.cause}, runs_all);
+    return failed.empty() && has_passed({parts[3], wanted.cause}, runs_all, may_exist);
   if (const auto verdict = has_passed_with_file(name, cases, lines)) return *verdict;
   // These are listed only if they fail.
   if (patterns.fixture_name.match(name) || has_run_suite_of_hook(name, lines, cases))
@@ -335,7 +336,7 @@ bool TestOutput::has_passed(const protocols::ViolationKey& wanted, bool runs_all
     }
   }
   return !lists_tests && !is_incomplete && !has_match(lines, patterns.skips) &&
-         !has_match(lines, patterns.go_ok);
+         !has_match(lines, patterns.go_ok) && may_exist();
 }
 
 bool TestOutput::has_failed(const protocols::ViolationKey& wanted) const {

@@ -3,6 +3,7 @@
 // pytest, unittest, Jest, Vitest, Mocha, RSpec, Minitest and `cargo test`. The exit status decides
 // whether the command has failed; the results name the tests, and show whether any ran.
 
+#include <functional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -24,9 +25,11 @@ struct TestOutput {
   /// Otherwise, the runner has died or a later step of a script has failed.
   bool explains_exit(int code) const;
   /// Returns true if the test with the key `wanted` (see key_of_test()) has passed. If the runner
-  /// does not list its tests, none may have been skipped, and none have failed unless `runs_all` is
-  /// set.
-  bool has_passed(const protocols::ViolationKey& wanted, bool runs_all = false) const;
+  /// does not list its tests, none may have been skipped, none have failed unless `runs_all` is
+  /// set, and `may_exist` must return true.
+  bool has_passed(
+      const protocols::ViolationKey& wanted, bool runs_all = false,
+      const std::function<bool()>& may_exist = [] { return true; }) const;
   /// Returns true if a test of `failed` has the key `wanted`, at any site.
   bool has_failed(const protocols::ViolationKey& wanted) const;
   /// Returns the tests of `failed` whose failure is evident from `prefix`, a beginning of this

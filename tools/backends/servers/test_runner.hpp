@@ -25,6 +25,7 @@
 #include "tools/backends/servers/server_outages.hpp"
 #include "tools/backends/servers/test_commands.hpp"
 #include "tools/backends/servers/test_output.hpp"
+#include "tools/backends/servers/test_sources.hpp"
 #include "tools/backends/servers/test_steps.hpp"
 
 namespace ordeal::tools {
@@ -71,6 +72,7 @@ class TestRunner final : public DeploymentPhase {
     std::optional<std::string> output_before_outage = {};  // Set at the first output after one.
     RunnerProgress progress = {};
     PassedRunners passed_runners = {};
+    TestSources sources = {};  // Empty unless the command is guarded.
     // Set at the first output after an outage, including redirected output.
     std::optional<UnsummarizedFailures> progress_before_outage = {};
     sim::Time last_exec = began;  // When the first process began its current program.
@@ -91,6 +93,8 @@ class TestRunner final : public DeploymentPhase {
   bool has_evidence_since_fault() const;
   bool is_guarded(const Test& test) const;
   protocols::ViolationKey guarded_key() const;
+  bool has_guarded_test_passed(const Execution& execution, TestOutput output,
+                               bool has_passed) const;
   void note_ambiguous_exit(const Execution& execution, sim::process::ExitStatus status);
   void note_ignored_step(const Execution& execution);
   void add_script_causes(const Execution& execution, std::optional<sim::process::ExitStatus> status,

@@ -31,7 +31,7 @@ void TestRunner::note_unaffected_step(Execution& execution, int process, sim::Ti
       [&](const ReportedTest& failed) { return !has_test(execution.failed_before_exec, failed); });
 }
 
-// Adds `execution.progress` to the receivers of the callbacks of `command`.
+// Adds `execution.progress` and `execution.sources` to the receivers of the callbacks of `command`.
 void TestRunner::follow_progress(Execution& execution, sim::process::Command& command) {
   sim::process::Host* host = sim::process::Host::of(*execution.test->node);
   if (host != nullptr) {
@@ -57,6 +57,9 @@ void TestRunner::follow_progress(Execution& execution, sim::process::Command& co
           std::bind_front(&RunnerProgress::on_program_start, &execution.progress));
   prepend(command.on_file_created,
           std::bind_front(&RunnerProgress::on_file_created, &execution.progress));
+  if (!is_guarded(*execution.test)) return;
+  prepend(command.on_file_read,
+          [&execution](const std::string& path, int) { execution.sources.on_file_read(path); });
 }
 
 void TestRunner::follow_passed_runners(Execution& execution, sim::process::Command& command) {

@@ -71,6 +71,23 @@ protocols::ViolationKey TestRunner::guarded_key() const {
   return {guarded.subject, any_suite.matches(guarded) ? guarded.cause : ""};
 }
 
+// `has_passed` is the outcome of the whole command.
+bool TestRunner::has_guarded_test_passed(const Execution& execution, TestOutput output,
+                                         bool has_passed) const {
+  const protocols::ViolationKey key = guarded_key();
+  if (key.subject.empty())
+    return execution.steps->has_target_run(control_.failures().guarded.literal_key().cause);
+  if (key.subject.ends_with(".t"))
+    std::ranges::copy(execution.progress.prove_results(), std::back_inserter(output.cases));
+  const sim::process::Host* host = sim::process::Host::of(*execution.test->node);
+  const auto may_exist = [&] {
+    return !execution.sources.lacks_test(key.subject,
+                                         std::bind_front(&sim::process::Host::read_file, host));
+  };
+  return output.has_passed(key, runs_all_tests(execution.test->arguments), may_exist) &&
+         (has_passed || !output.cases.empty());
+}
+
 // Handles a command that has succeeded. If the guarded check or target has failed nevertheless, the
 // script may ignore it, or may have repeated it with success. That shows neither the bug nor a fix.
 void TestRunner::note_ignored_step(const Execution& execution) {
@@ -260,8 +277,6 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
   if (status && status->is_success()) drop_quoted_failures(execution, output);
   const UnsummarizedFailures progress = execution.progress.failures();
   output.add(progress);
-  if (is_guarded(test) && guarded_key().subject.ends_with(".t"))
-    std::ranges::copy(execution.progress.prove_results(), std::back_inserter(output.cases));
   const bool has_dead_runner =
       progress.has_unnamed && (!follows_server_failure(execution) ||
                                read_output_before_outage(execution).has_unnamed_failure);
@@ -283,13 +298,8 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
   const ReportedTest* first = output.failed.empty() || !status ? nullptr : &output.failed.front();
   const bool has_passed =
       status && status->is_success() && !(is_guarded(test) && output.has_failed(guarded_key()));
-  if (is_guarded(test)) {
-    has_guarded_test_passed_ =
-        guarded_key().subject.empty()
-            ? execution.steps->has_target_run(control_.failures().guarded.literal_key().cause)
-            : output.has_passed(guarded_key(), runs_all_tests(test.arguments)) &&
-                  (has_passed || !output.cases.empty());
-  }
+  if (is_guarded(test))
+    has_guarded_test_passed_ = has_guarded_test_passed(execution, output, has_passed);
   control_.announce(*test.node,
                     test.name + ": " + (has_passed ? "it passed" : failure_text(first, status)));
   if (has_passed && output.has_run_nothing) {
