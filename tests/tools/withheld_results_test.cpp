@@ -150,7 +150,7 @@ TEST_CASE("a test exists if a source file declares it or may generate it") {
     TestSources sources;
     sources.on_file_read("/p/__pycache__/cart.cpython-311-pytest-7.2.1.pyc");
     return !sources.lacks_test(
-        name, [&](const std::string& path) { return path == "/p/cart.py" ? source : ""; });
+        {name}, [&](const std::string& path) { return path == "/p/cart.py" ? source : ""; });
   };
   CHECK(exists("CartTest#test_total", "  def test_total; end"));
   CHECK_FALSE(
@@ -165,10 +165,17 @@ TEST_CASE("a test exists if a source file declares it or may generate it") {
   CHECK(exists("Cart adds", "it(row.title, f)"));
   CHECK(exists("Cart is expected to be empty", "it { is_expected.to be_empty }"));
   CHECK(exists("cart", ""));
+  const std::string guest = "describe 'Cart' do\n  context 'as a guest' do\n    it 'adds'\n";
+  CHECK(exists("Cart as a guest adds", guest));
+  CHECK_FALSE(exists("Cart as a user adds", guest));
+  CHECK(exists("adds", guest));
+  const std::string base = "class A(TestCase):\n  def test_get(self): pass\n";
+  CHECK_FALSE(exists("t.py::B::test_get", base + "class B(TestCase): pass"));
+  CHECK(exists("t.py::B::test_get", base + "class B(A): pass"));
 
   TestSources libraries;
   libraries.on_file_read("/usr/lib/python3.11/os.py");
-  CHECK_FALSE(libraries.lacks_test("TestTotal", nullptr));
+  CHECK_FALSE(libraries.lacks_test({"TestTotal"}, nullptr));
   CHECK_FALSE(read_test_output("Ran 2 tests in 0.1s\nOK").has_passed({"test_a"}, false, [] {
     return false;
   }));
@@ -183,6 +190,53 @@ TEST_CASE("a similar test does not stand in for the guarded one") {
   const protocols::ViolationKey hook{"\"before all\" hook in \"S\""};
   CHECK(read_test_output("  S\n    T\n      ✔ keeps\n").has_passed(hook));
   CHECK_FALSE(read_test_output("  T\n    ✔ keeps\n").has_passed(hook));
+}
+
+TEST_CASE("the outlines of Mocha and RSpec show the suite of a test") {
+  const TestOutput mocha = read_test_output(
+      "\n  ✔ pays\n  A\n    - keeps\n\n  B\n{\n  id: 7\n}\n    C\n      ✔ keeps (80ms)\n\n  2 "
+      "passing (1s)\n");
+  CHECK(mocha.has_passed({"keeps", "in B C"}));
+  CHECK(mocha.has_passed({"pays", "in the root suite"}));
+  for (const char* cause : {"in A", "in B", "in D"})
+    CHECK_FALSE(mocha.has_passed({"keeps", cause}));
+  CHECK(read_test_output("    B keeps: \r  ✔ B keeps: 1ms\n  1 passing (2ms)\n")
+            .has_passed({"keeps", "in B"}));
+  CHECK(read_test_output("  1 failing\n  1) B\n       C\n         keeps:\n")
+            .has_failed({"keeps", "in B C"}));
+
+  const std::string totals = "\n3 examples, 0 failures\n",
+                    filter = "Run options: exclude {:slow=>true}\n";
+  const TestOutput rspec = read_test_output(
+      filter + "\nCart\n  #add\nconnected\n    works\n  #clear\n    works (PENDING: later)\n" +
+      totals);
+  CHECK(rspec.has_passed({"Cart#add works"}));
+  CHECK_FALSE(rspec.has_passed({"Cart#clear works"}));
+  CHECK_FALSE(rspec.has_passed({"Shop#add works"}));
+  CHECK(read_test_output("...\n" + totals).has_passed({"Cart works"}));
+  CHECK(read_test_output("Run options: include {:focus=>true}\nAll examples were filtered out; "
+                         "ignoring {:focus=>true}\n" +
+                         totals)
+            .has_passed({"Cart works"}));
+  CHECK_FALSE(read_test_output(filter + "...\n" + totals).has_passed({"Cart works"}));
+}
+
+TEST_CASE("the errors of Minitest are failures, and its skipped tests are not") {
+  const auto names = [](const std::string& text) {
+    return joined(spec_names(read_test_output(text).failed), ",");
+  };
+  CHECK(names("  1) Failure:\nA#test_a [a.rb:3]:\n  2) Error:\nA::b#test_0001_has c:\n"
+              "  3) Skipped:\nA#test_d [a.rb:9]:\n") == "A#test_a,A::b#test_0001_has c");
+  CHECK(
+      names("A\n  test_a     FAIL (0.00s)\n  test_b     PASS (0.00s)\nERROR B#test_c (0.10s)\n") ==
+      "A#test_a,B#test_c");
+  CHECK_FALSE(read_test_output("A#test_a [a.rb:3]:\n2 runs, 1 assertions, 1 failures, 1 errors")
+                  .explains_exit(1));
+}
+
+TEST_CASE("the outcome of a Go test may follow its output on one line") {
+  CHECK(read_test_output("waiting...--- FAIL: TestA (0.00s)\n").has_failed({"TestA"}));
+  CHECK(read_test_output("    a_test.go:7: --- FAIL: TestA (0.00s)\n").failed.empty());
 }
 
 TEST_CASE("a test that ends the process of Jest leaves its report incomplete") {

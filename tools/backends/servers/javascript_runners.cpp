@@ -2,11 +2,15 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <utility>
 
 #include "tools/backends/supervisor/log_pattern.hpp"
+#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
+
+constexpr const char* kRootSuite = "the root suite";
 
 void keep_details_of_namesakes(std::vector<ReportedTest>& failed) {
   for (ReportedTest& test : failed) {
@@ -20,7 +24,7 @@ ReportedTest mocha_case(const std::string& title, const std::string& full_title,
   using enum ReportedTest::Result;
   static const LogPattern quote("\\\\\"");
   const std::size_t suite_size = full_title.size() - std::min(full_title.size(), title.size() + 1);
-  const std::string suite = suite_size == 0 ? "the root suite" : full_title.substr(0, suite_size);
+  const std::string suite = suite_size == 0 ? kRootSuite : full_title.substr(0, suite_size);
   return {quote.replace_all(title, "\""), quote.replace_all(suite, "\""),
           list == "pending"          ? skipped
           : list.starts_with("pass") ? passed
@@ -35,6 +39,7 @@ std::vector<ReportedTest> mocha_failures(const std::vector<std::string>& lines) 
   std::vector<ReportedTest> failed;
   long unlisted = 0;
   std::optional<std::string> title;
+  std::vector<std::string> suites;
   bool is_in_details = false;
   for (const std::string& line : lines) {
     is_in_details = is_in_details && line.starts_with("  ") && !failure.match(line);
@@ -42,8 +47,13 @@ std::vector<ReportedTest> mocha_failures(const std::vector<std::string>& lines) 
     if (summary.match(line)) unlisted = std::atol(line.c_str());
     if (unlisted == 0) continue;
     title = title ? line.substr(line.find_first_not_of(' ')) : failure.match(line);
-    if (!title || !title->ends_with(':')) continue;
-    failed.push_back({title->substr(0, title->size() - 1)});
+    if (!title) continue;
+    if (!title->ends_with(':')) {
+      suites.push_back(*title);
+      continue;
+    }
+    failed.push_back({title->substr(0, title->size() - 1),
+                      suites.empty() ? kRootSuite : joined(std::exchange(suites, {}), " ")});
     title.reset();
     is_in_details = true;
     --unlisted;
@@ -98,6 +108,42 @@ void read_jest(const std::vector<std::string>& lines, TestReport& report) {
     if (!test.details.empty() || test.name.find(" › ") == test.name.npos)
       report.cases.push_back(test);
   }
+}
+
+// The reporter `spec` indents each level by two spaces, and `list` prints full titles.
+std::optional<bool> has_passed_in_mocha(const std::vector<std::string>& lines,
+                                        const std::string& name, const std::string& suite) {
+  static const LogPattern totals("^  [0-9]+ passing( \\(|$)"), test("^(✔|✓|√|-|[0-9]+\\)) (.*)$"),
+      duration("( \\([0-9]+ms\\)|: [0-9]+ms)$"),
+      // A line of a printed object, or of a stack trace.
+      log("[,{[]$|^[]}]|^at |^[^ ]+: ([^A-Za-z]|true$|false$|null$|undefined$)");
+  const auto is_totals = [](const std::string& line) { return totals.match(line).has_value(); };
+  if (suite.empty() || std::ranges::none_of(lines, is_totals)) return std::nullopt;
+  std::vector<std::string> path;
+  std::optional<bool> verdict;
+  for (const std::string& raw : lines) {
+    const std::string line = raw.substr(raw.rfind('\r') + 1);
+    const std::size_t indent = line.find_first_not_of(' '), depth = indent / 2 - 1;
+    if (indent == line.npos || indent == 0 || indent % 2 != 0) continue;
+    const std::string content = line.substr(indent);
+    const std::vector<std::string> parts = test.groups(content);
+    if (parts.empty()) {
+      if (depth > path.size() || (log.match(content) && suite.find(content) == suite.npos))
+        continue;
+      path.resize(depth);
+      path.push_back(content);
+      continue;
+    }
+    const std::string title = duration.replace_all(parts[2], "");
+    const bool is_pass = parts[1] != "-" && !parts[1].ends_with(')');
+    std::vector<std::string> suites = path;
+    suites.resize(std::min(depth, path.size()));
+    const std::string own_suite = suites.empty() ? kRootSuite : joined(suites, " ");
+    const bool is_wanted = (title == name && own_suite == suite) || title == suite + ' ' + name;
+    if (is_wanted && !is_pass) return false;
+    if (is_wanted || title == name) verdict = verdict.value_or(false) || is_wanted;
+  }
+  return verdict;
 }
 
 bool has_skipped_javascript_test(const std::vector<std::string>& lines, const std::string& name) {

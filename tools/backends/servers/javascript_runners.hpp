@@ -21,6 +21,11 @@ void read_mocha_json(const std::vector<std::string>& lines, TestReport& report);
 /// that cannot be run counts as a test.
 void read_jest(const std::vector<std::string>& lines, TestReport& report);
 
+/// Returns whether a text reporter of Mocha lists the test `name` of `suite` as passed. Returns
+/// nullopt if it lists no test with that name in any suite, or if `suite` is empty.
+std::optional<bool> has_passed_in_mocha(const std::vector<std::string>& lines,
+                                        const std::string& name, const std::string& suite);
+
 /// Returns true if Mocha or Jest lists a test with this name as skipped, in any suite, or if
 /// Mocha's `json-stream`, which does not list them, counts any.
 bool has_skipped_javascript_test(const std::vector<std::string>& lines, const std::string& name);

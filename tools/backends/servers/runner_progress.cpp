@@ -205,7 +205,7 @@ UnsummarizedFailures RunnerProgress::Process::failures() const {
     own.has_unnamed = stream.marks > 0;
     add(sum, own);
     for (const RunnerSpec* spec : specs) {
-      if (spec->read != nullptr) spec->read(lines, report);
+      if (spec->read != nullptr && !has_summary) spec->read(lines, report);
     }
     outputs.push_back(lines);
   }

@@ -13,7 +13,7 @@ using Lines = std::vector<std::string>;
 
 constexpr std::string_view kPytest = "/_pytest/",
                            kRspecFormatter = "/rspec/core/formatters/base_text",
-                           kMinitestReporters = "/lib/minitest/reporters",
+                           kMinitestReporters = "/minitest/reporters",
                            kMochaWorker = "/mocha/lib/nodejs/worker",
                            kMochaPool = "/mocha/lib/nodejs/parallel-buffered-runner";
 // With options for Node.js, the first of these only starts another process.

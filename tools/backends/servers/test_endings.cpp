@@ -208,9 +208,12 @@ bool has_unlisted_failure(const std::vector<std::string>& lines, std::size_t fai
       "^(Jest|ERROR): .*[Cc]overage.*threshold|^Vitest caught [0-9]+ unhandled|"
       "^ERROR: [0-9]+ leaked mock objects? found|"  // GoogleMock
       "^FAIL\t.*\\[(build|setup) failed]$");        // Go
-  static const LogPattern pytest_totals("^(=+ )?([0-9]+) failed.*, ([0-9]+) errors? in [0-9]");
+  static const LogPattern pytest_totals("^(=+ )?([0-9]+) failed.*, ([0-9]+) errors? in [0-9]"),
+      minitest_totals(
+          "^[0-9]+ (runs|tests), [0-9]+ assertions, ([0-9]+) failures, ([0-9]+) errors");
   return has_final_hook_error(lines) || std::ranges::any_of(lines, [&](const std::string& line) {
-           const std::vector<std::string> counts = pytest_totals.groups(line);
+           std::vector<std::string> counts = pytest_totals.groups(line);
+           if (counts.empty()) counts = minitest_totals.groups(line);
            const auto count = [&](std::size_t i) {
              return std::strtoull(counts[i].c_str(), nullptr, 10);
            };

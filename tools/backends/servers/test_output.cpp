@@ -8,6 +8,7 @@
 #include "tools/backends/servers/assertion_sites.hpp"
 #include "tools/backends/servers/javascript_runners.hpp"
 #include "tools/backends/servers/prove_output.hpp"
+#include "tools/backends/servers/ruby_runners.hpp"
 #include "tools/backends/servers/test_endings.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/numbers.hpp"
@@ -20,7 +21,7 @@ using Lines = std::vector<std::string>;
 
 struct OutputPatterns {
   // The first group of each is the name of a test.
-  LogPattern failed_tests[9] = {
+  LogPattern failed_tests[8] = {
       LogPattern("^[^ ]+ Error: Test \"([^\"]+)\" .*asynchronous activity"),  // Node.js
       LogPattern("^FAILED ([^ []+::[^ []+(\\[[^]]*]+)?)"),                    // pytest
       LogPattern("^ERROR ([^ :]+\\.py(::[^ []+(\\[.*])?)?)( - |$)"),          // pytest
@@ -28,8 +29,7 @@ struct OutputPatterns {
       LogPattern("^ *✕ (.+) \\([0-9]+ ms\\)$"),                               // Jest
       LogPattern("^ FAIL  (.+ > .+)$"),                                       // Vitest
       LogPattern("^ FAIL  ([^>]+) \\[ .+ ]$"),                                // Vitest
-      LogPattern("^rspec [^ ]+ # (.+)$"),                                     // RSpec
-      LogPattern("^([A-Z][^ #]*#test_[^[]*[^ []) \\[.*]:$")};                 // Minitest
+      LogPattern("^rspec [^ ]+ # (.+)$")};                                    // RSpec
   LogPattern cargo_failure{"^test ([^ ]+) \\.\\.\\. FAILED$"},
       cargo_output{"^running [0-9]+ tests?$|^test result: |^test [^ ]+::"};
   LogPattern pytest_heading{
@@ -308,10 +308,15 @@ bool TestOutput::has_passed(const protocols::ViolationKey& wanted, bool runs_all
     if ((is_name_of(name, test.name) && !is_namesake) || name == test.suite)
       results.insert(test.result);
   }
+  if (!results.contains(ReportedTest::Result::failed)) {
+    if (const auto verdict = has_passed_in_mocha(lines, name, suite_of(wanted))) return *verdict;
+    if (const auto verdict = has_passed_in_rspec(text, name)) return *verdict;
+  }
   if (has_skipped_javascript_test(lines, name)) return false;  // Another suite may have its name.
   if (!results.empty()) return results == std::set{ReportedTest::Result::passed};
   if (const Lines parts = patterns.mocha_hook.groups(name); !parts.empty())
-    return failed.empty() && has_passed({parts[3], wanted.cause}, runs_all, may_exist);
+    return failed.empty() &&  // A hook for each test also runs in nested suites.
+           has_passed({parts[3], parts[2] == "all" ? wanted.cause : ""}, runs_all, may_exist);
   if (const auto verdict = has_passed_with_file(name, cases, lines)) return *verdict;
   // These are listed only if they fail.
   if (patterns.fixture_name.match(name) || has_run_suite_of_hook(name, lines, cases))
@@ -322,6 +327,7 @@ bool TestOutput::has_passed(const protocols::ViolationKey& wanted, bool runs_all
   bool lists_tests = !std::ranges::all_of(cases, is_plain_failure);
   for (const std::string& line : lines) {
     if (javascript_file(line) == name) return true;  // It is in `cases` if it cannot run.
+    if (line.starts_with(name + " = ") && line.ends_with(" s = .")) return true;  // Minitest
     if (patterns.passed_file.match(line)) continue;
     // The test's own output may separate the name from the result in unittest.
     const bool is_own_line = is_unittest_line_of(wanted, line);
@@ -336,7 +342,7 @@ bool TestOutput::has_passed(const protocols::ViolationKey& wanted, bool runs_all
     }
   }
   return !lists_tests && !is_incomplete && !has_match(lines, patterns.skips) &&
-         !has_match(lines, patterns.go_ok) && may_exist();
+         !has_match(lines, patterns.go_ok) && !has_rspec_filter(lines) && may_exist();
 }
 
 bool TestOutput::has_failed(const protocols::ViolationKey& wanted) const {
@@ -358,6 +364,10 @@ void TestOutput::add(const UnsummarizedFailures& unsummarized) {
   }
 }
 
+std::string suite_of(const protocols::ViolationKey& key) {
+  return key.cause.starts_with("in ") ? key.cause.substr(3) : "";
+}
+
 protocols::ViolationKey key_of_test(const ReportedTest& test) {
   return {test.name, test.suite.empty() ? "" : "in " + test.suite, test.site};
 }
@@ -366,11 +376,13 @@ protocols::ViolationKey key_of_test(const ReportedTest& test) {
 // both keeps the name that the user sees.
 TestOutput read_test_output(std::string_view text, const TestFiles& files) {
   TestOutput output;
+  output.text = text;
   output.lines = visible_lines(text);
   TestReport report{failures_in_text(output.lines)};
   const std::vector<ReportedTest> unlisted = read_pytest_headings(output.lines, report.cases);
   read_mocha_json(output.lines, report);
   read_jest(output.lines, report);
+  read_minitest(output.lines, report);
   read_tap(output.lines, report);
   read_prove_summary(output.lines, report);
   read_ctest(output.lines, report);

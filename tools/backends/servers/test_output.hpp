@@ -48,7 +48,8 @@ struct TestOutput {
   std::size_t report_files = 0;
   std::vector<ExitCause> script_causes;  ///< The failures of the command, apart from its tests.
   std::vector<ExitCause> masked_causes;  ///< See TestSteps::masked_causes().
-  std::vector<std::string> lines;        ///< Without colors and empty lines.
+  std::string text;
+  std::vector<std::string> lines;  ///< Without colors and empty lines.
 };
 
 /// The files of the node on which a command has run.
@@ -59,6 +60,8 @@ struct TestFiles {
 
 /// Returns the key of a failure of `test`. Its cause names the suite, if there is one.
 protocols::ViolationKey key_of_test(const ReportedTest& test);
+/// Returns the suite in such a key, or an empty string.
+std::string suite_of(const protocols::ViolationKey& key);
 
 /// REQUIRES: not called from a fiber, whose stack is too small for the XML parser.
 TestOutput read_test_output(std::string_view text, const TestFiles& files = {});

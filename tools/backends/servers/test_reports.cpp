@@ -270,10 +270,14 @@ bool has_ctest_passed(const std::vector<std::string>& lines) {
 }
 
 void read_go_tests(const std::vector<std::string>& lines, TestReport& report) {
-  static const LogPattern outcome("^(\\{.*\"Output\":\")? *--- (PASS|FAIL|SKIP): ([^ ]+)");
+  static const LogPattern outcome("^(\\{.*\"Output\":\")? *--- (PASS|FAIL|SKIP): ([^ ]+)"),
+      // A test's output may lack its final line break. Messages of t.Log are indented.
+      glued("^([^ ].*)--- (PASS|FAIL|SKIP): ([^ ]+) \\([0-9.]+s\\)(\\\\n\"})?$");
   std::vector<ReportedTest> cases;
   for (const std::string& line : lines) {
-    const std::vector<std::string> parts = outcome.groups(line);
+    if (line.find("--- ") == line.npos) continue;
+    std::vector<std::string> parts = outcome.groups(line);
+    if (parts.empty() && line.find("\"Output\":\" ") == line.npos) parts = glued.groups(line);
     if (parts.empty()) continue;
     cases.push_back({parts[3], "",
                      parts[2] == "PASS"   ? CaseResult::passed

@@ -81,7 +81,7 @@ bool TestRunner::has_guarded_test_passed(const Execution& execution, TestOutput 
     std::ranges::copy(execution.progress.prove_results(), std::back_inserter(output.cases));
   const sim::process::Host* host = sim::process::Host::of(*execution.test->node);
   const auto may_exist = [&] {
-    return !execution.sources.lacks_test(key.subject,
+    return !execution.sources.lacks_test({key.subject, suite_of(key)},
                                          std::bind_front(&sim::process::Host::read_file, host));
   };
   return output.has_passed(key, runs_all_tests(execution.test->arguments), may_exist) &&

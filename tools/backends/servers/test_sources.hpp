@@ -14,9 +14,9 @@ class TestSources {
   /// Records `path` if it is a file of Python, Ruby or JavaScript outside the installed libraries.
   void on_file_read(const std::string& path);
 
-  /// Returns true if there are such files, and none declares the test that a runner calls `name`.
-  /// Suites are not compared. Any test that may be generated with this name counts.
-  bool lacks_test(const std::string& name, const FileReader& read_file) const;
+  /// Returns true if there are such files, and none declares `test`, of which only the name and the
+  /// suite are used. Any test that may be generated or inherited with that name counts.
+  bool lacks_test(const ReportedTest& test, const FileReader& read_file) const;
 
  private:
   std::set<std::string> paths_;
