@@ -117,8 +117,7 @@ std::optional<bool> has_passed_in_mocha(const std::vector<std::string>& lines,
       duration("( \\([0-9]+ms\\)|: [0-9]+ms)$"),
       // A line of a printed object, or of a stack trace.
       log("[,{[]$|^[]}]|^at |^[^ ]+: ([^A-Za-z]|true$|false$|null$|undefined$)");
-  const auto is_totals = [](const std::string& line) { return totals.match(line).has_value(); };
-  if (suite.empty() || std::ranges::none_of(lines, is_totals)) return std::nullopt;
+  if (suite.empty() || !has_match(lines, totals)) return std::nullopt;
   std::vector<std::string> path;
   std::optional<bool> verdict;
   for (const std::string& raw : lines) {

@@ -57,29 +57,13 @@ struct OutputPatterns {
       LogPattern("^([0-9]+) examples?, 0 failures(, ([0-9]+) pending)?"),  // RSpec
       LogPattern("^([0-9]+) runs, .* ([0-9]+) skips"),                     // Minitest
       LogPattern("Tests run: ([0-9]+), .* Skipped: ([0-9]+)")};            // Maven
-  // This summarizes a package, and also appears if all of its tests were skipped.
-  LogPattern go_ok{"^ok +\t.*[0-9]s($|\t)"}, go_skip{"^ *--- SKIP"};
+  LogPattern go_skip{"^ *--- SKIP"};
   // Node.js reports an empty suite like a test, but does not count it.
   LogPattern node_none{"^(#|ℹ) pass 0$|<!-- pass 0 -->"}, node_some{"^(#|ℹ) pass [1-9]"};
   LogPattern node_dots{"^Failed tests:$"};  // This reporter lists no passed tests.
   LogPattern script_name{"\\.[cm]?[jt]s$"};
   LogPattern script_filler{"//[^\n]*|/\\*([^*]|\\*+[^*/])*\\*+/|.use strict.|[[:space:];]"};
   LogPattern uncaught_exception{"^[A-Za-z0-9_.]+(Error|Exception)(:|$)"};
-  LogPattern skips{
-      "[1-9][0-9]* (skipped|skips|pending|ignored|deselected|xfailed)|expected failures=|"
-      "[Ss]kipped(=|: )[1-9]|[sx]\\.* +\\[ *[0-9]+%]$|"
-      "^(    |\\[\"end\",.*)\"pending\": ?[1-9][0-9]*,"};
-  // A test that is marked as an expected failure cannot show its bug, even if it passes now.
-  LogPattern unexpected_pass{"[1-9][0-9]* xpassed|unexpected successes=[1-9]"};
-  LogPattern passed_tests[5] = {LogPattern("^([^ ]+) \\(.*\\.\\.\\. ok$"),  // unittest
-                                LogPattern("^test ([^ ]+) \\.\\.\\. ok$"),  // cargo test
-                                LogPattern("^(.+::.+) PASSED"),             // pytest
-                                LogPattern("^ *✓ (.+)$"),                   // Jest and Vitest
-                                LogPattern("^ *✔ (.+)$")};                  // Mocha
-  LogPattern duration{" \\(?[0-9]+ ?ms\\)?$"};
-  LogPattern passed_file{"✓ .*\\([0-9]+ tests?[ )]"};  // Vitest
-  LogPattern fixture_name{"^(setUp|tearDown|the suite$)|\\.py$|\\(teardown\\)$"};
-  LogPattern mocha_hook{"^\"(before|after) (all|each)\" hook.* for \"(.*)\"$"};
   LogPattern unittest_count{"^Ran ([0-9]+) tests? in "};
   LogPattern unittest_skips{"^OK \\(skipped=([0-9]+)\\)"};
   LogPattern unittest_pass{"^[.sx]*\\.[.sx]*$| \\.\\.\\. ok$"};
@@ -88,10 +72,6 @@ struct OutputPatterns {
 const OutputPatterns& output_patterns() {
   static const OutputPatterns patterns;
   return patterns;
-}
-
-bool has_match(const Lines& lines, const LogPattern& pattern) {
-  return std::ranges::any_of(lines, [&](const auto& line) { return !!pattern.match(line); });
 }
 
 // `node --test` reports a file that declares no test as one that has passed. That is right only for
@@ -107,7 +87,8 @@ bool is_file_without_tests(const ReportedTest& test, const TestFiles& files) {
 bool shows_no_test(const Lines& lines, const TestReport& report, const TestFiles& files) {
   const OutputPatterns& patterns = output_patterns();
   const auto has = std::bind_front(&has_match, std::cref(lines));
-  if (has(patterns.some_tests) || (has(patterns.go_ok) && !has(patterns.go_skip))) return false;
+  if (has(patterns.some_tests) || (has_go_package_passed(lines) && !has(patterns.go_skip)))
+    return false;
   const bool is_node_empty = has(patterns.node_none) && !has(patterns.node_some);
   const auto is_evidence = [&](const ReportedTest& test) {
     return test.result == ReportedTest::Result::passed && !is_file_without_tests(test, files);
@@ -150,12 +131,6 @@ Lines excerpt_of(const Lines& lines, std::size_t first_failure) {
   quote(begin, kLinesMax - kLastLines);
   quote(lines.size() - kLastLines, kLastLines);
   return excerpt;
-}
-
-// Returns true if `name` is `part`, alone or after the name of a file or a suite.
-bool is_name_of(const std::string& name, const std::string& part) {
-  return name == part || name.ends_with("::" + part) || name.ends_with("› " + part) ||
-         name.ends_with("> " + part);
 }
 
 // The summary of pytest may omit failures (-r), and does not distinguish a tear-down from its test.
@@ -239,16 +214,6 @@ bool is_summary_title(const std::string& line) {
   return line.find("= short test summary info =") != line.npos;
 }
 
-// Returns true if `line` begins with "NAME (SUITE)" or "NAME (SUITE." for the test with `key`.
-bool is_unittest_line_of(const protocols::ViolationKey& key, const std::string& line) {
-  const std::string head = key.subject + " (";
-  if (!line.starts_with(head)) return false;
-  for (std::size_t end = head.size(); (end = line.find_first_of(".)", end)) != line.npos; ++end) {
-    if (key_of_test({key.subject, line.substr(head.size(), end - head.size())}) == key) return true;
-  }
-  return false;
-}
-
 }  // namespace
 
 // The summary of pytest lists failures and errors separately, and a report file lists them
@@ -294,55 +259,6 @@ bool TestOutput::explains_exit(int code) const {
                                    !lines.back().starts_with("subprocess.");
   return !failed.empty() && !is_incomplete && !has_unlisted_failure(lines, failed.size()) &&
          is_usual && !ends_with_exception;
-}
-
-bool TestOutput::has_passed(const protocols::ViolationKey& wanted, bool runs_all,
-                            const std::function<bool()>& may_exist) const {
-  const std::string& name = wanted.subject;
-  const OutputPatterns& patterns = output_patterns();
-  if (has_match(lines, patterns.unexpected_pass)) return false;
-  std::set<ReportedTest::Result> results;
-  for (const ReportedTest& test : cases) {
-    const bool is_namesake =
-        !wanted.cause.empty() && !test.suite.empty() && key_of_test(test).cause != wanted.cause;
-    if ((is_name_of(name, test.name) && !is_namesake) || name == test.suite)
-      results.insert(test.result);
-  }
-  if (!results.contains(ReportedTest::Result::failed)) {
-    if (const auto verdict = has_passed_in_mocha(lines, name, suite_of(wanted))) return *verdict;
-    if (const auto verdict = has_passed_in_rspec(text, name)) return *verdict;
-  }
-  if (has_skipped_javascript_test(lines, name)) return false;  // Another suite may have its name.
-  if (!results.empty()) return results == std::set{ReportedTest::Result::passed};
-  if (const Lines parts = patterns.mocha_hook.groups(name); !parts.empty())
-    return failed.empty() &&  // A hook for each test also runs in nested suites.
-           has_passed({parts[3], parts[2] == "all" ? wanted.cause : ""}, runs_all, may_exist);
-  if (const auto verdict = has_passed_with_file(name, cases, lines)) return *verdict;
-  // These are listed only if they fail.
-  if (patterns.fixture_name.match(name) || has_run_suite_of_hook(name, lines, cases))
-    return failed.empty() && !has_match(lines, patterns.skips);
-  const auto is_plain_failure = [&](const ReportedTest& test) {
-    return runs_all && test.result == ReportedTest::Result::failed && test.name.starts_with("test");
-  };
-  bool lists_tests = !std::ranges::all_of(cases, is_plain_failure);
-  for (const std::string& line : lines) {
-    if (javascript_file(line) == name) return true;  // It is in `cases` if it cannot run.
-    if (line.starts_with(name + " = ") && line.ends_with(" s = .")) return true;  // Minitest
-    if (patterns.passed_file.match(line)) continue;
-    // The test's own output may separate the name from the result in unittest.
-    const bool is_own_line = is_unittest_line_of(wanted, line);
-    if (is_own_line && lines.back() == "OK") return true;
-    for (const LogPattern& pattern : patterns.passed_tests) {
-      const std::optional<std::string> passed =
-          pattern.match(patterns.duration.replace_all(line, ""));
-      if (passed && (wanted.cause.empty() || is_own_line) &&
-          (is_name_of(name, *passed) || is_name_of(*passed, name)))
-        return true;
-      lists_tests |= passed.has_value();
-    }
-  }
-  return !lists_tests && !is_incomplete && !has_match(lines, patterns.skips) &&
-         !has_match(lines, patterns.go_ok) && !has_rspec_filter(lines) && may_exist();
 }
 
 bool TestOutput::has_failed(const protocols::ViolationKey& wanted) const {

@@ -137,6 +137,15 @@ bool has_test(const std::vector<ReportedTest>& tests, const ReportedTest& wanted
   });
 }
 
+bool is_name_of(const std::string& name, const std::string& part) {
+  return name == part || name.ends_with("::" + part) || name.ends_with("› " + part) ||
+         name.ends_with("> " + part);
+}
+
+bool has_match(const std::vector<std::string>& lines, const LogPattern& pattern) {
+  return std::ranges::any_of(lines, [&](const auto& line) { return !!pattern.match(line); });
+}
+
 ReportedTest unittest_case(const std::string& name, const std::string& path) {
   return {name, path.ends_with('.' + name) ? path.substr(0, path.rfind('.')) : path};
 }
@@ -267,6 +276,11 @@ bool has_ctest_passed(const std::vector<std::string>& lines) {
     return std::ranges::count_if(lines, [&](auto& line) { return line.starts_with(start); });
   };
   return count("Test project ") > 0 && count("Test project ") == count("100% tests passed");
+}
+
+bool has_go_package_passed(const std::vector<std::string>& lines) {
+  static const LogPattern summary("^ok +\t.*[0-9]s($|\t)");
+  return has_match(lines, summary);
 }
 
 void read_go_tests(const std::vector<std::string>& lines, TestReport& report) {

@@ -8,6 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "tools/backends/supervisor/log_pattern.hpp"
+
 namespace ordeal::tools {
 
 /// Appended to a test's name for an error in a fixture's tear-down. pytest blames the last test
@@ -34,6 +36,12 @@ struct ReportedTest {
 
 /// Returns true if `tests` has one with the name and the suite of `wanted`.
 bool has_test(const std::vector<ReportedTest>& tests, const ReportedTest& wanted);
+
+/// Returns true if `name` is `part`, alone or after the name of a file or a suite.
+bool is_name_of(const std::string& name, const std::string& part);
+
+/// Returns true if `pattern` matches any of `lines`.
+bool has_match(const std::vector<std::string>& lines, const LogPattern& pattern);
 
 /// Returns the failed test that unittest prints as "NAME (PATH)".
 ReportedTest unittest_case(const std::string& name, const std::string& path);
@@ -72,6 +80,9 @@ void read_googletest(const std::vector<std::string>& lines, TestReport& report);
 void read_ctest(const std::vector<std::string>& lines, TestReport& report);
 /// Returns true if CTest has run, and has passed all tests each time.
 bool has_ctest_passed(const std::vector<std::string>& lines);
+/// Returns true if `go test` reports a package as passed, which it also does if all tests were
+/// skipped.
+bool has_go_package_passed(const std::vector<std::string>& lines);
 /// Reads the output of `go test`, also with -v or -json.
 void read_go_tests(const std::vector<std::string>& lines, TestReport& report);
 
