@@ -26,7 +26,7 @@ struct HangingRunner {
     for (const std::string& path : libraries) progress.on_file_read(path, 2);
     if (!created_file.empty()) progress.on_file_created(created_file, 2);
     if (!output.empty()) progress.on_output(1, output, 2);
-    return progress.failures().may_be_withheld;
+    return progress.failures().may_withhold_failure;
   }
 };
 
@@ -66,12 +66,14 @@ TEST_CASE("Mocha withholds results unless its reporter prints each test") {
 
 TEST_CASE("RSpec, Minitest and unittest withhold results in some formats") {
   HangingRunner rspec{.libraries = {"/g/rspec/core/world.rb"}};
+  CHECK_FALSE(rspec.withholds());
+  rspec.libraries.push_back("/g/rspec/core/formatters/base_formatter.rb");
   CHECK(rspec.withholds());
   rspec.libraries.push_back("/g/rspec/core/formatters/base_text_formatter.rb");
   CHECK_FALSE(rspec.withholds());
   rspec.created_file = "/p/out.txt";
   CHECK(rspec.withholds());
-  rspec.output = "..";
+  rspec.output = "connected\n.";
   CHECK_FALSE(rspec.withholds());
 
   CHECK_FALSE(HangingRunner{.libraries = {"/g/lib/minitest.rb"}}.withholds());
@@ -103,9 +105,9 @@ TEST_CASE("Go withholds the outcomes of subtests, and Node.js those of concurren
   progress.on_program_start({"node"}, 3, 2);
   progress.on_child_exit({.id = 3, .status = {}});
   progress.on_program_start({"node"}, 4, 2);
-  CHECK_FALSE(progress.failures().may_be_withheld);
+  CHECK_FALSE(progress.failures().may_withhold_failure);
   progress.on_program_start({"node"}, 5, 2);
-  CHECK(progress.failures().may_be_withheld);
+  CHECK(progress.failures().may_withhold_failure);
 }
 
 TEST_CASE("the failures of a package count until go test has ended") {
@@ -142,10 +144,14 @@ TEST_CASE("the output of a runner is set aside only if its summary and its statu
   CHECK_FALSE(is_set_aside(pytest, "= 1 passed in 0.1s =\n= 1 failed, 1 passed in 0.2s =\n", 0));
   CHECK_FALSE(is_set_aside(pytest, "= 1 passed in 0.1s =\n", 1));
   CHECK_FALSE(is_set_aside(pytest, "", 0));
+  CHECK(is_set_aside({"node", "bin/jest.js"}, "Test Suites: 1 passed, 1 total\n", 0));
+  CHECK_FALSE(
+      is_set_aside({"node", "jest"}, "Test Suites: 1 failed, 1 passed\nTests: 1 passed\n", 0));
+  CHECK_FALSE(is_set_aside({"node", "mocha"}, "  1 passing (1ms)\n  1 failing\nOK\n", 0));
   CHECK_FALSE(is_set_aside({"python3", "driver.py"}, "= 1 passed in 0.1s =\n", 0));
 }
 
-TEST_CASE("a test exists if a source file declares it or may generate it") {
+TEST_CASE("a test exists if a source file declares it in its suite") {
   const auto exists = [](const std::string& name, const std::string& source) {
     TestSources sources;
     sources.on_file_read("/p/__pycache__/cart.cpython-311-pytest-7.2.1.pyc");
@@ -157,21 +163,13 @@ TEST_CASE("a test exists if a source file declares it or may generate it") {
       exists("CartTest#test_total", "def test_total_type; end\ndef total; h['total']; end"));
   CHECK(exists("CartTest#test_adds_an_item", "test \"adds an item\" do"));
   CHECK(exists("cart.py::C::test_total[ten items]", "def test_total(n):"));
-  CHECK(exists("test_total_2_ten", "def test_total(self, n):"));
   CHECK(exists("Cart › doesn't add", "it('a', f); it(\n  'doesn\\'t add', f)"));
   CHECK_FALSE(exists("Cart › adds", "it('adds twice', f); split('adds')"));
-  CHECK(exists("Cart › adds 2 items", "it.each([1, 2])('adds %i items', f)"));
-  CHECK(exists("Cart adds 2", "it(`adds ${n}`, f)"));
-  CHECK(exists("Cart adds", "it(row.title, f)"));
-  CHECK(exists("Cart is expected to be empty", "it { is_expected.to be_empty }"));
-  CHECK(exists("cart", ""));
   const std::string guest = "describe 'Cart' do\n  context 'as a guest' do\n    it 'adds'\n";
   CHECK(exists("Cart as a guest adds", guest));
   CHECK_FALSE(exists("Cart as a user adds", guest));
-  CHECK(exists("adds", guest));
   const std::string base = "class A(TestCase):\n  def test_get(self): pass\n";
   CHECK_FALSE(exists("t.py::B::test_get", base + "class B(TestCase): pass"));
-  CHECK(exists("t.py::B::test_get", base + "class B(A): pass"));
 
   TestSources libraries;
   libraries.on_file_read("/usr/lib/python3.11/os.py");
@@ -235,6 +233,7 @@ TEST_CASE("the errors of Minitest are failures, and its skipped tests are not") 
 }
 
 TEST_CASE("the outcome of a Go test may follow its output on one line") {
+  CHECK(read_test_output(R"({"Output":"--- FAIL: T/a\u003cb (0.00s)\n"})").has_failed({"T/a<b"}));
   CHECK(read_test_output("waiting...--- FAIL: TestA (0.00s)\n").has_failed({"TestA"}));
   CHECK(read_test_output("    a_test.go:7: --- FAIL: TestA (0.00s)\n").failed.empty());
 }

@@ -2,6 +2,7 @@
 
 #include <memory>
 
+#include "protocols/api/fuzz_spec.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/systems/kafka/api.hpp"
 #include "protocols/systems/kafka/client.hpp"

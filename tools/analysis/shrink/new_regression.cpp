@@ -7,6 +7,7 @@
 #include "tools/analysis/shrink/other_crashes.hpp"
 #include "tools/analysis/shrink/other_properties.hpp"
 #include "tools/core/run/crash_codes.hpp"
+#include "tools/core/run/evidence.hpp"
 #include "tools/core/run/node_errors.hpp"
 #include "tools/core/run/run_record.hpp"
 #include "tools/core/run/verdict.hpp"
@@ -159,6 +160,8 @@ std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original
   Scenario regression = guard_against(result, shrunk);
   RegressionGuard& guards = *regression.guards;
   guards.binaries = hashes;
+  guards.is_generated =
+      std::ranges::count(result.warnings, kGeneratedTestCode, &protocols::Warning::code) != 0;
   // An assertion that is no longer reached, or no longer exists, has not been shown to hold.
   const CheckResult* check = result.leading_check();
   if (check != nullptr && check->property &&

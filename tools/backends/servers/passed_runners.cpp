@@ -1,7 +1,5 @@
 #include "tools/backends/servers/passed_runners.hpp"
 
-#include "tools/backends/servers/runner_specs.hpp"
-
 namespace ordeal::tools {
 namespace {
 
@@ -21,7 +19,8 @@ void PassedRunners::on_program_start(const sim::process::ExecutedProgram& progra
                                      int parent) {
   if (const auto runner = runners_.find(parent); runner != runners_.end()) {
     runners_[process] = runner->second;
-  } else if (is_runner_command(program)) {
+  } else if (const RunnerSpec* spec = runner_of_command(program)) {
+    specs_[process] = spec;
     runners_[process] = process;
   }
 }
@@ -36,15 +35,19 @@ void PassedRunners::on_output(std::string_view bytes, int process) {
 
 void PassedRunners::on_child_exit(const sim::process::ChildExit& child) {
   runners_.erase(child.id);
-  const auto own = outputs_.extract(child.id);
-  if (own && !(child.status.is_success() && ends_with_passing_summary(own.mapped().text)))
-    append(outputs_[0], own.mapped());
+  if (!outputs_.contains(child.id)) return;
+  if (!child.status.is_success() || !has_passed(child.id)) append(outputs_[0], outputs_[child.id]);
+  outputs_.erase(child.id);
+}
+
+bool PassedRunners::has_passed(int runner) const {
+  return runner != 0 && ends_with_passing_summary(*specs_.at(runner), outputs_.at(runner).text);
 }
 
 PassedRunners::Output PassedRunners::other_output() const {
   Output sum;
   for (const auto& [runner, output] : outputs_) {
-    if (runner == 0 || !ends_with_passing_summary(output.text)) append(sum, output);
+    if (!has_passed(runner)) append(sum, output);
   }
   return sum;
 }

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "sim/process/command.hpp"
+#include "tools/backends/servers/runner_specs.hpp"
 
 namespace ordeal::tools {
 
@@ -25,14 +25,16 @@ class PassedRunners {
   void on_child_exit(const sim::process::ChildExit& child);
 
   /// Returns the output of the command, without that of the runners that have passed and of their
-  /// descendants. A runner has passed if both its summary and its exit status say so.
+  /// descendants. A runner has passed if its summary says so, and it has not exited with a failure.
   /// REQUIRES: the first process has succeeded.
   Output other_output() const;
 
  private:
   Output& output_of(int process);
+  bool has_passed(int runner) const;
 
   std::map<int, int> runners_;  // The outermost runner above each process, or the process itself.
+  std::map<int, const RunnerSpec*> specs_;  // By the process id of the runner.
   std::map<int, Output> outputs_;  // By the process id of the running runner, or else at 0.
 };
 

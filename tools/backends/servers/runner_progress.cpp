@@ -16,12 +16,18 @@ bool is_started_by_test(const sim::process::ExecutedProgram& program) {
                              [](const std::string& each) { return !!variable.match(each); });
 }
 
+// Buffered output of tests may precede a mark.
+bool is_dot(std::string_view bytes) {
+  const std::string mark = without_colors(std::string(bytes.substr(bytes.rfind('\n') + 1)));
+  return mark == "." || mark == "*";
+}
+
 void add(UnsummarizedFailures& sum, const UnsummarizedFailures& more) {
   sum.tests.insert(sum.tests.end(), more.tests.begin(), more.tests.end());
   sum.tap.insert(sum.tap.end(), more.tap.begin(), more.tap.end());
   sum.has_unnamed |= more.has_unnamed;
   sum.has_died |= more.has_died;
-  sum.may_be_withheld |= more.may_be_withheld;
+  sum.may_withhold_failure |= more.may_withhold_failure;
 }
 
 }  // namespace
@@ -66,6 +72,7 @@ void RunnerProgress::on_output(int number, std::string_view bytes, int process) 
   Process& runner = entry->second;
   Stream& stream = runner.streams[number];
   runner.has_written_empty_line |= bytes == "\n";
+  runner.has_written_dot = runner.has_written_dot || is_dot(bytes);
   // Without buffering, print("F") and print(name, "F") write each argument separately.
   stream.marks -= stream.may_be_printing && (bytes == "\n" || bytes == " ");
   const bool is_mark = runner.is_mark(bytes) && !is_explained_by_tap(bytes, stream.text);
@@ -81,13 +88,14 @@ void RunnerProgress::on_output(int number, std::string_view bytes, int process) 
 
   if (bytes.find('\n') == bytes.npos) return;
   const std::size_t begin = text.substr(0, text.size() - bytes.size()).rfind('\n') + 1;
-  if (runner.has_summary_in(text.substr(begin, text.rfind('\n') - begin))) end_summary(runner);
+  if (runner.has_summary_in(text.substr(begin, text.rfind('\n') - begin)))
+    end_summary(runner, bytes.ends_with("FAIL\n"));
 }
 
 // `go test` prints the output of its packages in order, so one that hangs holds back the others.
-void RunnerProgress::end_summary(Process& runner) {
+void RunnerProgress::end_summary(Process& runner, bool has_failed) {
   const auto parent = running_.find(runner.parent);
-  if (parent != running_.end() && parent->second.program.name == "go")
+  if (parent != running_.end() && parent->second.program.name == "go" && has_failed)
     add(parent->second.buffered, {runner.failures().tests});
   runner.has_summary = true;
   runner.streams.clear();
@@ -112,13 +120,20 @@ void RunnerProgress::on_child_exit(const sim::process::ChildExit& child) {
     ended_.erase(invocation);
   } else if (child.status.code != 1 || std::ranges::none_of(runner.streams, is_complete)) {
     add(ended_[invocation], runner.failures());
-    ended_[invocation].may_be_withheld |= !child.status.is_success() && withholds_results(runner);
+    ended_[invocation].may_withhold_failure |=
+        !child.status.is_success() && withholds_results(runner);
     // A parent that has shown no progress may be a script that only imports a runner.
     const auto parent = running_.find(child.parent);
     if (parent != running_.end() &&
-        (!parent->second.streams.empty() || is_runner_command(parent->second.program)) &&
+        (!parent->second.streams.empty() || runner_of_command(parent->second.program) != nullptr) &&
         runner.streams.size() == runner.streams.count(kRedirected))
       parent->second.nested.push_back(invocation);
+  }
+}
+
+void RunnerProgress::on_main_exit(sim::process::ExitStatus status) {
+  for (auto& [id, process] : running_) {
+    if (process.parent == 0 && status.signal == 0) process.buffered = {};
   }
 }
 
@@ -141,7 +156,7 @@ UnsummarizedFailures RunnerProgress::failures() const {
     // prove holds back the last line of a test file until it has read the next.
     if (std::ranges::count(process.program.environment, "TEST_VERBOSE=1") != 0)
       add(own, {std::exchange(own.tap, {})});
-    own.may_be_withheld = withholds_results(process);
+    own.may_withhold_failure = withholds_results(process);
     add(sum, own);
     add(sum, process.buffered);
   }
@@ -159,6 +174,7 @@ bool RunnerProgress::withholds_results(const Process& runner) const {
     return read_file_(path.starts_with('/') ? path : runner.folder + '/' + path);
   };
   RunnerFacts facts{.program = runner.program,
+                    .has_written_dot = runner.has_written_dot,
                     .has_created_file = runner.has_created_file,
                     .has_concurrent_children = runner.has_concurrent_children,
                     .libraries = runner.libraries,

@@ -37,6 +37,7 @@ class RunnerProgress {
   void on_file_created(const std::string& path, int process);
   void on_output(int stream, std::string_view bytes, int process);
   void on_child_exit(const sim::process::ChildExit& child);
+  void on_main_exit(sim::process::ExitStatus status);
 
   /// Returns the failures that no summary has accounted for so far, unless the same
   /// command has later succeeded, with the same environment and in the same folder.
@@ -74,6 +75,7 @@ class RunnerProgress {
     // The failures of its children that `go test` may not have printed yet.
     UnsummarizedFailures buffered;
     bool has_written_empty_line = false;
+    bool has_written_dot = false;
     bool has_summary = false;
 
     bool is_mark(std::string_view bytes) const;
@@ -83,7 +85,7 @@ class RunnerProgress {
   };
 
   void identify(int process, const RunnerSpec& spec);
-  void end_summary(Process& runner);
+  void end_summary(Process& runner, bool has_failed);
   void add_test_file(const Process& file, const Invocation& invocation);
   bool withholds_results(const Process& runner) const;
 

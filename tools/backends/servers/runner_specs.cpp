@@ -12,7 +12,8 @@ namespace {
 using Lines = std::vector<std::string>;
 
 constexpr std::string_view kPytest = "/_pytest/",
-                           kRspecFormatter = "/rspec/core/formatters/base_text",
+                           kRspecFormatter = "/rspec/core/formatters/base_formatter",
+                           kRspecTextFormatter = "/rspec/core/formatters/base_text",
                            kMinitestReporters = "/minitest/reporters",
                            kMochaWorker = "/mocha/lib/nodejs/worker",
                            kMochaPool = "/mocha/lib/nodejs/parallel-buffered-runner";
@@ -23,7 +24,7 @@ constexpr std::string_view kJestCircus = "/jest-circus/build/",
                            kJestJasmine = "/jest-jasmine2/build/",
                            kVitestWorker = "/vitest/dist/worker";
 
-bool is_unittest_quiet(const RunnerFacts& facts) {
+bool does_unittest_withhold(const RunnerFacts& facts) {
   static const LogPattern option(" (-[bcf]*q[bcf]*|--quiet|(-v|--verbosity)[ =]?0) "),
       call("verbosity *= *0");
   const auto is_quiet_script = [&](const std::string& argument) {
@@ -36,21 +37,23 @@ bool is_unittest_quiet(const RunnerFacts& facts) {
          (option.match(line) || std::ranges::any_of(arguments, is_quiet_script));
 }
 
-// A formatter that writes to a file replaces the one on the standard output.
-bool is_rspec_quiet(const RunnerFacts& facts) {
-  static const LogPattern progress("^\n|(^|\n)([.*F]+(\n|$)|\n)");
-  return !facts.libraries.contains(kRspecFormatter) ||
-         (facts.has_created_file && !progress.match(without_colors(facts.output)));
+// A formatter that writes to a file replaces the one on the standard output. The format
+// `documentation` begins with an empty line. Rake loads RSpec too, but no formatter.
+bool does_rspec_withhold(const RunnerFacts& facts) {
+  const bool has_progress =
+      facts.has_written_dot || ('\n' + facts.output).find("\n\n") != std::string::npos;
+  if (facts.libraries.contains(kRspecTextFormatter)) return facts.has_created_file && !has_progress;
+  return facts.libraries.contains(kRspecFormatter);
 }
 
 // The reporters of the gem minitest-reporters do not flush their output.
-bool is_minitest_quiet(const RunnerFacts& facts) {
+bool does_minitest_withhold(const RunnerFacts& facts) {
   return facts.libraries.contains(kMinitestReporters);
 }
 
 // The reporters `spec`, `list` and `dot` begin with an empty line. So do those that draw a picture,
 // but these move the cursor. With --parallel, the results of a file arrive at its end.
-bool is_mocha_quiet(const RunnerFacts& facts) {
+bool does_mocha_withhold(const RunnerFacts& facts) {
   static const LogPattern progress("(^|\n)(\n|(not )?ok [0-9]|\\[\"start\",)"),
       drawing("\x1b\\[[0-9]*[JAD]");
   if (facts.libraries.contains(kMochaWorker) ||
@@ -71,7 +74,7 @@ bool has_vitest_begun(const RunnerFacts& facts) {
 }
 
 // Go reports the subtests of a test at its end. Only the verbose output shows whether any has run.
-bool is_go_quiet(const RunnerFacts& facts) {
+bool does_go_withhold(const RunnerFacts& facts) {
   static const LogPattern start("=== RUN +([^/ ]+/[^ ]+)$"), outcome("--- [A-Z]+: ([^ ]+)");
   if (facts.is_nested) return false;  // A test may run its own program as a helper.
   std::set<std::string> pending;
@@ -89,7 +92,7 @@ bool is_go_quiet(const RunnerFacts& facts) {
 }
 
 // `node --test` reports its files in order, even if they run at once.
-bool is_node_quiet(const RunnerFacts& facts) {
+bool does_node_withhold(const RunnerFacts& facts) {
   static const LogPattern reporter("--test-reporter[= \n]"),
       progress("(^|\n) *((not )?ok [0-9]|✔|✖|▶|TAP version|[.X]+(\n|$))");
   const std::string options =
@@ -111,59 +114,61 @@ bool is_go_test(const sim::process::ExecutedProgram& program) {
 }  // namespace
 
 std::span<const RunnerSpec> runner_specs() {
-  constexpr const char* kNever = "^$";
   static const RunnerSpec specs[] = {
-      {{kPytest},
-       LogPattern("(^|[]a-z0-9 .,:)\n])[FE]((" + std::string(kPytestPosition) + ")\n?)?$"),
-       LogPattern("^=+ (FAILURES|ERRORS|short test summary)|^(=+ )?[0-9]+ "
-                  "x?(passed|failed|errors?|skipped)(, [0-9]+ [a-z ]+)* in [0-9.]+ ?s")},
-      {{"/unittest/__"},
-       LogPattern("^[FE]$"),
-       LogPattern("^Ran [0-9]+ tests? in "),
-       is_unittest_quiet},
-      {{"/rspec/core/"},
-       LogPattern("^F$| \\(FAILED - [0-9]+\\)\n?$"),
-       LogPattern("^[0-9]+ examples?, [0-9]+ failure"),
-       is_rspec_quiet},
-      {{"/lib/minitest"},
-       LogPattern("(^|\n)[FE]$"),
-       LogPattern("^[0-9]+ (runs|tests), [0-9]+ assertions"),
-       is_minitest_quiet},
+      {.command = "pytest",
+       .libraries = {kPytest},
+       .mark = LogPattern("(^|[]a-z0-9 .,:)\n])[FE]((" + std::string(kPytestPosition) + ")\n?)?$"),
+       .summary = LogPattern("^=+ (FAILURES|ERRORS|short test summary)|^(=+ )?[0-9]+ "
+                             "x?(passed|failed|errors?|skipped)(, [0-9]+ [a-z ]+)* in [0-9.]+ ?s")},
+      {.command = "unittest",
+       .libraries = {"/unittest/__"},
+       .mark = LogPattern("^[FE]$"),
+       .summary = LogPattern("^Ran [0-9]+ tests? in "),
+       .withholds_results = does_unittest_withhold},
+      {.command = "rspec",
+       .libraries = {"/rspec/core/"},
+       .mark = LogPattern("^F$| \\(FAILED - [0-9]+\\)\n?$"),
+       .summary = LogPattern("^[0-9]+ examples?, [0-9]+ failure"),
+       .withholds_results = does_rspec_withhold},
+      {.libraries = {"/lib/minitest"},
+       .mark = LogPattern("(^|\n)[FE]$"),
+       .summary = LogPattern("^[0-9]+ (runs|tests), [0-9]+ assertions"),
+       .withholds_results = does_minitest_withhold},
       {.libraries = {"/TAP/Harness.pm"},
        .mark = LogPattern("^Dubious, test returned |^Failed [0-9]+/[0-9]+ subtests"),
        .summary = LogPattern("^Test Summary Report$|^Result: "),
        .writes_tap = true},
       // A Perl test file has neither marks nor a summary; its TAP lists the failures.
-      {.libraries = {"/Test2/API.pm"},
-       .mark = LogPattern(kNever),
-       .summary = LogPattern(kNever),
-       .writes_tap = true},
-      {{"/@jest/core/build/"},
-       LogPattern(kNever),
-       LogPattern("^Test Suites: |^No tests found"),
-       has_jest_begun},
+      {.libraries = {"/Test2/API.pm"}, .writes_tap = true},
+      {.command = "jest",
+       .libraries = {"/@jest/core/build/"},
+       .summary = LogPattern("^Test Suites: |^No tests found"),
+       .withholds_results = has_jest_begun},
       // The reporters `default`, `verbose` and `dot`.
-      {{"/vitest/dist/cli.js", "/vitest/dist/node.js"},
-       LogPattern("^ ❯ .*\\([0-9]+ tests?[ )]|^ +× [^\n]+ > |^[·*-]*x[·*x-]*$"),
-       LogPattern("^ *Test Files |^</testsuites>|^1\\.\\.[0-9]"),
-       has_vitest_begun},
+      {.command = "vitest",
+       .libraries = {"/vitest/dist/cli.js", "/vitest/dist/node.js"},
+       .mark = LogPattern("^ ❯ .*\\([0-9]+ tests?[ )]|^ +× [^\n]+ > |^[·*-]*x[·*x-]*$"),
+       .summary = LogPattern("^ *Test Files |^</testsuites>|^1\\.\\.[0-9]"),
+       .withholds_results = has_vitest_begun},
       // The reporters `spec` and `list` number the failures, and `dot` prints `!`.
-      {{"/mocha/lib/reporters/"},
-       LogPattern("^  +[0-9]+\\) [^\n]*\n$|^!$"),
-       LogPattern(
+      {.command = "mocha",
+       .libraries = {"/mocha/lib/reporters/"},
+       .mark = LogPattern("^  +[0-9]+\\) [^\n]*\n$|^!$"),
+       .summary = LogPattern(
            "^  [0-9]+ passing( \\(|$)|^  \"stats\": [{]|^<testsuite |^# tests |^\\[\"end\","),
-       is_mocha_quiet,
-       read_mocha_events,
-       true},
+       .withholds_results = does_mocha_withhold,
+       .read = read_mocha_events,
+       .begins_with_empty_line = true},
       // Its parent reports the results.
-      {{kMochaWorker}, LogPattern(kNever), LogPattern("^")}};
+      {.libraries = {kMochaWorker}, .summary = LogPattern("^")}};
   return specs;
 }
 
 const std::vector<std::string_view>& runner_libraries() {
   static const auto libraries = [] {
-    std::vector all = {kMochaLauncher, kMochaCli,   kRspecFormatter, kMinitestReporters,
-                       kMochaPool,     kJestCircus, kJestJasmine,    kVitestWorker};
+    std::vector all = {kMochaLauncher,      kMochaCli,          kRspecFormatter,
+                       kRspecTextFormatter, kMinitestReporters, kMochaPool,
+                       kJestCircus,         kJestJasmine,       kVitestWorker};
     for (const RunnerSpec& spec : runner_specs())
       all.insert(all.end(), spec.libraries.begin(), spec.libraries.end());
     return all;
@@ -173,13 +178,13 @@ const std::vector<std::string_view>& runner_libraries() {
 
 const RunnerSpec* builtin_runner(const sim::process::ExecutedProgram& program) {
   // The marks are those of the reporter `dot`.
-  static const RunnerSpec node{{},
-                               LogPattern("^X$"),
-                               LogPattern("^Failed tests:$|^(ℹ|#|\t<!--) tests [0-9]"),
-                               is_node_quiet,
-                               read_tap};
-  static const RunnerSpec go{
-      {}, LogPattern("^$"), LogPattern("^\x16?(PASS|FAIL)$"), is_go_quiet, read_go_tests};
+  static const RunnerSpec node{.mark = LogPattern("^X$"),
+                               .summary = LogPattern("^Failed tests:$|^(ℹ|#|\t<!--) tests [0-9]"),
+                               .withholds_results = does_node_withhold,
+                               .read = read_tap};
+  static const RunnerSpec go{.summary = LogPattern("^\x16?(PASS|FAIL)$"),
+                             .withholds_results = does_go_withhold,
+                             .read = read_go_tests};
   const auto is_test_option = [](const std::string& each) {
     return each == "--test" || each.starts_with("--test-reporter");
   };
@@ -188,25 +193,31 @@ const RunnerSpec* builtin_runner(const sim::process::ExecutedProgram& program) {
   return is_go_test(program) ? &go : nullptr;
 }
 
-bool is_runner_command(const sim::process::ExecutedProgram& program) {
+const RunnerSpec* runner_of_command(const sim::process::ExecutedProgram& program) {
   static const LogPattern interpreter("^(python|node|ruby)"),
-      command(
-          "^[^\n]*\n(-[^\n]*\n)*([^\n]*/)?(py\\.?test|unittest|jest|_?mocha|vitest|rspec)"
-          "(\\.m?js)?\n");
-  return builtin_runner(program) != nullptr ||
-         (interpreter.match(program.name) && command.match(joined(program.arguments, "\n") + '\n'));
+      script("^[^\n]*\n(-[^\n]*\n)*([^\n]*/)?_?([a-z]+)(\\.m?js)?\n");
+  if (const RunnerSpec* spec = builtin_runner(program)) return spec;
+  if (!interpreter.match(program.name)) return nullptr;
+  const Lines parts = script.groups(joined(program.arguments, "\n") + '\n');
+  if (parts.empty()) return nullptr;
+  const auto spec = std::ranges::find(runner_specs(), parts[3], &RunnerSpec::command);
+  return spec != runner_specs().end() ? &*spec : nullptr;
 }
 
-bool ends_with_passing_summary(std::string_view output) {
-  static const LogPattern summary(
-      "^(=+ )?[0-9]+ [a-z]+(, [0-9]+ [a-z ]+)* in [0-9.]+ ?s|^(OK|FAILED)( \\(.*)?$|"  // Python
-      "^Tests: +[0-9]| Tests  [0-9]|^  [0-9]+ (passing|failing)|^(ℹ|#) fail [0-9]|"    // JavaScript
-      "^[0-9]+ examples?, [0-9]+ failure|^(PASS|FAIL)$"),                              // RSpec, Go
-      failure("[1-9][0-9]* (failed|failing|failure|error)|FAIL|fail [1-9]");
-  const Lines lines = visible_lines(output);
-  const auto last = std::find_if(lines.rbegin(), lines.rend(),
-                                 [](const std::string& line) { return !!summary.match(line); });
-  return last != lines.rend() && !failure.match(*last);
+bool ends_with_passing_summary(const RunnerSpec& runner, std::string_view output) {
+  static const LogPattern success("[1-9][0-9]* pass(ed|ing)|^OK|, 0 failures|^PASS$| fail 0$"),
+      failure(
+          "(^|[=,:s] ) *[1-9][0-9]* (failed|failing|failures?|errors?)( |,|$)|^FAILED \\(|"
+          "^(ℹ|#) (fail|cancelled) [1-9]|(failures|errors)(\": ?|=\")[1-9]");
+  Lines lines = visible_lines(output);
+  if (std::ranges::count(lines, "FAIL") != 0)
+    return false;  // Go's TestMain may run the tests twice.
+  const auto last = std::find_if(lines.rbegin(), lines.rend(), [&](const std::string& line) {
+    return !!runner.summary.match(line);
+  });
+  if (last == lines.rend()) return false;
+  lines.erase(lines.begin(), last.base() - 1);
+  return has_match(lines, success) && !has_match(lines, failure);
 }
 
 }  // namespace ordeal::tools

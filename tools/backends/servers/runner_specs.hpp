@@ -16,7 +16,8 @@ namespace ordeal::tools {
 /// The observations of a runner that has not printed its summary.
 struct RunnerFacts {
   const sim::process::ExecutedProgram& program;
-  std::string output = {};  ///< Of all of its streams.
+  std::string output = {};       ///< Of all of its streams.
+  bool has_written_dot = false;  ///< One write was the mark of a passed or skipped test.
   bool has_created_file = false;
   bool has_concurrent_children = false;
   bool is_nested = false;  ///< Its parent is the same runner.
@@ -29,11 +30,12 @@ struct RunnerFacts {
 
 /// A runner is identified by its files, because a script may call it as a library.
 struct RunnerSpec {
-  std::vector<std::string_view> libraries;  ///< Parts of paths. It loads one of these files.
+  std::string_view command = {};                 ///< The name of its script or module, if any.
+  std::vector<std::string_view> libraries = {};  ///< Parts of paths. It loads one of these files.
   /// Matches a write that marks a failure. Runners flush each mark, so it ends a write even amid
-  /// the output of tests.
-  LogPattern mark;
-  LogPattern summary;  ///< Matches a line.
+  /// the output of tests. Writes and lines are not empty, so the default matches none.
+  LogPattern mark{"^$"};
+  LogPattern summary{"^$"};  ///< Matches a line.
   /// Returns true if a test may have failed without any mark so far. Null if that cannot happen.
   bool (*withholds_results)(const RunnerFacts&) = nullptr;
   /// Reads the visible lines of one of its streams, if their format names each test as it ends.
@@ -51,10 +53,10 @@ const std::vector<std::string_view>& runner_libraries();
 /// Returns the runner that is built into `program`, or null.
 const RunnerSpec* builtin_runner(const sim::process::ExecutedProgram& program);
 
-/// Returns true if `program` is the command of a test runner, and not a script that calls one.
-bool is_runner_command(const sim::process::ExecutedProgram& program);
+/// Returns the runner whose own command `program` is, or null, as for a script that calls one.
+const RunnerSpec* runner_of_command(const sim::process::ExecutedProgram& program);
 
-/// Returns true if the last summary in the `output` of such a command reports no failure.
-bool ends_with_passing_summary(std::string_view output);
+/// Returns true if the last summary of `runner` in `output` reports passed tests and no failure.
+bool ends_with_passing_summary(const RunnerSpec& runner, std::string_view output);
 
 }  // namespace ordeal::tools

@@ -36,7 +36,7 @@ struct UnsummarizedFailures {
   /// The failures in the TAP of Perl. They count as unnamed unless the visible output has them too.
   std::vector<ReportedTest> tap = {};
   /// The runner does not show each test as it ends, so one may have failed unseen.
-  bool may_be_withheld = false;
+  bool may_withhold_failure = false;
 };
 UnsummarizedFailures unsummarized_failures(const std::vector<std::string>& lines);
 

@@ -271,7 +271,7 @@ void TestOutput::add(const UnsummarizedFailures& unsummarized) {
   has_unnamed_failure |= unsummarized.has_unnamed;
   for (const ReportedTest& test : unsummarized.tap) has_unnamed_failure |= !has_test(failed, test);
   is_incomplete |= unsummarized.has_died;
-  may_withhold_failure |= unsummarized.may_be_withheld;
+  may_withhold_failure |= unsummarized.may_withhold_failure;
   for (const ReportedTest& test : unsummarized.tests) {
     if (has_test(failed, test)) continue;
     failed.push_back(test);

@@ -44,7 +44,7 @@ struct TestOutput {
   bool is_incomplete = false;         ///< See TestReport.
   bool has_failed_fast = false;       ///< The runner has stopped at a failure, as with `pytest -x`.
   bool has_unnamed_failure = false;   ///< See UnsummarizedFailures.
-  bool may_withhold_failure = false;  ///< See UnsummarizedFailures::may_be_withheld.
+  bool may_withhold_failure = false;  ///< See UnsummarizedFailures.
   std::size_t report_files = 0;
   std::vector<ExitCause> script_causes;  ///< The failures of the command, apart from its tests.
   std::vector<ExitCause> masked_causes;  ///< See TestSteps::masked_causes().

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/property_tree/xml_parser.hpp>
 #include <cstdlib>
+#include <map>
 #include <span>
 #include <sstream>
 
@@ -127,6 +128,14 @@ void check_tap_plans(const std::vector<std::string>& lines, TestReport& report) 
   const auto is_header = [](const std::string& line) { return line.starts_with("TAP version "); };
   report.is_incomplete |=
       count < planned || (planned == 0 && count > 0 && std::ranges::any_of(lines, is_header));
+}
+
+// Go also escapes the characters that are special in HTML.
+std::string without_json_escapes(std::string text) {
+  static const LogPattern less("\\\\u003c"), greater("\\\\u003e"), ampersand("\\\\u0026"),
+      quote("\\\\\"");
+  text = greater.replace_all(less.replace_all(text, "<"), ">");
+  return quote.replace_all(ampersand.replace_all(text, "&"), "\"");
 }
 
 }  // namespace
@@ -293,17 +302,20 @@ void read_go_tests(const std::vector<std::string>& lines, TestReport& report) {
     std::vector<std::string> parts = outcome.groups(line);
     if (parts.empty() && line.find("\"Output\":\" ") == line.npos) parts = glued.groups(line);
     if (parts.empty()) continue;
-    cases.push_back({parts[3], "",
+    cases.push_back({line.starts_with('{') ? without_json_escapes(parts[3]) : parts[3], "",
                      parts[2] == "PASS"   ? CaseResult::passed
                      : parts[2] == "FAIL" ? CaseResult::failed
                                           : CaseResult::skipped});
   }
+  std::map<std::string, bool> parents;  // True if a subtest has failed.
   for (const ReportedTest& test : cases) {
-    const auto replaces = [&, prefix = test.name + '/'](const ReportedTest& child) {
-      return child.name.starts_with(prefix) &&
-             (test.result != CaseResult::failed || child.result == test.result);
-    };
-    if (std::ranges::none_of(cases, replaces)) report.cases.push_back(test);
+    for (std::size_t end = 0; (end = test.name.find('/', end + 1)) != test.name.npos;)
+      parents[test.name.substr(0, end)] |= test.result == CaseResult::failed;
+  }
+  for (const ReportedTest& test : cases) {
+    const auto parent = parents.find(test.name);
+    if (parent == parents.end() || (test.result == CaseResult::failed && !parent->second))
+      report.cases.push_back(test);
   }
   report.is_present |= !cases.empty();
 }

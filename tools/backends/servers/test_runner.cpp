@@ -33,7 +33,7 @@ std::string unrun_test_text(const FailureKey& guarded) {
     return "make has not run the " + guarded.cause + "; if it was renamed, update guards.breaks";
   return "the results do not show that the test \"" + guarded.subject +
          "\" has passed; if it has, let the runner list its tests or write JUnit XML. If it was "
-         "renamed, update guards.breaks";
+         "renamed, update guards.breaks; if it is now generated or inherited, set guards.generated";
 }
 
 }  // namespace
@@ -347,7 +347,10 @@ void TestRunner::execute(Execution& execution) {
   follow_passed_runners(execution, command);
   request_test_report(command, execution.test->number);
   sim::Future<sim::process::ExitStatus> ended(node);
-  command.on_main_exit = [&ended](sim::process::ExitStatus status) { ended.set(status); };
+  command.on_main_exit = [&](sim::process::ExitStatus status) {
+    execution.progress.on_main_exit(status);
+    ended.set(status);
+  };
   command.is_pausable = true;
   command.is_starting = stage_ == Stage::first;
   control_.announce(node, "starting the test " + execution.test->name);

@@ -1,7 +1,6 @@
 #include "tools/backends/servers/test_sources.hpp"
 
 #include <algorithm>
-#include <filesystem>
 
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/text.hpp"
@@ -15,30 +14,20 @@ std::string words_of(const std::string& text) {
   return separator.replace_all(' ' + text + ' ', " ");
 }
 
-// Generators such as ddt append an index and the arguments to the name of a method.
+// The name may have a prefix that ends with `#` or `::`, and parameters in brackets.
 bool declares_function(const std::string& line, const std::string& name) {
-  static const LogPattern definition("(def|class) +([A-Za-z0-9_]+)"),
-      function("([A-Za-z0-9_]+)(\\[.*)?$"), index("^(_[0-9].*)?$");
-  const std::vector<std::string> defined = definition.groups(line);
-  const std::optional<std::string> wanted = defined.empty() ? std::nullopt : function.match(name);
-  return wanted && wanted->starts_with(defined[2]) &&
-         index.match(wanted->substr(defined[2].size()));
+  static const LogPattern definition("def +([^ (;]+)"), function("([^#:[]+)(\\[.*)?$");
+  const std::optional<std::string> defined = definition.match(line);
+  return defined && defined == function.match(name);
 }
 
-// A title is the first argument of a call such as it(), or of the one that it.each() returns. Of
-// one with placeholders, only the beginning is known.
 bool declares_title(std::string text, const std::string& name_words) {
   static const LogPattern call(
-      "((^|[^A-Za-z0-9_])(it|its|test|specify|example|scenario|should)(\\.[A-Za-z]+)*[ (]|[)`]\\()"
-      " *(\"(([^\"\\]|\\\\.)*)\"|'(([^'\\]|\\\\.)*)'|`([^`]*)`)( *\\+)?"),
-      placeholder("(%[a-z#]|[$#][{]|\\$[a-z#]).*");
+      "(^|[^A-Za-z0-9_])(it|test|specify|example|scenario|should)(\\.[A-Za-z]+)*[ (] *"
+      "(\"(([^\"\\]|\\\\.)*)\"|'(([^'\\]|\\\\.)*)'|`([^`]*)`)");
   for (std::vector<std::string> parts; !(parts = call.groups(text)).empty();) {
-    const std::string title = parts[6] + parts[8] + parts[10];
-    const std::string words = words_of(placeholder.replace_all(title, ""));
-    const bool is_generated = placeholder.match(title) || !parts[11].empty();
-    if (is_generated ? name_words.find(words.substr(0, words.size() - 1)) != std::string::npos
-                     : words != " " && name_words.ends_with(words))
-      return true;
+    const std::string words = words_of(parts[4]);
+    if (words != " " && name_words.ends_with(words)) return true;
     text.erase(0, text.find(parts[0]) + parts[0].size());
   }
   return false;
@@ -48,7 +37,6 @@ bool declares_title(std::string text, const std::string& name_words) {
 struct Group {
   std::size_t indent;
   std::string title;
-  bool is_class;
 };
 
 // Makes `groups` those that enclose `line`, judging by its indentation.
@@ -60,43 +48,27 @@ void enter_line(const std::string& line, std::vector<Group>& groups) {
   const std::size_t indent = line.find_first_not_of(" \t");
   if (indent == line.npos) return;
   while (!groups.empty() && groups.back().indent >= indent) groups.pop_back();
-  // The examples below run in other groups.
-  if (has_word(line, "shared_examples") || has_word(line, "shared_examples_for")) groups.clear();
   if (const auto parts = block.groups(line); !parts.empty())
-    groups.push_back({indent, parts[4] + parts[5], false});
-  if (const auto name = type.match(line)) groups.push_back({indent, *name, true});
+    groups.push_back({indent, parts[4] + parts[5]});
+  if (const auto name = type.match(line)) groups.push_back({indent, *name});
 }
 
-// Returns true if another class may inherit from the class `name`.
-bool is_referenced(const std::string& name, const std::vector<std::string>& all_lines) {
-  return std::ranges::count_if(all_lines, [&](auto& line) { return has_word(line, name); }) > 1;
-}
-
-bool declares(const std::vector<std::string>& lines, const ReportedTest& test) {
-  // The title is computed, or RSpec derives it from the matcher.
-  static const LogPattern unknown_title(
-      "(^|[^A-Za-z0-9_.])((it|specify|test) ?\\( *[A-Za-z_][^(),]*,|define_method|setattr\\()"),
-      matcher(" (is expected|should) |example at ");
+bool declares(const std::string& source, const ReportedTest& test) {
+  constexpr std::size_t kLineBytesMax = 2'000;  // Longer ones are data, or minified code.
   const std::string name_words = words_of(test.name),
                     all_words = words_of(test.suite + ' ' + test.name);
-  const bool may_be_derived = matcher.match(test.name).has_value();
+  const auto contains_test = [&](const Group& group) {
+    return all_words.find(words_of(group.title)) != std::string::npos;
+  };
   std::vector<Group> groups;
-  const auto may_contain_test = [&](const Group& group) {
-    return all_words.find(words_of(group.title)) != std::string::npos ||
-           (group.is_class && is_referenced(group.title, lines));
-  };
-  // Older keys of Mocha's tests have no suite.
-  const auto is_whole_name = [&](const std::string& call) {
-    return test.suite.empty() && words_of(call).find(name_words) != std::string::npos;
-  };
   std::string previous;
-  for (const std::string& line : lines) {
+  for (const std::string& line : split_at(source, '\n')) {
+    if (line.size() > kLineBytesMax) continue;
     enter_line(line, groups);
     const std::string call = previous.ends_with('(') ? previous + line : line;
     previous = line;
-    if ((declares_function(line, test.name) || unknown_title.match(line) ||
-         declares_title(call, name_words) || (may_be_derived && line.find("it {") != line.npos)) &&
-        (std::ranges::all_of(groups, may_contain_test) || is_whole_name(call)))
+    if ((declares_function(line, test.name) || declares_title(call, name_words)) &&
+        std::ranges::all_of(groups, contains_test))
       return true;
   }
   return false;
@@ -114,17 +86,9 @@ void TestSources::on_file_read(const std::string& path) {
 }
 
 bool TestSources::lacks_test(const ReportedTest& test, const FileReader& read_file) const {
-  constexpr std::size_t kLineBytesMax = 2'000;  // Longer ones are data, or minified code.
-  std::vector<std::string> lines;
-  for (const std::string& path : paths_) {
-    // A file that cannot be loaded counts as a test.
-    const std::string stem = std::filesystem::path(path).stem();
-    if (path.ends_with('/' + test.name) || test.name == stem || test.name.ends_with('.' + stem))
-      return false;
-    std::ranges::copy_if(split_at(read_file(path).value_or(""), '\n'), std::back_inserter(lines),
-                         [](const std::string& line) { return line.size() <= kLineBytesMax; });
-  }
-  return !paths_.empty() && !declares(lines, test);
+  return !paths_.empty() && std::ranges::none_of(paths_, [&](const std::string& path) {
+    return declares(read_file(path).value_or(""), test);
+  });
 }
 
 }  // namespace ordeal::tools

@@ -1,0 +1,135 @@
+logs_hang:
+  source: 'common: go test -v -count=1 -timeout 10m; passing tests log before the hang'
+  command: ./cart.test -test.v -test.count=1 -test.timeout=10m
+  files:
+    cart_test.go: |
+      package cart
+      import ("fmt";"log";"os";"strings";"testing";"time")
+      var _,_,_,_,_ = fmt.Print,log.Print,os.Exit,strings.TrimSpace,time.Sleep
+      func conf() string { b,_:=os.ReadFile("testdata/impl.txt"); return strings.TrimSpace(string(b)) }
+      func TestConnect(t *testing.T){ t.Log("listening on :0"); log.Print("dial failed, retrying") }
+      func TestOptional(t *testing.T){ t.Skip("no docker") }
+      func TestShutdown(t *testing.T){ t.Log("waiting for workers"); time.Sleep(999*time.Second) }
+  known: [{cause: timeout}]
+  expect: pass
+
+parallel_sub_hang:
+  source: 'jstemmer/go-junit-report#10: parallel subtests; one fails while its sibling hangs'
+  command: ./cart.test -test.v -test.parallel=4
+  files:
+    cart_test.go: |
+      package cart
+      import ("fmt";"log";"os";"strings";"testing";"time")
+      var _,_,_,_,_ = fmt.Print,log.Print,os.Exit,strings.TrimSpace,time.Sleep
+      func conf() string { b,_:=os.ReadFile("testdata/impl.txt"); return strings.TrimSpace(string(b)) }
+      func TestStore(t *testing.T){
+       t.Run("get",func(t *testing.T){ t.Parallel(); t.Errorf("got 1, want 2") })
+       t.Run("watch",func(t *testing.T){ t.Parallel(); time.Sleep(999*time.Second) }) }
+  known: [{cause: timeout}]
+  expect: not pass
+
+logs_go_output:
+  source: tests of a parser like jstemmer/go-junit-report log their input with t.Logf
+  command: make test
+  files:
+    Makefile: "test:\n\t./cart.test -test.v\n"
+    cart_test.go: |
+      package cart
+      import ("fmt";"log";"os";"strings";"testing";"time")
+      var _,_,_,_,_ = fmt.Print,log.Print,os.Exit,strings.TrimSpace,time.Sleep
+      func conf() string { b,_:=os.ReadFile("testdata/impl.txt"); return strings.TrimSpace(string(b)) }
+      func TestParseReport(t *testing.T){ in:="=== RUN   TestOne\n--- FAIL: TestOne (0.02s)\n    one_test.go:11: boom\nFAIL\nFAIL\tpackage/name\t0.151s"; t.Logf("input:\n%s",in); if strings.Count(in,"--- FAIL")!=1 { t.Fatal("count") } }
+      func TestEmpty(t *testing.T){}
+  expect: pass
+
+skip_duplicate_name:
+  source: table tests with a repeated name get "#01"; the failing one calls t.Skip (state in testdata/impl.txt)
+  command: ./cart.test -test.v
+  files:
+    testdata/impl.txt: |
+      bug
+    cart_test.go: |
+      package cart
+      import ("fmt";"log";"os";"strings";"testing";"time")
+      var _,_,_,_,_ = fmt.Print,log.Print,os.Exit,strings.TrimSpace,time.Sleep
+      func conf() string { b,_:=os.ReadFile("testdata/impl.txt"); return strings.TrimSpace(string(b)) }
+      func TestTotal(t *testing.T){ for _,n:=range []string{"discount","discount","no items"}{ t.Run(n,func(t *testing.T){ if t.Name()=="TestTotal/discount" { if conf()=="skip" { t.Skip("flaky, see #12") }; if conf()=="bug" { t.Errorf("got 9, want 10") } } }) } }
+      func TestTotalRounding(t *testing.T){}
+  edit:
+    testdata/impl.txt: |
+      skip
+  expect: not fixed
+
+sed_shuffle:
+  source: 'a public go_test.sh: pipefail and go test -v | sed to colour PASS and FAIL; -shuffle -short'
+  command: bash go_test.sh
+  files:
+    go_test.sh: |
+      #!/bin/bash
+      set -euo pipefail
+      ./cart.test -test.v -test.shuffle=on -test.short | sed "s/PASS/$(printf '\033[32mPASS\033[0m')/" | sed "s/FAIL/$(printf '\033[31mFAIL\033[0m')/"
+    cart_test.go: |
+      package cart
+      import ("fmt";"log";"os";"strings";"testing";"time")
+      var _,_,_,_,_ = fmt.Print,log.Print,os.Exit,strings.TrimSpace,time.Sleep
+      func conf() string { b,_:=os.ReadFile("testdata/impl.txt"); return strings.TrimSpace(string(b)) }
+      func TestParse(t *testing.T){ for _,n:=range []string{"empty input","utf-8 BOM","a/b path"}{ n:=n; t.Run(n,func(t *testing.T){ t.Parallel(); if n=="utf-8 BOM"{ t.Errorf("got %q\nwant %q","x","y") } }) } }
+      func TestFormat(t *testing.T){ t.Log("formatted") }
+      func TestNetwork(t *testing.T){ if testing.Short(){ t.Skip("short mode") } }
+  known: [{subject: '*TestParse/utf-8_BOM'}]
+  expect: pass
+
+no_newline_hang:
+  source: 'gotestyourself/gotestsum#105: output without a newline precedes "--- FAIL"'
+  command: ./cart.test -test.v
+  files:
+    cart_test.go: |
+      package cart
+      import ("fmt";"log";"os";"strings";"testing";"time")
+      var _,_,_,_,_ = fmt.Print,log.Print,os.Exit,strings.TrimSpace,time.Sleep
+      func conf() string { b,_:=os.ReadFile("testdata/impl.txt"); return strings.TrimSpace(string(b)) }
+      func TestAdd(t *testing.T){}
+      func TestProgress(t *testing.T){ fmt.Print("downloading... 100%"); t.Fail() }
+      func TestShutdown(t *testing.T){ time.Sleep(999*time.Second) }
+  known: [{cause: timeout}]
+  expect: not pass
+
+noisy_count:
+  source: 'gotestyourself/gotestsum#141: output without a newline; a recovered panic is logged; -count=2'
+  command: ./cart.test -test.v -test.count=2
+  files:
+    cart_test.go: |
+      package cart
+      import ("fmt";"log";"os";"strings";"testing";"time")
+      var _,_,_,_,_ = fmt.Print,log.Print,os.Exit,strings.TrimSpace,time.Sleep
+      func conf() string { b,_:=os.ReadFile("testdata/impl.txt"); return strings.TrimSpace(string(b)) }
+      func TestPrint(t *testing.T){ fmt.Print("OK") }
+      func TestRecover(t *testing.T){ defer func(){ log.Printf("http: panic serving 127.0.0.1:4000: %v\ngoroutine 7 [running]:",recover()) }(); panic("boom") }
+      func TestHealth(t *testing.T){ fmt.Println("FAIL: upstream db unreachable"); fmt.Println("[FAIL] readiness probe") }
+      func ExampleAdd(){ fmt.Println(3)
+      // Output: 3
+      }
+      func Add(){}
+  expect: pass
+
+tee_fix:
+  source: 'common CI: go test -v 2>&1 | tee test.log with pipefail (the binary reads its state from testdata/impl.txt)'
+  command: bash ci.sh
+  files:
+    ci.sh: |
+      #!/bin/bash
+      set -euo pipefail
+      ./cart.test -test.v 2>&1 | tee test.log
+    testdata/impl.txt: |
+      bug
+    cart_test.go: |
+      package cart
+      import ("fmt";"log";"os";"strings";"testing";"time")
+      var _,_,_,_,_ = fmt.Print,log.Print,os.Exit,strings.TrimSpace,time.Sleep
+      func conf() string { b,_:=os.ReadFile("testdata/impl.txt"); return strings.TrimSpace(string(b)) }
+      func TestTotal(t *testing.T){ for _,n:=range []string{"discount","discount","no items"}{ t.Run(n,func(t *testing.T){ if t.Name()=="TestTotal/discount" { if conf()=="skip" { t.Skip("flaky, see #12") }; if conf()=="bug" { t.Errorf("got 9, want 10") } } }) } }
+      func TestTotalRounding(t *testing.T){}
+  edit:
+    testdata/impl.txt: |
+      good
+  expect: fixed

@@ -1,0 +1,171 @@
+verbose_hang:
+  source: 'puma/puma#2223: TESTOPTS=-v in CI to find hanging tests'
+  command: rake test TESTOPTS=-v
+  files:
+    Rakefile: |
+      require "rake/testtask"
+      Rake::TestTask.new(:test) do |t|
+        t.libs << "test" << "lib"
+        t.test_files = FileList["test/**/*_test.rb"]
+        t.warning = false
+      end
+      task default: :test
+    test/a_test.rb: |
+      require "minitest/autorun"
+      class ServerTest < Minitest::Test
+        i_suck_and_my_tests_are_order_dependent!
+        def test_a_boot; puts "Exiting"; assert true; end
+        def test_b_ssl; skip "no ssl"; end
+        def test_c_shutdown; sleep 999; end
+      end
+  known: [{cause: timeout}]
+  expect: pass
+
+default_reporter_hang:
+  source: 'bdfinlayson/textula test_helper.rb: DefaultReporter.new(color: true); natively its output is still buffered at
+    the hang'
+  command: ruby -Itest test/a_test.rb
+  files:
+    test/a_test.rb: |
+      require "minitest/autorun"
+      require "minitest/reporters"
+      Minitest::Reporters.use! [Minitest::Reporters::DefaultReporter.new(color: true)]
+      class CartTest < Minitest::Test
+        i_suck_and_my_tests_are_order_dependent!
+        def test_a; assert true; end
+        def test_b; raise "no database"; end
+        def test_c_shutdown; sleep 999; end
+      end
+  known: [{cause: timeout}]
+  expect: not pass
+
+progress_reporter:
+  source: 'Netflix-Skunkworks/Scumblr test/support/reporters.rb: ProgressReporter, which prints skips like failures'
+  command: rake
+  files:
+    Rakefile: |
+      require "rake/testtask"
+      Rake::TestTask.new(:test) do |t|
+        t.libs << "test" << "lib"
+        t.test_files = FileList["test/**/*_test.rb"]
+        t.warning = false
+      end
+      task default: :test
+    test/a_test.rb: |
+      require "minitest/autorun"
+      require "minitest/reporters"
+      Minitest::Reporters.use!(Minitest::Reporters::ProgressReporter.new, ENV, Minitest.backtrace_filter)
+      class CartTest < Minitest::Test
+        def test_adds; puts "ERROR: cache is cold"; assert true; end
+        def test_later; skip "FAIL on arm"; end
+      end
+  expect: pass
+
+replaced_dots:
+  source: bundle gem template Rakefile; the failing test is deleted and a new one is added, so the count is the same
+  command: rake test
+  files:
+    Rakefile: |
+      require "rake/testtask"
+      Rake::TestTask.new(:test) do |t|
+        t.libs << "test" << "lib"
+        t.test_files = FileList["test/**/*_test.rb"]
+        t.warning = false
+      end
+      task default: :test
+    test/a_test.rb: |
+      require "minitest/autorun"
+      class CartTest < Minitest::Test
+        def test_total; assert_equal 10, 9; end
+        def test_total_empty; assert true; end
+      end
+  edit:
+    test/a_test.rb: |
+      require "minitest/autorun"
+      class CartTest < Minitest::Test
+        def test_total_type; assert_kind_of Integer, 9; end
+        def test_total_empty; assert true; end
+      end
+  expect: not fixed
+
+spec_reporter_rake:
+  source: NREL/resstock minitest_helper.rb (SpecReporter), under Rake::TestTask
+  command: rake test
+  files:
+    Rakefile: |
+      require "rake/testtask"
+      Rake::TestTask.new(:test) do |t|
+        t.libs << "test" << "lib"
+        t.test_files = FileList["test/**/*_test.rb"]
+        t.warning = false
+      end
+      task default: :test
+    test/a_test.rb: |
+      require "minitest/autorun"
+      require "minitest/reporters"
+      Minitest::Reporters.use! Minitest::Reporters::SpecReporter.new
+      class CartTest < Minitest::Test
+        def test_banner; assert_equal 1, 2; end
+        def test_adds; assert true; end
+        def test_later; skip "issue 4"; end
+      end
+  known: [{subject: '*test_banner'}]
+  expect: pass
+
+pride_kill:
+  source: 'common test_helper.rb: require "minitest/pride"; the process is killed, as by the OOM killer'
+  command: ruby -Itest test/a_test.rb
+  files:
+    test/a_test.rb: |
+      require "minitest/autorun"
+      require "minitest/pride"
+      class CartTest < Minitest::Test
+        i_suck_and_my_tests_are_order_dependent!
+        def test_a; assert true; end
+        def test_b; assert_equal 1, 2; end
+        def test_c_big; Process.kill(:KILL, $$); sleep 999; end
+      end
+  known: [{cause: SIGKILL}]
+  expect: not pass
+
+spec_parallel_verbose:
+  source: 'puma/puma#2223: parallelize_me! with -v interleaves the lines'
+  command: ruby -w test/a_test.rb --verbose
+  env:
+    MT_CPU: '2'
+  files:
+    test/a_test.rb: |
+      require "minitest/autorun"
+      describe "Mailer" do
+        parallelize_me!
+        it("reports Failure: bounce") { sleep 0.05; puts "Error:\nMailer#deliver:\nTimeout"; _(1).must_equal 1 }
+        it("handles x = F") { sleep 0.02; _(1).must_equal 1 }
+        it("later") { skip }
+      end
+  expect: pass
+
+rake_spec_fix:
+  source: bundle gem template Rakefile (Rake::TestTask), with minitest/spec
+  command: rake test
+  files:
+    Rakefile: |
+      require "rake/testtask"
+      Rake::TestTask.new(:test) do |t|
+        t.libs << "test" << "lib"
+        t.test_files = FileList["test/**/*_test.rb"]
+        t.warning = false
+      end
+      task default: :test
+    lib/shop.rb: |
+      def total; 9; end
+    test/a_test.rb: |
+      require "minitest/autorun"
+      require "shop"
+      describe "Shop" do
+        it("sums the items") { _(total).must_equal 10 }
+        it("is a number") { _(total).must_be_kind_of Integer }
+      end
+  edit:
+    lib/shop.rb: |
+      def total; 10; end
+  expect: fixed

@@ -1,0 +1,152 @@
+handle_hang:
+  source: 'nodejs/node#49925: all tests pass, but a handle keeps the runner alive'
+  command: node --test --test-reporter=spec
+  files:
+    a.test.js: |
+      const {describe, it, test, after} = require("node:test"); const assert = require("assert");
+      test("connects", () => { setTimeout(() => {}, 999000); });
+      test("later", {todo: true}, () => assert.fail("todo"));
+      test("queries", () => {});
+  known: [{cause: timeout}]
+  expect: not fail
+
+force_exit_parent:
+  source: 'arcjet/arcjet-js#6108: --test-force-exit; the parent of the known subtest has a failed assertion of its own'
+  command: node --test --test-force-exit
+  files:
+    a.test.js: |
+      const {describe, it, test, after} = require("node:test"); const assert = require("assert");
+      test("checkout", async t => { await t.test("shows the banner", () => assert.equal(1, 2)); assert.equal("unpaid", "paid"); });
+      test("other", () => {});
+  known: [{subject: '*shows the banner'}]
+  expect: not pass
+
+coverage_todo:
+  source: 'common: node --test --experimental-test-coverage with spec and lcov reporters; a todo test fails'
+  command: node --test --experimental-test-coverage --test-reporter=spec --test-reporter-destination=stdout --test-reporter=lcov
+    --test-reporter-destination=lcov.info
+  files:
+    a.test.js: |
+      const {describe, it, test, after} = require("node:test"); const assert = require("assert");
+      test("prints lint results", () => { console.log("\u2716 2 problems (2 errors, 0 warnings)"); });
+      test("later", {todo: "issue 4"}, () => assert.equal(1, 2));
+  expect: pass
+
+dot_fix:
+  source: 'Node docs: --test-reporter=dot'
+  command: node --test --test-reporter=dot test/
+  files:
+    lib.js: |
+      exports.add = (a, b) => a - b;
+    test/a.test.js: |
+      const {describe, it, test, after} = require("node:test"); const assert = require("assert");
+      describe("math", () => { it("adds #1", () => assert.equal(require("../lib").add(1, 2), 3)); it("zero", () => {}); });
+  edit:
+    lib.js: |
+      exports.add = (a, b) => a + b;
+  expect: fixed
+
+spec_junit:
+  source: 'common package.json: --test-reporter=spec to stdout and junit to a file'
+  command: npm test
+  files:
+    package.json: '{"name": "shop", "version": "1.0.0", "scripts": {"test": "mkdir -p reports && node --test --test-reporter=spec
+      --test-reporter-destination=stdout --test-reporter=junit --test-reporter-destination=reports/junit.xml"}}'
+    test/a.test.js: |
+      const {describe, it, test, after} = require("node:test"); const assert = require("assert");
+      describe("Cart", () => { describe("render", () => { it("shows the banner", () => assert.equal(1, 2)); }); it("adds", () => {}); it("later", {todo: true}, () => assert.fail("todo")); });
+  known: [{subject: '*shows the banner'}]
+  expect: pass
+
+suite_hang:
+  source: 'common: node --test --test-concurrency=1 --test-reporter=spec; a failure and the hang share a suite'
+  command: node --test --test-concurrency=1 --test-reporter=spec
+  files:
+    a.test.js: |
+      const {describe, it, test, after} = require("node:test"); const assert = require("assert");
+      describe("Server", () => { it("starts", () => {}); it("routes", () => assert.equal(404, 200)); it("shuts down", () => new Promise(r => setTimeout(r, 999000))); });
+  known: [{cause: timeout}]
+  expect: not pass
+
+direct_file:
+  source: 'Node docs: a node:test file run directly (node test.js); the code under test prints TAP-like text'
+  command: node test.js
+  files:
+    test.js: |
+      const {describe, it, test, after} = require("node:test"); const assert = require("assert");
+      test("health check", t => { console.log("not ok: upstream returned 503"); t.diagnostic("fail 1"); });
+      test("skipped on linux", {skip: true}, () => {});
+  expect: pass
+
+todo_still_fails:
+  source: 'Node docs: t.todo() keeps a failing test from failing the run'
+  command: node --test --test-reporter=spec
+  files:
+    a.test.js: |
+      const {describe, it, test, after} = require("node:test"); const assert = require("assert");
+      describe("Cart", () => {
+       it("adds", t => { assert.equal(1, 2); });
+       it("adds twice", () => {});
+      });
+  edit:
+    a.test.js: |
+      const {describe, it, test, after} = require("node:test"); const assert = require("assert");
+      describe("Cart", () => {
+       it("adds", t => { t.todo("flaky"); assert.equal(1, 2); });
+       it("adds twice", () => {});
+      });
+  expect: not fixed
+
+junit_failure_and_hang:
+  command: node --test --test-reporter=junit
+  files:
+    a.test.js: |
+      const {it}=require("node:test");
+      it("a",()=>{null.x});it("h",()=>new Promise(r=>setTimeout(r,999000)));
+  known: [{cause: timeout}]
+  expect: not pass
+
+concurrent_failure_and_hang:
+  command: node --test --test-concurrency=2
+  files:
+    a.test.js: |
+      const {it}=require("node:test");
+      it("h",()=>new Promise(r=>setTimeout(r,999000)));
+    b.test.js: |-
+      const {it}=require("node:test");
+      it("a",()=>{null.x});
+  known: [{cause: timeout}]
+  expect: not pass
+
+sequential_hang:
+  command: node --test --test-concurrency=1
+  files:
+    a.test.js: |-
+      const {it}=require("node:test");
+      it("a",()=>{});
+    b.test.js: |
+      const {it}=require("node:test");
+      it("h",()=>new Promise(r=>setTimeout(r,999000)));
+  known: [{cause: timeout}]
+  expect: pass
+
+second_file_hangs:
+  command: node --test
+  files:
+    a.test.js: |-
+      const {it}=require("node:test");
+      it("a",()=>{});
+    b.test.js: |
+      const {it}=require("node:test");
+      it("h",()=>new Promise(r=>setTimeout(r,999000)));
+  known: [{cause: timeout}]
+  expect: pass
+
+redirected_failure_and_hang:
+  command: [sh, -c, node --test >log]
+  files:
+    a.test.js: |
+      const {it}=require("node:test");
+      it("a",()=>{null.x});it("h",()=>new Promise(r=>setTimeout(r,999000)));
+  known: [{cause: timeout}]
+  expect: not pass

@@ -1,0 +1,204 @@
+faulthandler_abort:
+  source: Pleiades777/gfort2py run_test.sh (PYTHONFAULTHANDLER=1, discover -p "*_test.py"); native code aborts
+  command: /usr/bin/python3 -m unittest discover -v -s ./tests -p *_test.py
+  env:
+    PYTHONFAULTHANDLER: '1'
+  files:
+    tests/a_test.py: |
+      import logging, os, sys, time, unittest, warnings
+      class A(unittest.TestCase):
+          def test_a(self): warnings.warn("old API", DeprecationWarning)
+          @unittest.skip("no gfortran")
+          def test_b(self): pass
+          def test_c_native(self): os.abort()
+  known: [{cause: SIGABRT}]
+  expect: pass
+
+dots_log_hang:
+  source: 'plain unittest discover with logging on stderr: the F is glued to log lines'
+  command: /usr/bin/python3 -m unittest discover
+  files:
+    test_a.py: |
+      import logging, os, sys, time, unittest, warnings
+      logging.basicConfig(level=logging.INFO)
+      class A(unittest.TestCase):
+          def test_a(self): logging.info("start")
+          def test_b(self):
+              logging.info("query")
+              self.assertEqual(1, 2)
+          def test_c(self):
+              logging.info("waiting")
+              time.sleep(999)
+  known: [{cause: timeout}]
+  expect: not pass
+
+log_file_cat:
+  source: gslab-econ/gslab_python run_all_tests.py (results go to a log that is printed afterwards); one subtest is skipped
+  command: sh test.sh
+  files:
+    test.sh: |
+      /usr/bin/python3 -m unittest discover -v >make.log 2>&1; rc=$?
+      echo "=== Test results ==="; cat make.log; exit $rc
+    test_a.py: |
+      import logging, os, sys, time, unittest, warnings
+      class A(unittest.TestCase):
+          def test_codecs(self):
+              for n in ("gzip", "zstd"):
+                  with self.subTest(n):
+                      if n == "zstd": self.skipTest("not installed")
+          def test_failed_login(self):
+              """FAILED logins are counted"""
+              print("FAILED (attempts=3)")
+  expect: pass
+
+make_dots_fix:
+  source: 'common Makefile: python -m unittest discover -s tests -t . (dots only)'
+  command: make test
+  files:
+    Makefile: "test:\n\t/usr/bin/python3 -m unittest discover -s tests -t .\n"
+    shop.py: |
+      def total(n): return n if n < 2 else 0
+    tests/__init__.py: ''
+    tests/test_a.py: |
+      import logging, os, sys, time, unittest, warnings
+      import shop
+      class A(unittest.TestCase):
+          def test_total(self):
+              for n in (1, 2):
+                  with self.subTest(n=n): self.assertEqual(shop.total(n), n)
+          def test_other(self): pass
+  edit:
+    shop.py: |
+      def total(n): return n
+  expect: fixed
+
+docstring_buffer:
+  source: Jaseci-Labs/jaseci test.sh (unittest discover && a linter), with -v -b
+  command: sh test.sh
+  files:
+    test.sh: |
+      /usr/bin/python3 -m unittest discover -s tests -p "test_*.py" -v -b && /usr/bin/python3 -m py_compile tests/test_a.py
+    tests/test_a.py: |
+      import logging, os, sys, time, unittest, warnings
+      class A(unittest.TestCase):
+          def test_banner(self):
+              """Banner is shown (once)."""
+              print("ERROR: template missing")
+              self.assertEqual("a\nb", "a\nc")
+          def test_ok(self):
+              """Works ... mostly."""
+          @unittest.expectedFailure
+          def test_old(self): self.fail()
+  known: [{subject: '*test_banner'}]
+  expect: pass
+
+runner_unexpected_success:
+  source: psychotimmy/trek-game test/run_tests.py (TextTestRunner(verbosity=2, buffer=True)), with an exit status; an unexpected
+    success beside the known failure
+  command: /usr/bin/python3 run_tests.py
+  files:
+    run_tests.py: |
+      import sys, unittest
+      r = unittest.TextTestRunner(verbosity=2, buffer=True).run(unittest.TestLoader().discover("."))
+      sys.exit(not r.wasSuccessful())
+    test_a.py: |
+      import logging, os, sys, time, unittest, warnings
+      class A(unittest.TestCase):
+          def test_banner(self): self.fail("known")
+          @unittest.expectedFailure
+          def test_rejects_bad_token(self): pass
+  known: [{subject: '*test_banner'}]
+  expect: not pass
+
+logs_errors:
+  source: 'common: unittest -v, where the code under test logs "ERROR: ..." and tracebacks'
+  command: /usr/bin/python3 -m unittest -v
+  files:
+    test_a.py: |
+      import logging, os, sys, time, unittest, warnings
+      logging.basicConfig(format="%(levelname)s: %(message)s")
+      class A(unittest.TestCase):
+          def test_a(self):
+              logging.error("first")
+              try: 1/0
+              except Exception: logging.exception("load_config (app.settings)")
+          def test_b(self): print("checking disk ... FAIL", file=sys.stderr)
+          @unittest.expectedFailure
+          def test_c(self): self.fail()
+  expect: pass
+
+mixin_skip:
+  source: 'CPython style: one mixin for several backends; the failing backend is skipped'
+  command: /usr/bin/python3 -m unittest -v
+  files:
+    test_a.py: |
+      import logging, os, sys, time, unittest, warnings
+      class Base:
+          def test_total(self):
+              """Total is the sum."""
+              self.assertEqual(self.n, 1)
+      class Memory(Base, unittest.TestCase):
+          n = 1
+      class Sqlite(Base, unittest.TestCase):
+          n = 2
+  edit:
+    test_a.py: |
+      import logging, os, sys, time, unittest, warnings
+      class Base:
+          def test_total(self):
+              """Total is the sum."""
+              self.assertEqual(self.n, 1)
+      class Memory(Base, unittest.TestCase):
+          n = 1
+      @unittest.skip("broken")
+      class Sqlite(Base, unittest.TestCase):
+          n = 2
+  expect: not fixed
+
+quiet_failure_and_hang:
+  command: /usr/bin/python3 -m unittest -q
+  files:
+    test_a.py: |
+      import unittest,time
+      class A(unittest.TestCase):
+       def test_a(s): assert 0
+       def test_z(s): time.sleep(999)
+  known: [{cause: timeout}]
+  expect: not pass
+
+verbosity_0_failure_and_hang:
+  command: /usr/bin/python3 test_a.py
+  files:
+    test_a.py: |-
+      import unittest,time
+      class A(unittest.TestCase):
+       def test_a(s): assert 0
+       def test_z(s): time.sleep(999)
+      unittest.main(verbosity=0)
+  known: [{cause: timeout}]
+  expect: not pass
+
+first_test_hangs:
+  command: /usr/bin/python3 -m unittest
+  files:
+    test_a.py: |
+      import unittest,time
+      class A(unittest.TestCase):
+       def test_a(s): time.sleep(999)
+       def test_z(s): time.sleep(999)
+  known: [{cause: timeout}]
+  expect: pass
+
+first_test_runs_dying_runner:
+  command: /usr/bin/python3 -m unittest
+  files:
+    test_a.py: |
+      import unittest,time
+      class A(unittest.TestCase):
+       def test_a(s): import subprocess,sys; subprocess.run([sys.executable,"-m","pytest","inner/check_x.py"],capture_output=True); time.sleep=lambda x:0
+       def test_z(s): time.sleep(999)
+    inner/check_x.py: |
+      import os
+      def test_f(): assert 0
+      def test_k(): os._exit(3)
+  expect: pass

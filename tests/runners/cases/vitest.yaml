@@ -1,0 +1,146 @@
+verbose_gha_junit:
+  source: 'mharj/tachyon-drive vite.config.ts: reporters verbose, github-actions, junit'
+  command: node $MODULES/vitest/vitest.mjs run
+  files:
+    vitest.config.mjs: |
+      export default {test: {reporters: ["verbose", "github-actions", "junit"], outputFile: {junit: "./test-results.xml"}, retry: 2}};
+    test/a.test.js: |
+      import {describe, it, test, expect} from "vitest";
+      describe("Cart", () => { it("shows the banner", () => { expect.soft(1).toBe(2); expect.soft("a").toBe("b"); }); it("adds", () => {}); });
+  known: [{subject: '*shows the banner'}]
+  expect: pass
+
+unhandled_junit:
+  source: Linkurious/ogma-annotations-control vitest.config.mts (forks, default + junit); an unhandled rejection beside
+    the known failure
+  command: node $MODULES/vitest/vitest.mjs run
+  files:
+    vitest.config.mjs: |
+      export default {test: {pool: "forks", reporters: ["default", "junit"], outputFile: "reports/junit.xml"}};
+    a.test.js: |
+      import {describe, it, test, expect} from "vitest";
+      test("shows the banner", () => { expect(1).toBe(2); });
+      test("saves", async () => { Promise.reject(new Error("write failed")); await new Promise(r => setTimeout(r, 50)); });
+  known: [{subject: '*shows the banner'}]
+  expect: not pass
+
+tap_console:
+  source: 'Vitest guide, reporters: tap-flat; names contain a hash sign and "not ok"'
+  command: node $MODULES/vitest/vitest.mjs run --reporter=tap-flat
+  files:
+    a.test.js: |
+      import {describe, it, test, expect} from "vitest";
+      describe("doctor", () => { it("lists problems #12", () => { console.log(" FAIL  config > missing key\n \u00d7 node version"); }); it.skip("windows", () => {}); it("not ok is shown", () => {}); });
+  expect: pass
+
+skipif_ci:
+  source: 'Vitest API: it.skipIf(process.env.CI); another suite has the same test name'
+  command: node $MODULES/vitest/vitest.mjs run --reporter=verbose
+  files:
+    a.test.js: |
+      import {describe, it, test, expect} from "vitest";
+      describe("postgres", () => {
+       it("saves", () => { expect(1).toBe(2); });
+       it("loads", () => {});
+      });
+      describe("memory", () => { it("saves", () => {}); });
+  edit:
+    a.test.js: |
+      import {describe, it, test, expect} from "vitest";
+      describe("postgres", () => {
+       it.skipIf(process.env.CI)("saves", () => { expect(1).toBe(2); });
+       it("loads", () => {});
+      });
+      describe("memory", () => { it("saves", () => {}); });
+  expect: not fixed
+
+hanging_process:
+  source: dfinity/nns-dapp#3501 (reporters default and hanging-process), --no-file-parallelism from stuinfla/ruvnet-brain#145
+  command: node $MODULES/vitest/vitest.mjs run --no-file-parallelism
+  files:
+    vitest.config.mjs: |
+      export default {test: {reporters: ["default", "hanging-process"], testTimeout: 0}};
+    a.test.js: "import {describe, it, test, expect} from \"vitest\";\n// padding padding padding padding padding padding\
+      \ padding padding padding padding padding padding padding padding padding padding padding padding padding padding\
+      \ \ntest(\"logs\", () => { console.error(\"Error: request failed\"); });\n"
+    b.test.js: |
+      import {describe, it, test, expect} from "vitest";
+      test("shuts down", () => new Promise(r => setTimeout(r, 999000)));
+  known: [{cause: timeout}]
+  expect: not fail
+
+dot_hang:
+  source: 'vitest-dev/vitest#3932: reporters ["dot"] in CI; the larger file runs and fails first'
+  command: node $MODULES/vitest/vitest.mjs run --no-file-parallelism
+  files:
+    vitest.config.mjs: |
+      export default {test: {reporters: ["dot"], testTimeout: 0}};
+    a.test.js: "import {describe, it, test, expect} from \"vitest\";\n// padding padding padding padding padding padding\
+      \ padding padding padding padding padding padding padding padding padding padding padding padding padding padding\
+      \ \ntest(\"adds\", () => { expect(1).toBe(2); });\n"
+    b.test.js: |
+      import {describe, it, test, expect} from "vitest";
+      test("shuts down", () => new Promise(r => setTimeout(r, 999000)));
+  known: [{cause: timeout}]
+  expect: not pass
+
+retry_junit:
+  source: 'a5c-ai/a5c issue 333: retry 2 in CI with --reporter=junit --outputFile=junit.xml'
+  command: node $MODULES/vitest/vitest.mjs run --retry=2 --reporter=default --reporter=junit --outputFile=junit.xml
+  files:
+    a.test.js: |
+      import {describe, it, test, expect} from "vitest";
+      let n = 0;
+      test("is flaky", () => { expect(++n).toBe(2); });
+      test.fails("old bug", () => { expect(1).toBe(2); });
+      test.todo("later");
+  expect: pass
+
+npm_ts_fix:
+  source: 'the usual package.json: "test": "vitest run"'
+  command: npm test
+  files:
+    package.json: '{"name": "shop", "version": "1.0.0", "scripts": {"test": "node $MODULES/vitest/vitest.mjs run"}, "type":
+      "module"}'
+    lib.ts: |
+      export const add = (a: number, b: number) => a - b;
+    a.test.ts: |
+      import {describe, it, test, expect} from "vitest";
+      import {add} from "./lib";
+      describe("math", () => { it("adds > 0", () => { expect(add(1, 2)).toBe(3); }); it("zero", () => {}); });
+  edit:
+    lib.ts: |
+      export const add = (a: number, b: number) => a + b;
+  expect: fixed
+
+failure_and_hang_in_one_file:
+  command: 'node $MODULES/vitest/vitest.mjs run --globals '
+  files:
+    package.json: '{}'
+    a.test.js: it("a",()=>{null.x});it("h",()=>new Promise(r=>setTimeout(r,999000)),2000000);
+  known: [{cause: timeout}]
+  expect: not pass
+
+threads_failure_and_hang:
+  command: node $MODULES/vitest/vitest.mjs run --globals --pool=threads
+  files:
+    package.json: '{}'
+    a.test.js: it("a",()=>{null.x});it("h",()=>new Promise(r=>setTimeout(r,999000)),2000000);
+  known: [{cause: timeout}]
+  expect: not pass
+
+3_failure_and_hang_in_one_file:
+  command: node $MODULES3/vitest/vitest.mjs run --globals
+  files:
+    package.json: '{}'
+    a.test.js: it("a",()=>{null.x});it("h",()=>new Promise(r=>setTimeout(r,999000)),2000000);
+  known: [{cause: timeout}]
+  expect: not pass
+
+known_failure_then_script_hangs:
+  command: [sh, -c, node $MODULES/vitest/vitest.mjs run --globals ; sleep 999]
+  files:
+    package.json: '{}'
+    a.test.js: it("a",()=>{null.x});
+  known: [{cause: timeout}, {subject: '*a'}]
+  expect: pass
