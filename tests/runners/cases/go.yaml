@@ -133,3 +133,49 @@ tee_fix:
     testdata/impl.txt: |
       good
   expect: fixed
+
+later_package_fails:
+  command: go test -vet=off -p 2 ./...
+  env:
+    GOCACHE: /tmp/cache
+    CGO_ENABLED: '1'
+  files:
+    go.mod: |
+      module example.com/m
+      go 1.19
+    a/a_test.go: "package a\n\nimport (\n\t\"testing\"\n\t\"time\"\n)\n\nvar _ = time.Now\n\nfunc TestH(t *testing.T) {\
+      \ time.Sleep(999 * time.Second) }\n"
+    b/b_test.go: "package b\n\nimport (\n\t\"testing\"\n\t\"time\"\n)\n\nvar _ = time.Now\n\nfunc TestA(t *testing.T) {\
+      \ t.Error(\"x\") }\n"
+  known: [{cause: timeout}]
+  expect: fail
+
+later_package_known:
+  command: go test -vet=off -p 2 ./...
+  env:
+    GOCACHE: /tmp/cache
+    CGO_ENABLED: '1'
+  files:
+    go.mod: |
+      module example.com/m
+      go 1.19
+    a/a_test.go: "package a\n\nimport (\n\t\"testing\"\n\t\"time\"\n)\n\nvar _ = time.Now\n\nfunc TestH(t *testing.T) {\
+      \ time.Sleep(999 * time.Second) }\n"
+    b/b_test.go: "package b\n\nimport (\n\t\"testing\"\n\t\"time\"\n)\n\nvar _ = time.Now\n\nfunc TestA(t *testing.T) {\
+      \ t.Error(\"x\") }\n"
+  known: [{cause: timeout}, {subject: TestA}]
+  expect: pass
+
+known_in_one_package:
+  command: go test -vet=off -json ./...
+  env:
+    GOCACHE: /tmp/cache
+    CGO_ENABLED: '1'
+  files:
+    go.mod: |
+      module example.com/m
+      go 1.19
+    a/a_test.go: "package a\n\nimport (\n\t\"testing\"\n\t\"time\"\n)\n\nvar _ = time.Now\n\nfunc TestCmp(t *testing.T)\
+      \ { t.Run(\"a<b\", func(t *testing.T) { t.Error(\"x\") }) }\n"
+  known: [{subject: TestCmp/a<b}]
+  expect: pass

@@ -116,15 +116,15 @@ two_files_fix:
   expect: fixed
 
 failure_and_hang_in_one_file:
-  command: 'node $MODULES/jest/bin/jest.js -i '
+  command: node $MODULES/jest/bin/jest.js -i
   files:
     package.json: '{}'
     a.test.js: it("a",()=>{null.x});it("h",()=>new Promise(r=>setTimeout(r,999000)),2000000);
   known: [{cause: timeout}]
   expect: not pass
 
-open_handle_2:
-  command: 'node $MODULES/jest/bin/jest.js -i '
+timer_in_configuration:
+  command: node $MODULES/jest/bin/jest.js -i
   files:
     package.json: '{}'
     a.test.js: it("a",()=>{});
@@ -142,7 +142,7 @@ global_setup_hangs:
   expect: pass
 
 test_exits_with_0:
-  command: 'node $MODULES/jest/bin/jest.js -i '
+  command: node $MODULES/jest/bin/jest.js -i
   files:
     package.json: '{}'
     a.test.js: it("a",()=>{null.x});it("e",()=>{process.exit(0)})
@@ -155,3 +155,11 @@ only_junit_then_script_hangs:
     a.test.js: it("a",()=>{null.x});
   known: [{cause: timeout}, {subject: '*a'}]
   expect: pass
+
+broken_file_with_status_0:
+  command: node $MODULES/jest/bin/jest.js -i --testFailureExitCode=0
+  files:
+    package.json: '{}'
+    a.test.js: require("./missing");it("a",()=>{})
+    b.test.js: it("b",()=>{})
+  expect: not pass

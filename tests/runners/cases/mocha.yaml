@@ -190,7 +190,7 @@ spec_hang:
   known: [{cause: timeout}]
   expect: pass
 
-dot_hang_2:
+dot_passed_test_then_hang:
   command: node $MODULES/mocha/bin/mocha.js -R dot
   files:
     test/a.js: it("a",()=>{});it("h",function(){this.timeout(0);return new Promise(r=>setTimeout(r,999000))});
@@ -269,9 +269,43 @@ redirected_tap_failure_and_hang:
   expect: not pass
 
 hook_of_outer_suite_fix:
-  command: 'node $MODULES/mocha/bin/mocha.js '
+  command: node $MODULES/mocha/bin/mocha.js
   files:
     test/a.js: describe("t",()=>{before(()=>{null.x});describe("u",()=>{it("x",()=>{})})})
   edit:
     test/a.js: describe("t",()=>{before(()=>{});describe("u",()=>{it("x",()=>{})})})
   expect: fixed
+
+dot_hook_fix:
+  command: node $MODULES/mocha/bin/mocha.js -R dot
+  files:
+    test/a.js: |-
+      describe("Cart",()=>{
+      before(()=>{null.x});
+      describe("u",()=>{
+      it("adds",()=>{})})})
+  edit:
+    test/a.js: |-
+      describe("Cart",()=>{
+      before(()=>{});
+      describe("u",()=>{
+      it("adds",()=>{})})})
+  expect: fixed
+
+computed_title_fix:
+  command: node $MODULES/mocha/bin/mocha.js -R dot
+  files:
+    test/a.js: |-
+      for (const c of [[1,2]])
+        it(JSON.stringify(c), () => {null.x});
+  edit:
+    test/a.js: |-
+      for (const c of [[1,2]])
+        it(JSON.stringify(c), () => {});
+  expect: fixed
+
+failure_with_status_0:
+  command: node $MODULES/mocha/bin/mocha.js --pass-on-failing-test-suite
+  files:
+    test/a.js: it("a",()=>{null.x});after(()=>{setTimeout(()=>console.log("OK"),50)})
+  expect: not pass

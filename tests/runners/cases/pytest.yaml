@@ -188,3 +188,49 @@ hook_discards_status:
     test_a.py: 'def test_a(): assert 0'
     conftest.py: 'def pytest_sessionfinish(session): session.exitstatus=0'
   expect: not pass
+
+generated_test_fix:
+  command: /usr/bin/python3 -m pytest
+  files:
+    test_a.py: |
+      def make(n):
+          def check(): assert n
+          return check
+      test_total = make(0)
+  edit:
+    test_a.py: |
+      def make(n):
+          def check(): assert n
+          return check
+      test_total = make(11)
+  expect: fixed
+
+test_exits_with_0:
+  command: /usr/bin/python3 -m pytest -s
+  files:
+    test_a.py: |
+      import os
+      def test_a(): print("\nOK",flush=True)
+      def test_b(): os._exit(0)
+      def test_c(): assert 0
+  expect: not pass
+
+doctest_in_script_fix:
+  command: sh ci.sh
+  files:
+    ci.sh: |
+      /usr/bin/python3 -m pytest --doctest-modules
+    cart.py: |
+      """
+      >>> total()
+      1
+      """
+      def total(): return 22
+  edit:
+    cart.py: |
+      """
+      >>> total()
+      1
+      """
+      def total(): return 1
+  expect: fixed

@@ -180,3 +180,59 @@ progress_and_junit_hang:
     spec/a_spec.rb: describe("s"){it("a"){}; it("h"){sleep 999}}
   known: [{cause: timeout}]
   expect: pass
+
+rake_hang:
+  command: rake spec
+  files:
+    Rakefile: |
+      require "rspec/core/rake_task"
+      RSpec::Core::RakeTask.new(:spec)
+    spec/a_spec.rb: describe("s"){it("a"){}; it("h"){sleep 999}}
+  known: [{cause: timeout}]
+  expect: pass
+
+log_file_hang:
+  command: rspec
+  files:
+    spec/a_spec.rb: |-
+      require "logger"
+      L=Logger.new("test.log")
+      describe("s"){it("a"){}; it("h"){puts "connecting"; $stdout.flush; sleep 999}}
+  known: [{cause: timeout}]
+  expect: pass
+
+computed_title_fix:
+  command: rspec
+  files:
+    spec/a_spec.rb: |
+      describe "Cart" do
+        {"adds one" => 1}.each do |title, n|
+          it title do
+            expect(n).to eq 2
+          end
+        end
+      end
+  edit:
+    spec/a_spec.rb: |
+      describe "Cart" do
+        {"adds one" => 1}.each do |title, n|
+          it title do
+            expect(n).to eq 1
+          end
+        end
+      end
+  expect: fixed
+
+one_liner_fix:
+  command: rspec
+  files:
+    spec/a_spec.rb: |
+      describe "Cart" do
+        specify { expect(2).to eq 1 }
+      end
+  edit:
+    spec/a_spec.rb: |
+      describe "Cart" do
+        specify { expect(1).to eq 1 }
+      end
+  expect: fixed

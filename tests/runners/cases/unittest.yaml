@@ -202,3 +202,35 @@ first_test_runs_dying_runner:
       def test_f(): assert 0
       def test_k(): os._exit(3)
   expect: pass
+
+unicode_name_fix:
+  command: /usr/bin/python3 -m unittest
+  files:
+    test_a.py: |
+      import unittest
+      class A(unittest.TestCase):
+          def test_größe(s): assert 0
+  edit:
+    test_a.py: |
+      import unittest
+      class A(unittest.TestCase):
+          def test_größe(s): assert 11
+  expect: fixed
+
+deleted_with_namesake:
+  command: /usr/bin/python3 -m unittest
+  files:
+    test_a.py: |
+      import unittest
+      class A(unittest.TestCase):
+        def test_get(self): assert 0
+      class B(unittest.TestCase):
+        def test_get(self): pass
+  edit:
+    test_a.py: |
+      import unittest
+      class A(unittest.TestCase):
+        def test_put(self): pass
+      class B(unittest.TestCase):
+        def test_get(self): pass
+  expect: not fixed

@@ -114,7 +114,7 @@ npm_ts_fix:
   expect: fixed
 
 failure_and_hang_in_one_file:
-  command: 'node $MODULES/vitest/vitest.mjs run --globals '
+  command: node $MODULES/vitest/vitest.mjs run --globals
   files:
     package.json: '{}'
     a.test.js: it("a",()=>{null.x});it("h",()=>new Promise(r=>setTimeout(r,999000)),2000000);
@@ -144,3 +144,18 @@ known_failure_then_script_hangs:
     a.test.js: it("a",()=>{null.x});
   known: [{cause: timeout}, {subject: '*a'}]
   expect: pass
+
+extended_test_fix:
+  command: node $MODULES/vitest/vitest.mjs run --globals
+  files:
+    package.json: '{}'
+    a.test.js: |
+      import {test} from "vitest";
+      const dbTest = test.extend({db: 1});
+      dbTest("adds", ({db}) => {null.x});
+  edit:
+    a.test.js: |
+      import {test} from "vitest";
+      const dbTest = test.extend({db: 1});
+      dbTest("adds", ({db}) => {});
+  expect: fixed

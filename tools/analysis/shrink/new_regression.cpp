@@ -141,6 +141,10 @@ void inherit_from_former(const RegressionGuard& former, RegressionGuard& guards)
     guards.rate = rate;
 }
 
+bool has_generated_test(const RunResult& result) {
+  return std::ranges::count(result.warnings, kGeneratedTestCode, &protocols::Warning::code) != 0;
+}
+
 }  // namespace
 
 std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original, int jobs) {
@@ -160,8 +164,7 @@ std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original
   Scenario regression = guard_against(result, shrunk);
   RegressionGuard& guards = *regression.guards;
   guards.binaries = hashes;
-  guards.is_generated =
-      std::ranges::count(result.warnings, kGeneratedTestCode, &protocols::Warning::code) != 0;
+  guards.is_generated = has_generated_test(result);
   // An assertion that is no longer reached, or no longer exists, has not been shown to hold.
   const CheckResult* check = result.leading_check();
   if (check != nullptr && check->property &&
