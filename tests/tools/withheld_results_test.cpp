@@ -165,10 +165,19 @@ TEST_CASE("a test exists if a source file declares it in its suite") {
   CHECK(exists("cart.py::C::test_total[ten items]", "def test_total(n):"));
   CHECK(exists("Cart › doesn't add", "it('a', f); it(\n  'doesn\\'t add', f)"));
   CHECK_FALSE(exists("Cart › adds", "it('adds twice', f); split('adds')"));
+  CHECK(exists("test_total_2_ten", "def test_total(self, n):"));
+  CHECK_FALSE(exists("test_total", "  # def test_total(self):"));
+  CHECK(exists("Cart › adds 2 items", "it.each([1, 2])('adds %i items', f)"));
+  CHECK_FALSE(exists("Cart › adds 2 items", "it(`adds ${n} coupons`, f); it(`${n}`, f)"));
+  CHECK(exists("Cart adds", "it(row.title, () => {})"));
+  CHECK(exists("Cart is expected to be empty", "it { is_expected.to be_empty }"));
+  CHECK(exists("cart", ""));
+  CHECK_FALSE(exists("Cart is valid", "RSpec.describe Order do\n  it 'is valid' do"));
   const std::string guest = "describe 'Cart' do\n  context 'as a guest' do\n    it 'adds'\n";
   CHECK(exists("Cart as a guest adds", guest));
   CHECK_FALSE(exists("Cart as a user adds", guest));
   const std::string base = "class A(TestCase):\n  def test_get(self): pass\n";
+  CHECK(exists("t.py::B::test_get", base + "class B(A): pass"));
   CHECK_FALSE(exists("t.py::B::test_get", base + "class B(TestCase): pass"));
 
   TestSources libraries;
@@ -196,8 +205,10 @@ TEST_CASE("the outlines of Mocha and RSpec show the suite of a test") {
       "passing (1s)\n");
   CHECK(mocha.has_passed({"keeps", "in B C"}));
   CHECK(mocha.has_passed({"pays", "in the root suite"}));
-  for (const char* cause : {"in A", "in B", "in D"})
-    CHECK_FALSE(mocha.has_passed({"keeps", cause}));
+  const TestOutput logs = read_test_output("  A\n  { id: 2 }\n    ✔ keeps\n  1 passing (1s)\n");
+  CHECK(logs.has_passed({"keeps", "in A"}));
+  CHECK_FALSE(logs.has_passed({"keeps", "in A"}, false, [] { return false; }));
+  for (const char* cause : {"in A", "in D"}) CHECK_FALSE(mocha.has_passed({"keeps", cause}));
   CHECK(read_test_output("    B keeps: \r  ✔ B keeps: 1ms\n  1 passing (2ms)\n")
             .has_passed({"keeps", "in B"}));
   CHECK(read_test_output("  1 failing\n  1) B\n       C\n         keeps:\n")
@@ -225,9 +236,8 @@ TEST_CASE("the errors of Minitest are failures, and its skipped tests are not") 
   };
   CHECK(names("  1) Failure:\nA#test_a [a.rb:3]:\n  2) Error:\nA::b#test_0001_has c:\n"
               "  3) Skipped:\nA#test_d [a.rb:9]:\n") == "A#test_a,A::b#test_0001_has c");
-  CHECK(
-      names("A\n  test_a     FAIL (0.00s)\n  test_b     PASS (0.00s)\nERROR B#test_c (0.10s)\n") ==
-      "A#test_a,B#test_c");
+  CHECK(names("\nA\nConnected\n  test_a     FAIL (0.00s)\n  test_b     PASS (0.00s)\nERROR "
+              "B#test_c (0.10s)\n") == "A#test_a,B#test_c");
   CHECK_FALSE(read_test_output("A#test_a [a.rb:3]:\n2 runs, 1 assertions, 1 failures, 1 errors")
                   .explains_exit(1));
 }

@@ -163,3 +163,17 @@ broken_file_with_status_0:
     a.test.js: require("./missing");it("a",()=>{})
     b.test.js: it("b",()=>{})
   expect: not pass
+
+deleted_table:
+  command: node $MODULES/jest/bin/jest.js -i
+  files:
+    package.json: '{}'
+    b.test.js: |
+      it("b",()=>{});
+    a.test.js: |
+      it("c",()=>{});
+      it.each([1])("adds %i items",n=>{null.x});
+  edit:
+    a.test.js: |
+      it("c",()=>{});
+  expect: not fixed

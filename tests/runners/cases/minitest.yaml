@@ -169,3 +169,32 @@ rake_spec_fix:
     lib/shop.rb: |
       def total; 10; end
   expect: fixed
+
+error_with_brackets:
+  command: ruby t.rb
+  files:
+    t.rb: |
+      require "minitest/autorun"
+      describe "Cart" do
+        it "returns [] when empty" do
+          raise "x"
+        end
+      end
+  known: [{subject: '*returns*when empty'}]
+  expect: pass
+
+spec_reporter_with_output:
+  command: ruby t.rb
+  files:
+    t.rb: |
+      require "minitest/autorun"
+      require "minitest/reporters"
+      Minitest::Reporters.use! Minitest::Reporters::SpecReporter.new
+      class CartTest < Minitest::Test
+        def test_a
+          puts "Connected"
+          assert false
+        end
+      end
+  known: [{subject: CartTest#test_a}]
+  expect: pass

@@ -309,3 +309,31 @@ failure_with_status_0:
   files:
     test/a.js: it("a",()=>{null.x});after(()=>{setTimeout(()=>console.log("OK"),50)})
   expect: not pass
+
+printed_array_fix:
+  command: node $MODULES/mocha/bin/mocha.js
+  files:
+    test/a.js: |
+      describe("Cart", () => {
+        it("lists", () => {console.log([{id:1,name:"apple pie",price:100},{id:2,name:"banana split",price:200}])});
+        it("adds", () => {null.x});
+      });
+  edit:
+    test/a.js: |
+      describe("Cart", () => {
+        it("lists", () => {console.log([{id:1,name:"apple pie",price:100},{id:2,name:"banana split",price:200}])});
+        it("adds", () => {});
+      });
+  expect: fixed
+
+dot_deleted_template:
+  command: node $MODULES/mocha/bin/mocha.js -R dot
+  files:
+    test/a.js: |
+      it("c",()=>{});
+      for (const n of [1])
+        it(`adds ${n} items`,()=>{null.x});
+  edit:
+    test/a.js: |
+      it("c",()=>{});
+  expect: not fixed

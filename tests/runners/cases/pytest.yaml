@@ -234,3 +234,10 @@ doctest_in_script_fix:
       """
       def total(): return 1
   expect: fixed
+
+prints_go_failure:
+  command: /usr/bin/python3 -m pytest -s
+  files:
+    test_a.py: |
+      def test_a(): print("\n--- FAIL: TestA (0.00s)\nFAIL\nexit status 1")
+  expect: pass

@@ -236,3 +236,36 @@ one_liner_fix:
         specify { expect(1).to eq 1 }
       end
   expect: fixed
+
+deleted_with_namesake:
+  command: rspec
+  files:
+    spec/a_spec.rb: |
+      class Cart; end
+      RSpec.describe Cart do
+        it "is valid" do
+          raise
+        end
+      end
+    spec/b_spec.rb: "class Order; end\nRSpec.describe Order do\n  it \"is valid\" do\n    \n  end\nend\n"
+  edit:
+    spec/a_spec.rb: null
+  expect: not fixed
+
+documentation_printed_json_fix:
+  command: rspec -f d
+  files:
+    spec/a_spec.rb: |
+      require "json"
+      describe "Cart" do
+        context "as a guest" do
+          it "adds" do
+            puts JSON.pretty_generate({id: 1})
+            raise
+          end
+        end
+      end
+  edit:
+    spec/a_spec.rb: "require \"json\"\ndescribe \"Cart\" do\n  context \"as a guest\" do\n    it \"adds\" do\n      puts\
+      \ JSON.pretty_generate({id: 1})\n      \n    end\n  end\nend\n"
+  expect: fixed

@@ -217,6 +217,62 @@ unicode_name_fix:
           def test_größe(s): assert 11
   expect: fixed
 
+deleted_broken_module:
+  command: /usr/bin/python3 -m unittest
+  files:
+    test_a.py: |
+      import unittest
+      import nope
+      class A(unittest.TestCase):
+       def test_x(s): pass
+    test_b.py: |
+      import unittest
+
+      class A(unittest.TestCase):
+       def test_x(s): pass
+  edit:
+    test_a.py: null
+  expect: not fixed
+
+broken_module_fix:
+  command: /usr/bin/python3 -m unittest
+  files:
+    test_a.py: |
+      import unittest
+      import nope
+      class A(unittest.TestCase):
+       def test_x(s): pass
+    test_b.py: |
+      import unittest
+
+      class A(unittest.TestCase):
+       def test_x(s): pass
+  edit:
+    test_a.py: |
+      import unittest
+
+      class A(unittest.TestCase):
+       def test_x(s): pass
+  expect: fixed
+
+test_in_comment:
+  command: /usr/bin/python3 -m unittest
+  files:
+    test_a.py: |
+      import unittest
+
+      class A(unittest.TestCase):
+       def test_x(s): pass
+       def test_y(s): assert 0
+  edit:
+    test_a.py: |
+      import unittest
+
+      class A(unittest.TestCase):
+       def test_x(s): pass
+       # def test_y(s): assert 0
+  expect: not fixed
+
 deleted_with_namesake:
   command: /usr/bin/python3 -m unittest
   files:

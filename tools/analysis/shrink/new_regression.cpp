@@ -7,7 +7,6 @@
 #include "tools/analysis/shrink/other_crashes.hpp"
 #include "tools/analysis/shrink/other_properties.hpp"
 #include "tools/core/run/crash_codes.hpp"
-#include "tools/core/run/evidence.hpp"
 #include "tools/core/run/node_errors.hpp"
 #include "tools/core/run/run_record.hpp"
 #include "tools/core/run/verdict.hpp"
@@ -141,10 +140,6 @@ void inherit_from_former(const RegressionGuard& former, RegressionGuard& guards)
     guards.rate = rate;
 }
 
-bool has_generated_test(const RunResult& result) {
-  return std::ranges::count(result.warnings, kGeneratedTestCode, &protocols::Warning::code) != 0;
-}
-
 }  // namespace
 
 std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original, int jobs) {
@@ -164,7 +159,6 @@ std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original
   Scenario regression = guard_against(result, shrunk);
   RegressionGuard& guards = *regression.guards;
   guards.binaries = hashes;
-  guards.is_generated = has_generated_test(result);
   // An assertion that is no longer reached, or no longer exists, has not been shown to hold.
   const CheckResult* check = result.leading_check();
   if (check != nullptr && check->property &&

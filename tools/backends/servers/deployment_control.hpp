@@ -34,8 +34,7 @@ struct ExpectedFailures {
   bool is_known(const std::string& check, const protocols::ViolationKey& key) const;
 
   std::vector<KnownFailure> known;
-  FailurePattern guarded;                  ///< Empty unless the scenario is a regression.
-  bool is_guarded_test_generated = false;  ///< See RegressionGuard::is_generated.
+  FailurePattern guarded;  ///< Empty unless the scenario is a regression.
 };
 
 class DeploymentControl {

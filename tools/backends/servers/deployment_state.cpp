@@ -132,7 +132,6 @@ DeploymentState::DeploymentState(Deployment deployment, const Scenario& scenario
   launcher_.pause_threads(scenario);
   failures_.known = scenario.known_failures;
   if (scenario.guards) failures_.guarded = scenario.guards->breaks;
-  failures_.is_guarded_test_generated = scenario.guards && scenario.guards->is_generated;
   is_open_loop_ = scenario.workload.arrivals.has_value();
   if (scenario.branch.at) branch_point_ = sim::Time{*scenario.branch.at};
 }

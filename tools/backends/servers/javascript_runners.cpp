@@ -31,6 +31,38 @@ ReportedTest mocha_case(const std::string& title, const std::string& full_title,
                                      : failed};
 }
 
+// The reporter `spec` indents each level by two spaces, and `list` prints full titles. Unless
+// `is_strict` is set, a line that is no part of `suite` is taken for the output of a test.
+std::optional<bool> find_in_outline(const std::vector<std::string>& lines, const std::string& name,
+                                    const std::string& suite, bool is_strict) {
+  static const LogPattern test("^(✔|✓|√|-|[0-9]+\\)) (.*)$"),
+      duration("( \\([0-9]+ms\\)|: [0-9]+ms)$");
+  std::vector<std::string> path;
+  std::optional<bool> verdict;
+  for (const std::string& raw : lines) {
+    const std::string line = raw.substr(raw.rfind('\r') + 1);
+    const std::size_t indent = line.find_first_not_of(' '), depth = indent / 2 - 1;
+    if (indent == line.npos || indent == 0 || indent % 2 != 0) continue;
+    const std::string content = line.substr(indent);
+    const std::vector<std::string> parts = test.groups(content);
+    if (parts.empty()) {
+      if (depth > path.size() || (!is_strict && suite.find(content) == suite.npos)) continue;
+      path.resize(depth);
+      path.push_back(content);
+      continue;
+    }
+    const std::string title = duration.replace_all(parts[2], "");
+    const bool is_pass = parts[1] != "-" && !parts[1].ends_with(')');
+    std::vector<std::string> suites = path;
+    suites.resize(std::min(depth, path.size()));
+    const std::string own_suite = suites.empty() ? kRootSuite : joined(suites, " ");
+    const bool is_wanted = (title == name && own_suite == suite) || title == suite + ' ' + name;
+    if (is_wanted && !is_pass) return false;
+    if (is_wanted || title == name) verdict = verdict.value_or(false) || is_wanted;
+  }
+  return verdict;
+}
+
 }  // namespace
 
 // An entry has a line for each suite, and then the test's name and a colon.
@@ -110,39 +142,14 @@ void read_jest(const std::vector<std::string>& lines, TestReport& report) {
   }
 }
 
-// The reporter `spec` indents each level by two spaces, and `list` prints full titles.
 std::optional<bool> has_passed_in_mocha(const std::vector<std::string>& lines,
-                                        const std::string& name, const std::string& suite) {
-  static const LogPattern totals("^  [0-9]+ passing( \\(|$)"), test("^(✔|✓|√|-|[0-9]+\\)) (.*)$"),
-      duration("( \\([0-9]+ms\\)|: [0-9]+ms)$"),
-      // A line of a printed object, or of a stack trace.
-      log("[,{[]$|^[]}]|^at |^[^ ]+: ([^A-Za-z]|true$|false$|null$|undefined$)");
+                                        const std::string& name, const std::string& suite,
+                                        const std::function<bool()>& may_exist) {
+  static const LogPattern totals("^  [0-9]+ passing( \\(|$)");
   if (suite.empty() || !has_match(lines, totals)) return std::nullopt;
-  std::vector<std::string> path;
-  std::optional<bool> verdict;
-  for (const std::string& raw : lines) {
-    const std::string line = raw.substr(raw.rfind('\r') + 1);
-    const std::size_t indent = line.find_first_not_of(' '), depth = indent / 2 - 1;
-    if (indent == line.npos || indent == 0 || indent % 2 != 0) continue;
-    const std::string content = line.substr(indent);
-    const std::vector<std::string> parts = test.groups(content);
-    if (parts.empty()) {
-      if (depth > path.size() || (log.match(content) && suite.find(content) == suite.npos))
-        continue;
-      path.resize(depth);
-      path.push_back(content);
-      continue;
-    }
-    const std::string title = duration.replace_all(parts[2], "");
-    const bool is_pass = parts[1] != "-" && !parts[1].ends_with(')');
-    std::vector<std::string> suites = path;
-    suites.resize(std::min(depth, path.size()));
-    const std::string own_suite = suites.empty() ? kRootSuite : joined(suites, " ");
-    const bool is_wanted = (title == name && own_suite == suite) || title == suite + ' ' + name;
-    if (is_wanted && !is_pass) return false;
-    if (is_wanted || title == name) verdict = verdict.value_or(false) || is_wanted;
-  }
-  return verdict;
+  const std::optional<bool> verdict = find_in_outline(lines, name, suite, true);
+  if (verdict != false) return verdict;
+  return find_in_outline(lines, name, suite, false) == true && may_exist();
 }
 
 bool has_skipped_javascript_test(const std::vector<std::string>& lines, const std::string& name) {

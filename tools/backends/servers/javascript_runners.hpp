@@ -3,6 +3,7 @@
 // lines must be those of visible_lines(). Failures with the same name get their `details`, by which
 // their sites differ.
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -23,8 +24,10 @@ void read_jest(const std::vector<std::string>& lines, TestReport& report);
 
 /// Returns whether a text reporter of Mocha lists the test `name` of `suite` as passed. Returns
 /// nullopt if it lists no test with that name in any suite, or if `suite` is empty.
+/// `may_exist` decides if it is unclear whether a line is a title or the output of a test.
 std::optional<bool> has_passed_in_mocha(const std::vector<std::string>& lines,
-                                        const std::string& name, const std::string& suite);
+                                        const std::string& name, const std::string& suite,
+                                        const std::function<bool()>& may_exist);
 
 /// Returns true if Mocha or Jest lists a test with this name as skipped, in any suite, or if
 /// Mocha's `json-stream`, which does not list them, counts any.

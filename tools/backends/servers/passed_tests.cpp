@@ -55,8 +55,9 @@ bool TestOutput::has_passed(const protocols::ViolationKey& wanted, bool runs_all
       results.insert(test.result);
   }
   if (!results.contains(ReportedTest::Result::failed)) {
-    if (const auto verdict = has_passed_in_mocha(lines, name, suite_of(wanted))) return *verdict;
-    if (const auto verdict = has_passed_in_rspec(text, name)) return *verdict;
+    if (const auto verdict = has_passed_in_mocha(lines, name, suite_of(wanted), may_exist))
+      return *verdict;
+    if (const auto verdict = has_passed_in_rspec(text, name, may_exist)) return *verdict;
   }
   if (has_skipped_javascript_test(lines, name)) return false;  // Another suite may have its name.
   if (!results.empty()) return results == std::set{ReportedTest::Result::passed};

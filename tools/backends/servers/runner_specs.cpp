@@ -195,11 +195,12 @@ const RunnerSpec* builtin_runner(const sim::process::ExecutedProgram& program) {
 
 const RunnerSpec* runner_of_command(const sim::process::ExecutedProgram& program) {
   static const LogPattern interpreter("^(python|node|ruby)"),
-      script("^[^\n]*\n(-[^\n]*\n)*([^\n]*/)?_?([a-z]+)(\\.m?js)?\n");
+      script("^[^\n]*\n(-[^\n]*\n)*([^\n]*/)?_?(py\\.test|[a-z]+)(\\.m?js)?\n");
   if (const RunnerSpec* spec = builtin_runner(program)) return spec;
   if (!interpreter.match(program.name)) return nullptr;
-  const Lines parts = script.groups(joined(program.arguments, "\n") + '\n');
+  Lines parts = script.groups(joined(program.arguments, "\n") + '\n');
   if (parts.empty()) return nullptr;
+  std::erase(parts[3], '.');
   const auto spec = std::ranges::find(runner_specs(), parts[3], &RunnerSpec::command);
   return spec != runner_specs().end() ? &*spec : nullptr;
 }
@@ -210,8 +211,8 @@ bool ends_with_passing_summary(const RunnerSpec& runner, std::string_view output
           "(^|[=,:s] ) *[1-9][0-9]* (failed|failing|failures?|errors?)( |,|$)|^FAILED \\(|"
           "^(ℹ|#) (fail|cancelled) [1-9]|(failures|errors)(\": ?|=\")[1-9]");
   Lines lines = visible_lines(output);
-  if (std::ranges::count(lines, "FAIL") != 0)
-    return false;  // Go's TestMain may run the tests twice.
+  // Go's TestMain may run the tests twice.
+  if (runner.summary.match("FAIL") && std::ranges::count(lines, "FAIL") != 0) return false;
   const auto last = std::find_if(lines.rbegin(), lines.rend(), [&](const std::string& line) {
     return !!runner.summary.match(line);
   });

@@ -298,7 +298,7 @@ TestOutput read_test_output(std::string_view text, const TestFiles& files) {
   const std::vector<ReportedTest> unlisted = read_pytest_headings(output.lines, report.cases);
   read_mocha_json(output.lines, report);
   read_jest(output.lines, report);
-  read_minitest(output.lines, report);
+  read_minitest(text, report);
   read_tap(output.lines, report);
   read_prove_summary(output.lines, report);
   read_ctest(output.lines, report);

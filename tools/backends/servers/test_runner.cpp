@@ -33,7 +33,7 @@ std::string unrun_test_text(const FailureKey& guarded) {
     return "make has not run the " + guarded.cause + "; if it was renamed, update guards.breaks";
   return "the results do not show that the test \"" + guarded.subject +
          "\" has passed; if it has, let the runner list its tests or write JUnit XML. If it was "
-         "renamed, update guards.breaks; if it is now generated or inherited, set guards.generated";
+         "renamed, update guards.breaks";
 }
 
 }  // namespace

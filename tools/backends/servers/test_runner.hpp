@@ -93,7 +93,6 @@ class TestRunner final : public DeploymentPhase {
   bool has_evidence_since_fault() const;
   bool is_guarded(const Test& test) const;
   protocols::ViolationKey guarded_key() const;
-  bool lacks_guarded_test(const Execution& execution) const;
   bool has_guarded_test_passed(const Execution& execution, TestOutput output,
                                bool has_passed) const;
   void note_ambiguous_exit(const Execution& execution, sim::process::ExitStatus status);

@@ -71,14 +71,6 @@ protocols::ViolationKey TestRunner::guarded_key() const {
   return {guarded.subject, any_suite.matches(guarded) ? guarded.cause : ""};
 }
 
-bool TestRunner::lacks_guarded_test(const Execution& execution) const {
-  const protocols::ViolationKey key = guarded_key();
-  const sim::process::Host* host = sim::process::Host::of(*execution.test->node);
-  return !control_.failures().is_guarded_test_generated &&
-         execution.sources.lacks_test({key.subject, suite_of(key)},
-                                      std::bind_front(&sim::process::Host::read_file, host));
-}
-
 // `has_passed` is the outcome of the whole command.
 bool TestRunner::has_guarded_test_passed(const Execution& execution, TestOutput output,
                                          bool has_passed) const {
@@ -87,7 +79,11 @@ bool TestRunner::has_guarded_test_passed(const Execution& execution, TestOutput 
     return execution.steps->has_target_run(control_.failures().guarded.literal_key().cause);
   if (key.subject.ends_with(".t"))
     std::ranges::copy(execution.progress.prove_results(), std::back_inserter(output.cases));
-  const auto may_exist = [&] { return !lacks_guarded_test(execution); };
+  const sim::process::Host* host = sim::process::Host::of(*execution.test->node);
+  const auto may_exist = [&] {
+    return !execution.sources.lacks_test({key.subject, suite_of(key)},
+                                         std::bind_front(&sim::process::Host::read_file, host));
+  };
   return output.has_passed(key, runs_all_tests(execution.test->arguments), may_exist) &&
          (has_passed || !output.cases.empty());
 }
@@ -302,13 +298,8 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
   const ReportedTest* first = output.failed.empty() || !status ? nullptr : &output.failed.front();
   const bool has_passed =
       status && status->is_success() && !(is_guarded(test) && output.has_failed(guarded_key()));
-  if (is_guarded(test)) {
+  if (is_guarded(test))
     has_guarded_test_passed_ = has_guarded_test_passed(execution, output, has_passed);
-    if (output.has_failed(guarded_key()) && lacks_guarded_test(execution))
-      suspicions_.emplace("no source file declares the test \"" + guarded_key().subject +
-                              "\" by that name; set guards.generated to true",
-                          kGeneratedTestCode);
-  }
   control_.announce(*test.node,
                     test.name + ": " + (has_passed ? "it passed" : failure_text(first, status)));
   if (has_passed && output.has_run_nothing) {

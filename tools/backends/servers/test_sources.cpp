@@ -1,6 +1,7 @@
 #include "tools/backends/servers/test_sources.hpp"
 
 #include <algorithm>
+#include <filesystem>
 
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/text.hpp"
@@ -14,20 +15,40 @@ std::string words_of(const std::string& text) {
   return separator.replace_all(' ' + text + ' ', " ");
 }
 
-// The name may have a prefix that ends with `#` or `::`, and parameters in brackets.
+// The name may have a prefix that ends with `#` or `::`, and parameters in brackets. Generators
+// such as ddt append an index and the arguments, and a doctest has the path of its function.
 bool declares_function(const std::string& line, const std::string& name) {
-  static const LogPattern definition("def +([^ (;]+)"), function("([^#:[]+)(\\[.*)?$");
-  const std::optional<std::string> defined = definition.match(line);
-  return defined && defined == function.match(name);
+  static const LogPattern definition("(def|class) +([^ (;:]+)|^ *(test[^ (=]*) *= "),
+      function("([^#:.[]+)(\\[.*)?$"), index("^(_[0-9].*)?$");
+  const std::vector<std::string> parts = definition.groups(line);
+  const std::optional<std::string> wanted = parts.empty() ? std::nullopt : function.match(name);
+  if (!wanted) return false;
+  const std::string defined = parts[2] + parts[3];
+  return wanted->starts_with(defined) && index.match(wanted->substr(defined.size()));
 }
 
+// Returns true if `title` has constant words, and the name ends with them. They may be anywhere in
+// the name if the title has placeholders, or is continued.
+bool is_title_of(const std::string& title, bool is_continued, const std::string& name_words) {
+  static const LogPattern placeholder("%[a-z#]|[$#][{][^}]*}|\\$[a-z#][A-Za-z0-9_.]*");
+  const std::vector<std::string> pieces = split_at(placeholder.replace_all(title, "\n"), '\n');
+  if (words_of(joined(pieces, " ")) == " ") return false;
+  if (!is_continued && !placeholder.match(title)) return name_words.ends_with(words_of(title));
+  return std::ranges::all_of(pieces, [&](const std::string& piece) {
+    const std::string words = words_of(piece);
+    return words == " " || name_words.find(words.substr(1, words.size() - 2)) != std::string::npos;
+  });
+}
+
+// A title is the first argument of a call such as it() or dbTest(), or of the one that it.each()
+// returns. The name of a hook of Mocha may end with the title of its suite.
 bool declares_title(std::string text, const std::string& name_words) {
   static const LogPattern call(
-      "(^|[^A-Za-z0-9_])(it|test|specify|example|scenario|should)(\\.[A-Za-z]+)*[ (] *"
-      "(\"(([^\"\\]|\\\\.)*)\"|'(([^'\\]|\\\\.)*)'|`([^`]*)`)");
+      "((^|[^A-Za-z0-9_])(its?|[a-z]*[tT]est|specify|example|scenario|should|describe)"
+      "(\\.[A-Za-z]+)*[ (]|[)`]\\() *(\"([^\"\\]|\\\\.)*\"|'([^'\\]|\\\\.)*'|`[^`]*`)( *\\+)?");
   for (std::vector<std::string> parts; !(parts = call.groups(text)).empty();) {
-    const std::string words = words_of(parts[4]);
-    if (words != " " && name_words.ends_with(words)) return true;
+    const bool is_candidate = parts[3] != "describe" || name_words.find(" hook ") != text.npos;
+    if (is_candidate && is_title_of(parts[5], !parts[8].empty(), name_words)) return true;
     text.erase(0, text.find(parts[0]) + parts[0].size());
   }
   return false;
@@ -37,38 +58,58 @@ bool declares_title(std::string text, const std::string& name_words) {
 struct Group {
   std::size_t indent;
   std::string title;
+  bool is_class;
 };
 
 // Makes `groups` those that enclose `line`, judging by its indentation.
 void enter_line(const std::string& line, std::vector<Group>& groups) {
   static const LogPattern block(
-      "^[ \t]*(RSpec\\.)?(describe|context|suite)[ (] *(\"([^\"#$%\\]*)\"|'([^'%\\]*)') "
-      "*([,)]|do)"),
+      "^[ \t]*(RSpec\\.)?(describe|context|suite)"
+      "([ (] *(\"[^\"#$%\\]*\"|'[^'%\\]*')| [A-Z][A-Za-z0-9_:]*) *([,)]|do)"),
       type("^[ \t]*class ([A-Za-z0-9_]+)[ (:]");
   const std::size_t indent = line.find_first_not_of(" \t");
   if (indent == line.npos) return;
   while (!groups.empty() && groups.back().indent >= indent) groups.pop_back();
+  // The examples below run in other groups.
+  if (has_word(line, "shared_examples") || has_word(line, "shared_examples_for")) groups.clear();
   if (const auto parts = block.groups(line); !parts.empty())
-    groups.push_back({indent, parts[4] + parts[5]});
-  if (const auto name = type.match(line)) groups.push_back({indent, *name});
+    groups.push_back({indent, parts[3], false});
+  if (const auto name = type.match(line)) groups.push_back({indent, *name, true});
 }
 
-bool declares(const std::string& source, const ReportedTest& test) {
-  constexpr std::size_t kLineBytesMax = 2'000;  // Longer ones are data, or minified code.
+// Returns true if another class may inherit from the class `name`.
+bool is_referenced(const std::string& name, const std::vector<std::string>& all_lines) {
+  return std::ranges::count_if(all_lines, [&](auto& line) { return has_word(line, name); }) > 1;
+}
+
+bool declares(const std::vector<std::string>& lines, const ReportedTest& test) {
+  // The title is computed, or RSpec derives it from the matcher.
+  static const LogPattern computed_title(
+      "(^|[^A-Za-z0-9_.])((it|specify|test) ?\\( *[A-Za-z_].*, *(async |\\(|function)|"
+      "(it|specify) [a-z_][^ ]* do|define_method|setattr\\()"),
+      one_liner("^ *(it|specify|its\\(.*\\)) ([{]|do)"),
+      matcher(" (is expected|should) |example at "), comment("^[ \t]*(#|//|/\\*|\\*)");
   const std::string name_words = words_of(test.name),
                     all_words = words_of(test.suite + ' ' + test.name);
-  const auto contains_test = [&](const Group& group) {
-    return all_words.find(words_of(group.title)) != std::string::npos;
-  };
+  const bool may_be_derived = matcher.match(test.name).has_value();
   std::vector<Group> groups;
+  const auto may_contain_test = [&](const Group& group) {
+    return all_words.find(words_of(group.title)) != std::string::npos ||
+           (group.is_class && is_referenced(group.title, lines));
+  };
+  // Older keys of Mocha's tests have no suite.
+  const auto is_whole_name = [&](const std::string& call) {
+    return test.suite.empty() && words_of(call).find(name_words) != std::string::npos;
+  };
   std::string previous;
-  for (const std::string& line : split_at(source, '\n')) {
-    if (line.size() > kLineBytesMax) continue;
+  for (const std::string& line : lines) {
+    if (comment.match(line)) continue;
     enter_line(line, groups);
     const std::string call = previous.ends_with('(') ? previous + line : line;
     previous = line;
-    if ((declares_function(line, test.name) || declares_title(call, name_words)) &&
-        std::ranges::all_of(groups, contains_test))
+    if ((declares_function(line, test.name) || computed_title.match(line) ||
+         declares_title(call, name_words) || (may_be_derived && one_liner.match(line))) &&
+        (std::ranges::all_of(groups, may_contain_test) || is_whole_name(call)))
       return true;
   }
   return false;
@@ -86,9 +127,18 @@ void TestSources::on_file_read(const std::string& path) {
 }
 
 bool TestSources::lacks_test(const ReportedTest& test, const FileReader& read_file) const {
-  return !paths_.empty() && std::ranges::none_of(paths_, [&](const std::string& path) {
-    return declares(read_file(path).value_or(""), test);
-  });
+  constexpr std::size_t kLineBytesMax = 2'000;  // Longer ones are data, or minified code.
+  std::vector<std::string> lines;
+  for (const std::string& path : paths_) {
+    // A runner gives the name of a file to its failure to load, and to the file's doctest.
+    const std::string stem = std::filesystem::path(path).stem();
+    if (path.ends_with('/' + test.name) || test.name == stem || test.name.ends_with('.' + stem) ||
+        test.name.ends_with("::" + stem))
+      return false;
+    std::ranges::copy_if(split_at(read_file(path).value_or(""), '\n'), std::back_inserter(lines),
+                         [](const std::string& line) { return line.size() <= kLineBytesMax; });
+  }
+  return !paths_.empty() && !declares(lines, test);
 }
 
 }  // namespace ordeal::tools

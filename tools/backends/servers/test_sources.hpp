@@ -14,8 +14,8 @@ class TestSources {
   /// Records `path` if it is a file of Python, Ruby or JavaScript outside the installed libraries.
   void on_file_read(const std::string& path);
 
-  /// Returns true if there are such files, and none declares a test with the literal name of `test`
-  /// in its suite. That is also true of a test that is generated or inherited.
+  /// Returns true if there are such files, and none declares `test`, of which only the name and the
+  /// suite are used. Code that may generate a test with that name counts as its declaration.
   bool lacks_test(const ReportedTest& test, const FileReader& read_file) const;
 
  private:

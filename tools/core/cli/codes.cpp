@@ -76,7 +76,6 @@ constexpr CodeText kRunAndCommandCodes[] = {
     {"EVD061", "a regression has another failure than the one that it guards against"},
     {"EVD062", "the results do not show that the test or step of a regression has passed"},
     {"EVD063", "the scenario from which a regression came has been edited or is missing"},
-    {"EVD064", "no source file declares the test of a regression by its name"},
     {"RUN001", "no such run is saved, or its folder cannot be read"},
     {"RUN002", "the run does not fail, so there is nothing to keep or shrink"},
     {"RUN003", "no smaller run was found that fails in the same way"},

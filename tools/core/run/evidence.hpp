@@ -24,7 +24,6 @@ inline constexpr const char* kTestCaveatCode = "EVD042";       ///< e.g. a test 
 inline constexpr const char* kUnusedSetupCode = "EVD043";      ///< e.g. test templates did not run
 inline constexpr const char* kWeakComparisonCode = "EVD047";   ///< a twin run compared too little
 inline constexpr const char* kUnrunTestCode = "EVD062";        ///< a regression's test did not run
-inline constexpr const char* kGeneratedTestCode = "EVD064";    ///< see `guards.generated`
 inline constexpr const char* kNotSimulatedCode = "EVD020";     ///< e.g. an unsupported system call
 inline constexpr const char* kBusyLoopCode = "EVD024";         ///< a thread waits in a busy loop
 inline constexpr const char* kInexactSnapshotCode = "EVD045";  ///< a snapshot changed a run

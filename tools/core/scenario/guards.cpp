@@ -119,9 +119,6 @@ KeySet guard_keys(Scenario& scenario) {
           key("rules", as::count(guards.rules, 0, 1'000'000),
               "the number of rules of the guarded property that a search must evaluate")
               .printed_if(guards.rules != 0),
-          key("generated", as::boolean(guards.is_generated),
-              "whether the guarded test exists without a declaration that has its name")
-              .printed_if(guards.is_generated),
           key("others", failure_patterns_codec(guards.others),
               "the failures that are known to be other bugs"),
           key("reached", as::maps(guards.reached, condition_keys, read_reached),

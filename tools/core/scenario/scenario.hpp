@@ -80,8 +80,6 @@ struct RegressionGuard {
   std::string site;  ///< FailureKey::site when the failure was kept
   /// The number of rules of the guarded property that the search evaluated then; 0 if unknown.
   std::uint64_t rules = 0;
-  /// No source file declared the guarded test by its name then, so its absence shows no deletion.
-  bool is_generated = false;
   /// The failures that occurred or were known beside this one, and so are other bugs.
   std::vector<FailurePattern> others;
   std::vector<FailureCondition> reached;
