@@ -4,6 +4,7 @@
 #include <map>
 #include <optional>
 
+#include "protocols/api/client.hpp"
 #include "protocols/api/operation.hpp"
 #include "protocols/patterns/partitioning/placement.hpp"
 
