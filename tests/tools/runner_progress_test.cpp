@@ -118,6 +118,21 @@ TEST_CASE("the failures of a test file of Perl count until the summary of prove"
   CHECK_FALSE(output.has_passed({"test 4 of a.t"}, false));
 }
 
+TEST_CASE("a test file that hangs names its failures only as prove -v would") {
+  for (const std::string variable : {"HARNESS_IS_VERBOSE=1", "CI=1"}) {
+    RunnerProgress progress;
+    progress.on_file_read("/usr/share/perl/5.36/TAP/Harness.pm", 2);
+    progress.on_program_start({"perl", {"perl", "a.t"}, {variable}}, 3, 2);
+    progress.on_file_read("/usr/share/perl/5.36/Test2/API.pm", 3);
+    progress.on_output(RunnerProgress::kRedirected, "not ok 1 - keeps\n", 3);
+    progress.on_output(2, "#   Failed test 'keeps'\n", 2);
+    TestOutput output;
+    output.add(progress.failures());
+    CHECK(output.has_unnamed_failure == (variable == "CI=1"));
+    CHECK(output.has_failed({"keeps"}) != output.has_unnamed_failure);
+  }
+}
+
 TEST_CASE("the diagnostics of a test file of Perl stand in for its TAP") {
   RunnerProgress progress;
   progress.on_file_read("/usr/share/perl/5.36/Test2/API.pm", 2);

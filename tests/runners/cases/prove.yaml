@@ -150,3 +150,10 @@ deleted_file_with_similar_path:
   edit:
     t/a.t: null
   expect: not fixed
+
+verbose_known_failure_and_hang_in_one_file:
+  command: prove -v t
+  files:
+    t/a.t: use Test::More; ok 1, "loads"; ok 0, "money"; sleep 999; done_testing;
+  known: [{cause: timeout}, {subject: money}]
+  expect: pass

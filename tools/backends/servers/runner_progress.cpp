@@ -154,7 +154,7 @@ UnsummarizedFailures RunnerProgress::failures() const {
   for (const auto& [id, process] : running_) {
     UnsummarizedFailures own = process.failures();
     // prove holds back the last line of a test file until it has read the next.
-    if (std::ranges::count(process.program.environment, "TEST_VERBOSE=1") != 0)
+    if (std::ranges::count(process.program.environment, "HARNESS_IS_VERBOSE=1") != 0)
       add(own, {std::exchange(own.tap, {})});
     own.may_withhold_failure = withholds_results(process);
     add(sum, own);

@@ -269,7 +269,6 @@ bool TestOutput::has_failed(const protocols::ViolationKey& wanted) const {
 
 void TestOutput::add(const UnsummarizedFailures& unsummarized) {
   has_unnamed_failure |= unsummarized.has_unnamed;
-  for (const ReportedTest& test : unsummarized.tap) has_unnamed_failure |= !has_test(failed, test);
   is_incomplete |= unsummarized.has_died;
   may_withhold_failure |= unsummarized.may_withhold_failure;
   for (const ReportedTest& test : unsummarized.tests) {
@@ -278,6 +277,7 @@ void TestOutput::add(const UnsummarizedFailures& unsummarized) {
     is_incomplete = true;
     has_run_nothing = false;
   }
+  for (const ReportedTest& test : unsummarized.tap) has_unnamed_failure |= !has_test(failed, test);
 }
 
 std::string suite_of(const protocols::ViolationKey& key) {
