@@ -171,14 +171,19 @@ TEST_CASE("a test exists if a source file declares it in its suite") {
   CHECK_FALSE(exists("Cart › adds 2 items", "it(`adds ${n} coupons`, f); it(`${n}`, f)"));
   CHECK(exists("Cart adds", "it(row.title, () => {})"));
   CHECK(exists("Cart is expected to be empty", "it { is_expected.to be_empty }"));
-  CHECK(exists("cart", ""));
+  CHECK(exists("cart.py::cart", ">>> total()"));
+  CHECK_FALSE(exists("cart.py::cart", ""));
+  CHECK(exists("add › 1 + 2", "test.each(rows)('%i + %i', f)"));
+  CHECK_FALSE(exists("test_get_404", "def test_get(self):"));
+  CHECK_FALSE(exists("Cart adds", "it 'retries when it is down' do\nsetattr(row, key, 1)"));
+  CHECK_FALSE(exists("Cart should add", "it { is_expected.to be_empty }"));
   CHECK_FALSE(exists("Cart is valid", "RSpec.describe Order do\n  it 'is valid' do"));
   const std::string guest = "describe 'Cart' do\n  context 'as a guest' do\n    it 'adds'\n";
   CHECK(exists("Cart as a guest adds", guest));
   CHECK_FALSE(exists("Cart as a user adds", guest));
   const std::string base = "class A(TestCase):\n  def test_get(self): pass\n";
   CHECK(exists("t.py::B::test_get", base + "class B(A): pass"));
-  CHECK_FALSE(exists("t.py::B::test_get", base + "class B(TestCase): pass"));
+  CHECK_FALSE(exists("t.py::B::test_get", base + "  super(A, self)\nclass B(TestCase): pass"));
 
   TestSources libraries;
   libraries.on_file_read("/usr/lib/python3.11/os.py");
@@ -206,9 +211,12 @@ TEST_CASE("the outlines of Mocha and RSpec show the suite of a test") {
   CHECK(mocha.has_passed({"keeps", "in B C"}));
   CHECK(mocha.has_passed({"pays", "in the root suite"}));
   const TestOutput logs = read_test_output("  A\n  { id: 2 }\n    ✔ keeps\n  1 passing (1s)\n");
+  CHECK_FALSE(
+      read_test_output("  A\n  B\n    ✔ keeps\n  1 passing (1s)\n").has_passed({"keeps", "in A"}));
   CHECK(logs.has_passed({"keeps", "in A"}));
   CHECK_FALSE(logs.has_passed({"keeps", "in A"}, false, [] { return false; }));
-  for (const char* cause : {"in A", "in D"}) CHECK_FALSE(mocha.has_passed({"keeps", cause}));
+  for (const char* cause : {"in A", "in B", "in D"})
+    CHECK_FALSE(mocha.has_passed({"keeps", cause}));
   CHECK(read_test_output("    B keeps: \r  ✔ B keeps: 1ms\n  1 passing (2ms)\n")
             .has_passed({"keeps", "in B"}));
   CHECK(read_test_output("  1 failing\n  1) B\n       C\n         keeps:\n")

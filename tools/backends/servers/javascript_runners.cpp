@@ -32,7 +32,8 @@ ReportedTest mocha_case(const std::string& title, const std::string& full_title,
 }
 
 // The reporter `spec` indents each level by two spaces, and `list` prints full titles. Unless
-// `is_strict` is set, a line that is no part of `suite` is taken for the output of a test.
+// `is_strict` is set, a line that resembles data and is no part of `suite` is taken for the output
+// of a test.
 std::optional<bool> find_in_outline(const std::vector<std::string>& lines, const std::string& name,
                                     const std::string& suite, bool is_strict) {
   static const LogPattern test("^(✔|✓|√|-|[0-9]+\\)) (.*)$"),
@@ -46,7 +47,9 @@ std::optional<bool> find_in_outline(const std::vector<std::string>& lines, const
     const std::string content = line.substr(indent);
     const std::vector<std::string> parts = test.groups(content);
     if (parts.empty()) {
-      if (depth > path.size() || (!is_strict && suite.find(content) == suite.npos)) continue;
+      if (depth > path.size() ||
+          (!is_strict && resembles_data(content) && suite.find(content) == suite.npos))
+        continue;
       path.resize(depth);
       path.push_back(content);
       continue;

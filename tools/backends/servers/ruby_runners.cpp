@@ -11,7 +11,7 @@ namespace {
 
 // Each level of groups is indented by two spaces. An empty line precedes each outermost group,
 // which distinguishes it from the output of an example. Unless `is_strict` is set, an indented line
-// that is no part of `name` is taken for such output too.
+// that resembles data and is no part of `name` is taken for such output too.
 std::optional<bool> find_in_documentation(const std::string& text, const std::string& name,
                                           bool is_strict) {
   static const LogPattern outcome(" \\((FAILED - [0-9]+|PENDING: .*)\\)$");
@@ -30,7 +30,8 @@ std::optional<bool> find_in_documentation(const std::string& text, const std::st
         indent / 2 > path.size())
       continue;
     const std::string title = outcome.replace_all(line.substr(indent), "");
-    if (!is_strict && indent > 0 && name.find(title) == name.npos) continue;
+    if (!is_strict && indent > 0 && resembles_data(title) && name.find(title) == name.npos)
+      continue;
     path.resize(indent / 2);
     path.push_back(title);
     if (indent == 0 || !name.ends_with(' ' + path.back())) continue;
@@ -53,7 +54,8 @@ void read_minitest(std::string_view text, TestReport& report) {
   for (const std::string& raw : split_at(text, '\n')) {
     const std::string line = without_colors(raw);
     // That distinguishes the title of a suite from the output of a test.
-    if (std::exchange(follows_empty_line, line.empty()) && !line.empty() && line[0] != ' ')
+    if (std::exchange(follows_empty_line, line.empty()) && !line.empty() && line[0] != ' ' &&
+        !resembles_data(line))
       current_suite = line;
     const std::vector<std::string> title = heading.groups(line);
     const std::string kind = std::exchange(next_kind, title.empty() ? "" : title[2]);

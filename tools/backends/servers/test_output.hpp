@@ -26,7 +26,8 @@ struct TestOutput {
   bool explains_exit(int code) const;
   /// Returns true if the test with the key `wanted` (see key_of_test()) has passed. If the runner
   /// does not list its tests, none may have been skipped, none have failed unless `runs_all` is
-  /// set, and `may_exist` must return true.
+  /// set, and `may_exist` must return true. That also decides if the suite of a listed test is
+  /// unclear.
   bool has_passed(
       const protocols::ViolationKey& wanted, bool runs_all = false,
       const std::function<bool()>& may_exist = [] { return true; }) const;

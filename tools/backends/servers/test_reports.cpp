@@ -187,6 +187,11 @@ void append_output(std::string& output, std::string_view bytes) {
   output += bytes;
 }
 
+bool resembles_data(const std::string& text) {
+  static const LogPattern syntax("^[]{}[\"'<0-9]|^at |[,.{[]$|: |=|[0-9]:[0-9]");
+  return syntax.match(text).has_value();
+}
+
 bool has_word(const std::string& line, const std::string& word) {
   const std::string padded = ' ' + line + ' ';
   for (std::size_t at = 0; !word.empty() && (at = padded.find(word, at + 1)) != padded.npos;) {

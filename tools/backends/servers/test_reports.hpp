@@ -60,6 +60,10 @@ std::vector<std::string> visible_lines(std::string_view text);
 /// Appends `bytes` to the `output` of a process. Drops the older half once it exceeds 16 MiB.
 void append_output(std::string& output, std::string_view bytes);
 
+/// Returns true if `text` looks more like a line of a log, a printed object or a stack trace than
+/// like the title of a suite.
+bool resembles_data(const std::string& text);
+
 /// Returns true if `line` contains `word`, and not only as a part of an identifier.
 bool has_word(const std::string& line, const std::string& word);
 
