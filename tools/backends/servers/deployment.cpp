@@ -5,6 +5,7 @@
 #include <stdexcept>
 
 #include "sim/process/host.hpp"
+#include "tools/backends/containers/variables.hpp"
 #include "tools/core/support/modules.hpp"
 #include "tools/core/support/text.hpp"
 
