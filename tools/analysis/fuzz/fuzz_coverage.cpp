@@ -9,6 +9,7 @@
 #include "tools/analysis/fuzz/fuzzer.hpp"
 #include "tools/core/run/program_coverage.hpp"
 #include "tools/core/scenario/fields.hpp"
+#include "tools/core/scenario/parsers.hpp"
 #include "tools/core/session/fuzzing.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/shell_quote.hpp"

@@ -5,6 +5,7 @@
 
 #include "sim/core/hash.hpp"
 #include "tools/analysis/shrink/explicit_run.hpp"
+#include "tools/analysis/shrink/fault_events.hpp"
 #include "tools/analysis/shrink/fault_model.hpp"
 #include "tools/analysis/shrink/regression.hpp"
 #include "tools/analysis/shrink/regression_source.hpp"
