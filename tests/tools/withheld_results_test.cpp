@@ -18,7 +18,7 @@ struct HangingRunner {
   std::vector<std::string> libraries = {};
   std::string output = {};
   std::string created_file = {};
-  std::string contents = {};  // Of every file.
+  std::string contents = {};  // The contents of any file that is read.
 
   bool withholds() const {
     RunnerProgress progress([](int) { return "."; }, [&](const std::string&) { return contents; });

@@ -92,7 +92,7 @@ class RunnerProgress {
   FindFolder find_folder_;
   FileReader read_file_;
   std::map<int, Process> running_;        // By process id.
-  std::set<std::string_view> libraries_;  // Of all processes so far.
+  std::set<std::string_view> libraries_;  // The libraries that any process has loaded.
   std::map<Invocation, UnsummarizedFailures> ended_;
   std::vector<ReportedTest> prove_results_;
 };

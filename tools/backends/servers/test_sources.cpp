@@ -66,7 +66,7 @@ struct Group {
   bool is_class;
 };
 
-// Makes `groups` those that enclose `line`, judging by its indentation.
+// Updates `groups` to the blocks and classes that enclose `line`, based on its indentation.
 void enter_line(const std::string& line, std::vector<Group>& groups) {
   static const LogPattern block(
       "^[ \t]*(RSpec\\.)?(describe|context|suite)"
