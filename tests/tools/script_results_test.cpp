@@ -208,7 +208,7 @@ TEST_CASE("failures outside suites, and those in the JSON of Mocha, are named") 
       read_test_output("PASS a.test.js (45 MB heap size)\n  ✓ pays\n ✓ b.test.js (2 tests) 3ms\n");
   CHECK(files.has_passed({"a.test.js"}, false));
   CHECK(files.has_passed({"b.test.js"}, false));
-  CHECK_FALSE(files.has_passed({"c.test.js"}, false));
+  CHECK_FALSE(files.has_passed({"c.test.js"}, false, [](auto&&...) { return false; }));
   CHECK(failed_test_names("test connection ... FAILED\n").empty());
   CHECK(failed_test_names("running 1 test\ntest pays ... FAILED\n") == "pays");
 }

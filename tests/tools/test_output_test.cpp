@@ -193,7 +193,8 @@ TEST_CASE("a test that is not listed has passed only if nothing was skipped") {
   CHECK(read_test_output("..\nRan 2 tests in 0.1s\nOK").has_passed({"test_pay"}));
   CHECK_FALSE(read_test_output(".s\nRan 2 tests in 0.1s\nOK (skipped=1)").has_passed({"test_pay"}));
   CHECK(read_test_output("test_pay (a.T) ... ok\nOK (skipped=1)").has_passed({"test_pay"}));
-  CHECK(read_test_output("  ✓ pays (3 ms)\n1 skipped").has_passed({"shop › pays"}));
+  CHECK(read_test_output("  shop\n    ✓ pays (3 ms)\nTest Suites: 1 skipped")
+            .has_passed({"shop › pays"}));
   CHECK_FALSE(read_test_output("  ✓ pays twice\n  ○ skipped pays").has_passed({"pays"}));
   const TestOutput two =
       read_test_output("test_pay (a.T) ... ok\ntest_pay (a.U) ... skipped\nOK (skipped=1)");

@@ -7,7 +7,6 @@
 #include "tools/backends/servers/passed_runners.hpp"
 #include "tools/backends/servers/runner_progress.hpp"
 #include "tools/backends/servers/test_output.hpp"
-#include "tools/backends/servers/test_sources.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
@@ -151,57 +150,73 @@ TEST_CASE("the output of a runner is set aside only if its summary and its statu
   CHECK_FALSE(is_set_aside({"python3", "driver.py"}, "= 1 passed in 0.1s =\n", 0));
 }
 
-TEST_CASE("a test exists if a source file declares it in its suite") {
-  const auto exists = [](const std::string& name, const std::string& source) {
-    TestSources sources;
-    sources.on_file_read("/p/__pycache__/cart.cpython-311-pytest-7.2.1.pyc");
-    return !sources.lacks_test(
-        {name}, [&](const std::string& path) { return path == "/p/cart.py" ? source : ""; });
-  };
-  CHECK(exists("CartTest#test_total", "  def test_total; end"));
-  CHECK_FALSE(
-      exists("CartTest#test_total", "def test_total_type; end\ndef total; h['total']; end"));
-  CHECK(exists("CartTest#test_adds_an_item", "test \"adds an item\" do"));
-  CHECK(exists("cart.py::C::test_total[ten items]", "def test_total(n):"));
-  CHECK(exists("Cart › doesn't add", "it('a', f); it(\n  'doesn\\'t add', f)"));
-  CHECK_FALSE(exists("Cart › adds", "it('adds twice', f); split('adds')"));
-  CHECK(exists("test_total_2_ten", "def test_total(self, n):"));
-  CHECK_FALSE(exists("test_total", "  # def test_total(self):"));
-  CHECK(exists("Cart › adds 2 items", "it.each([1, 2])('adds %i items', f)"));
-  CHECK_FALSE(exists("Cart › adds 2 items", "it(`adds ${n} coupons`, f); it(`${n}`, f)"));
-  CHECK(exists("Cart adds", "it(row.title, () => {})"));
-  CHECK(exists("Cart is expected to be empty", "it { is_expected.to be_empty }"));
-  CHECK(exists("cart.py::cart", ">>> total()"));
-  CHECK_FALSE(exists("cart.py::cart", ""));
-  CHECK(exists("add › 1 + 2", "test.each(rows)('%i + %i', f)"));
-  CHECK_FALSE(exists("test_get_404", "def test_get(self):"));
-  CHECK_FALSE(exists("Cart adds", "it 'retries when it is down' do\nsetattr(row, key, 1)"));
-  CHECK_FALSE(exists("Cart should add", "it { is_expected.to be_empty }"));
-  CHECK_FALSE(exists("Cart is valid", "RSpec.describe Order do\n  it 'is valid' do"));
-  const std::string guest = "describe 'Cart' do\n  context 'as a guest' do\n    it 'adds'\n";
-  CHECK(exists("Cart as a guest adds", guest));
-  CHECK_FALSE(exists("Cart as a user adds", guest));
-  const std::string base = "class A(TestCase):\n  def test_get(self): pass\n";
-  CHECK(exists("t.py::B::test_get", base + "class B(A): pass"));
-  CHECK_FALSE(exists("t.py::B::test_get", base + "  super(A, self)\nclass B(TestCase): pass"));
-
-  TestSources libraries;
-  libraries.on_file_read("/usr/lib/python3.11/os.py");
-  CHECK_FALSE(libraries.lacks_test({"TestTotal"}, nullptr));
-  CHECK_FALSE(read_test_output("Ran 2 tests in 0.1s\nOK").has_passed({"test_a"}, false, [] {
-    return false;
-  }));
-}
-
 TEST_CASE("a similar test does not stand in for the guarded one") {
   CHECK_FALSE(read_test_output("xt/a.t .. ok\n").has_passed({"test 1 of t/a.t"}));
   const std::string pass = R"(["pass",{"title":"keeps","fullTitle":"S keeps"}])"
                            "\n";
   CHECK(read_test_output(pass + R"(["end",{"pending":0,}])").has_passed({"keeps", "in S"}));
   CHECK_FALSE(read_test_output(pass + R"(["end",{"pending":1,}])").has_passed({"keeps", "in S"}));
-  const protocols::ViolationKey hook{"\"before all\" hook in \"S\""};
-  CHECK(read_test_output("  S\n    T\n      ✔ keeps\n").has_passed(hook));
-  CHECK_FALSE(read_test_output("  T\n    ✔ keeps\n").has_passed(hook));
+
+  const auto junit = [](const std::string& suite) {
+    return read_test_output("<testsuite><testcase name=\"test_a\" classname=\"" + suite +
+                            "\"/></testsuite>");
+  };
+  CHECK(junit("tests.test_cart.A").has_passed({"tests/test_cart.py::A::test_a"}));
+  CHECK(junit("tests.test_cart").has_passed({"test_cart.py::test_a"}));
+  CHECK_FALSE(junit("tests.test_cart.B").has_passed({"tests/test_cart.py::A::test_a"}));
+  CHECK_FALSE(read_test_output("1..1\nok 1 - keeps\n").has_passed({"keeps", "in S"}));
+
+  const TestOutput jest =
+      read_test_output("  A\n    B\n      ✓ keeps (3 ms)\nTest Suites: 1 passed, 1 total\n");
+  CHECK(jest.has_passed({"A › B › keeps"}));
+  for (const char* name : {"keeps", "A › keeps", "C › B › keeps"})
+    CHECK_FALSE(jest.has_passed({name}));
+}
+
+TEST_CASE("the output of a test may separate its name from its result") {
+  const auto has_passed = [](const std::string& text, const protocols::ViolationKey& key) {
+    return read_test_output(text).has_passed(key, false, [](auto&&...) { return false; });
+  };
+  CHECK(has_passed("A#test_0003_a = hello\n0.00 s = .\nA#test_b = 0.00 s = .", {"A#test_0002_a"}));
+  CHECK_FALSE(has_passed("A#test_a = hello\n0.00 s = S\nA#test_b = 0.00 s = .", {"A#test_a"}));
+  const std::string test = "test_a (m.A) ... hello\n", totals = "Ran 1 test in 0.1s\nOK";
+  CHECK(has_passed(test + "ok\n" + totals, {"test_a", "in m.A"}));
+  CHECK_FALSE(has_passed(test + totals + " (skipped=1)\n" + totals, {"test_a", "in m.A"}));
+  CHECK(has_passed("--- PASS: TestLint/a.py (0s)", {"TestLint/a.py"}));
+}
+
+TEST_CASE("the namesakes of a test include the rows of its table") {
+  const auto count = [](const std::string& text, const protocols::ViolationKey& key) {
+    return read_test_output(text).count_namesakes(key);
+  };
+  CHECK(count("a.py::t[row0] PASSED\na.py::u[row0] PASSED\nFAILED a.py::t[row1] - no",
+              {"a.py::t[row1]"}) == 2);
+  CHECK(count("--- PASS: T/a (0s)\n--- FAIL: T/a#01 (0s)\n--- PASS: T/b (0s)", {"T/a#01"}) == 2);
+  CHECK(count("  A\n    ✔ b\n    ✔ b\n  C\n    ✔ b\n  3 passing (1ms)", {"b", "in A"}) == 2);
+}
+
+TEST_CASE("a fixture has passed only if a test that depends on it has") {
+  const auto has_passed = [](const std::string& text, const protocols::ViolationKey& key) {
+    return read_test_output(text).has_passed(key, false, [](auto&&...) { return false; });
+  };
+  const std::string totals = "  1 passing (1ms)\n";
+  for (const char* hook :
+       {"\"before all\" hook in \"S\"", "\"after each\" hook: x for \"keeps\""}) {
+    CHECK(has_passed("  S\n    T\n      ✔ keeps\n" + totals, {hook, "in S"}));
+    CHECK(has_passed(R"(["pass",{"title":"keeps","fullTitle":"S keeps"}])", {hook, "in S"}));
+    CHECK_FALSE(has_passed("  S\n  S T\n    ✔ keeps\n" + totals, {hook, "in S"}));
+    CHECK_FALSE(
+        has_passed(R"(["pass",{"title":"keeps","fullTitle":"S T keeps"}])", {hook, "in S"}));
+  }
+  const std::string unittest = "test_a (cart.A.test_a) ... ok\nRan 1 test in 0.1s\nOK";
+  CHECK(has_passed(unittest, {"setUpClass", "in cart.A"}));
+  CHECK(has_passed(unittest, {"setUpModule", "in cart"}));
+  CHECK_FALSE(has_passed(unittest, {"setUpClass", "in cart.B"}));
+  const std::string pytest = "a.py::test_a PASSED [100%]\n1 passed in 0.1s";
+  CHECK(has_passed(pytest, {"a.py"}));
+  CHECK(has_passed(pytest, {"a.py::test_a (teardown)"}));
+  CHECK_FALSE(has_passed(pytest, {"b.py"}));
+  CHECK_FALSE(has_passed(pytest, {"a.py::test_b (teardown)"}));
 }
 
 TEST_CASE("the outlines of Mocha and RSpec show the suite of a test") {
@@ -214,7 +229,7 @@ TEST_CASE("the outlines of Mocha and RSpec show the suite of a test") {
   CHECK_FALSE(
       read_test_output("  A\n  B\n    ✔ keeps\n  1 passing (1s)\n").has_passed({"keeps", "in A"}));
   CHECK(logs.has_passed({"keeps", "in A"}));
-  CHECK_FALSE(logs.has_passed({"keeps", "in A"}, false, [] { return false; }));
+  CHECK_FALSE(logs.has_passed({"keeps", "in A"}, false, [](auto&&...) { return false; }));
   for (const char* cause : {"in A", "in B", "in D"})
     CHECK_FALSE(mocha.has_passed({"keeps", cause}));
   CHECK(read_test_output("    B keeps: \r  ✔ B keeps: 1ms\n  1 passing (2ms)\n")

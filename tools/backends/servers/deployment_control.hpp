@@ -34,7 +34,8 @@ struct ExpectedFailures {
   bool is_known(const std::string& check, const protocols::ViolationKey& key) const;
 
   std::vector<KnownFailure> known;
-  FailurePattern guarded;  ///< Empty unless the scenario is a regression.
+  FailurePattern guarded;           ///< Empty unless the scenario is a regression.
+  std::uint64_t guarded_tests = 1;  ///< See RegressionGuard::tests.
 };
 
 class DeploymentControl {
@@ -44,6 +45,8 @@ class DeploymentControl {
   /// Has the group of the test runner; see with_test_runner().
   virtual const Deployment& deployment() const = 0;
   virtual const ExpectedFailures& failures() const = 0;
+  /// Sets ClusterResult::guarded_tests.
+  virtual void report_guarded_tests(std::uint64_t count) = 0;
 
   // Readiness
 

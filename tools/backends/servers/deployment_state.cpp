@@ -131,7 +131,10 @@ DeploymentState::DeploymentState(Deployment deployment, const Scenario& scenario
       launcher_(command_lines(deployment_), Launcher::Files::relocated, deployment_.source_root) {
   launcher_.pause_threads(scenario);
   failures_.known = scenario.known_failures;
-  if (scenario.guards) failures_.guarded = scenario.guards->breaks;
+  if (scenario.guards) {
+    failures_.guarded = scenario.guards->breaks;
+    failures_.guarded_tests = scenario.guards->tests;
+  }
   is_open_loop_ = scenario.workload.arrivals.has_value();
   if (scenario.branch.at) branch_point_ = sim::Time{*scenario.branch.at};
 }

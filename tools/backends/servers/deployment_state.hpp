@@ -57,6 +57,8 @@ class DeploymentState final : public DeploymentControl {
   /// tools/core/cli/child_modes.hpp, up to ISOLATION. The twin's client is that of twin_program().
   const Deployment& deployment() const override { return deployment_; }
   const ExpectedFailures& failures() const override { return failures_; }
+  void report_guarded_tests(std::uint64_t count) override { guarded_tests_ = count; }
+  std::uint64_t guarded_tests() const { return guarded_tests_; }
   const std::string& workload() const { return workload_; }
   const Variables& settings() const { return settings_; }
   const Launcher& launcher() const { return launcher_; }
@@ -184,6 +186,7 @@ class DeploymentState final : public DeploymentControl {
   std::map<sim::NodeId, std::uint64_t> prepared_disks_;  // Their disk_generation().
   std::map<sim::NodeId, Variables> own_variables_;
   ExpectedFailures failures_;
+  std::uint64_t guarded_tests_ = 0;
 };
 
 }  // namespace ordeal::tools

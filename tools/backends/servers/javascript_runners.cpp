@@ -10,8 +10,6 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr const char* kRootSuite = "the root suite";
-
 void keep_details_of_namesakes(std::vector<ReportedTest>& failed) {
   for (ReportedTest& test : failed) {
     if (std::ranges::count(failed, test.name, &ReportedTest::name) == 1) test.details.clear();
@@ -29,41 +27,6 @@ ReportedTest mocha_case(const std::string& title, const std::string& full_title,
           list == "pending"          ? skipped
           : list.starts_with("pass") ? passed
                                      : failed};
-}
-
-// The reporter `spec` indents each level by two spaces, and `list` prints full titles. Unless
-// `is_strict` is set, a line that resembles data and is no part of `suite` is taken for the output
-// of a test.
-std::optional<bool> find_in_outline(const std::vector<std::string>& lines, const std::string& name,
-                                    const std::string& suite, bool is_strict) {
-  static const LogPattern test("^(✔|✓|√|-|[0-9]+\\)) (.*)$"),
-      duration("( \\([0-9]+ms\\)|: [0-9]+ms)$");
-  std::vector<std::string> path;
-  std::optional<bool> verdict;
-  for (const std::string& raw : lines) {
-    const std::string line = raw.substr(raw.rfind('\r') + 1);
-    const std::size_t indent = line.find_first_not_of(' '), depth = indent / 2 - 1;
-    if (indent == line.npos || indent == 0 || indent % 2 != 0) continue;
-    const std::string content = line.substr(indent);
-    const std::vector<std::string> parts = test.groups(content);
-    if (parts.empty()) {
-      if (depth > path.size() ||
-          (!is_strict && resembles_data(content) && suite.find(content) == suite.npos))
-        continue;
-      path.resize(depth);
-      path.push_back(content);
-      continue;
-    }
-    const std::string title = duration.replace_all(parts[2], "");
-    const bool is_pass = parts[1] != "-" && !parts[1].ends_with(')');
-    std::vector<std::string> suites = path;
-    suites.resize(std::min(depth, path.size()));
-    const std::string own_suite = suites.empty() ? kRootSuite : joined(suites, " ");
-    const bool is_wanted = (title == name && own_suite == suite) || title == suite + ' ' + name;
-    if (is_wanted && !is_pass) return false;
-    if (is_wanted || title == name) verdict = verdict.value_or(false) || is_wanted;
-  }
-  return verdict;
 }
 
 }  // namespace
@@ -145,14 +108,10 @@ void read_jest(const std::vector<std::string>& lines, TestReport& report) {
   }
 }
 
-std::optional<bool> has_passed_in_mocha(const std::vector<std::string>& lines,
-                                        const std::string& name, const std::string& suite,
-                                        const std::function<bool()>& may_exist) {
-  static const LogPattern totals("^  [0-9]+ passing( \\(|$)");
-  if (suite.empty() || !has_match(lines, totals)) return std::nullopt;
-  const std::optional<bool> verdict = find_in_outline(lines, name, suite, true);
-  if (verdict != false) return verdict;
-  return find_in_outline(lines, name, suite, false) == true && may_exist();
+TestScope with_jest_suite(TestScope scope, const std::vector<std::string>& lines) {
+  static const LogPattern totals("^Test Suites: ");
+  if (scope.suite.empty() && has_match(lines, totals)) scope.suite = kRootSuite;
+  return scope;
 }
 
 bool has_skipped_javascript_test(const std::vector<std::string>& lines, const std::string& name) {
@@ -162,21 +121,6 @@ bool has_skipped_javascript_test(const std::vector<std::string>& lines, const st
     const std::vector<std::string> parts = skipped.groups(line);
     return (!parts.empty() && parts[2] == name) || unlisted.match(line);
   });
-}
-
-bool has_run_suite_of_hook(const std::string& name, const std::vector<std::string>& lines,
-                           const std::vector<ReportedTest>& cases) {
-  static const LogPattern hook("^\"(before|after) all\" hook.* in \"(.+)\"$"),
-      title("^(  )+([^ ].*)$");
-  const std::vector<std::string> parts = hook.groups(name);
-  if (parts.empty()) return false;
-  const auto is_title = [&](const std::string& line) {
-    const std::vector<std::string> found = title.groups(line);
-    return !found.empty() && found[2] == parts[2];
-  };
-  const auto is_in_suite = [&](const ReportedTest& test) { return has_word(test.suite, parts[2]); };
-  return parts[2] == "{root}" || std::ranges::any_of(lines, is_title) ||
-         std::ranges::any_of(cases, is_in_suite);
 }
 
 std::optional<std::string> javascript_file(const std::string& line) {

@@ -3,12 +3,12 @@
 // lines must be those of visible_lines(). Failures with the same name get their `details`, by which
 // their sites differ.
 
-#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "tools/backends/servers/test_reports.hpp"
+#include "tools/backends/servers/test_scope.hpp"
 
 namespace ordeal::tools {
 
@@ -22,21 +22,13 @@ void read_mocha_json(const std::vector<std::string>& lines, TestReport& report);
 /// that cannot be run counts as a test.
 void read_jest(const std::vector<std::string>& lines, TestReport& report);
 
-/// Returns whether a text reporter of Mocha lists the test `name` of `suite` as passed. Returns
-/// nullopt if it lists no test with that name in any suite, or if `suite` is empty.
-/// `may_exist` decides if it is unclear whether a line is a title or the output of a test.
-std::optional<bool> has_passed_in_mocha(const std::vector<std::string>& lines,
-                                        const std::string& name, const std::string& suite,
-                                        const std::function<bool()>& may_exist);
+/// The names of Jest's tests include their suites. If Jest has run, limits a `scope` without a
+/// suite to the root suite.
+TestScope with_jest_suite(TestScope scope, const std::vector<std::string>& lines);
 
 /// Returns true if Mocha or Jest lists a test with this name as skipped, in any suite, or if
 /// Mocha's `json-stream`, which does not list them, counts any.
 bool has_skipped_javascript_test(const std::vector<std::string>& lines, const std::string& name);
-
-/// Returns true if `name` is that of a hook of Mocha in a suite without tests of its own, and the
-/// `lines` or the `cases` show that the suite has run.
-bool has_run_suite_of_hook(const std::string& name, const std::vector<std::string>& lines,
-                           const std::vector<ReportedTest>& cases);
 
 /// Returns the file whose result Jest or Vitest reports in `line`, if any.
 std::optional<std::string> javascript_file(const std::string& line);

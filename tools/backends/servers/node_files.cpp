@@ -147,6 +147,7 @@ std::vector<std::string> hidden_paths(const std::string& project) {
     if ((next.depth() == 0 && paths.contains(name)) || name == "node_modules" ||
         name == "site-packages")
       next.disable_recursion_pending();
+    if (name == kPytestCache) paths.insert(next->path().lexically_relative(project));
     if (name != kDatabaseFile || next.depth() == 0) continue;
     fs::path runs = next->path().parent_path().lexically_relative(project);
     while (runs.has_parent_path() && has_one_entry(runs.parent_path())) runs = runs.parent_path();

@@ -34,8 +34,12 @@ sim::process::Command image_command(const NodeGroup& group, Arguments arguments,
 /// of its Python virtual environment and of its npm packages.
 std::string project_search_path(const std::string& project);
 
+/// The folder in which pytest lists the tests that it has ever collected, and those that have
+/// failed.
+inline constexpr const char* kPytestCache = ".pytest_cache";
+
 /// Returns the relative paths in a project that nodes do not see, because they change between a run
-/// and its replay: the repository, the regressions, and the folders of saved runs.
+/// and its replay: the repository, the regressions, the folders of saved runs, and kPytestCache.
 std::vector<std::string> hidden_paths(const std::string& project);
 
 }  // namespace ordeal::tools

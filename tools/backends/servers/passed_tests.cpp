@@ -1,95 +1,179 @@
-// Implements TestOutput::has_passed().
+// Implements TestOutput::has_passed() and TestOutput::count_namesakes().
 
 #include <algorithm>
+#include <optional>
+#include <set>
+#include <utility>
 
 #include "tools/backends/servers/javascript_runners.hpp"
 #include "tools/backends/servers/prove_output.hpp"
 #include "tools/backends/servers/ruby_runners.hpp"
+#include "tools/backends/servers/test_outlines.hpp"
 #include "tools/backends/servers/test_output.hpp"
 
 namespace ordeal::tools {
 namespace {
 
 using Lines = std::vector<std::string>;
+constexpr auto kPassed = ReportedTest::Result::passed;
 
-struct PassPatterns {
-  LogPattern skips{
-      "[1-9][0-9]* (skipped|skips|pending|ignored|deselected|xfailed)|expected failures=|"
+// Returns true if the runner has left out a test, or has ended its session early.
+bool has_skips(const Lines& lines) {
+  static const LogPattern skips(
+      "[1-9][0-9]* (skipped|skips|pending|ignored|deselected|xfailed|todo,|todo \\()|"
+      "expected failures=|^!!+ .* !!+$|"
       "[Ss]kipped(=|: )[1-9]|[sx]\\.* +\\[ *[0-9]+%]$|"
-      "^(    |\\[\"end\",.*)\"pending\": ?[1-9][0-9]*,"};
-  // A test that is marked as an expected failure cannot show its bug, even if it passes now.
-  LogPattern unexpected_pass{"[1-9][0-9]* xpassed|unexpected successes=[1-9]"};
-  LogPattern passed_tests[5] = {LogPattern("^([^ ]+) \\(.*\\.\\.\\. ok$"),  // unittest
-                                LogPattern("^test ([^ ]+) \\.\\.\\. ok$"),  // cargo test
-                                LogPattern("^(.+::.+) PASSED"),             // pytest
-                                LogPattern("^ *✓ (.+)$"),                   // Jest and Vitest
-                                LogPattern("^ *✔ (.+)$")};                  // Mocha
-  LogPattern duration{" \\(?[0-9]+ ?ms\\)?$"};
-  LogPattern passed_file{"✓ .*\\([0-9]+ tests?[ )]"};  // Vitest
-  LogPattern fixture_name{"^(setUp|tearDown|the suite$)|\\.py$|\\(teardown\\)$"};
-  LogPattern mocha_hook{"^\"(before|after) (all|each)\" hook.* for \"(.*)\"$"};
-};
+      "^(    |\\[\"end\",.*)\"pending\": ?[1-9][0-9]*,");
+  return has_match(lines, skips);
+}
 
-// Returns true if `line` begins with "NAME (SUITE)" or "NAME (SUITE." for the test with `key`.
-bool is_unittest_line_of(const protocols::ViolationKey& key, const std::string& line) {
-  const std::string head = key.subject + " (";
-  if (!line.starts_with(head)) return false;
-  for (std::size_t end = head.size(); (end = line.find_first_of(".)", end)) != line.npos; ++end) {
-    if (key_of_test({key.subject, line.substr(head.size(), end - head.size())}) == key) return true;
+// A fixture, a hook or a file is listed only if it fails. Returns the tests that depend on the one
+// that `failure` names, or nullopt if it names a test.
+std::optional<TestScope> dependent_tests(const TestScope& failure) {
+  static const LogPattern fixture("^(setUp|tearDown)(Class|Module)?$"),
+      hook("^\"(before|after) (all|each)\" hook(: .*)? (for|in) \"(.*)\"$");
+  const auto& [name, suite, is_nested] = failure;
+  if (const Lines parts = hook.groups(name); !parts.empty()) {
+    if (parts[4] == "for") return TestScope{parts[5], suite, true};
+    return TestScope{"", suite.empty() && parts[5] != "{root}" ? parts[5] : suite, true};
   }
-  return false;
+  if (fixture.match(name) || name == kWholeSuite) return TestScope{"", suite, true};
+  if (name.ends_with(".py") || suite.ends_with("._FailedTest")) return TestScope{"", name, true};
+  if (!name.ends_with(kTeardownSuffix)) return std::nullopt;
+  return TestScope{name.substr(0, name.rfind(kTeardownSuffix)), suite};
+}
+
+// Returns the tests that the verbose text of a runner lists as passed, one on each line.
+std::vector<ReportedTest> passes_in_text(const Lines& lines) {
+  static const LogPattern unittest("^([^ ]+) \\(([^ )]*)\\)"), duration(" \\(?[0-9]+ ?ms\\)?$"),
+      minitest("^([^ ].*#test_.*) = "), minitest_result("[0-9.]+ s = [.FES]$"),
+      vitest_file("✓ .*\\([0-9]+ tests?[ )]");
+  static const LogPattern patterns[] = {LogPattern("^test ([^ ]+) \\.\\.\\. ok$"),  // cargo test
+                                        LogPattern("^(.+::.+) PASSED"),             // pytest
+                                        LogPattern("^\\[gw[0-9]+] .*PASSED (.+::.*[^ ])"),
+                                        LogPattern("^ *✓ (.+)$"),   // Jest and Vitest
+                                        LogPattern("^ *✔ (.+)$")};  // Mocha
+  if (has_match(lines, vitest_file)) return {};  // This reporter lists only the slow tests.
+  std::vector<ReportedTest> passes;
+  // A test's own output may separate its name from its result.
+  std::vector<ReportedTest> begun;  // The tests of unittest since its last summary.
+  bool follows_count = false;
+  std::optional<std::string> running;  // The test of Minitest.
+  for (const std::string& line : lines) {
+    if (const Lines parts = unittest.groups(line); !parts.empty()) {
+      if (line.ends_with("... ok") || parts[1].starts_with("test"))
+        (line.ends_with("... ok") ? passes : begun).push_back(unittest_case(parts[1], parts[2]));
+    }
+    if (std::exchange(follows_count, line.starts_with("Ran "))) {
+      if (line == "OK") passes.insert(passes.end(), begun.begin(), begun.end());
+      begun.clear();
+    }
+    if (const auto name = minitest.match(minitest_result.replace_all(line, ""))) running = name;
+    if (running && line.ends_with(" s = .")) passes.push_back({*running});
+    if (minitest_result.match(line)) running.reset();
+    for (const LogPattern& pattern : patterns) {
+      if (const auto name = pattern.match(duration.replace_all(line, "")))
+        passes.push_back({*name});
+    }
+  }
+  return passes;
+}
+
+// Returns true if `test` is the one with the name and the suite of `scope`. The text of a runner
+// has the file and the class in the name, whereas its report has them in the suite.
+bool is_same_test(const TestScope& scope, const ReportedTest& test) {
+  static const LogPattern separator("(\\.py)?(::|$)|/| > | › ");
+  if (stable_name(scope.name) == stable_name(test.name))
+    return scope.suite.empty() || scope.suite == test.suite;
+  if (is_name_of(test.name, scope.name)) return scope.suite.empty();
+  const auto dotted = [](const ReportedTest& each) {
+    return '.' + separator.replace_all(each.suite + '/' + each.name, ".");
+  };
+  const std::string wanted = dotted({scope.name}).substr(1), own = dotted(test);
+  return !test.suite.empty() && is_name_of(scope.name, test.name) &&
+         (wanted.ends_with(own) || own.ends_with(wanted));
+}
+
+// Mocha joins the titles of suites with spaces, so the sources decide whether one is nested.
+bool is_in(const TestScope& scope, const ReportedTest& test, const TestFinder& find) {
+  if (!scope.is_nested) return is_same_test(scope, test);
+  if (!scope.name.empty() && scope.name != test.name) return false;
+  const std::string& suite = scope.suite;
+  return suite.empty() || suite == kRootSuite || suite == test.suite ||
+         test.name.starts_with(suite + "::") || test.suite.starts_with(suite + '.') ||
+         test.suite.starts_with(suite + " > ") ||
+         (test.suite.starts_with(suite + ' ') && find(scope, TestEvidence::declared));
+}
+
+// Returns nullopt if `cases` has no test of `scope`. A report names the failure to load a file
+// after the suite of its tests.
+std::optional<bool> has_passed_in_cases(const std::vector<ReportedTest>& cases,
+                                        const TestScope& scope, const TestFinder& find) {
+  std::set<ReportedTest::Result> results;
+  for (const ReportedTest& test : cases) {
+    if (is_in(scope, test, find) || (!scope.is_nested && scope.name == test.suite))
+      results.insert(test.result);
+  }
+  if (results.empty()) return std::nullopt;
+  return scope.name.empty() ? results.contains(kPassed) : results == std::set{kPassed};
+}
+
+// Returns whether the output lists a test of `scope` as passed, or nullopt if it does not say.
+std::optional<bool> is_listed_as_passed(const TestOutput& output, const TestScope& scope,
+                                        const TestFinder& find) {
+  const Lines& lines = output.lines;
+  const auto is_declared = [&] { return find(scope, TestEvidence::declared); };
+  const auto is_in_scope = [&](const ReportedTest& test) { return is_in(scope, test, find); };
+  if (std::ranges::any_of(output.failed, is_in_scope)) return false;
+  if (const auto verdict = has_passed_in_outline(output, scope, is_declared)) return verdict;
+  if (has_skipped_javascript_test(lines, scope.name)) return false;
+  if (const auto verdict = has_passed_in_cases(output.cases, scope, find)) return verdict;
+  if (const auto verdict = has_passed_with_file(scope.name, output.cases, lines)) return verdict;
+  // A file that cannot run is in `failed`.
+  if (std::ranges::count(lines, scope.name, javascript_file) != 0) return true;
+  const std::vector<ReportedTest> passes = passes_in_text(lines);
+  return passes.empty() ? std::nullopt : std::optional(std::ranges::any_of(passes, is_in_scope));
 }
 
 }  // namespace
 
 bool TestOutput::has_passed(const protocols::ViolationKey& wanted, bool runs_all,
-                            const std::function<bool()>& may_exist) const {
-  const std::string& name = wanted.subject;
-  static const PassPatterns patterns;
-  if (has_match(lines, patterns.unexpected_pass)) return false;
-  std::set<ReportedTest::Result> results;
-  for (const ReportedTest& test : cases) {
-    const bool is_namesake =
-        !wanted.cause.empty() && !test.suite.empty() && key_of_test(test).cause != wanted.cause;
-    if ((is_name_of(name, test.name) && !is_namesake) || name == test.suite)
-      results.insert(test.result);
-  }
-  if (!results.contains(ReportedTest::Result::failed)) {
-    if (const auto verdict = has_passed_in_mocha(lines, name, suite_of(wanted), may_exist))
-      return *verdict;
-    if (const auto verdict = has_passed_in_rspec(text, name, may_exist)) return *verdict;
-  }
-  if (has_skipped_javascript_test(lines, name)) return false;  // Another suite may have its name.
-  if (!results.empty()) return results == std::set{ReportedTest::Result::passed};
-  if (const Lines parts = patterns.mocha_hook.groups(name); !parts.empty())
-    return failed.empty() &&  // A hook for each test also runs in nested suites.
-           has_passed({parts[3], parts[2] == "all" ? wanted.cause : ""}, runs_all, may_exist);
-  if (const auto verdict = has_passed_with_file(name, cases, lines)) return *verdict;
-  // These are listed only if they fail.
-  if (patterns.fixture_name.match(name) || has_run_suite_of_hook(name, lines, cases))
-    return failed.empty() && !has_match(lines, patterns.skips);
+                            const TestFinder& find) const {
+  // A test that is marked as an expected failure cannot show its bug, even if it passes now.
+  static const LogPattern unexpected_pass("[1-9][0-9]* xpassed|unexpected successes=[1-9]");
+  const TestScope own{wanted.subject, suite_of(wanted)};
+  const std::optional<TestScope> dependents = dependent_tests(own);
+  if (has_match(lines, unexpected_pass)) return false;
+  // The name of a test may resemble that of a file.
+  if (dependents && is_listed_as_passed(*this, own, find) == true) return true;
+  if (dependents && !failed.empty()) return false;
+  const TestScope scope = dependents.value_or(own);
+  if (const auto verdict = is_listed_as_passed(*this, scope, find)) return *verdict;
   const auto is_plain_failure = [&](const ReportedTest& test) {
     return runs_all && test.result == ReportedTest::Result::failed && test.name.starts_with("test");
   };
-  bool lists_tests = !std::ranges::all_of(cases, is_plain_failure);
-  for (const std::string& line : lines) {
-    if (javascript_file(line) == name) return true;  // It is in `cases` if it cannot run.
-    if (line.starts_with(name + " = ") && line.ends_with(" s = .")) return true;  // Minitest
-    if (patterns.passed_file.match(line)) continue;
-    // The test's own output may separate the name from the result in unittest.
-    const bool is_own_line = is_unittest_line_of(wanted, line);
-    if (is_own_line && lines.back() == "OK") return true;
-    for (const LogPattern& pattern : patterns.passed_tests) {
-      const std::optional<std::string> passed =
-          pattern.match(patterns.duration.replace_all(line, ""));
-      if (passed && (wanted.cause.empty() || is_own_line) &&
-          (is_name_of(name, *passed) || is_name_of(*passed, name)))
-        return true;
-      lists_tests |= passed.has_value();
-    }
+  return (dependents || std::ranges::all_of(cases, is_plain_failure)) && !is_incomplete &&
+         !has_skips(lines) && !has_rspec_filter(lines) && find(scope, TestEvidence::selected);
+}
+
+// A test may be listed in several formats, and may have several failures.
+std::size_t TestOutput::count_namesakes(const protocols::ViolationKey& wanted) const {
+  if (dependent_tests({wanted.subject, suite_of(wanted)})) return 0;
+  const TestScope scope{unnumbered_name(wanted.subject), unnumbered_name(suite_of(wanted))};
+  const auto is_namesake = [&](const ReportedTest& test) {
+    return is_same_test(scope, {unnumbered_name(test.name), unnumbered_name(test.suite)});
+  };
+  const auto is_pass = [&](const ReportedTest& test) {
+    return test.result == kPassed && is_namesake(test);
+  };
+  std::set<std::pair<std::string, std::string>> failures;
+  for (const ReportedTest& test : failed) {
+    if (is_namesake(test)) failures.emplace(test.suite, test.name);
   }
-  return !lists_tests && !is_incomplete && !has_match(lines, patterns.skips) &&
-         !has_go_package_passed(lines) && !has_rspec_filter(lines) && may_exist();
+  const auto passes = std::max(std::ranges::count_if(cases, is_pass),
+                               std::ranges::count_if(passes_in_text(lines), is_namesake));
+  const std::size_t in_outline = count_passes_in_outline(*this, {wanted.subject, suite_of(wanted)});
+  return failures.size() + (in_outline > 0 ? in_outline : static_cast<std::size_t>(passes));
 }
 
 }  // namespace ordeal::tools

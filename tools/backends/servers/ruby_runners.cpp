@@ -1,48 +1,11 @@
 #include "tools/backends/servers/ruby_runners.hpp"
 
-#include <algorithm>
 #include <utility>
 
 #include "tools/backends/supervisor/log_pattern.hpp"
 #include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
-namespace {
-
-// Each level of groups is indented by two spaces. An empty line precedes each outermost group,
-// which distinguishes it from the output of an example. Unless `is_strict` is set, an indented line
-// that resembles data and is no part of `name` is taken for such output too.
-std::optional<bool> find_in_documentation(const std::string& text, const std::string& name,
-                                          bool is_strict) {
-  static const LogPattern outcome(" \\((FAILED - [0-9]+|PENDING: .*)\\)$");
-  // RSpec omits the space before descriptions such as "#total".
-  const auto without_spaces = [](std::string words) {
-    std::erase(words, ' ');
-    return words;
-  };
-  std::vector<std::string> path;
-  std::optional<bool> verdict;
-  bool follows_empty_line = false;
-  for (const std::string& line : split_at(text, '\n')) {
-    const std::size_t indent = line.find_first_not_of(' ');
-    const bool may_be_outermost = std::exchange(follows_empty_line, line.empty());
-    if (indent == line.npos || indent % 2 != 0 || (indent == 0 && !may_be_outermost) ||
-        indent / 2 > path.size())
-      continue;
-    const std::string title = outcome.replace_all(line.substr(indent), "");
-    if (!is_strict && indent > 0 && resembles_data(title) && name.find(title) == name.npos)
-      continue;
-    path.resize(indent / 2);
-    path.push_back(title);
-    if (indent == 0 || !name.ends_with(' ' + path.back())) continue;
-    const bool is_wanted = without_spaces(joined(path, "")) == without_spaces(name);
-    if (is_wanted && outcome.match(line)) return false;
-    verdict = verdict.value_or(false) || is_wanted;
-  }
-  return verdict;
-}
-
-}  // namespace
 
 void read_minitest(std::string_view text, TestReport& report) {
   static const LogPattern heading("^ *([0-9]+\\) )?(Failure|Error|Skipped):$"),
@@ -71,17 +34,6 @@ void read_minitest(std::string_view text, TestReport& report) {
       report.cases.push_back({parts[3]});
     }
   }
-}
-
-std::optional<bool> has_passed_in_rspec(std::string_view text, const std::string& name,
-                                        const std::function<bool()>& may_exist) {
-  static const LogPattern totals("(^|\n)[0-9]+ examples?, [0-9]+ failure");
-  const std::string plain = without_colors(std::string(text));
-  if (!totals.match(plain)) return std::nullopt;
-  const std::optional<bool> verdict = find_in_documentation(plain, name, true);
-  if (verdict != false) return verdict;
-  return find_in_documentation(plain, name, false) == true &&
-         !has_rspec_filter(visible_lines(text)) && may_exist();
 }
 
 bool has_rspec_filter(const std::vector<std::string>& lines) {

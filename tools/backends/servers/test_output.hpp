@@ -3,6 +3,7 @@
 // pytest, unittest, Jest, Vitest, Mocha, RSpec, Minitest and `cargo test`. The exit status decides
 // whether the command has failed; the results name the tests, and show whether any ran.
 
+#include <cstdint>
 #include <functional>
 #include <set>
 #include <string>
@@ -12,9 +13,15 @@
 #include "protocols/api/property.hpp"
 #include "tools/backends/servers/test_endings.hpp"
 #include "tools/backends/servers/test_reports.hpp"
+#include "tools/backends/servers/test_scope.hpp"
 #include "tools/backends/supervisor/exit_cause.hpp"
 
 namespace ordeal::tools {
+
+/// See TestSources::declares() and TestSources::has_selected().
+enum class TestEvidence : std::uint8_t { declared, selected };
+/// Returns true if the files of a command give that evidence for a test of the scope.
+using TestFinder = std::function<bool(const TestScope&, TestEvidence)>;
 
 struct TestOutput {
   /// Returns at most about 60 lines: those from the failure of `test` on, or from the first failure
@@ -24,13 +31,16 @@ struct TestOutput {
   /// Returns true if the failed tests account for the exit code and the end of the output.
   /// Otherwise, the runner has died or a later step of a script has failed.
   bool explains_exit(int code) const;
-  /// Returns true if the test with the key `wanted` (see key_of_test()) has passed. If the runner
-  /// does not list its tests, none may have been skipped, none have failed unless `runs_all` is
-  /// set, and `may_exist` must return true. That also decides if the suite of a listed test is
-  /// unclear.
+  /// Returns true if the test with the key `wanted` (see key_of_test()) has passed, or a test that
+  /// depends on the fixture with that key. If the runner does not list its tests, none may have
+  /// been skipped, none have failed unless `runs_all` is set, and `find` must show that it was
+  /// selected.
   bool has_passed(
       const protocols::ViolationKey& wanted, bool runs_all = false,
-      const std::function<bool()>& may_exist = [] { return true; }) const;
+      const TestFinder& find = [](const TestScope&, TestEvidence) { return true; }) const;
+  /// Returns the number of passed and failed tests that are listed with the key `wanted`, if
+  /// numbers in names are ignored. Returns 0 for the key of a fixture or a file.
+  std::size_t count_namesakes(const protocols::ViolationKey& wanted) const;
   /// Returns true if a test of `failed` has the key `wanted`, at any site.
   bool has_failed(const protocols::ViolationKey& wanted) const;
   /// Returns the tests of `failed` whose failure is evident from `prefix`, a beginning of this

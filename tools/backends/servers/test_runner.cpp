@@ -28,14 +28,6 @@ bool are_servers_ready(const Supervision& supervision) {
   });
 }
 
-std::string unrun_test_text(const FailureKey& guarded) {
-  if (guarded.subject.empty())
-    return "make has not run the " + guarded.cause + "; if it was renamed, update guards.breaks";
-  return "the results do not show that the test \"" + guarded.subject +
-         "\" has passed; if it has, let the runner list its tests or write JUnit XML. If it was "
-         "renamed, update guards.breaks";
-}
-
 }  // namespace
 
 std::unique_ptr<DeploymentPhase> make_test_phase(const PhaseContext& context) {
@@ -388,11 +380,9 @@ void TestRunner::on_lifecycle(sim::NodeId node) {
 void TestRunner::add_warnings(std::vector<protocols::Warning>& warnings) const {
   for (const std::string& caveat : caveats_) warnings.push_back({kTestCaveatCode, caveat});
   for (const auto& [text, code] : suspicions_) warnings.push_back({code, text});
-  if (!has_guarded_test_passed_ && !has_failed_ &&
-      std::ranges::any_of(tests_, std::bind_front(&TestRunner::is_guarded, this))) {
-    warnings.push_back(
-        {kUnrunTestCode, unrun_test_text(control_.failures().guarded.literal_key())});
-  }
+  if (has_failed_ || std::ranges::none_of(tests_, std::bind_front(&TestRunner::is_guarded, this)))
+    return;
+  if (const auto doubt = doubt_about_guarded_test()) warnings.push_back({kUnrunTestCode, *doubt});
 }
 
 }  // namespace ordeal::tools

@@ -93,8 +93,8 @@ class TestRunner final : public DeploymentPhase {
   bool has_evidence_since_fault() const;
   bool is_guarded(const Test& test) const;
   protocols::ViolationKey guarded_key() const;
-  bool has_guarded_test_passed(const Execution& execution, TestOutput output,
-                               bool has_passed) const;
+  void check_guarded_test(const Execution& execution, TestOutput output, bool has_passed);
+  std::optional<std::string> doubt_about_guarded_test() const;
   void note_ambiguous_exit(const Execution& execution, sim::process::ExitStatus status);
   void note_ignored_step(const Execution& execution);
   void add_script_causes(const Execution& execution, std::optional<sim::process::ExitStatus> status,
@@ -153,6 +153,7 @@ class TestRunner final : public DeploymentPhase {
   bool has_killed_command_ = false;
   bool has_overlapped_fault_ = false;
   bool has_guarded_test_passed_ = false;  // In the latest execution of its command.
+  std::size_t namesakes_ = 1;             // Likewise; see RegressionGuard::tests.
   std::set<std::string> unmet_;   // Names the evidence that single executions have failed to give.
   bool has_failed_ = false;       // A test has failed, and that is not a known failure.
   bool has_lost_result_ = false;  // See follows_server_failure().

@@ -34,12 +34,11 @@ void TestRunner::note_unaffected_step(Execution& execution, int process, sim::Ti
 // Adds `execution.progress` and `execution.sources` to the receivers of the callbacks of `command`.
 void TestRunner::follow_progress(Execution& execution, sim::process::Command& command) {
   sim::process::Host* host = sim::process::Host::of(*execution.test->node);
-  if (host != nullptr) {
-    const auto find_folder = [host](int process) {
-      return host->find_process(process).value_or(sim::process::RunningProcess{}).folder;
-    };
+  const auto find_folder = [host](int process) {
+    return host->find_process(process).value_or(sim::process::RunningProcess{}).folder;
+  };
+  if (host != nullptr)
     execution.progress = {find_folder, std::bind_front(&sim::process::Host::read_file, host)};
-  }
   const auto add_output = [this, &execution](int stream, std::string_view bytes, int process) {
     if (!execution.progress_before_outage && follows_server_failure(execution))
       execution.progress_before_outage = execution.progress.failures();
@@ -60,6 +59,9 @@ void TestRunner::follow_progress(Execution& execution, sim::process::Command& co
   if (!is_guarded(*execution.test)) return;
   prepend(command.on_file_read,
           [&execution](const std::string& path, int) { execution.sources.on_file_read(path); });
+  prepend(command.on_file_created, [&execution, find_folder](const std::string& path, int process) {
+    execution.sources.on_file_created(path, find_folder(process));
+  });
 }
 
 void TestRunner::follow_passed_runners(Execution& execution, sim::process::Command& command) {

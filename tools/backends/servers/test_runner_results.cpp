@@ -21,15 +21,6 @@ constexpr const char* kUnnamedFailureReason =
     " ended before its runner had reported a test that may have failed; skip the test that hangs "
     "or crashes, or let the runner list its tests, as with -v, and list them without `site`";
 
-// Returns true for a direct call of unittest that is known to go on after a failure.
-bool runs_all_tests(const Arguments& line) {
-  const auto runner = std::ranges::find(line, "unittest");
-  return runner != line.end() && std::none_of(runner, line.end(), [](const std::string& argument) {
-           return argument.starts_with('-') && argument != "-s" && argument != "-q" &&
-                  argument != "-b";
-         });
-}
-
 // A runner that has died has not printed the sites of its failed tests. It is then unknown whether
 // an entry with a site covers such a test.
 void drop_unlocated_failures(const std::vector<KnownFailure>& known, const std::string& check,
@@ -55,65 +46,6 @@ bool TestRunner::has_reached_fault() const {
                     contacts_.reaches(test.node->id(), fault);
            });
   });
-}
-
-// Returns true if the scenario is a regression of one of this command's tests or targets.
-bool TestRunner::is_guarded(const Test& test) const {
-  const FailurePattern& guarded = control_.failures().guarded;
-  return (!guarded.subject.empty() || is_target_cause(guarded.cause)) &&
-         guarded.check == FailurePattern::of({.check = test.name}).check;
-}
-
-// Returns the key of the guarded test. A cause that no suite can have, such as "*", is omitted.
-protocols::ViolationKey TestRunner::guarded_key() const {
-  const FailureKey guarded = control_.failures().guarded.literal_key();
-  const FailurePattern any_suite{.cause = key_of_test({.name = "", .suite = "*"}).cause};
-  return {guarded.subject, any_suite.matches(guarded) ? guarded.cause : ""};
-}
-
-// `has_passed` is the outcome of the whole command.
-bool TestRunner::has_guarded_test_passed(const Execution& execution, TestOutput output,
-                                         bool has_passed) const {
-  const protocols::ViolationKey key = guarded_key();
-  if (key.subject.empty())
-    return execution.steps->has_target_run(control_.failures().guarded.literal_key().cause);
-  if (key.subject.ends_with(".t"))
-    std::ranges::copy(execution.progress.prove_results(), std::back_inserter(output.cases));
-  const sim::process::Host* host = sim::process::Host::of(*execution.test->node);
-  const auto may_exist = [&] {
-    return !execution.sources.lacks_test({key.subject, suite_of(key)},
-                                         std::bind_front(&sim::process::Host::read_file, host));
-  };
-  return output.has_passed(key, runs_all_tests(execution.test->arguments), may_exist) &&
-         (has_passed || !output.cases.empty());
-}
-
-// Handles a command that has succeeded. If the guarded check or target has failed nevertheless, the
-// script may ignore it, or may have repeated it with success. That shows neither the bug nor a fix.
-void TestRunner::note_ignored_step(const Execution& execution) {
-  const FailurePattern& guarded = control_.failures().guarded;
-  const std::string& name = execution.test->name;
-  const std::string cause = guarded.literal_key().cause;
-  if (cause.empty() || !guarded.matches(property_failure(name, {"", cause})) ||
-      control_.failures().is_known(name, {"", cause}))
-    return;
-  if ((execution.steps && execution.steps->has_target_failed(cause)) ||
-      std::ranges::count(printed_failures(execution.output, execution.make_folders, true), cause,
-                         &ExitCause::cause) != 0)
-    suspicions_.emplace(name + " succeeded although a step failed (" + cause + ')',
-                        kUnconfirmedFailureCode);
-}
-
-// Handles a runner that is the command itself, and whose known tests explain its `status`. The
-// guarded bug has had the same status without a failed test, and may still be present.
-void TestRunner::note_ambiguous_exit(const Execution& execution, ExitStatus status) {
-  const FailurePattern& guarded = control_.failures().guarded;
-  const std::string& name = execution.test->name;
-  if (guarded.cause.empty() || !execution.steps || execution.steps->masked_status() ||
-      !guarded.matches(property_failure(name, {"", exit_cause(status, execution.output).cause})))
-    return;
-  suspicions_.emplace(name + " has a known failure with the exit code of the guarded one",
-                      kUnrunTestCode);
 }
 
 bool TestRunner::follows_server_failure(const Execution& execution,
@@ -298,8 +230,7 @@ void TestRunner::evaluate(const Execution& execution, std::optional<ExitStatus> 
   const ReportedTest* first = output.failed.empty() || !status ? nullptr : &output.failed.front();
   const bool has_passed =
       status && status->is_success() && !(is_guarded(test) && output.has_failed(guarded_key()));
-  if (is_guarded(test))
-    has_guarded_test_passed_ = has_guarded_test_passed(execution, output, has_passed);
+  if (is_guarded(test)) check_guarded_test(execution, output, has_passed);
   control_.announce(*test.node,
                     test.name + ": " + (has_passed ? "it passed" : failure_text(first, status)));
   if (has_passed && output.has_run_nothing) {

@@ -1,139 +1,52 @@
 #include "tools/backends/servers/test_sources.hpp"
 
 #include <algorithm>
-#include <filesystem>
+#include <cstdint>
+#include <cstdlib>
+#include <nlohmann/json.hpp>
 
+#include "tools/backends/servers/javascript_runners.hpp"
+#include "tools/backends/servers/node_files.hpp"
 #include "tools/backends/supervisor/log_pattern.hpp"
-#include "tools/core/support/text.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-// Returns the words of `text` between single spaces. Minitest joins them with underscores.
-std::string words_of(const std::string& text) {
-  static const LogPattern separator("[[:punct:][:space:]]+");
-  return separator.replace_all(' ' + text + ' ', " ");
+using Lines = std::vector<std::string>;
+
+constexpr const char* kPytestList = "/v/cache/nodeids";
+
+const LogPattern& pytest_summary() {
+  static const LogPattern pattern("([0-9]+) passed.* in [0-9.]+ ?s");
+  return pattern;
 }
 
-// The name may have a prefix that ends with `#` or `::`, and parameters in brackets. Generators
-// such as ddt append an index and the arguments, and a doctest has the path of its function.
-bool declares_function(const std::string& line, const std::string& name) {
-  static const LogPattern definition("(def|class) +([^ (;:]+)|^ *(test[^ (=]*) *= "),
-      function("([^#:.[]+)(\\[.*)?$"), index("^_[0-9]"), has_parameters("\\(self, ");
-  const std::vector<std::string> parts = definition.groups(line);
-  const std::optional<std::string> wanted = parts.empty() ? std::nullopt : function.match(name);
-  if (!wanted) return false;
-  const std::string defined = parts[2] + parts[3];
-  return *wanted == defined || (wanted->starts_with(defined) && has_parameters.match(line) &&
-                                index.match(wanted->substr(defined.size())));
-}
-
-// Returns true if `name` ends with the words of `title`, which is without its quotes. If that has
-// placeholders or is continued, it must have constant parts, which may be anywhere in the name.
-bool is_title_of(const std::string& title, bool is_continued, const std::string& name) {
-  static const LogPattern placeholder("%[a-z#]|[$#][{][^}]*}|\\$[a-z#][A-Za-z0-9_.]*");
-  const std::string constant = placeholder.replace_all(title, "\n"), name_words = words_of(name);
-  if (constant.find_first_not_of(" \n") == constant.npos) return false;
-  if (!is_continued && constant == title && words_of(title) != " ")
-    return name_words.ends_with(words_of(title));
-  return std::ranges::all_of(split_at(constant, '\n'), [&](const std::string& part) {
-    const std::string words = words_of(part);
-    return words == " " ? name.find(part) != name.npos
-                        : name_words.find(words.substr(1, words.size() - 2)) != name.npos;
-  });
-}
-
-// A title is the first argument of a call such as it() or dbTest(), or of the one that it.each()
-// returns. The name of a hook of Mocha may end with the title of its suite.
-bool declares_title(std::string text, const std::string& name) {
-  static const LogPattern call(
-      "((^|[^A-Za-z0-9_])(its?|[a-z]*[tT]est|specify|example|scenario|should|describe)"
-      "(\\.[A-Za-z]+)*[ (]|[)`]\\() *(\"([^\"\\]|\\\\.)*\"|'([^'\\]|\\\\.)*'|`[^`]*`)( *\\+)?");
-  for (std::vector<std::string> parts; !(parts = call.groups(text)).empty();) {
-    const bool is_candidate = parts[3] != "describe" || name.find("\" hook") != text.npos;
-    if (is_candidate &&
-        is_title_of(parts[5].substr(1, parts[5].size() - 2), !parts[8].empty(), name))
-      return true;
-    text.erase(0, text.find(parts[0]) + parts[0].size());
-  }
-  return false;
-}
-
-// A class, or a block such as describe() with a constant title.
-struct Group {
-  std::size_t indent;
-  std::string title;
-  bool is_class;
-};
-
-// Updates `groups` to the blocks and classes that enclose `line`, based on its indentation.
-void enter_line(const std::string& line, std::vector<Group>& groups) {
-  static const LogPattern block(
-      "^[ \t]*(RSpec\\.)?(describe|context|suite)"
-      "([ (] *(\"[^\"#$%\\]*\"|'[^'%\\]*')| [A-Z][A-Za-z0-9_:]*) *([,)]|do)"),
-      type("^[ \t]*class ([A-Za-z0-9_]+)[ (:]");
-  const std::size_t indent = line.find_first_not_of(" \t");
-  if (indent == line.npos) return;
-  while (!groups.empty() && groups.back().indent >= indent) groups.pop_back();
-  // The examples below run in other groups.
-  if (has_word(line, "shared_examples") || has_word(line, "shared_examples_for")) groups.clear();
-  if (const auto parts = block.groups(line); !parts.empty())
-    groups.push_back({indent, parts[3], false});
-  if (const auto name = type.match(line)) groups.push_back({indent, *name, true});
-}
-
-bool is_base_class(const std::string& name, const std::vector<std::string>& all_lines) {
-  static const LogPattern bases("^[ \t]*class [A-Za-z0-9_:]+ *[(<](.*)");
-  return std::ranges::any_of(all_lines, [&](const std::string& line) {
-    return line.find(name) != line.npos && has_word(bases.match(line).value_or(""), name);
-  });
-}
-
-// Returns true if `line` declares tests whose names it computes, or RSpec derives from a matcher.
-bool may_generate(const std::string& line, const std::string& name) {
-  static const LogPattern computed(
-      "(^|[^A-Za-z0-9_.])(it|specify|test) ?\\( *[A-Za-z_].*, *(async |\\(|function)|"
-      "^ *(it|specify) [a-z_][^ ]* do *(\\||$)|(define_method|setattr\\().*test"),
-      one_liner("^ *(it|specify|its\\(.*\\)) ([{]|do)"), derived(" is expected |example at ");
-  const bool has_should = has_word(line, "should") && has_word(name, "should");
-  return computed.match(line) || (one_liner.match(line) && (derived.match(name) || has_should));
-}
-
-bool declares(const std::vector<std::string>& lines, const ReportedTest& test) {
-  static const LogPattern comment("^[ \t]*(#|//|/\\*|\\*)");
-  const std::string name_words = words_of(test.name),
-                    all_words = words_of(test.suite + ' ' + test.name);
-  std::vector<Group> groups;
-  const auto may_contain_test = [&](const Group& group) {
-    return all_words.find(words_of(group.title)) != std::string::npos ||
-           (group.is_class && is_base_class(group.title, lines));
+// Returns true if the summaries show that `declared` tests have run. Generated tests add to their
+// numbers, and would make up for excluded ones if the runner does not report its filter.
+bool counts_all_tests(const Lines& lines, std::uint64_t declared) {
+  // The first group of each is a number of tests.
+  static const LogPattern with_silent_filter[] = {
+      LogPattern("^Ran ([0-9]+) tests? in "),                   // unittest
+      LogPattern("^([0-9]+) (runs|tests), [0-9]+ assertions"),  // Minitest
+      LogPattern("^  ([0-9]+) passing( \\(|$)")};               // Mocha
+  static const LogPattern others[] = {LogPattern("^([0-9]+) examples?, [0-9]+ failure"),  // RSpec
+                                      LogPattern("^Tests: .* ([0-9]+) total$"),           // Jest
+                                      LogPattern("^ +Tests  .*\\(([0-9]+)\\)$")};         // Vitest
+  const auto count = [&](const LogPattern& pattern) {
+    std::uint64_t sum = 0;
+    for (const std::string& line : lines)
+      sum += std::strtoull(pattern.match(line).value_or("0").c_str(), nullptr, 10);
+    return sum;
   };
-  // Older keys of Mocha's tests have no suite.
-  const auto is_whole_name = [&](const std::string& call) {
-    return test.suite.empty() && words_of(call).find(name_words) != std::string::npos;
-  };
-  std::string previous;
-  for (const std::string& line : lines) {
-    if (comment.match(line)) continue;
-    enter_line(line, groups);
-    const std::string call = previous.ends_with('(') ? previous + line : line;
-    previous = line;
-    if ((declares_function(line, test.name) || may_generate(line, test.name) ||
-         declares_title(call, test.name)) &&
-        (std::ranges::all_of(groups, may_contain_test) || is_whole_name(call)))
-      return true;
-  }
-  return false;
+  std::uint64_t maybe_filtered = 0, total = count(pytest_summary());
+  for (const LogPattern& pattern : with_silent_filter) maybe_filtered += count(pattern);
+  for (const LogPattern& pattern : others) total += count(pattern);
+  total += maybe_filtered;
+  return maybe_filtered > 0 ? total == declared : total >= declared;
 }
 
-// A runner gives the name of a file to its failure to load, and to the file's doctest.
-bool is_named_after_file(const ReportedTest& test, const std::string& path,
-                         const std::string& source) {
-  const std::string stem = std::filesystem::path(path).stem();
-  const bool has_stem =
-      test.name == stem || test.name.ends_with('.' + stem) || test.name.ends_with("::" + stem);
-  return path.ends_with('/' + test.name) ||
-         (has_stem && (test.suite.ends_with("_FailedTest") || source.find(">>> ") != source.npos));
+bool has_test_in(const TestScope& scope, const std::vector<TestPath>& tests) {
+  return std::ranges::any_of(tests, [&](const TestPath& test) { return test.is_in(scope); });
 }
 
 }  // namespace
@@ -147,16 +60,77 @@ void TestSources::on_file_read(const std::string& path) {
   paths_.insert(parts.empty() ? path : parts[1] + parts[2] + ".py");
 }
 
-bool TestSources::lacks_test(const ReportedTest& test, const FileReader& read_file) const {
-  constexpr std::size_t kLineBytesMax = 2'000;  // Longer ones are data, or minified code.
-  std::vector<std::string> lines;
-  for (const std::string& path : paths_) {
-    const std::string source = read_file(path).value_or("");
-    if (is_named_after_file(test, path, source)) return false;
-    std::ranges::copy_if(split_at(source, '\n'), std::back_inserter(lines),
-                         [](const std::string& line) { return line.size() <= kLineBytesMax; });
+void TestSources::on_file_created(const std::string& path, const std::string& folder) {
+  if (path.ends_with(std::string(kPytestCache) + kPytestList)) pytest_lists_[path] = folder;
+}
+
+// Jest reads all files of the project, but names those that it runs. A focused test excludes the
+// others without notice.
+const std::vector<TestPath>& TestSources::read_tests(const Lines& lines,
+                                                     const FileReader& read_file) const {
+  static const LogPattern prefix("^(.* )?(\\.\\.?/)*"),  // Jest's project, and relative folders.
+      focus("(it|test|specify|describe|context|suite)\\.only[.(]|\n +focus(\n| def | it )");
+  if (tests_) return *tests_;
+  Lines named;
+  for (const std::string& line : lines) {
+    if (const auto file = javascript_file(line))
+      named.push_back('/' + file->substr(prefix.groups(*file).front().size()));
   }
-  return !paths_.empty() && !declares(lines, test);
+  std::map<std::string, std::string> sources;
+  for (const std::string& path : paths_) {
+    const auto is_its_name = [&](const std::string& name) {
+      return path.ends_with(name) || path.ends_with(' ' + name.substr(1));
+    };
+    if (!named.empty() && !path.ends_with(".py") && !path.ends_with(".rb") &&
+        std::ranges::none_of(named, is_its_name))
+      continue;
+    sources[path] = read_file(path).value_or("");
+    if (!path.ends_with(".py") && focus.match(sources[path])) return tests_.emplace();
+  }
+  return tests_.emplace(declared_tests(sources, has_match(lines, pytest_summary())));
+}
+
+// The list has paths from the root of the project, and the output has them from the current folder.
+Lines TestSources::collected_tests(const FileReader& read_file) const {
+  Lines names;
+  for (const auto& [path, folder] : pytest_lists_) {
+    const std::optional<std::string> text = read_file(path);
+    const auto list = nlohmann::json::parse(text.value_or(""), nullptr, false);
+    if (!list.is_array() || text != read_file(folder + '/' + kPytestCache + kPytestList)) return {};
+    for (const nlohmann::json& name : list) {
+      if (name.is_string()) names.push_back(name.get<std::string>());
+    }
+  }
+  return names;
+}
+
+bool TestSources::declares(const TestScope& scope, const Lines& lines,
+                           const FileReader& read_file) const {
+  return has_test_in(with_jest_suite(scope, lines), read_tests(lines, read_file));
+}
+
+bool TestSources::has_selected(const TestScope& scope, const Lines& lines,
+                               const FileReader& read_file) const {
+  const Lines collected = collected_tests(read_file);  // pytest-xdist leaves the list empty.
+  const std::string name = scope.is_nested ? scope.suite + "::" : scope.name;
+  if (!collected.empty() && name.find(".py::") != name.npos) {
+    return std::ranges::any_of(collected, [&](const std::string& each) {
+      return scope.is_nested ? each.starts_with(name) : each == name;
+    });
+  }
+  const std::vector<TestPath>& tests = read_tests(lines, read_file);
+  return has_test_in(with_jest_suite(scope, lines), tests) && counts_all_tests(lines, tests.size());
+}
+
+std::size_t TestSources::count_namesakes(const TestScope& scope, const Lines& lines,
+                                         const FileReader& read_file) const {
+  const auto collected =
+      std::ranges::count(collected_tests(read_file), unnumbered_name(scope.name), unnumbered_name);
+  const auto is_namesake = [wanted = with_jest_suite(scope, lines)](const TestPath& test) {
+    return test.is_namesake_in(wanted);
+  };
+  return static_cast<std::size_t>(
+      collected > 0 ? collected : std::ranges::count_if(read_tests(lines, read_file), is_namesake));
 }
 
 }  // namespace ordeal::tools

@@ -119,6 +119,9 @@ KeySet guard_keys(Scenario& scenario) {
           key("rules", as::count(guards.rules, 0, 1'000'000),
               "the number of rules of the guarded property that a search must evaluate")
               .printed_if(guards.rules != 0),
+          key("tests", as::count(guards.tests, 1, 1'000'000'000),
+              "the number of tests that must have the guarded test's name, if numbers are ignored")
+              .printed_if(guards.tests != 1),
           key("others", failure_patterns_codec(guards.others),
               "the failures that are known to be other bugs"),
           key("reached", as::maps(guards.reached, condition_keys, read_reached),

@@ -80,6 +80,9 @@ struct RegressionGuard {
   std::string site;  ///< FailureKey::site when the failure was kept
   /// The number of rules of the guarded property that the search evaluated then; 0 if unknown.
   std::uint64_t rules = 0;
+  /// The number of tests that had the name of the guarded one then, if numbers are ignored. Another
+  /// of them would stand in for it if it were removed.
+  std::uint64_t tests = 1;
   /// The failures that occurred or were known beside this one, and so are other bugs.
   std::vector<FailurePattern> others;
   std::vector<FailureCondition> reached;

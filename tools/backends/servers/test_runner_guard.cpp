@@ -1,0 +1,117 @@
+// Implements the part of TestRunner that decides whether a regression's test or target has passed.
+
+#include <algorithm>
+#include <functional>
+#include <iterator>
+
+#include "tools/backends/servers/script_failures.hpp"
+#include "tools/backends/servers/test_runner.hpp"
+#include "tools/core/run/evidence.hpp"
+
+namespace ordeal::tools {
+
+using sim::process::ExitStatus;
+
+namespace {
+
+// Returns true for a direct call of unittest that is known to go on after a failure.
+bool runs_all_tests(const Arguments& line) {
+  const auto runner = std::ranges::find(line, "unittest");
+  return runner != line.end() && std::none_of(runner, line.end(), [](const std::string& argument) {
+           return argument.starts_with('-') && argument != "-s" && argument != "-q" &&
+                  argument != "-b";
+         });
+}
+
+}  // namespace
+
+// Returns true if the scenario is a regression of one of this command's tests or targets.
+bool TestRunner::is_guarded(const Test& test) const {
+  const FailurePattern& guarded = control_.failures().guarded;
+  return (!guarded.subject.empty() || is_target_cause(guarded.cause)) &&
+         guarded.check == FailurePattern::of({.check = test.name}).check;
+}
+
+// Returns the key of the guarded test. A cause that no suite can have, such as "*", is omitted.
+protocols::ViolationKey TestRunner::guarded_key() const {
+  const FailureKey guarded = control_.failures().guarded.literal_key();
+  const FailurePattern any_suite{.cause = key_of_test({.name = "", .suite = "*"}).cause};
+  return {guarded.subject, any_suite.matches(guarded) ? guarded.cause : ""};
+}
+
+// `has_passed` is the outcome of the whole command.
+void TestRunner::check_guarded_test(const Execution& execution, TestOutput output,
+                                    bool has_passed) {
+  const protocols::ViolationKey key = guarded_key();
+  if (key.subject.empty()) {
+    has_guarded_test_passed_ =
+        execution.steps->has_target_run(control_.failures().guarded.literal_key().cause);
+    return;
+  }
+  if (key.subject.ends_with(".t"))
+    std::ranges::copy(execution.progress.prove_results(), std::back_inserter(output.cases));
+  const TestSources& sources = execution.sources;
+  const FileReader read_file = std::bind_front(&sim::process::Host::read_file,
+                                               sim::process::Host::of(*execution.test->node));
+  const auto find = [&](const TestScope& scope, TestEvidence evidence) {
+    return evidence == TestEvidence::declared
+               ? sources.declares(scope, output.lines, read_file)
+               : sources.has_selected(scope, output.lines, read_file);
+  };
+  has_guarded_test_passed_ =
+      output.has_passed(key, runs_all_tests(execution.test->arguments), find) &&
+      (has_passed || !output.cases.empty());
+  if (!output.has_failed(key) && control_.failures().guarded_tests == 1) return;
+  namesakes_ =
+      std::max(output.count_namesakes(key),
+               sources.count_namesakes({key.subject, suite_of(key)}, output.lines, read_file));
+  if (output.has_failed(key)) control_.report_guarded_tests(namesakes_);
+}
+
+// Returns why the latest execution does not show that the guarded test has passed.
+std::optional<std::string> TestRunner::doubt_about_guarded_test() const {
+  const FailureKey guarded = control_.failures().guarded.literal_key();
+  const std::uint64_t needed = control_.failures().guarded_tests;
+  if (has_guarded_test_passed_ && (needed == 1 || namesakes_ >= needed)) return std::nullopt;
+  if (guarded.subject.empty())
+    return "make has not run the " + guarded.cause + "; if it was renamed, update guards.breaks";
+  const std::string test = "the test \"" + guarded.subject + '"';
+  if (has_guarded_test_passed_) {
+    return test + " was one of " + std::to_string(needed) +
+           " whose names differ at most in numbers, and there are now " +
+           std::to_string(namesakes_) + ". If the one that failed still runs, lower guards.tests";
+  }
+  return "the results do not show that " + test +
+         " has passed; if it has, let the runner list its tests (-v, --verbose, --reporter spec or "
+         "--format documentation) or write JUnit XML. If it was renamed, update guards.breaks";
+}
+
+// Handles a command that has succeeded. If the guarded check or target has failed nevertheless, the
+// script may ignore it, or may have repeated it with success. That shows neither the bug nor a fix.
+void TestRunner::note_ignored_step(const Execution& execution) {
+  const FailurePattern& guarded = control_.failures().guarded;
+  const std::string& name = execution.test->name;
+  const std::string cause = guarded.literal_key().cause;
+  if (cause.empty() || !guarded.matches(property_failure(name, {"", cause})) ||
+      control_.failures().is_known(name, {"", cause}))
+    return;
+  if ((execution.steps && execution.steps->has_target_failed(cause)) ||
+      std::ranges::count(printed_failures(execution.output, execution.make_folders, true), cause,
+                         &ExitCause::cause) != 0)
+    suspicions_.emplace(name + " succeeded although a step failed (" + cause + ')',
+                        kUnconfirmedFailureCode);
+}
+
+// Handles a runner that is the command itself, and whose known tests explain its `status`. The
+// guarded bug has had the same status without a failed test, and may still be present.
+void TestRunner::note_ambiguous_exit(const Execution& execution, ExitStatus status) {
+  const FailurePattern& guarded = control_.failures().guarded;
+  const std::string& name = execution.test->name;
+  if (guarded.cause.empty() || !execution.steps || execution.steps->masked_status() ||
+      !guarded.matches(property_failure(name, {"", exit_cause(status, execution.output).cause})))
+    return;
+  suspicions_.emplace(name + " has a known failure with the exit code of the guarded one",
+                      kUnrunTestCode);
+}
+
+}  // namespace ordeal::tools

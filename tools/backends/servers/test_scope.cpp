@@ -1,0 +1,67 @@
+#include "tools/backends/servers/test_scope.hpp"
+
+#include <algorithm>
+#include <string_view>
+
+#include "tools/backends/supervisor/log_pattern.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// Removes `title` from the front of `name`, with the separator that a runner puts before it.
+bool remove_title(std::string_view& name, const std::string& title) {
+  for (const std::string separator : {"", " ", ".", "#", "::", " > ", " › "}) {
+    if (!name.starts_with(separator + title)) continue;
+    name.remove_prefix(separator.size() + title.size());
+    return true;
+  }
+  return false;
+}
+
+// Returns the names that a runner may give to a file: a relative path, a module's name, or none.
+std::vector<std::string> names_of_file(const std::string& path) {
+  std::vector<std::string> names = {"", "__main__"};
+  for (std::size_t slash = 0; (slash = path.find('/', slash)) != path.npos;) {
+    names.push_back(path.substr(++slash));
+    if (!path.ends_with(".py")) continue;
+    names.push_back(path.substr(slash, path.rfind('.') - slash));
+    std::ranges::replace(names.back(), '/', '.');
+  }
+  return names;
+}
+
+}  // namespace
+
+bool TestPath::is_in(const TestScope& scope) const {
+  const std::string suite = scope.suite == kRootSuite ? "" : scope.suite;
+  const std::string wanted =
+      scope.is_nested ? suite : (suite.empty() ? "" : suite + ' ') + stable_name(scope.name);
+  if (scope.suite.empty() && scope.name == title) return true;
+  if (scope.is_nested && !scope.name.empty() && scope.name != title) return false;
+  return std::ranges::any_of(names_of_file(file), [&](const std::string& name) {
+    std::string_view rest = wanted;
+    if (!remove_title(rest, name)) return false;
+    for (const std::string& each : suites) {
+      if (rest.empty() || !remove_title(rest, each)) return rest.empty() && scope.is_nested;
+    }
+    return (scope.is_nested || remove_title(rest, title)) && rest.empty();
+  });
+}
+
+bool TestPath::is_namesake_in(const TestScope& scope) const {
+  TestPath plain{unnumbered_name(file), {}, unnumbered_name(title)};
+  for (const std::string& suite : suites) plain.suites.push_back(unnumbered_name(suite));
+  return plain.is_in({unnumbered_name(scope.name), unnumbered_name(scope.suite), scope.is_nested});
+}
+
+std::string stable_name(const std::string& name) {
+  static const LogPattern ordinal("#test_[0-9]*_"), project("^\\|[^|]*\\| ");
+  return ordinal.replace_all(name.substr(project.match(name) ? name.find("| ") + 2 : 0), "#");
+}
+
+std::string unnumbered_name(const std::string& name) {
+  static const LogPattern number("#?[0-9]+");
+  return number.replace_all(name, "");
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,38 @@
+#pragma once
+// Compares the name that a runner prints for a test with the titles of a test and of its suites.
+
+#include <string>
+#include <vector>
+
+namespace ordeal::tools {
+
+/// The suite of Mocha's tests outside any call of describe().
+inline constexpr const char* kRootSuite = "the root suite";
+
+/// Selects tests by the names of ReportedTest.
+struct TestScope {
+  std::string name;        ///< If `is_nested` is set, an empty name selects every test.
+  std::string suite = {};  ///< If it is empty, `name` is a full name, or a title in any suite.
+  bool is_nested = false;  ///< It includes the suites inside `suite`, which may also be a file.
+};
+
+/// A test as its source file declares it, or as an outline lists it.
+struct TestPath {
+  bool is_in(const TestScope& scope) const;
+  /// Like is_in(), but compares each unnumbered_name().
+  bool is_namesake_in(const TestScope& scope) const;
+
+  std::string file;                 ///< An absolute path, or empty if it is unknown.
+  std::vector<std::string> suites;  ///< The outermost is first.
+  std::string title;
+};
+
+/// Removes the parts of a name that do not identify its test: the ordinal of one of Minitest's
+/// specs, and the project of Vitest.
+std::string stable_name(const std::string& name);
+
+/// Removes the numbers from the name of a test. Runners number the rows of a table, and tests with
+/// the same name, so that removing one gives its name to the next.
+std::string unnumbered_name(const std::string& name);
+
+}  // namespace ordeal::tools
