@@ -20,10 +20,9 @@ void keep_details_of_namesakes(std::vector<ReportedTest>& failed) {
 ReportedTest mocha_case(const std::string& title, const std::string& full_title,
                         const std::string& list) {
   using enum ReportedTest::Result;
-  static const LogPattern quote("\\\\\"");
   const std::size_t suite_size = full_title.size() - std::min(full_title.size(), title.size() + 1);
   const std::string suite = suite_size == 0 ? kRootSuite : full_title.substr(0, suite_size);
-  return {quote.replace_all(title, "\""), quote.replace_all(suite, "\""),
+  return {without_json_escapes(title), without_json_escapes(suite),
           list == "pending"          ? skipped
           : list.starts_with("pass") ? passed
                                      : failed};

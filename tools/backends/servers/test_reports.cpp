@@ -4,6 +4,7 @@
 #include <boost/property_tree/xml_parser.hpp>
 #include <cstdlib>
 #include <map>
+#include <nlohmann/json.hpp>
 #include <span>
 #include <sstream>
 
@@ -130,14 +131,6 @@ void check_tap_plans(const std::vector<std::string>& lines, TestReport& report) 
       count < planned || (planned == 0 && count > 0 && std::ranges::any_of(lines, is_header));
 }
 
-// Go also escapes the characters that are special in HTML.
-std::string without_json_escapes(std::string text) {
-  static const LogPattern less("\\\\u003c"), greater("\\\\u003e"), ampersand("\\\\u0026"),
-      quote("\\\\\"");
-  text = greater.replace_all(less.replace_all(text, "<"), ">");
-  return quote.replace_all(ampersand.replace_all(text, "&"), "\"");
-}
-
 }  // namespace
 
 bool has_test(const std::vector<ReportedTest>& tests, const ReportedTest& wanted) {
@@ -170,6 +163,11 @@ std::string without_colors(std::string line) {
   }
   if (line.ends_with('\r')) line.pop_back();
   return line;
+}
+
+std::string without_json_escapes(const std::string& text) {
+  const auto value = nlohmann::json::parse('"' + text + '"', nullptr, false);
+  return value.is_string() ? value.get<std::string>() : text;
 }
 
 std::vector<std::string> visible_lines(std::string_view text) {
