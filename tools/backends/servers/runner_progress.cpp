@@ -89,13 +89,17 @@ void RunnerProgress::on_output(int number, std::string_view bytes, int process) 
   if (bytes.find('\n') == bytes.npos) return;
   const std::size_t begin = text.substr(0, text.size() - bytes.size()).rfind('\n') + 1;
   if (runner.has_summary_in(text.substr(begin, text.rfind('\n') - begin)))
-    end_summary(runner, bytes.ends_with("FAIL\n"));
+    end_summary(runner, bytes);
 }
 
-// `go test` prints the output of its packages in order, so one that hangs holds back the others.
-void RunnerProgress::end_summary(Process& runner, bool has_failed) {
+// A child of a buffering parent that hangs holds back the output of the later ones.
+void RunnerProgress::end_summary(Process& runner, std::string_view last_write) {
   const auto parent = running_.find(runner.parent);
-  if (parent != running_.end() && parent->second.program.name == "go" && has_failed)
+  const auto is_buffered_failure = [&](const RunnerSpec* spec) {
+    return !spec->final_failure.empty() && spec->buffering_parent == parent->second.program.name &&
+           last_write.ends_with(std::string(spec->final_failure) + '\n');
+  };
+  if (parent != running_.end() && std::ranges::any_of(runner.specs, is_buffered_failure))
     add(parent->second.buffered, {runner.failures().tests});
   runner.has_summary = true;
   runner.streams.clear();
@@ -153,9 +157,10 @@ UnsummarizedFailures RunnerProgress::failures() const {
   for (const auto& [invocation, failures] : ended_) add(sum, failures);
   for (const auto& [id, process] : running_) {
     UnsummarizedFailures own = process.failures();
-    // prove holds back the last line of a test file until it has read the next.
-    if (std::ranges::count(process.program.environment, "HARNESS_IS_VERBOSE=1") != 0)
-      add(own, {std::exchange(own.tap, {})});
+    const auto is_verbose = [&environment = process.program.environment](const RunnerSpec* spec) {
+      return std::ranges::count(environment, spec->verbose_variable) != 0;
+    };
+    if (std::ranges::any_of(process.specs, is_verbose)) add(own, {std::exchange(own.tap, {})});
     own.may_withhold_failure = withholds_results(process);
     add(sum, own);
     add(sum, process.buffered);

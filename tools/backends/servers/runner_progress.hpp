@@ -85,7 +85,7 @@ class RunnerProgress {
   };
 
   void identify(int process, const RunnerSpec& spec);
-  void end_summary(Process& runner, bool has_failed);
+  void end_summary(Process& runner, std::string_view last_write);
   void add_test_file(const Process& file, const Invocation& invocation);
   bool withholds_results(const Process& runner) const;
 

@@ -139,7 +139,9 @@ std::span<const RunnerSpec> runner_specs() {
        .summary = LogPattern("^Test Summary Report$|^Result: "),
        .writes_tap = true},
       // A Perl test file has neither marks nor a summary; its TAP lists the failures.
-      {.libraries = {"/Test2/API.pm"}, .writes_tap = true},
+      {.libraries = {"/Test2/API.pm"},
+       .writes_tap = true,
+       .verbose_variable = "HARNESS_IS_VERBOSE=1"},
       {.command = "jest",
        .libraries = {"/@jest/core/build/"},
        .summary = LogPattern("^Test Suites: |^No tests found"),
@@ -182,9 +184,12 @@ const RunnerSpec* builtin_runner(const sim::process::ExecutedProgram& program) {
                                .summary = LogPattern("^Failed tests:$|^(ℹ|#|\t<!--) tests [0-9]"),
                                .withholds_results = does_node_withhold,
                                .read = read_tap};
+  // TestMain may run the tests twice.
   static const RunnerSpec go{.summary = LogPattern("^\x16?(PASS|FAIL)$"),
                              .withholds_results = does_go_withhold,
-                             .read = read_go_tests};
+                             .read = read_go_tests,
+                             .buffering_parent = "go",
+                             .final_failure = "FAIL"};
   const auto is_test_option = [](const std::string& each) {
     return each == "--test" || each.starts_with("--test-reporter");
   };
@@ -211,8 +216,7 @@ bool ends_with_passing_summary(const RunnerSpec& runner, std::string_view output
           "(^|[=,:s] ) *[1-9][0-9]* (failed|failing|failures?|errors?)( |,|$)|^FAILED \\(|"
           "^(ℹ|#) (fail|cancelled) [1-9]|(failures|errors)(\": ?|=\")[1-9]");
   Lines lines = visible_lines(output);
-  // Go's TestMain may run the tests twice.
-  if (runner.summary.match("FAIL") && std::ranges::count(lines, "FAIL") != 0) return false;
+  if (std::ranges::count(lines, runner.final_failure) != 0) return false;
   const auto last = std::find_if(lines.rbegin(), lines.rend(), [&](const std::string& line) {
     return !!runner.summary.match(line);
   });

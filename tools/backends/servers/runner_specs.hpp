@@ -42,6 +42,12 @@ struct RunnerSpec {
   void (*read)(const std::vector<std::string>& lines, TestReport& report) = nullptr;
   bool begins_with_empty_line = false;  ///< Its other formats have no marks.
   bool writes_tap = false;              ///< It is prove, or a test file of Perl.
+  /// The program that may start it and print its output later, in the order of its children.
+  std::string_view buffering_parent = {};
+  /// "NAME=value". With this variable, its parent prints its TAP, but holds back the last line.
+  std::string_view verbose_variable = {};
+  /// The line with which it ends a failed run. It fails for good even if a later run passes.
+  std::string_view final_failure = {};
 };
 
 /// Returns the runners that are identified by their files.
