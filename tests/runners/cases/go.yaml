@@ -179,3 +179,95 @@ known_in_one_package:
       \ { t.Run(\"a<b\", func(t *testing.T) { t.Error(\"x\") }) }\n"
   known: [{subject: TestCmp/a<b}]
   expect: pass
+
+row_removed_namesake_row_in_other_test:
+  command: ./cart.test
+  files:
+    cart_test.go: "package cart\n\nimport \"testing\"\n\nfunc Count(xs []int) int { return len(xs) }\n\nfunc Max(xs []int)\
+      \ int {\n\tm := 0\n\tfor _, x := range xs {\n\t\tif x > m {\n\t\t\tm = x\n\t\t}\n\t}\n\treturn m\n}\n\ntype row struct\
+      \ {\n\tname string\n\tin   []int\n\twant int\n}\n\nfunc check(t *testing.T, f func([]int) int, rows []row) {\n\tfor\
+      \ _, r := range rows {\n\t\tt.Run(r.name, func(t *testing.T) {\n\t\t\tif got := f(r.in); got != r.want {\n\t\t\t\tt.Fatalf(\"\
+      got %d, want %d\", got, r.want)\n\t\t\t}\n\t\t})\n\t}\n}\n\nfunc TestCount(t *testing.T) {\n\tcheck(t, Count, []row{\n\
+      \t\t{\"negative\", []int{-3}, 1},\n\t})\n}\n\nfunc TestMax(t *testing.T) {\n\tcheck(t, Max, []row{\n\t\t{\"positive\"\
+      , []int{1, 2}, 2},\n\t\t{\"negative\", []int{-3}, -3},\n\t})\n}\n"
+  edit:
+    cart_test.go: "package cart\n\nimport \"testing\"\n\nfunc Count(xs []int) int { return len(xs) }\n\nfunc Max(xs []int)\
+      \ int {\n\tm := 0\n\tfor _, x := range xs {\n\t\tif x > m {\n\t\t\tm = x\n\t\t}\n\t}\n\treturn m\n}\n\ntype row struct\
+      \ {\n\tname string\n\tin   []int\n\twant int\n}\n\nfunc check(t *testing.T, f func([]int) int, rows []row) {\n\tfor\
+      \ _, r := range rows {\n\t\tt.Run(r.name, func(t *testing.T) {\n\t\t\tif got := f(r.in); got != r.want {\n\t\t\t\tt.Fatalf(\"\
+      got %d, want %d\", got, r.want)\n\t\t\t}\n\t\t})\n\t}\n}\n\nfunc TestCount(t *testing.T) {\n\tcheck(t, Count, []row{\n\
+      \t\t{\"negative\", []int{-3}, 1},\n\t})\n}\n\nfunc TestMax(t *testing.T) {\n\tcheck(t, Max, []row{\n\t\t{\"positive\"\
+      , []int{1, 2}, 2},\n\t})\n}\n"
+  expect: not fixed
+
+testdata_input_renamed_out_of_glob:
+  command: ./cart.test
+  files:
+    cart_test.go: "package cart\n\nimport (\n\t\"os\"\n\t\"path/filepath\"\n\t\"strings\"\n\t\"testing\"\n)\n\nfunc TestGolden(t\
+      \ *testing.T) {\n\tpaths, _ := filepath.Glob(\"testdata/*.input\")\n\tfor _, path := range paths {\n\t\tt.Run(filepath.Base(path),\
+      \ func(t *testing.T) {\n\t\t\tin, _ := os.ReadFile(path)\n\t\t\twant, _ := os.ReadFile(strings.TrimSuffix(path, \".input\"\
+      ) + \".golden\")\n\t\t\tif got := strings.ToUpper(string(in)); got != string(want) {\n\t\t\t\tt.Errorf(\"got %q, want\
+      \ %q\", got, want)\n\t\t\t}\n\t\t})\n\t}\n}\n"
+    testdata/label.input: |
+      fragile
+    testdata/label.golden: |
+      FRAGILE
+    testdata/receipt.input: |
+      total due
+    testdata/receipt.golden: |
+      TOTAL
+  edit:
+    testdata/receipt.input: null
+    testdata/receipt.input.off: |
+      total due
+  expect: not fixed
+
+golden_file_corrected:
+  command: ./cart.test -test.v
+  files:
+    cart_test.go: "package cart\n\nimport (\n\t\"os\"\n\t\"path/filepath\"\n\t\"strings\"\n\t\"testing\"\n)\n\nfunc TestGolden(t\
+      \ *testing.T) {\n\tpaths, _ := filepath.Glob(\"testdata/*.input\")\n\tfor _, path := range paths {\n\t\tt.Run(filepath.Base(path),\
+      \ func(t *testing.T) {\n\t\t\tin, _ := os.ReadFile(path)\n\t\t\twant, _ := os.ReadFile(strings.TrimSuffix(path, \".input\"\
+      ) + \".golden\")\n\t\t\tif got := strings.ToUpper(string(in)); got != string(want) {\n\t\t\t\tt.Errorf(\"got %q, want\
+      \ %q\", got, want)\n\t\t\t}\n\t\t})\n\t}\n}\n"
+    testdata/label.input: |
+      fragile
+    testdata/label.golden: |
+      FRAGILE
+    testdata/receipt.input: |
+      total due
+    testdata/receipt.golden: |
+      TOTAL
+  edit:
+    testdata/receipt.golden: |
+      TOTAL DUE
+  expect: fixed
+
+map_table_function_fixed_in_same_file:
+  command: ./cart.test -test.v
+  files:
+    cart_test.go: "package cart\n\nimport \"testing\"\n\nfunc Shipping(total int) int {\n\tif total > 50 {\n\t\treturn 0\n\
+      \t}\n\treturn 5\n}\n\nfunc TestShipping(t *testing.T) {\n\ttests := map[string]struct{ total, want int }{\n\t\t\"small\
+      \ order\":  {10, 5},\n\t\t\"at the limit\": {50, 0},\n\t\t\"large order\":  {90, 0},\n\t}\n\tfor name, tc := range tests\
+      \ {\n\t\tt.Run(name, func(t *testing.T) {\n\t\t\tif got := Shipping(tc.total); got != tc.want {\n\t\t\t\tt.Errorf(\"\
+      got %d, want %d\", got, tc.want)\n\t\t\t}\n\t\t})\n\t}\n}\n"
+  edit:
+    cart_test.go: "package cart\n\nimport \"testing\"\n\nfunc Shipping(total int) int {\n\tif total >= 50 {\n\t\treturn 0\n\
+      \t}\n\treturn 5\n}\n\nfunc TestShipping(t *testing.T) {\n\ttests := map[string]struct{ total, want int }{\n\t\t\"small\
+      \ order\":  {10, 5},\n\t\t\"at the limit\": {50, 0},\n\t\t\"large order\":  {90, 0},\n\t}\n\tfor name, tc := range tests\
+      \ {\n\t\tt.Run(name, func(t *testing.T) {\n\t\t\tif got := Shipping(tc.total); got != tc.want {\n\t\t\t\tt.Errorf(\"\
+      got %d, want %d\", got, tc.want)\n\t\t\t}\n\t\t})\n\t}\n}\n"
+  expect: fixed
+
+skip_added_to_shared_helper:
+  command: ./cart.test
+  files:
+    cart_test.go: "package cart\n\nimport (\n\t\"os\"\n\t\"testing\"\n)\n\nfunc stock(t *testing.T) map[string]int {\n\tt.Helper()\n\
+      \treturn map[string]int{os.Getenv(\"CART_ITEM\"): 1}\n}\n\nfunc TestEmptyCart(t *testing.T) {}\n\nfunc TestStock(t *testing.T)\
+      \ {\n\tif n := stock(t)[\"apple\"]; n != 1 {\n\t\tt.Fatalf(\"%d apples\", n)\n\t}\n}\n"
+  edit:
+    cart_test.go: "package cart\n\nimport (\n\t\"os\"\n\t\"testing\"\n)\n\nfunc stock(t *testing.T) map[string]int {\n\tt.Helper()\n\
+      \tif os.Getenv(\"CART_ITEM\") == \"\" {\n\t\tt.Skip(\"CART_ITEM is not set\")\n\t}\n\treturn map[string]int{os.Getenv(\"\
+      CART_ITEM\"): 1}\n}\n\nfunc TestEmptyCart(t *testing.T) {}\n\nfunc TestStock(t *testing.T) {\n\tif n := stock(t)[\"\
+      apple\"]; n != 1 {\n\t\tt.Fatalf(\"%d apples\", n)\n\t}\n}\n"
+  expect: not fixed

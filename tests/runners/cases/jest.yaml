@@ -99,8 +99,8 @@ prints_report:
   expect: pass
 
 two_files_fix:
-  source: 'common package.json: jest --ci --silent (with two files, passing tests are not named)'
-  command: npm test
+  source: 'common package.json: jest --ci --silent (with two files, only --verbose names the rows of a table)'
+  command: npm test -- --verbose
   files:
     package.json: '{"name": "shop", "version": "1.0.0", "scripts": {"test": "node $MODULES/jest/bin/jest.js --ci --silent"}}'
     lib.js: |
@@ -177,3 +177,92 @@ deleted_table:
     a.test.js: |
       it("c",()=>{});
   expect: not fixed
+
+each_template_table_row_removed:
+  command: node $MODULES/jest/bin/jest.js -i
+  files:
+    package.json: |
+      {"name": "shop", "version": "1.0.0"}
+    clamp.js: |
+      module.exports = n => Math.min(n, 10);
+    api.test.js: |
+      test("is a function", () => {
+        expect(typeof require("./clamp")).toBe("function");
+      });
+    clamp.test.js: |
+      const clamp = require("./clamp");
+
+      test.each`
+        n     | want
+        ${5}  | ${5}
+        ${-1} | ${0}
+        ${11} | ${10}
+      `("clamps $n to $want", ({ n, want }) => {
+        expect(clamp(n)).toBe(want);
+      });
+  edit:
+    clamp.test.js: |
+      const clamp = require("./clamp");
+
+      test.each`
+        n     | want
+        ${5}  | ${5}
+        ${11} | ${10}
+      `("clamps $n to $want", ({ n, want }) => {
+        expect(clamp(n)).toBe(want);
+      });
+  expect: not fixed
+
+path_ignore_pattern_with_namesake_files:
+  command: node $MODULES/jest/bin/jest.js -i
+  files:
+    package.json: |
+      {"name": "shop", "version": "1.0.0"}
+    jest.config.js: |
+      module.exports = { testPathIgnorePatterns: ["/node_modules/"] };
+    web/id.js: |
+      module.exports = () => "a";
+    cli/id.js: |
+      module.exports = () => "b";
+    legacy/id.js: |
+      module.exports = () => 7;
+    web/id.test.js: |
+      test("gives a string", () => {
+        expect(typeof require("./id")()).toBe("string");
+      });
+    cli/id.test.js: |
+      test("gives a string", () => {
+        expect(typeof require("./id")()).toBe("string");
+      });
+    legacy/id.test.js: |
+      test("gives a string", () => {
+        expect(typeof require("./id")()).toBe("string");
+      });
+  edit:
+    jest.config.js: |
+      module.exports = { testPathIgnorePatterns: ["/node_modules/", "/legacy/"] };
+  expect: not fixed
+
+describe_each_printf_titles_library_fixed:
+  command: node $MODULES/jest/bin/jest.js -i --verbose
+  files:
+    package.json: |
+      {"name": "shop", "version": "1.0.0"}
+    bytes.js: |
+      module.exports = n => n > 1024 ? n / 1024 + " KiB" : n + " B";
+    zero.test.js: |
+      test("prints the size", () => {
+        expect(require("./bytes")(0)).toBe("0 B");
+      });
+    bytes.test.js: |
+      const bytes = require("./bytes");
+
+      describe.each([[1, "1 B"], [1024, "1 KiB"], [2048, "2 KiB"]])("bytes(%i)", (n, text) => {
+        test("prints the size", () => {
+          expect(bytes(n)).toBe(text);
+        });
+      });
+  edit:
+    bytes.js: |
+      module.exports = n => n >= 1024 ? n / 1024 + " KiB" : n + " B";
+  expect: fixed

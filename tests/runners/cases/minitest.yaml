@@ -198,3 +198,221 @@ spec_reporter_with_output:
       end
   known: [{subject: CartTest#test_a}]
   expect: pass
+
+spec_style_fixed_and_renumbered:
+  command: ruby -Ilib test/title_spec.rb
+  files:
+    lib/title.rb: |
+      def title(s) = s.capitalize
+    test/title_spec.rb: |
+      require "minitest/autorun"
+      require "title"
+
+      describe "title" do
+        it "raises the first letter" do
+          _(title("dune")).must_equal "Dune"
+        end
+
+        it "raises every word" do
+          _(title("red mars")).must_equal "Red Mars"
+        end
+      end
+  edit:
+    lib/title.rb: |
+      def title(s) = s.split.map(&:capitalize).join(" ")
+    test/title_spec.rb: |
+      require "minitest/autorun"
+      require "title"
+
+      describe "title" do
+        it "keeps an empty string" do
+          _(title("")).must_equal ""
+        end
+
+        it "raises the first letter" do
+          _(title("dune")).must_equal "Dune"
+        end
+
+        it "raises every word" do
+          _(title("red mars")).must_equal "Red Mars"
+        end
+      end
+  expect: fixed
+
+require_dropped_from_suite_file:
+  command: ruby -Ilib test/all.rb
+  files:
+    lib/shapes.rb: |
+      def square(a) = a * a
+      def triangle(b, h) = b * h
+    test/all.rb: |
+      require "minitest/autorun"
+      require "shapes"
+      require_relative "square_test"
+      require_relative "triangle_test"
+    test/square_test.rb: |
+      class SquareTest < Minitest::Test
+        def test_area
+          assert_equal 4, square(2)
+        end
+      end
+    test/triangle_test.rb: |
+      class TriangleTest < Minitest::Test
+        def test_area
+          assert_equal 3, triangle(2, 3)
+        end
+      end
+  edit:
+    test/all.rb: |
+      require "minitest/autorun"
+      require "shapes"
+      require_relative "square_test"
+  expect: not fixed
+
+method_falls_under_private:
+  command: ruby -Ilib test/stack_test.rb
+  files:
+    lib/stack.rb: |
+      class Stack < Array
+        def peek = first
+      end
+    test/stack_test.rb: |
+      require "minitest/autorun"
+      require "stack"
+
+      class StackTest < Minitest::Test
+        def test_size
+          assert_equal 2, stack.size
+        end
+
+        def stack = Stack[1, 2]
+
+        def test_peek
+          assert_equal 2, stack.peek
+        end
+      end
+  edit:
+    test/stack_test.rb: |
+      require "minitest/autorun"
+      require "stack"
+
+      class StackTest < Minitest::Test
+        def test_size
+          assert_equal 2, stack.size
+        end
+
+        private
+
+        def stack = Stack[1, 2]
+
+        def test_peek
+          assert_equal 2, stack.peek
+        end
+      end
+  expect: not fixed
+
+included_lint_module_library_fixed:
+  command: ruby -Ilib -Itest test/adapters_test.rb
+  files:
+    lib/adapters.rb: |
+      class CsvAdapter
+        def rows = []
+      end
+
+      class SqlAdapter
+        def rows = nil
+      end
+    test/adapter_lint.rb: |
+      module AdapterLint
+        def test_rows_are_enumerable
+          assert_respond_to @adapter.rows, :each
+        end
+      end
+    test/adapters_test.rb: |
+      require "minitest/autorun"
+      require "adapters"
+      require "adapter_lint"
+
+      class CsvAdapterTest < Minitest::Test
+        include AdapterLint
+        def setup = @adapter = CsvAdapter.new
+      end
+
+      class SqlAdapterTest < Minitest::Test
+        include AdapterLint
+        def setup = @adapter = SqlAdapter.new
+      end
+  edit:
+    lib/adapters.rb: |
+      class CsvAdapter
+        def rows = []
+      end
+
+      class SqlAdapter
+        def rows = [].each
+      end
+  expect: fixed
+
+declarative_test_macro_data_fixed:
+  command: ruby -Itest test/states_test.rb
+  files:
+    states.json: |
+      {"draft": ["review"], "review": ["done"]}
+    test/test_helper.rb: |
+      require "minitest/autorun"
+      require "json"
+
+      class Minitest::Test
+        def self.test(title, &body) = define_method("test_#{title.tr(" ", "_")}", &body)
+      end
+    test/states_test.rb: |
+      require "test_helper"
+
+      class StatesTest < Minitest::Test
+        def states = JSON.parse(File.read("states.json"))
+
+        test "starts as a draft" do
+          assert_equal "draft", states.keys.first
+        end
+
+        test "every target is a state" do
+          assert_empty states.values.flatten - states.keys
+        end
+      end
+  edit:
+    states.json: |
+      {"draft": ["review"], "review": ["done"], "done": []}
+  expect: fixed
+
+define_method_row_removed_from_cases_module:
+  command: ruby -Ilib -Itest test/plural_test.rb
+  files:
+    lib/plural.rb: |
+      def plural(w) = w.end_with?("x") ? "#{w}es" : "#{w}s"
+    test/plural_cases.rb: |
+      module PluralCases
+        WORDS = {
+          "cat" => "cats",
+          "ox" => "oxen",
+          "box" => "boxes",
+        }
+      end
+    test/plural_test.rb: |
+      require "minitest/autorun"
+      require "plural"
+      require "plural_cases"
+
+      class PluralTest < Minitest::Test
+        PluralCases::WORDS.each do |one, many|
+          define_method("test_plural_of_#{one}") { assert_equal many, plural(one) }
+        end
+      end
+  edit:
+    test/plural_cases.rb: |
+      module PluralCases
+        WORDS = {
+          "cat" => "cats",
+          "box" => "boxes",
+        }
+      end
+  expect: not fixed

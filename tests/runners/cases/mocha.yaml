@@ -293,7 +293,7 @@ dot_hook_fix:
   expect: fixed
 
 computed_title_fix:
-  command: node $MODULES/mocha/bin/mocha.js -R dot
+  command: node $MODULES/mocha/bin/mocha.js
   files:
     test/a.js: |-
       for (const c of [[1,2]])
@@ -337,3 +337,277 @@ dot_deleted_template:
     test/a.js: |
       it("c",()=>{});
   expect: not fixed
+
+shared_behaviour_function_library_fixed:
+  command: node $MODULES/mocha/bin/mocha.js
+  files:
+    people.js: |
+      exports.user = { name: () => "Ann Lee" };
+      exports.admin = { name: () => "Lee" };
+    test/support/shared.js: |
+      const assert = require("assert");
+      exports.behavesLikePerson = () => {
+        it("has a full name", function () { assert.equal(this.person.name(), "Ann Lee"); });
+      };
+    test/people.js: |
+      const people = require("../people");
+      const { behavesLikePerson } = require("./support/shared");
+
+      describe("User", () => {
+        beforeEach(function () { this.person = people.user; });
+        behavesLikePerson();
+      });
+
+      describe("Admin", () => {
+        beforeEach(function () { this.person = people.admin; });
+        behavesLikePerson();
+      });
+  edit:
+    people.js: |
+      exports.user = { name: () => "Ann Lee" };
+      exports.admin = { name: () => "Ann Lee" };
+  expect: fixed
+
+template_titles_from_module_library_fixed:
+  command: node $MODULES/mocha/bin/mocha.js
+  files:
+    compare.js: |
+      module.exports = (a, b) => a > b;
+    test/fixtures/greater.js: |
+      module.exports = [
+        ["2.0.0", "1.0.0"],
+        ["1.10.0", "1.9.0"],
+      ];
+    test/compare.js: |
+      const assert = require("assert");
+      const gt = require("../compare");
+
+      describe("gt", () => {
+        require("./fixtures/greater").forEach(([a, b]) => {
+          it(`${a} > ${b}`, () => assert.ok(gt(a, b)));
+        });
+      });
+  edit:
+    compare.js: |
+      module.exports = (a, b) => a.localeCompare(b, "en", { numeric: true }) > 0;
+  expect: fixed
+
+same_full_title_in_two_files_one_returns_early:
+  command: node $MODULES/mocha/bin/mocha.js -R json-stream
+  files:
+    hash.js: |
+      exports.js = s => s.length;
+      exports.native = s => -1;
+    test/js.js: |
+      const assert = require("assert");
+      describe("hash", () => {
+        it("is not negative", () => assert.ok(require("../hash").js("a") >= 0));
+      });
+    test/native.js: |
+      const assert = require("assert");
+      describe("hash", () => {
+        it("is not negative", () => assert.ok(require("../hash").native("a") >= 0));
+      });
+  edit:
+    test/native.js: |
+      const assert = require("assert");
+      describe("hash", () => {
+        if (!process.env.WITH_NATIVE) return;
+        it("is not negative", () => assert.ok(require("../hash").native("a") >= 0));
+      });
+  expect: not fixed
+
+before_each_hook_suite_skipped_namesake_stays:
+  command: node $MODULES/mocha/bin/mocha.js -R dot
+  files:
+    db.js: |
+      exports.open = name => { if (name === "orders") throw new Error("no table " + name); return []; };
+    test/db.js: |
+      const assert = require("assert");
+      const db = require("../db");
+
+      describe("users", () => {
+        let rows;
+        beforeEach(function connect() { rows = db.open("users"); });
+        it("starts empty", () => assert.equal(rows.length, 0));
+      });
+
+      describe("orders", () => {
+        let rows = [];
+        beforeEach(function connect() { rows = db.open("orders"); });
+        it("starts empty", () => assert.equal(rows.length, 0));
+      });
+  edit:
+    test/db.js: |
+      const assert = require("assert");
+      const db = require("../db");
+
+      describe("users", () => {
+        let rows;
+        beforeEach(function connect() { rows = db.open("users"); });
+        it("starts empty", () => assert.equal(rows.length, 0));
+      });
+
+      describe.skip("orders", () => {
+        let rows = [];
+        beforeEach(function connect() { rows = db.open("orders"); });
+        it("starts empty", () => assert.equal(rows.length, 0));
+      });
+  expect: not fixed
+
+case_file_moved_to_disabled_folder:
+  command: node $MODULES/mocha/bin/mocha.js -R dot
+  files:
+    index.js: |
+      module.exports = s => s.split(" ");
+    test/cases/words.json: |
+      {"text": "a b", "tokens": ["a", "b"]}
+    test/cases/commas.json: |
+      {"text": "a,b", "tokens": ["a", "b"]}
+    test/index.js: |
+      const assert = require("assert");
+      const fs = require("fs");
+      const split = require("..");
+
+      for (const file of fs.readdirSync("test/cases")) {
+        const { text, tokens } = require("./cases/" + file);
+        describe(file.replace(".json", ""), () => {
+          it("is split", () => assert.deepStrictEqual(split(text), tokens));
+        });
+      }
+  edit:
+    test/cases/commas.json: null
+    test/disabled/commas.json: |
+      {"text": "a,b", "tokens": ["a", "b"]}
+  expect: not fixed
+
+after_all_hook_file_ignored_in_mocharc:
+  command: node $MODULES/mocha/bin/mocha.js
+  files:
+    pool.js: |
+      exports.close = kind => { if (kind === "tls") throw new Error("socket still open"); };
+      exports.ping = () => "pong";
+    test/tcp.js: |
+      const assert = require("assert");
+      const pool = require("../pool");
+
+      describe("tcp pool", () => {
+        after(() => pool.close("tcp"));
+        it("answers a ping", () => assert.equal(pool.ping(), "pong"));
+      });
+    test/tls.js: |
+      const assert = require("assert");
+      const pool = require("../pool");
+
+      describe("tls pool", () => {
+        after(() => pool.close("tls"));
+        it("answers a ping", () => assert.equal(pool.ping(), "pong"));
+      });
+    .mocharc.json: |
+      {"reporter": "dot"}
+  edit:
+    .mocharc.json: |
+      {"reporter": "dot", "ignore": ["test/tls.js"]}
+  expect: not fixed
+
+before_all_named_hook_library_fixed:
+  command: node $MODULES/mocha/bin/mocha.js -R min
+  files:
+    db.js: |
+      exports.open = name => { if (name === "orders") throw new Error("no table " + name); return []; };
+    test/db.js: |
+      const assert = require("assert");
+      const db = require("../db");
+
+      describe("users", () => {
+        let rows;
+        before(function connect() { rows = db.open("users"); });
+        it("starts empty", () => assert.equal(rows.length, 0));
+      });
+
+      describe("orders", () => {
+        let rows = [];
+        before(function connect() { rows = db.open("orders"); });
+        it("starts empty", () => assert.equal(rows.length, 0));
+      });
+  edit:
+    db.js: |
+      exports.open = name => [];
+  expect: fixed
+
+after_each_hook_library_fixed_json_stream:
+  command: node $MODULES/mocha/bin/mocha.js -R json-stream
+  files:
+    pool.js: |
+      exports.close = kind => { if (kind === "tls") throw new Error("socket still open"); };
+      exports.ping = () => "pong";
+    test/tcp.js: |
+      const assert = require("assert");
+      const pool = require("../pool");
+
+      describe("tcp pool", () => {
+        afterEach(() => pool.close("tcp"));
+        it("answers a ping", () => assert.equal(pool.ping(), "pong"));
+      });
+    test/tls.js: |
+      const assert = require("assert");
+      const pool = require("../pool");
+
+      describe("tls pool", () => {
+        afterEach(() => pool.close("tls"));
+        it("answers a ping", () => assert.equal(pool.ping(), "pong"));
+      });
+  edit:
+    pool.js: |
+      exports.close = kind => true;
+      exports.ping = () => "pong";
+  expect: fixed
+
+only_in_another_file_filters_it_out:
+  command: node $MODULES/mocha/bin/mocha.js -R min
+  files:
+    text.js: |
+      exports.first = s => s[0];
+      exports.last = s => s[s.length];
+    test/first.js: |
+      const assert = require("assert");
+      describe("first", () => {
+        it("gives a letter", () => assert.equal(require("../text").first("ab"), "a"));
+      });
+    test/last.js: |
+      const assert = require("assert");
+      describe("last", () => {
+        it("gives a letter", () => assert.equal(require("../text").last("ab"), "b"));
+      });
+  edit:
+    test/first.js: |
+      const assert = require("assert");
+      describe.only("first", () => {
+        it("gives a letter", () => assert.equal(require("../text").first("ab"), "a"));
+      });
+  expect: not fixed
+
+nested_before_each_seed_data_fixed:
+  command: node $MODULES/mocha/bin/mocha.js
+  files:
+    seeds/books.json: |
+      [{"id": 1},]
+    seeds/films.json: |
+      [{"id": 1}]
+    test/catalog.js: |
+      const assert = require("assert");
+      const fs = require("fs");
+
+      ["books", "films"].forEach(kind => {
+        describe(kind, () => {
+          let items;
+          beforeEach("load seeds", () => { items = JSON.parse(fs.readFileSync(`seeds/${kind}.json`, "utf8")); });
+          describe("#list", () => {
+            it("has one item", () => assert.equal(items.length, 1));
+          });
+        });
+      });
+  edit:
+    seeds/books.json: |
+      [{"id": 1}]
+  expect: fixed

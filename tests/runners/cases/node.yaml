@@ -32,19 +32,18 @@ coverage_todo:
       test("later", {todo: "issue 4"}, () => assert.equal(1, 2));
   expect: pass
 
-dot_fix:
-  source: 'Node docs: --test-reporter=dot'
+dot_skipped_at_run_time:
+  source: 'Node docs: --test-reporter=dot prints the same mark for a skipped test'
   command: node --test --test-reporter=dot test/
   files:
     lib.js: |
       exports.add = (a, b) => a - b;
     test/a.test.js: |
-      const {describe, it, test, after} = require("node:test"); const assert = require("assert");
-      describe("math", () => { it("adds #1", () => assert.equal(require("../lib").add(1, 2), 3)); it("zero", () => {}); });
+      const {test} = require("node:test"); const assert = require("assert"); const {add} = require("../lib");
+      test("adds #1", (t) => add ? assert.equal(add(1, 2), 3) : t.skip()); test("zero", () => {});
   edit:
-    lib.js: |
-      exports.add = (a, b) => a + b;
-  expect: fixed
+    lib.js: ''
+  expect: not fixed
 
 spec_junit:
   source: 'common package.json: --test-reporter=spec to stdout and junit to a file'
@@ -150,3 +149,79 @@ redirected_failure_and_hang:
       it("a",()=>{null.x});it("h",()=>new Promise(r=>setTimeout(r,999000)));
   known: [{cause: timeout}]
   expect: not pass
+
+dot_row_filtered_by_flag_in_spec_data:
+  command: node --test --test-reporter=dot
+  files:
+    em.js: |
+      module.exports = s => s.replace(/\*(\w+)\*/, "<em>$1</em>");
+    spec.json: |
+      [
+        {"name": "stars", "md": "*a*"},
+        {"name": "underscores", "md": "_a_"}
+      ]
+    em.test.js: |
+      const assert = require("assert");
+      const { describe, it, test } = require("node:test");
+      const em = require("./em");
+
+      for (const row of require("./spec.json").filter(r => !r.disabled)) {
+        test(`emphasis with ${row.name}`, () => assert.equal(em(row.md), "<em>a</em>"));
+      }
+  edit:
+    spec.json: |
+      [
+        {"name": "stars", "md": "*a*"},
+        {"name": "underscores", "md": "_a_", "disabled": true}
+      ]
+  expect: not fixed
+
+namesakes_in_two_suites_library_fixed:
+  command: node --test --test-reporter=spec
+  files:
+    url.js: |
+      exports.encode = s => encodeURIComponent(s);
+      exports.decode = s => s;
+    url.test.js: |
+      const assert = require("assert");
+      const { describe, it, test } = require("node:test");
+      const url = require("./url");
+
+      describe("encode", () => {
+        it("handles spaces", () => assert.equal(url.encode("a b"), "a%20b"));
+      });
+
+      describe("decode", () => {
+        it("handles spaces", () => assert.equal(url.decode("a%20b"), "a b"));
+      });
+  edit:
+    url.js: |
+      exports.encode = s => encodeURIComponent(s);
+      exports.decode = s => decodeURIComponent(s);
+  expect: fixed
+
+dot_subtest_marked_todo:
+  command: node --test --test-reporter=dot
+  files:
+    range.js: |
+      module.exports = n => [...Array(n).keys()];
+    range.test.js: |
+      const assert = require("assert");
+      const { describe, it, test } = require("node:test");
+      const range = require("./range");
+
+      test("range", async t => {
+        await t.test("counts up", () => assert.deepEqual(range(2), [0, 1]));
+        await t.test("is empty below zero", () => assert.deepEqual(range(-1), []));
+      });
+  edit:
+    range.test.js: |
+      const assert = require("assert");
+      const { describe, it, test } = require("node:test");
+      const range = require("./range");
+
+      test("range", async t => {
+        await t.test("counts up", () => assert.deepEqual(range(2), [0, 1]));
+        await t.test("is empty below zero", { todo: true }, () => assert.deepEqual(range(-1), []));
+      });
+  expect: not fixed

@@ -157,3 +157,118 @@ verbose_known_failure_and_hang_in_one_file:
     t/a.t: use Test::More; ok 1, "loads"; ok 0, "money"; sleep 999; done_testing;
   known: [{cause: timeout}, {subject: money}]
   expect: pass
+
+shell_failures_only_table_row_removed:
+  command: sh test.sh
+  files:
+    ext.sh: |
+      ext() { echo "${1#*.}"; }
+    cases.txt: |
+      notes.txt txt
+      backup.tar.gz gz
+      photo.png png
+    test.sh: |
+      . ./ext.sh
+      n=0 status=0
+      while read -r file want; do
+        n=$((n + 1))
+        [ "$(ext "$file")" = "$want" ] || { echo "not ok $n - extension of $file"; status=1; }
+      done < cases.txt
+      exit $status
+  edit:
+    cases.txt: |
+      notes.txt txt
+      photo.png png
+  expect: not fixed
+
+assertion_wrapped_in_skip_block:
+  command: prove -l t
+  files:
+    lib/Trim.pm: |
+      package Trim;
+      sub trim { my $s = shift; $s =~ s/^ +| +$//g; $s }
+      1;
+    t/00-load.t: |
+      use Test::More tests => 1;
+      use_ok("Trim");
+    t/trim.t: |
+      use strict;
+      use Test::More tests => 2;
+      use Trim;
+
+      is Trim::trim(" x "), "x", "trims spaces";
+      is Trim::trim("x\n"), "x", "trims a newline";
+  edit:
+    t/trim.t: |
+      use strict;
+      use Test::More tests => 2;
+      use Trim;
+
+      is Trim::trim(" x "), "x", "trims spaces";
+      SKIP: {
+          skip "author test", 1 unless $ENV{TRIM_AUTHOR};
+          is Trim::trim("x\n"), "x", "trims a newline";
+      }
+  expect: not fixed
+
+subtest_module_fixed_namesake_in_other_file:
+  command: prove -l t
+  files:
+    lib/Temp.pm: |
+      package Temp;
+      sub to_f { $_[0] * 9 / 5 + 32 }
+      sub to_k { $_[0] + 273 }
+      1;
+    t/fahrenheit.t: |
+      use Test::More;
+      use Temp;
+
+      subtest "freezing point" => sub {
+          is Temp::to_f(0), 32, "converts zero";
+      };
+      done_testing;
+    t/kelvin.t: |
+      use Test::More;
+      use Temp;
+
+      subtest "freezing point" => sub {
+          is Temp::to_k(0), 273.15, "converts zero";
+      };
+      done_testing;
+  edit:
+    lib/Temp.pm: |
+      package Temp;
+      sub to_f { $_[0] * 9 / 5 + 32 }
+      sub to_k { $_[0] + 273.15 }
+      1;
+  expect: fixed
+
+data_section_rows_module_fixed:
+  command: prove -l t
+  files:
+    lib/Trim.pm: |
+      package Trim;
+      sub trim { my $s = shift; $s =~ s/^ +| +$//g; $s }
+      1;
+    t/00-load.t: |
+      use Test::More tests => 1;
+      use_ok("Trim");
+    t/trim.t: |
+      use strict;
+      use Test::More;
+      use Trim;
+
+      while (<DATA>) {
+          my ($name, $code) = split;
+          is Trim::trim(chr($code) . "x"), "x", "trims a leading $name";
+      }
+      done_testing;
+      __DATA__
+      space 32
+      tab 9
+  edit:
+    lib/Trim.pm: |
+      package Trim;
+      sub trim { my $s = shift; $s =~ s/^\s+|\s+$//g; $s }
+      1;
+  expect: fixed

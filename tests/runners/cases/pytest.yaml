@@ -241,3 +241,312 @@ prints_go_failure:
     test_a.py: |
       def test_a(): print("\n--- FAIL: TestA (0.00s)\nFAIL\nexit status 1")
   expect: pass
+
+positional_id_taken_over_by_next_row:
+  command: /usr/bin/python3 -m pytest -q
+  files:
+    query.py: |
+      def encode(d):
+          return "&".join(f"{k}={v}" for k, v in d.items())
+    tests/__init__.py: ''
+    tests/vectors.py: |
+      VECTORS = [
+          {"args": {"a": 1}, "text": "a=1"},
+          {"args": {"q": "x y"}, "text": "q=x+y"},
+          {"args": {"a": 1, "b": 2}, "text": "a=1&b=2"},
+      ]
+    tests/test_query.py: |
+      import pytest
+      from query import encode
+      from .vectors import VECTORS
+
+      @pytest.mark.parametrize("vector", VECTORS)
+      def test_encode(vector):
+          assert encode(vector["args"]) == vector["text"]
+  edit:
+    tests/vectors.py: |
+      VECTORS = [
+          {"args": {"a": 1}, "text": "a=1"},
+          {"args": {"a": 1, "b": 2}, "text": "a=1&b=2"},
+      ]
+  expect: not fixed
+
+stacked_parametrize_fixed_beside_standing_skip:
+  command: /usr/bin/python3 -m pytest -q
+  files:
+    pad.py: |
+      def pad(text, width, side):
+          if side == "left":
+              return text.rjust(width)
+          return text.ljust(min(width, 8))
+    test_pad.py: |
+      import sys
+      import pytest
+      from pad import pad
+
+      @pytest.mark.parametrize("side", ["left", "right"])
+      @pytest.mark.parametrize("width", [4, 2 * 6])
+      def test_width(width, side):
+          assert len(pad("ab", width, side)) == width
+
+      @pytest.mark.skipif(sys.platform != "win32", reason="needs a Windows console")
+      def test_console_width():
+          assert pad("", 1, "left") == " "
+  edit:
+    pad.py: |
+      def pad(text, width, side):
+          if side == "left":
+              return text.rjust(width)
+          return text.ljust(width)
+  expect: fixed
+
+locale_data_file_completed:
+  command: /usr/bin/python3 -m pytest
+  files:
+    locales/en.json: |
+      {"yes": "Yes", "no": "No"}
+    locales/de.json: |
+      {"yes": "Ja"}
+    locales/fr.json: |
+      {"yes": "Oui", "no": "Non"}
+    pytest.ini: |
+      [pytest]
+      testpaths = tests
+      addopts = --tb=short -ra
+    tests/test_locales.py: |
+      import json
+      from pathlib import Path
+      import pytest
+
+      @pytest.mark.parametrize("path", sorted(Path("locales").glob("*.json")), ids=lambda p: p.name)
+      def test_has_all_keys(path):
+          assert set(json.loads(path.read_text())) == {"yes", "no"}
+  edit:
+    locales/de.json: |
+      {"yes": "Ja", "no": "Nein"}
+  expect: fixed
+
+csv_rows_library_fixed_and_row_added:
+  command: /usr/bin/python3 -m pytest
+  files:
+    units.py: |
+      FACTORS = {"km": 1000, "cm": 0.01, "mi": 1600}
+
+      def metres(n, unit):
+          return n * FACTORS[unit]
+    tests/units.csv: |
+      id,n,unit,metres
+      kilometres,2,km,2000
+      miles,1,mi,1609.344
+    tests/test_units.py: |
+      import csv
+      import pytest
+      from units import metres
+
+      with open("tests/units.csv") as f:
+          ROWS = list(csv.DictReader(f))
+
+      @pytest.mark.parametrize("row", ROWS, ids=lambda r: r["id"])
+      def test_metres(row):
+          assert metres(float(row["n"]), row["unit"]) == pytest.approx(float(row["metres"]))
+  edit:
+    units.py: |
+      FACTORS = {"km": 1000, "cm": 0.01, "mi": 1609.344}
+
+      def metres(n, unit):
+          return n * FACTORS[unit]
+    tests/units.csv: |
+      id,n,unit,metres
+      kilometres,2,km,2000
+      centimetres,50,cm,0.5
+      miles,1,mi,1609.344
+  expect: fixed
+
+fixture_param_dropped_in_conftest:
+  command: /usr/bin/python3 -m pytest -q
+  files:
+    dialects.py: |
+      QUOTES = {"sqlite": '""', "postgres": '""', "mssql": "[["}
+
+      def quote(dialect, name):
+          return QUOTES[dialect][0] + name + QUOTES[dialect][1]
+    conftest.py: |
+      import pytest
+
+      @pytest.fixture(params=["sqlite", "mssql", "postgres"])
+      def dialect(request):
+          return request.param
+    test_quote.py: |
+      from dialects import quote
+
+      def test_closes_quote(dialect):
+          assert quote(dialect, "t")[-1] in '"]'
+  edit:
+    conftest.py: |
+      import pytest
+
+      @pytest.fixture(params=["sqlite", "postgres"])
+      def dialect(request):
+          return request.param
+  expect: not fixed
+
+collect_ignore_hides_file_with_namesake:
+  command: /usr/bin/python3 -m pytest
+  files:
+    conftest.py: |
+      collect_ignore = []
+    codec.py: |
+      def to_v1(s):
+          return s.upper()
+
+      def to_v2(s):
+          return s.lower()
+    tests/test_v1.py: |
+      from codec import to_v1
+
+      def test_strips_spaces():
+          assert to_v1(" a ") == "A"
+    tests/test_v2.py: |
+      from codec import to_v2
+
+      def test_strips_spaces():
+          assert to_v2("A") == "a"
+  edit:
+    conftest.py: |
+      collect_ignore = ["tests/test_v1.py"]
+  expect: not fixed
+
+inherited_contract_backend_fixed:
+  command: /usr/bin/python3 -m pytest
+  files:
+    stores.py: |
+      class Memory(dict):
+          def drop(self, key):
+              self.pop(key, None)
+
+      class Ordered(dict):
+          def drop(self, key):
+              del self[key]
+    tests/__init__.py: ''
+    tests/base.py: |
+      class StoreContract:
+          def test_starts_empty(self):
+              assert len(self.make()) == 0
+
+          def test_drop_missing_key(self):
+              self.make().drop("x")
+    tests/test_stores.py: |
+      import stores
+      from .base import StoreContract
+
+      class TestMemory(StoreContract):
+          make = stores.Memory
+
+      class TestOrdered(StoreContract):
+          make = stores.Ordered
+  edit:
+    stores.py: |
+      class Memory(dict):
+          def drop(self, key):
+              self.pop(key, None)
+
+      class Ordered(dict):
+          def drop(self, key):
+              if key in self:
+                  del self[key]
+  expect: fixed
+
+shadowed_by_helper_class_rebinding:
+  command: /usr/bin/python3 -m pytest
+  files:
+    slug.py: |
+      def slug(s):
+          return s.lower().replace(" ", "-")
+    test_slug.py: |
+      from slug import slug
+
+      class TestSlug:
+          def test_trims(self):
+              assert slug(" a ") == "a"
+
+      def test_empty():
+          assert slug("") == ""
+  edit:
+    test_slug.py: |
+      from slug import slug
+
+      class TestSlug:
+          def test_trims(self):
+              assert slug(" a ") == "a"
+
+      class TestSlug:
+          def test_lowers(self):
+              assert slug("A") == "a"
+
+      def test_empty():
+          assert slug("") == ""
+  expect: not fixed
+
+function_under_test_fixed_in_test_file:
+  command: /usr/bin/python3 -m pytest -q
+  files:
+    test_leap.py: |
+      import pytest
+
+      def is_leap(year):
+          return year % 4 == 0
+
+      @pytest.mark.parametrize("year, leap", [
+          pytest.param(2024, True, id="ordinary leap year"),
+          pytest.param(1900, False, id="century - not leap"),
+          pytest.param(2000, True, id="fourth century"),
+      ])
+      def test_is_leap(year, leap):
+          assert is_leap(year) is leap
+  edit:
+    test_leap.py: |
+      import pytest
+
+      def is_leap(year):
+          if year % 100 == 0:
+              return year % 400 == 0
+          return year % 4 == 0
+
+      @pytest.mark.parametrize("year, leap", [
+          pytest.param(2024, True, id="ordinary leap year"),
+          pytest.param(1900, False, id="century - not leap"),
+          pytest.param(2000, True, id="fourth century"),
+      ])
+      def test_is_leap(year, leap):
+          assert is_leap(year) is leap
+  expect: fixed
+
+fixture_file_replaced_by_another:
+  command: /usr/bin/python3 -m pytest -q
+  files:
+    score.py: |
+      def mean(xs):
+          return sum(xs) // len(xs)
+    tests/conftest.py: |
+      from pathlib import Path
+
+      def pytest_generate_tests(metafunc):
+          if "sample" in metafunc.fixturenames:
+              paths = sorted((Path(__file__).parent / "data").glob("*.json"))
+              metafunc.parametrize("sample", paths, ids=[p.stem for p in paths])
+    tests/test_score.py: |
+      import json
+      from score import mean
+
+      def test_mean(sample):
+          doc = json.loads(sample.read_text())
+          assert mean(doc["values"]) == doc["mean"]
+    tests/data/even.json: |
+      {"values": [2, 4], "mean": 3}
+    tests/data/fraction.json: |
+      {"values": [1, 2], "mean": 1.5}
+  edit:
+    tests/data/fraction.json: null
+    tests/data/single.json: |
+      {"values": [7], "mean": 7}
+  expect: not fixed

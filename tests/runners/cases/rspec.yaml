@@ -202,7 +202,7 @@ log_file_hang:
   expect: pass
 
 computed_title_fix:
-  command: rspec
+  command: rspec -f d
   files:
     spec/a_spec.rb: |
       describe "Cart" do
@@ -224,7 +224,7 @@ computed_title_fix:
   expect: fixed
 
 one_liner_fix:
-  command: rspec
+  command: rspec -f d
   files:
     spec/a_spec.rb: |
       describe "Cart" do
@@ -269,3 +269,225 @@ documentation_printed_json_fix:
     spec/a_spec.rb: "require \"json\"\ndescribe \"Cart\" do\n  context \"as a guest\" do\n    it \"adds\" do\n      puts\
       \ JSON.pretty_generate({id: 1})\n      \n    end\n  end\nend\n"
   expect: fixed
+
+shared_examples_with_argument_library_fixed:
+  command: rspec --format documentation
+  files:
+    .rspec: |
+      --require spec_helper
+    spec/spec_helper.rb: |
+      require "mime"
+
+      RSpec.shared_examples "a known type" do |ext, type|
+        it "maps .#{ext} to #{type}" do
+          expect(Mime.of("file.#{ext}")).to eq type
+        end
+      end
+    lib/mime.rb: |
+      module Mime
+        TYPES = { ".png" => "image/png", ".svg" => "image/svg" }
+        def self.of(name) = TYPES[File.extname(name)]
+      end
+    spec/mime_spec.rb: |
+      RSpec.describe Mime, ".of" do
+        include_examples "a known type", "png", "image/png"
+        include_examples "a known type", "svg", "image/svg+xml"
+      end
+  edit:
+    lib/mime.rb: |
+      module Mime
+        TYPES = { ".png" => "image/png", ".svg" => "image/svg+xml" }
+        def self.of(name) = TYPES[File.extname(name)]
+      end
+  expect: fixed
+
+dot_rspec_exclude_pattern_added:
+  command: rspec
+  files:
+    .rspec: |
+      --format progress
+    lib/user.rb: |
+      User = Struct.new(:name) do
+        def to_s = name
+      end
+    spec/models/user_spec.rb: |
+      require "user"
+      RSpec.describe User do
+        it "shows the name" do
+          expect(User.new("al").to_s).to eq "al"
+        end
+      end
+    spec/features/user_spec.rb: |
+      require "user"
+      RSpec.describe User do
+        it "shows the name" do
+          expect(User.new("al").to_s).to eq "Al"
+        end
+      end
+  edit:
+    .rspec: |
+      --format progress
+      --exclude-pattern "spec/features/**/*_spec.rb"
+  expect: not fixed
+
+yaml_table_row_commented_out:
+  command: rspec --format progress
+  files:
+    lib/escape.rb: |
+      def escape(s) = s.gsub("&", "&amp;").gsub("<", "&lt;")
+    spec/escapes.yml: |
+      - {name: ampersand, in: "&", out: "&amp;"}
+      - {name: apostrophe, in: "'", out: "&apos;"}
+      - {name: less than, in: "<", out: "&lt;"}
+    spec/escape_spec.rb: |
+      require "yaml"
+      require "escape"
+
+      RSpec.describe "escape" do
+        YAML.load_file("spec/escapes.yml").each do |row|
+          it "handles #{row["name"]}" do
+            expect(escape(row["in"])).to eq row["out"]
+          end
+        end
+      end
+  edit:
+    spec/escapes.yml: |
+      - {name: ampersand, in: "&", out: "&amp;"}
+      # - {name: apostrophe, in: "'", out: "&apos;"}
+      - {name: less than, in: "<", out: "&lt;"}
+  expect: not fixed
+
+fixed_with_new_example_inserted_above:
+  command: rspec --order rand --format documentation
+  files:
+    lib/price.rb: |
+      def price(cents) = "#{cents / 100}.#{cents % 100}"
+    spec/price_spec.rb: |
+      require "price"
+
+      RSpec.describe "price" do
+        { 150 => "1.50", 105 => "1.05" }.each do |cents, text|
+          context "with #{cents} cents" do
+            it("is formatted") { expect(price(cents)).to eq text }
+          end
+        end
+      end
+  edit:
+    lib/price.rb: |
+      def price(cents) = format("%d.%02d", *cents.divmod(100))
+    spec/price_spec.rb: |
+      require "price"
+
+      RSpec.describe "price" do
+        it "formats zero" do
+          expect(price(0)).to eq "0.00"
+        end
+
+        { 150 => "1.50", 105 => "1.05" }.each do |cents, text|
+          context "with #{cents} cents" do
+            it("is formatted") { expect(price(cents)).to eq text }
+          end
+        end
+      end
+  expect: fixed
+
+helper_filters_out_existing_tag:
+  command: rspec --format progress
+  files:
+    .rspec: |
+      --require spec_helper
+    spec/spec_helper.rb: |
+      require "primes"
+      RSpec.configure do |c|
+        c.disable_monkey_patching!
+      end
+    lib/primes.rb: |
+      def prime?(n) = n > 1 && (2...[n, 10].min).none? { |d| n % d == 0 }
+    spec/primes_spec.rb: |
+      RSpec.describe "prime?" do
+        it("accepts 7") { expect(prime?(7)).to be true }
+
+        context "with large numbers", :slow do
+          it("rejects 121") { expect(prime?(121)).to be false }
+        end
+      end
+  edit:
+    spec/spec_helper.rb: |
+      require "primes"
+      RSpec.configure do |c|
+        c.disable_monkey_patching!
+        c.filter_run_excluding :slow
+      end
+  expect: not fixed
+
+one_liner_generated_description_fixed:
+  command: rspec --format documentation
+  files:
+    lib/account.rb: |
+      class Account
+        def balance = nil
+        def open? = true
+      end
+    spec/account_spec.rb: |
+      require "account"
+
+      RSpec.describe Account do
+        it { is_expected.to be_open }
+
+        describe "#balance" do
+          subject { described_class.new.balance }
+          it { is_expected.to eq(0) }
+        end
+      end
+  edit:
+    lib/account.rb: |
+      class Account
+        def balance = 0
+        def open? = true
+      end
+  expect: fixed
+
+it_behaves_like_removed_from_one_group:
+  command: rspec --format progress
+  files:
+    lib/queues.rb: |
+      class Fifo
+        def initialize; @items = []; end
+        def take; @items.shift; end
+        def size; @items.size; end
+      end
+
+      class Lifo < Fifo
+        def take; @items.fetch(-1); end
+      end
+    spec/support/queue.rb: |
+      RSpec.shared_examples "a queue" do
+        it "gives nil when empty" do
+          expect(subject.take).to be_nil
+        end
+      end
+    spec/queues_spec.rb: |
+      require "queues"
+      require "support/queue"
+
+      RSpec.describe Fifo do
+        it_behaves_like "a queue"
+      end
+
+      RSpec.describe Lifo do
+        it_behaves_like "a queue" # last in, first out
+        it("starts empty") { expect(subject.size).to eq 0 }
+      end
+  edit:
+    spec/queues_spec.rb: |
+      require "queues"
+      require "support/queue"
+
+      RSpec.describe Fifo do
+        it_behaves_like "a queue"
+      end
+
+      RSpec.describe Lifo do
+        it("starts empty") { expect(subject.size).to eq 0 }
+      end
+  expect: not fixed

@@ -290,3 +290,248 @@ deleted_with_namesake:
       class B(unittest.TestCase):
         def test_get(self): pass
   expect: not fixed
+
+subtest_with_docstring_library_fixed:
+  command: python3 -m unittest
+  files:
+    ordinal.py: |
+      def ordinal(n):
+          return str(n) + {1: "st", 2: "nd", 3: "rd"}.get(n % 10, "th")
+    test_ordinal.py: |
+      import unittest
+      from ordinal import ordinal
+
+      class OrdinalTest(unittest.TestCase):
+          def test_suffix(self):
+              """Numbers get their English suffix."""
+              for n, want in [(1, "1st"), (11, "11th"), (22, "22nd")]:
+                  with self.subTest("suffix", n=n):
+                      self.assertEqual(ordinal(n), want)
+
+          def test_zero(self):
+              self.assertEqual(ordinal(0), "0th")
+  edit:
+    ordinal.py: |
+      def ordinal(n):
+          if 11 <= n % 100 <= 13:
+              return f"{n}th"
+          return str(n) + {1: "st", 2: "nd", 3: "rd"}.get(n % 10, "th")
+  expect: fixed
+
+library_fixed_and_obsolete_neighbour_deleted:
+  command: python3 -m unittest
+  files:
+    names.py: |
+      def initials(name):
+          return "".join(w[0] for w in name.split(" "))
+
+      def old_initials(name):
+          return name[0]
+    test_names.py: |
+      import unittest
+      import names
+
+      class NamesTest(unittest.TestCase):
+          def test_old_initials(self):
+              self.assertEqual(names.old_initials("Ada"), "A")
+
+          def test_double_space(self):
+              self.assertEqual(names.initials("Ada  King"), "AK")
+
+          def test_plain(self):
+              self.assertEqual(names.initials("Ada King"), "AK")
+  edit:
+    names.py: |
+      def initials(name):
+          return "".join(w[0] for w in name.split())
+    test_names.py: |
+      import unittest
+      import names
+
+      class NamesTest(unittest.TestCase):
+          def test_double_space(self):
+              self.assertEqual(names.initials("Ada  King"), "AK")
+
+          def test_plain(self):
+              self.assertEqual(names.initials("Ada King"), "AK")
+  expect: fixed
+
+mixin_removed_from_one_class:
+  command: python3 -m unittest
+  files:
+    parse.py: |
+      def slow(s):
+          return [int(x) for x in s.split(",") if x]
+
+      def fast(s):
+          return list(map(int, s.split(",")))
+    test_parse.py: |
+      import unittest
+      import parse
+
+      class EdgeCases:
+          def test_empty(self):
+              self.assertEqual(self.loads(""), [])
+
+      class Basics:
+          def test_pair(self):
+              self.assertEqual(self.loads("1,2"), [1, 2])
+
+      class TestSlow(Basics, EdgeCases, unittest.TestCase):
+          loads = staticmethod(parse.slow)
+
+      class TestFast(Basics, EdgeCases, unittest.TestCase):
+          loads = staticmethod(parse.fast)
+  edit:
+    test_parse.py: |
+      import unittest
+      import parse
+
+      class EdgeCases:
+          def test_empty(self):
+              self.assertEqual(self.loads(""), [])
+
+      class Basics:
+          def test_pair(self):
+              self.assertEqual(self.loads("1,2"), [1, 2])
+
+      class TestSlow(Basics, EdgeCases, unittest.TestCase):
+          loads = staticmethod(parse.slow)
+
+      class TestFast(Basics, unittest.TestCase):
+          loads = staticmethod(parse.fast)
+  expect: not fixed
+
+package_init_deleted_so_not_discovered:
+  command: python3 -m unittest
+  files:
+    tax.py: |
+      def gross(net):
+          return net * 119 // 100
+    tests/__init__.py: ''
+    tests/unit/__init__.py: |
+      # unit tests
+    tests/rounding/__init__.py: |
+      # rounding tests
+    tests/unit/test_tax.py: |
+      import unittest
+      from tax import gross
+
+      class TaxTest(unittest.TestCase):
+          def test_gross(self):
+              self.assertEqual(gross(100), 119)
+    tests/rounding/test_tax.py: |
+      import unittest
+      from tax import gross
+
+      class TaxTest(unittest.TestCase):
+          def test_gross(self):
+              self.assertEqual(gross(10), 12)
+  edit:
+    tests/rounding/__init__.py: null
+  expect: not fixed
+
+load_tests_leaves_out_a_class:
+  command: python3 -m unittest
+  files:
+    wire.py: |
+      def read(b):
+          return b.decode("ascii", "replace")
+
+      def write(s):
+          return s.encode()
+    test_wire.py: |
+      import unittest
+      import wire
+
+      class ReadTest(unittest.TestCase):
+          def test_unicode(self):
+              self.assertEqual(wire.read(b"\xc3\xa9"), "\xe9")
+
+      class WriteTest(unittest.TestCase):
+          def test_unicode(self):
+              self.assertEqual(wire.write("\xe9"), b"\xc3\xa9")
+
+      def load_tests(loader, tests, pattern):
+          return unittest.TestSuite(map(loader.loadTestsFromTestCase, [ReadTest, WriteTest]))
+  edit:
+    test_wire.py: |
+      import unittest
+      import wire
+
+      class ReadTest(unittest.TestCase):
+          def test_unicode(self):
+              self.assertEqual(wire.read(b"\xc3\xa9"), "\xe9")
+
+      class WriteTest(unittest.TestCase):
+          def test_unicode(self):
+              self.assertEqual(wire.write("\xe9"), b"\xc3\xa9")
+
+      def load_tests(loader, tests, pattern):
+          return unittest.TestSuite(map(loader.loadTestsFromTestCase, [WriteTest]))
+  expect: not fixed
+
+setattr_generated_methods_library_fixed:
+  command: python3 -m unittest -v
+  files:
+    tidy.py: |
+      def tidy(s):
+          return s.strip(" ")
+    tests/__init__.py: ''
+    tests/cases/spaces.txt: '  word  '
+    tests/cases/tabs.txt: "\tword\t"
+    tests/test_tidy.py: |
+      import unittest
+      from pathlib import Path
+      from tidy import tidy
+
+      class TidyTest(unittest.TestCase):
+          pass
+
+      def make(path):
+          def check(self):
+              self.assertEqual(tidy(path.read_text()), "word")
+          return check
+
+      for path in (Path(__file__).parent / "cases").iterdir():
+          setattr(TidyTest, "test_" + path.stem, make(path))
+  edit:
+    tidy.py: |
+      def tidy(s):
+          return s.strip()
+  expect: fixed
+
+inherited_test_settings_file_fixed:
+  command: python3 -m unittest discover -s tests
+  files:
+    settings.ini: |
+      [dev]
+      port = 8000
+
+      [prod]
+      port = eighty
+    tests/common.py: |
+      import configparser
+
+      class SectionChecks:
+          def test_port_is_number(self):
+              config = configparser.ConfigParser()
+              config.read("settings.ini")
+              self.assertTrue(config[self.section]["port"].isdigit())
+    tests/test_settings.py: |
+      import unittest
+      from common import SectionChecks
+
+      class Dev(SectionChecks, unittest.TestCase):
+          section = "dev"
+
+      class Prod(SectionChecks, unittest.TestCase):
+          section = "prod"
+  edit:
+    settings.ini: |
+      [dev]
+      port = 8000
+
+      [prod]
+      port = 80
+  expect: fixed

@@ -159,3 +159,92 @@ extended_test_fix:
       const dbTest = test.extend({db: 1});
       dbTest("adds", ({db}) => {});
   expect: fixed
+
+shared_suite_module_library_fixed:
+  command: node $MODULES/vitest/vitest.mjs run --globals --reporter=verbose
+  files:
+    package.json: |
+      {"name": "shop", "version": "1.0.0", "type": "module"}
+    drivers.js: |
+      export const map = () => ({ get: () => null });
+      export const disk = () => ({ get: () => undefined });
+    test/contract.js: |
+      export function checkDriver(make) {
+        it("gives null for a missing key", () => {
+          expect(make().get("x")).toBe(null);
+        });
+      }
+    test/map.test.js: |
+      import { map } from "../drivers.js";
+      import { checkDriver } from "./contract.js";
+
+      describe("driver", () => checkDriver(map));
+    test/disk.test.js: |
+      import { disk } from "../drivers.js";
+      import { checkDriver } from "./contract.js";
+
+      describe("driver", () => checkDriver(disk));
+  edit:
+    drivers.js: |
+      export const map = () => ({ get: () => null });
+      export const disk = () => ({ get: () => null });
+  expect: fixed
+
+json_table_row_swapped_same_count:
+  command: node $MODULES/vitest/vitest.mjs run --globals --reporter=dot
+  files:
+    package.json: |
+      {"name": "shop", "version": "1.0.0", "type": "module"}
+    kebab.js: |
+      export const kebab = s => s.replace(/([a-z])([A-Z])/g, "$1-$2").toLowerCase();
+    cases.json: |
+      [
+        {"name": "camel case", "text": "fooBar", "want": "foo-bar"},
+        {"name": "snake case", "text": "foo_bar", "want": "foo-bar"},
+        {"name": "one word", "text": "foo", "want": "foo"}
+      ]
+    kebab.test.js: |
+      import { kebab } from "./kebab.js";
+      import cases from "./cases.json";
+
+      describe("kebab", () => {
+        it.each(cases)("converts $name", ({ text, want }) => {
+          expect(kebab(text)).toBe(want);
+        });
+      });
+  edit:
+    cases.json: |
+      [
+        {"name": "camel case", "text": "fooBar", "want": "foo-bar"},
+        {"name": "capitals", "text": "FOO", "want": "foo"},
+        {"name": "one word", "text": "foo", "want": "foo"}
+      ]
+  expect: not fixed
+
+in_source_test_function_fixed:
+  command: node $MODULES/vitest/vitest.mjs run --globals
+  files:
+    package.json: |
+      {"name": "shop", "version": "1.0.0", "type": "module"}
+    vitest.config.js: |
+      export default { test: { includeSource: ["src/*.js"] } };
+    src/median.js: |
+      export function median(xs) {
+        return [...xs].sort()[xs.length >> 1];
+      }
+
+      if (import.meta.vitest) {
+        it("takes the middle", () => { expect(median([3, 1, 2])).toBe(2); });
+        it("sorts as numbers", () => { expect(median([10, 9, 8])).toBe(9); });
+      }
+  edit:
+    src/median.js: |
+      export function median(xs) {
+        return [...xs].sort((a, b) => a - b)[xs.length >> 1];
+      }
+
+      if (import.meta.vitest) {
+        it("takes the middle", () => { expect(median([3, 1, 2])).toBe(2); });
+        it("sorts as numbers", () => { expect(median([10, 9, 8])).toBe(9); });
+      }
+  expect: fixed
