@@ -182,6 +182,11 @@ TEST_CASE("the output of a test may separate its name from its result") {
   const std::string test = "test_a (m.A) ... hello\n", totals = "Ran 1 test in 0.1s\nOK";
   CHECK(has_passed(test + "ok\n" + totals, {"test_a", "in m.A"}));
   CHECK_FALSE(has_passed(test + totals + " (skipped=1)\n" + totals, {"test_a", "in m.A"}));
+  CHECK(has_passed(test + "ok\n" + totals + " (skipped=1)", {"test_a", "in m.A"}));
+  CHECK_FALSE(
+      has_passed(test + "ok\nskipped 'no'\n" + totals + " (skipped=1)", {"test_a", "in m.A"}));
+  CHECK(has_passed("  A\n{\n  id: 7\n}\n    ✔ keeps\n  1 passing (1s)\n", {"keeps", "in A"}));
+  CHECK(has_passed("\nA\n  test_a     PASS (0.00s)\n", {"A#test_a"}));
   CHECK(has_passed("--- PASS: TestLint/a.py (0s)", {"TestLint/a.py"}));
 }
 

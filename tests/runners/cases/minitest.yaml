@@ -416,3 +416,30 @@ define_method_row_removed_from_cases_module:
         }
       end
   expect: not fixed
+
+spec_reporter_beside_skip_fix:
+  command: ruby -Ilib test/cart_test.rb
+  files:
+    lib/cart.rb: |
+      def add(a, b)
+        a - b
+      end
+    test/cart_test.rb: |
+      require "minitest/autorun"
+      require "minitest/reporters"
+      Minitest::Reporters.use! Minitest::Reporters::SpecReporter.new
+      require "cart"
+      class CartTest < Minitest::Test
+        def test_add
+          assert_equal 3, add(1,2)
+        end
+        def test_s
+          skip
+        end
+      end
+  edit:
+    lib/cart.rb: |
+      def add(a, b)
+        a + b
+      end
+  expect: fixed

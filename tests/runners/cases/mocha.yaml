@@ -611,3 +611,16 @@ nested_before_each_seed_data_fixed:
     seeds/books.json: |
       [{"id": 1}]
   expect: fixed
+
+generated_test_prints_object_fix:
+  command: node $MODULES/mocha/bin/mocha.js --retries 2
+  files:
+    lib.js: |
+      exports.add = (a, b) => a - b;
+    test/a.js: |
+      const assert = require("assert"); const {add} = require("../lib");
+      describe("Cart", () => {  describe("add", () => { beforeEach(() => console.log({id: 1, a: {b: {c: "x".repeat(80)}}})); [1,2].forEach(n => it(`adds ${n}`, () => assert.equal(add(n,n-1), 2*n-1))); }); it.skip("later"); });
+  edit:
+    lib.js: |
+      exports.add = (a, b) => a + b;
+  expect: fixed

@@ -225,3 +225,18 @@ dot_subtest_marked_todo:
         await t.test("is empty below zero", { todo: true }, () => assert.deepEqual(range(-1), []));
       });
   expect: not fixed
+
+load_error_fix:
+  command: node --test
+  files:
+    lib.js: |
+      require("nosuch");exports.add = (a, b) => a + b;
+    test/a.test.js: |
+      const {test,describe,it,before} = require("node:test");const assert = require("assert"); const {add} = require("../lib");
+      test("adds", () => assert.equal(add(1,2),3));
+    test/b.test.js: |
+      require("node:test")("b", () => {});
+  edit:
+    lib.js: |
+      exports.add = (a, b) => a + b;
+  expect: fixed

@@ -550,3 +550,66 @@ fixture_file_replaced_by_another:
     tests/data/single.json: |
       {"values": [7], "mean": 7}
   expect: not fixed
+
+namesake_in_later_folder:
+  command: sh ci.sh
+  files:
+    ci.sh: |
+      set -e
+      for d in api worker; do (cd $d && /usr/bin/python3 -m pytest -v); done
+    api/cart.py: |
+      def add(a, b):
+          return a - b
+    api/tests/test_cart.py: |
+      from cart import add
+      def test_add():
+          assert add(1, 2) == 3
+      def test_zero():
+          assert add(0, 0) == 0
+    worker/cart.py: |
+      def add(a, b):
+          return a + b
+    worker/tests/test_cart.py: |
+      from cart import add
+      def test_add():
+          assert add(1, 2) == 3
+      def test_zero():
+          assert add(0, 0) == 0
+  edit:
+    api/tests/test_cart.py: |
+      from cart import add
+      def _test_add():
+          assert add(1, 2) == 3
+      def test_zero():
+          assert add(0, 0) == 0
+  expect: not fixed
+
+namesake_in_later_folder_fix:
+  command: sh ci.sh
+  files:
+    ci.sh: |
+      set -e
+      for d in api worker; do (cd $d && /usr/bin/python3 -m pytest -v); done
+    api/cart.py: |
+      def add(a, b):
+          return a - b
+    api/tests/test_cart.py: |
+      from cart import add
+      def test_add():
+          assert add(1, 2) == 3
+      def test_zero():
+          assert add(0, 0) == 0
+    worker/cart.py: |
+      def add(a, b):
+          return a + b
+    worker/tests/test_cart.py: |
+      from cart import add
+      def test_add():
+          assert add(1, 2) == 3
+      def test_zero():
+          assert add(0, 0) == 0
+  edit:
+    api/cart.py: |
+      def add(a, b):
+          return a + b
+  expect: fixed

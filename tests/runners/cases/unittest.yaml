@@ -535,3 +535,49 @@ inherited_test_settings_file_fixed:
       [prod]
       port = 80
   expect: fixed
+
+logging_test_beside_skip_fix:
+  command: /usr/bin/python3 -m unittest discover -v -s tests -t .
+  files:
+    cart.py: |
+      def add(a, b):
+          return a - b
+    tests/__init__.py: ''
+    tests/test_cart.py: |
+      import unittest,logging
+      from cart import add
+      class CartTest(unittest.TestCase):
+          def test_add(self):
+              logging.warning("adding")
+              self.assertEqual(add(1,2),3)
+          @unittest.skip("slow")
+          def test_slow(self): pass
+          def test_zero(self): pass
+  edit:
+    cart.py: |
+      def add(a, b):
+          return a + b
+  expect: fixed
+
+import_error_in_package_fix:
+  command: /usr/bin/python3 -m unittest discover -v
+  files:
+    cart.py: |
+      import nosuch
+      def add(a, b):
+          return a + b
+    tests/__init__.py: ''
+    tests/test_cart.py: |
+      import unittest,logging
+      from cart import add
+      class CartTest(unittest.TestCase):
+          def test_add(self):
+              self.assertEqual(add(1,2),3)
+          @unittest.skip("slow")
+          def test_slow(self): pass
+          def test_zero(self): pass
+  edit:
+    cart.py: |
+      def add(a, b):
+          return a + b
+  expect: fixed

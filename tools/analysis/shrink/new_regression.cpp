@@ -140,6 +140,16 @@ void inherit_from_former(const RegressionGuard& former, RegressionGuard& guards)
     guards.rate = rate;
 }
 
+// Returns RegressionGuard::tests. A script that stops at the failure goes on once that is known, as
+// it will after the fix, and may then run further tests with the same name.
+std::uint64_t count_guarded_tests(Scenario regression, const FailureKey& key,
+                                  const RunResult& result) {
+  if (result.cluster.guarded_tests == 0) return 1;
+  regression.known_failures.emplace_back().pattern = FailurePattern::of(key);
+  const std::uint64_t count = run_and_confirm(regression).cluster.guarded_tests;
+  return count > 0 ? count : result.cluster.guarded_tests;
+}
+
 }  // namespace
 
 std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original, int jobs) {
@@ -159,7 +169,7 @@ std::optional<Scenario> new_regression(Scenario shrunk, const Scenario& original
   Scenario regression = guard_against(result, shrunk);
   RegressionGuard& guards = *regression.guards;
   guards.binaries = hashes;
-  guards.tests = std::max<std::uint64_t>(result.cluster.guarded_tests, 1);
+  guards.tests = count_guarded_tests(shrunk, key, result);
   // An assertion that is no longer reached, or no longer exists, has not been shown to hold.
   const CheckResult* check = result.leading_check();
   if (check != nullptr && check->property &&

@@ -38,16 +38,47 @@ std::optional<TestScope> dependent_tests(const TestScope& failure) {
     return TestScope{"", suite.empty() && parts[5] != "{root}" ? parts[5] : suite, true};
   }
   if (fixture.match(name) || name == kWholeSuite) return TestScope{"", suite, true};
-  if (name.ends_with(".py") || suite.ends_with("._FailedTest")) return TestScope{"", name, true};
+  if (name.ends_with(".py") || suite.starts_with("unittest.loader._FailedTest"))
+    return TestScope{"", name, true};
   if (!name.ends_with(kTeardownSuffix)) return std::nullopt;
   return TestScope{name.substr(0, name.rfind(kTeardownSuffix)), suite};
 }
 
-// Returns the tests that the verbose text of a runner lists as passed, one on each line.
+// A test's own output may separate its name from its result, or precede that on its line.
+void add_unittest_passes(const Lines& lines, std::vector<ReportedTest>& passes) {
+  static const LogPattern start("^([^ ]+) \\(([^ )]*)\\)"),
+      outcome(
+          "(^|\\.\\.\\. )ok$|(skipped ['\"].*|expected failure|unexpected success|FAIL|ERROR)$");
+  std::vector<std::pair<ReportedTest, bool>> begun;  // Since the last summary; true if it is ok.
+  const auto end_run = [&](bool are_all_ok) {
+    for (const auto& [test, is_ok] : std::exchange(begun, {})) {
+      if (is_ok || are_all_ok) passes.push_back(test);
+    }
+  };
+  bool follows_count = false;
+  for (const std::string& line : lines) {
+    const Lines parts = start.groups(line);
+    if (!parts.empty() && (line.find(") ... ") != line.npos || line.starts_with("test")))
+      begun.emplace_back(unittest_case(parts[1], parts[2]), false);
+    if (std::exchange(follows_count, line.starts_with("Ran "))) end_run(line == "OK");
+    if (!begun.empty() && outcome.match(line)) begun.back().second = line.ends_with("ok");
+  }
+  end_run(false);
+}
+
+void add_minitest_passes(const Lines& lines, std::vector<ReportedTest>& passes) {
+  static const LogPattern start("^([^ ].*#test_.*) = "), outcome("[0-9.]+ s = [.FES]$");
+  std::optional<std::string> running;
+  for (const std::string& line : lines) {
+    if (const auto name = start.match(outcome.replace_all(line, ""))) running = name;
+    if (running && line.ends_with(" s = .")) passes.push_back({*running});
+    if (outcome.match(line)) running.reset();
+  }
+}
+
+// Returns the tests that the verbose text of a runner lists as passed.
 std::vector<ReportedTest> passes_in_text(const Lines& lines) {
-  static const LogPattern unittest("^([^ ]+) \\(([^ )]*)\\)"), duration(" \\(?[0-9]+ ?ms\\)?$"),
-      minitest("^([^ ].*#test_.*) = "), minitest_result("[0-9.]+ s = [.FES]$"),
-      vitest_file("✓ .*\\([0-9]+ tests?[ )]");
+  static const LogPattern duration(" \\(?[0-9]+ ?ms\\)?$"), vitest_file("✓ .*\\([0-9]+ tests?[ )]");
   static const LogPattern patterns[] = {LogPattern("^test ([^ ]+) \\.\\.\\. ok$"),  // cargo test
                                         LogPattern("^(.+::.+) PASSED"),             // pytest
                                         LogPattern("^\\[gw[0-9]+] .*PASSED (.+::.*[^ ])"),
@@ -55,22 +86,9 @@ std::vector<ReportedTest> passes_in_text(const Lines& lines) {
                                         LogPattern("^ *✔ (.+)$")};  // Mocha
   if (has_match(lines, vitest_file)) return {};  // This reporter lists only the slow tests.
   std::vector<ReportedTest> passes;
-  // A test's own output may separate its name from its result.
-  std::vector<ReportedTest> begun;  // The tests of unittest since its last summary.
-  bool follows_count = false;
-  std::optional<std::string> running;  // The test of Minitest.
+  add_unittest_passes(lines, passes);
+  add_minitest_passes(lines, passes);
   for (const std::string& line : lines) {
-    if (const Lines parts = unittest.groups(line); !parts.empty()) {
-      if (line.ends_with("... ok") || parts[1].starts_with("test"))
-        (line.ends_with("... ok") ? passes : begun).push_back(unittest_case(parts[1], parts[2]));
-    }
-    if (std::exchange(follows_count, line.starts_with("Ran "))) {
-      if (line == "OK") passes.insert(passes.end(), begun.begin(), begun.end());
-      begun.clear();
-    }
-    if (const auto name = minitest.match(minitest_result.replace_all(line, ""))) running = name;
-    if (running && line.ends_with(" s = .")) passes.push_back({*running});
-    if (minitest_result.match(line)) running.reset();
     for (const LogPattern& pattern : patterns) {
       if (const auto name = pattern.match(duration.replace_all(line, "")))
         passes.push_back({*name});
@@ -141,12 +159,17 @@ bool TestOutput::has_passed(const protocols::ViolationKey& wanted, bool runs_all
                             const TestFinder& find) const {
   // A test that is marked as an expected failure cannot show its bug, even if it passes now.
   static const LogPattern unexpected_pass("[1-9][0-9]* xpassed|unexpected successes=[1-9]");
+  static const LogPattern node_file("^/.*\\.[cm]?[jt]s$");
   const TestScope own{wanted.subject, suite_of(wanted)};
   const std::optional<TestScope> dependents = dependent_tests(own);
   if (has_match(lines, unexpected_pass)) return false;
   // The name of a test may resemble that of a file.
   if (dependents && is_listed_as_passed(*this, own, find) == true) return true;
   if (dependents && !failed.empty()) return false;
+  // Node.js names a file only if it fails, and does not list the tests by their files.
+  if (node_file.match(own.name) && failed.empty() &&
+      find({"", own.name.substr(1), true}, TestEvidence::declared))
+    return true;
   const TestScope scope = dependents.value_or(own);
   if (const auto verdict = is_listed_as_passed(*this, scope, find)) return *verdict;
   const auto is_plain_failure = [&](const ReportedTest& test) {

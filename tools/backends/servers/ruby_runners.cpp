@@ -10,7 +10,7 @@ namespace ordeal::tools {
 void read_minitest(std::string_view text, TestReport& report) {
   static const LogPattern heading("^ *([0-9]+\\) )?(Failure|Error|Skipped):$"),
       entry("^([^ ].*#test_.*[^:]):?$"), located("^[A-Z][^ #]*#test_.* \\[.*]:$"),
-      spec_entry("^  (test_.*[^ ]) +(FAIL|ERROR) \\([0-9.]+s\\)$"),
+      spec_entry("^  (test_.*[^ ]) +(FAIL|ERROR|PASS) \\([0-9.]+s\\)$"),
       progress_entry("(^|\r) ?(FAIL|ERROR) ([^ ].*#test_.*) \\([0-9.]+s\\)$");
   std::string next_kind, current_suite;
   bool follows_empty_line = false;
@@ -28,8 +28,9 @@ void read_minitest(std::string_view text, TestReport& report) {
       const std::string name =
           line.ends_with("]:") || line.ends_with(']') ? line.substr(0, line.rfind(" [")) : line;
       if (const auto found = entry.match(name)) report.cases.push_back({*found});
-    } else if (const auto method = spec_entry.match(line)) {
-      report.cases.push_back({current_suite + '#' + *method});
+    } else if (const auto test = spec_entry.groups(line); !test.empty()) {
+      report.cases.push_back({current_suite + '#' + test[1]});
+      if (test[2] == "PASS") report.cases.back().result = ReportedTest::Result::passed;
     } else if (const auto parts = progress_entry.groups(line); !parts.empty()) {
       report.cases.push_back({parts[3]});
     }

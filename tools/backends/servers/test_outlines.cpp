@@ -26,15 +26,18 @@ void read_javascript_outline(const std::vector<std::string>& lines, const NoiseF
       duration("( \\([0-9]+ ?ms\\)|: [0-9]+ms)$");
   if (!has_match(lines, totals)) return;
   std::vector<std::string> suites;
+  bool is_in_object = false;  // A test is printing one.
   for (const std::string& raw : lines) {
     const std::string line = raw.substr(raw.rfind('\r') + 1);
     const std::size_t indent = line.find_first_not_of(' '), depth = indent / 2 - 1;
+    if (indent == 0) is_in_object = line.ends_with('{') || line.ends_with('[');
     if (indent == line.npos || indent == 0 || indent % 2 != 0) continue;
     const std::string content = line.substr(indent);
     if (const std::vector<std::string> parts = test.groups(content); !parts.empty()) {
       entries.push_back({{"", suites, duration.replace_all(parts[3], "")}, !parts[2].empty()});
       entries.back().test.suites.resize(std::min(depth, suites.size()));
-    } else if (depth <= suites.size() && !is_noise(content)) {
+      is_in_object = false;
+    } else if (depth <= suites.size() && !is_in_object && !is_noise(content)) {
       suites.resize(depth);
       suites.push_back(content);
     }

@@ -82,8 +82,10 @@ std::optional<std::string> TestRunner::doubt_about_guarded_test() const {
            std::to_string(namesakes_) + ". If the one that failed still runs, lower guards.tests";
   }
   return "the results do not show that " + test +
-         " has passed; if it has, let the runner list its tests (-v, --verbose, --reporter spec or "
-         "--format documentation) or write JUnit XML. If it was renamed, update guards.breaks";
+         " has passed. If it was renamed, update guards.breaks. If it still runs, let the runner "
+         "list its tests (-v, --verbose, --reporter spec, --format documentation) or write JUnit "
+         "XML; "
+         "after an edit of the scenario, `sim keep --adopt` updates this file";
 }
 
 // Handles a command that has succeeded. If the guarded check or target has failed nevertheless, the
